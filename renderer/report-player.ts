@@ -4,6 +4,7 @@
 import { mount } from 'svelte';
 import type { DrillReplayData } from '../main/contract/drill-views.ts';
 import ReportReplay from './features/stage/ReportReplay.svelte';
+import type { ReplayOpening } from '../main/results/timeline/replay-opening.ts';
 
 /** The app's design tokens and base styles, inserted by the build. */
 declare const __PLAYER_STYLES__: string;
@@ -11,7 +12,7 @@ declare const __PLAYER_STYLES__: string;
 const host = document.getElementById('replay');
 const data = document.getElementById('replay-data')?.textContent;
 if (host !== null && data) {
-  const props = JSON.parse(data) as { run: DrillReplayData; startMs: number; topic: string };
+  const props = JSON.parse(data) as { run: DrillReplayData; opening: ReplayOpening };
   // Render the replay in a shadow root, so that its styles and the report's styles do not affect each other.
   const root = host.attachShadow({ mode: 'open' });
   root.append(Object.assign(document.createElement('style'), { textContent: __PLAYER_STYLES__ }));

@@ -454,6 +454,8 @@ export type DrillVerdict = {
   readonly causes?: Readonly<Record<string, string>>;
   /** How long each outage had lasted that was still in progress after the last step, by the name of its measure. */
   readonly unresolvedMs?: Readonly<Record<string, number>>;
+  /** The time up to which `unresolvedMs` counts. Absent if that is empty, and in runs saved by earlier versions. */
+  readonly stepsEndMs?: number;
   /** The keys of `unresolvedMs` whose measure is the length of an earlier outage, which was longer and did end. */
   readonly hadLongerOutage?: readonly string[];
   /** The periods in which a member of a group had no working coordinator. Absent if there were none. */
@@ -575,7 +577,12 @@ export type DrillReplayData = Pick<
 > & {
   readonly verdict:
     | (Pick<DrillVerdict, 'failure' | 'producers' | 'lostRecords' | 'ledgers' | 'watch' | 'unresolvedMs'> &
-        Partial<Pick<DrillVerdict, 'measures' | 'repairs'>>)
+        Partial<
+          Pick<
+            DrillVerdict,
+            'measures' | 'repairs' | 'causes' | 'expectations' | 'gaps' | 'commitPauses' | 'stepsEndMs'
+          >
+        >)
     | null;
 };
 

@@ -94,6 +94,8 @@
   });
   let host = $state<HTMLElement>();
   let width = $state(0);
+  /** The labels of the bands get a row above the plot, where no line crosses them. */
+  const labelRowHeight = $derived(bands.length > 0 ? 8 : 0);
 
   const data = $derived<uPlot.AlignedData>([
     times.map((time) => time / 1000),
@@ -303,6 +305,7 @@
     bind:this={host}
     {@attach observeSize((view) => (width = Math.floor(view.width)))}
     style:height="{height}px"
+    style:margin-top="{labelRowHeight}px"
     onclick={handleClick}
     onpointerenter={() => (isHovered = true)}
     onpointerleave={() => (isHovered = false)}
@@ -316,7 +319,7 @@
       style:width="{length}px"
       style:height="{height - 32}px"
     >
-      {text}
+      <span>{text}</span>
     </div>
   {/each}
 </figure>
@@ -364,16 +367,23 @@
     bottom: 24px;
     display: flex;
     min-width: 2px;
-    text-indent: 4px;
+    align-items: flex-start;
     white-space: nowrap;
     font-size: var(--size-caption);
     line-height: 16px;
     color: var(--lost-text);
-    /* An outline keeps the label readable where a line crosses it, and hides less of the line than a background. */
-    -webkit-text-stroke: 3px var(--surface-1);
-    paint-order: stroke;
     background: color-mix(in srgb, var(--lost) 12%, transparent);
     pointer-events: none;
+  }
+  .band span {
+    margin-top: -16px;
+  }
+  /* These cover the time cursor that a parent draws across its charts. */
+  .band span,
+  .legend,
+  .note {
+    z-index: 2;
+    background: var(--chart-label-background, transparent);
   }
   .at-end {
     justify-content: flex-end;

@@ -9,7 +9,6 @@ import { formatDuration } from '../../main/core/format.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { renderHtmlReport } from '../../main/drills/report/html-report.ts';
 import { parseSavedRun } from '../../main/drills/run-file.ts';
-import { findDecisiveMoment } from '../../main/results/timeline/decisive-moment.ts';
 import { writeEpisodeDrill } from '../../main/what-if/episode-drill.ts';
 import { FailureResultTracker } from '../../main/results/episodes/result-tracker.ts';
 import {
@@ -23,6 +22,8 @@ import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.t
 import { applyDelta, buildClusterModel } from '../../renderer/state/cluster-model.ts';
 import { FailureRecorder } from '../../renderer/state/failure-recorder.ts';
 import { checkHeadlines } from '../campaigns/random-drills/check-headlines.ts';
+import { findLossMs } from '../../main/results/timeline/loss-time.ts';
+import { findEpisodeFocus } from '../../main/results/timeline/replay-opening.ts';
 
 const drills = ['leader-crash', 'acks-one-loses', 'minority-partition', 'controller-crash'];
 
@@ -102,18 +103,21 @@ test.each(drills)(
       findReplayTopic(result, model),
     );
     if (run === null) return expect.fail('there is no recording');
-    const replay = new ReplayStageBuilder(run);
+    const replay = new ReplayStageBuilder(run, findEpisodeFocus(episode, 'payments'));
     expect(replay.at(0, 'payments').caption.tone).not.toBe('lost');
-    expect(replay.at(findDecisiveMoment(run).atMs, 'payments').caption.text).toMatch(/took over|active controller/);
+    const captions = replay.stops('payments').map((atMs) => replay.at(atMs, 'payments').caption.text);
+    expect(captions.join(' ')).toMatch(/took over|active controller/);
   },
 );
 
-test('a report opens on the loss, and never marks the losing producer as having lost nothing', () => {
+test('a report opens before the loss, and never marks the losing producer as having lost nothing', () => {
   const run = load('acks-one-loses');
   const replay = new ReplayStageBuilder(run);
   const lostAt = (atMs: number) => replay.at(atMs, 'payments').producers[0]?.lost?.most ?? null;
-  const startMs = Number(/"startMs":(\d+),"topic"/.exec(renderHtmlReport(run, { script: '', sha256: '' }))?.[1]);
-  expect([lostAt(startMs - 1), lostAt(startMs)]).toEqual([null, 59]);
+  const startMs = Number(/"atMs":(\d+),"caption"/.exec(renderHtmlReport(run, { script: '', sha256: '' }))?.[1]);
+  const lossMs = findLossMs(run, 'quick');
+  expect(startMs).toBeLessThan(lossMs);
+  expect([startMs, lossMs - 1, lossMs].map(lostAt)).toEqual([null, null, 59]);
 });
 
 /** Adds a producer to every sample of a run. `at` returns its state at a time after the kill, which may be negative. */

@@ -221,7 +221,7 @@ test('the diagram shows no replication traffic before a new leader’s first wri
 test('captions describe a dead leader, a frozen controller, a blocked producer and the end of a network partition', () => {
   const replay = new ReplayStageBuilder(load('acks-one-loses'));
   expect(replay.at(1188, topic).caption.text).toMatch(/Broker 1 is down\..*a frozen controller/);
-  expect(replay.at(2732, topic).caption.text).toMatch(/safe is writing again.*Writes from quick are blocked/);
+  expect(replay.at(2732, topic).caption.text).toMatch(/safe is writing again.*Writes from quick are paused/);
   expect(captionsOf(load('minority-partition')).join()).toContain('between broker 2 and the other brokers is healed');
 });
 

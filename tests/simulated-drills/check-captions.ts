@@ -105,7 +105,7 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
     ],
     [
       'writing again',
-      /^Producer (\w+) is writing again, to broker (\d+)/,
+      /^Producer (\w+) is writing again, to \S+ on broker (\d+)/,
       ({ atMs, match }) =>
         acknowledgedBetween(atMs - 200, atMs + 2).some(
           ({ client, brokerId }) => client === match[1] && brokerId === Number(match[2]),
@@ -113,7 +113,7 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
     ],
     [
       'found the leader',
-      /^Producer (\w+) found the new leader, broker (\d+)/,
+      /^Producer (\w+) found the new leader of \S+, broker (\d+)/,
       ({ atMs, match }) =>
         writes.some(
           ({ client, brokerId, sentMs }) =>
@@ -122,7 +122,7 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
     ],
     [
       'blocked',
-      /^Writes from (.*) are blocked/,
+      /^Writes from (.*) are paused/,
       ({ atMs, match }) =>
         (match[1] ?? '')
           .split(' and ')
@@ -184,7 +184,7 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
     ['no loss', /nothing is lost|^No acknowledged record/, ({ atMs }) => lostBy(atMs) === 0],
     [
       'loss so far',
-      /^(?:It lacks|Only acknowledged records count as lost:) ([\d,]+)/,
+      /^(?:It lacks|The topic has lost) ([\d,]+)/,
       ({ atMs, match }) => toNumber(match[1]) <= lostBy(atMs),
     ],
     [

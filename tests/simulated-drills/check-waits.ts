@@ -14,12 +14,12 @@ function findLongestSilenceMs(timesMs: readonly number[], fromMs: number, toMs: 
   return Math.max(...points.slice(1).map((atMs, index) => atMs - (points[index] ?? 0)));
 }
 
-/** Checks each label of the timeline, such as `writes blocked 6.1 s on 1 partition`. */
+/** Checks each label of the timeline, such as `writes paused 6.1 s on 1 partition`. */
 export function checkOutageLabels({ run, writes, deliveries }: WitnessedDrill, judge: Judge): void {
   const lanes = buildDrillTimelineLanes(timelineInputFromRun(run)).filter(({ kind }) => kind === 'client');
   for (const { label: client, spans } of lanes) {
     for (const { label, fromMs, toMs } of spans) {
-      const match = /^(writes blocked|writes slow|reads stalled) ([\d.]+) (ms|s).* on (\d+) partition/.exec(label);
+      const match = /^(writes paused|writes slow|reads paused) ([\d.]+) (ms|s).* on (\d+) partition/.exec(label);
       judge('label format', match !== null, label);
       if (match === null || toMs === null) continue;
       const [, state = '', amount, unit, count] = match;
@@ -27,7 +27,7 @@ export function checkOutageLabels({ run, writes, deliveries }: WitnessedDrill, j
       const silenceMs = (timesMs: readonly number[]): number =>
         findLongestSilenceMs(timesMs, run.originMs + fromMs, run.originMs + toMs);
       const silencesMs = partitions.map((partition) => {
-        if (state !== 'reads stalled') {
+        if (state !== 'reads paused') {
           const own = writes.filter((each) => each.client === client && each.partition === partition);
           return silenceMs(own.flatMap(({ isAcknowledged, endMs }) => (isAcknowledged ? endMs : [])));
         }

@@ -5,19 +5,22 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { DrillRunRecord, DrillVerdict } from '../../main/contract/drill-views.ts';
 import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
-import { findDecisiveMoment } from '../../main/results/timeline/decisive-moment.ts';
+import { findReplayOpening } from '../../main/results/timeline/replay-opening.ts';
 import { buildDrillResultHeadline } from '../../main/wording/verdict-headline.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { listSimulatedPlans, planRemedy } from './library.ts';
 import { withNewCauses } from '../../main/wording/subject-words.ts';
+import { checkFrames } from './check-frames.ts';
+import { WireWitness, type Write } from './wire-witness.ts';
 
 const plans = listSimulatedPlans().flatMap((plan) => [plan, ...planRemedy(plan)]);
 
 /** Lists the steps (marked with `>`) and the expectations too, so that a reader can judge the statements by them. */
 function formatTranscript(run: DrillRunRecord, verdict: DrillVerdict): string {
   const { status, sentence, cause, others, notes } = buildDrillResultHeadline(verdict);
-  const { topic } = findDecisiveMoment(run);
-  const replay = new ReplayStageBuilder(run);
+  const opening = findReplayOpening(run);
+  const { topic } = opening;
+  const replay = new ReplayStageBuilder(run, opening);
   const captions = [...replay.stops(topic), run.elapsedMs]
     .map((atMs) => ({ atMs, text: replay.at(atMs, topic).caption.text }))
     .filter(({ text }, index, all) => text !== all[index - 1]?.text);
@@ -32,7 +35,7 @@ function formatTranscript(run: DrillRunRecord, verdict: DrillVerdict): string {
     ...notes,
     ...verdict.expectations.map(({ measure, actual, expected }) => `  ${measure}: ${actual}, expected ${expected}`),
     '',
-    ...[...steps, ...captions]
+    ...[{ atMs: opening.atMs, text: opening.caption }, ...steps, ...captions]
       .sort((one, other) => one.atMs - other.atMs)
       .map(({ atMs, text }) => `${(atMs / 1000).toFixed(1).padStart(5)} ${text}`),
     '',
@@ -40,12 +43,21 @@ function formatTranscript(run: DrillRunRecord, verdict: DrillVerdict): string {
 }
 
 test.each(plans.map((plan) => [plan.name, plan] as const))(
-  '%s passes and matches its transcript',
+  '%s passes, shows true frames and matches its transcript',
   async (name, plan) => {
-    const run = await simulateDrill({ plan, seed: 1 });
+    let writes: readonly Write[] = [];
+    const run = await simulateDrill({
+      plan,
+      seed: 1,
+      onStart: (_run, { world, supervisor }) => {
+        const ports = new Map(supervisor.topology.brokers.map(({ port, id }) => [port, id]));
+        writes = new WireWitness(world, ports).writes;
+      },
+    });
     const verdict = run.verdict ?? expect.fail('the run has no verdict');
     expect(verdict.passed, verdict.summary).toBe(true);
     if (plan.outage) expect(verdict.summary).toContain(/^remedy:/m.test(run.source) ? 'Reproduced: ' : 'Fixed: ');
+    checkFrames(run, writes, (kind, isTrue, statement) => expect.soft(isTrue, `${kind}: ${statement}`).toBe(true));
     await expect(formatTranscript(run, verdict)).toMatchFileSnapshot(`transcripts/${name}.txt`);
   },
 );

@@ -3,8 +3,9 @@
 import { expect, test } from 'vitest';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
-import { findDecisiveMoment } from '../../main/results/timeline/decisive-moment.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
+import { findLossMs } from '../../main/results/timeline/loss-time.ts';
+import { describeStageAsText } from '../../renderer/features/stage/stage-text.ts';
 
 const recordsAfterTakeover = 200;
 const source = `
@@ -29,15 +30,19 @@ test('the replay points the producer at the old leader, and counts only the reco
   const run = await simulateDrill({ plan: planDrill(source, 'the drill'), seed: 1 });
   expect(run.state, run.verdict?.summary).toBe('passed');
   const replay = new ReplayStageBuilder(run);
-  const { atMs: openingMs, topic } = findDecisiveMoment(run);
+  const topic = 'payments';
+  const takeoverMs = findLossMs(run, 'quick');
   const lostAt = (atMs: number) => replay.at(atMs, topic).producers[0]?.lost?.least ?? 0;
   const total = run.verdict?.measures['lost'] ?? 0;
-  expect(lostAt(openingMs)).toBeGreaterThan(0);
-  expect(lostAt(openingMs)).toBeLessThan(total);
+  expect(lostAt(takeoverMs)).toBeGreaterThan(0);
+  expect(lostAt(takeoverMs)).toBeLessThan(total);
   expect(lostAt(run.elapsedMs)).toBe(total);
-  const { links, partitions } = replay.at((run.steps[4]?.startMs ?? 0) - 1, topic);
-  const oldLeader = partitions[0]?.replicas.find(({ role }) => role === 'stale-leader');
-  expect(links.filter(({ kind }) => kind === 'produce')).toMatchObject([
-    { peer: 'quick', brokerId: oldLeader?.brokerId, state: 'misdirected' },
-  ]);
+  for (const atMs of [takeoverMs, (run.steps[4]?.startMs ?? 0) - 1]) {
+    const stage = replay.at(atMs, topic);
+    expect(stage.links.filter(({ kind }) => kind === 'produce')).toMatchObject([
+      { peer: 'quick', brokerId: run.steps[1]?.brokerId, state: 'misdirected' },
+    ]);
+    // The loss has one number, which is on the producer's card.
+    expect(describeStageAsText(stage).join(' ')).toMatch(/log end [\d,]+, diverged\./);
+  }
 });

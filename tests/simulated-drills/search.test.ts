@@ -14,10 +14,10 @@ import { runSearch } from '../../main/explore/search.ts';
 import { checkLimits } from '../../main/explore/limits.ts';
 import { prepareSearch, trySchedule } from '../../main/host/simulation/prepare-search.ts';
 import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
-import { findDecisiveMoment } from '../../main/results/timeline/decisive-moment.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { design, knownCases, withGroup } from './search-cases.ts';
 import { compareSearchWithCheck } from './search-clusters.ts';
+import { findLossMs } from '../../main/results/timeline/loss-time.ts';
 
 async function listHarms(source: string, schedule: Schedule) {
   const { harms, problem } = await trySchedule(writeCaseDrill(await prepareSearch(source), schedule));
@@ -64,7 +64,7 @@ test('a minimum of 1 loses records when the brokers are the voters, and the case
   expect(verdict.causes?.['lost.app']).toMatch(
     /^The leader acknowledged .* alone \(min.insync.replicas=1\).* lost power .* continued without/,
   );
-  const [partition] = new ReplayStageBuilder(run).at(findDecisiveMoment(run).atMs, 'orders').partitions;
+  const [partition] = new ReplayStageBuilder(run).at(findLossMs(run, 'app'), 'orders').partitions;
   expect(partition?.replicas[0]).toMatchObject({ role: 'leader', logEndOffset: 0 });
 });
 

@@ -2,13 +2,14 @@
 
 import { expect, test } from 'vitest';
 import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
-import { findDecisiveMoment } from '../../main/results/timeline/decisive-moment.ts';
+import { findReplayOpening } from '../../main/results/timeline/replay-opening.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { library } from './library.ts';
+import { planDrill } from '../../main/drills/plan-drill.ts';
 
 async function open(name: string) {
   const run = await simulateDrill({ plan: library.find(name), seed: 1 });
-  const { atMs, topic } = findDecisiveMoment(run);
+  const { atMs, topic } = findReplayOpening(run);
   const replay = new ReplayStageBuilder(run);
   return { run, stage: replay.at(atMs, topic), at: (timeMs: number) => replay.at(timeMs, topic) };
 }
@@ -17,15 +18,15 @@ test.each([
   ['outage-size-limits', 'mirror', 'failed', 'failed'],
   ['outage-recreated-topic', 'billing', 'skipped', 'skipped'],
   ['outage-stale-offsets', 'mailer', 'deliveredAgain', 'read again'],
-])('%s opens on the harm to %s', async (drill, client, measure, label) => {
+])('%s opens before the harm, and ends on the harm to %s', async (drill, client, measure, label) => {
   const { run, stage, at } = await open(drill);
   const count = run.verdict?.measures[`${measure}.${client}`];
-  expect([...stage.producers, ...stage.groups].find(({ name }) => name === client)?.harm?.label).toBe(
+  const ending = at(run.elapsedMs);
+  expect([...ending.producers, ...ending.groups].find(({ name }) => name === client)?.harmLabels).toContain(
     `${count} ${label}`,
   );
-  for (const { caption } of [stage, at(run.elapsedMs)])
-    expect(caption.text).toMatch(new RegExp(`${client}.* ${count} records`));
-  expect([...at(1000).producers, ...at(1000).groups].filter(({ harm }) => harm)).toEqual([]);
+  expect(ending.caption.text).toMatch(new RegExp(`${client}.* ${count} records`));
+  expect([...stage.producers, ...stage.groups].flatMap(({ harmLabels }) => harmLabels)).toEqual([]);
 });
 
 test('a reassignment opens on the topic whose writes it slows down', async () => {
@@ -48,4 +49,31 @@ test('the return of the last leader with every record is not shown as a possible
   const captions = elections.map(({ atMs }) => at(atMs).caption.text).join(' ');
   expect(captions).toContain('took over');
   expect(captions).not.toContain('unclean');
+});
+
+test('stalled replication shows on its links, and on the card of the group that cannot commit', async () => {
+  const source = `
+name: stalled
+title: Broker 1 stops replicating
+cluster: { offsetsReplicas: [1, 2, 3] }
+topics: { orders: { partitions: 3, rotateLeaders: true, configs: { min.insync.replicas: 2 } } }
+producers: { writer: { topic: orders, rate: 10 } }
+groups: { reader: { topic: orders, members: 1 } }
+steps:
+  - wait: 2s
+  - hold: { api: Fetch, from: broker 2, to: broker 1, client: broker-2-fetcher, for: 10m }
+  - hold: { api: Fetch, from: broker 3, to: broker 1, client: broker-3-fetcher, for: 10m }
+  - wait: 10s
+`;
+  const run = await simulateDrill({ plan: planDrill(source, 'the drill'), seed: 1 });
+  const opening = findReplayOpening(run);
+  const replay = new ReplayStageBuilder(run, opening);
+  const summarize = (atMs: number) => {
+    const { links, groups } = replay.at(atMs, 'orders');
+    const states = links.filter(({ kind }) => kind === 'replicate').map(({ state }) => state);
+    return { states, canCommit: groups[0]?.harmLabels?.includes('cannot commit') === false };
+  };
+  expect(summarize(opening.atMs)).toEqual({ states: ['open', 'open'], canCommit: true });
+  expect(summarize(11_000)).toEqual({ states: ['stalled', 'stalled'], canCommit: false });
+  expect(summarize(run.elapsedMs)).toEqual({ states: ['open', 'open'], canCommit: true });
 });

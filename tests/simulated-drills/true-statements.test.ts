@@ -71,7 +71,7 @@ steps: [wait: 1s, { pause: leader of payments-0, as: frozen }, wait: 5s, resume:
   expect(phases?.[0]).toMatchObject({ name: 'Waiting for the old leader', setting: 'request.timeout.ms' });
   expect(phases?.find(({ setting }) => setting === 'retry.backoff.ms')?.ms ?? 0).toBeLessThan(200);
   expect(labelsOf('writes')).toEqual([
-    expect.stringMatching(/^writes blocked [45]\.\d s on 1 partition, up to .* on 2 more$/),
+    expect.stringMatching(/^writes paused [45]\.\d s on 1 partition, up to .* on 2 more$/),
   ]);
 });
 

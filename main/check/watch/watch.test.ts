@@ -7,7 +7,7 @@ import { renderHtmlReport } from '../../drills/report/html-report.ts';
 import { renderJunitReport } from '../../drills/report/junit-report.ts';
 import { verdictText } from '../../drills/report/verdict-text.ts';
 import { parseSavedRun, serializeRun } from '../../drills/run-file.ts';
-import { findDecisiveMoment } from '../../results/timeline/decisive-moment.ts';
+import { findReplayOpening } from '../../results/timeline/replay-opening.ts';
 import { describeRestartSafety } from '../../wording/watch-words.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
@@ -148,7 +148,9 @@ test.each([true, false])('an unclean election fails the watch (canary: %s)', asy
   const { run, result, measures } = await watch.finish();
   const entries = run.events.map(({ atMs, entry }) => ({ atMs, ...entry }));
   const takeover = entries.find((each) => each.kind === 'partition.leaderElected' && each.leader === 3);
-  expect(findDecisiveMoment(run)).toEqual({ atMs: takeover?.atMs, topic: 'orders' });
+  const opening = findReplayOpening(run);
+  expect(opening).toMatchObject({ topic: 'orders', partition: 0 });
+  expect(opening.atMs).toBeLessThan(takeover?.atMs ?? NaN);
   expect(entries.flatMap((each) => (each.kind === 'partition.isrExpanded' ? each.changed : []))).toEqual([2]);
   const truncated = cluster.events.reduce(
     (sum, { entry }) =>

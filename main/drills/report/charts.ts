@@ -75,8 +75,10 @@ function laneGroup(lane: TimelineLane, top: number, x: (atMs: number) => number,
 /** Draws a chart with its title and legend. The report's main chart is taller than the others. */
 export function chartHtml(run: DrillRunRecord, chart: DrillChart, isMain: boolean): string {
   const { title, lines, ceiling, note, format } = chart;
-  const height = isMain ? 160 : 84;
-  const [top, bottom] = [8, height - 18];
+  // The labels of the bands are above the plot, where no line crosses them.
+  const labelHeight = chart.bands.length > 0 ? 10 : 0;
+  const height = (isMain ? 160 : 84) + labelHeight;
+  const [top, bottom] = [8 + labelHeight, height - 18];
   const y = (value: number): number => bottom - (value / ceiling) * (bottom - top);
   const owners = [...new Set(lines.map(({ owner }) => owner))];
   const strokeOf = ({ owner, isDashed }: DrillChartLine): string =>
@@ -124,10 +126,10 @@ function bandsSvg(run: DrillRunRecord, { bands }: DrillChart, top: number, botto
   const shapes = bands.map(({ fromMs, label }, index) => {
     const length = lengths[index] ?? 0;
     const labelLength = label.length * letterWidth;
-    const left = Math.min(x(fromMs) + 4, width - labelLength);
+    const left = Math.min(x(fromMs), width - labelLength);
     const words =
       index === widest || length > labelLength
-        ? `<text class="outage" x="${left}" y="${top + 12}">${text(label)}</text>`
+        ? `<text class="outage" x="${left}" y="${top - 5}">${text(label)}</text>`
         : '';
     return `<rect x="${x(fromMs)}" y="${top}" width="${length}" height="${bottom - top}" fill="var(--bad)" fill-opacity=".12"/>${words}`;
   });

@@ -4,7 +4,7 @@
 import type { DrillRunRecord, DrillReplayData } from '../../contract/drill-views.ts';
 import type { BrokerView, ClusterDelta } from '../../contract/views.ts';
 import type { Disk } from '../../runtime/runtime.ts';
-import { findDecisiveMoment } from '../../results/timeline/decisive-moment.ts';
+import { findReplayOpening } from '../../results/timeline/replay-opening.ts';
 
 export type ReportAnimationScript = { readonly script: string; readonly sha256: string };
 
@@ -21,9 +21,9 @@ export function loadReportAnimationScript(disk: Disk, catalogDirectory: string):
 
 export function renderReplayHtml(run: DrillRunRecord, player: ReportAnimationScript | null): string {
   if (player === null || run.topics.length === 0) return '';
-  const { atMs: startMs, topic } = findDecisiveMoment(run);
+  const opening = findReplayOpening(run);
   // Escape every `<`, so that text in the run's data cannot close the script element or open another element.
-  const data = JSON.stringify({ run: toReplayRecord(run), startMs, topic }).replaceAll('<', '\\u003c');
+  const data = JSON.stringify({ run: toReplayRecord(run), opening }).replaceAll('<', '\\u003c');
   return `<div id="replay"><p class="soft">The replay needs JavaScript.</p></div>
 <script type="application/json" id="replay-data">${data}</script><script>${player.script}</script>`;
 }
@@ -65,6 +65,11 @@ function toReplayRecord(run: DrillRunRecord): DrillReplayData {
       measures: run.verdict.measures,
       ...(run.verdict.repairs && { repairs: run.verdict.repairs }),
       ...(run.verdict.unresolvedMs && { unresolvedMs: run.verdict.unresolvedMs }),
+      ...(run.verdict.stepsEndMs !== undefined && { stepsEndMs: run.verdict.stepsEndMs }),
+      ...(run.verdict.commitPauses && { commitPauses: run.verdict.commitPauses }),
+      ...(run.verdict.causes && { causes: run.verdict.causes }),
+      expectations: run.verdict.expectations,
+      gaps: run.verdict.gaps.map((gap) => ({ ...gap, waits: [] })),
       lostRecords: run.verdict.lostRecords,
       ...(run.verdict.ledgers && { ledgers: run.verdict.ledgers.map((ledger) => ({ ...ledger, records: [] })) }),
     },

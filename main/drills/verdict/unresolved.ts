@@ -21,7 +21,7 @@ export function findUnresolvedOutages(
   evidence: DrillVerdictInput,
   gaps: readonly ClientOutage[],
   offline: readonly PartitionPeriod[],
-): Pick<DrillVerdict, 'unresolvedMs' | 'hadLongerOutage' | 'repairs' | 'commitPauses'> {
+): Pick<DrillVerdict, 'unresolvedMs' | 'hadLongerOutage' | 'repairs' | 'commitPauses' | 'stepsEndMs'> {
   const { stepsEndMs, repairs = [] } = evidence;
   const unresolvedMs: Record<string, number> = {};
   if (stepsEndMs === undefined) return { unresolvedMs };
@@ -48,6 +48,7 @@ export function findUnresolvedOutages(
   });
   return {
     unresolvedMs,
+    ...(Object.keys(unresolvedMs).length > 0 && { stepsEndMs: Math.round(stepsEndMs) }),
     ...(hadLongerOutage.length > 0 && { hadLongerOutage }),
     ...(repairs.length > 0 && { repairs }),
     ...(commitPauses.length > 0 && { commitPauses }),

@@ -1,9 +1,10 @@
 // Finds the "gaps" of a run: the periods in which its clients could not write or read. The timeline and the charts both
 // draw them.
 
-import type { ClientOutage, DrillSample, ProducerVerdict } from '../../contract/drill-views.ts';
+import type { ClientOutage, DrillSample, DrillVerdict, ProducerVerdict } from '../../contract/drill-views.ts';
 import { pauseMsMin, stallMsMin } from '../../core/pauses.ts';
 import { formatDuration, plural } from '../../core/format.ts';
+import { formatMeasureKey } from '../../contract/measures.ts';
 
 export type ClientInterruption = {
   readonly fromMs: number;
@@ -41,6 +42,26 @@ const slowWriteThresholdMs = 2000;
  * drawn as one bar, so an outage's duration may match neither the bar's width nor that of the other outages.
  */
 export const coveredShareMin = 0.9;
+
+/**
+ * Returns the gaps of a finished run with the lengths that its result states: a pause that only the clean-up ended
+ * counts up to the last step. Returns null if the run has no measured gaps.
+ */
+export function listReportedGaps(
+  verdict: Partial<Pick<DrillVerdict, 'gaps' | 'unresolvedMs' | 'stepsEndMs'>> | null,
+): readonly ClientOutage[] | null {
+  const { gaps = null, unresolvedMs = {}, stepsEndMs } = verdict ?? {};
+  if (gaps === null || stepsEndMs === undefined) return gaps;
+  return gaps.map((gap) => {
+    const lastedMs =
+      unresolvedMs[formatMeasureKey(`${gap.kind}UnavailableMs`, gap.client)] ??
+      unresolvedMs[formatMeasureKey('copiesUnavailableMs', gap.client)];
+    if (lastedMs === undefined || gap.fromMs >= stepsEndMs) return gap;
+    // A series of rejected writes ends with its last record, which is sent shortly before the last step.
+    const isUnresolved = gap.toMs >= stepsEndMs || stepsEndMs - gap.fromMs === lastedMs;
+    return isUnresolved ? { ...gap, toMs: stepsEndMs } : gap;
+  });
+}
 
 /**
  * Returns the periods in which any of the given clients could not write or read, depending on `kind`. They are in time
@@ -84,13 +105,13 @@ function joinGaps(first: ClientInterruption, second: ClientInterruption): Client
 }
 
 /**
- * Returns a label such as `writes blocked 6.1 s on 1 partition, up to 2.0 s on 2 more`. A duration is stated only for
+ * Returns a label such as `writes paused 6.1 s on 1 partition, up to 2.0 s on 2 more`. A duration is stated only for
  * the partitions that had an outage of about that length.
  */
 export function formatInterruptionLabel(kind: ClientOutage['kind'], gap: ClientInterruption): string {
   const { fromMs, toMs, parts, partitions, isSlow = false } = gap;
-  const stateOf = (isPartSlow: boolean): string => (isPartSlow ? 'slow' : 'blocked');
-  const state = { reads: 'reads stalled', results: 'no results', writes: `writes ${stateOf(isSlow)}` }[kind];
+  const stateOf = (isPartSlow: boolean): string => (isPartSlow ? 'slow' : 'paused');
+  const state = { reads: 'reads paused', results: 'no results', writes: `writes ${stateOf(isSlow)}` }[kind];
   const [longest] = parts;
   if (longest === undefined || toMs === null) return state;
   const stretch = longest.ms >= (toMs - fromMs) * coveredShareMin ? '' : ' at a stretch';

@@ -2,13 +2,18 @@
 
 import type { DrillReplayData, DrillSample } from '../../contract/drill-views.ts';
 import { capitalize, formatCount, plural } from '../../core/format.ts';
-import { type Harm, listHarms } from './rank-harms.ts';
+import type { Harm } from './rank-harms.ts';
+import { chooseResultSubject } from './result-subject.ts';
 
 /** A client's harmed records so far, as a label for its card and as a caption. The count last rose at `atMs`. */
 export type HarmSoFar = { readonly label: string; readonly text: string; readonly atMs: number };
 
-export const listRunHarms = ({ verdict }: DrillReplayData): readonly Harm[] =>
-  verdict === null ? [] : listHarms({ ...verdict, measures: verdict.measures ?? {} });
+/** Lists the harms of a run, starting with its subject. */
+export function listRunHarms({ verdict }: DrillReplayData): readonly Harm[] {
+  if (verdict === null) return [];
+  const { harm, others } = chooseResultSubject({ ...verdict, measures: verdict.measures ?? {} });
+  return harm === null ? others : [harm, ...others];
+}
 
 export function findClientTopic({ samples, deltas, topics }: DrillReplayData, client: string): string | undefined {
   const written = samples.findLast(({ producers }) => client in producers)?.producers[client]?.topic;

@@ -56,13 +56,13 @@ test.each(['writes', 'reads'])('the %s chart keeps the healthy rate on the scale
 });
 
 test('the chart of writes shades an outage both while the drill is running and after it has ended', () => {
-  expect(charts[0]?.bands).toEqual([{ fromMs: 1000, toMs: 43_000, label: 'writes blocked 42.0 s' }]);
+  expect(charts[0]?.bands).toEqual([{ fromMs: 1000, toMs: 43_000, label: 'writes paused 42.0 s' }]);
   const gap = { client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1000, toMs: 42_500 } as const;
   const [writes] = buildDrillCharts({
     samples,
     gaps: [gap, { ...gap, partition: 'payments-1', fromMs: 1200, toMs: 42_600 }],
   });
-  expect(writes?.bands).toEqual([{ fromMs: 1000, toMs: 42_600, label: 'writes blocked 41.5 s on 2 partitions' }]);
+  expect(writes?.bands).toEqual([{ fromMs: 1000, toMs: 42_600, label: 'writes paused 41.5 s on 2 partitions' }]);
 });
 
 test('writes that are acknowledged late but steadily are labeled slow, not blocked', () => {
@@ -109,4 +109,15 @@ test('a program’s chart shows its results per second, and shades the time in w
   expect(buildDrillCharts({ samples: programSamples, gaps })).toMatchObject([
     { kind: 'results', lines: [{ values: [null, 20, 20, 0, 0, 20] }], bands: [{ label: 'no results 2.2 s' }] },
   ]);
+});
+
+test.each([2, 7.5, 12, 25])('the chart of %d records per second shows that rate, and zero during a pause', (rate) => {
+  const countBy = (index: number): number => Math.floor((index * rate) / 10);
+  const steady = Array.from({ length: 100 }, (_, index) => [1, 10 * (countBy(index + 1) - countBy(index))] as const);
+  const gap = { client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 10_000, toMs: 12_050 } as const;
+  const [writes] = buildDrillCharts({ samples: samplesOf(...steady, [20, 0], ...steady), gaps: [gap] });
+  const values = writes?.lines[0]?.values ?? [];
+  for (const value of [...values.slice(10, 95), ...values.slice(125, 210)])
+    expect(Math.abs((value ?? 0) / rate - 1)).toBeLessThan(0.1);
+  expect(new Set(values.slice(100, 120))).toEqual(new Set([0]));
 });

@@ -13,6 +13,7 @@ import {
 import { formatCount } from '../../core/format.ts';
 import { computeLinkLoads } from './link-load.ts';
 import { isKeyOf, type MeasureName } from '../../contract/measures.ts';
+import { averageSlowRate } from './slow-rates.ts';
 
 export type DrillChartLine = {
   readonly label: string;
@@ -78,8 +79,13 @@ export function buildDrillCharts(input: ClientActivityHistory): readonly DrillCh
   // In the consumer charts, shade the periods in which consumers left a backlog unread. If there were none, shade the
   // periods of blocked writes instead, to explain why nothing was read.
   const stalled = unread.length > 0 ? unread : blocked;
-  const writes = lines(producers, (sample, name) => sample.producers[name]?.acknowledgedPerSecond);
-  const reads = lines(groups, (sample, name) => sample.groups[name]?.consumedPerSecond);
+  const timesMs = samples.map(({ atMs }) => atMs);
+  const averaged = (line: DrillChartLine): DrillChartLine => ({
+    ...line,
+    values: averageSlowRate(line.values, timesMs, [...blocked, ...unread]),
+  });
+  const writes = lines(producers, (sample, name) => sample.producers[name]?.acknowledgedPerSecond).map(averaged);
+  const reads = lines(groups, (sample, name) => sample.groups[name]?.consumedPerSecond).map(averaged);
   const latency = lines(producers, (sample, name) => sample.producers[name]?.latencyP99Ms);
   const lag = lines(groups, (sample, name) => sample.groups[name]?.lag);
   const offsets = listNamesInSamples('topics', samples).flatMap((topic) => offsetLines(topic, samples));

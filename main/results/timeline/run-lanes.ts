@@ -9,7 +9,12 @@ import {
   isWaitStep,
 } from '../../contract/drill-views.ts';
 import type { ClusterView, JournalKind } from '../../contract/views.ts';
-import { findClientInterruptions, formatInterruptionLabel, listNamesInSamples } from './client-gaps.ts';
+import {
+  findClientInterruptions,
+  formatInterruptionLabel,
+  listNamesInSamples,
+  listReportedGaps,
+} from './client-gaps.ts';
 import { formatCount, formatList } from '../../core/format.ts';
 import { describeJournalEvent } from './journal-sentences.ts';
 import type {
@@ -194,7 +199,7 @@ export function timelineInputFromRun(run: DrillRunRecord): TimelineInput {
     controllers: controllerIdsOf(snapshot),
     controllerBefore: quorumLeaderAndEpoch(snapshot),
     leadersBefore: snapshot.partitions,
-    gaps: verdict?.gaps ?? null,
+    gaps: listReportedGaps(verdict),
   };
 }
 

@@ -125,6 +125,7 @@
 
 <style>
   .charts {
+    --chart-label-background: var(--surface-1);
     position: relative;
     /*
      * Each chart adds 56 px on the left for its y axis and 8 px on the right. With this padding, the plot areas line up

@@ -10,7 +10,8 @@
   import type { Router } from '../../state/router.svelte.ts';
   import RunActions from './RunActions.svelte';
   import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
-  import { findDecisiveMoment } from '../../../main/results/timeline/decisive-moment.ts';
+  import { findReplayOpening, openBefore } from '../../../main/results/timeline/replay-opening.ts';
+  import { listReportedGaps } from '../../../main/results/timeline/client-gaps.ts';
   import { buildDrillResultHeadline } from '../../../main/wording/verdict-headline.ts';
   import { timelineInputFromRun, buildDrillTimelineLanes } from '../../../main/results/timeline/run-lanes.ts';
   import { buildDrillCharts, chooseMainChart } from '../../../main/results/timeline/run-charts.ts';
@@ -32,7 +33,6 @@
   import VerdictHead from './VerdictHead.svelte';
   import Waterfall from './Waterfall.svelte';
   import ZoomArea from './ZoomArea.svelte';
-  import { findReplayStartMs } from '../stage/replay-stage.ts';
 
   type Props = Pick<ComponentProps<typeof Replay>, 'fork' | 'ontarget'> &
     Pick<ComponentProps<typeof VerdictHead>, 'lead'> &
@@ -54,7 +54,7 @@
   export const togglePlay = (): void => replay?.togglePlay();
   const lanes = $derived(buildDrillTimelineLanes(timelineInputFromRun(run)));
   const otherLanes = $derived(other === null ? [] : buildDrillTimelineLanes(timelineInputFromRun(other)));
-  const gaps = $derived(run.verdict?.gaps ?? null);
+  const gaps = $derived(listReportedGaps(run.verdict));
   /** A comparison keeps the chart and the topic of its first run, so that they show the harm that a change removed. */
   const first = $derived(comparison?.sides.find((side) => side.run.drill === run.drill)?.run ?? run);
   const mainChart = $derived.by(() => {
@@ -63,10 +63,13 @@
     return comparison && (kind === 'records' || kind === 'offsets') ? 'writes' : kind;
   });
   const lengthMs = $derived(axisLengthMs(Math.max(run.elapsedMs, other?.elapsedMs ?? 0)));
-  const decisive = $derived(findDecisiveMoment(first));
-  const atMs = $derived(Math.min(Number(place.query('at') || decisive.atMs), stage.fork?.lengthMs ?? run.elapsedMs));
-  const failureMs = $derived(run.verdict?.episodes?.[0]?.startMs);
-  const startMs = $derived(failureMs === undefined || place.query('at') ? undefined : findReplayStartMs(failureMs));
+  const opening = $derived.by(() => {
+    const { topic, partition } = findReplayOpening(first, lead?.measure);
+    // A what-if differs from its original because of the change, unless that applies from the beginning.
+    if (stage.fork?.atMs) return openBefore({ topic, partition }, stage.fork.atMs, 'the change that the what-if makes');
+    return { ...findReplayOpening(run, lead?.measure), topic, partition };
+  });
+  const atMs = $derived(Math.min(Number(place.query('at') || opening.atMs), stage.fork?.lengthMs ?? run.elapsedMs));
   const headline = $derived(run.verdict && buildDrillResultHeadline(run.verdict));
   const sentence = $derived(headline?.sentence);
   const outages = $derived(reconstructOutages(run.marks, run.verdict?.elections ?? []));
@@ -143,7 +146,7 @@
   {@render note?.()}
   <div class="panes">
     <div>
-      <Replay bind:this={replay} {...stage} {run} {atMs} initialTopic={decisive.topic} {startMs} onseek={seek}>
+      <Replay bind:this={replay} {...stage} {run} {atMs} {opening} onseek={seek}>
         {@render tools?.({ replay, title: lead?.sentence || sentence || run.title, name: run.drill })}
       </Replay>
     </div>

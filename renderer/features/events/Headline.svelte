@@ -32,7 +32,7 @@
   import { eventToneStyles } from './tone-styles.ts';
   import { isFaded, joinResultSentence } from './result-band.ts';
   import { formatTime } from '../../text/date-time.ts';
-  import { findReplayStartMs } from '../stage/replay-stage.ts';
+  import { findEpisodeFocus, openBefore, type ReplayOpening } from '../../../main/results/timeline/replay-opening.ts';
 
   const page = getPage();
   const { cluster, clusterPreferences, drills } = page;
@@ -79,13 +79,12 @@
   let recording = $state.raw<{
     run: DrillReplayData;
     title: string;
-    topic: string;
+    opening: ReplayOpening;
     failure: FailureResult | null;
   } | null>(null);
   let replay = $state<Replay>();
   let isReplayOpen = $state(false);
   let atMs = $state(0);
-  let atOpeningMs = $state(0);
 
   /** Opens the replay of a failure of brokers, or else that of the consumer's failure. */
   function openReplay(title: string, failure: FailureResult | null): void {
@@ -94,8 +93,10 @@
     const endMs = failure ? (failure.episode.endMs ?? Infinity) : (consumer?.endMs ?? 0);
     const run = cluster.recorder.replay(fromMs, endMs, model.current.events, topic);
     if (run === null) return;
-    recording = { run, title, topic, failure };
-    atMs = atOpeningMs = findReplayStartMs(fromMs - run.originMs);
+    const focus = failure ? findEpisodeFocus(failure.episode, topic) : { topic, partition: null };
+    const opening = openBefore(focus, fromMs - run.originMs, 'the failure');
+    recording = { run, title, opening, failure };
+    atMs = opening.atMs;
     isReplayOpen = true;
   }
 
@@ -151,17 +152,9 @@
 </section>
 <!-- A new dialog is appended to the page, so that it covers the list of results. -->
 {#key recording}{#if recording}
-    {@const { run, title, topic, failure } = recording}
+    {@const { run, title, opening, failure } = recording}
     <Dialog bind:open={isReplayOpen} {title} width={1120}>
-      <Replay
-        bind:this={replay}
-        {run}
-        {atMs}
-        initialTopic={topic}
-        startMs={atOpeningMs}
-        autoplay
-        onseek={(toMs) => (atMs = toMs)}
-      >
+      <Replay bind:this={replay} {run} {atMs} {opening} autoplay onseek={(toMs) => (atMs = toMs)}>
         {#if failure?.episode.failures.some(isRepeatable)}<Button
             size="small"
             tip="Simulate this failure, and change its steps"

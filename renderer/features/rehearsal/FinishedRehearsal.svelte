@@ -10,6 +10,8 @@
   import { axisLengthMs } from '../drills/time-axis.ts';
   import Replay from '../stage/Replay.svelte';
   import OutcomeTable from './OutcomeTable.svelte';
+  import { findReplayOpening } from '../../../main/results/timeline/replay-opening.ts';
+  import { listReportedGaps } from '../../../main/results/timeline/client-gaps.ts';
 
   const { run }: { run: DrillRunRecord } = $props();
 
@@ -25,10 +27,10 @@
 <div class="run" data-testid="rehearsal">
   {#if run.verdict}<VerdictHead verdict={run.verdict} />{/if}
   {#if run.verdict?.rehearsal}<OutcomeTable result={run.verdict.rehearsal} />{/if}
-  <Replay {run} {atMs} {onseek} />
+  <Replay {run} opening={findReplayOpening(run)} {atMs} {onseek} />
   <RunCharts
     samples={run.samples}
-    gaps={run.verdict?.gaps ?? null}
+    gaps={listReportedGaps(run.verdict)}
     shows={(kind) => kind === 'writes' || kind === 'reads'}
     toMs={axisLengthMs(run.elapsedMs)}
     {atMs}

@@ -11,7 +11,7 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
   import type { DrillReplayData } from '../../../main/contract/drill-views.ts';
-  import { findDecisiveMoment } from '../../../main/results/timeline/decisive-moment.ts';
+  import type { ReplayOpening } from '../../../main/results/timeline/replay-opening.ts';
   import type { ClusterModel } from '../../state/cluster-model.ts';
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
@@ -24,10 +24,8 @@
   type Props = {
     run: DrillReplayData;
     atMs: number;
-    /** The topic to show until the user chooses one. Defaults to the one that suffered most. */
-    initialTopic?: string | undefined;
-    /** Where playback begins, unless the user has moved to another position. */
-    startMs?: number | undefined;
+    /** Its topic and partition are shown until the user chooses others. */
+    opening: ReplayOpening;
     autoplay?: boolean;
     /** Called when the user seeks, and a few times per second during playback. */
     onseek: (atMs: number) => void;
@@ -38,7 +36,7 @@
     /** Additional controls, shown at the end of the playback bar. */
     children?: Snippet;
   };
-  const { run, atMs, initialTopic, startMs, autoplay = false, onseek, fork, ontarget, children }: Props = $props();
+  const { run, atMs, opening, autoplay = false, onseek, fork, ontarget, children }: Props = $props();
 
   /** A recording of several minutes, such as that of a watch, can also be played faster than real time. */
   const speeds = $derived(
@@ -62,15 +60,12 @@
   const isShort = new MediaQuery('max-height: 760px');
 
   const lengthMs = $derived(fork?.lengthMs ?? run.elapsedMs);
-  const replay = $derived(new ReplayStageBuilder(run));
+  const replay = $derived(new ReplayStageBuilder(run, opening));
   let chosen = $state.raw<{ topic: string; partition: number | null }>({ topic: '', partition: null });
-  /** A branch has the same topics, so a remedy stays on the topic that it cures. */
-  const topicsKey = $derived(run.topics.join());
-  const firstTopic = $derived(initialTopic ?? (topicsKey && untrack(() => findDecisiveMoment(run).topic)));
   const topic = $derived(
-    [chosen.topic, firstTopic, ...run.topics].find((name) => run.topics.includes(name ?? '')) ?? '',
+    [chosen.topic, opening.topic, ...run.topics].find((name) => run.topics.includes(name ?? '')) ?? '',
   );
-  const stops = $derived(replay.stops(topic));
+  const stops = $derived(replay.stops(topic, chosen.partition));
   let speed = $state('0.25');
   /** The position during playback, or null while paused. */
   let playheadMs = $state<number | null>(null);
@@ -80,7 +75,11 @@
   let savedFrameMs = $state<number | null>(null);
   let container = $state<HTMLElement>();
   const nowMs = $derived(savedFrameMs ?? playheadMs ?? atMs);
-  const stage = $derived(replay.at(nowMs, topic, chosen.partition));
+  const isAtOpening = $derived(atMs === opening.atMs && !isPlaying && savedFrameMs === null);
+  const stage = $derived.by(() => {
+    const state = replay.at(nowMs, topic, chosen.partition);
+    return isAtOpening ? { ...state, caption: { text: opening.caption, tone: 'accent' as const } } : state;
+  });
 
   function seek(toMs: number): void {
     playheadMs = null;
@@ -96,10 +95,9 @@
   export function togglePlay(): void {
     if (playheadMs !== null) return seek(playheadMs);
     reportedMs = atMs;
-    playheadMs = atMs >= lengthMs || atMs === openedAtMs ? (startMs ?? (atMs >= lengthMs ? 0 : atMs)) : atMs;
+    playheadMs = atMs >= lengthMs ? opening.atMs : atMs;
   }
 
-  const openedAtMs = untrack(() => atMs);
   onMount(() => {
     if (autoplay && !prefersReducedMotion.current && document.documentElement.dataset['motion'] !== 'reduced')
       togglePlay();

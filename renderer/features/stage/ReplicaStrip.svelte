@@ -9,18 +9,19 @@
   type Props = {
     topic: string;
     isExternal: boolean;
+    isLossCounted: boolean;
     partition: StagePartition;
     replica: StageReplica;
     scale: StripScale;
     /** The card's additional height, which the log and the space around it share. */
     growth: number;
   };
-  const { topic, isExternal, partition, replica, scale, growth }: Props = $props();
+  const { topic, isExternal, isLossCounted, partition, replica, scale, growth }: Props = $props();
 
   const height = $derived(16 + Math.round(growth / 2));
   const count = $derived(scale.cellCount);
   const cells = $derived(mapOffsetsToStripCells(partition, replica, scale));
-  const note = $derived(replicaLogStatusLabel(partition, replica));
+  const note = $derived(replicaLogStatusLabel(partition, replica, isLossCounted));
   const showsTruncatedCells = $derived(cells.truncated.to > cells.truncated.from && replica.divergesAt === null);
 
   /** Returns one SVG path for all cells of a range, which keeps the number of elements small. */

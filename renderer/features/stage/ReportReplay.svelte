@@ -6,12 +6,13 @@
   import { untrack } from 'svelte';
   import type { DrillReplayData } from '../../../main/contract/drill-views.ts';
   import Replay from './Replay.svelte';
+  import type { ReplayOpening } from '../../../main/results/timeline/replay-opening.ts';
 
-  const { run, startMs, topic }: { run: DrillReplayData; startMs: number; topic: string } = $props();
-  let atMs = $state(untrack(() => startMs));
+  const { run, opening }: { run: DrillReplayData; opening: ReplayOpening } = $props();
+  let atMs = $state(untrack(() => opening.atMs));
 </script>
 
-<div><Replay {run} {atMs} initialTopic={topic} onseek={(toMs) => (atMs = toMs)} /></div>
+<div><Replay {run} {atMs} {opening} onseek={(toMs) => (atMs = toMs)} /></div>
 
 <style>
   div {

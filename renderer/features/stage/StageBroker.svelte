@@ -8,7 +8,7 @@
   import { formatCount } from '../../text/format.ts';
   import ReplicaStrip from './ReplicaStrip.svelte';
   import type { Box } from './stage-layout.ts';
-  import { isDown, isServing, type StageBrokerState, type StageState } from './stage-state.ts';
+  import { isDown, isServing, showsLossCount, type StageBrokerState, type StageState } from './stage-state.ts';
   import { brokerLabels, describeLoad, fitLabels, formatLoad, formatSessionTimeLeft } from './stage-text.ts';
   import type { StripScale } from './strip-cells.ts';
 
@@ -96,6 +96,7 @@
     <div aria-hidden="true">
       <ReplicaStrip
         isExternal={stage.isExternal}
+        isLossCounted={showsLossCount(stage)}
         topic={stage.topic}
         partition={stage.focus}
         {replica}

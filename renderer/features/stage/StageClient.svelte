@@ -4,10 +4,11 @@
   import { formatInterval, isUnknown } from '../../../main/core/interval.ts';
   import { formatCompactNumber, formatCount, formatDuration, formatRate, plural } from '../../text/format.ts';
   import { formatProducerErrors } from '../../text/producer-errors.ts';
-  import { type Box, clientHeights } from './stage-layout.ts';
+  import { type Box, clientHeights, extraHeightOf } from './stage-layout.ts';
   import type { StageConsumerGroup, StageProducer } from './stage-state.ts';
   import { formatPartitions } from './stage-text.ts';
   import CutText from '../../ui/CutText.svelte';
+  import { listCardWarnings } from './stage-harms.ts';
 
   type Props = { client: StageProducer | StageConsumerGroup; box: Box; focus: number | null; isMisdirected: boolean };
   const { client, box, focus, isMisdirected }: Props = $props();
@@ -17,11 +18,14 @@
   const producer = $derived('backlog' in client ? client : null);
   const queued = $derived('backlog' in client ? client.backlog : client.lag);
   const isStalled = $derived((producer?.stalledMs ?? 0) > 0);
+  const warnings = $derived(listCardWarnings(client));
   const lost = $derived(producer?.lost ?? null);
   const isEstimated = $derived('isEstimated' in client && client.isEstimated && (client.perSecond ?? 0) > 0);
   const observed = $derived(producer?.observed);
   const members = $derived('members' in client ? client.members : []);
-  const rowCount = $derived(Math.max(0, Math.floor((box.height - clientHeights.group) / clientHeights.member)));
+  const rowCount = $derived(
+    Math.max(0, Math.floor((box.height - clientHeights.group - extraHeightOf(client)) / clientHeights.member)),
+  );
   const shownMembers = $derived(members.slice(0, members.length > rowCount ? Math.max(0, rowCount - 1) : rowCount));
   const rowHeight = 16;
   /** The room for rows below the name and the rate. */
@@ -31,14 +35,14 @@
     const hasLoss = lost !== null && lost.most !== 0;
     const wanted = {
       loss: hasLoss,
-      harm: client.harm !== undefined,
+      ...Object.fromEntries(warnings.map((warning) => [warning, true])),
       misdirected: isMisdirected,
       blocked: Boolean(observed) && isStalled && client.perSecond !== 0,
       queue: queued !== null || producer === null,
       errors: (observed?.failedRequests ?? 0) > 0,
-      detail: !client.harm || members.length === 0,
+      detail: warnings.length === 0 || members.length === 0,
       wasBlocked: !isStalled && (observed?.lastBlockedMs ?? null) !== null,
-      noLoss: lost !== null && !hasLoss && !client.harm,
+      noLoss: lost !== null && !hasLoss && warnings.length === 0,
     };
     return new Set(
       Object.entries(wanted)
@@ -46,12 +50,11 @@
         .slice(0, noteCount),
     );
   });
-  const formatBlocked = (ms: number): string => (ms < 1000 ? `${(ms / 1000).toFixed(1)} s` : formatDuration(ms));
 </script>
 
 <div
   class="client"
-  class:stalled={isStalled}
+  class:stalled={isStalled || warnings.length > 0}
   class:misdirected={isMisdirected}
   class:loser={lost !== null && lost.most !== 0}
   aria-hidden="true"
@@ -64,7 +67,7 @@
   {#if shown.has('detail')}<div class="detail truncate">{client.detail}</div>{/if}
   <div class="rate">
     {#if producer && isStalled && client.perSecond === 0}
-      <small>blocked</small> {formatBlocked(producer.stalledMs)}
+      <small>{producer.isSlow ? 'slow' : 'paused'}</small> {formatDuration(producer.stalledMs)}
     {:else}
       {isEstimated ? '≈ ' : ''}{formatRate(client.perSecond)} <small>records/s</small>
     {/if}
@@ -84,16 +87,21 @@
       {formatProducerErrors(observed.failedRequests, observed.rejectedRecords)}
     </div>
   {/if}
-  {#if shown.has('harm')}<div class="warning truncate">{client.harm?.label}</div>{/if}
+  {#each warnings.filter((each) => shown.has(each)) as warning (warning)}<div
+      class="warning truncate"
+      data-tip={warning}
+    >
+      {warning}
+    </div>{/each}
   {#if shown.has('misdirected')}<div class="warning">to the old leader</div>{/if}
   {#if producer && shown.has('blocked')}
-    <div class="problem truncate" data-tip="Writes to some partitions have been blocked for this long">
-      blocked {formatBlocked(producer.stalledMs)}
+    <div class="problem truncate" data-tip="Writes to some partitions have been paused for this long">
+      paused {formatDuration(producer.stalledMs)}
     </div>
   {/if}
   {#if observed && shown.has('wasBlocked')}
     <div class="problem truncate">
-      paused {nameLastBlockBound(observed)}{formatBlocked(observed.lastBlockedMs ?? 0)}
+      paused {nameLastBlockBound(observed)}{formatDuration(observed.lastBlockedMs ?? 0)}
     </div>
   {/if}
   {#if members.length > 0 && rowCount > 0}

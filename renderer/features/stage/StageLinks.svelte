@@ -137,6 +137,7 @@
     opacity: 0.25;
   }
   g.blocked.produce,
+  g.stalled,
   g.slow {
     --flow: var(--degraded);
   }
@@ -145,10 +146,10 @@
   .dots .misdirected {
     --flow: var(--lost);
   }
-  :is(.blocked, .cut) .wire {
+  :is(.blocked, .stalled, .cut) .wire {
     stroke-dasharray: 4 4;
   }
-  :is(.blocked.produce, .cut, .slow, .misdirected) .wire,
+  :is(.blocked.produce, .stalled, .cut, .slow, .misdirected) .wire,
   .wires g.hovered .wire {
     stroke-width: 2;
     opacity: 1;
@@ -195,6 +196,7 @@
     opacity: 0;
   }
   .tag.blocked,
+  .tag.stalled,
   .tag.slow {
     color: var(--degraded-text);
     background: var(--degraded-soft);

@@ -14,6 +14,7 @@ import {
   type StageProducer,
   type StageState,
 } from './stage-state.ts';
+import { findClusterEpisodes } from './cluster-episodes.ts';
 
 export function buildStageState(input: StageInput): StageState {
   const { cluster, topic, nowMs, chosenPartition, groups } = input;
@@ -26,9 +27,11 @@ export function buildStageState(input: StageInput): StageState {
   const facts = deriveClusterStateFromEvents(input);
   const partitions = (cluster.partitions.get(topic) ?? []).map((view) => buildStagePartition(view, facts, nowMs));
   const chosen = partitions.find(({ partition }) => partition === chosenPartition);
-  const focus = chosen ?? findMostAffectedPartition(partitions, facts);
+  const subject = partitions.find(({ partition }) => partition === input.subjectPartition);
+  const episode = findClusterEpisodes(input).at(-1);
+  const focus = chosen ?? subject ?? findMostAffectedPartition(partitions, facts);
   const links = focus === null ? [] : buildStageLinks(input, facts, partitions, focus);
-  const nodes = buildStageBrokers(input, facts, partitions, links);
+  const nodes = buildStageBrokers(input, facts, partitions, links, episode?.failures ?? []);
   const scene = {
     topic,
     partitionCount: partitions.length,
@@ -50,7 +53,9 @@ export function buildStageState(input: StageInput): StageState {
     kind: StageLink['kind'],
   ): Client => {
     const state = links.find((link) => link.kind === kind && link.peer === client.name)?.state;
-    const isDead = hasOneLeader && (state === 'blocked' || state === 'cut');
+    // A pause on the displayed partition says nothing about the client's other partitions.
+    const isPartial = partitions.length > 1 && state === 'blocked' && focus?.health !== 'offline';
+    const isDead = hasOneLeader && !isPartial && (state === 'blocked' || state === 'cut');
     return isDead && client.perSecond !== null ? { ...client, perSecond: 0 } : client;
   };
   return {
@@ -58,6 +63,6 @@ export function buildStageState(input: StageInput): StageState {
     producers: producers.map((producer) => withRate(producer, 'produce')),
     groups: groups.map((group) => withRate(group, 'fetch')),
     links,
-    caption: buildStageCaption(input, scene),
+    caption: buildStageCaption(input, { ...scene, episode }),
   };
 }

@@ -17,19 +17,20 @@ import {
 } from '../../../main/results/episodes/episode-words.ts';
 import { findLongestPauseMs } from '../../../main/results/episodes/episodes.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../text/format.ts';
-import { findClusterEpisodes } from './cluster-episodes.ts';
 import { deriveClusterStateFromEvents, sourceBrokerOf } from './state-from-events.ts';
 import { groupNotableEvents, type StageMoment } from './moments.ts';
 import { activeController } from './stage-brokers.ts';
 import {
   isDown,
   isServing,
+  showsLossCount,
   type StageCaption,
   type StageInput,
   type StageState,
   type StageStatusColor,
 } from './stage-state.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
+import { findStalledFollower } from './stage-faults.ts';
 
 /**
  * How long the cluster diagram's caption describes an event, such as a failover. After that, the caption describes the
@@ -45,26 +46,28 @@ type Picture = Omit<StageState, 'caption' | 'links'>;
 /** `episode` is the latest episode, which may be over. */
 type Scene = Picture & { readonly episode: Episode | undefined };
 
-export function buildStageCaption(input: StageInput, picture: Picture): StageCaption {
-  const { tone, text } = input.ending ?? chooseCaption(input, picture);
-  return { tone, text: nameControllers(text, controllerIdsOf(picture)) };
+export function buildStageCaption(input: StageInput, scene: Scene): StageCaption {
+  const { tone, text } = input.ending ?? chooseCaption(input, scene);
+  return { tone, text: nameControllers(text, controllerIdsOf(scene)) };
 }
 
-function chooseCaption(input: StageInput, picture: Picture): StageCaption {
-  const scene = { ...picture, episode: findClusterEpisodes(input).at(-1) };
+function chooseCaption(input: StageInput, scene: Scene): StageCaption {
+  const shownPartition = input.chosenPartition ?? input.subjectPartition ?? null;
   const groupIds = input.groups.map(({ groupId }) => groupId);
   const blocked = describeBlocked(scene);
   // Suppress the "Writes resumed" caption while any producer is still blocked, or if the built-in load generator writes
   // to another topic.
   const hasWorkload = input.cluster.facts.workload.topic === input.topic && blocked === '';
-  const moment = groupNotableEvents({ ...input, groupIds, hasWorkload }, input.nowMs - momentShownMs, input.nowMs).at(
-    -1,
-  );
+  const moment = groupNotableEvents(
+    { ...input, shownPartition, groupIds, hasWorkload },
+    input.nowMs - momentShownMs,
+    input.nowMs,
+  ).at(-1);
   const state = describeState(scene);
   const latest = (moment && describeMoment(moment, input, scene)) ?? state;
   const sinceMs = moment?.atMs ?? input.nowMs - momentShownMs;
   for (const { harm } of latest.tone === 'lost' ? [] : [...scene.producers, ...scene.groups])
-    if (harm && 'text' in harm && harm.atMs > sinceMs) return caption('degraded', harm.text);
+    if (harm && harm.atMs > sinceMs) return caption('degraded', harm.text);
   // Good news never hides a problem that remains. Blocked writes are the most urgent one.
   if (latest.tone !== 'ok' || state.tone === 'ok' || state.tone === 'plain') return latest;
   // A producer that writes to one partition again can still be blocked on another, and only that is worth stating.
@@ -79,9 +82,12 @@ const caption = (tone: StageStatusColor, ...sentences: readonly string[]): Stage
 
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-function partitionsText(topic: string, partitions: readonly { readonly partition: number }[]): string {
+/** Names one partition or counts several. They are "other" partitions if the displayed one is not among them. */
+function partitionsText({ topic, focus }: Scene, partitions: readonly { readonly partition: number }[]): string {
   const numbers = [...new Set(partitions.map(({ partition }) => partition))];
-  return numbers.length === 1 ? `${topic}-${numbers.join('')}` : `${plural(numbers.length, 'partition')} of ${topic}`;
+  if (numbers.length === 1) return `${topic}-${numbers.join('')}`;
+  const isShown = focus === null || numbers.includes(focus.partition);
+  return `${plural(numbers.length, isShown ? 'partition' : 'other partition')} of ${topic}`;
 }
 
 function entriesOf<Kind extends JournalEntry['kind']>(events: readonly JournalEvent[], kind: Kind) {
@@ -106,8 +112,8 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
       brokerId ?? scene.partitions.find((each) => `${scene.topic}-${each.partition}` === partition)?.leader ?? -1;
     if (leader < 0) return null;
     return kind === 'leader'
-      ? caption('accent', `Producer ${client} found the new leader, broker ${leader}.`)
-      : caption('ok', `Producer ${client} is writing again, to broker ${leader}.`);
+      ? caption('accent', `Producer ${client} found the new leader of ${partition}, broker ${leader}.`)
+      : caption('ok', `Producer ${client} is writing again, to ${partition} on broker ${leader}.`);
   }
   const { events } = moment;
   const event = events.at(-1);
@@ -125,7 +131,7 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
     );
     if (entry.kind === 'broker.unfenced' && brokerIds.length === 0)
       return caption('ok', `Broker ${entry.brokerId} is sending heartbeats again, so the controller unfenced it.`);
-    return caption('ok', `${brokerNames} caught up and joined the ISR of ${partitionsText(scene.topic, expanded)}.`);
+    return caption('ok', `${brokerNames} caught up and joined the ISR of ${partitionsText(scene, expanded)}.`);
   }
   const split = describeSplit(
     events.flatMap((each) => (each.entry.kind === entry.kind && 'fault' in each.entry ? each.entry.fault : [])),
@@ -137,6 +143,14 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
   }
   if (entry.kind === 'fault.added') {
     const { fault } = entry;
+    const stalledIds = entriesOf(events, 'fault.added')
+      .filter((each) => each.fault.brokerId === fault.brokerId)
+      .flatMap((each) => findStalledFollower(each.fault) ?? []);
+    if (stalledIds.length > 0)
+      return caption(
+        'degraded',
+        `Replication from broker ${fault.brokerId} to ${formatBrokers(stalledIds)} is stalled.`,
+      );
     const cut = describeCut(fault);
     if (!stopsTraffic(fault) || listNodes(scene).find(({ id }) => id === fault.brokerId)?.isIsolated !== true)
       return caption('degraded', cut === null ? `Fault: ${describeFault(fault)}.` : `The network is cut ${cut}.`);
@@ -185,7 +199,7 @@ const listBlocked = ({ producers }: Scene): readonly string[] =>
 
 function describeBlocked(scene: Scene): string {
   const blocked = listBlocked(scene);
-  return blocked.length === 0 ? '' : `Writes from ${formatList(blocked)} are blocked.`;
+  return blocked.length === 0 ? '' : `Writes from ${formatList(blocked)} are paused.`;
 }
 
 function describeDown(scene: Scene): string {
@@ -290,7 +304,7 @@ function describeLeaderWait(scene: Scene): string {
   const outages = (episode?.outages ?? []).filter(({ toMs }) => toMs === null);
   const offline = new Set(outages.map(({ partition }) => partition));
   const stuck = partitions.filter(({ partition, leader }) => leader >= 0 && offline.has(`${topic}-${partition}`));
-  const blocked = stuck.length === 0 ? '' : `Writes to ${partitionsText(topic, stuck)} are waiting`;
+  const blocked = stuck.length === 0 ? '' : `Writes to ${partitionsText(scene, stuck)} are waiting`;
   if (isExternal) return blocked === '' ? '' : `${blocked} for a new leader.`;
   if (episode?.quorumLosses?.some(({ toMs }) => toMs === null) === true) {
     return blocked === '' ? quorumLostText : `${blocked}. ${quorumLostText}`;
@@ -310,7 +324,7 @@ function describeLeaderWait(scene: Scene): string {
 }
 
 function describeFailover(events: readonly JournalEvent[], all: readonly JournalEvent[], scene: Scene): StageCaption {
-  const { topic, producers, partitions } = scene;
+  const { topic, producers, partitions, focus } = scene;
   const fenced = entriesOf(events, 'broker.fenced');
   const elections = entriesOf(events, 'partition.leaderElected').filter((each) => !keepsLeader(each));
   const shrunk = entriesOf(events, 'partition.isrShrunk');
@@ -327,7 +341,7 @@ function describeFailover(events: readonly JournalEvent[], all: readonly Journal
     : '';
   const offline = partitions.filter(({ leader }) => leader < 0);
   if (offline.length > 0 && elections.some(({ leader }) => leader < 0))
-    return caption('lost', cause, `No in-sync replica is left to lead ${partitionsText(topic, offline)}.`);
+    return caption('lost', cause, `No in-sync replica is left to lead ${partitionsText(scene, offline)}.`);
   const election = elections.find(({ leader }) => leader >= 0);
   if (election !== undefined) {
     const takeovers = entriesOf(all, 'partition.leaderElected').filter(
@@ -338,34 +352,45 @@ function describeFailover(events: readonly JournalEvent[], all: readonly Journal
     );
     const leaders = formatBrokers(takeovers.map(({ leader }) => leader));
     const epoch = takeovers.length === 1 ? ` in epoch ${election.leaderEpoch}` : '';
-    const change = `${capitalize(leaders)} took over ${partitionsText(topic, takeovers)}${epoch}.`;
+    const takeover = `${capitalize(leaders)} took over ${partitionsText(scene, takeovers)}${epoch}.`;
+    const shown = takeovers.find(({ partition, leader }) => partition === focus?.partition && leader === focus.leader);
+    const isAmbiguous = shown !== undefined && takeovers.some(({ leader }) => leader !== shown.leader);
+    const change = isAmbiguous ? `${takeover} Broker ${shown.leader} leads ${topic}-${shown.partition}.` : takeover;
     const lost = countLost(producers);
     const unclean = lost !== 0 && elections.some((each) => each.unclean) ? 'The election was unclean.' : '';
-    if (lost) return caption('lost', cause, change, `It lacks ${plural(lost, 'acknowledged record')}.`, unclean);
+    if (lost) {
+      const loss = partitions.length === 1 ? `It lacks ${plural(lost, 'acknowledged record')}.` : describeLoss(lost);
+      return caption('lost', cause, change, loss, unclean);
+    }
     if (unclean !== '') return caption('degraded', cause, change, unclean);
     return caption('accent', cause, change);
   }
   const kept = entriesOf(events, 'partition.leaderElected').filter(keepsLeader);
   if (kept.length > 0 && first === undefined)
-    return caption('accent', `The replicas of ${partitionsText(topic, kept)} changed, without a new leader.`);
+    return caption('accent', `The replicas of ${partitionsText(scene, kept)} changed, without a new leader.`);
   if (shrunk.length === 0) return caption('degraded', cause);
   const ids = shrunk.flatMap(({ changed }) => changed);
   const left = entriesOf(all, 'partition.isrShrunk').filter(({ changed }) => changed.some((id) => ids.includes(id)));
   return caption(
     'degraded',
     cause,
-    `${capitalize(formatBrokers(ids))} left the ISR of ${partitionsText(topic, left)}.`,
+    `${capitalize(formatBrokers(ids))} left the ISR of ${partitionsText(scene, left)}.`,
   );
 }
 
-function describeTruncation(events: readonly JournalEvent[], { producers }: Scene): StageCaption {
-  const records = entriesOf(events, 'replica.truncated').reduce((sum, { from, to }) => sum + from - to, 0);
+/** The producers count their losses over all partitions. */
+const describeLoss = (lost: number): string => `The topic has lost ${plural(lost, 'acknowledged record')}.`;
+
+function describeTruncation(events: readonly JournalEvent[], scene: Scene): StageCaption {
+  const truncations = entriesOf(events, 'replica.truncated');
+  const count = truncations.reduce((sum, { from, to }) => sum + from - to, 0);
+  const records = showsLossCount(scene) ? 'the records' : plural(count, 'record');
   const brokerNames = capitalize(formatBrokers(events.map(sourceBrokerOf)));
-  const sentence = `${brokerNames} truncated ${plural(records, 'record')} that the new leader does not have.`;
-  const lost = countLost(producers);
+  const sentence = `${brokerNames} truncated ${records} of ${partitionsText(scene, truncations)} that the new leader does not have.`;
+  const lost = countLost(scene.producers);
   if (lost === null) return caption('degraded', sentence, 'Any that had been acknowledged are lost.');
   if (lost === 0) return caption('degraded', sentence, 'None had been acknowledged, so nothing is lost.');
-  return caption('lost', sentence, `Only acknowledged records count as lost: ${formatCount(lost)} in total.`);
+  return caption('lost', sentence, describeLoss(lost));
 }
 
 /** Returns the known losses. A producer that was not counted rules out a result of 0, but hides no other's loss. */
@@ -384,13 +409,20 @@ function describeState(scene: Scene): StageCaption {
     return caption('plain', topic === '' ? 'There is no topic yet.' : `${topic} does not exist yet.`);
   const offline = partitions.filter(({ leader }) => leader < 0);
   if (offline.length > 0)
-    return caption('lost', `No replica leads ${partitionsText(topic, offline)}, so reads and writes fail.`);
+    return caption('lost', `No replica leads ${partitionsText(scene, offline)}, so reads and writes fail.`);
   const wait = describeWait(scene);
   if (wait !== '') return caption('lost', describeDown(scene), wait);
   const blocked = describeBlocked(scene);
   if (blocked !== '') return caption('degraded', blocked);
   const behind = brokers.filter(({ outOfSync }) => outOfSync > 0).map(({ id }) => id);
-  if (behind.length > 0) return caption('degraded', `Replicas on ${formatBrokers(behind)} are out of sync.`);
+  const incomplete = partitions.filter(({ replicas }) =>
+    replicas.some(({ role }) => role !== 'leader' && role !== 'in-sync'),
+  );
+  if (behind.length > 0)
+    return caption(
+      'degraded',
+      `Replicas of ${partitionsText(scene, incomplete)} on ${formatBrokers(behind)} are out of sync.`,
+    );
   const failures = (scene.episode?.failures ?? []).filter(({ repairedAtMs }) => repairedAtMs === null);
   if (failures.length > 0) return caption('degraded', ...describeFailures(failures));
   const followers = first.replicas.length - 1;
@@ -403,7 +435,7 @@ function describeState(scene: Scene): StageCaption {
       : 'A record is committed once every in-sync follower has copied it.';
   return caption(
     'ok',
-    `${leadersText} ${leaders.length === 1 ? 'leads' : 'lead'} ${partitionsText(topic, partitions)}.`,
+    `${leadersText} ${leaders.length === 1 ? 'leads' : 'lead'} ${partitionsText(scene, partitions)}.`,
     copies,
   );
 }

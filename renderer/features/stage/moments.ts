@@ -46,6 +46,8 @@ const momentKinds: Partial<Record<JournalKind, EventMomentKind | 'step'>> = {
 };
 
 type MomentsInput = Pick<StageInput, 'events' | 'marks' | 'topic'> & {
+  /** If the stage stays on one partition, the producers' recovery on the others is left out. */
+  readonly shownPartition: number | null;
   readonly groupIds: readonly string[];
   /** Whether to include the built-in load generator's `client.recovered` events. */
   readonly hasWorkload?: boolean;
@@ -56,7 +58,7 @@ type MomentsInput = Pick<StageInput, 'events' | 'marks' | 'topic'> & {
  * one group, which has the time of its last event.
  */
 export function groupNotableEvents(input: MomentsInput, fromMs: number, toMs: number): StageMoment[] {
-  const { events, marks, topic, groupIds, hasWorkload = false } = input;
+  const { events, marks, topic, shownPartition, groupIds, hasWorkload = false } = input;
   const moments: StageMoment[] = [];
   /**
    * The brokers that have been fenced so far. Unfencing is reported only for these, because every broker is also
@@ -94,6 +96,7 @@ export function groupNotableEvents(input: MomentsInput, fromMs: number, toMs: nu
   for (const mark of marks) {
     const { kind, monotonicMs: atMs, partition } = mark;
     const isAboutTopic = partition?.slice(0, partition.lastIndexOf('-')) === topic;
+    if (shownPartition !== null && partition !== `${topic}-${shownPartition}`) continue;
     if ((kind === 'leader' || kind === 'recovered') && isAboutTopic && atMs >= fromMs && atMs <= toMs)
       moments.push({ kind: 'mark', atMs, mark });
   }

@@ -2,13 +2,15 @@
 
 import type { DrillReplayData, ProducerVerdict } from '../../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../../main/contract/views.ts';
-import { findLossMs } from '../../../main/results/timeline/decisive-moment.ts';
+import { findLossMs } from '../../../main/results/timeline/loss-time.ts';
 import { applyDelta, buildClusterModel, type ClusterModel } from '../../state/cluster-model.ts';
 import { buildStageState } from './build-stage.ts';
 import { groupNotableEvents } from './moments.ts';
 import { findDrillClients, addMonotonicTimesToClientEvents } from './stage-clients.ts';
 import type { StageClientEvent, StageState } from './stage-state.ts';
 import { describeEnding } from '../../../main/results/timeline/replayed-harms.ts';
+import type { ReplayFocus } from '../../../main/results/timeline/replay-opening.ts';
+import { ReplayedHarms } from './stage-harms.ts';
 
 export class ReplayStageBuilder {
   readonly #run: DrillReplayData;
@@ -19,8 +21,13 @@ export class ReplayStageBuilder {
   readonly #marks: readonly StageClientEvent[];
   /** The time at which acknowledged records were lost, for each producer that lost any. */
   readonly #lostAtMs = new Map<string, number>();
+  readonly #harms: ReplayedHarms;
+  readonly #focus: ReplayFocus | null;
 
-  constructor(run: DrillReplayData) {
+  /** Without a `focus`, each frame shows the partition that is most affected at that time. */
+  constructor(run: DrillReplayData, focus: ReplayFocus | null = null) {
+    this.#focus = focus;
+    this.#harms = new ReplayedHarms(run);
     this.#run = run;
     // The drill stops its own consumers at the end, which is no event of the story.
     const hasMembers = ({ groups }: DrillReplayData['samples'][number]) =>
@@ -78,37 +85,44 @@ export class ReplayStageBuilder {
       };
     };
     const isOver = atMs >= Math.floor(elapsedMs) && verdict !== null;
+    const clients = findDrillClients({ cluster, topic, samples, marks, atMs, verdictOf });
     return buildStageState({
-      ...findDrillClients({
-        cluster,
-        topic,
-        samples,
-        marks,
-        atMs,
-        verdictOf,
-        measures: isOver ? verdict.measures : undefined,
-      }),
+      ...clients,
+      producers: clients.producers.map((producer) => this.#harms.markProducer(producer, atMs)),
+      groups: clients.groups.map((group) => this.#harms.markGroup(group, atMs)),
       cluster,
       earlier: (ageMs) => this.clusterAt(cluster.facts.monotonicMs - ageMs),
       events: this.#events,
       nowMs: atMs,
       topic,
       chosenPartition,
+      subjectPartition: this.#subjectPartitionOf(topic),
       marks: this.#marks,
       ending: isOver ? describeEnding(this.#run) : undefined,
     });
   }
 
   /** Returns the times at which "Next event" and "Previous event" stop, in ascending order. */
-  stops(topic: string): readonly number[] {
+  stops(topic: string, chosenPartition: number | null = null): readonly number[] {
     const groupIds = this.clusterAt(Infinity).groups.map(({ groupId }) => groupId);
     const { workload } = this.#run.snapshot;
     const moments = groupNotableEvents(
-      { events: this.#events, marks: this.#marks, topic, groupIds, hasWorkload: workload.topic === topic },
+      {
+        events: this.#events,
+        marks: this.#marks,
+        topic,
+        shownPartition: chosenPartition ?? this.#subjectPartitionOf(topic),
+        groupIds,
+        hasWorkload: workload.topic === topic,
+      },
       0,
       this.#run.elapsedMs,
     );
     return [...new Set(moments.map(({ atMs }) => atMs))];
+  }
+
+  #subjectPartitionOf(topic: string): number | null {
+    return this.#focus?.topic === topic ? this.#focus.partition : null;
   }
 
   clusterAt(atMs: number): ClusterModel {
@@ -152,6 +166,3 @@ function toRunTime(
         : new Map([...cluster.partitions].filter(([topic]) => !isLeftover(topic))),
   };
 }
-
-/** Returns the position shortly before a failure, from which a replay shows the healthy cluster first. */
-export const findReplayStartMs = (failureMs: number): number => Math.max(0, Math.round(failureMs) - 300);

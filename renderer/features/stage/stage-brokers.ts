@@ -3,10 +3,8 @@
 
 import { listClusterNodes } from '../../state/cluster-model.ts';
 import { controllerIdsOf, nameControllers } from '../../../main/core/nodes.ts';
-import { faultKindDefinition } from '../../../main/core/fault-kinds.ts';
-import type { Fault } from '../../../main/core/faults.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
-import { affectsLink, computeLinkCondition, isNetworkFault, stopsTraffic } from '../../../main/core/link-conditions.ts';
+import { affectsLink, computeLinkCondition, stopsTraffic } from '../../../main/core/link-conditions.ts';
 import { formatList } from '../../text/format.ts';
 import type { ControllerElection, ClusterStateFromEvents } from './state-from-events.ts';
 import { faultOn } from './stage-links.ts';
@@ -19,6 +17,8 @@ import {
   type StagePartition,
   type StageStatusLabel,
 } from './stage-state.ts';
+import { failureLabels, labelFault } from './stage-faults.ts';
+import type { EpisodeFailure } from '../../../main/contract/episode-views.ts';
 
 /**
  * How long the diagram shows the votes of a controller election. The election itself takes only milliseconds, too short
@@ -45,6 +45,7 @@ export function buildStageBrokers(
   facts: ClusterStateFromEvents,
   partitions: readonly StagePartition[],
   links: readonly StageLink[],
+  failures: readonly EpisodeFailure[],
 ): readonly StageBrokerState[] {
   const brokers = listClusterNodes(input.cluster);
   const name = (text: string): string => nameControllers(text, controllerIdsOf(input.cluster.facts));
@@ -83,13 +84,7 @@ export function buildStageBrokers(
       session: isDedicatedController ? null : estimateSession(id, input, facts),
       vote: describeVote(id, facts, input.nowMs, name),
       faults: [
-        ...[
-          ...new Set(
-            facts.faults.flatMap(({ fault }) =>
-              fault.brokerId === id && !isNetworkFault(fault) ? faultLabel(fault) : [],
-            ),
-          ),
-        ].map((text): StageStatusLabel => ({ text, tone: 'degraded' })),
+        ...labelProblems(id, failures, facts),
         ...labelUndrawnLinkFaults(id, isIsolated(id) ? [] : connected, links, input, facts).map((label) => ({
           ...label,
           text: name(label.text),
@@ -167,7 +162,16 @@ function describeVote(
   return voters.length > 1 ? `Elected by ${formatList(voters)}` : 'Elected';
 }
 
-/** Returns a short label for a fault. The full description of an `error` fault is too long for a broker's card. */
-function faultLabel(fault: Fault): string {
-  return fault.kind === 'error' ? `fails ${fault.api}` : faultKindDefinition(fault.kind).state(fault);
+/** Returns the labels of a broker's failures and faults, other than its process state and its network faults. */
+function labelProblems(
+  id: number,
+  failures: readonly EpisodeFailure[],
+  { faults }: ClusterStateFromEvents,
+): StageStatusLabel[] {
+  const lasting = failures.filter(({ brokerId, repairedAtMs }) => brokerId === id && repairedAtMs === null);
+  const texts = [
+    ...lasting.flatMap(({ kind }) => failureLabels[kind] ?? []),
+    ...faults.flatMap(({ fault }) => (fault.brokerId === id ? (labelFault(fault) ?? []) : [])),
+  ];
+  return [...new Set(texts)].map((text) => ({ text, tone: 'degraded' }));
 }

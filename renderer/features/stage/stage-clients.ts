@@ -1,19 +1,14 @@
 // Finds a topic's producers and consumer groups for the cluster diagram. They come either from the cluster's reported
 // state or from a drill's client metrics. A drill is a scripted failure scenario.
 
-import type {
-  ClientTimelineEvent,
-  DrillSample,
-  DrillVerdict,
-  ProducerVerdict,
-} from '../../../main/contract/drill-views.ts';
+import type { ClientTimelineEvent, DrillSample, ProducerVerdict } from '../../../main/contract/drill-views.ts';
 import type { GroupView, ProducerView } from '../../../main/contract/views.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
 import { exactly, sumIntervals } from '../../../main/core/interval.ts';
 import { pauseMsMin } from '../../../main/core/pauses.ts';
 import { type BandwidthUsageByBroker, computeLinkLoads } from '../../../main/results/timeline/link-load.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { formatCount, plural } from '../../text/format.ts';
+import { plural } from '../../text/format.ts';
 import { compareNames } from '../../text/name-order.ts';
 import {
   isServing,
@@ -24,11 +19,15 @@ import {
   type StageProducer,
 } from './stage-state.ts';
 import { findHarmSoFar } from '../../../main/results/timeline/replayed-harms.ts';
+import { findProducerTargets } from './producer-targets.ts';
 
 type Clients = Pick<StageInput, 'producers' | 'groups' | 'bandwidthShares'>;
 
 /** A drill's rates are averaged over this many samples. */
 const averagedSamples = 4;
+/** Up to this rate, a sample holds so few records that the rate is averaged over a second instead. */
+const slowPerSecondMax = 30;
+const samplesPerSecond = 10;
 /**
  * The time window for deriving a group's consumption rate from its committed offsets. It must be longer than the
  * default commit interval of 5 s.
@@ -52,8 +51,6 @@ export type FindDrillClientsOptions = {
   readonly samples: readonly DrillSample[];
   readonly marks: readonly Pick<ClientTimelineEvent, 'client' | 'kind' | 'atMs'>[];
   readonly atMs: number;
-  /** The verdict's measures, at the end of a replay. */
-  readonly measures?: DrillVerdict['measures'] | undefined;
   /**
    * Returns a producer's acks setting and its number of lost records. Set only when replaying a finished drill (a
    * scripted failure scenario).
@@ -68,26 +65,28 @@ export function findDrillClients({
   marks,
   atMs,
   verdictOf,
-  measures,
 }: FindDrillClientsOptions): Clients {
   const end = samples.findLastIndex((sample) => sample.atMs <= atMs) + 1;
-  const recent = samples.slice(Math.max(0, end - averagedSamples), end);
+  const recent = samples.slice(Math.max(0, end - samplesPerSecond), end);
+  const upcoming = samples.slice(Math.max(0, end - 1), end + samplesPerSecond);
   const latest = recent.at(-1);
   const sampledMs = latest?.atMs ?? atMs;
   /**
-   * Averages the recent rates, but returns 0 if the last two samples are both 0, so that a stall is visible
-   * immediately.
+   * Averages the recent rates, but returns 0 if the last two samples of a fast client are both 0, so that a pause is
+   * visible immediately.
    */
   const average = (rateOf: (sample: DrillSample) => number | undefined): number => {
     const rates = recent.flatMap((sample) => rateOf(sample) ?? []);
-    return rates.slice(-2).every((rate) => rate === 0) ? 0 : rates.reduce((sum, rate) => sum + rate, 0) / rates.length;
+    const isSlow = rates.every((rate) => rate <= slowPerSecondMax);
+    if (!isSlow && rates.slice(-2).every((rate) => rate === 0)) return 0;
+    const averaged = isSlow ? rates : rates.slice(-averagedSamples);
+    return averaged.reduce((sum, rate) => sum + rate, 0) / averaged.length;
   };
   const producers = Object.entries(latest?.producers ?? {})
     .filter(([, sample]) => (sample.topic ?? topic) === topic)
     .map(([name, sample]): StageProducer => {
       const verdict = verdictOf?.(name);
       const lost = verdict?.lost ?? null;
-      const deleted = measures?.[`deleted.${name}`];
       const acks = sample.acks ?? verdict?.acks;
       const wasStalled = sample.unansweredMs >= pauseMsMin;
       // Whether the producer has recovered since the last sample. If so, its stall is over, but its new rate is not
@@ -97,27 +96,27 @@ export function findDrillClients({
       );
       const isStalled = wasStalled && !hasResumed;
       const stalledRate = hasResumed ? null : 0;
+      // A producer that is paused on one partition may still write to others, with empty samples in between.
+      const sincePause = recent.filter((each) => each.atMs >= sampledMs - sample.unansweredMs + pauseMsMin);
+      const isSilent = sincePause.every((each) => each.producers[name]?.acknowledgedPerSecond === 0);
       return {
         name,
         detail: acks === undefined ? '' : `acks=${acks}`,
         perSecond:
-          wasStalled && sample.acknowledgedPerSecond === 0
-            ? stalledRate
-            : average((each) => each.producers[name]?.acknowledgedPerSecond),
+          wasStalled && isSilent ? stalledRate : average((each) => each.producers[name]?.acknowledgedPerSecond),
         backlog: sample.pending ?? null,
         stalledMs: isStalled ? sample.unansweredMs + atMs - sampledMs : 0,
         lost: lost === null ? null : exactly(lost),
         // The samples show a write to a replaced leader only a moment after the election.
-        staleLeaders:
-          sample.staleLeaders ?? samples.find((each) => each.atMs >= atMs + 300)?.producers[name]?.staleLeaders,
-        harm: deleted ? { label: `${formatCount(deleted)} deleted` } : findHarmSoFar(samples, latest, name),
+        staleLeaders: upcoming.flatMap((each) => each.producers[name]?.staleLeaders ?? []),
+        targets: findProducerTargets(samples, name, atMs),
+        harm: findHarmSoFar(samples, latest, name),
       };
     });
   const groups = Object.entries(latest?.groups ?? {}).flatMap(([name, { members, lag }]): StageConsumerGroup[] => {
     const view = cluster.groups.find(({ groupId }) => groupId === `drill-${name}`) ?? findGroup(cluster, name);
     if (view !== undefined && view.partitions.length > 0 && !consumesTopic(view, topic)) return [];
     const perSecond = average((each) => each.groups[name]?.consumedPerSecond);
-    const skipped = measures?.[`skipped.${name}`];
     const detail = describeGroup(members, view?.state ?? '');
     return [
       {
@@ -127,7 +126,7 @@ export function findDrillClients({
         perSecond,
         isEstimated: false,
         lag,
-        harm: skipped ? { label: `${formatCount(skipped)} skipped` } : findHarmSoFar(samples, latest, name),
+        harm: findHarmSoFar(samples, latest, name),
         members: view ? listMembers(view, cluster, topic) : [],
       },
     ];

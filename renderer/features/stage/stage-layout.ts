@@ -5,7 +5,8 @@
 // a lane of their own. The link to the consumers leaves between them and turns only beyond that lane. Links of different
 // kinds therefore never cross, and each label has a straight piece of its own link to sit on.
 
-import type { StageLink, StageState } from './stage-state.ts';
+import type { StageConsumerGroup, StageLink, StageProducer, StageState } from './stage-state.ts';
+import { listCardWarnings } from './stage-harms.ts';
 
 export type Box = { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
 type Point = { readonly x: number; readonly y: number };
@@ -38,7 +39,7 @@ export type StageLayout = {
 };
 
 export const cellPitch = 11;
-export const clientHeights = { producer: 108, group: 94, member: 18, least: 46 } as const;
+export const clientHeights = { producer: 108, group: 94, member: 18, warning: 16, least: 46 } as const;
 /** A broker's card is large if the broker has a replica of the displayed partition, and otherwise a slim row. */
 const brokerHeights = { large: 92, slim: 24 } as const;
 /** In a tall window, the large cards grow by up to this much, and so do the logs in them. */
@@ -55,6 +56,10 @@ const linkPitch = 8;
 const clamp = (value: number, min: number, max: number): number => Math.round(Math.max(min, Math.min(max, value)));
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const middleOf = ({ y, height }: Box): number => y + height / 2;
+
+/** A client's card has room for one warning, and grows for each further one. */
+export const extraHeightOf = (client: StageProducer | StageConsumerGroup): number =>
+  clientHeights.warning * Math.max(0, listCardWarnings(client).length - 1);
 
 /** Computes the positions in the diagram. The layout exceeds `availableHeight` only if the brokers do not fit. */
 export function computeStageLayout(stage: StageState, width: number, availableHeight: number): StageLayout {
@@ -118,11 +123,13 @@ export function computeStageLayout(stage: StageState, width: number, availableHe
     };
   });
   const middle = firstY + used / 2;
-  const producerHeights = new Map(stage.producers.map(({ name }) => [name, clientHeights.producer]));
+  const producerHeights = new Map(
+    stage.producers.map((producer) => [producer.name, clientHeights.producer + extraHeightOf(producer)]),
+  );
   const groupHeights = new Map(
-    stage.groups.map(({ name, members }) => [
-      name,
-      clientHeights.group + clientHeights.member * Math.min(memberRowsMax, members.length),
+    stage.groups.map((group) => [
+      group.name,
+      clientHeights.group + extraHeightOf(group) + clientHeights.member * Math.min(memberRowsMax, group.members.length),
     ]),
   );
   const boxes = {

@@ -12,6 +12,7 @@ import {
   type StagePartition,
   type StageProducer,
 } from './stage-state.ts';
+import { listHeldSenders, parseFetcherId } from './stage-faults.ts';
 
 const replicationWindowMs = 600;
 
@@ -19,6 +20,7 @@ type Traffic = Pick<StageLink, 'kind' | 'peer' | 'brokerId'> &
   Partial<Pick<StageLink, 'toBroker' | 'fromBroker'>> & {
     readonly isIdle?: boolean;
     readonly isStalled?: boolean;
+    readonly isHeld?: boolean;
     readonly isMisdirected?: boolean;
   };
 
@@ -30,29 +32,42 @@ export function buildStageLinks(
 ): readonly StageLink[] {
   const { leader } = focus;
   const share = trafficShare(focus, partitions);
+  const focusName = `${input.topic}-${focus.partition}`;
+  // Only the samples show which message a fault holds.
+  const faults = facts.faults.map((active) => input.cluster.facts.faults.find(({ id }) => id === active.id) ?? active);
+  const heldFetchers = listHeldSenders(faults, leader, 'Fetch');
   const produced = input.producers.map((producer): Traffic => {
     const staleLeader = findStaleTarget(producer, focus);
-    if (staleLeader !== null) {
+    const brokerId =
+      producer.targets?.get(focus.partition) ?? staleLeader ?? estimateTarget(producer, focus, input, facts);
+    if (brokerId === staleLeader) {
       const toBroker = (producer.perSecond ?? 0) / Math.max(1, (producer.observed?.partitions ?? partitions).length);
-      return { kind: 'produce', peer: producer.name, brokerId: staleLeader, toBroker, isMisdirected: true };
+      return { kind: 'produce', peer: producer.name, brokerId, toBroker, isMisdirected: true };
     }
-    const brokerId = produceTarget(producer, focus, input, facts);
-    const isIdle = producer.observed?.partitions.includes(focus.partition) === false;
-    const toBroker = brokerId === leader && !isIdle ? (producer.perSecond ?? 0) * share : 0;
+    const isIdle =
+      (producer.targets?.has(focus.partition) ?? producer.observed?.partitions.includes(focus.partition)) === false;
+    const isPaused = producer.stalledMs > 0 && producer.pausedPartitions?.includes(focusName) === true;
+    const toBroker = brokerId === leader && !isIdle && !isPaused ? (producer.perSecond ?? 0) * share : 0;
     const isStalled = producer.stalledMs > 0 && toBroker === 0;
-    return { kind: 'produce', peer: producer.name, brokerId, toBroker, isIdle, isStalled };
+    const isHeld = listHeldSenders(faults, brokerId, 'Produce').includes(producer.name);
+    return { kind: 'produce', peer: producer.name, brokerId, toBroker, isIdle, isStalled, isHeld };
   });
-  const fetched = input.groups.map(({ name, perSecond, members }): Traffic => {
+  const fetched = input.groups.map(({ name, perSecond, members, pausedPartitions = [] }): Traffic => {
     const isIdle = !perSecond && members.every((member) => member.name === null);
-    return { kind: 'fetch', peer: name, brokerId: leader, fromBroker: (perSecond ?? 0) * share, isIdle };
+    const isStalled = pausedPartitions.includes(focusName);
+    const owner = members.find((member) => member.partitions.includes(focus.partition));
+    const isHeld = heldFetchers.some((clientId) => clientId === owner?.name);
+    const fromBroker = isStalled ? 0 : (perSecond ?? 0) * share;
+    return { kind: 'fetch', peer: name, brokerId: leader, fromBroker, isIdle, isStalled, isHeld };
   });
   const replicated = focus.replicas
     .filter(({ brokerId }) => brokerId !== leader)
     .map(({ brokerId, divergesAt }): Traffic => {
       const rate = divergesAt === null ? replicationRate(input, facts, focus, brokerId) : 0;
+      const isHeld = heldFetchers.some((clientId) => parseFetcherId(clientId) === brokerId);
       return brokerId > leader
-        ? { kind: 'replicate', peer: leader, brokerId, toBroker: rate }
-        : { kind: 'replicate', peer: brokerId, brokerId: leader, fromBroker: rate };
+        ? { kind: 'replicate', peer: leader, brokerId, toBroker: rate, isHeld }
+        : { kind: 'replicate', peer: brokerId, brokerId: leader, fromBroker: rate, isHeld };
     });
   const isKnown = (end: string | number): boolean => typeof end === 'string' || facts.processes.has(end);
   return [...produced, ...replicated, ...fetched]
@@ -62,9 +77,11 @@ export function buildStageLinks(
 
 function finishLink(link: Traffic, facts: ClusterStateFromEvents): StageLink {
   const { kind, peer, brokerId, toBroker = 0, fromBroker = 0 } = link;
-  const fault = faultOn(facts, peerToLinkEnd(link), brokerId);
+  const networkFault = faultOn(facts, peerToLinkEnd(link), brokerId);
   const isAlive = isResponsive(facts, brokerId) && (typeof peer === 'string' || isResponsive(facts, peer));
-  const flows = isAlive && fault?.state !== 'cut';
+  const isHeld = link.isHeld === true && isAlive && networkFault?.state !== 'cut';
+  const fault = isHeld ? ({ state: 'stalled', label: 'stalled' } as const) : networkFault;
+  const flows = isAlive && !isHeld && fault?.state !== 'cut';
   const activeState = link.isMisdirected ? 'misdirected' : 'open';
   return {
     key: `${kind} ${peer} ${brokerId}`,
@@ -133,10 +150,10 @@ function findStaleTarget({ staleLeaders }: StageProducer, { partition, replicas 
 }
 
 /**
- * Returns the broker that the diagram shows as the producer's target. This is normally the leader. If the producer has
+ * Estimates the target of a producer that did not record its targets. This is normally the leader. If the producer has
  * been stalled since before the last election, the target stays the old leader until the producer finds the new one.
  */
-function produceTarget(
+function estimateTarget(
   { name, stalledMs }: StageProducer,
   { partition, leader }: StagePartition,
   { marks, topic, nowMs }: StageInput,

@@ -36,6 +36,8 @@ export type StageInput = {
   readonly topic: string;
   /** The partition that the user chose to draw large, or null to follow the most affected one. */
   readonly chosenPartition: number | null;
+  /** The partition that a replay's result is about. It counts as the most affected one throughout. */
+  readonly subjectPartition?: number | null;
   /** The used share of each broker's bandwidth limit, by broker id. It is measured only in drills that set a limit. */
   readonly bandwidthShares?: ReadonlyMap<number, number>;
   readonly producers: readonly StageProducer[];
@@ -45,7 +47,16 @@ export type StageInput = {
   readonly ending?: StageCaption | undefined;
 };
 
-export type StageProducer = {
+type ClientHarms = {
+  /** The running count of the samples. */
+  readonly harm?: HarmSoFar | undefined;
+  /** All warnings for the client's card. Only a replay knows these and `pausedPartitions`. */
+  readonly harmLabels?: readonly string[];
+  /** The partitions on which the client is paused, such as `orders-0`. */
+  readonly pausedPartitions?: readonly string[];
+};
+
+export type StageProducer = ClientHarms & {
   readonly name: string;
   /**
    * True if this entry represents all writes to the topic from unidentified producers. `name` is then a label such as
@@ -53,7 +64,6 @@ export type StageProducer = {
    */
   readonly isAggregate?: true;
   readonly isWorkload?: true;
-  readonly harm?: Pick<HarmSoFar, 'label'> | HarmSoFar | undefined;
   /** A short description, such as `acks=all`. */
   readonly detail: string;
   readonly perSecond: number | null;
@@ -61,6 +71,10 @@ export type StageProducer = {
   readonly backlog: number | null;
   /** How long writes have been stalled, or 0 if they are not stalled. */
   readonly stalledMs: number;
+  /** Whether writes were only slow during `stalledMs`. */
+  readonly isSlow?: boolean;
+  /** The broker to which the producer sends, by partition. Only a drill's own producers record this. */
+  readonly targets?: ReadonlyMap<number, number> | undefined;
   /**
    * The number of acknowledged records that have been lost as of the displayed time. Null unless a finished drill has
    * counted them by reading the logs back, or the result of a failure reports a loss.
@@ -84,7 +98,7 @@ export type StageProducer = {
   >;
 };
 
-export type StageConsumerGroup = {
+export type StageConsumerGroup = ClientHarms & {
   readonly name: string;
   readonly groupId: string;
   readonly detail: string;
@@ -92,7 +106,6 @@ export type StageConsumerGroup = {
   /** True if the rate was derived from committed offsets. */
   readonly isEstimated: boolean;
   readonly lag: number | null;
-  readonly harm?: Pick<HarmSoFar, 'label'> | HarmSoFar | undefined;
   readonly members: readonly StageGroupMember[];
 };
 
@@ -171,9 +184,10 @@ export type StageLink = {
   /**
    * A link in use is `blocked` if one end does not respond, or if its producer is stalled and sends no records over it.
    * It is `misdirected` if its producer writes to a replaced leader, which will discard the records.
-   * `slow` represents any network fault other than a cut. `slow` and `cut` take precedence over the other states.
+   * It is `stalled` while a fault holds back its request or response. `slow` represents any network fault other than a
+   * cut. These two and `cut` take precedence over the other states.
    */
-  readonly state: 'idle' | 'open' | 'blocked' | 'misdirected' | 'slow' | 'cut';
+  readonly state: 'idle' | 'open' | 'blocked' | 'misdirected' | 'stalled' | 'slow' | 'cut';
   /** The name of the network fault on the link, or null if it has none. */
   readonly label: string | null;
 };
@@ -202,6 +216,11 @@ export type StageState = {
   readonly links: readonly StageLink[];
   readonly caption: StageCaption;
 };
+
+/** Whether a producer's card counts lost records. Other counts of those records would differ a little, and are left out. */
+export function showsLossCount({ producers }: Pick<StageState, 'producers'>): boolean {
+  return producers.some(({ lost }) => (lost?.least ?? 0) > 0);
+}
 
 export function isServing({ process }: Pick<StageBrokerState, 'process'>): boolean {
   return process === 'running' || process === 'stopping';

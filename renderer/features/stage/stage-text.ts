@@ -2,15 +2,17 @@
 
 import { formatInterval } from '../../../main/core/interval.ts';
 import { formatCount, formatDuration, formatRate, plural } from '../../text/format.ts';
-import type {
-  StageBrokerState,
-  StageLink,
-  StagePartition,
-  StageReplica,
-  StageState,
-  StageStatusLabel,
+import {
+  showsLossCount,
+  type StageBrokerState,
+  type StageLink,
+  type StagePartition,
+  type StageReplica,
+  type StageState,
+  type StageStatusLabel,
 } from './stage-state.ts';
 import { nameLastBlockBound } from '../../../main/contract/waits.ts';
+import { listCardWarnings } from './stage-harms.ts';
 
 const processLabels: Readonly<Record<StageBrokerState['process'], StageStatusLabel | null>> = {
   running: null,
@@ -111,11 +113,15 @@ export function formatSessionTimeLeft({ leftMs }: NonNullable<StageBrokerState['
 export function replicaLogStatusLabel(
   { highWatermark }: StagePartition,
   replica: StageReplica,
+  isLossCounted: boolean,
 ): StageStatusLabel | null {
   const { logEndOffset, divergesAt, truncated } = replica;
-  if (logEndOffset !== null && divergesAt !== null)
-    return { text: `${formatCount(logEndOffset - divergesAt)} diverged`, tone: 'lost' };
-  if (truncated !== null) return { text: `${formatCount(truncated.from - truncated.to)} truncated`, tone: 'lost' };
+  const labelDiscarded = (count: number, state: string): StageStatusLabel => ({
+    text: isLossCounted ? state : `${formatCount(count)} ${state}`,
+    tone: 'lost',
+  });
+  if (logEndOffset !== null && divergesAt !== null) return labelDiscarded(logEndOffset - divergesAt, 'diverged');
+  if (truncated !== null) return labelDiscarded(truncated.from - truncated.to, 'truncated');
   if (logEndOffset === null || highWatermark === null) return null;
   if (logEndOffset > highWatermark)
     return { text: `${formatCount(logEndOffset - highWatermark)} uncommitted`, tone: 'degraded' };
@@ -124,13 +130,13 @@ export function replicaLogStatusLabel(
 }
 
 export function describeReplica(
-  { topic, isExternal }: Pick<StageState, 'topic' | 'isExternal'>,
+  { topic, isExternal, producers }: Pick<StageState, 'topic' | 'isExternal' | 'producers'>,
   partition: StagePartition,
   replica: StageReplica,
 ): string {
   const { role, leaderEpoch, logEndOffset } = replica;
   const subject = `${topic}-${partition.partition}: ${role === 'leader' && partition.health === 'offline' ? 'Offline, last leader' : roleLabels[role]}`;
-  const note = replicaLogStatusLabel(partition, replica);
+  const note = replicaLogStatusLabel(partition, replica, showsLossCount({ producers }));
   const end = logEndOffset === null ? 'not reported' : formatCount(logEndOffset);
   const watermark = role === 'leader' ? `, high watermark ${formatCount(partition.highWatermark)}` : '';
   // A follower of an external cluster does not report which epoch it knows.
@@ -155,27 +161,26 @@ export function describeStageAsText(stage: StageState): readonly string[] {
   const sentence = (subject: string, facts: readonly (string | false)[]): string =>
     `${subject}: ${facts.filter((fact) => fact !== false && fact !== '').join(', ')}.`;
   return [
-    ...producers.map(
-      ({ name, isAggregate, detail, perSecond, backlog, stalledMs, lost, lostPeriod = '', observed, harm }) => {
-        const target = links.find(({ kind, peer, state }) => kind === 'produce' && peer === name && state !== 'idle');
-        return sentence(isAggregate ? name : `Producer ${name}`, [
-          detail,
-          `${formatRate(perSecond)} records per second`,
-          target !== undefined && `sends to broker ${target.brokerId}`,
-          target?.state === 'misdirected' && 'which is no longer the leader',
-          observed !== undefined && plural(observed.failedRequests, 'error'),
-          !!observed?.rejectedRecords && `${plural(observed.rejectedRecords, 'record')} rejected`,
-          harm?.label ?? false,
-          observed?.lastError ?? false,
-          !!observed?.lastBlockedMs &&
-            `was blocked for ${nameLastBlockBound(observed)}${formatDuration(observed.lastBlockedMs)}`,
-          stalledMs > 0 && `blocked for ${formatDuration(stalledMs)}`,
-          stalledMs > 0 && backlog !== null && `${plural(backlog, 'record')} waiting`,
-          lost !== null &&
-            `${formatInterval(lost, (count) => plural(count, 'acknowledged record'), String)} lost ${lostPeriod}`.trim(),
-        ]);
-      },
-    ),
+    ...producers.map((producer) => {
+      const { name, isAggregate, detail, perSecond, backlog, stalledMs, lost, lostPeriod = '', observed } = producer;
+      const target = links.find(({ kind, peer, state }) => kind === 'produce' && peer === name && state !== 'idle');
+      return sentence(isAggregate ? name : `Producer ${name}`, [
+        detail,
+        `${formatRate(perSecond)} records per second`,
+        target !== undefined && `sends to broker ${target.brokerId}`,
+        target?.state === 'misdirected' && 'which is no longer the leader',
+        observed !== undefined && plural(observed.failedRequests, 'error'),
+        !!observed?.rejectedRecords && `${plural(observed.rejectedRecords, 'record')} rejected`,
+        ...listCardWarnings(producer),
+        observed?.lastError ?? false,
+        !!observed?.lastBlockedMs &&
+          `was paused for ${nameLastBlockBound(observed)}${formatDuration(observed.lastBlockedMs)}`,
+        stalledMs > 0 && `${producer.isSlow ? 'slow' : 'paused'} for ${formatDuration(stalledMs)}`,
+        stalledMs > 0 && backlog !== null && `${plural(backlog, 'record')} waiting`,
+        lost !== null &&
+          `${formatInterval(lost, (count) => plural(count, 'acknowledged record'), String)} lost ${lostPeriod}`.trim(),
+      ]);
+    }),
     ...stage.controllers.map((node) =>
       sentence(`Controller ${node.id}`, [
         brokerLabels(node)
@@ -198,13 +203,13 @@ export function describeStageAsText(stage: StageState): readonly string[] {
       return focus && replica ? `${status} ${describeReplica(stage, focus, replica)}.` : status;
     }),
     ...links.filter(({ label }) => label !== null).map((link) => sentence(linkName(link), [linkLabel(link)])),
-    ...groups.map(({ name, detail, perSecond, lag, members, harm }) =>
-      sentence(`Group ${name}`, [
-        detail,
-        `${formatRate(perSecond)} records per second`,
-        `lag ${formatCount(lag)}`,
-        harm?.label ?? false,
-        ...members.map((member) => `${member.name ?? 'unassigned'} (${formatPartitions(member.partitions)})`),
+    ...groups.map((group) =>
+      sentence(`Group ${group.name}`, [
+        group.detail,
+        `${formatRate(group.perSecond)} records per second`,
+        `lag ${formatCount(group.lag)}`,
+        ...listCardWarnings(group),
+        ...group.members.map((member) => `${member.name ?? 'unassigned'} (${formatPartitions(member.partitions)})`),
       ]),
     ),
     ...(partitions.length > 1

@@ -14,6 +14,7 @@ import { ReplayStageBuilder } from './replay-stage.ts';
 import type { StageState } from './stage-state.ts';
 import { describeStageAsText, fitLabels, formatPartitions } from './stage-text.ts';
 import { createStripScale, mapOffsetsToStripCells } from './strip-cells.ts';
+import type { FaultKind, FaultOf } from '../../../main/core/faults.ts';
 
 const brokers = (count: number, racks = 0): BrokerView[] =>
   Array.from({ length: count }, (_, index) => ({
@@ -216,7 +217,7 @@ test('the user’s producers appear by name, and groups list their members with 
     }),
   );
   expect(text.filter((line) => line.startsWith('Producer'))).toEqual([
-    'Producer checkout: acks=1, 0 records per second, sends to broker 1, 2 errors, NOT_ENOUGH_REPLICAS, blocked for 1.5 s.',
+    'Producer checkout: acks=1, 0 records per second, sends to broker 1, 2 errors, NOT_ENOUGH_REPLICAS, paused for 1.5 s.',
   ]);
   expect(text.at(-2)).toContain('unassigned (P3), client-a (P0–2, 4), client-b (idle).');
   expect(formatPartitions([0, 1, 3, 4, 5, 6, 9])).toBe('P0, 1, 3–6, 9');
@@ -414,4 +415,28 @@ test('labels that do not fit on a broker’s card are counted instead of being s
   const countShown = (width: number): number => fitLabels(labels, width).shown.length;
   expect([400, 157, 100, 0].map(countShown)).toEqual([3, 2, 1, 1]);
   expect(fitLabels(labels, 157).hidden).toEqual(labels.slice(2));
+});
+
+const toFollower = { brokerId: 1, peer: 2, direction: 'both' } as const;
+const faultExamples: { readonly [Kind in FaultKind]: readonly [FaultOf<Kind>, RegExp] } = {
+  cut: [{ kind: 'cut', ...toFollower }, /brokers 1 and 2: cut/],
+  refuse: [{ kind: 'refuse', ...toFollower }, /brokers 1 and 2: refused/],
+  flap: [{ kind: 'flap', everyMs: 500, ...toFollower }, /brokers 1 and 2: flap/],
+  delay: [{ kind: 'delay', delayMs: 200, jitterMs: 0, ...toFollower }, /brokers 1 and 2: \+200/],
+  loss: [{ kind: 'loss', share: 0.1, ...toFollower }, /brokers 1 and 2: .*10/],
+  bandwidth: [{ kind: 'bandwidth', bytesPerSecond: 5000, ...toFollower }, /brokers 1 and 2: 5/],
+  hold: [
+    { kind: 'hold', brokerId: 1, peer: 2, clientId: 'broker-2-fetcher', api: 'Fetch', message: 'request', forMs: 1000 },
+    /brokers 1 and 2: stalled/,
+  ],
+  error: [{ kind: 'error', brokerId: 1, api: 'Produce', code: 'NOT_ENOUGH_REPLICAS' }, /Broker 1: fails Produce/],
+  'disk-full': [{ kind: 'disk-full', brokerId: 1, freeBytes: 0 }, /Broker 1: disk full/],
+  'slow-disk': [{ kind: 'slow-disk', brokerId: 1, syncMs: 50, writeMs: 0 }, /Broker 1: slow disk/],
+  'disk-error': [{ kind: 'disk-error', brokerId: 1, operations: ['write'], path: null }, /Broker 1: I\/O errors/],
+  'clock-skew': [{ kind: 'clock-skew', brokerId: 1, offsetMs: 5000, rate: 1 }, /Broker 1: clock/],
+};
+
+test.each(Object.entries(faultExamples))('the stage shows a fault of the kind %s', (id, [fault, label]) => {
+  const stage = stageOf({ faults: [{ id, fault, sinceMonotonicMs: 0, sinceWallMs: 0 }] });
+  expect(describeStageAsText(stage).join('\n')).toMatch(label);
 });

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
-  import { findDecisiveMoment } from '../../../main/results/timeline/decisive-moment.ts';
+  import { findReplayOpening } from '../../../main/results/timeline/replay-opening.ts';
   import { buildWatchStatistics } from '../../../main/wording/watch-words.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
@@ -29,8 +29,8 @@
   onMount(() => void request.load(cluster.bridge.request('watch.get', { runId })));
   const run = $derived(request.value);
   const result = $derived(run?.verdict?.watch);
-  const decisive = $derived(run && findDecisiveMoment(run));
-  const atMs = $derived(Math.min(Number(router.query('at') || decisive?.atMs) || 0, run?.elapsedMs ?? 0));
+  const opening = $derived(run && findReplayOpening(run));
+  const atMs = $derived(Math.min(Number(router.query('at') || opening?.atMs) || 0, run?.elapsedMs ?? 0));
   const onseek = (ms: number): void => router.setQuery({ at: String(Math.max(0, Math.round(ms))) });
 
   async function save(form: keyof typeof fileTypes): Promise<void> {
@@ -65,7 +65,7 @@
     <Tiles label="Figures" tiles={buildWatchStatistics(run.verdict)} />
     <WatchFindings findings={result} {onseek} />
     <p class="notes">{result.notes.join(' ')}</p>
-    {#if run.topics.length > 0}<Replay {run} {atMs} initialTopic={decisive?.topic} {onseek} />{/if}
+    {#if opening && run.topics.length > 0}<Replay {run} {atMs} {opening} {onseek} />{/if}
     <RunCharts samples={run.samples} gaps={run.verdict.gaps} toMs={axisLengthMs(run.elapsedMs)} {atMs} {onseek} />
   </div>
 {:else}

@@ -87,10 +87,11 @@
     return { sentence: describeTrade(parent, latest), sideEffects, sides, onshow: futures.show };
   });
 
-  /** A branch opens at its fork, unless it differs from the beginning on. */
-  let query = $derived<Record<string, string | null>>(
-    latest?.fork?.atMs ? { at: String(Math.ceil(latest.fork.atMs)) } : {},
-  );
+  /** The moment and the zoom. They are reset for each new run, so that it shows its opening frame. */
+  let query = $derived.by((): Record<string, string | null> => {
+    void latest;
+    return {};
+  });
 
   let view = $state<RunView>();
   async function branch(change: BranchChange): Promise<void> {

@@ -111,8 +111,8 @@ export function checkHeadlines(run: DrillRunRecord): HeadlineCheck {
     compare(headline.sentence, /(\d+) partitions? [^.]*fewer in-sync/, witness.short().length - internal);
     compare(headline.sentence, /(\d+) internal [^.]*fewer in-sync/, internal);
     compare(result, /took over (\d+) partition/, [...witness.takenOver].filter(isUsers).length);
-    compare(caption.text, /joined the ISR of (\d+) partitions/, ofTopic(witness.rejoined));
-    compare(caption.text, /left the ISR of (\d+) partitions/, ofTopic(witness.short()));
+    compare(caption.text, /joined the ISR of (\d+) (?:other )?partitions/, ofTopic(witness.rejoined));
+    compare(caption.text, /left the ISR of (\d+) (?:other )?partitions/, ofTopic(witness.short()));
   }
   return check;
 }

@@ -1,0 +1,84 @@
+// Derives the first frame of a replay from the subject of its result: that partition, just before the cause.
+
+import { type DrillRunRecord, isWaitStep } from '../../contract/drill-views.ts';
+import type { Episode } from '../../contract/episode-views.ts';
+import { controllerIdsOf, nameControllers } from '../../core/nodes.ts';
+import { failureVerbs, formatBrokers } from '../episodes/episode-words.ts';
+import { findClientTopic } from './replayed-harms.ts';
+import { chooseResultSubject, type ResultSubject } from './result-subject.ts';
+
+/** `partition` is null if the result does not single one out. */
+export type ReplayFocus = { readonly topic: string; readonly partition: number | null };
+
+export type ReplayOpening = ReplayFocus & {
+  readonly atMs: number;
+  /** Explains why the first frame does not show what the headline states. */
+  readonly caption: string;
+};
+
+/** How long before the cause a replay opens. */
+const leadMs = 300;
+/** Failures of one kind that are at most this far apart are named together. */
+const togetherMs = 100;
+
+/** `cause` completes the words "just before". */
+export function openBefore({ topic, partition }: ReplayFocus, causeAtMs: number, cause: string): ReplayOpening {
+  return {
+    topic,
+    partition,
+    atMs: Math.max(0, Math.round(causeAtMs) - leadMs),
+    caption: `The replay starts just before ${cause}. Press Play to see how the result above came about.`,
+  };
+}
+
+/** `measure` is the key of the measure that the run was opened to demonstrate. */
+export function findReplayOpening(run: DrillRunRecord, measure?: string): ReplayOpening {
+  const { verdict, steps, topics } = run;
+  const subject = chooseResultSubject(verdict ?? { measures: {}, producers: [] }, { steps, measure });
+  const clientTopic = subject.client === null ? undefined : findClientTopic(run, subject.client);
+  const focus = parseFocus(subject.partition, topics) ?? { topic: clientTopic ?? topics[0] ?? '', partition: null };
+
+  // A watch also sees losses in topics that none of its own clients use.
+  const rewinds = subject.harm?.measure === 'lost' ? [] : (verdict?.watch?.rewinds ?? []);
+  const rewind = rewinds.find(({ partition }) => parseFocus(partition, topics) !== null) ?? rewinds[0];
+  if (rewind !== undefined)
+    return openBefore(parseFocus(rewind.partition, topics) ?? focus, rewind.atMs, `${rewind.partition} lost records`);
+
+  // The clients are drawn from their first sample on.
+  const firstSampleMs = run.samples[0]?.atMs ?? 0;
+  if (subject.causeAtMs === null || subject.causeAtMs <= firstSampleMs) {
+    const caption = 'The replay starts at the beginning of the run. Press Play to see how the result above came about.';
+    return { ...focus, atMs: firstSampleMs, caption };
+  }
+  const opening = openBefore(focus, subject.causeAtMs, describeCause(subject, run));
+  return { ...opening, atMs: Math.max(opening.atMs, firstSampleMs) };
+}
+
+/** Returns the partition of a topic that a failure of a live cluster affected most. */
+export function findEpisodeFocus(episode: Episode, topic: string): ReplayFocus {
+  const isOfTopic = (name: string): boolean => parseFocus(name, [topic]) !== null;
+  const outages = episode.outages.filter(({ partition }) => isOfTopic(partition));
+  const elections = episode.elections.filter(({ of }) => isOfTopic(of));
+  const subject = chooseResultSubject({ measures: {}, producers: [], episodes: [{ ...episode, outages, elections }] });
+  return parseFocus(subject.partition, [topic]) ?? { topic, partition: null };
+}
+
+/** Parses a name such as `orders-0`. Returns null unless its topic is one of `topics`. */
+function parseFocus(name: string | null, topics: readonly string[]): ReplayFocus | null {
+  const [, topic, partition] = /^(.+)-(\d+)$/.exec(name ?? '') ?? [];
+  return topic !== undefined && topics.includes(topic) ? { topic, partition: Number(partition) } : null;
+}
+
+function describeCause({ failure, causeAtMs }: ResultSubject, { verdict, steps, snapshot }: DrillRunRecord): string {
+  if (failure === null || failure.kind === 'fault' || failure.kind === 'client') {
+    const begun = steps.filter((step) => !isWaitStep(step) && step.startMs <= (causeAtMs ?? 0) + 1);
+    const step = begun.find(({ startMs }) => startMs >= (causeAtMs ?? 0) - 1) ?? begun.at(-1);
+    return step === undefined ? 'the failure' : `the step “${step.text}”`;
+  }
+  const brokerIds = (verdict?.episodes ?? [])
+    .flatMap(({ failures }) => failures)
+    .filter(({ kind, atMs }) => kind === failure.kind && Math.abs(atMs - failure.atMs) <= togetherMs)
+    .flatMap(({ brokerId }) => brokerId ?? []);
+  const verb = failureVerbs[failure.kind][new Set(brokerIds).size === 1 ? 0 : 1];
+  return nameControllers(`${formatBrokers(brokerIds)} ${verb}`, controllerIdsOf(snapshot));
+}

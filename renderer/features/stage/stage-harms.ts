@@ -1,0 +1,125 @@
+// Decides how each harm of a finished run appears on its client's card. The table is exhaustive, so a new kind of harm
+// does not compile until it has a place on the stage.
+
+import type { ClientOutage, DrillReplayData } from '../../../main/contract/drill-views.ts';
+import { pauseMsMin } from '../../../main/core/pauses.ts';
+import { listReportedGaps } from '../../../main/results/timeline/client-gaps.ts';
+import type { Harm, HarmMeasure } from '../../../main/results/timeline/rank-harms.ts';
+import { listRunHarms } from '../../../main/results/timeline/replayed-harms.ts';
+import { formatCount, formatDuration, plural } from '../../text/format.ts';
+import type { StageConsumerGroup, StageProducer } from './stage-state.ts';
+
+type Pause = Pick<ClientOutage, 'client' | 'fromMs' | 'toMs' | 'isSlow'>;
+
+type HarmDisplay =
+  /** The stage has an element for it, which follows the samples. */
+  | { readonly as: 'element'; readonly element: 'loss badge' | 'lag bar' | 'offline badge' }
+  /** A label on the last frame, because the total is known only once the logs have been read back. */
+  | { readonly as: 'total'; readonly label: (value: number) => string }
+  /** A label for as long as the client is paused. */
+  | { readonly as: 'pause'; readonly of: ClientOutage['kind'] | 'commits' };
+
+const counted = (words: string): HarmDisplay => ({ as: 'total', label: (count) => `${formatCount(count)} ${words}` });
+
+const harmDisplays: Readonly<Record<HarmMeasure, HarmDisplay>> = {
+  lost: { as: 'element', element: 'loss badge' },
+  maxLag: { as: 'element', element: 'lag bar' },
+  offlineMs: { as: 'element', element: 'offline badge' },
+  schemasLost: { as: 'total', label: (count) => `${plural(count, 'schema')} lost` },
+  recordsLost: counted('unhandled'),
+  verifyFailures: { as: 'total', label: () => 'verify failed' },
+  copiesLost: counted('not copied'),
+  skipped: counted('skipped'),
+  failed: counted('failed'),
+  failedButWritten: counted('still written'),
+  unsent: counted('not sent'),
+  duplicated: counted('duplicated'),
+  copiesDuplicated: counted('duplicated'),
+  recordsTwice: counted('done twice'),
+  reordered: counted('out of order'),
+  overtaken: counted('out of order'),
+  crashes: { as: 'total', label: (count) => plural(count, 'crash', 'crashes') },
+  recordsReplayed: counted('replayed'),
+  exits: { as: 'total', label: (count) => plural(count, 'exit') },
+  standstills: { as: 'total', label: (count) => plural(count, 'pause') },
+  deliveredAgain: counted('read again'),
+  deleted: counted('deleted'),
+  workedAgain: counted('done again'),
+  readDelayMs: { as: 'total', label: (delayMs) => `read ${formatDuration(delayMs)} late` },
+  writesUnavailableMs: { as: 'pause', of: 'writes' },
+  readsUnavailableMs: { as: 'pause', of: 'reads' },
+  resultsUnavailableMs: { as: 'pause', of: 'results' },
+  copiesUnavailableMs: { as: 'pause', of: 'results' },
+  commitsUnavailableMs: { as: 'pause', of: 'commits' },
+};
+
+export class ReplayedHarms {
+  readonly #harms: readonly Harm[];
+  readonly #gaps: readonly ClientOutage[];
+  readonly #commitPauses: readonly Pause[];
+  readonly #endMs: number;
+
+  constructor(run: DrillReplayData) {
+    this.#harms = listRunHarms(run);
+    this.#gaps = (listReportedGaps(run.verdict) ?? []).toSorted((one, other) => one.fromMs - other.fromMs);
+    this.#commitPauses = run.verdict?.commitPauses ?? [];
+    this.#endMs = Math.floor(run.elapsedMs);
+  }
+
+  markProducer(producer: StageProducer, atMs: number): StageProducer {
+    const own = this.#gaps.filter(({ client, kind }) => client === producer.name && kind === 'writes');
+    const ongoing = own.filter((gap) => isOngoing(gap, atMs));
+    // The samples give the age of the oldest record. Count from the start of the pause instead, as the result does.
+    const pause = ongoing[0] ?? own.findLast(({ fromMs }) => fromMs < atMs);
+    const isPaused = producer.stalledMs > 0 && pause !== undefined;
+    return {
+      ...producer,
+      stalledMs: isPaused ? Math.min(atMs, pause.toMs) - pause.fromMs : producer.stalledMs,
+      isSlow: pause?.isSlow === true,
+      // Runs of earlier versions do not distinguish a pause from slow writes.
+      pausedPartitions: ongoing.filter(({ isSlow }) => isSlow === false).map(({ partition }) => partition),
+      harmLabels: this.#listLabels(producer, atMs),
+    };
+  }
+
+  markGroup(group: StageConsumerGroup, atMs: number): StageConsumerGroup {
+    const ongoing = this.#gaps.filter((gap) => isCardOf(group, gap.client) && isOngoing(gap, atMs));
+    const pausedPartitions = ongoing.map(({ partition }) => partition);
+    return { ...group, pausedPartitions, harmLabels: this.#listLabels(group, atMs) };
+  }
+
+  #listLabels(card: StageProducer | StageConsumerGroup, atMs: number): readonly string[] {
+    const own = this.#harms.filter(({ client }) => isCardOf(card, client));
+    const labels = own.flatMap((harm) => this.#label(harm, atMs) ?? []);
+    // The totals replace the running count of the samples.
+    const soFar = atMs >= this.#endMs || card.harm === undefined ? [] : [card.harm.label];
+    return [...new Set([...soFar, ...labels])];
+  }
+
+  #label({ measure, client, value }: Harm, atMs: number): string | null {
+    const display = harmDisplays[measure];
+    if (display.as === 'element') return null;
+    if (display.as === 'total') return atMs >= this.#endMs ? display.label(value) : null;
+    const pauses = display.of === 'commits' ? this.#commitPauses : this.#gaps.filter(({ kind }) => kind === display.of);
+    const pause = pauses.find((each) => each.client === client && isOngoing(each, atMs));
+    if (pause === undefined) return null;
+    return display.of === 'commits' ? 'cannot commit' : formatPauseLabel(atMs - pause.fromMs, pause.isSlow);
+  }
+}
+
+export const formatPauseLabel = (lengthMs: number, isSlow = false): string =>
+  `${isSlow ? 'slow' : 'paused'} ${formatDuration(lengthMs)}`;
+
+/** A wait is not a pause until it has lasted `pauseMsMin`. */
+const isOngoing = ({ fromMs, toMs }: Pause, atMs: number): boolean => atMs >= fromMs + pauseMsMin && atMs < toMs;
+
+/** A copier or a program appears as its consumer group, whose id has a prefix on a shared cluster. */
+const isCardOf = ({ name }: { readonly name: string }, client: string | null): boolean =>
+  name === client || name === `drill-${client}`;
+
+/** Returns the warnings on a client's card, except for a pause that the card shows in place of its rate. */
+export function listCardWarnings(card: StageProducer | StageConsumerGroup): readonly string[] {
+  const labels = card.harmLabels ?? (card.harm === undefined ? [] : [card.harm.label]);
+  if (!('stalledMs' in card) || card.perSecond !== 0) return labels;
+  return labels.filter((label) => label !== formatPauseLabel(card.stalledMs, card.isSlow));
+}
