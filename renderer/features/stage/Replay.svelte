@@ -56,7 +56,7 @@
    */
   const frameMsMax = 100;
 
-  /** In a short window, the brokers move closer together, so that all of them fit below a verdict. */
+  /** In a short window, the brokers get compact cards, so that all of them fit below a verdict. */
   const isShort = new MediaQuery('max-height: 760px');
 
   const lengthMs = $derived(fork?.lengthMs ?? run.elapsedMs);
@@ -185,7 +185,7 @@
 <div bind:this={container}>
   <Stage
     {stage}
-    height={preferredStageHeight(stage.brokers.length) - (isShort.current ? 20 : 0)}
+    height={preferredStageHeight(stage.brokers.length) - (isShort.current ? 68 : 0)}
     clockMs={nowMs}
     onbroker={ontarget && openTarget}
     onlink={ontarget && openTarget}

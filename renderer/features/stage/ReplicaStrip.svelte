@@ -18,7 +18,7 @@
   };
   const { topic, isExternal, isLossCounted, partition, replica, scale, growth }: Props = $props();
 
-  const height = $derived(16 + Math.round(growth / 2));
+  const height = $derived(growth < 0 ? 11 : 16 + Math.round(growth / 2));
   const count = $derived(scale.cellCount);
   const cells = $derived(mapOffsetsToStripCells(partition, replica, scale));
   const note = $derived(replicaLogStatusLabel(partition, replica, isLossCounted));
@@ -49,7 +49,7 @@
   const showsWatermark = $derived(replica.role === 'leader' && cells.watermark !== null && !showsTruncatedCells);
 </script>
 
-<div class="strip {replica.role}">
+<div class="strip {replica.role}" class:compact={growth < 0}>
   <div class="line">
     <span class="role">{replica.role === 'leader' ? '' : roleLabels[replica.role]}</span>
     <span class="name truncate"
@@ -64,7 +64,7 @@
     {/if}
     <span class="end"><span class="topic">log&nbsp;</span>end <b>{formatCount(replica.logEndOffset)}</b></span>
   </div>
-  <svg width={count * pitch} {height} style:margin-top="{Math.round(growth / 4)}px">
+  <svg width={count * pitch} {height} style:margin-top="{Math.max(0, Math.round(growth / 4))}px">
     {#if replica.logEndOffset === null}
       <path class="unknown" d="M.5 .5h{count * pitch - 2}v{height - 1}H.5z" />
     {:else}
@@ -104,6 +104,10 @@
     line-height: 16px;
     color: var(--text-2);
     white-space: nowrap;
+  }
+  .compact {
+    inset: 23px 5px 3px;
+    padding-top: 1px;
   }
   .leader {
     --log: var(--accent);

@@ -124,6 +124,7 @@
             <span
               class="leader"
               class:offline={isOffline}
+              class:compact={layout.growth < 0}
               aria-hidden="true"
               style:left="{leaderCard.x}px"
               style:translate="0 {leaderCard.y}px"
@@ -280,6 +281,9 @@
     font-weight: 650;
     pointer-events: none;
     transition: translate 450ms var(--ease);
+  }
+  .compact {
+    top: 24px;
   }
   .offline {
     background: var(--lost-soft);

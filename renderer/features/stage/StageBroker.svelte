@@ -46,6 +46,7 @@
 <div
   class="broker"
   class:slim={replica === undefined}
+  class:compact={growth < 0}
   class:down={isDown(broker) || broker.process === 'starting'}
   class:dead={isDown(broker)}
   class:paused={broker.process === 'paused'}
@@ -128,6 +129,9 @@
     outline: 1px solid var(--edge);
     outline-offset: -1px;
     transition: background 160ms var(--ease);
+  }
+  .compact {
+    --heading: 24px;
   }
   .slim {
     --edge: var(--line);

@@ -200,4 +200,19 @@
       0 0 0 1px var(--surface-1),
       0 0 0 3px var(--accent);
   }
+  @media (max-height: 760px) {
+    .partitions {
+      padding-block: 0 3px;
+    }
+    .tiles {
+      margin-top: 0;
+    }
+    .labeled .tile {
+      height: 24px;
+      padding-block: 2px;
+    }
+    u {
+      bottom: 3px;
+    }
+  }
 </style>

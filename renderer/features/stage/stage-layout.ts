@@ -26,7 +26,7 @@ export type StageLayout = {
   readonly middle: number;
   /** The number of cells in a replica's strip. */
   readonly cellCount: number;
-  /** The height that each large card has gained from spare room. */
+  /** The height that each large card has gained from spare room. It is negative if the cards had to shrink. */
   readonly growth: number;
   readonly columns: { readonly producers: Box; readonly brokers: Box; readonly groups: Box };
   readonly racks: readonly (Box & { readonly name: string; readonly isNamed: boolean; readonly labelWidth: number })[];
@@ -45,7 +45,7 @@ const brokerHeights = { large: 92, slim: 24 } as const;
 /** In a tall window, the large cards grow by up to this much, and so do the logs in them. */
 const growthMax = 56;
 const roomyGap = 24;
-const compactHeights = { large: 89, slim: 18 } as const;
+const compactHeights = { large: 77, slim: 18 } as const;
 const memberRowsMax = 8;
 const margin = 12;
 const top = 26;
@@ -86,11 +86,12 @@ export function computeStageLayout(stage: StageState, width: number, availableHe
   );
   const gapCount = Math.max(1, sizes.length - 1);
   const room = availableHeight - top - rackGap * (rackNames.length - 1);
-  const isCompact = sizes.includes('slim') && sum(sizes.map((size) => brokerHeights[size] + 3)) + margin > room;
+  const isCompact = sum(sizes.map((size) => brokerHeights[size] + 3)) + margin > room;
   const spare = room - 2 * margin - sum(sizes.map((size) => brokerHeights[size])) - roomyGap * gapCount;
-  const growth = clamp(spare / Math.max(1, sizes.filter((size) => size === 'large').length) - 0.5, 0, growthMax);
-  const heights = sizes.map(
-    (size) => (isCompact ? compactHeights : brokerHeights)[size] + (size === 'large' ? growth : 0),
+  const sparePerCard = spare / Math.max(1, sizes.filter((size) => size === 'large').length);
+  const growth = isCompact ? compactHeights.large - brokerHeights.large : clamp(sparePerCard - 0.5, 0, growthMax);
+  const heights = sizes.map((size) =>
+    isCompact ? compactHeights[size] : brokerHeights[size] + (size === 'large' ? growth : 0),
   );
   const gap = clamp(Math.floor((room - margin - sum(heights)) / gapCount), 2, heights.length > 5 ? 8 : 36);
   const used = sum(heights) + rackGap * (rackNames.length - 1) + gap * (heights.length - 1);
