@@ -104,12 +104,13 @@ function checkSentence(sentence: string, frame: Frame, judge: Judge): void {
     entries.some(
       (entry) => entry.kind === kind && 'changed' in entry && entry.changed.some((id) => brokerIds.includes(id)),
     );
+  const waiting = frame.stage.producers.filter(({ name }) => sentence.startsWith('Writes to') || sentence.includes(name));
   const isAcknowledgedNow = frame.writes.some(
     (write) =>
       write.partition === partition &&
       write.acks === -1 &&
       write.isAcknowledged &&
-      frame.stage.producers.some(({ name }) => name === write.client) &&
+      waiting.some(({ name }) => name === write.client) &&
       write.sentMs > frame.run.originMs + frame.atMs + roundingMs &&
       write.endMs < frame.run.originMs + frame.atMs + 20,
   );

@@ -44,14 +44,14 @@ export function findReplayOpening(run: DrillRunRecord, measure?: string): Replay
   if (rewind !== undefined)
     return openBefore(parseFocus(rewind.partition, topics) ?? focus, rewind.atMs, `${rewind.partition} lost records`);
 
-  // The clients are drawn from their first sample on.
-  const firstSampleMs = run.samples[0]?.atMs ?? 0;
-  if (subject.causeAtMs === null || subject.causeAtMs <= firstSampleMs) {
+  // The topics and the clients are complete once the first step begins.
+  const readyMs = Math.ceil(steps[0]?.startMs ?? 0);
+  if (subject.causeAtMs === null || subject.causeAtMs <= readyMs) {
     const caption = 'The replay starts at the beginning of the run. Press Play to see how the result above came about.';
-    return { ...focus, atMs: firstSampleMs, caption };
+    return { ...focus, atMs: readyMs, caption };
   }
   const opening = openBefore(focus, subject.causeAtMs, describeCause(subject, run));
-  return { ...opening, atMs: Math.max(opening.atMs, firstSampleMs) };
+  return { ...opening, atMs: Math.max(opening.atMs, readyMs) };
 }
 
 /** Returns the partition of a topic that a failure of a live cluster affected most. */
