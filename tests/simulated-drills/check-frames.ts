@@ -56,13 +56,18 @@ function listEntries({ run, stage, atMs }: Frame, partition: number) {
   );
 }
 
-/** Returns the winner of the latest election, or else the first leader that the run recorded. */
+/** Returns the winner of the latest election, or else the leader with which the topic was last created. */
 function findLeader(frame: Frame, partition: number): number | undefined {
   const election = listEntries(frame, partition).findLast((entry) => entry.kind === 'partition.leaderElected');
-  const views = [...frame.run.snapshot.partitions, ...frame.run.deltas.flatMap(({ delta }) => delta.partitions ?? [])];
-  return (
-    election?.leader ?? views.find((view) => view.topic === frame.stage.topic && view.partition === partition)?.leader
+  const { run, stage, atMs } = frame;
+  const sampled = run.deltas.filter(
+    (each) => Math.round((each.delta.cluster?.monotonicMs ?? run.originMs + each.atMs) - run.originMs) <= atMs,
   );
+  const views = [...run.snapshot.partitions, ...sampled.flatMap(({ delta }) => delta.partitions ?? [])];
+  const created = views.findLast(
+    (view) => view.topic === stage.topic && view.partition === partition && view.leaderEpoch === 0,
+  );
+  return (election ?? created)?.leader;
 }
 
 /**
@@ -104,15 +109,16 @@ function checkSentence(sentence: string, frame: Frame, judge: Judge): void {
     entries.some(
       (entry) => entry.kind === kind && 'changed' in entry && entry.changed.some((id) => brokerIds.includes(id)),
     );
-  const waiting = frame.stage.producers.filter(({ name }) => sentence.startsWith('Writes to') || sentence.includes(name));
-  const isAcknowledgedNow = frame.writes.some(
-    (write) =>
-      write.partition === partition &&
-      write.acks === -1 &&
-      write.isAcknowledged &&
-      waiting.some(({ name }) => name === write.client) &&
-      write.sentMs > frame.run.originMs + frame.atMs + roundingMs &&
-      write.endMs < frame.run.originMs + frame.atMs + 20,
+  const nowMs = frame.run.originMs + frame.atMs;
+  const producers = frame.stage.producers.map(({ name }) => name);
+  const acknowledged = frame.writes.filter(
+    (write) => write.isAcknowledged && write.partition === partition && producers.includes(write.client),
+  );
+  const isServed = acknowledged.some(
+    ({ acks, endMs }) => acks === -1 && endMs > nowMs + roundingMs && endMs < nowMs + 5,
+  );
+  const hasWritten = acknowledged.some(
+    (write) => sentence.includes(write.client) && write.endMs > nowMs - 500 && write.endMs < nowMs - roundingMs,
   );
   const rules: readonly (readonly [RegExp, boolean])[] = [
     [/^Brokers? [\d, and]+ (took over|leads?) /, brokerIds.includes(leader)],
@@ -122,7 +128,8 @@ function checkSentence(sentence: string, frame: Frame, judge: Judge): void {
     [/left the ISR/, hasIsrChange('partition.isrShrunk')],
     [/joined the ISR/, hasIsrChange('partition.isrExpanded')],
     [/ truncated /, entries.some(({ kind }) => kind === 'replica.truncated')],
-    [/^Writes (to .* are waiting|from .* are paused)/, !isAcknowledgedNow],
+    [/^Writes to .* are waiting/, !isServed],
+    [/^Writes from .* are paused/, !hasWritten],
   ];
   for (const [pattern, isTrue] of rules) if (pattern.test(sentence)) judge('caption', isTrue, sentence);
 }
@@ -134,7 +141,13 @@ function checkSubject(run: DrillRunRecord, replay: ReplayStageBuilder, judge: Ju
   const { atMs, topic } = findReplayOpening(run);
   const shown = `${topic}-${replay.at(atMs, topic).focus?.partition}`;
   judge('opening partition', partition === null || partition === shown, `${shown} instead of ${partition}`);
-  judge('opening time', atMs < (causeAtMs ?? Infinity), `${atMs} ms, with the cause at ${causeAtMs} ms`);
+  // A drill's first step can precede the first sample of its topic.
+  const isFirstPicture = replay.at(atMs - 1, topic).focus === null;
+  judge(
+    'opening time',
+    isFirstPicture || atMs < (causeAtMs ?? Infinity),
+    `${atMs} ms, with the cause at ${causeAtMs} ms`,
+  );
 
   const cards = run.topics.flatMap((each) => describeStageAsText(replay.at(run.elapsedMs, each)));
   for (const { kind, client, name, value } of harm === null ? others : [harm, ...others]) {

@@ -18,7 +18,7 @@ export type ReplayOpening = ReplayFocus & {
 
 /** How long before the cause a replay opens. */
 const leadMs = 300;
-/** Failures of one kind that are at most this far apart are named together. */
+/** Failures or steps that are at most this far apart count as one cause. */
 const togetherMs = 100;
 
 /** `cause` completes the words "just before". */
@@ -44,8 +44,7 @@ export function findReplayOpening(run: DrillRunRecord, measure?: string): Replay
   if (rewind !== undefined)
     return openBefore(parseFocus(rewind.partition, topics) ?? focus, rewind.atMs, `${rewind.partition} lost records`);
 
-  // The topics and the clients are complete once the first step begins.
-  const readyMs = Math.ceil(steps[0]?.startMs ?? 0);
+  const readyMs = findFirstPictureMs(run, focus.topic);
   if (subject.causeAtMs === null || subject.causeAtMs <= readyMs) {
     const caption = 'The replay starts at the beginning of the run. Press Play to see how the result above came about.';
     return { ...focus, atMs: readyMs, caption };
@@ -69,10 +68,32 @@ function parseFocus(name: string | null, topics: readonly string[]): ReplayFocus
   return topic !== undefined && topics.includes(topic) ? { topic, partition: Number(partition) } : null;
 }
 
-function describeCause({ failure, causeAtMs }: ResultSubject, { verdict, steps, snapshot }: DrillRunRecord): string {
+/** Returns the time of the first sample that includes the topic. The stage is empty before it. */
+function findFirstPictureMs({ snapshot, deltas, samples, originMs }: DrillRunRecord, topic: string): number {
+  const clientsMs = samples[0]?.atMs ?? 0;
+  if (snapshot.partitions.some((each) => each.topic === topic)) return clientsMs;
+  const first = deltas.find(({ delta }) => delta.partitions?.some((each) => each.topic === topic));
+  const sampledMs = first?.delta.cluster?.monotonicMs;
+  return Math.max(clientsMs, sampledMs === undefined ? (first?.atMs ?? 0) : Math.round(sampledMs - originMs));
+}
+
+/** Of several steps in quick succession, the earlier ones usually prepare the last fault or concern another client. */
+function findCausingStep({ causeAtMs, client }: ResultSubject, steps: DrillRunRecord['steps']) {
+  if (causeAtMs === null) return undefined;
+  const begun = steps.filter((step) => !isWaitStep(step) && step.startMs <= causeAtMs + togetherMs);
+  const near = begun.filter(({ startMs }) => startMs >= causeAtMs - 1);
+  const ofClient = near.find(({ text }) => text.split(' ').includes(client ?? ''));
+  return (
+    near.findLast(({ kind }) => kind === 'fault') ??
+    ofClient ??
+    begun.findLast(({ startMs }) => startMs <= causeAtMs + 1)
+  );
+}
+
+function describeCause(subject: ResultSubject, { verdict, steps, snapshot }: DrillRunRecord): string {
+  const { failure } = subject;
   if (failure === null || failure.kind === 'fault' || failure.kind === 'client') {
-    const begun = steps.filter((step) => !isWaitStep(step) && step.startMs <= (causeAtMs ?? 0) + 1);
-    const step = begun.find(({ startMs }) => startMs >= (causeAtMs ?? 0) - 1) ?? begun.at(-1);
+    const step = findCausingStep(subject, steps);
     return step === undefined ? 'the failure' : `the step “${step.text}”`;
   }
   const brokerIds = (verdict?.episodes ?? [])

@@ -89,6 +89,7 @@ const pausedActivities: Partial<Record<MeasureName, ClientActivity>> = {
   skipped: 'reads',
   deliveredAgain: 'reads',
   crashes: 'reads',
+  maxLag: 'reads',
   copiesUnavailableMs: 'results',
   resultsUnavailableMs: 'results',
 };

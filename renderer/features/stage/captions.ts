@@ -199,7 +199,9 @@ const listBlocked = ({ producers }: Scene): readonly string[] =>
 
 function describeBlocked(scene: Scene): string {
   const blocked = listBlocked(scene);
-  return blocked.length === 0 ? '' : `Writes from ${formatList(blocked)} are paused.`;
+  const isSlow = (client: string): boolean => scene.producers.some((each) => each.name === client && each.isSlow);
+  const byState = groupBy(blocked, (client) => (isSlow(client) ? 'slow' : 'paused'));
+  return [...byState].map(([state, clients]) => `Writes from ${formatList(clients)} are ${state}.`).join(' ');
 }
 
 function describeDown(scene: Scene): string {
