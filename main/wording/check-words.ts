@@ -62,6 +62,6 @@ export function describePrediction(prediction: OutagePrediction): string[] {
       `Transactions stop for the transactional ids in ${formatCount(stopped)} of the ${plural(total, 'partition')} of __transaction_state.`,
     isHarmless && 'Nothing stops.',
     leaderChanges > 0 &&
-      `${plural(leaderChanges, 'partition gets', 'partitions get')} a new leader after a short pause.`,
+      `${plural(leaderChanges, 'partition gets', 'partitions get')} a new leader after a short pause. This count includes any internal topics.`,
   ].filter((line) => line !== false);
 }

@@ -13,6 +13,7 @@ import {
   type Interval,
 } from '../../core/interval.ts';
 import { findTakeovers } from './episode-words.ts';
+import { isDrillResource } from '../../core/own-clients.ts';
 
 export type ResultFacts = {
   readonly episode: Episode;
@@ -83,24 +84,35 @@ function describeCount(
 
 const isCounted = ({ least, most }: Interval): boolean => (most ?? least) > 0;
 export const isOffline = ({ outages }: Episode): boolean => outages.some(({ toMs }) => toMs === null);
-const formatLeadersOf = (count: number): string =>
-  `the ${count === 1 ? 'leader' : 'leaders'} of ${plural(count, 'partition')}`;
+
+const partitionsOf = (outages: Episode['outages']): string[] => [...new Set(outages.map(({ partition }) => partition))];
+
+/** The app hides the topics of finished drills, so the count states how many of their partitions it includes. */
+function formatPartitions(partitions: readonly string[]): string {
+  const ofDrills = partitions.filter(isDrillResource).length;
+  return `${plural(partitions.length, 'partition')}${ofDrills === 0 ? '' : ` (${ofDrills} from drills)`}`;
+}
+
+const formatLeadersOf = (partitions: readonly string[]): string =>
+  `the ${partitions.length === 1 ? 'leader' : 'leaders'} of ${formatPartitions(partitions)}`;
 
 function describeOffline({ episode }: ResultFacts): string {
   const open = episode.outages.filter(({ toMs }) => toMs === null);
   if (open.length === 0) return '';
+  const partitions = partitionsOf(open);
   return open.every(({ waits }) => waits.some(({ reason, toMs }) => reason === 'leaderUnreachable' && toMs === null))
-    ? `clients cannot reach ${formatLeadersOf(open.length)}`
-    : `${plural(open.length, 'partition')} ${open.length === 1 ? 'is' : 'are'} offline`;
+    ? `clients cannot reach ${formatLeadersOf(partitions)}`
+    : `${formatPartitions(partitions)} ${partitions.length === 1 ? 'is' : 'are'} offline`;
 }
 
 function describeOutage({ episode: { outages, offlineMs } }: ResultFacts): string {
-  const count = new Set(outages.map(({ partition }) => partition)).size;
+  const partitions = partitionsOf(outages);
+  const count = partitions.length;
   if (count === 0 || outages.some(({ toMs }) => toMs === null)) return '';
   const duration = offlineMs === null ? '' : ` for ${count > 1 ? 'up to ' : ''}${formatDuration(offlineMs)}`;
   return outages.every(({ waits }) => waits.some(({ reason }) => reason === 'leaderUnreachable'))
-    ? `clients could not reach ${formatLeadersOf(count)}${duration}`
-    : `${plural(count, 'partition')} ${count === 1 ? 'was' : 'were'} offline${duration}`;
+    ? `clients could not reach ${formatLeadersOf(partitions)}${duration}`
+    : `${formatPartitions(partitions)} ${count === 1 ? 'was' : 'were'} offline${duration}`;
 }
 
 const hasRejections = ({ clients }: ResultFacts): boolean =>

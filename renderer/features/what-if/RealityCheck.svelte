@@ -35,7 +35,7 @@
 
 {#if isRunning}
   <p role="status">
-    <StateGlyph shape="clock" tone="accent" /> Real brokers are running this future on a temporary cluster.
+    <StateGlyph shape="clock" tone="accent" /> Real brokers are running this what-if on a temporary cluster.
     <a href={router.href('drills', ['run'])}>Watch it</a>
   </p>
 {:else if agreement}
