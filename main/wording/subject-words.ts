@@ -52,7 +52,8 @@ function describeTrigger(
   const isOnlyEpisode = episodes.every((each) => each === episode || each.failures.length === 0);
   if (!isDurationKey(harm.measure) && !(isOnlyEpisode && harm.acks !== undefined)) return null;
   // A loss often takes two failures, and naming only one of them would mislead.
-  const clauses = harm.measure === 'lost' ? listCauses(episode.failures) : [describeActionOf(failure, episode.failures)];
+  const clauses =
+    harm.measure === 'lost' ? listCauses(episode.failures) : [describeActionOf(failure, episode.failures)];
   const isDiskLoss = harm.measure === 'lost' && episode.failures.some(({ kind }) => kind === 'wiped');
   const isInCause = clauses.some((clause) => harm.cause?.toLowerCase().includes(clause.toLowerCase()));
   if (isDiskLoss || isInCause || clauses.length > 2) return null;

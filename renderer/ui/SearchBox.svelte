@@ -12,13 +12,15 @@
     label: string;
     oninput: (value: string) => void;
     width?: number;
+    /** The width below which the toolbar wraps instead of shrinking the box. */
+    minWidth?: number;
     /**
      * Whether the `/` key focuses this box. It defaults to true, so set it to false on any additional search box of a
      * screen.
      */
     main?: boolean;
   };
-  const { value, label, oninput, width = 220, main = true }: Props = $props();
+  const { value, label, oninput, width = 220, minWidth = 100, main = true }: Props = $props();
 
   function onkeydown(event: KeyboardEvent & { readonly currentTarget: HTMLInputElement }): void {
     if (event.key === 'Escape') {
@@ -32,7 +34,7 @@
   }
 </script>
 
-<label class="search" style:max-width="{width}px">
+<label class="search" style:min-width="{minWidth}px" style:max-width="{width}px">
   <span class="visually-hidden">{label}</span>
   <Search size={14} />
   <input
@@ -57,7 +59,6 @@
     gap: 6px;
     height: 26px;
     /* The large flex-grow factor lets the search box reach its maximum width before other toolbar items grow. */
-    min-width: 100px;
     flex: 100 1 100px;
     padding: 0 6px 0 8px;
     border: 1px solid var(--line-strong);

@@ -45,6 +45,7 @@
     label="Filter partitions"
     value={router.query('filter')}
     width={170}
+    minWidth={155}
     oninput={(filter) => router.setQuery({ filter })}
   />
   <Segmented
