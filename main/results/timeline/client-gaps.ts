@@ -18,6 +18,8 @@ export type ClientInterruption = {
   readonly parts: readonly InterruptionPart[];
   /** True if writes were only slow during this period, rather than blocked. */
   readonly isSlow?: boolean;
+  /** True if it comes from the samples. Its label then has no length, which the result could contradict. */
+  readonly isEstimated?: boolean;
 };
 
 /** `partition` is empty if the whole client paused, or if the partition is unknown. */
@@ -91,8 +93,9 @@ export function findClientInterruptions(
     if (last === undefined || gap.fromMs > (last.toMs ?? Infinity)) merged.push(gap);
     else merged[merged.length - 1] = joinGaps(last, gap);
   }
-  if (kind !== 'writes') return merged;
-  return merged.map((gap) => ({ ...gap, isSlow: gap.parts[0]?.isSlow ?? areWritesSlow(gap, clients, samples) }));
+  const marked = gaps === null ? merged.map((gap) => ({ ...gap, isEstimated: true })) : merged;
+  if (kind !== 'writes') return marked;
+  return marked.map((gap) => ({ ...gap, isSlow: gap.parts[0]?.isSlow ?? areWritesSlow(gap, clients, samples) }));
 }
 
 function joinGaps(first: ClientInterruption, second: ClientInterruption): ClientInterruption {
@@ -113,7 +116,7 @@ export function formatInterruptionLabel(kind: ClientOutage['kind'], gap: ClientI
   const stateOf = (isPartSlow: boolean): string => (isPartSlow ? 'slow' : 'paused');
   const state = { reads: 'reads paused', results: 'no results', writes: `writes ${stateOf(isSlow)}` }[kind];
   const [longest] = parts;
-  if (longest === undefined || toMs === null) return state;
+  if (longest === undefined || toMs === null || gap.isEstimated) return state;
   const stretch = longest.ms >= (toMs - fromMs) * coveredShareMin ? '' : ' at a stretch';
   const head = `${state} ${formatDuration(longest.ms)}${stretch}`;
   if (partitions.length === 0) return head;

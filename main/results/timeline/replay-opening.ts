@@ -77,7 +77,7 @@ function findFirstPictureMs({ snapshot, deltas, samples, originMs }: DrillRunRec
   return Math.max(clientsMs, sampledMs === undefined ? (first?.atMs ?? 0) : Math.round(sampledMs - originMs));
 }
 
-/** Of several steps in quick succession, the earlier ones usually prepare the last fault or concern another client. */
+/** If several steps follow each other at once, prefers the last fault, and then a step on the affected client. */
 function findCausingStep({ causeAtMs, client }: ResultSubject, steps: DrillRunRecord['steps']) {
   if (causeAtMs === null) return undefined;
   const begun = steps.filter((step) => !isWaitStep(step) && step.startMs <= causeAtMs + togetherMs);

@@ -56,7 +56,7 @@ test.each(['writes', 'reads'])('the %s chart keeps the healthy rate on the scale
 });
 
 test('the chart of writes shades an outage both while the drill is running and after it has ended', () => {
-  expect(charts[0]?.bands).toEqual([{ fromMs: 1000, toMs: 43_000, label: 'writes paused 42.0 s' }]);
+  expect(charts[0]?.bands).toEqual([{ fromMs: 1000, toMs: 43_000, label: 'writes paused' }]);
   const gap = { client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1000, toMs: 42_500 } as const;
   const [writes] = buildDrillCharts({
     samples,

@@ -185,7 +185,7 @@
 <div bind:this={container}>
   <Stage
     {stage}
-    height={preferredStageHeight(stage.brokers.length) - (isShort.current ? 68 : 0)}
+    height={preferredStageHeight(stage.brokers.length) - (isShort.current && stage.brokers.length > 2 ? 68 : 0)}
     clockMs={nowMs}
     onbroker={ontarget && openTarget}
     onlink={ontarget && openTarget}

@@ -53,7 +53,7 @@ export function buildStageState(input: StageInput): StageState {
     kind: StageLink['kind'],
   ): Client => {
     const state = links.find((link) => link.kind === kind && link.peer === client.name)?.state;
-    // A pause on the displayed partition says nothing about the client's other partitions.
+    // A client that is paused on the displayed partition may still be using the others.
     const isPartial = partitions.length > 1 && state === 'blocked' && focus?.health !== 'offline';
     const isDead = hasOneLeader && !isPartial && (state === 'blocked' || state === 'cut');
     return isDead && client.perSecond !== null ? { ...client, perSecond: 0 } : client;

@@ -71,13 +71,15 @@ export function findDrillClients({
   const upcoming = samples.slice(Math.max(0, end - 1), end + samplesPerSecond);
   const latest = recent.at(-1);
   const sampledMs = latest?.atMs ?? atMs;
+  // A watch takes fewer samples than a drill, so a longer average would hide its pauses.
+  const isSampledOften = sampledMs - (recent[0]?.atMs ?? 0) < 2000;
   /**
    * Averages the recent rates, but returns 0 if the last two samples of a fast client are both 0, so that a pause is
    * visible immediately.
    */
   const average = (rateOf: (sample: DrillSample) => number | undefined): number => {
     const rates = recent.flatMap((sample) => rateOf(sample) ?? []);
-    const isSlow = rates.every((rate) => rate <= slowPerSecondMax);
+    const isSlow = isSampledOften && rates.every((rate) => rate <= slowPerSecondMax);
     if (!isSlow && rates.slice(-2).every((rate) => rate === 0)) return 0;
     const averaged = isSlow ? rates : rates.slice(-averagedSamples);
     return averaged.reduce((sum, rate) => sum + rate, 0) / averaged.length;
