@@ -462,8 +462,6 @@ export type DrillVerdict = {
   readonly commitPauses?: readonly Pick<ClientOutage, 'client' | 'fromMs' | 'toMs'>[];
   /** The repairs with which the drill cleaned up, such as `start broker 1`. Absent if there were none. */
   readonly repairs?: readonly string[];
-  /** When the clean-up began. Absent if there was none, and in runs saved by earlier versions. */
-  readonly cleanUpAtMs?: number;
   /** Sentences about the assumptions and limits of the drill that bear on this result. */
   readonly assumptions?: readonly string[];
   /** The assumptions that change the meaning of this result. Absent in runs saved by earlier versions. */

@@ -51,9 +51,9 @@ function describeTrigger(
   // A count covers the whole run, and only a producer's records are traced to the failures of brokers.
   const isOnlyEpisode = episodes.every((each) => each === episode || each.failures.length === 0);
   if (!isDurationKey(harm.measure) && !(isOnlyEpisode && harm.acks !== undefined)) return null;
-  // A loss often takes two failures, and naming only one of them would mislead.
-  const clauses =
-    harm.measure === 'lost' ? listCauses(episode.failures) : [describeActionOf(failure, episode.failures)];
+  // A loss or a lasting outage often takes two failures, and naming only one of them would mislead.
+  const namesAll = harm.measure === 'lost' || harm.kind === 'unresolved';
+  const clauses = namesAll ? listCauses(episode.failures) : [describeActionOf(failure, episode.failures)];
   const isDiskLoss = harm.measure === 'lost' && episode.failures.some(({ kind }) => kind === 'wiped');
   const isInCause = clauses.some((clause) => harm.cause?.toLowerCase().includes(clause.toLowerCase()));
   if (isDiskLoss || isInCause || clauses.length > 2) return null;

@@ -66,8 +66,8 @@ export function verdictDetailsHtml(verdict: DrillVerdict): string {
   return `<details><summary>All figures and notes</summary>${figures}${episodesHtml(verdict)}${phasesHtml(verdict)}${notes.join('')}</details>`;
 }
 
-function episodesHtml({ episodes, cleanUpAtMs }: DrillVerdict): string {
-  const items = describeEpisodes(episodes, cleanUpAtMs).map(({ period, cluster, clients }) => {
+function episodesHtml({ episodes, repairs, stepsEndMs }: DrillVerdict): string {
+  const items = describeEpisodes(episodes, repairs && stepsEndMs).map(({ period, cluster, clients }) => {
     const costs = clients.map((each) => `<p class="is-${each.tone}">${text(each.text)}</p>`);
     return `<li><p><span class="soft">${text(period)}:</span> ${text(cluster.join(' '))}</p>${costs.join('')}</li>`;
   });

@@ -136,7 +136,7 @@ export function explainWritePause(
       offline === false && hasQuota && 'It had a quota, which makes brokers delay it.',
       offline === false && failureCounts.has('rejected') && 'The broker rejected its records.',
       hasAwaitedFollower &&
-        `With acks=all, the leader waited until a follower left the ISR${wasRefused ? `, and then ${shortage}` : ''}.`,
+        `With acks=all, the leader of ${gap.partition} waited until a follower left the ISR${wasRefused ? `, and then ${shortage}` : ''}.`,
       timedOut !== undefined &&
         !hasAwaitedFollower &&
         !lacksQuorum(findings.episodes, gap) &&

@@ -101,7 +101,6 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
     measures,
     causes: explainHarms({ ...evidence, measures, gaps, episodes, lostRecords }),
     ...unresolved,
-    ...(unresolved.repairs && evidence.stepsEndMs !== undefined && { cleanUpAtMs: evidence.stepsEndMs }),
     ...listAssumptions(evidence, measures),
     producers,
     groups,

@@ -137,10 +137,11 @@ function listOutages(evidence: HarmEvidence): Harm[] {
       const state = describeState(each, evidence) ?? usualState;
       const lastedMs = unresolvedMs[each.name];
       if (lastedMs !== undefined) {
-        // The partitions in `state` are those of the longest pause.
-        const lastState = hadLongerOutage.includes(each.name) ? usualState : state;
-        const predicate = `was ${lastState} for ${formatDuration(lastedMs)}, until ${end}`;
-        harms.push({ ...each, kind: 'unresolved', tone: 'degraded', lastedMs, predicate });
+        // The cause, and the partitions in `state`, are those of the longest pause.
+        const isLongest = !hadLongerOutage.includes(each.name);
+        const predicate = `was ${isLongest ? state : usualState} for ${formatDuration(lastedMs)}, until ${end}`;
+        const cause = isLongest ? each.cause : null;
+        harms.push({ ...each, kind: 'unresolved', tone: 'degraded', lastedMs, predicate, cause });
       }
       if (lastedMs === undefined || hadLongerOutage.includes(each.name)) {
         const predicate = `${lastedMs === undefined ? 'was' : 'had earlier been'} ${state} for ${describeLength(each, evidence)}`;

@@ -1,13 +1,14 @@
 // Chooses the one thing that a result is about. Its headline, its cause and its replay all follow from this choice.
 
-import { type ClientOutage, type DrillStepRecord, type DrillVerdict, isWaitStep } from '../../contract/drill-views.ts';
-import type { ClientActivity, EpisodeFailure } from '../../contract/episode-views.ts';
+import { type DrillStepRecord, type DrillVerdict, isWaitStep } from '../../contract/drill-views.ts';
+import type { ClientActivity, EpisodeFailure, Period } from '../../contract/episode-views.ts';
 import { type MeasureName, parseMeasureKey } from '../../contract/measures.ts';
-import { pauseMsMin } from '../../core/pauses.ts';
+import { aftermathMs, pauseMsMin } from '../../core/pauses.ts';
 import { findCauses } from '../episodes/episode-words.ts';
 import { type Harm, type HarmEvidence, listHarms, listLagPeaks } from './rank-harms.ts';
 
-export type SubjectEvidence = HarmEvidence & Partial<Pick<DrillVerdict, 'expectations' | 'episodes' | 'lostRecords'>>;
+export type SubjectEvidence = HarmEvidence &
+  Partial<Pick<DrillVerdict, 'expectations' | 'episodes' | 'lostRecords' | 'commitPauses'>>;
 
 export type ResultSubject = {
   /** Null if no client was affected. */
@@ -32,7 +33,7 @@ type SubjectOptions = {
 export function chooseResultSubject(evidence: SubjectEvidence, options: SubjectOptions = {}): ResultSubject {
   const harms = listHarms(evidence);
   const harm = chooseHarm(harms, evidence, options.measure) ?? null;
-  const gap = harm === null ? undefined : findGap(harm, evidence);
+  const gap = harm === null ? undefined : findPause(harm, evidence);
   const failure = findFailure(harm, gap, evidence) ?? null;
   return {
     harm,
@@ -94,22 +95,29 @@ const pausedActivities: Partial<Record<MeasureName, ClientActivity>> = {
   resultsUnavailableMs: 'results',
 };
 
-function findGap({ client, measure }: Harm, { gaps = [] }: SubjectEvidence): ClientOutage | undefined {
-  const own = gaps.filter((gap) => gap.client === client && gap.kind === pausedActivities[measure]);
-  return own.sort((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs))[0];
+type Pause = Period & { readonly partition?: string };
+
+function listPauses({ client, measure }: Harm, evidence: SubjectEvidence): readonly Pause[] {
+  const { gaps = [], commitPauses = [], episodes = [] } = evidence;
+  if (measure === 'offlineMs') return episodes.flatMap(({ outages }) => outages);
+  if (measure === 'commitsUnavailableMs') return commitPauses.filter((pause) => pause.client === client);
+  return gaps.filter((gap) => gap.client === client && gap.kind === pausedActivities[measure]);
 }
 
-function findPartition(
-  harm: Harm | null,
-  gap: ClientOutage | undefined,
-  evidence: SubjectEvidence,
-): string | undefined {
+/** Returns the longest pause behind a harm, or the last one if that outlasted the steps and an earlier one was longer. */
+function findPause(harm: Harm, evidence: SubjectEvidence): Pause | undefined {
+  const wantsLast = harm.kind === 'unresolved' && evidence.hadLongerOutage?.includes(harm.name) === true;
+  const rank = ({ fromMs, toMs }: Pause): number => (wantsLast ? fromMs : (toMs ?? Number.MAX_SAFE_INTEGER) - fromMs);
+  return listPauses(harm, evidence).toSorted((one, other) => rank(other) - rank(one))[0];
+}
+
+function findPartition(harm: Harm | null, gap: Pause | undefined, evidence: SubjectEvidence): string | undefined {
   const { lostRecords = [], episodes = [] } = evidence;
   if (harm?.measure === 'lost') {
     const record = lostRecords.find(({ producer }) => producer === harm.client);
     return record && `${record.topic}-${record.partition}`;
   }
-  if (harm !== null && harm.client !== null) return gap?.partition || undefined;
+  if (harm !== null) return gap?.partition || undefined;
   const outages = episodes.flatMap((episode) => episode.outages);
   const lengthsMs = outages.map(({ fromMs, toMs }) => (toMs ?? Infinity) - fromMs);
   const election = episodes.flatMap(({ elections }) => elections).find(({ of }) => of !== 'quorum');
@@ -118,12 +126,17 @@ function findPartition(
 
 function findFailure(
   harm: Harm | null,
-  gap: ClientOutage | undefined,
+  gap: Pause | undefined,
   { episodes = [], producers }: SubjectEvidence,
 ): EpisodeFailure | undefined {
   const failures = episodes.flatMap((episode) => findCauses(episode.failures));
   // A pause counts from the sending of its first record, which can be just before the failure.
-  if (gap !== undefined) return failures.findLast(({ atMs }) => atMs <= gap.fromMs + pauseMsMin);
+  if (gap !== undefined) {
+    const earlier = failures.filter(({ atMs }) => atMs <= gap.fromMs + pauseMsMin);
+    return earlier.findLast(
+      ({ kind, repairedAtMs }) => kind === 'client' || (repairedAtMs ?? Infinity) + aftermathMs >= gap.fromMs,
+    );
+  }
   if (harm?.measure !== 'lost') return failures[0];
 
   // Records are lost to the failure that follows their acknowledgement, or else to one that had isolated their leader.

@@ -17,7 +17,7 @@
 
   const { verdict }: { verdict: DrillVerdict } = $props();
 
-  const episodes = $derived(describeEpisodes(verdict.episodes, verdict.cleanUpAtMs));
+  const episodes = $derived(describeEpisodes(verdict.episodes, verdict.repairs && verdict.stepsEndMs));
   const outage = $derived(findLongestElectionOutage(verdict));
   const explained = $derived(buildDrillResultHeadline(verdict).others.filter(({ cause }) => cause !== null));
   const notes = $derived(listGeneralNotes(verdict).join(' '));

@@ -81,6 +81,7 @@
   }
   div {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     flex: 1;
     gap: 4px;
     min-width: 0;
@@ -111,7 +112,7 @@
   }
   ul {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(340px, 100%), 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(340px, 1fr));
     column-gap: 16px;
     max-width: 1000px;
   }
