@@ -130,7 +130,7 @@ export function describeFaultImpact({
     lost > 0 ? `${formatCount(lost)} ${describeMissing(missingAfterMs)}` : '',
     twice > 0 ? `${formatCount(twice)} twice` : '',
     outOfOrder > 0 && !hasWarning('reordered') ? `${formatCount(outOfOrder)} out of order` : '',
-    stoodStill ? 'stalled' : '',
+    stoodStill ? 'paused until a restart' : '',
     ended > 0 && !warningText.includes('exit') ? 'exited on its own' : '',
     attempts === 1 ? '' : failedAttempts > 0 ? `failed ${failedAttempts} of ${attempts} tries` : `${attempts} tries`,
     note,

@@ -29,7 +29,7 @@ import {
 
 type Clause = { readonly text: string; readonly tone: StatusColor };
 
-export type DrillResultHeadline = Statement & {
+type DrillResultHeadline = Statement & {
   /** A short status, such as `Passed`, `Failed`, `Found and fixed` or `As predicted`. */
   readonly status: string;
   readonly others: readonly Statement[];

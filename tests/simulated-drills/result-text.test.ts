@@ -61,3 +61,20 @@ expect: { writesUnavailableMs: { atMost: 1000 } }`);
   expect(brief).toMatch(/✗ writesUnavailableMs: [\d,]+ ms, including [\d,]+ ms after the last step/);
   expect(brief).toMatch(/Warning: .*min\.insync\.replica\b/);
 });
+
+test('a group that cannot commit leads with its own failure, and not with an earlier one that was repaired', async () => {
+  const { brief } = await simulate(`cluster: { brokers: 2, controllers: 1, configs: { min.insync.replicas: 2 } }
+topics: { t: { configs: { min.insync.replicas: 1 } } }
+producers: { p: { topic: t, rate: 10 } }
+groups: { g: { topic: t } }
+steps:
+  - slowDisk: { of: broker 1, by: 5ms }
+  - heal: all
+  - wait: 3s
+  - hold: { api: Fetch, from: broker 2, to: broker 1, client: broker-2-fetcher, for: 10m }
+  - hold: { api: Fetch, from: broker 1, to: broker 2, client: broker-1-fetcher, for: 10m }
+  - wait: 10s
+expect: { commitsUnavailableMs: { atMost: 5s } }`);
+  expect(brief).toMatch(/^FAILED .*After broker 1 stopped replicating to broker 2.*group “g” was unable to commit/);
+  expect(brief).toContain('Its partition of __consumer_offsets had fewer in-sync replicas');
+});

@@ -31,7 +31,15 @@ const faultClauses: { readonly [Kind in FaultKind]: (brokers: string, fault: Fau
   'clock-skew': (brokers) => `the clock of ${brokers} was skewed`,
 };
 
+/** Returns the follower whose replication a fault stalls by holding its fetch, or null for any other fault. */
+function findStalledFollower(fault: Fault): number | null {
+  if (fault.kind !== 'hold' || fault.api !== 'Fetch' || typeof fault.peer !== 'number') return null;
+  return fault.clientId === `broker-${fault.peer}-fetcher` ? fault.peer : null;
+}
+
 function describeFaults(first: Fault, faults: readonly Fault[]): string {
+  const followers = faults.flatMap((fault) => findStalledFollower(fault) ?? []);
+  if (followers.length > 0) return `broker ${first.brokerId} stopped replicating to ${formatBrokers(followers)}`;
   const split = describeSplit(faults, 1);
   if (split !== null)
     return `${split.inside} ${split.inside.startsWith('brokers') ? 'were' : 'was'} cut off from ${split.outside}`;
@@ -54,6 +62,8 @@ function describeAction(first: EpisodeFailure, failures: readonly EpisodeFailure
 
 function isSameAction(one: EpisodeFailure, next: EpisodeFailure): boolean {
   if (one.kind !== 'fault' || next.kind !== 'fault') return one.kind === next.kind && one.kind !== 'client';
+  if (findStalledFollower(one.fault) !== null && findStalledFollower(next.fault) !== null)
+    return one.brokerId === next.brokerId;
   const isAlike =
     'api' in one.fault
       ? JSON.stringify({ ...one.fault, brokerId: 0 }) === JSON.stringify({ ...next.fault, brokerId: 0 })

@@ -7,7 +7,7 @@ import { aftermathMs, pauseMsMin } from '../../core/pauses.ts';
 import { findCauses } from '../episodes/episode-words.ts';
 import { type Harm, type HarmEvidence, listHarms, listLagPeaks } from './rank-harms.ts';
 
-export type SubjectEvidence = HarmEvidence &
+type SubjectEvidence = HarmEvidence &
   Partial<Pick<DrillVerdict, 'expectations' | 'episodes' | 'lostRecords' | 'commitPauses'>>;
 
 export type ResultSubject = {
