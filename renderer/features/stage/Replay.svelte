@@ -81,6 +81,14 @@
     return isAtOpening ? { ...state, caption: { text: opening.caption, tone: 'accent' as const } } : state;
   });
 
+  const height = $derived.by(() => {
+    const preferred = preferredStageHeight(stage.brokers.length);
+    if (!isShort.current || stage.brokers.length < 3) return preferred;
+    const savedByCompactCards = 68;
+    const controllerRowHeight = stage.controllers.length > 0 ? 60 : 0;
+    return preferred - savedByCompactCards - controllerRowHeight;
+  });
+
   function seek(toMs: number): void {
     playheadMs = null;
     onseek(Math.round(toMs));
@@ -185,7 +193,7 @@
 <div bind:this={container}>
   <Stage
     {stage}
-    height={preferredStageHeight(stage.brokers.length) - (isShort.current && stage.brokers.length > 2 ? 68 : 0)}
+    {height}
     clockMs={nowMs}
     onbroker={ontarget && openTarget}
     onlink={ontarget && openTarget}
