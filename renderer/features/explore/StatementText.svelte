@@ -12,7 +12,8 @@
     const wayBack = screen === 'topics' ? { topic: path[0] ?? '', preset: router.query('preset') } : query;
     router.go('drills', ['what-if'], {
       drill: statement.drill ?? '',
-      headline: statement.sentence,
+      // The sentence about an expectation is no headline. Its run leads with the effect that failed the expectation.
+      headline: 'state' in statement ? '' : statement.sentence,
       measure: statement.measure,
       start: String(Date.now()),
       search: String(new URLSearchParams(wayBack)),
