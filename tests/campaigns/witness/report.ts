@@ -39,6 +39,14 @@ function isNotable(comparison: Comparison): boolean {
   );
 }
 
+/** Whether either side saw an effect. Two zeros agree too easily to count as evidence. */
+function hasEffect({ measure, simulated, java }: Comparison): boolean {
+  return Math.max(...simulated, ...java) > (isPause(measure) ? toleranceMs : 0);
+}
+
+const formatAgreeing = (comparisons: readonly Comparison[]): string =>
+  `${comparisons.filter(({ agrees }) => agrees).length} of ${comparisons.length}`;
+
 export function formatComparisons(comparisons: readonly Comparison[]): string {
   const firm = comparisons.filter(({ race }) => race === null);
   const names = [...new Set(comparisons.map(({ scenario }) => scenario))];
@@ -69,7 +77,7 @@ export function formatComparisons(comparisons: readonly Comparison[]): string {
     return formatRow(each.scenario, formatMeasure(each.measure), ...sides, each.race);
   });
   return [
-    `**${firm.filter(({ agrees }) => agrees).length} of ${firm.length} measures in ${names.length} scenarios agree with Java**, and ${raceRows.length} more are races. The load average of the ${loads.length} runs on Kafka was ${formatRange('load', loads)}.`,
+    `**${formatAgreeing(firm.filter(hasEffect))} effects in ${names.length} scenarios agree with Java.** An effect is a count above zero or a pause above ${toleranceMs / 1000} s, on either side. With the measures that show no effect, ${formatAgreeing(firm)} agree, and ${raceRows.length} more are races. The load average of the ${loads.length} runs on Kafka was ${formatRange('load', loads)}.`,
     formatTable(['scenario', 'runs', 'measure (client)', 'simulated', 'Java', 'librdkafka'], rows),
     '## Races\n\nThe parentheses give the number of samples, and for a count how many of them were above zero.',
     formatTable(['scenario', 'measure (client)', 'simulated', 'Java', 'librdkafka', 'depends on'], raceRows),
