@@ -200,6 +200,10 @@ test('a read-only connection gets the commands, and a sequence of its search run
     });
     await page.getByRole('button', { name: 'Run on real brokers' }).click();
     await expect(page.getByTestId('verdict')).toContainText('The run on real brokers', { timeout });
+    // The size of the loss depends on the speed of the machine, but real brokers must lose records too.
+    await expect(page.getByTestId('verdict')).toContainText(
+      /The run on real brokers (agrees: [\d,]+ records? (was|were) lost|differs: .* Both runs confirm a loss\.)/,
+    );
   } finally {
     await mock.close();
   }

@@ -21,6 +21,20 @@ const test = base.extend<{ app: TestCluster }>({
 const outcomesOf = (page: Page) => page.getByTestId('verdict');
 const waitedInstead = /Without the step “Force an unclean election of payments-0”, lost records fell from \d+ to 0/;
 
+/**
+ * The records must agree, and a difference in them is stated first. A busy machine can lengthen a real pause, but a
+ * real pause that is clearly shorter than the simulated one is a fault.
+ */
+async function expectRealRunToAgree(page: Page): Promise<void> {
+  const sameRecords =
+    /The run on real brokers (agrees: no record was lost|differs: (producer “checkout”|a partition) was )/;
+  await expect(outcomesOf(page)).toContainText(sameRecords, { timeout: 120_000 });
+  const difference = /The run on real brokers differs: .*/.exec(await outcomesOf(page).innerText())?.[0];
+  if (difference === undefined) return;
+  const [, real, simulated] = /for ([\d.]+) s.*?, against ([\d.]+) s in the simulation/.exec(difference) ?? [];
+  expect(Number(real) * 1.25, difference).toBeGreaterThan(Number(simulated));
+}
+
 test('waits instead of electing uncleanly, confirms that on real brokers, and shares it as a page', async ({
   app,
   page,
@@ -47,10 +61,7 @@ test('waits instead of electing uncleanly, confirms that on real brokers, and sh
   await page.getByRole('radio', { name: /^Changed/ }).check();
 
   await page.getByRole('button', { name: 'Run on real brokers' }).click();
-  // The records must agree, and a difference in them is stated first. Pauses depend on the speed of the machine.
-  const sameRecords =
-    /The run on real brokers (agrees: no record was lost|differs: (producer “checkout”|a partition) was )/;
-  await expect(outcomes).toContainText(sameRecords, { timeout: 90_000 });
+  await expectRealRunToAgree(page);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Export' }).click();
   await page.getByRole('menuitem', { name: /^Playable page/ }).click();
@@ -59,7 +70,7 @@ test('waits instead of electing uncleanly, confirms that on real brokers, and sh
   // The real run offers its simulated counterpart.
   await page.getByRole('link', { name: 'Open that run' }).click();
   await page.getByRole('button', { name: 'What if…' }).click();
-  await expect(outcomes).toContainText(sameRecords);
+  await expectRealRunToAgree(page);
   await expect(page.getByRole('button', { name: 'Undo the what-if' })).toBeHidden();
 
   const requests: string[] = [];
