@@ -18,6 +18,7 @@ import type { DrillEnvironmentWithChangeTracker } from './run-changes.ts';
 import { listNodesInState, roleText, type BrokerRole } from './roles.ts';
 import { injectFaultWhenProgramSends, noteOffsetBlock } from './disturb-step.ts';
 import type { StepMiss } from '../contract/drill-views.ts';
+import { plural } from '../core/format.ts';
 
 export type DrillActionResult = { readonly detail: string; readonly brokerId: number | null; readonly miss?: StepMiss };
 
@@ -127,7 +128,7 @@ async function endFaults(
   );
   if (ids.size === 0) throw new ClusterError('NO_SUCH_FAULT', 'this fault is not active');
   await Promise.all([...ids].map((id) => control.clearFault(id)));
-  return { detail: `${ids.size} ended`, brokerId: null };
+  return { detail: `${plural(ids.size, 'fault')} ended`, brokerId: null };
 }
 
 /** Returns the broker that has a role, or all nodes of a rack. Throws ClusterError if there is none. */
@@ -191,7 +192,10 @@ async function heal(
   await Promise.all(faults.map(({ id }) => control.clearFault(id)));
   const frozen = changeTracker.frozen.filter((id) => ids?.includes(id) ?? true);
   for (const id of frozen) await control.resume(id);
-  return { detail: `${faults.length + frozen.length} ended`, brokerId: ids?.length === 1 ? (ids[0] ?? null) : null };
+  return {
+    detail: `${plural(faults.length + frozen.length, 'fault')} ended`,
+    brokerId: ids?.length === 1 ? (ids[0] ?? null) : null,
+  };
 }
 
 type LoadAction = Exclude<

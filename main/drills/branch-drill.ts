@@ -10,7 +10,6 @@ import {
   explainNoAction,
   findFailureVerb,
   findStepsEndMs,
-  nameStepBrokers,
   positionOf,
   quoteStep,
   type BranchChange,
@@ -21,6 +20,7 @@ import { requireEditedDrill, type EditedDrill } from '../what-if/edited-drill.ts
 import { isActionName } from './drill-file.ts';
 import { planDrill } from './plan-drill.ts';
 import { parseBrokerRole, roleText } from './roles.ts';
+import { nameStepBrokers } from '../results/timeline/step-brokers.ts';
 
 /** `index` is that of the action's record, or null for an added action. */
 type TimedAction = { readonly index: number | null; readonly atMs: number; readonly step: YamlMap };

@@ -94,8 +94,8 @@ test('a poison record crashes a consumer that processes records in the backgroun
 
 test('the steps and the timeline state that an at-most-once copier commits before it writes', async () => {
   expect(plan.steps.slice(1).map(({ text }) => text)).toEqual([
-    'Crash the process of ledger between writing and committing',
-    'Freeze the process of eager between committing and writing',
+    'Crash the process of “ledger” between writing and committing',
+    'Freeze the process of “eager” between committing and writing',
   ]);
   const { world, clients } = await start(['orders', 'copies']);
   clients.startCopier('eager');

@@ -106,13 +106,13 @@ function loadText(
         ? `Remove the quota of ${action.producer}`
         : `Limit ${action.producer} to ${formatCount(action.bytesPerSecond)} bytes/s with a quota`;
     case 'startCopier':
-      return `Start a process of ${action.copier}`;
+      return `Start a process of “${action.copier}”`;
     case 'crashCopier':
-      return `Crash the process of ${action.copier} ${describeCopierFaultPoint(copiers[action.copier]?.mode)}`;
+      return `Crash the process of “${action.copier}” ${describeCopierFaultPoint(copiers[action.copier]?.mode)}`;
     case 'freezeCopier':
-      return `Freeze the process of ${action.copier} ${describeCopierFaultPoint(copiers[action.copier]?.mode)}`;
+      return `Freeze the process of “${action.copier}” ${describeCopierFaultPoint(copiers[action.copier]?.mode)}`;
     case 'thawCopier':
-      return `Resume the frozen process of ${action.copier}`;
+      return `Resume the frozen process of “${action.copier}”`;
     case 'disturb':
       return `${action.program}: ${describeInjectedFault(action.moment)}`;
     case 'killProgram':

@@ -10,6 +10,7 @@ import { readYamlMap, updateYaml, type YamlMap } from '../serde/yaml/edit-yaml.t
 import type { DrillSetting } from './drill-variants.ts';
 import { readEditedDrill, requireEditedDrill, type EditedDrill, type EditedTopic } from './edited-drill.ts';
 import { describeRunDifference } from './run-difference.ts';
+import { nameStepBrokers } from '../results/timeline/step-brokers.ts';
 
 /** `index` is that of a step's record in the run that is branched. */
 export type BranchChange =
@@ -57,17 +58,6 @@ export const findStepsEndMs = (steps: readonly DrillStepRecord[]): number =>
   Math.max(0, ...steps.map(({ startMs, endMs, isCleanUp }) => (isCleanUp ? 0 : (endMs ?? startMs))));
 
 export const positionOf = ({ index, position = index }: DrillStepRecord): number => position;
-
-/** Returns a step's sentence with the numbers of its brokers in place of their roles. */
-export function nameStepBrokers({ text, roles = [] }: DrillStepRecord): string {
-  // A role that names several brokers occurs only once in the sentence.
-  return roles.reduce((named, [role, node], index) => {
-    const previous = roles[index - 1];
-    return !named.includes(role) && previous?.[0] === role
-      ? named.replace(previous[1], `$& and ${node}`)
-      : named.replace(role, node);
-  }, text);
-}
 
 export type RecordedAction = Pick<DrillStepRecord, 'index' | 'startMs' | 'text' | 'detail'> & {
   readonly state: 'done' | 'skipped' | 'impossible' | 'clean-up';

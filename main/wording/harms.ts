@@ -18,18 +18,18 @@ export function classifyPass(
   if (verdict.expectations.every(({ measure }) => measure === 'violations')) return 'Finished';
   const harms = listHarms(verdict);
   // An outage's drill demands a harm, whereas its remedy only sets limits.
-  const demandsHarm = verdict.expectations.some(
-    ({ measure, isUpperBound, actual }) =>
-      (actual ?? 0) > 0 &&
-      isUpperBound !== true &&
-      (isKeyOf(measure, 'maxLag', 'latencyP99Ms') || harms.some((harm) => [harm.measure, harm.name].includes(measure))),
-  );
-  if (verdict.isOutage && demandsHarm) return 'Reproduced';
+  const demanded = verdict.expectations
+    .filter(({ isUpperBound, actual }) => (actual ?? 0) > 0 && isUpperBound !== true)
+    .map(({ measure }) => measure);
+  const demandedHarms = harms.filter(({ measure, name }) => demanded.includes(measure) || demanded.includes(name));
+  const demandsSlowness = demanded.some((measure) => isKeyOf(measure, 'maxLag', 'latencyP99Ms'));
+  if (verdict.isOutage && (demandedHarms.length > 0 || demandsSlowness)) return 'Reproduced';
   const losses = harms.filter(({ tone }) => tone === 'lost');
   const expected = verdict.expectations.map(({ measure }) => measure);
   if (losses.length > 0)
     return losses.every(({ measure, name }) => expected.includes(measure) || expected.includes(name))
       ? 'As expected'
       : 'Passed despite a loss';
+  if (demandedHarms.some(({ kind }) => kind === 'records')) return 'As expected';
   return verdict.isOutage ? 'Fixed' : 'Passed';
 }

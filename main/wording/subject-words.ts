@@ -9,6 +9,7 @@ import type { StatusColor } from '../results/timeline/lane-types.ts';
 import type { ResultSubject } from '../results/timeline/result-subject.ts';
 import { describeHarm, type Harm } from './harms.ts';
 import { unverifiedText } from './measure-words.ts';
+import { groupBy } from '../core/group-by.ts';
 
 export type Statement = { readonly sentence: string; readonly tone: StatusColor; readonly cause: string | null };
 
@@ -101,8 +102,9 @@ export function describeSafeRecords(verdict: DrillVerdict, harms: readonly Harm[
 }
 
 /** States the latency of a drill that is about latency. */
-export function describeLatency({ chart, measures }: DrillVerdict): Statement[] {
+export function describeLatency({ chart, measures, isSimulated }: DrillVerdict): Statement[] {
   if (chart !== 'latency') return [];
+  if (isSimulated) return [{ sentence: 'A simulation does not measure latency.', tone: 'muted', cause: null }];
   const latencyMs = measures['latencyP99Ms'] ?? null;
   const sentence = `The p99 latency was ${latencyMs === null ? 'not measured' : formatDuration(latencyMs)}.`;
   return [{ sentence, tone: 'muted', cause: null }];
@@ -115,8 +117,16 @@ export function listKeyNotes(verdict: DrillVerdict, harms: readonly Harm[]): rea
   const hasShortTimeouts = shortTimeouts.length > 0 || producers.some((each) => each.shortenedTimeouts !== undefined);
   const hasPause = harms.some(({ measure }) => isDurationKey(measure));
   return [
+    hasRepeatedPause(verdict) && 'A client was paused more than once, and its longest pause is stated.',
     ...keyAssumptions,
     unverified > 0 && `${plural(unverified, 'record')} remained ${unverifiedText}.`,
     hasShortTimeouts && hasPause && 'This run used short timeouts. With Kafka’s defaults, pauses can be longer.',
   ].filter((note) => note !== false);
+}
+
+function hasRepeatedPause({ gaps = [] }: DrillVerdict): boolean {
+  return [...groupBy(gaps, ({ client, kind }) => `${kind} ${client}`).values()].some((own) => {
+    const firstEndMs = own.reduce((earliestMs, { toMs }) => Math.min(earliestMs, toMs), Infinity);
+    return own.some(({ fromMs }) => fromMs > firstEndMs);
+  });
 }

@@ -101,3 +101,10 @@ test('the headline of an unfinished run has only the first line of the failure',
     'Failed | lost | The run did not finish: the program exited with code 1.',
   );
 });
+
+test('duplicates are as expected if the drill demands them, but not if it only limits them', () => {
+  const measures = { lost: 0, 'duplicated.quick': 5 };
+  const expectation = { measure: 'duplicated.quick', actual: 5, expected: '', passed: true };
+  expect(headline({ measures, expectations: [expectation] })).toMatch(/^As expected/);
+  expect(headline({ measures, expectations: [{ ...expectation, isUpperBound: true }] })).toMatch(/^Passed/);
+});

@@ -124,7 +124,7 @@
     flex: 1;
   }
   /* A narrow window has no room for both the table's columns and the side panels, which the overview also shows. */
-  @media (max-width: 1180px) {
+  @media (max-width: 1263px) {
     .table:not(.network) {
       grid-template-columns: minmax(0, 1fr);
     }

@@ -248,7 +248,7 @@ test('the drill timeline shows that a zombie producer’s transaction is aborted
   await page.goto(app.uiUrl);
   await page.getByRole('link', { name: 'Drills' }).click();
   await run(page, 'A zombie process resumes');
-  await expect(page.getByTestId('verdict')).toContainText('Passed', { timeout: 90_000 });
+  await expect(page.getByTestId('verdict')).toContainText('As expected', { timeout: 90_000 });
   const timeline = page.getByRole('img', { name: 'Timeline' });
   await expect(timeline).toContainText('txn exact');
   const timelineList = page.getByRole('list', { name: 'Timeline as a list' });

@@ -94,7 +94,7 @@ test('ending one fault leaves the other faults of its broker', async () => {
   const source = `{ name: own, title: Own, topics: { t: {} }, steps: [cutOff: { of: broker 1, from: [broker 2, broker 3] },
     freeze: broker 1, { cutOff: { of: broker 1, from: broker 2 }, ends: true }, heal: broker 1] }`;
   const { run } = await simulateFuture({ source, seed: 1 });
-  expect(run.steps.slice(2).map(({ detail }) => detail)).toEqual(['1 ended', '2 ended']);
+  expect(run.steps.slice(2).map(({ detail }) => detail)).toEqual(['1 fault ended', '2 faults ended']);
 });
 
 test('without the kill, a wait for a new leader is not met', async () => {

@@ -59,7 +59,7 @@ describe('the consumer', () => {
 
   test('counts the records that it skipped before it first joined', async () => {
     const { measures, text } = await ask('wait: 4s', { cluster: 'profile: kafka', group: 'offsetReset: latest' });
-    expect(text).toContain(`It first joined after ${measures['skipped']} records had been written`);
+    expect(text).toContain(`It began reading after ${measures['skipped']} records had been written`);
   });
 
   test.each(['classic', 'consumer'])(
@@ -120,7 +120,7 @@ describe('realistic failures', () => {
     expect(silent.text).toContain('until its request.timeout.ms of 30 s expired');
     const closing = await ask(steps, sections);
     expect(closing.measures['writesUnavailableMs']).toBeLessThan(12_000);
-    expect(closing.text).toContain('A dead host closes none');
+    expect(closing.text).toContain('A real power loss leaves them open');
   });
 
   test.each([

@@ -77,3 +77,12 @@ steps:
   expect(summarize(11_000)).toEqual({ states: ['stalled', 'stalled'], canCommit: false });
   expect(summarize(run.elapsedMs)).toEqual({ states: ['open', 'open'], canCommit: true });
 });
+
+test('a working copier has a rate, and the brokers’ rates cover only the topic on the stage', async () => {
+  const { stage } = await open('exactly-once-edge');
+  expect(stage.groups.map(({ detail }) => detail)).toEqual(['copier']);
+  expect(stage.groups[0]?.perSecond).toBeGreaterThan(0);
+  const received = stage.brokers.reduce((sum, { perSecond }) => sum + (perSecond ?? NaN), 0);
+  expect(received).toBeGreaterThan(0);
+  expect(received).toBeLessThan(1.2 * (stage.producers[0]?.perSecond ?? 0));
+});

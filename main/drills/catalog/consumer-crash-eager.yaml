@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: consumer-crash-eager
 title: A consumer crashes, eager
-teaches: With an eager assignor, every member gives up all partitions before new ones are assigned, so the whole group stops reading.
+teaches: A crashed member’s partitions wait for its session to expire. An eager assignor then takes all other partitions from their members too, for a moment.
 situation: One of three members crashes in a group with the range assignor.
 story: >
   One of three members crashes without leaving the group. The coordinator detects this when its session expires and

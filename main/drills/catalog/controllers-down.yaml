@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: controllers-down
 title: All controllers are down
-teaches: Brokers serve clients without any controller, until one of them fails. Only a controller can elect a new leader.
+teaches: Brokers keep serving clients without a controller. If a leader then fails, there is no controller to elect a new one.
 situation: All three dedicated controllers die. Later, the leader of a partition dies too.
 story: >
   All three controllers are killed. The brokers keep their last metadata, so writes with acks=all, reads and transactions

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: exactly-once-edge
 title: Exactly once, with a card payment
-teaches: Exactly once holds inside Kafka. After a crash, everything that the program did elsewhere is repeated.
+teaches: A copier reads one topic and writes another. Exactly once holds only inside Kafka, so after a crash it repeats whatever it did elsewhere.
 situation: A program charges a card, then commits a receipt and its offset in one transaction. It crashes before the commit.
 story: >
   A program reads payments, charges a card for each and writes a receipt. The receipt and the offset are one

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: leader-crash
 title: A leader dies
-teaches: With acks=all, no acknowledged record is lost. Writes pause only until a follower takes over.
+teaches: With acks=all, no acknowledged record is lost. Writes pause until a follower takes over and the producer retries.
 situation: The leader of a partition with three replicas is killed while a producer writes with acks=all.
 story: >
   One broker leads payments-0 and two others follow it. The leader's process is killed with SIGKILL, so it can't shut

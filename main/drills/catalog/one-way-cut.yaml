@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: one-way-cut
 title: A leader that can send but not receive
-teaches: Kafka works with requests and responses. A broker that receives nothing soon can't send either, so a one-way cut ends like a full one.
+teaches: A broker that receives no responses stops sending requests, so a cut in one direction has the effect of a full cut.
 situation: Everything that the other brokers send to the leader is lost, but what it sends arrives.
 story: >
   Everything that the other brokers send to the leader is lost, but what it sends arrives. Its heartbeats should keep

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: outage-destroyed-brokers
 title: A runbook destroys brokers in every zone
-teaches: Replicas survive the loss of a disk only while another in-sync replica keeps its own. Replace the brokers of one zone at a time.
+teaches: Records survive the loss of a disk only if another in-sync replica still has them. Replace the brokers of one zone at a time.
 situation: At Honeycomb in 2025, a runbook destroyed brokers. Here it replaces the disks in all three zones at once, while a producer writes with acks=all.
 story: >
   In December 2025, Honeycomb cleaned up after a successful test of a zone failure. The runbook destroyed brokers on

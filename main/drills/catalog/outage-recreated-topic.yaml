@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: outage-recreated-topic
 title: A topic is recreated, and its consumer skips records
-teaches: A recreated topic keeps its name and loses its records and its committed offsets. A restarted consumer then follows auto.offset.reset, and the default skips records. One that keeps running can skip records with any setting.
+teaches: A recreated topic keeps its name and loses its records and its committed offsets. A restarted consumer then follows auto.offset.reset, and the default skips records. A consumer that keeps running can skip records whatever that setting is.
 situation: A topic is deleted and created again. The producer resumes before the consumer, which has the default auto.offset.reset.
 story: >
   A consumer can miss records after its topic has been deleted and created again. Here, the consumer is stopped for

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: quorum-lost
 title: The quorum is lost
-teaches: 'Without a majority of the voters there are no metadata changes: no new leader and no smaller ISR. acks=all waits.'
+teaches: Without a majority of the voters, the controller can neither elect a leader nor shrink an ISR, so writes with acks=all wait.
 situation: Two of the three voters die. The remaining broker leads the partition.
 story: >
   Both followers of payments die, and with them two of the three voters. The leader is alive, but the dead replicas are

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: slow-follower
-title: A slow follower drops out of the ISR
+title: A lagging follower drops out of the ISR
 teaches: acks=all waits for the whole ISR. A follower that lags for replica.lag.time.max.ms leaves the ISR.
 situation: A follower can’t reach the leader but still reaches the controller, while a producer writes with acks=all.
 story: >

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: two-zones-or-three
 title: Two zones or three, side by side
-teaches: Three replicas in two zones put two into one zone. If that zone fails, min.insync.replicas=2 stops all writes.
+teaches: With only two zones, one of them holds two of the three replicas. If that zone fails, min.insync.replicas=2 stops all writes.
 situation: One topic has its three replicas in two zones, and another in three. Then zone a fails.
 story: >
   Brokers 1 and 4 are in zone a, broker 2 is in zone b and broker 3 is in zone c. The topic "two-zones" uses only zones

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: zombie-fenced
 title: A zombie process resumes
-teaches: A process that was replaced can't write into its successor's transactions, because its producer epoch is outdated.
+teaches: A copier reads one topic and writes another. With transactions, a process that was replaced can no longer write, because its producer epoch is outdated.
 situation: A program freezes in the middle of its work and is replaced. Then it resumes, once with transactions and once without.
 story: >
   A program copies payments into a ledger. Each batch and its offsets are one transaction. In the middle of a

@@ -105,7 +105,7 @@ function describeScenery({ plan, snapshot }: DrillVerdictInput, measures: DrillM
       `Node ${plan.activeController} was not the active controller at the start, because a drill moves that role only on a temporary cluster.`,
     losesPower &&
       plan.deadHosts !== 'silent' &&
-      'The power loss closed all connections. A dead host closes none, so clients wait for request.timeout.ms; set cluster.deadHosts to silent for that.',
+      'This run closed the broker’s connections at once. A real power loss leaves them open until request.timeout.ms, as cluster.deadHosts: silent does.',
     losesPower &&
       plan.deadHosts === 'silent' &&
       plan.programs.length > 0 &&
@@ -113,11 +113,11 @@ function describeScenery({ plan, snapshot }: DrillVerdictInput, measures: DrillM
     losesRack &&
       (plan.controllers ?? 0) > 0 &&
       plan.controllerRacks === undefined &&
-      'The controllers are in no rack, so they survive the loss of any. Set cluster.controllerRacks to place them.',
+      'The controllers are in no rack, so the failure of a rack does not affect them. Set cluster.controllerRacks to place them.',
     wasSpared &&
       (plan.linkDelayMs
         ? 'Without acks=all, any change of leader can lose records, although a run may lose none by chance.'
-        : 'The links have no delay, which hides losses without acks=all when a leader changes. Set cluster.linkDelay, for example to 2ms.'),
+        : 'The links have no delay, so acks=0 and acks=1 lose fewer records than on a real network. Set cluster.linkDelay, for example to 2ms.'),
   ];
 }
 

@@ -69,7 +69,7 @@ function explainProducer(producer: PacedProducer, findings: Findings): Explanati
     failedButWritten: ['The leader had stored the batch, but no acknowledgement reached the producer in time.'],
     deleted: ['The topic was deleted and created again.'],
     unsent: ['Its buffer.memory was full, which blocks an application in send().'],
-    duplicated: [!settings.enableIdempotence && 'It retried writes that were already stored, and idempotence is off.'],
+    duplicated: [!settings.enableIdempotence && 'Both a write and its retry were stored, because idempotence is off.'],
     reordered: [
       !settings.enableIdempotence && 'Later batches overtook a retried or delayed one, and idempotence is off.',
     ],
@@ -137,7 +137,7 @@ function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explana
         'A consumer crashed after auto-commit had committed records that were still waiting for its worker thread.',
       hasStep('resetOffsets') && 'Its committed offsets were reset.',
       skippedAtStart > 0 &&
-        `It first joined after ${plural(skippedAtStart, 'record')} had been written, and auto.offset.reset=latest starts at the end of the log.`,
+        `It began reading after ${plural(skippedAtStart, 'record')} had been written, and auto.offset.reset=latest starts at the end of the log.`,
     ],
     deliveredAgain: [
       hasStep('resetOffsets') && 'Its committed offsets were reset.',

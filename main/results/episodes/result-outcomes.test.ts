@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { none } from '../../core/interval.ts';
 import { listOutcomes, type ResultFacts } from './result-outcomes.ts';
 
-test('a count of offline partitions says how many belong to the hidden topics of drills', () => {
+test('a count of offline partitions reports how many belong to the hidden topics of drills', () => {
   const outages = ['orders-0', 'orders-1', 'drill-payments-0'].map((partition) => ({
     partition,
     toMs: null,

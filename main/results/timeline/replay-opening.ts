@@ -6,6 +6,7 @@ import { controllerIdsOf, nameControllers } from '../../core/nodes.ts';
 import { failureVerbs, formatBrokers } from '../episodes/episode-words.ts';
 import { findClientTopic } from './replayed-harms.ts';
 import { chooseResultSubject, type ResultSubject } from './result-subject.ts';
+import { nameStepBrokers } from './step-brokers.ts';
 
 /** `partition` is null if the result does not single one out. */
 export type ReplayFocus = { readonly topic: string; readonly partition: number | null };
@@ -77,25 +78,19 @@ function findFirstPictureMs({ snapshot, deltas, samples, originMs }: DrillRunRec
   return Math.max(clientsMs, sampledMs === undefined ? (first?.atMs ?? 0) : Math.round(sampledMs - originMs));
 }
 
-/** If several steps follow each other at once, prefers the last fault, and then a step on the affected client. */
-function findCausingStep({ causeAtMs, client }: ResultSubject, steps: DrillRunRecord['steps']) {
-  if (causeAtMs === null) return undefined;
+/** Names the step that caused a failure. If several began together, any of them may be the cause. */
+function describeCausingSteps(causeAtMs: number, steps: DrillRunRecord['steps']): string {
   const begun = steps.filter((step) => !isWaitStep(step) && step.startMs <= causeAtMs + togetherMs);
-  const near = begun.filter(({ startMs }) => startMs >= causeAtMs - 1);
-  const ofClient = near.find(({ text }) => text.split(' ').includes(client ?? ''));
-  return (
-    near.findLast(({ kind }) => kind === 'fault') ??
-    ofClient ??
-    begun.findLast(({ startMs }) => startMs <= causeAtMs + 1)
-  );
+  const together = begun.filter(({ startMs }) => startMs >= causeAtMs - togetherMs);
+  if (together.length > 1) return `the steps at ${(causeAtMs / 1000).toFixed(1)} s`;
+  const step = begun.at(-1);
+  return step === undefined ? 'the failure' : `this step: ${nameStepBrokers(step)}`;
 }
 
 function describeCause(subject: ResultSubject, { verdict, steps, snapshot }: DrillRunRecord): string {
-  const { failure } = subject;
-  if (failure === null || failure.kind === 'fault' || failure.kind === 'client') {
-    const step = findCausingStep(subject, steps);
-    return step === undefined ? 'the failure' : `the step “${step.text}”`;
-  }
+  const { failure, causeAtMs } = subject;
+  if (failure === null || failure.kind === 'fault' || failure.kind === 'client')
+    return describeCausingSteps(causeAtMs ?? 0, steps);
   const brokerIds = (verdict?.episodes ?? [])
     .flatMap(({ failures }) => failures)
     .filter(({ kind, atMs }) => kind === failure.kind && Math.abs(atMs - failure.atMs) <= togetherMs)

@@ -14,7 +14,7 @@
   import { brokerStatusStyles } from '../../state/status-styles.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
-  const { cluster, preferences } = getPage();
+  const { cluster, preferences, router } = getPage();
   const model = getModel();
   const brokers = $derived(model.current.brokers);
   const upCount = $derived(brokers.filter(isBrokerUp).length);
@@ -47,6 +47,8 @@
 </script>
 
 <footer class="bar" class:old={freshness === 'disconnected' || freshness === 'unreachable'}>
+  <!-- A drill's replay shows another cluster, or an earlier state of this one. -->
+  {#if router.route.screen === 'drills'}<span class="item">Your cluster now:</span>{/if}
   <span class="item" class:alarm={upCount < brokers.length}>
     {#each brokers as broker (broker.id)}
       {@const statusStyle = brokerStatusStyles[brokerStatus(broker)]}

@@ -38,6 +38,8 @@
     const mean = rates.reduce((sum, rate) => sum + rate, 0) / rates.length;
     return broker.bandwidthShare ?? (broker.perSecond ?? 0) / Math.max(1, 2 * mean, ...rates);
   });
+  /** A single partition puts the whole load on its leader, and the producers already show that rate. */
+  const isLoadComparable = $derived(stage.partitionCount > 1 || broker.bandwidthShare !== null);
   let button = $state<HTMLElement>();
 </script>
 
@@ -82,7 +84,7 @@
     <span class="figures">
       {#if broker.session}
         <span class="session">{formatSessionTimeLeft(broker.session)}</span>
-      {:else if isServing(broker) && !broker.isDedicatedController}
+      {:else if isServing(broker) && !broker.isDedicatedController && isLoadComparable}
         <span class="load" class:saturated={isSaturated} data-tip="Broker {broker.id} {describeLoad(broker)}">
           <span class="bar"><i style:scale="{load} 1"></i></span><b>{formatLoad(broker)}</b>
         </span>

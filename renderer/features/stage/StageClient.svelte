@@ -104,7 +104,7 @@
       paused {nameLastBlockBound(observed)}{formatDuration(observed.lastBlockedMs ?? 0)}
     </div>
   {/if}
-  {#if members.length > 0 && rowCount > 0}
+  {#if shownMembers.length > 0}
     <div class="members">
       {#each shownMembers as { name, partitions }, index (index)}
         <div class="member" class:problem={name === null} class:owner={focus !== null && partitions.includes(focus)}>

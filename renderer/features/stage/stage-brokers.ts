@@ -50,11 +50,13 @@ export function buildStageBrokers(
   const brokers = listClusterNodes(input.cluster);
   const name = (text: string): string => nameControllers(text, controllerIdsOf(input.cluster.facts));
   const counts = new Map(brokers.map(({ id }) => [id, { leaders: 0, replicas: 0, outOfSync: 0 }]));
+  const staleLeaderIds = new Set<number>();
   for (const { replicas } of partitions) {
     for (const { brokerId, role } of replicas) {
       const count = counts.get(brokerId);
       if (count === undefined) continue;
       count.replicas += 1;
+      if (role === 'stale-leader') staleLeaderIds.add(brokerId);
       if (role === 'leader') count.leaders += 1;
       else if (role !== 'in-sync') count.outOfSync += 1;
     }
@@ -73,7 +75,7 @@ export function buildStageBrokers(
   // An isolated broker has its own label, so its cuts are not repeated on the other brokers.
   const connected = brokers.map(({ id }) => id).filter((id) => !isIsolated(id));
   return brokers
-    .map(({ id, rack, process, messagesInPerSecond, isDedicatedController = false }): StageBrokerState => ({
+    .map(({ id, rack, process, isDedicatedController = false }): StageBrokerState => ({
       id,
       rack,
       process: facts.processes.get(id) ?? process,
@@ -90,7 +92,8 @@ export function buildStageBrokers(
           text: name(label.text),
         })),
       ],
-      perSecond: messagesInPerSecond,
+      // The rate of a partition does not include what a replaced leader still accepts.
+      perSecond: staleLeaderIds.has(id) ? null : sumLeaderRates(id, input),
       bandwidthShare: input.bandwidthShares?.get(id) ?? null,
       leaders: counts.get(id)?.leaders ?? 0,
       replicas: counts.get(id)?.replicas ?? 0,
@@ -99,6 +102,13 @@ export function buildStageBrokers(
     .sort(
       (one, other) => (one.rack ?? '').localeCompare(other.rack ?? '', 'en', { numeric: true }) || one.id - other.id,
     );
+}
+
+/** Returns the write rate of the topic's partitions that a broker leads, or null if one of them is unknown. */
+function sumLeaderRates(brokerId: number, { cluster, topic }: StageInput): number | null {
+  const led = (cluster.partitions.get(topic) ?? []).filter(({ leader }) => leader === brokerId);
+  const rates = led.flatMap(({ messagesInPerSecond }) => messagesInPerSecond ?? []);
+  return rates.length < led.length ? null : rates.reduce((sum, rate) => sum + rate, 0);
 }
 
 /** Returns labels, such as "cut: broker 3", for the network faults on those links of a broker that are not drawn. */

@@ -101,11 +101,15 @@ export function findDrillClients({
       // A producer that is paused on one partition may still write to others, with empty samples in between.
       const sincePause = recent.filter((each) => each.atMs >= sampledMs - sample.unansweredMs + pauseMsMin);
       const isSilent = sincePause.every((each) => each.producers[name]?.acknowledgedPerSecond === 0);
+      // A producer that has only just started has no rate yet.
+      const rate =
+        sample.acknowledged + sample.failed === 0
+          ? null
+          : average((each) => each.producers[name]?.acknowledgedPerSecond);
       return {
         name,
         detail: acks === undefined ? '' : `acks=${acks}`,
-        perSecond:
-          wasStalled && isSilent ? stalledRate : average((each) => each.producers[name]?.acknowledgedPerSecond),
+        perSecond: wasStalled && isSilent ? stalledRate : rate,
         backlog: sample.pending ?? null,
         stalledMs: isStalled ? sample.unansweredMs + atMs - sampledMs : 0,
         lost: lost === null ? null : exactly(lost),
@@ -135,6 +139,7 @@ export function findDrillClients({
   });
   const hasOwnProducers = samples.some((sample) => Object.keys(sample.producers).length > 0) && producers.length > 0;
   const observed = findClusterClients(cluster, null, topic);
+  const otherGroups = observed.groups.filter(({ groupId }) => !groups.some((group) => group.groupId === groupId));
   return {
     producers: hasOwnProducers
       ? [
@@ -146,8 +151,22 @@ export function findDrillClients({
       : observed.producers,
     bandwidthShares: measureBandwidthShares(samples, end - 1),
     // Also show the topic's consumer groups that the drill did not measure, such as the group of a program under test.
-    groups: [...groups, ...observed.groups.filter(({ groupId }) => !groups.some((group) => group.groupId === groupId))],
+    groups: [...groups, ...otherGroups.map((group) => describeAsCopier(group, recent) ?? group)],
   };
+}
+
+/** A copier commits offsets without joining its group, so the cluster reports no members for it. */
+function describeAsCopier(group: StageConsumerGroup, recent: readonly DrillSample[]): StageConsumerGroup | null {
+  const counts = recent.flatMap(({ atMs, copiers = {} }) => {
+    const sample = copiers[group.groupId] ?? copiers[group.groupId.replace(/^drill-/, '')];
+    return sample === undefined ? [] : { atMs, copied: sample.copied };
+  });
+  const [first] = counts;
+  const last = counts.at(-1);
+  if (first === undefined || last === undefined) return null;
+  const seconds = (last.atMs - first.atMs) / 1000;
+  const perSecond = seconds > 0 ? (last.copied - first.copied) / seconds : null;
+  return { ...group, detail: 'copier', perSecond, isEstimated: false };
 }
 
 /** Returns the chart's values for one sample, so that the brokers, the legend and the verdict agree. */

@@ -157,7 +157,7 @@ export type StageBrokerState = {
   readonly vote: string | null;
   /** Labels of the broker's active faults, except for network faults that are shown on a link. */
   readonly faults: readonly StageStatusLabel[];
-  /** The records per second that producers write to this broker, in all topics. */
+  /** The records per second that producers write to this broker's partitions of the topic. */
   readonly perSecond: number | null;
   /** The used share of the broker's bandwidth limit, or null if it is not measured. */
   readonly bandwidthShare: number | null;

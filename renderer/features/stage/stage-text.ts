@@ -64,7 +64,7 @@ export function formatLoad({ perSecond, bandwidthShare }: StageBrokerState): str
 
 export function describeLoad(broker: StageBrokerState): string {
   return broker.bandwidthShare === null
-    ? `receives ${formatRate(broker.perSecond)} records per second in all topics`
+    ? `receives ${formatRate(broker.perSecond)} records per second from the producers of this topic`
     : `uses ${formatLoad(broker)} of its bandwidth`;
 }
 
