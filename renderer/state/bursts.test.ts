@@ -17,11 +17,11 @@ const elected = (partition: number, leader: number): JournalEntry => ({
   inSyncReplicas: [1, 3],
   unclean: false,
 });
-const shrunk = (partition: number): JournalEntry => ({
+const shrunk = (partition: number, brokerId = 2): JournalEntry => ({
   kind: 'partition.isrShrunk',
   topic: 'orders',
   partition,
-  changed: [2],
+  changed: [brokerId],
   inSyncReplicas: [1, 3],
   leaderEpoch: 5,
 });
@@ -216,4 +216,11 @@ test('measures the delay of an election from a power loss, not from an earlier f
     buildTestJournalEvent(2, 5_400, elected(0, 3)),
   ];
   expect(groupEventsIntoBursts(events, allFamilies).at(-1)?.sinceFaultMs).toBe(400);
+});
+
+test('brokers that left different ISRs get a count each', () => {
+  const events = [shrunk(0), shrunk(1), shrunk(2, 4)].map((entry, index) => buildTestJournalEvent(index, index, entry));
+  expect(groupEventsIntoBursts(events, allFamilies).map((burst) => describeEventBurst(burst))).toEqual([
+    'Broker 2 left the ISR of 2 partitions. Broker 4 left the ISR of 1 partition.',
+  ]);
 });

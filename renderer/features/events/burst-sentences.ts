@@ -13,6 +13,7 @@ import {
   describeJournalEvent,
 } from '../../../main/results/timeline/journal-sentences.ts';
 import { nameHiddenPartition } from '../../state/hidden-topics.ts';
+import { groupBy } from '../../../main/core/group-by.ts';
 
 /** A pause this long is an outage even if no failure preceded it. */
 export const outageMsMin = 2000;
@@ -72,15 +73,15 @@ function summarizeBurst(events: EventBurst['events'], isHidden: TopicTest): stri
         ? `${partitions} have no leader: no replica in their ISR is alive.`
         : describeNewLeaders(events, partitions);
     case 'partition.isrShrunk':
-      return `${brokerListText(isrChangeBrokerIds(events))} left the ISR of ${partitions}.`;
+      return describeIsrChanges(events, 'left', noun);
     case 'partition.isrExpanded':
-      return `${brokerListText(isrChangeBrokerIds(events))} caught up and rejoined the ISR of ${partitions}.`;
+      return describeIsrChanges(events, 'caught up and rejoined', noun);
     case 'replica.truncated':
       return `${partitions} were truncated to where their logs agree with the leader’s.`;
     case 'replica.leading':
-      return `Now leads ${partitions}.`;
+      return `Became the leader of ${partitions}.`;
     case 'replica.following':
-      return `Now a follower for ${partitions}.`;
+      return `Became a follower of ${partitions}.`;
     case 'log.recovered':
       return `${plural(events.length, 'log')} recovered.`;
     case 'coordinator.loaded':
@@ -88,6 +89,23 @@ function summarizeBurst(events: EventBurst['events'], isHidden: TopicTest): stri
     default:
       return summarizeOtherBurst(events);
   }
+}
+
+/** Brokers share a sentence only if they left or joined the same partitions. */
+function describeIsrChanges(events: EventBurst['events'], verb: string, noun: string): string {
+  const changes = isrChangeBrokerIds(events).map((brokerId) => {
+    const names = events.flatMap(({ entry }) =>
+      'changed' in entry && 'partition' in entry && entry.changed.includes(brokerId)
+        ? `${entry.topic}-${entry.partition}`
+        : [],
+    );
+    return { brokerId, partitions: [...new Set(names)].sort() };
+  });
+  const sentences = [...groupBy(changes, ({ partitions }) => partitions.join()).values()].map((same) => {
+    const brokers = brokerListText(same.map(({ brokerId }) => brokerId));
+    return `${brokers} ${verb} the ISR of ${plural(same[0]?.partitions.length ?? 0, noun)}.`;
+  });
+  return sentences.join(' ');
 }
 
 function summarizeOtherBurst(events: EventBurst['events']): string {
