@@ -286,6 +286,8 @@ test('six steps are offered at first, and the filter finds every step by its lab
   const shape = memberShape(memberShape(grammar.file, 'steps'), 0) ?? { kind: 'scalar' };
   const steps = listAlternatives(scope, shape).map((field) => describeAlternative(scope, field));
   const labelsFor = (filter: string) => filterSteps(steps, filter).map(({ label }) => label);
+  for (const [word, key] of Object.entries({ crash: 'kill', pause: 'freeze', latency: 'delay', stall: 'hold' }))
+    expect(filterSteps(steps, word).map(({ value }) => value)).toContain(key);
   expect(labelsFor(' ')).toEqual(['Wait', 'Kill', 'Start', 'Restart', 'Cut off', 'Heal']);
   expect(labelsFor('network')).toContain('Lose packets');
   expect(labelsFor('no such step')).toEqual([]);

@@ -217,7 +217,9 @@
   <nav class="list" aria-label="Drills">
     {#if matchingDrills.length + matchingDraftNames.length === 0}
       <EmptyState title="No drill matches “{search}”" low>
-        Names, titles, descriptions and tags were searched.
+        Names, titles, descriptions and tags were searched. To practice an incident, open <a
+          href={router.href('drills', ['on-call'])}>On call</a
+        >.
         {#snippet actions()}<Button onclick={() => router.setQuery({ q: null })}>Clear the search</Button>{/snippet}
       </EmptyState>
     {/if}

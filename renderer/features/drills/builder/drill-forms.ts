@@ -37,13 +37,24 @@ export function describeAlternative(scope: DrillScope, { key, label, group, shap
 
 const commonSteps = ['wait', 'kill', 'start', 'restart', 'cutOff', 'heal'];
 
+/** Other words under which people look for a step. */
+const synonyms: Readonly<Record<string, string>> = {
+  kill: 'crash',
+  freeze: 'pause hang',
+  delay: 'latency slow',
+  hold: 'stall replication',
+  cutOff: 'isolate network partition replication',
+};
+
 /** Returns the steps whose label, key or group matches, with the best match first. An empty filter gives the common steps. */
 export function filterSteps(steps: readonly FormOption[], filter: string): FormOption[] {
   const text = filter.trim().toLowerCase();
   if (text === '') return commonSteps.flatMap((key) => steps.filter(({ value }) => value === key));
   const exact = steps.filter(({ label, value }) => label.toLowerCase() === text || value.toLowerCase() === text);
   const byLabel = steps.filter(({ label }) => containsEveryWord(label, text));
-  const related = steps.filter(({ label, value, group = '' }) => containsEveryWord(`${label} ${value} ${group}`, text));
+  const related = steps.filter(({ label, value, group = '' }) =>
+    containsEveryWord(`${label} ${value} ${group} ${synonyms[value] ?? ''}`, text),
+  );
   return [...new Set([...exact, ...byLabel, ...related])];
 }
 
