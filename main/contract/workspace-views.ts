@@ -110,6 +110,8 @@ export type WorkspaceMetrics = {
   readonly state: ClusterView['state'];
   /** True while an external connection's route is down. */
   readonly isRouteDown?: boolean;
+  /** When an external cluster last responded to a poll. One that is not open is polled rarely. */
+  readonly polledWallMs?: number | null;
   readonly brokersUp: number;
   readonly brokerCount: number;
   readonly topicCount: number;

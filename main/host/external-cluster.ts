@@ -307,6 +307,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
       bootstrap: this.#settings.bootstrap,
       state: view.facts.state,
       ...(view.facts.external?.isRouteDown === true ? { isRouteDown: true } : {}),
+      polledWallMs: view.facts.external?.lookedWallMs ?? null,
       brokersUp: brokers.filter(isBrokerUp).length,
       brokerCount: brokers.length,
       topicCount: users.topicCount,

@@ -41,7 +41,7 @@ export function sidebarStatusStyle(
   if (isRunning && page.openStatus !== null) return clusterStatusStyles[page.openStatus];
   const style = workspaceStatusStyle(workspace);
   if (workspace.settings.kind === 'local' || style.tone !== 'ok') return style;
-  return { ...style, tone: 'muted', meaning: 'Open the cluster to see whether it is healthy.' };
+  return { ...style, tone: 'muted', meaning: `${style.meaning} Open the cluster to see its current state.` };
 }
 
 export function workspaceStatusStyle(workspace: WorkspaceView): StatusStyle {
@@ -82,13 +82,8 @@ function connectionStatusStyle({ state, figures, problem }: WorkspaceView): Stat
     case 'running':
       if (figures?.isRouteDown === true) return clusterStatusStyles.routeDown;
       return figures?.state === 'degraded'
-        ? {
-            word: 'Unreachable',
-            shape: 'triangle',
-            tone: 'lost',
-            meaning: 'No broker is responding. Highwater is retrying.',
-          }
-        : { word: 'Connected', shape: 'disc', tone: 'ok', meaning: 'Its brokers are responding.' };
+        ? { ...clusterStatusStyles.unreachable, meaning: 'No broker is responding. Highwater is retrying.' }
+        : { word: 'Connected', shape: 'disc', tone: 'ok', meaning: 'Its brokers responded to the last poll.' };
     case 'starting':
       return { word: 'Connecting', shape: 'clock', tone: 'degraded', meaning: 'Connecting for the first time.' };
     case 'failed':

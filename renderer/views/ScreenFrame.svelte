@@ -17,6 +17,10 @@
   let problem = $state<string | null>(null);
   const entry = $derived(screenByName(router.route.screen));
   const needsLocal = $derived(cluster.model?.facts.external ? entry.needsLocal : undefined);
+  /** The list of clusters does not depend on the open one. */
+  const isOutdated = $derived(
+    cluster.freshness === 'disconnected' || (cluster.freshness === 'unreachable' && entry.name !== 'workspaces'),
+  );
   // Derive the component instead of setting it in an effect. Otherwise the previous screen would briefly render with
   // the new route.
   const View = $derived.by(() => {
@@ -82,7 +86,7 @@
   {:else}<h1 class="visually-hidden">{entry.label}</h1>{/if}
 {/snippet}
 
-<div class="frame" class:old={cluster.freshness === 'disconnected' || cluster.freshness === 'unreachable'}>
+<div class="frame" class:old={isOutdated}>
   <ErrorBoundary resetKey={router.route}>
     {#if problem !== null}
       <main class="problem" role="alert">

@@ -30,7 +30,7 @@
       shown[0] ??
       null,
   );
-  const running = $derived(list.filter(({ figures }) => figures !== null));
+  const running = $derived(list.filter(({ figures, settings }) => figures !== null && settings.kind === 'local'));
   const memory = $derived(running.reduce((sum, { figures }) => sum + (figures?.residentBytes ?? 0), 0));
   const damaged = $derived(workspaces.list?.damaged ?? []);
 </script>
@@ -38,7 +38,7 @@
 <main>
   <PageHead title="Clusters">
     {#snippet facts()}
-      <span>{plural(list.length, 'cluster')}, {running.length} running</span>
+      <span>{plural(list.length, 'cluster')}, {running.length} running on this machine</span>
       {#if memory > 0}<span class="caption" data-tip="Resident memory of all broker processes (sampled)"
           >{formatBytes(memory)} memory</span
         >{/if}

@@ -136,10 +136,11 @@
     flex-direction: column;
     gap: inherit;
   }
+  /* The list is at the bottom, so that it stays under the pointer when the next cluster has other screens. */
   .list {
-    flex: 1 1 0;
-    min-height: 140px;
-    margin-top: 4px;
+    flex: 0 1 auto;
+    min-height: 130px;
+    margin-top: auto;
     padding-top: 4px;
     border-top: 1px solid var(--line);
   }
@@ -198,7 +199,8 @@
       flex-direction: column;
       gap: 2px;
       height: auto;
-      padding: 4px 2px;
+      min-height: 24px;
+      padding: 3px 2px;
       font-size: var(--size-caption);
       line-height: 13px;
       text-align: center;

@@ -11,6 +11,7 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import { buildWorkspaceMenu } from './workspace-menu.ts';
+  import { formatTime } from '../../text/date-time.ts';
 
   type Props = { workspaces: readonly WorkspaceView[]; total: number; selected: string | null };
   const { workspaces, total, selected }: Props = $props();
@@ -18,7 +19,7 @@
   let sort = $state<TableSortOrder | null>(null);
 
   const columns: readonly Column<WorkspaceView>[] = [
-    { id: 'name', label: 'Cluster', width: 190, grow: true, cell: nameCell, sortBy: (row) => row.name.toLowerCase() },
+    { id: 'name', label: 'Cluster', width: 136, grow: true, cell: nameCell, sortBy: (row) => row.name.toLowerCase() },
     {
       id: 'environment',
       label: 'Location',
@@ -26,7 +27,7 @@
       cell: environmentCell,
       sortBy: (row) => environmentBadge(row).word,
     },
-    { id: 'state', label: 'State', width: 126, cell: stateCell, sortBy: (row) => workspaceStatusStyle(row).word },
+    { id: 'state', label: 'State', width: 176, cell: stateCell, sortBy: (row) => workspaceStatusStyle(row).word },
     {
       id: 'brokers',
       label: 'Brokers up',
@@ -34,7 +35,7 @@
       align: 'end',
       text: brokersText,
       sortBy: (row) => row.figures?.brokersUp ?? null,
-      tip: 'Running brokers out of all brokers (exact)',
+      tip: 'Running brokers out of all brokers',
     },
     {
       id: 'topics',
@@ -111,6 +112,9 @@
   <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} /><span data-tip={statusStyle.meaning}
     >{statusStyle.word}</span
   >
+  {#if statusStyle.tone === 'ok' && row.figures?.polledWallMs}
+    <span class="caption" data-tip="The time of the last poll">at {formatTime(row.figures.polledWallMs)}</span>
+  {/if}
 {/snippet}
 
 <DataTable
