@@ -281,6 +281,11 @@ export type ProducerVerdict = {
    */
   readonly lostByTime?: readonly (readonly [atMs: number, records: number])[];
   readonly duplicated: number;
+  /**
+   * How many duplicates are known to have been written by each time, for the replay. Absent if there were none, and in
+   * runs saved by earlier versions.
+   */
+  readonly duplicatedByTime?: readonly (readonly [atMs: number, records: number])[];
   readonly reordered: number;
   readonly latencyP50Ms: number | null;
   readonly latencyP99Ms: number | null;

@@ -88,9 +88,7 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
     [
       'caught up',
       new RegExp(`^${nodes} caught up and joined the ISR of (.*)\\.`),
-      ({ ids, atMs, match }) =>
-        holdsFor(match[2], (partition) => ids.some((id) => hasCaughtUp(id, partition, atMs))) &&
-        ids.every((id) => partitions.some((partition) => hasCaughtUp(id, partition, atMs))),
+      ({ ids, atMs, match }) => holdsFor(match[2], (partition) => ids.every((id) => hasCaughtUp(id, partition, atMs))),
     ],
     [
       'took over',
@@ -105,7 +103,7 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
     ],
     [
       'writing again',
-      /^Producer (\w+) is writing again, to \S+ on broker (\d+)/,
+      /^Producer (\w+) is (?:writing again,|now writing) to \S+ on broker (\d+)/,
       ({ atMs, match }) =>
         acknowledgedBetween(atMs - 200, atMs + 2).some(
           ({ client, brokerId }) => client === match[1] && brokerId === Number(match[2]),
@@ -152,13 +150,15 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
       new RegExp(`^${nodes} left the ISR of (.*)\\.`),
       ({ ids, atMs, match }) =>
         holdsFor(match[2], (partition) =>
-          run.events.some(
-            ({ entry, monotonicMs }) =>
-              entry.kind === 'partition.isrShrunk' &&
-              entry.topic === topic &&
-              entry.partition === partition &&
-              monotonicMs <= atMs + 1 &&
-              ids.some((id) => !entry.inSyncReplicas.includes(id)),
+          ids.every((id) =>
+            run.events.some(
+              ({ entry, monotonicMs }) =>
+                entry.kind === 'partition.isrShrunk' &&
+                entry.topic === topic &&
+                entry.partition === partition &&
+                monotonicMs <= atMs + 1 &&
+                !entry.inSyncReplicas.includes(id),
+            ),
           ),
         ),
     ],

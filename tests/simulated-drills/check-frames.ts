@@ -45,13 +45,13 @@ export function checkFrames(run: DrillRunRecord, writes: readonly Write[], judge
 }
 
 function listEntries({ run, stage, atMs }: Frame, partition: number) {
-  return run.events.flatMap(({ entry, atMs: eventMs }) =>
+  return run.events.flatMap(({ entry, source, atMs: eventMs }) =>
     'partition' in entry &&
     'topic' in entry &&
     entry.topic === stage.topic &&
     entry.partition === partition &&
     eventMs <= atMs
-      ? [entry]
+      ? [{ ...entry, source }]
       : [],
   );
 }
@@ -104,11 +104,17 @@ function checkSentence(sentence: string, frame: Frame, judge: Judge): void {
   const brokerIds = (/[Bb]rokers? ((?:\d+(?:, | and )?)+)/.exec(sentence)?.[1]?.match(/\d+/g) ?? []).map(Number);
   const entries = listEntries(frame, partition);
   const leader = findLeader(frame, partition) ?? NaN;
-  const client = /^Producer (\S+) (?:found the new leader|is writing again)/.exec(sentence)?.[1];
+  const client = /^Producer (\S+) (?:found the new leader|is writing again|is now writing)/.exec(sentence)?.[1];
   const hasIsrChange = (kind: string): boolean =>
-    entries.some(
-      (entry) => entry.kind === kind && 'changed' in entry && entry.changed.some((id) => brokerIds.includes(id)),
+    brokerIds.every((id) =>
+      entries.some((entry) => entry.kind === kind && 'changed' in entry && entry.changed.includes(id)),
     );
+  const hasTruncated = (id: number): boolean =>
+    entries.some(({ kind, source }) => kind === 'replica.truncated' && source === `broker-${id}`);
+  // A partition has one leader, so brokers that lead several partitions between them must each lead at least one.
+  const leaders =
+    named === undefined ? frame.stage.partitions.map((each) => findLeader(frame, each.partition)) : [leader];
+  const areLeaders = brokerIds.includes(leader) && brokerIds.every((id) => leaders.includes(id));
   const nowMs = frame.run.originMs + frame.atMs;
   const producers = frame.stage.producers.map(({ name }) => name);
   const acknowledged = frame.writes.filter(
@@ -121,13 +127,18 @@ function checkSentence(sentence: string, frame: Frame, judge: Judge): void {
     (write) => sentence.includes(write.client) && write.endMs > nowMs - 500 && write.endMs < nowMs - roundingMs,
   );
   const rules: readonly (readonly [RegExp, boolean])[] = [
-    [/^Brokers? [\d, and]+ (took over|leads?) /, brokerIds.includes(leader)],
+    [/^Brokers? [\d, and]+ (took over|leads?) /, areLeaders],
     [/^No (replica leads|in-sync replica is left)/, leader === -1],
-    [/found the new leader/, brokerIds.includes(leader)],
-    [/is writing again/, listReceivers(frame, client ?? '', partition).some((id) => brokerIds.includes(id))],
+    [/found the new leader/, areLeaders],
+    [
+      /is writing again|is now writing/,
+      brokerIds.every((id) => listReceivers(frame, client ?? '', partition).includes(id)),
+    ],
+    [/also shrank/, entries.some(({ kind }) => kind === 'partition.isrShrunk')],
+    [/also grew/, entries.some(({ kind }) => kind === 'partition.isrExpanded')],
     [/left the ISR/, hasIsrChange('partition.isrShrunk')],
     [/joined the ISR/, hasIsrChange('partition.isrExpanded')],
-    [/ truncated /, entries.some(({ kind }) => kind === 'replica.truncated')],
+    [/ truncated /, brokerIds.every(hasTruncated)],
     [/^Writes to .* are waiting/, !isServed],
     [/^Writes from .* are paused/, !hasWritten],
   ];

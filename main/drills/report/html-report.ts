@@ -29,6 +29,7 @@ import { formatDrillRunLog } from './verdict-text.ts';
 import { renderWatchHtml, watchCss } from './watch-report.ts';
 import { findStatedValue, formatCheckedValue } from '../../wording/pause-lengths.ts';
 import { listReportedGaps } from '../../results/timeline/client-gaps.ts';
+import { listSubjectCommitPauses } from '../../results/timeline/commit-pauses.ts';
 
 const style = `
 table{border-collapse:collapse;width:100%;font-variant-numeric:tabular-nums}th,td{text-align:right;padding:4px 8px;border-bottom:1px solid var(--line)}
@@ -50,7 +51,10 @@ const keyEventsMax = 24;
 export function renderHtmlReport(run: DrillRunRecord, player: ReportAnimationScript | null = null): string {
   const { verdict } = run;
   const lanes = buildDrillTimelineLanes(timelineInputFromRun(run));
-  const charts = buildDrillCharts({ samples: run.samples, gaps: listReportedGaps(verdict) });
+  const charts = buildDrillCharts(
+    { samples: run.samples, gaps: listReportedGaps(verdict) },
+    listSubjectCommitPauses(verdict),
+  );
   const mainKind = chooseMainChart(verdict, charts);
   const chartsHtml = (isMain: boolean): string =>
     charts.map((chart) => ((chart.kind === mainKind) === isMain ? chartHtml(run, chart, isMain) : '')).join('');

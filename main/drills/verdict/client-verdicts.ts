@@ -8,6 +8,7 @@ import { findLongestPauseMs } from '../../results/episodes/episodes.ts';
 import type { UnverifiedRecords } from './deleted-records.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import type { OffsetsByRecord } from './ledger.ts';
+import { groupBy } from '../../core/group-by.ts';
 
 /** A group's backlog counts as drained when its lag has fallen to this fraction of the peak lag. */
 const drainedShare = 0.02;
@@ -59,6 +60,9 @@ export function computeProducerVerdict(
     sent: producer.sentRecords.length,
     ...counts,
     ...(counts.lost === 0 ? {} : { lostByTime: countByTime(lostAtMs) }),
+    ...(counts.duplicated === 0
+      ? {}
+      : { duplicatedByTime: countByTime(listDuplicateTimes(producer, read.stored, originMs)) }),
     reordered: reorderedOf(name, logs),
     latencyP50Ms: roundToTenth(at(0.5)),
     latencyP99Ms: roundToTenth(at(0.99)),
@@ -68,6 +72,28 @@ export function computeProducerVerdict(
     ...(unverified === 0 ? {} : { unverified }),
     ...(shortenedTimeouts.length === 0 ? {} : { shortenedTimeouts }),
   };
+}
+
+/**
+ * Returns the time by which each duplicate had been written: the first acknowledgement of its offset or a later one.
+ * The record's own acknowledgement is no evidence, because a delayed request can write the duplicate after it.
+ */
+function listDuplicateTimes({ plan, sentRecords }: PacedProducer, stored: OffsetsByRecord, originMs: number): number[] {
+  const offsetsOf = (number: number) => stored.get(`${plan.name}#${number}`) ?? [];
+  const timesMs: number[] = [];
+  for (const records of groupBy(sentRecords, ({ partition }) => partition).values()) {
+    const pending = records.flatMap(({ number }) => offsetsOf(number).slice(1)).sort((one, other) => other - one);
+    const inResponseOrder = records.toSorted((one, other) => (one.endMs ?? 0) - (other.endMs ?? 0));
+    for (const { number, offset, endMs } of inResponseOrder) {
+      // The offset of a lost record belongs to a log that was truncated.
+      if (offset === null || endMs === null || !offsetsOf(number).includes(offset)) continue;
+      while ((pending.at(-1) ?? Infinity) <= offset) {
+        pending.pop();
+        timesMs.push(Math.round(endMs - originMs));
+      }
+    }
+  }
+  return timesMs;
 }
 
 const lossPointsMax = 200;

@@ -9,7 +9,7 @@ import { chooseResultSubject } from './result-subject.ts';
 export type HarmSoFar = { readonly label: string; readonly text: string; readonly atMs: number };
 
 /** Lists the harms of a run, starting with its subject. */
-export function listRunHarms({ verdict }: DrillReplayData): readonly Harm[] {
+export function listRunHarms({ verdict }: Pick<DrillReplayData, 'verdict'>): readonly Harm[] {
   if (verdict === null) return [];
   const { harm, others } = chooseResultSubject({ ...verdict, measures: verdict.measures ?? {} });
   return harm === null ? others : [harm, ...others];

@@ -10,10 +10,12 @@ import {
   formatInterruptionLabel,
   listNamesInSamples,
 } from './client-gaps.ts';
-import { formatCount } from '../../core/format.ts';
+import { formatCount, formatDuration } from '../../core/format.ts';
 import { computeLinkLoads } from './link-load.ts';
 import { isKeyOf, type MeasureName } from '../../contract/measures.ts';
 import { averageSlowRate } from './slow-rates.ts';
+import type { CommitPause } from './commit-pauses.ts';
+import { listRunHarms } from './replayed-harms.ts';
 
 export type DrillChartLine = {
   readonly label: string;
@@ -59,8 +61,11 @@ const formatPercentage = (percent: number): string => `${formatRounded(percent)}
 const formatLatency = (ms: number): string =>
   ms < 10_000 ? `${formatRounded(ms)} ms` : `${formatRounded(ms / 1000)} s`;
 
-/** Returns the charts for which the run has data. */
-export function buildDrillCharts(input: ClientActivityHistory): readonly DrillChart[] {
+/** Returns the charts for which the run has data. Any `commitPauses` are shaded on the chart of reads. */
+export function buildDrillCharts(
+  input: ClientActivityHistory,
+  commitPauses: readonly CommitPause[] = [],
+): readonly DrillChart[] {
   const { samples } = input;
   const producers = listNamesInSamples('producers', samples);
   const groups = listNamesInSamples('groups', samples);
@@ -79,6 +84,11 @@ export function buildDrillCharts(input: ClientActivityHistory): readonly DrillCh
   // In the consumer charts, shade the periods in which consumers left a backlog unread. If there were none, shade the
   // periods of blocked writes instead, to explain why nothing was read.
   const stalled = unread.length > 0 ? unread : blocked;
+  const uncommitted = commitPauses.map(({ fromMs, toMs }) => ({
+    fromMs,
+    toMs,
+    label: `commits paused ${formatDuration(toMs - fromMs)}`,
+  }));
   const timesMs = samples.map(({ atMs }) => atMs);
   const averaged = (line: DrillChartLine): DrillChartLine => ({
     ...line,
@@ -100,7 +110,13 @@ export function buildDrillCharts(input: ClientActivityHistory): readonly DrillCh
       steadyLevel(results, () => true),
     ),
     createChart('writes', 'Acknowledged per second', writes, blocked, rateLevel(writes, samples)),
-    createChart('reads', 'Read per second', reads, stalled, rateLevel(reads, samples)),
+    createChart(
+      'reads',
+      'Read per second',
+      reads,
+      uncommitted.length > 0 ? uncommitted : stalled,
+      rateLevel(reads, samples),
+    ),
     createChart(
       'latency',
       'Latency, p99',
@@ -248,14 +264,17 @@ export function chooseMainChart(verdict: DrillVerdict | null, charts: readonly D
   if (ledgers.length > 0) available.push('records');
   const expects = (...names: readonly MeasureName[]): boolean =>
     expectations.some(({ measure }) => isKeyOf(measure, ...names));
+  const [subject] = listRunHarms({ verdict });
   const wanted: (DrillChartKind | undefined | false)[] = [
     chart,
     incident ? (incidentCharts[incident.cause] ?? 'writes') : false,
     'results',
     ledgers.length > 1 && ledgers.some(({ twice, lostAcknowledged }) => twice + lostAcknowledged > 0) && 'records',
     (measures['lost'] ?? 0) > 0 && 'offsets',
+    subject?.measure === 'commitsUnavailableMs' && 'reads',
     expects('latencyP99Ms') && 'latency',
     expects(...consumerMeasures) && 'lag',
+    subject?.measure === 'readsUnavailableMs' && 'reads',
     ...available,
   ];
   return wanted.flatMap((kind) => available.filter((each) => each === kind))[0] ?? null;

@@ -9,6 +9,7 @@
   import TimeChart, { type ChartSeries } from '../../ui/TimeChart.svelte';
   import { findLatestSampleIndexes, smooth } from './samples-at.ts';
   import { plotMarginLeft, plotMarginRight } from './time-axis.ts';
+  import type { CommitPause } from '../../../main/results/timeline/commit-pauses.ts';
 
   type Props = {
     samples: readonly DrillSample[];
@@ -17,6 +18,7 @@
      * samples.
      */
     gaps?: readonly ClientOutage[] | null;
+    commitPauses?: readonly CommitPause[];
     /** Selects the charts to draw. */
     shows?: (kind: DrillChart['kind']) => boolean;
     /** Draws the charts larger. This is set for the main chart at the top of a finished run's page. */
@@ -34,6 +36,7 @@
   const {
     samples,
     gaps = null,
+    commitPauses = [],
     shows = () => true,
     isMain = false,
     other = null,
@@ -53,7 +56,7 @@
   );
   const ownIndexes = $derived(findLatestSampleIndexes(times, samples));
   const otherIndexes = $derived(findLatestSampleIndexes(times, other ?? []));
-  const ownCharts = $derived(buildDrillCharts({ samples, gaps }));
+  const ownCharts = $derived(buildDrillCharts({ samples, gaps }, commitPauses));
   // The compared run is drawn with dashed lines. Leave it out of the offsets chart, which already uses dashes for
   // another purpose.
   const otherCharts = $derived(

@@ -33,6 +33,7 @@
   import VerdictHead from './VerdictHead.svelte';
   import Waterfall from './Waterfall.svelte';
   import ZoomArea from './ZoomArea.svelte';
+  import { listSubjectCommitPauses } from '../../../main/results/timeline/commit-pauses.ts';
 
   type Props = Pick<ComponentProps<typeof Replay>, 'fork' | 'ontarget'> &
     Pick<ComponentProps<typeof VerdictHead>, 'lead'> &
@@ -124,6 +125,7 @@
   <RunCharts
     {samples}
     {gaps}
+    commitPauses={listSubjectCommitPauses(run.verdict)}
     {isMain}
     shows={(kind) => (kind === mainChart) === isMain}
     other={other?.samples ?? null}

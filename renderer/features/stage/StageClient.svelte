@@ -6,7 +6,7 @@
   import { formatProducerErrors } from '../../text/producer-errors.ts';
   import { type Box, clientHeights, extraHeightOf } from './stage-layout.ts';
   import type { StageConsumerGroup, StageProducer } from './stage-state.ts';
-  import { formatPartitions } from './stage-text.ts';
+  import { formatPartitions, formatMemberName } from './stage-text.ts';
   import CutText from '../../ui/CutText.svelte';
   import { listCardWarnings } from './stage-harms.ts';
 
@@ -108,7 +108,9 @@
     <div class="members">
       {#each shownMembers as { name, partitions }, index (index)}
         <div class="member" class:problem={name === null} class:owner={focus !== null && partitions.includes(focus)}>
-          <span class="truncate">{name ?? 'unassigned'}</span><b class="truncate">{formatPartitions(partitions)}</b>
+          <span class="truncate" data-tip={name}>{formatMemberName(name)}</span><b class="truncate"
+            >{formatPartitions(partitions)}</b
+          >
         </div>
       {/each}
       {#if shownMembers.length < members.length}<div>and {members.length - shownMembers.length} more</div>{/if}

@@ -97,6 +97,7 @@
     class="tag {link.state}"
     class:quiet={(text === '' || isCovered) && hovered !== link.key}
     style:left="{shape.label.x}px"
+    style:max-width="{shape.label.widthMax}px"
     style:top="{shape.label.y}px"
     onclick={(event: MouseEvent) => event.currentTarget instanceof HTMLElement && onopen?.(link, event.currentTarget)}
     >{link.state === 'cut' ? '✕ ' : ''}{text.replace('cut one', 'one') || '⋯'}</svelte:element
@@ -180,14 +181,16 @@
   .tag {
     position: absolute;
     translate: -50% -50%;
-    padding: 0 5px;
-    border-radius: 999px;
+    width: max-content;
+    min-width: min-content;
+    padding: 2px 4px;
+    border-radius: 8px;
     background: var(--surface-1);
     box-shadow: 0 0 0 1px var(--line);
     font-size: var(--size-caption);
-    line-height: 16px;
+    line-height: 12px;
     color: var(--text-2);
-    white-space: nowrap;
+    text-align: center;
   }
   button.tag {
     cursor: pointer;

@@ -4,17 +4,10 @@ import { stopsTraffic } from '../../../main/core/link-conditions.ts';
 import { keepsLeader } from '../../../main/core/leader-changes.ts';
 import type { Episode } from '../../../main/contract/episode-views.ts';
 import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
-import { describeFault } from '../../../main/core/fault-text.ts';
 import { controllerIdsOf, listNodes, nameControllers } from '../../../main/core/nodes.ts';
 import { announcedPauseMsMin } from '../../../main/core/pauses.ts';
 import { DrillCommentaryGenerator } from '../../../main/wording/drill-commentary-generator.ts';
-import {
-  describeCut,
-  describeFailures,
-  describeSplit,
-  formatBrokers,
-  quorumLostText,
-} from '../../../main/results/episodes/episode-words.ts';
+import { describeSplit, formatBrokers, quorumLostText } from '../../../main/results/episodes/episode-words.ts';
 import { findLongestPauseMs } from '../../../main/results/episodes/episodes.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../text/format.ts';
 import { deriveClusterStateFromEvents, sourceBrokerOf } from './state-from-events.ts';
@@ -31,6 +24,8 @@ import {
 } from './stage-state.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
 import { findStalledFollower } from './stage-faults.ts';
+import { captionFault } from './fault-captions.ts';
+import { joinCauses, listCauses } from '../../../main/results/episodes/failure-causes.ts';
 
 /**
  * How long the cluster diagram's caption describes an event, such as a failover. After that, the caption describes the
@@ -47,8 +42,13 @@ type Picture = Omit<StageState, 'caption' | 'links'>;
 type Scene = Picture & { readonly episode: Episode | undefined };
 
 export function buildStageCaption(input: StageInput, scene: Scene): StageCaption {
-  const { tone, text } = input.ending ?? chooseCaption(input, scene);
+  const { tone, text } = input.ending ?? addNote(chooseCaption(input, scene), input.subjectNote);
   return { tone, text: nameControllers(text, controllerIdsOf(scene)) };
+}
+
+function addNote(main: StageCaption, note: StageCaption | undefined): StageCaption {
+  if (note === undefined) return main;
+  return caption(main.tone === 'ok' || main.tone === 'plain' ? note.tone : main.tone, main.text, note.text);
 }
 
 function chooseCaption(input: StageInput, scene: Scene): StageCaption {
@@ -90,6 +90,30 @@ function partitionsText({ topic, focus }: Scene, partitions: readonly { readonly
   return `${plural(numbers.length, isShown ? 'partition' : 'other partition')} of ${topic}`;
 }
 
+type ReplicaChange = { readonly partition: number; readonly changed: readonly number[] };
+
+/**
+ * A sentence that names several brokers and partitions must hold for every pair of them. If it would not, it states
+ * the changes of one partition, preferably the displayed one, and leaves the rest to a sentence without brokers.
+ */
+function splitChanges<Change extends ReplicaChange>(changes: readonly Change[], { focus }: Scene) {
+  const nameBrokers = (some: readonly Change[]): string =>
+    capitalize(formatBrokers(some.flatMap(({ changed }) => changed)));
+  const byPartition = groupBy(changes, ({ partition }) => partition);
+  const groups = [...byPartition.values()];
+  const isUniform = new Set(groups.map(nameBrokers)).size <= 1;
+  const stated = isUniform ? changes : (byPartition.get(focus?.partition ?? -1) ?? groups[0] ?? []);
+  return { brokers: nameBrokers(stated), stated, rest: changes.filter((change) => !stated.includes(change)) };
+}
+
+const isrVerbs = { shrank: 'left', grew: 'caught up and joined' };
+
+function describeIsrChanges(direction: keyof typeof isrVerbs, changes: readonly ReplicaChange[], scene: Scene): string {
+  const { brokers, stated, rest } = splitChanges(changes, scene);
+  const sentence = `${brokers} ${isrVerbs[direction]} the ISR of ${partitionsText(scene, stated)}.`;
+  return rest.length === 0 ? sentence : `${sentence} The ISR of ${partitionsText(scene, rest)} also ${direction}.`;
+}
+
 function entriesOf<Kind extends JournalEntry['kind']>(events: readonly JournalEvent[], kind: Kind) {
   return events
     .map(({ entry }) => entry)
@@ -106,14 +130,19 @@ function episodeEvents({ events, nowMs, topic }: StageInput, { episode }: Scene)
 
 function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): StageCaption | null {
   if (moment.kind === 'mark') {
-    const { client, kind, partition, brokerId } = moment.mark;
+    const { client, kind, partition, brokerId, endsPause } = moment.mark;
     // The producer may know another leader than the cluster has.
     const leader =
       brokerId ?? scene.partitions.find((each) => `${scene.topic}-${each.partition}` === partition)?.leader ?? -1;
     if (leader < 0) return null;
-    return kind === 'leader'
-      ? caption('accent', `Producer ${client} found the new leader of ${partition}, broker ${leader}.`)
-      : caption('ok', `Producer ${client} is writing again, to ${partition} on broker ${leader}.`);
+    if (kind === 'leader')
+      return caption('accent', `Producer ${client} found the new leader of ${partition}, broker ${leader}.`);
+    const writing = `Producer ${client} ${endsPause ? 'is writing again,' : 'is now writing'} to ${partition} on broker ${leader}.`;
+    const paused = scene.producers.find(({ name }) => name === client)?.pausedPartitions ?? [];
+    const others = scene.partitions.filter((each) =>
+      paused.some((name) => name !== partition && name === `${scene.topic}-${each.partition}`),
+    );
+    return caption('ok', writing, others.length === 0 ? '' : `It is still paused on ${partitionsText(scene, others)}.`);
   }
   const { events } = moment;
   const event = events.at(-1);
@@ -125,13 +154,12 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
   if (moment.kind === 'truncation') return describeTruncation(events, scene);
   if (moment.kind === 'rejoin') {
     const brokerIds = entriesOf(events, 'partition.isrExpanded').flatMap(({ changed }) => changed);
-    const brokerNames = capitalize(formatBrokers(brokerIds));
     const expanded = entriesOf(episodeEvents(input, scene), 'partition.isrExpanded').filter(({ changed }) =>
       changed.some((id) => brokerIds.includes(id)),
     );
     if (entry.kind === 'broker.unfenced' && brokerIds.length === 0)
       return caption('ok', `Broker ${entry.brokerId} is sending heartbeats again, so the controller unfenced it.`);
-    return caption('ok', `${brokerNames} caught up and joined the ISR of ${partitionsText(scene, expanded)}.`);
+    return caption('ok', describeIsrChanges('grew', expanded, scene));
   }
   const split = describeSplit(
     events.flatMap((each) => (each.entry.kind === entry.kind && 'fault' in each.entry ? each.entry.fault : [])),
@@ -151,19 +179,12 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
         'degraded',
         `Replication from broker ${fault.brokerId} to ${formatBrokers(stalledIds)} is stalled.`,
       );
-    const cut = describeCut(fault);
     if (!stopsTraffic(fault) || listNodes(scene).find(({ id }) => id === fault.brokerId)?.isIsolated !== true)
-      return caption('degraded', cut === null ? `Fault: ${describeFault(fault)}.` : `The network is cut ${cut}.`);
+      return caption('degraded', captionFault(fault).active);
     const others = scene.controllers.length === 0 ? 'brokers' : 'nodes';
     return caption('lost', `The network cut broker ${fault.brokerId} off from the other ${others}.`);
   }
-  if (entry.kind === 'fault.cleared') {
-    const cut = describeCut(entry.fault);
-    return caption(
-      'ok',
-      cut === null ? `A fault has ended: ${describeFault(entry.fault)}.` : `The cut ${cut} is healed.`,
-    );
-  }
+  if (entry.kind === 'fault.cleared') return caption('ok', captionFault(entry.fault).ended);
   if (entry.kind === 'quorum.candidate') {
     const cause = scene.controllers.length === 0 ? 'No controller is responding' : 'No controller is active';
     return caption('degraded', `${cause}, so broker ${sourceBrokerOf(event)} is requesting votes.`);
@@ -346,12 +367,14 @@ function describeFailover(events: readonly JournalEvent[], all: readonly Journal
     return caption('lost', cause, `No in-sync replica is left to lead ${partitionsText(scene, offline)}.`);
   const election = elections.find(({ leader }) => leader >= 0);
   if (election !== undefined) {
-    const takeovers = entriesOf(all, 'partition.leaderElected').filter(
+    const candidates = entriesOf(all, 'partition.leaderElected').filter(
       (entry) =>
         entry.leader >= 0 &&
         !keepsLeader(entry) &&
         elections.some((each) => each.previousLeader === entry.previousLeader),
     );
+    // A partition can change leaders several times in an episode, and only its last takeover counts.
+    const takeovers = [...new Map(candidates.map((each) => [each.partition, each])).values()];
     const leaders = formatBrokers(takeovers.map(({ leader }) => leader));
     const epoch = takeovers.length === 1 ? ` in epoch ${election.leaderEpoch}` : '';
     const takeover = `${capitalize(leaders)} took over ${partitionsText(scene, takeovers)}${epoch}.`;
@@ -372,23 +395,25 @@ function describeFailover(events: readonly JournalEvent[], all: readonly Journal
     return caption('accent', `The replicas of ${partitionsText(scene, kept)} changed, without a new leader.`);
   if (shrunk.length === 0) return caption('degraded', cause);
   const ids = shrunk.flatMap(({ changed }) => changed);
-  const left = entriesOf(all, 'partition.isrShrunk').filter(({ changed }) => changed.some((id) => ids.includes(id)));
-  return caption(
-    'degraded',
-    cause,
-    `${capitalize(formatBrokers(ids))} left the ISR of ${partitionsText(scene, left)}.`,
-  );
+  // An earlier change of the episode no longer counts once its broker has rejoined.
+  const isStillOut = ({ partition, changed }: ReplicaChange): boolean =>
+    partitions.some((each) => each.partition === partition && changed.every((id) => !each.inSyncReplicas.includes(id)));
+  const earlier = entriesOf(all, 'partition.isrShrunk').filter(({ changed }) => changed.some((id) => ids.includes(id)));
+  return caption('degraded', cause, describeIsrChanges('shrank', [...shrunk, ...earlier.filter(isStillOut)], scene));
 }
 
 /** The producers count their losses over all partitions. */
 const describeLoss = (lost: number): string => `The topic has lost ${plural(lost, 'acknowledged record')}.`;
 
 function describeTruncation(events: readonly JournalEvent[], scene: Scene): StageCaption {
-  const truncations = entriesOf(events, 'replica.truncated');
-  const count = truncations.reduce((sum, { from, to }) => sum + from - to, 0);
+  const truncations = events.flatMap((event) =>
+    event.entry.kind === 'replica.truncated' ? { ...event.entry, changed: [sourceBrokerOf(event)] } : [],
+  );
+  const { brokers, stated, rest } = splitChanges(truncations, scene);
+  const count = stated.reduce((sum, { from, to }) => sum + from - to, 0);
   const records = showsLossCount(scene) ? 'the records' : plural(count, 'record');
-  const brokerNames = capitalize(formatBrokers(events.map(sourceBrokerOf)));
-  const sentence = `${brokerNames} truncated ${records} of ${partitionsText(scene, truncations)} that the new leader does not have.`;
+  const others = rest.length === 0 ? '' : ` Records of ${partitionsText(scene, rest)} were also truncated.`;
+  const sentence = `${brokers} truncated ${records} of ${partitionsText(scene, stated)} that the new leader does not have.${others}`;
   const lost = countLost(scene.producers);
   if (lost === null) return caption('degraded', sentence, 'Any that had been acknowledged are lost.');
   if (lost === 0) return caption('degraded', sentence, 'None had been acknowledged, so nothing is lost.');
@@ -426,7 +451,7 @@ function describeState(scene: Scene): StageCaption {
       `Replicas of ${partitionsText(scene, incomplete)} on ${formatBrokers(behind)} are out of sync.`,
     );
   const failures = (scene.episode?.failures ?? []).filter(({ repairedAtMs }) => repairedAtMs === null);
-  if (failures.length > 0) return caption('degraded', ...describeFailures(failures));
+  if (failures.length > 0) return caption('degraded', `${capitalize(joinCauses(listCauses(failures)))}.`);
   const followers = first.replicas.length - 1;
   const leaders = [...new Set(partitions.map(({ leader }) => leader))];
   const leadersText =

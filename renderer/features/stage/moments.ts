@@ -94,7 +94,15 @@ export function groupNotableEvents(input: MomentsInput, fromMs: number, toMs: nu
     moments.push({ kind, atMs, events: [event] });
   }
   for (const mark of marks) {
-    const { kind, monotonicMs: atMs, partition } = mark;
+    const { kind, monotonicMs, partition } = mark;
+    // A failover has the time of its last event, so a recovery that its first event caused must be moved after it.
+    const cause = moments.find(
+      (each) =>
+        each.kind === 'failover' &&
+        monotonicMs <= each.atMs &&
+        each.events.some((event) => event.monotonicMs <= monotonicMs),
+    );
+    const atMs = cause === undefined ? monotonicMs : cause.atMs + 1;
     const isAboutTopic = partition?.slice(0, partition.lastIndexOf('-')) === topic;
     if (shownPartition !== null && partition !== `${topic}-${shownPartition}`) continue;
     if ((kind === 'leader' || kind === 'recovered') && isAboutTopic && atMs >= fromMs && atMs <= toMs)

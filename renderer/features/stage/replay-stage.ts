@@ -41,7 +41,10 @@ export class ReplayStageBuilder {
       .filter(({ atMs, entry }) => atMs < groupsEndMs || !entry.kind.startsWith('group.'))
       .toSorted((one, other) => one.monotonicMs - other.monotonicMs)
       .map((event) => ({ ...event, monotonicMs: event.atMs }));
-    this.#marks = addMonotonicTimesToClientEvents(run.marks, 0);
+    this.#marks = addMonotonicTimesToClientEvents(run.marks, 0).map((mark) => ({
+      ...mark,
+      endsPause: this.#harms.endsPause(mark),
+    }));
     let cluster = buildClusterModel({ ...run.snapshot, events: [] });
     const initial = cluster;
     let latestMs = 0;
@@ -65,6 +68,13 @@ export class ReplayStageBuilder {
   }
 
   at(atMs: number, topic: string, chosenPartition: number | null = null): StageState {
+    const stage = this.#build(atMs, topic, chosenPartition, atMs);
+    const countedMs = findLossCountMs(this.#run, stage, atMs);
+    return countedMs === atMs ? stage : this.#build(atMs, topic, chosenPartition, countedMs);
+  }
+
+  /** Lost records are counted up to `countedMs`. */
+  #build(atMs: number, topic: string, chosenPartition: number | null, countedMs: number): StageState {
     const { samples, marks, verdict, elapsedMs } = this.#run;
     const cluster = this.clusterAt(atMs);
     // Lost records can be counted only if the logs were read back. Probe runs and runs saved by earlier versions have
@@ -81,7 +91,8 @@ export class ReplayStageBuilder {
       return {
         acks: producerResult.acks,
         // Show no count before a producer's loss, because "none lost" would contradict the verdict.
-        lost: isKnown && atMs >= (this.#lostAtMs.get(name) ?? 0) ? countLostBy(this.#run, producerResult, atMs) : null,
+        lost:
+          isKnown && atMs >= (this.#lostAtMs.get(name) ?? 0) ? countLostBy(this.#run, producerResult, countedMs) : null,
       };
     };
     const isOver = atMs >= Math.floor(elapsedMs) && verdict !== null;
@@ -98,6 +109,7 @@ export class ReplayStageBuilder {
       chosenPartition,
       subjectPartition: this.#subjectPartitionOf(topic),
       marks: this.#marks,
+      subjectNote: this.#harms.describeSubject([...clients.producers, ...clients.groups], atMs),
       ending: isOver ? describeEnding(this.#run) : undefined,
     });
   }
@@ -118,7 +130,8 @@ export class ReplayStageBuilder {
       0,
       this.#run.elapsedMs,
     );
-    return [...new Set(moments.map(({ atMs }) => atMs))];
+    const stopsMs = new Set([...moments.map(({ atMs }) => atMs), ...this.#harms.listSubjectStops()]);
+    return [...stopsMs].sort((one, other) => one - other);
   }
 
   #subjectPartitionOf(topic: string): number | null {
@@ -128,6 +141,31 @@ export class ReplayStageBuilder {
   clusterAt(atMs: number): ClusterModel {
     return this.#samples.findLast((sample) => sample.atMs <= atMs)?.cluster ?? this.#first;
   }
+}
+
+/** The longest time by which a sampled log end offset is expected to trail the log. */
+const sampleAgeMsMax = 250;
+
+/**
+ * Losses have exact times, but the log of a replaced leader that still acknowledges records is drawn from a sample.
+ * Returns the time as of which to count the losses, so that they do not exceed the diverged records beside them.
+ */
+function findLossCountMs(run: DrillReplayData, { partitions, producers }: StageState, atMs: number): number {
+  const stale = partitions.flatMap(({ replicas }) => replicas.filter(({ role }) => role === 'stale-leader'));
+  const diverged = stale.reduce(
+    (sum, { logEndOffset, divergesAt }) =>
+      sum + (logEndOffset === null || divergesAt === null ? 0 : logEndOffset - divergesAt),
+    0,
+  );
+  if (diverged === 0) return atMs;
+  const results =
+    run.verdict?.producers.filter(({ producer }) => producers.some(({ name }) => name === producer)) ?? [];
+  for (let countedMs = atMs; countedMs >= atMs - sampleAgeMsMax; countedMs -= 1) {
+    const lost = results.reduce((sum, result) => sum + (countLostBy(run, result, countedMs) ?? 0), 0);
+    if (lost <= diverged) return countedMs;
+  }
+  // The count includes the losses of an earlier failure.
+  return atMs;
 }
 
 /** Counts the lost records that had been acknowledged by a time. Returns null if the run does not show how many had. */

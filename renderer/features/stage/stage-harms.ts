@@ -1,13 +1,14 @@
 // Decides how each harm of a finished run appears on its client's card. The table is exhaustive, so a new kind of harm
 // does not compile until it has a place on the stage.
 
-import type { ClientOutage, DrillReplayData } from '../../../main/contract/drill-views.ts';
+import type { ClientOutage, DrillReplayData, ProducerVerdict } from '../../../main/contract/drill-views.ts';
 import { pauseMsMin } from '../../../main/core/pauses.ts';
 import { listReportedGaps } from '../../../main/results/timeline/client-gaps.ts';
 import type { Harm, HarmMeasure } from '../../../main/results/timeline/rank-harms.ts';
 import { listRunHarms } from '../../../main/results/timeline/replayed-harms.ts';
 import { formatCount, formatDuration, plural } from '../../text/format.ts';
-import type { StageConsumerGroup, StageProducer } from './stage-state.ts';
+import type { StageConsumerGroup, StageProducer, StageCaption, StageClientEvent } from './stage-state.ts';
+import { listSubjectCommitPauses } from '../../../main/results/timeline/commit-pauses.ts';
 
 type Pause = Pick<ClientOutage, 'client' | 'fromMs' | 'toMs' | 'isSlow'>;
 
@@ -16,6 +17,8 @@ type HarmDisplay =
   | { readonly as: 'element'; readonly element: 'loss badge' | 'lag bar' | 'offline badge' }
   /** A label on the last frame, because the total is known only once the logs have been read back. */
   | { readonly as: 'total'; readonly label: (value: number) => string }
+  /** A label with the number of duplicates that are known to have been written so far. */
+  | { readonly as: 'duplicates' }
   /** A label for as long as the client is paused. */
   | { readonly as: 'pause'; readonly of: ClientOutage['kind'] | 'commits' };
 
@@ -33,7 +36,7 @@ const harmDisplays: Readonly<Record<HarmMeasure, HarmDisplay>> = {
   failed: counted('failed'),
   failedButWritten: counted('still written'),
   unsent: counted('not sent'),
-  duplicated: counted('duplicated'),
+  duplicated: { as: 'duplicates' },
   copiesDuplicated: counted('duplicated'),
   recordsTwice: counted('done twice'),
   reordered: counted('out of order'),
@@ -53,16 +56,26 @@ const harmDisplays: Readonly<Record<HarmMeasure, HarmDisplay>> = {
   commitsUnavailableMs: { as: 'pause', of: 'commits' },
 };
 
+/** How long the caption states that a group can commit again. */
+const recoveryShownMs = 1000;
+
 export class ReplayedHarms {
   readonly #harms: readonly Harm[];
   readonly #gaps: readonly ClientOutage[];
+  /** Unlike `#gaps`, these continue into the drill's clean-up. */
+  readonly #measuredGaps: readonly ClientOutage[];
   readonly #commitPauses: readonly Pause[];
+  readonly #subjectCommitPauses: readonly Pause[];
+  readonly #producers: readonly ProducerVerdict[];
   readonly #endMs: number;
 
   constructor(run: DrillReplayData) {
     this.#harms = listRunHarms(run);
     this.#gaps = (listReportedGaps(run.verdict) ?? []).toSorted((one, other) => one.fromMs - other.fromMs);
+    this.#measuredGaps = run.verdict?.gaps ?? [];
     this.#commitPauses = run.verdict?.commitPauses ?? [];
+    this.#subjectCommitPauses = listSubjectCommitPauses(run.verdict);
+    this.#producers = run.verdict?.producers ?? [];
     this.#endMs = Math.floor(run.elapsedMs);
   }
 
@@ -88,6 +101,38 @@ export class ReplayedHarms {
     return { ...group, pausedPartitions, harmLabels: this.#listLabels(group, atMs) };
   }
 
+  /** A producer also recovers from an error that it retried at once, without a pause. */
+  endsPause({ client, partition, monotonicMs }: StageClientEvent): boolean {
+    const own = this.#measuredGaps.filter((gap) => gap.client === client && gap.partition === partition);
+    return own.some(({ fromMs, toMs }) => fromMs < monotonicMs && monotonicMs <= toMs + pauseMsMin);
+  }
+
+  /** Describes the result's subject at a time, if its client is on the stage and no event of the cluster shows it. */
+  describeSubject(cards: readonly { readonly name: string }[], atMs: number): StageCaption | undefined {
+    const [subject] = this.#harms;
+    if (subject === undefined || !cards.some((card) => isCardOf(card, subject.client))) return undefined;
+    const { client, measure, kind } = subject;
+    const duplicates = measure === 'duplicated' ? this.#countDuplicates(client, atMs) : 0;
+    if (duplicates > 0)
+      return { tone: 'degraded', text: `Producer ${client} has written ${plural(duplicates, 'duplicate')}.` };
+    const pauses = this.#subjectCommitPauses;
+    if (pauses.some((pause) => isOngoing(pause, atMs)))
+      return { tone: 'degraded', text: `Group ${client} cannot commit offsets.` };
+    const hasRecovered = kind === 'pause' && pauses.some(({ toMs }) => atMs >= toMs && atMs < toMs + recoveryShownMs);
+    return hasRecovered ? { tone: 'ok', text: `Group ${client} can commit offsets again.` } : undefined;
+  }
+
+  /** Returns the times at which the subject's group stops and resumes committing. */
+  listSubjectStops(): readonly number[] {
+    const timesMs = this.#subjectCommitPauses.flatMap(({ fromMs, toMs }) => [fromMs + pauseMsMin, toMs]);
+    return timesMs.map((atMs) => Math.ceil(atMs)).filter((atMs) => atMs < this.#endMs);
+  }
+
+  #countDuplicates(client: string | null, atMs: number): number {
+    const counts = this.#producers.find(({ producer }) => producer === client)?.duplicatedByTime;
+    return counts?.findLast(([timeMs]) => timeMs <= atMs)?.[1] ?? 0;
+  }
+
   #listLabels(card: StageProducer | StageConsumerGroup, atMs: number): readonly string[] {
     const own = this.#harms.filter(({ client }) => isCardOf(card, client));
     const labels = own.flatMap((harm) => this.#label(harm, atMs) ?? []);
@@ -99,6 +144,10 @@ export class ReplayedHarms {
   #label({ measure, client, value }: Harm, atMs: number): string | null {
     const display = harmDisplays[measure];
     if (display.as === 'element') return null;
+    if (display.as === 'duplicates') {
+      const count = atMs >= this.#endMs ? value : this.#countDuplicates(client, atMs);
+      return count === 0 ? null : `${formatCount(count)} duplicated`;
+    }
     if (display.as === 'total') return atMs >= this.#endMs ? display.label(value) : null;
     const pauses = display.of === 'commits' ? this.#commitPauses : this.#gaps.filter(({ kind }) => kind === display.of);
     const pause = pauses.find((each) => each.client === client && isOngoing(each, atMs));
@@ -107,7 +156,7 @@ export class ReplayedHarms {
   }
 }
 
-const formatPauseLabel = (lengthMs: number, isSlow = false): string =>
+export const formatPauseLabel = (lengthMs: number, isSlow = false): string =>
   `${isSlow ? 'slow' : 'paused'} ${formatDuration(lengthMs)}`;
 
 /** A wait is not a pause until it has lasted `pauseMsMin`. */

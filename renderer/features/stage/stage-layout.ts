@@ -17,7 +17,8 @@ export type LinkGeometry = {
   /** The link and its arrowhead, as SVG paths. */
   readonly path: string;
   readonly head: string;
-  readonly label: Point;
+  /** The center of the label, and the width at which its text wraps to stay clear of cards and arrowheads. */
+  readonly label: Point & { readonly widthMax: number };
 };
 
 export type StageLayout = {
@@ -52,6 +53,8 @@ const top = 26;
 const noRackLabel = 'no rack';
 /** The distance between parallel links. */
 const linkPitch = 8;
+/** A label of two lines clears an arrowhead at this distance from its link. */
+const labelOffset = 19;
 
 const clamp = (value: number, min: number, max: number): number => Math.round(Math.max(min, Math.min(max, value)));
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
@@ -178,7 +181,7 @@ function layOutClients(preferred: ReadonlyMap<string, number>, column: Box, heig
 function routeLink(
   { kind, peer, brokerId, label }: StageLink,
   { focus }: StageState,
-  boxes: Pick<StageLayout, 'columns' | 'brokers' | 'producers' | 'groups'>,
+  boxes: Pick<StageLayout, 'columns' | 'brokers' | 'producers' | 'groups' | 'middle'>,
   replicationLane: number,
 ): LinkGeometry | null {
   const broker = boxes.brokers.get(brokerId);
@@ -197,7 +200,11 @@ function routeLink(
     const step = nearer * Math.min(linkPitch, (2 * linkPitch) / Math.max(1, (focus?.replicas.length ?? 0) - 2));
     const from = { x: edge, y: middleOf(leader) + direction * (32 - step) };
     const to = { x: edge, y: middleOf(follower) };
-    return drawLink(from, edge + replicationLane + step, to, { x: edge + replicationLane / 2 + 3, y: to.y });
+    return drawLink(from, edge + replicationLane + step, to, {
+      x: edge + replicationLane / 2 + 3,
+      y: to.y,
+      widthMax: replicationLane - 10,
+    });
   }
   // A fault affects all clients of a broker, so its label goes on the piece that their links share.
   const brokerY = middleOf(broker);
@@ -205,17 +212,26 @@ function routeLink(
   if (kind === 'fetch') {
     const turnX = Math.max(edge + replicationLane + 3 * linkPitch, other.x - 24);
     const labelX = label === null ? other.x - 12 : edge + replicationLane / 2 + 3;
-    return drawLink({ x: edge, y: brokerY }, turnX, { x: other.x, y: middleOf(other) }, { x: labelX, y: labelY });
+    return drawLink(
+      { x: edge, y: brokerY },
+      turnX,
+      { x: other.x, y: middleOf(other) },
+      { x: labelX, y: labelY, widthMax: replicationLane + 4 },
+    );
   }
   const from = { x: other.x + other.width, y: middleOf(other) };
   const to = { x: boxes.columns.brokers.x, y: brokerY };
   // A producer that still targets a former leader gets its own lane.
   const turnX = from.x + (brokerId === focus?.leader ? 22 : 22 - linkPitch);
-  return drawLink(from, turnX, to, { x: label === null ? from.x + 12 : (turnX + to.x) / 2 - 4, y: labelY });
+  const widthMax = to.x - from.x - 2;
+  if (label === null) return drawLink(from, turnX, to, { x: from.x + 12, y: labelY, widthMax });
+  // The gap is too narrow for both a label and the arrowhead, so the label goes beside the link.
+  const side = to.y > boxes.middle ? 1 : -1;
+  return drawLink(from, turnX, to, { x: (from.x + to.x) / 2, y: labelY + side * labelOffset, widthMax });
 }
 
 /** Draws a link that runs horizontally to `turnX`, vertically to the height of its end, and horizontally again. */
-function drawLink(from: Point, turnX: number, to: Point, label: Point): LinkGeometry {
+function drawLink(from: Point, turnX: number, to: Point, label: LinkGeometry['label']): LinkGeometry {
   const radius = Math.min(10, Math.abs(to.y - from.y) / 2);
   const down = Math.sign(to.y - from.y) * radius;
   const heading = Math.sign(to.x - turnX);

@@ -91,16 +91,18 @@ function buildReplica(
   // have diverged.
   const missed = [...history.epochStarts].filter(([epoch]) => epoch > applied).map(([, offset]) => offset);
   let divergesAt = Math.min(...missed);
+  const isStale = applied < leaderEpoch && history.election?.previousLeader === brokerId && leader >= 0;
+  const hasRestarted = (facts.startedMs.get(brokerId) ?? -Infinity) > (history.election?.atMs ?? 0) - firstFetchMs;
+  const stillLeads = isStale && isServing(broker) && !hasRestarted;
   if (next !== undefined) {
     const isImminent = next.atMs - nowMs < firstFetchMs && history.epochStarts.get(leaderEpoch) === next.to;
     if (isImminent && role !== 'leader') divergesAt = next.to;
     // A killed broker may never have reported its final log end offset. `next.from` is the log end offset just before
     // the next truncation. Use it if the log stays unchanged until then.
-    const isUnchanged = isDown(broker) || broker.process === 'starting' || (isImminent && role !== 'leader');
+    const isUnchanged =
+      isDown(broker) || broker.process === 'starting' || (isImminent && role !== 'leader' && !stillLeads);
     if (isUnchanged && (role === 'leader' || divergesAt < Infinity)) logEndOffset = next.from;
   }
-  const isStale = applied < leaderEpoch && history.election?.previousLeader === brokerId && leader >= 0;
-  const hasRestarted = (facts.startedMs.get(brokerId) ?? -Infinity) > (history.election?.atMs ?? 0) - firstFetchMs;
   // A leader that has just returned may have lost records, which its last sample still includes.
   const hasReturned = role === 'leader' && hasRestarted && history.election?.previousLeader === brokerId;
   if (hasReturned && nowMs - (history.epochStartMs ?? -Infinity) < sampleDelayMs)
@@ -111,7 +113,7 @@ function buildReplica(
     logEndOffset = Math.max(logEndOffset, divergesAt);
   return {
     brokerId,
-    role: isStale && isServing(broker) && !hasRestarted ? 'stale-leader' : role,
+    role: stillLeads ? 'stale-leader' : role,
     leaderEpoch: applied,
     logEndOffset,
     divergesAt: logEndOffset !== null && logEndOffset > divergesAt ? divergesAt : null,

@@ -14,6 +14,8 @@ export type StageStatusColor = 'plain' | 'ok' | 'degraded' | 'lost' | 'frozen' |
 /** An event of a drill's client, with its time on the same clock as `StageInput.nowMs`. */
 export type StageClientEvent = Pick<ClientTimelineEvent, 'client' | 'kind' | 'partition' | 'brokerId'> & {
   readonly monotonicMs: number;
+  /** Whether the client was paused on the partition until this event. Only a replay knows this. */
+  readonly endsPause?: boolean;
 };
 
 export type StageInput = {
@@ -45,6 +47,8 @@ export type StageInput = {
   readonly marks: readonly StageClientEvent[];
   /** The last caption, which is set only at the end of a replay. */
   readonly ending?: StageCaption | undefined;
+  /** A sentence about the subject of a replay's result, which is added to the caption. */
+  readonly subjectNote?: StageCaption | undefined;
 };
 
 type ClientHarms = {

@@ -12,7 +12,8 @@ import {
   type StageStatusLabel,
 } from './stage-state.ts';
 import { nameLastBlockBound } from '../../../main/contract/waits.ts';
-import { listCardWarnings } from './stage-harms.ts';
+import { listCardWarnings, formatPauseLabel } from './stage-harms.ts';
+import { workloadClientId } from './stage-clients.ts';
 
 const processLabels: Readonly<Record<StageBrokerState['process'], StageStatusLabel | null>> = {
   running: null,
@@ -56,6 +57,11 @@ export function formatPartitions(partitions: readonly number[]): string {
     return `${index === 0 ? 'P' : follows(1) && follows(2) ? '–' : ', '}${partition}`;
   });
   return parts.join('') || 'idle';
+}
+
+/** The demo's consumer has the same name as its producer. */
+export function formatMemberName(name: string | null): string {
+  return name === workloadClientId ? 'Demo' : (name ?? 'unassigned');
 }
 
 export function formatLoad({ perSecond, bandwidthShare }: StageBrokerState): string {
@@ -171,7 +177,7 @@ export function describeStageAsText(stage: StageState): readonly string[] {
         target?.state === 'misdirected' && 'which is no longer the leader',
         observed !== undefined && plural(observed.failedRequests, 'error'),
         !!observed?.rejectedRecords && `${plural(observed.rejectedRecords, 'record')} rejected`,
-        ...listCardWarnings(producer),
+        ...listCardWarnings(producer).filter((label) => label !== formatPauseLabel(stalledMs, producer.isSlow)),
         observed?.lastError ?? false,
         !!observed?.lastBlockedMs &&
           `was paused for ${nameLastBlockBound(observed)}${formatDuration(observed.lastBlockedMs)}`,
@@ -209,7 +215,7 @@ export function describeStageAsText(stage: StageState): readonly string[] {
         `${formatRate(group.perSecond)} records per second`,
         `lag ${formatCount(group.lag)}`,
         ...listCardWarnings(group),
-        ...group.members.map((member) => `${member.name ?? 'unassigned'} (${formatPartitions(member.partitions)})`),
+        ...group.members.map((member) => `${formatMemberName(member.name)} (${formatPartitions(member.partitions)})`),
       ]),
     ),
     ...(partitions.length > 1

@@ -15,6 +15,7 @@ import type { StageState } from './stage-state.ts';
 import { describeStageAsText, fitLabels, formatPartitions } from './stage-text.ts';
 import { createStripScale, mapOffsetsToStripCells } from './strip-cells.ts';
 import type { FaultKind, FaultOf } from '../../../main/core/faults.ts';
+import { captionFault } from './fault-captions.ts';
 
 const brokers = (count: number, racks = 0): BrokerView[] =>
   Array.from({ length: count }, (_, index) => ({
@@ -439,4 +440,27 @@ const faultExamples: { readonly [Kind in FaultKind]: readonly [FaultOf<Kind>, Re
 test.each(Object.entries(faultExamples))('the stage shows a fault of the kind %s', (id, [fault, label]) => {
   const stage = stageOf({ faults: [{ id, fault, sinceMonotonicMs: 0, sinceWallMs: 0 }] });
   expect(describeStageAsText(stage).join('\n')).toMatch(label);
+});
+
+test.each(Object.entries(faultExamples))('a fault of the kind %s is captioned in words', (_, [fault]) => {
+  const { active, ended } = captionFault(fault);
+  expect(ended).toMatch(/no longer|again|healed/);
+  for (const text of [active, ended]) expect(text).toMatch(/^[A-Z][^:→←↔]+\.$/);
+});
+
+test('the label of a producer’s link stays clear of the cards and the arrowhead', () => {
+  const fault = { kind: 'cut', brokerId: 1, peer: 'clients', direction: 'out' } as const;
+  const stage = stageOf({ faults: [{ id: 'cut', fault, sinceMonotonicMs: 0, sinceWallMs: 0 }] });
+  const link = computeStageLayout(stage, 776, 300).links.get('produce Producers 1');
+  if (link === undefined) throw new Error('The producer has no link.');
+  const { label, points } = link;
+  expect(label.x - label.widthMax / 2).toBeGreaterThan(points[0].x);
+  expect(label.x + label.widthMax / 2).toBeLessThan(points[3].x);
+  expect(Math.abs(label.y - points[3].y)).toBeGreaterThan(18);
+});
+
+test('the demo’s consumer is named Demo', () => {
+  const members = [{ memberId: 'a', clientId: 'highwater-demo', host: '', partitionCount: 1 }];
+  const stage = stageOf({ groups: [{ ...group('billing', ['a']), members }] });
+  expect(describeStageAsText(stage).join()).toContain(', Demo (');
 });
