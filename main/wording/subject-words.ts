@@ -9,6 +9,7 @@ import type { StatusColor } from '../results/timeline/lane-types.ts';
 import type { ResultSubject } from '../results/timeline/result-subject.ts';
 import { describeHarm, type Harm } from './harms.ts';
 import { unverifiedText } from './measure-words.ts';
+import { findStatedValue } from './pause-lengths.ts';
 import { groupBy } from '../core/group-by.ts';
 
 export type Statement = { readonly sentence: string; readonly tone: StatusColor; readonly cause: string | null };
@@ -27,6 +28,16 @@ export function withNewCauses(statements: readonly Statement[], headlineCause: s
     stated.add(cause);
     return `${sentence} ${cause}`;
   });
+}
+
+/** States the length of a pause whose client and state the headline has already named. */
+export function describeLengthOnly(verdict: DrillVerdict, { name, value, lastedMs, tone }: Harm): Statement {
+  const length = formatDuration(lastedMs ?? findStatedValue(verdict, name) ?? value);
+  return {
+    sentence: `This lasted ${length}${lastedMs === undefined ? '' : ', until the clean-up'}.`,
+    tone,
+    cause: null,
+  };
 }
 
 export function describeSubject(verdict: DrillVerdict, { harm, failure }: ResultSubject): Statement {
@@ -54,7 +65,10 @@ function describeTrigger(
   if (!isDurationKey(harm.measure) && !(isOnlyEpisode && harm.acks !== undefined)) return null;
   // A loss or a lasting outage often takes two failures, and naming only one of them would mislead.
   const namesAll = harm.measure === 'lost' || harm.kind === 'unresolved';
-  const clauses = namesAll ? listCauses(episode.failures) : [describeActionOf(failure, episode.failures)];
+  const contributing = episode.failures.filter(
+    ({ repairedAtMs }) => harm.measure === 'lost' || (repairedAtMs ?? Infinity) >= failure.atMs,
+  );
+  const clauses = namesAll ? listCauses(contributing) : [describeActionOf(failure, episode.failures)];
   const isDiskLoss = harm.measure === 'lost' && episode.failures.some(({ kind }) => kind === 'wiped');
   const isInCause = clauses.some((clause) => harm.cause?.toLowerCase().includes(clause.toLowerCase()));
   if (isDiskLoss || isInCause || clauses.length > 2) return null;

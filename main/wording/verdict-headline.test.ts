@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DrillVerdict, ProducerVerdict } from '../contract/drill-views.ts';
+import type { Episode } from '../contract/episode-views.ts';
 import type { IncidentReport } from '../contract/incident-views.ts';
 import { buildDrillResultHeadline, type ResultLead } from './verdict-headline.ts';
 
@@ -75,7 +76,7 @@ test('the effect that failed an expectation leads, and the others follow', () =>
 test('a requested sentence leads only if the run shows its effect', () => {
   const lead = { sentence: '“reader” cannot commit its offsets.', measure: 'commitsUnavailableMs.reader' };
   expect(headline({ measures: { lost: 0, [lead.measure]: 18_200 } }, lead)).toContain(
-    `degraded | ${lead.sentence} | Group “reader” was unable to commit offsets for 18.2 s.`,
+    `degraded | ${lead.sentence} | This lasted 18.2 s. | No acknowledged record was lost.`,
   );
   expect(headline({}, lead)).not.toContain('reader');
 });
@@ -107,4 +108,22 @@ test('duplicates are as expected if the drill demands them, but not if it only l
   const expectation = { measure: 'duplicated.quick', actual: 5, expected: '', passed: true };
   expect(headline({ measures, expectations: [expectation] })).toMatch(/^As expected/);
   expect(headline({ measures, expectations: [{ ...expectation, isUpperBound: true }] })).toMatch(/^Passed/);
+});
+
+test('a later slowdown neither hides the pause after a kill nor is attributed to the kill', () => {
+  const pause = { client: 'quick', kind: 'writes', partition: 't-0', fromMs: 1225, toMs: 2235, isSlow: false } as const;
+  const failures = [{ kind: 'killed', brokerId: 1, atMs: 1282, repairedAtMs: 3818 }];
+  const run = {
+    measures: { lost: 0, 'writesUnavailableMs.quick': 1600 },
+    producers: [{ ...quick, unavailableMs: 1600, isSlow: true }],
+    gaps: [pause, { ...pause, fromMs: 4900, toMs: 6500, isSlow: true }],
+    episodes: [{ failures } as unknown as Episode],
+  };
+  const paused = 'Producer “quick” was paused on t-0 for 1.0 s';
+  const slowed = 'Producer “quick” was slowed down for 1.6 s.';
+  const safe = 'No acknowledged record was lost.';
+  expect(headline(run)).toBe(`Finished | degraded | ${paused} after broker 1 was killed. | ${safe} | ${slowed}`);
+  expect(headline({ ...run, ...fails('writesUnavailableMs', 'at most 1,500 ms', 1600) })).toContain(
+    `Failed | degraded | ${slowed} | ${safe} | ${paused}.`,
+  );
 });

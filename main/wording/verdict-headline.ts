@@ -9,17 +9,18 @@ import {
   incidentCauses,
   type IncidentReport,
 } from '../contract/incident-views.ts';
-import { classifyPass, listHarms } from './harms.ts';
+import { classifyPass, listStatedHarms } from './harms.ts';
 import { formatDuration, capitalize } from '../core/format.ts';
 import type { StatusColor } from '../results/timeline/lane-types.ts';
 import { formatMeasureLabel } from './measure-words.ts';
 import { describeRehearsalOutcome } from './rehearsal-words.ts';
 import { describeWatchOutcome } from './watch-words.ts';
-import { isKeyOf } from '../contract/measures.ts';
+import { isDurationKey, isKeyOf } from '../contract/measures.ts';
 import { chooseResultSubject } from '../results/timeline/result-subject.ts';
 import { formatCheckedValue } from './pause-lengths.ts';
 import {
   describeLatency,
+  describeLengthOnly,
   describeSafeRecords,
   describeSubject,
   listKeyNotes,
@@ -63,7 +64,7 @@ export function buildDrillResultHeadline(verdict: DrillVerdict, lead: ResultLead
     const sentence = `${describeDisturbance(verdict.disturbance)}.`;
     return { ...empty, status: 'Disturbed', sentence, tone: 'degraded', output: failure };
   }
-  const harms = listHarms(verdict);
+  const harms = listStatedHarms(verdict);
   const common = { ...empty, others: harms.map(toStatement), notes: listKeyNotes(verdict, harms) };
   if (failure !== null) {
     const { reason, output } = splitRunFailure(failure);
@@ -101,7 +102,7 @@ function describeRun(verdict: DrillVerdict, lead: ResultLead | null): Statement 
   const others = [...safe, ...subject.others.map(toStatement), ...latency];
   if (lead === null || ![harm.name, harm.measure].includes(lead.measure)) return { ...statement, others };
   // The requested sentence has a number of records, but not the length of a pause.
-  const length = harm.kind === 'records' ? [] : [toStatement(harm)];
+  const length = isDurationKey(harm.measure) ? [describeLengthOnly(verdict, harm)] : [];
   return { ...statement, sentence: lead.sentence, others: [...length, ...others] };
 }
 

@@ -67,7 +67,7 @@ test('an undisturbed copier has no pause', async () => {
 test('an outage at the end does not hide a longer one before it', async () => {
   const { text } = await simulate(`cluster: { brokers: 1 }
 steps: [wait: 1s, freeze: broker 1, wait: 9s, resume: broker 1, wait: 6s, kill: broker 1, wait: 2s]`);
-  expect(text).toMatch(/“shop” was paused for [12]\.\d s, until the clean-up \(start broker 1\)/);
+  expect(text).toMatch(/“shop” was paused for [12]\.\d s, until the clean-up\./);
   expect(text).toMatch(/“shop” had earlier been paused on orders-0 for (8|9|10)\.\d s/);
 });
 

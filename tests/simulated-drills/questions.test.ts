@@ -208,7 +208,7 @@ describe('the machinery of a drill', () => {
       topic: 'replicationFactor: 1, leadBy: broker 2',
     });
     expect(steps.at(-1)).toMatchObject({ text: 'Clean up: start broker 2', isCleanUp: true });
-    expect(summary).toMatch(/No expectations: .*offline for [\d.]+ s, until the clean-up \(start broker/);
+    expect(summary).toMatch(/No expectations: .*offline for [\d.]+ s, until the clean-up;/);
   });
 
   test('calls a run disturbed if the computer slept', async () => {

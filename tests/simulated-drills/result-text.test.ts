@@ -78,3 +78,51 @@ expect: { commitsUnavailableMs: { atMost: 5s } }`);
   expect(brief).toMatch(/^FAILED .*After broker 1 stopped replicating to broker 2.*group “g” was unable to commit/);
   expect(brief).toContain('Its partition of __consumer_offsets had fewer in-sync replicas');
 });
+
+const withClients = (preset: string): string => `topics: { t: { partitions: 3, configs: { min.insync.replicas: 2 } } }
+producers: { p: { topic: t, preset: ${preset}, rate: 50 } }
+groups: { g: { topic: t } }`;
+
+test('an injected error is not explained by the state that its name implies', async () => {
+  const { verdict, full } = await simulate(`${withClients('durable')}
+steps:
+  - wait: 1s
+  - failRequests: { of: leader of t-0, api: Produce, code: NOT_ENOUGH_REPLICAS }
+  - wait: 2s
+  - heal: all
+  - failRequests: { of: leader of t-1, api: Fetch, code: OFFSET_OUT_OF_RANGE, count: 6 }
+  - wait: 2s`);
+  expect(verdict.causes?.['writesUnavailableMs.p']).toMatch(/^An injected error .* t-0 had enough in-sync replicas/);
+  expect(full).toContain('It got OFFSET_OUT_OF_RANGE, so it followed auto.offset.reset');
+  expect(full).not.toMatch(/fewer in-sync|no longer in the log/);
+});
+
+test('a lasting outage leads with a client, and counts the offline partitions', async () => {
+  const { brief } = await simulate(`${withClients('durable')}
+steps: [wait: 1s, kill: broker 1, wait: 2s, start: broker 1, wait: 2s, freeze: [broker 2, broker 3], wait: 4s]`);
+  expect(brief).toMatch(/^FINISHED .*After brokers 2 and 3 were frozen, producer “p” was paused on 3 partitions/);
+  expect(brief).toContain('• 3 partitions were offline for 4.0 s, until the clean-up.');
+  expect(brief).not.toContain('resume');
+});
+
+test('the tally leaves out the implicit expectation about violations', async () => {
+  const { verdict, brief } = await simulate(`${withClients('durable')}\nsteps: [wait: 1s]\nexpect: { lost: 1 }`);
+  expect(brief).toContain('0 of 1 expectation held.');
+  expect(verdict.expectations.map(({ measure }) => measure)).toEqual(['lost', 'violations']);
+});
+
+test('a group is not paused while only a replaced leader receives records', async () => {
+  const { verdict } = await simulate(`${withClients('leader-only')}
+steps: [wait: 2s, cutOff: { of: leader of t-1, from: brokers }, wait: 4s, heal: all, wait: 1s]`);
+  const election = assertDefined(
+    verdict.elections.find(({ of }) => of === 't-1'),
+    'the election',
+  );
+  const pause = assertDefined(
+    verdict.gaps.findLast(({ client, partition }) => client === 'g' && partition === 't-1'),
+    'the pause',
+  );
+  expect(election.discoveryMs).toBeGreaterThan(2000);
+  expect(Math.abs(pause.toMs - election.decidedAtMs)).toBeLessThan(250);
+  expect(verdict.measures['readDelayMs.g']).toBeLessThan(1000);
+});

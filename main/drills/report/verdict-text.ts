@@ -29,8 +29,10 @@ const ms = (value: number | null) => (value === null ? '–' : `${value} ms`);
 export function briefVerdictText(verdict: DrillVerdict): string {
   const { expectations, failure } = verdict;
   const failed = expectations.filter(({ passed }) => !passed);
+  // Every run is checked for violations, so that check counts only if it is listed as failed.
+  const counted = expectations.filter(({ measure, passed }) => measure !== 'violations' || !passed);
   const isJudged = failure === null && expectations.some(({ measure }) => measure !== 'violations');
-  const tally = `${expectations.length - failed.length} of ${plural(expectations.length, 'expectation')} held. `;
+  const tally = `${counted.length - failed.length} of ${plural(counted.length, 'expectation')} held. `;
   return joinParagraphs([
     ...listOpeningParagraphs(verdict),
     verdict.original?.leftOut ?? [],
@@ -142,9 +144,7 @@ function electionText(each: ElectionRecord): string {
     ...(each.voteMs === null ? [] : [`vote ${ms(each.voteMs)}`]),
     `metadata ${ms(each.metadataMs)}`,
     ...(each.of === 'quorum' ? [] : [`next write ${ms(each.discoveryMs)} later`]),
-    ...((each.refusedMs ?? null) === null
-      ? []
-      : [`refused for lack of in-sync replicas ${ms(each.refusedMs ?? null)}`]),
+    ...((each.refusedMs ?? null) === null ? [] : [`refused with NOT_ENOUGH_REPLICAS ${ms(each.refusedMs ?? null)}`]),
   ];
   const title = each.of === 'quorum' ? 'controller election' : `election of ${each.of}`;
   const waitedMs = (each.waits ?? []).reduce((sum, wait) => sum + durationOf(wait, each.decidedAtMs), 0);

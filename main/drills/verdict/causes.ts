@@ -6,6 +6,7 @@ import type { ConsumerGroupWorkload } from '../../clients/group-load.ts';
 import type { PacedProducer } from '../../clients/paced-producer.ts';
 import { formatList, formatPeriod, plural } from '../../core/format.ts';
 import { findLongestRepairWait } from '../../results/episodes/episode-words.ts';
+import { findShorterPause, formatShorterPauseKey } from '../../results/timeline/client-gaps.ts';
 import type { DrillAction } from '../drill-plan.ts';
 import {
   describePollTimeout,
@@ -17,6 +18,7 @@ import {
   explainReadStall,
   explainWritePause,
   type Findings,
+  listInjectedErrors,
 } from './pause-causes.ts';
 import type { CopierWorkload } from '../../clients/copier-load.ts';
 import { explainLoss } from './loss-causes.ts';
@@ -35,6 +37,12 @@ export function explainHarms(findings: Findings): Record<string, string> {
     }
   };
   for (const [name, producer] of clients.producers) add(`.${name}`, explainProducer(producer, findings));
+  for (const [name, producer] of clients.producers) {
+    const pause = findShorterPause(name, findings.gaps);
+    if (pause === undefined) continue;
+    const sentences = explainWritePause(producer, findings, pause).filter((sentence) => sentence !== false);
+    if (sentences.length > 0) causes[formatShorterPauseKey(name)] = joinSentences(sentences);
+  }
   for (const [name, group] of clients.groups) add(`.${name}`, explainGroup(group, findings));
   for (const [name, copier] of clients.copiers) add(`.${name}`, explainCopier(copier, findings));
   const wait = findLongestRepairWait(episodes);
@@ -115,7 +123,9 @@ function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explana
   const splitsKeys = [...plan.producers, ...plan.steps.map(({ action }) => action)].some(
     (each) => 'keys' in each && typeof each.keys === 'object' && (each.keys.suffixes ?? 1) > 1,
   );
-  const outOfRange = `Its position was no longer in the log, so it followed auto.offset.reset=${offsetReset}.`;
+  const isResetInjected = listInjectedErrors(findings, 'OFFSET_OUT_OF_RANGE').length > 0;
+  const resetReason = isResetInjected ? 'It got OFFSET_OUT_OF_RANGE' : 'Its position was no longer in the log';
+  const outOfRange = `${resetReason}, so it followed auto.offset.reset=${offsetReset}.`;
   const partition = hasStep('recreateTopic') ? 'the recreated topic' : 'their partition';
   const pollTimeout = describePollTimeout(group.plan);
   const { skippedAtStart } = group.observations;
@@ -127,6 +137,8 @@ function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explana
         `It had no committed offset for ${hasStep('addPartitions') ? 'the new partitions' : partition}, and auto.offset.reset=latest starts at the end.`,
       logs.some((log) => log.topic === prefix + topic && log.logStartOffset > 0) &&
         saw('outOfRange') &&
+        // A reset to the start of the log skips only deleted records, even after an injected error.
+        (!isResetInjected || offsetReset === 'earliest') &&
         'Retention deleted records before the group had read them.',
       saw('outOfRange') && offsetReset === 'latest' && outOfRange,
       saw('truncated') &&

@@ -70,17 +70,16 @@ function orActiveFaults(sentences: (string | false)[], pause: Pause, { episodes 
   return [`${capitalize(joinCauses(listCauses(faults)))} at the time.`];
 }
 
-function hasOneReplica({ partition, fromMs }: ClientOutage, findings: Findings): boolean {
+function findStateAt({ partition }: ClientOutage, atMs: number, findings: Findings): PartitionView | undefined {
   const dash = partition.lastIndexOf('-');
-  const state = findPartitionsAt(partition.slice(0, dash), fromMs, findings).get(Number(partition.slice(dash + 1)));
-  return state?.replicas.length === 1;
+  return findPartitionsAt(partition.slice(0, dash), atMs, findings).get(Number(partition.slice(dash + 1)));
 }
 
 function explainOfflinePartition(gap: ClientOutage, findings: Findings): string | false {
   const { episodes } = findings;
   const outages = episodes.flatMap((each) => each.outages).filter(({ partition }) => partition === gap.partition);
   const wait = outages.flatMap(({ waits }) => waits).find((each) => isMainPart([each], gap));
-  if (wait?.reason === 'noQuorum' && hasOneReplica(gap, findings))
+  if (wait?.reason === 'noQuorum' && findStateAt(gap, gap.fromMs, findings)?.replicas.length === 1)
     return `Partition ${gap.partition} has only one replica, so no other could take over.`;
   if (wait !== undefined) return describeRepairWait(wait.reason);
   if (lacksQuorum(episodes, gap)) return noQuorumCause;
@@ -101,11 +100,29 @@ function explainOfflinePartition(gap: ClientOutage, findings: Findings): string 
   return `Partition ${gap.partition} had no working leader${outage.leader === null ? '' : ` until broker ${outage.leader} ${outage.leader === outage.previousLeader ? 'returned' : 'took over'}`}.`;
 }
 
+/** Lists the faults that made a broker return an error. Such an error is no evidence of the state that its name implies. */
+export function listInjectedErrors({ episodes }: Findings, codePrefix: string): readonly EpisodeFailure[] {
+  return episodes
+    .flatMap(({ failures }) => failures)
+    .filter((each) => each.kind === 'fault' && each.fault.kind === 'error' && each.fault.code.startsWith(codePrefix));
+}
+
+/** Whether only a fault explains the NOT_ENOUGH_REPLICAS errors of a pause. */
+function isRefusalInjected(gap: ClientOutage, findings: Findings): boolean {
+  const hasFault = listInjectedErrors(findings, 'NOT_ENOUGH_REPLICAS').some(
+    ({ atMs, repairedAtMs }) => atMs <= gap.toMs && (repairedAtMs ?? Infinity) >= gap.fromMs,
+  );
+  if (!hasFault) return false;
+  const refusals = gap.waits?.filter(({ reason }) => reason === 'refused') ?? [];
+  const states = refusals.flatMap(({ toMs }) => findStateAt(gap, toMs, findings) ?? []);
+  return states.length > 0 && !states.some(lacksReplicas);
+}
+
 export function explainWritePause(
   { plan, expiredTimeouts, failureCounts }: PacedProducer,
   findings: Findings,
+  gap = findLongestGap(findings, plan.name, 'writes'),
 ): (string | false)[] {
-  const gap = findLongestGap(findings, plan.name, 'writes');
   if (gap === undefined) return [];
   const { requestTimeoutMs, acks } = plan.settings;
   const waitsFor = (reason: ProducerWait['reason']) => gap.waits?.filter((wait) => wait.reason === reason) ?? [];
@@ -128,15 +145,19 @@ export function explainWritePause(
     .find(({ move }) => move !== undefined);
   const hasAwaitedFollower = offline === false && acks === 'all' && hasShrunk && isMainPart(waitsFor('response'), gap);
   const wasRefused = offline === false ? waitsFor('refused').length > 0 : isMainPart(waitsFor('refused'), gap);
+  const isInjected = wasRefused && isRefusalInjected(gap, findings);
+  const hadShortage = wasRefused && !isInjected;
   const shortage = 'had fewer in-sync replicas than min.insync.replicas requires';
   const sentences = orActiveFaults(
     [
-      wasRefused && !hasAwaitedFollower && `The leader refused writes while it ${shortage}.`,
+      isInjected &&
+        `An injected error made the leader refuse writes, although ${gap.partition} had enough in-sync replicas.`,
+      hadShortage && !hasAwaitedFollower && `The leader refused writes while it ${shortage}.`,
       offline,
       offline === false && hasQuota && 'It had a quota, which makes brokers delay it.',
       offline === false && failureCounts.has('rejected') && 'The broker rejected its records.',
       hasAwaitedFollower &&
-        `With acks=all, the leader of ${gap.partition} waited until a follower left the ISR${wasRefused ? `, and then ${shortage}` : ''}.`,
+        `With acks=all, the leader of ${gap.partition} waited until a follower left the ISR${hadShortage ? `, and then ${shortage}` : ''}.`,
       timedOut !== undefined &&
         !hasAwaitedFollower &&
         !lacksQuorum(findings.episodes, gap) &&

@@ -37,7 +37,7 @@ export function summarizeVerdict(
   incident: IncidentReport | null,
   measures: DrillMeasures,
   episodes: readonly Episode[] = [],
-  facts: Pick<DrillVerdict, 'unresolvedMs' | 'repairs' | 'isOutage'> = {},
+  facts: Pick<DrillVerdict, 'unresolvedMs' | 'stepsEndMs' | 'repairs' | 'isOutage'> = {},
 ): string {
   if (failure !== null) return `The run failed: ${splitRunFailure(failure).reason}.`;
   const pauseMs = measures['resultsUnavailableMs'] ?? 0;
@@ -47,7 +47,7 @@ export function summarizeVerdict(
     ({ measure, actual }) => isKeyOf(measure, 'resultsUnavailableMs') && actual === pauseMs,
   );
   const pass = classifyPass({ measures, producers, expectations, ...facts });
-  const harms = listHarms({ measures, producers, ...facts });
+  const harms = listHarms({ measures, producers, episodes, ...facts });
   // The worst lasting harm comes first, unless a failed expectation does.
   const worst = broken.length > 0 ? undefined : harms.find(({ kind }) => kind !== 'pause' || pass === 'Reproduced');
   const unresolved = harms.find((harm) => harm.kind === 'unresolved' && worst?.kind !== 'unresolved');

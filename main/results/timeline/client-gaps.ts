@@ -217,3 +217,14 @@ export function classifyWriteOutage(producer: ProducerVerdict): 'slow' | 'blocke
 export function findWorstProducer(producers: readonly ProducerVerdict[]): ProducerVerdict | undefined {
   return producers.toSorted((one, other) => other.unavailableMs - one.unavailableMs)[0];
 }
+
+/** Returns a producer's longest pause if a period of slow writes was longer, so that its measure does not show it. */
+export function findShorterPause(client: string, gaps: readonly ClientOutage[]): ClientOutage | undefined {
+  const own = gaps.filter((gap) => gap.client === client && gap.kind === 'writes');
+  own.sort((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs));
+  if (own[0]?.isSlow !== true) return undefined;
+  return own.find(({ isSlow, fromMs, toMs }) => isSlow === false && toMs - fromMs >= pauseMsMin);
+}
+
+/** Returns the key of that pause in the verdict's `causes`. */
+export const formatShorterPauseKey = (client: string): string => `shorterWritePause.${client}`;

@@ -77,7 +77,7 @@ const leaderDiscoveryPhase: PhaseDescription = {
 const rejectedWritesPhase: PhaseDescription = {
   tone: 'lost',
   name: 'Waiting for in-sync replicas',
-  meaning: 'the new leader rejected writes: too few replicas were in sync',
+  meaning: 'the new leader rejected writes with NOT_ENOUGH_REPLICAS',
   setting: 'min.insync.replicas',
 };
 

@@ -2,9 +2,15 @@
 
 import type { ClientOutage, DrillVerdict } from '../../contract/drill-views.ts';
 import { type MeasureName, formatMeasureKey, listClientValues, measureTable } from '../../contract/measures.ts';
-import { formatDuration, plural, formatList } from '../../core/format.ts';
+import { formatDuration, plural } from '../../core/format.ts';
 import { pauseMsMin } from '../../core/pauses.ts';
-import { classifyWriteOutage, coveredShareMin } from './client-gaps.ts';
+import {
+  classifyWriteOutage,
+  coveredShareMin,
+  findShorterPause,
+  formatShorterPauseKey,
+  listReportedGaps,
+} from './client-gaps.ts';
 import type { StatusColor } from './lane-types.ts';
 
 export type Harm = {
@@ -16,6 +22,8 @@ export type Harm = {
   readonly value: number;
   /** How long an `unresolved` outage had lasted at the last step. `value` also includes the clean-up. */
   readonly lastedMs?: number;
+  /** The pause, if it is not the period that the measure reports. `value` is then its length. */
+  readonly shorterPause?: ClientOutage;
   /** The `acks` of the client, if it is a producer. */
   readonly acks?: string;
   /** Harm to records, an outage that outlasted the drill's steps, or a pause that ended. */
@@ -31,7 +39,7 @@ export type HarmEvidence = Pick<
   DrillVerdict,
   'measures' | 'producers' | 'causes' | 'unresolvedMs' | 'hadLongerOutage' | 'repairs'
 > &
-  Partial<Pick<DrillVerdict, 'gaps'>>;
+  Partial<Pick<DrillVerdict, 'gaps' | 'episodes' | 'stepsEndMs'>>;
 
 /**
  * The measures that count harm to clients, most severe first. Each `text` returns the rest of a clause that starts with
@@ -93,6 +101,24 @@ export function listHarms(evidence: HarmEvidence): readonly Harm[] {
   ];
 }
 
+/** Lists the harms that a result states: those of the measures, and each pause that a longer slowdown would hide. */
+export function listStatedHarms(evidence: HarmEvidence): readonly Harm[] {
+  const gaps = listReportedGaps(evidence) ?? [];
+  const shorterPauses = listMeasured(evidence, 'writesUnavailableMs').flatMap((each): Harm[] => {
+    const shorterPause = each.client === null ? undefined : findShorterPause(each.client, gaps);
+    if (shorterPause === undefined) return [];
+    const { client, fromMs, toMs } = shorterPause;
+    // A pause that outlasted the steps is already listed as unresolved.
+    if (toMs >= (evidence.stepsEndMs ?? Infinity)) return [];
+    const pauses = gaps.filter((gap) => gap.client === client && gap.isSlow === false);
+    const value = toMs - fromMs;
+    const predicate = `was paused on ${formatPartitions(listLongestAffected(pauses))} for ${formatDuration(value)}`;
+    const cause = evidence.causes?.[formatShorterPauseKey(client)] ?? null;
+    return [{ ...each, kind: 'pause', tone: 'degraded', value, shorterPause, predicate, cause }];
+  });
+  return [...listHarms(evidence), ...shorterPauses];
+}
+
 type Measured = Omit<Harm, 'kind' | 'tone' | 'predicate'>;
 
 /** Returns an entry for each client whose value of a measure is above zero. */
@@ -128,9 +154,7 @@ function listRecordHarms(evidence: HarmEvidence): Harm[] {
 
 function listOutages(evidence: HarmEvidence): Harm[] {
   const { unresolvedMs = {}, hadLongerOutage = [], repairs } = evidence;
-  // Several repairs would make the sentence too long, and the run's steps list them.
-  const repair = repairs?.length === 1 ? ` (${formatList(repairs)})` : '';
-  const end = repairs === undefined ? 'the drill ended' : `the clean-up${repair}`;
+  const end = repairs === undefined ? 'the drill ended' : 'the clean-up';
   const harms: Harm[] = [];
   for (const [measure, usualState] of outageMeasures) {
     for (const each of listMeasured(evidence, measure)) {
@@ -139,17 +163,35 @@ function listOutages(evidence: HarmEvidence): Harm[] {
       if (lastedMs !== undefined) {
         // The cause, and the partitions in `state`, are those of the longest pause.
         const isLongest = !hadLongerOutage.includes(each.name);
-        const predicate = `was ${isLongest ? state : usualState} for ${formatDuration(lastedMs)}, until ${end}`;
+        const { subject, verb } = nameSubject(each, 'unresolved', evidence);
+        const predicate = `${verb} ${isLongest ? state : usualState} for ${formatDuration(lastedMs)}, until ${end}`;
         const cause = isLongest ? each.cause : null;
-        harms.push({ ...each, kind: 'unresolved', tone: 'degraded', lastedMs, predicate, cause });
+        harms.push({ ...each, subject, kind: 'unresolved', tone: 'degraded', lastedMs, predicate, cause });
       }
       if (lastedMs === undefined || hadLongerOutage.includes(each.name)) {
-        const predicate = `${lastedMs === undefined ? 'was' : 'had earlier been'} ${state} for ${describeLength(each, evidence)}`;
-        harms.push({ ...each, kind: 'pause', tone: 'degraded', predicate });
+        const { subject, verb } = nameSubject(each, 'pause', evidence);
+        const predicate = `${lastedMs === undefined ? verb : 'had earlier been'} ${state} for ${describeLength(each, evidence)}`;
+        harms.push({ ...each, subject, kind: 'pause', tone: 'degraded', predicate });
       }
     }
   }
   return harms;
+}
+
+/** Names the client of an outage, or the partitions that were offline for about its whole length. */
+function nameSubject(
+  { measure, subject }: Measured,
+  kind: Harm['kind'],
+  { episodes = [], stepsEndMs = Number.MAX_SAFE_INTEGER }: HarmEvidence,
+): { readonly subject: string; readonly verb: 'was' | 'were' } {
+  if (measure !== 'offlineMs') return { subject, verb: 'was' };
+  const outages = episodes
+    .flatMap((episode) => episode.outages)
+    .map((outage) => ({ ...outage, toMs: Math.min(outage.toMs ?? stepsEndMs, stepsEndMs) }))
+    .filter(({ toMs }) => kind !== 'unresolved' || toMs === stepsEndMs);
+  const partitions = listLongestAffected(outages);
+  if (partitions.length > 1) return { subject: plural(partitions.length, 'partition'), verb: 'were' };
+  return { subject: partitions[0] === undefined ? subject : `partition ${partitions[0]}`, verb: 'was' };
 }
 
 /** A producer's measure also includes the slow writes around its pause. */
@@ -168,17 +210,26 @@ function describeState({ measure, client }: Measured, { producers, gaps = [] }: 
   if (measure !== 'writesUnavailableMs' && measure !== 'readsUnavailableMs') return null;
   const producer = measure === 'writesUnavailableMs' ? producers.find((each) => each.producer === client) : undefined;
   if (producer !== undefined && classifyWriteOutage(producer) === 'slow') return 'slowed down';
-  const own = gaps.filter((gap) => gap.client === client);
-  const [longest] = own.toSorted((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs));
-  const concurrent = own.filter((gap) => longest !== undefined && coversMostOf(gap, longest));
-  const partitions = [...new Set(concurrent.map(({ partition }) => partition))];
-  const place = partitions.length > 1 ? plural(partitions.length, 'partition') : partitions[0];
+  const place = formatPartitions(listLongestAffected(gaps.filter((gap) => gap.client === client)));
   if (producer !== undefined && producer.failed > 0) return `unable to write to ${place ?? 'a partition'}`;
   return place === undefined ? null : `paused on ${place}`;
 }
 
+type PartitionPeriod = Pick<ClientOutage, 'partition' | 'fromMs' | 'toMs'>;
+
+/** Returns the partitions of the longest period and of the concurrent ones that were about as long. */
+function listLongestAffected(periods: readonly PartitionPeriod[]): readonly string[] {
+  const [longest] = periods.toSorted((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs));
+  const concurrent = periods.filter((period) => longest !== undefined && coversMostOf(period, longest));
+  return [...new Set(concurrent.map(({ partition }) => partition))];
+}
+
+function formatPartitions(partitions: readonly string[]): string | undefined {
+  return partitions.length > 1 ? plural(partitions.length, 'partition') : partitions[0];
+}
+
 /** The share is that of a chart's label, so that both count the same partitions. */
-function coversMostOf(gap: ClientOutage, longest: ClientOutage): boolean {
+function coversMostOf(gap: PartitionPeriod, longest: PartitionPeriod): boolean {
   const overlaps = gap.fromMs <= longest.toMs && gap.toMs >= longest.fromMs;
   return overlaps && gap.toMs - gap.fromMs >= (longest.toMs - longest.fromMs) * coveredShareMin;
 }

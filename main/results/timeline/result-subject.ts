@@ -3,9 +3,9 @@
 import { type DrillStepRecord, type DrillVerdict, isWaitStep } from '../../contract/drill-views.ts';
 import type { ClientActivity, EpisodeFailure, Period } from '../../contract/episode-views.ts';
 import { type MeasureName, parseMeasureKey } from '../../contract/measures.ts';
-import { aftermathMs, pauseMsMin } from '../../core/pauses.ts';
+import { aftermathMs, pauseMsMin, stallMsMin } from '../../core/pauses.ts';
 import { findCauses } from '../episodes/episode-words.ts';
-import { type Harm, type HarmEvidence, listHarms, listLagPeaks } from './rank-harms.ts';
+import { type Harm, type HarmEvidence, listLagPeaks, listStatedHarms } from './rank-harms.ts';
 
 type SubjectEvidence = HarmEvidence &
   Partial<Pick<DrillVerdict, 'expectations' | 'episodes' | 'lostRecords' | 'commitPauses'>>;
@@ -31,7 +31,7 @@ type SubjectOptions = {
 };
 
 export function chooseResultSubject(evidence: SubjectEvidence, options: SubjectOptions = {}): ResultSubject {
-  const harms = listHarms(evidence);
+  const harms = listStatedHarms(evidence);
   const harm = chooseHarm(harms, evidence, options.measure) ?? null;
   const gap = harm === null ? undefined : findPause(harm, evidence);
   const failure = findFailure(harm, gap, evidence) ?? null;
@@ -41,7 +41,7 @@ export function chooseResultSubject(evidence: SubjectEvidence, options: SubjectO
     client: harm?.client ?? null,
     partition: findPartition(harm, gap, evidence) ?? null,
     failure,
-    causeAtMs: failure?.atMs ?? findDisturbingStep(harm, options.steps ?? [])?.startMs ?? null,
+    causeAtMs: failure?.atMs ?? findDisturbingStep(harm, gap, options.steps ?? [])?.startMs ?? null,
   };
 }
 
@@ -58,6 +58,7 @@ function isMeasuredBy(harm: Harm, key: string): boolean {
  */
 function chooseHarm(harms: readonly Harm[], evidence: SubjectEvidence, requested?: string): Harm | undefined {
   const { expectations = [] } = evidence;
+  const demanded = expectations.filter(({ expected }) => !expected.startsWith('at most'));
   const candidates = [...harms, ...listLagPeaks(evidence)];
   const findMeasured = (keys: readonly { readonly measure: string }[]): Harm | undefined =>
     candidates.find((harm) => keys.some(({ measure }) => isMeasuredBy(harm, measure)));
@@ -65,14 +66,22 @@ function chooseHarm(harms: readonly Harm[], evidence: SubjectEvidence, requested
     findMeasured(requested === undefined ? [] : [{ measure: requested }]) ??
     findMeasured(expectations.filter(({ passed }) => !passed)) ??
     harms.find(({ tone }) => tone === 'lost') ??
-    findMeasured(expectations.filter(({ expected }) => !expected.startsWith('at most'))) ??
-    findWorst(harms)
+    preferPause(findMeasured(demanded) ?? findWorst(harms), harms)
   );
+}
+
+/** A slowdown without a known cause may come from a busy machine, so the producer's pause leads instead. */
+function preferPause(harm: Harm | undefined, harms: readonly Harm[]): Harm | undefined {
+  if (harm?.kind !== 'pause' || harm.cause !== null) return harm;
+  return harms.find(({ name, shorterPause }) => name === harm.name && shorterPause !== undefined) ?? harm;
 }
 
 /** Readers also wait while nothing is written, so their pause leads only if it is much longer than the producer's. */
 function findWorst(harms: readonly Harm[]): Harm | undefined {
   const [worst] = harms;
+  // An offline partition leads only if no client was paused by it.
+  if (worst?.kind === 'unresolved' && worst.client === null)
+    return harms.find(({ client, lastedMs = 0 }) => client !== null && lastedMs > (worst.lastedMs ?? 0) / 2) ?? worst;
   if (worst?.kind !== 'pause' || worst.measure === 'resultsUnavailableMs') return worst;
   return harms.find(({ measure, value }) => measure === 'writesUnavailableMs' && value >= worst.value / 2) ?? worst;
 }
@@ -106,6 +115,7 @@ function listPauses({ client, measure }: Harm, evidence: SubjectEvidence): reado
 
 /** Returns the longest pause behind a harm, or the last one if that outlasted the steps and an earlier one was longer. */
 function findPause(harm: Harm, evidence: SubjectEvidence): Pause | undefined {
+  if (harm.shorterPause !== undefined) return harm.shorterPause;
   const wantsLast = harm.kind === 'unresolved' && evidence.hadLongerOutage?.includes(harm.name) === true;
   const rank = ({ fromMs, toMs }: Pause): number => (wantsLast ? fromMs : (toMs ?? Number.MAX_SAFE_INTEGER) - fromMs);
   return listPauses(harm, evidence).toSorted((one, other) => rank(other) - rank(one))[0];
@@ -124,15 +134,28 @@ function findPartition(harm: Harm | null, gap: Pause | undefined, evidence: Subj
   return outages[lengthsMs.indexOf(Math.max(...lengthsMs))]?.partition ?? election?.of;
 }
 
-function findFailure(
-  harm: Harm | null,
-  gap: Pause | undefined,
-  { episodes = [], producers }: SubjectEvidence,
-): EpisodeFailure | undefined {
+/** Whether the client had returned to normal between a failure and `gap`. A fault that is still active can strike again. */
+function hadRecovered(failure: EpisodeFailure, gap: Pause, pauses: readonly Pause[]): boolean {
+  const isRepaired = (failure.repairedAtMs ?? Infinity) < gap.fromMs;
+  if (failure.kind === 'fault' && !isRepaired) return false;
+  const earlierEndsMs = pauses
+    .filter(({ fromMs }) => fromMs < gap.fromMs - pauseMsMin)
+    .map(({ toMs }) => toMs ?? Infinity)
+    .filter((toMs) => toMs > failure.atMs);
+  // The first effect of a failure can be late, for example if the client rarely sends a request.
+  if (earlierEndsMs.length === 0 && !isRepaired) return false;
+  return gap.fromMs - Math.max(failure.atMs, ...earlierEndsMs) >= stallMsMin;
+}
+
+function findFailure(harm: Harm | null, gap: Pause | undefined, evidence: SubjectEvidence): EpisodeFailure | undefined {
+  const { episodes = [], producers } = evidence;
   const failures = episodes.flatMap((episode) => findCauses(episode.failures));
   // A pause counts from the sending of its first record, which can be just before the failure.
-  if (gap !== undefined) {
-    const earlier = failures.filter(({ atMs }) => atMs <= gap.fromMs + pauseMsMin);
+  if (harm !== null && gap !== undefined) {
+    const pauses = listPauses(harm, evidence);
+    const earlier = failures
+      .filter(({ atMs }) => atMs <= gap.fromMs + pauseMsMin)
+      .filter((failure) => failure.kind === 'client' || !hadRecovered(failure, gap, pauses));
     return earlier.findLast(
       ({ kind, repairedAtMs }) => kind === 'client' || (repairedAtMs ?? Infinity) + aftermathMs >= gap.fromMs,
     );
@@ -149,7 +172,14 @@ function findFailure(
 }
 
 /** The load alone can build up a lag. The other steps of such a drill are then attempts to drain it. */
-function findDisturbingStep(harm: Harm | null, steps: readonly DrillStepRecord[]): DrillStepRecord | undefined {
+function findDisturbingStep(
+  harm: Harm | null,
+  gap: Pause | undefined,
+  steps: readonly DrillStepRecord[],
+): DrillStepRecord | undefined {
   const fault = steps.find(({ kind }) => kind === 'fault');
+  // No failure explains this pause, so the step just before it is more relevant than the first fault.
+  if (fault !== undefined && gap !== undefined && harm?.kind === 'pause')
+    return steps.findLast((step) => !isWaitStep(step) && step.startMs <= gap.fromMs + pauseMsMin) ?? fault;
   return fault ?? (harm?.measure === 'maxLag' ? undefined : steps.find((step) => !isWaitStep(step)));
 }

@@ -38,7 +38,7 @@ export const outagePhaseLabels: Readonly<Record<OutagePhase['name'], string>> = 
   deciding: 'no new leader elected',
   learning: 'new leader not yet known to the client',
   unanswered: 'no response in time',
-  refused: 'rejected by the leader: too few in-sync replicas',
+  refused: 'rejected by the leader with NOT_ENOUGH_REPLICAS',
   writing: 'until acknowledged',
 };
 

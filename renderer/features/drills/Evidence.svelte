@@ -49,7 +49,7 @@
     Metadata: 'Until the new leader acted on the decision',
     'Next write':
       'Until a producer got its first response from the new leader, including any time in which it sent nothing',
-    Refused: 'The new leader rejected writes: too few replicas were in sync',
+    Refused: 'The new leader rejected writes with NOT_ENOUGH_REPLICAS',
     Total: 'From the fault to the first acknowledgement',
   };
 
