@@ -275,16 +275,10 @@ export type ProducerVerdict = {
   /** The number of records that are in the log although the producer reported them as failed. */
   readonly failedButWritten: number;
   readonly lost: number;
-  /**
-   * How many of the lost records had been acknowledged by each time, for the replay. Absent if none was lost, and in
-   * runs saved by earlier versions.
-   */
+  /** How many lost records had been acknowledged by each time. Absent if none was lost, and in older runs. */
   readonly lostByTime?: readonly (readonly [atMs: number, records: number])[];
   readonly duplicated: number;
-  /**
-   * How many duplicates are known to have been written by each time, for the replay. Absent if there were none, and in
-   * runs saved by earlier versions.
-   */
+  /** How many duplicates are known to have been written by each time. Absent without any, and in older runs. */
   readonly duplicatedByTime?: readonly (readonly [atMs: number, records: number])[];
   readonly reordered: number;
   readonly latencyP50Ms: number | null;
