@@ -19,6 +19,8 @@
 
   /** Maximum number of members in the timeline. A caption reports any that are omitted. */
   const lanesMax = 100;
+  /** The share of a lane's width that a short label needs. */
+  const labelPercent = 9;
   const lanes = $derived(picture.lanes.slice(0, lanesMax));
   const axis = $derived(diagramTimeAxis(picture, rebalance.wallMs));
   /** Omit a tick at the right edge, where its label would be clipped. */
@@ -33,7 +35,13 @@
    */
   function gapText(percent: number, count: number): string {
     if (percent < 2) return '';
-    return percent < 9 ? `${count}` : plural(count, 'partition');
+    return percent < labelPercent ? `${count}` : plural(count, 'partition');
+  }
+
+  /** Whether a label fits between a member's arrival and its first partitions. */
+  function hasRoomAfter({ holdings, removed }: MemberAssignmentHistory, joinedMs: number): boolean {
+    const nextMs = holdings[0]?.fromMs ?? removed?.atMs ?? picture.toMs;
+    return axis.percentOf(nextMs) - axis.percentOf(joinedMs) >= labelPercent;
   }
 
   function tipOf(lane: MemberAssignmentHistory, holding: PartitionOwnershipSpan): string {
@@ -77,7 +85,8 @@
           {#if isWithinTimeRange(picture, lane.joinedMs)}<span
               class="mark joined"
               style:left="{axis.percentOf(lane.joinedMs)}%"
-              data-tip="{lane.name} joined, {formatRelativeTime(lane.joinedMs)}">joined</span
+              data-tip="{lane.name} joined, {formatRelativeTime(lane.joinedMs)}"
+              ><span class:visually-hidden={!hasRoomAfter(lane, lane.joinedMs)}>joined</span></span
             >{/if}
           {#if isWithinTimeRange(picture, lane.removed?.atMs)}<span
               class="mark removed"
