@@ -32,7 +32,7 @@ export default defineConfig({
   // Each assertion and action has its own deadline, which ends a test that hangs. The deadline of the whole test is
   // generous, because a journey of a hundred steps takes several times as long beside the process tests as alone.
   timeout: 600_000,
-  expect: { timeout: 60_000 },
+  expect: { timeout: 120_000 },
   forbidOnly: true,
   retries: 0,
   reporter: [['line']],

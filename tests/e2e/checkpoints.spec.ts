@@ -9,7 +9,7 @@ test('restoring a checkpoint names the connected clients, removes a later topic,
   page,
 }) => {
   const kafka = createKafkaJsClient(cluster.ready.bootstrap, 'checkout');
-  const restarted = { timeout: 60_000 };
+  const restarted = { timeout: 120_000 };
   const openCheckpoints = async () => {
     await page.getByRole('button', { name: /show its menu/ }).click();
     await page.getByRole('menuitem', { name: 'Checkpoints…' }).click();

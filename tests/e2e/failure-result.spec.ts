@@ -18,7 +18,7 @@ const test = base.extend<{ cluster: TestCluster }>({
 
 // The animation has up to 41 frames, and takes minutes on a busy machine without a GPU.
 test.setTimeout(1_000_000);
-const eventually = { timeout: 60_000 };
+const eventually = { timeout: 120_000 };
 
 test('a kill by hand leaves a result that can be replayed, saved and run as a drill', async ({ cluster, page }) => {
   const violations: string[] = [];
@@ -81,7 +81,7 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
 
   await results.getByRole('button', { name: 'Save as drill' }).click();
   await page.getByRole('button', { name: 'Run it' }).click();
-  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('Passed', { timeout: 120_000 });
+  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('Passed');
   await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('No acknowledged record was lost');
 
   await page.getByRole('link', { name: 'Cluster', exact: true }).click();

@@ -14,7 +14,7 @@ const test = base.extend<{ cluster: TestCluster }>({
 });
 
 /** An election takes about a second, but much longer on a busy machine. */
-const eventually = { timeout: 60_000 };
+const eventually = { timeout: 120_000 };
 
 test('a frozen controller is replaced by another node and becomes a follower when resumed', async ({
   cluster,

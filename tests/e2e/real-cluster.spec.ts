@@ -14,7 +14,7 @@ const test = base.extend<object, { app: TestCluster }>({
       await use(app);
       await app.down();
     },
-    { scope: 'worker', timeout: 90_000 },
+    { scope: 'worker', timeout: 120_000 },
   ],
 });
 

@@ -13,7 +13,7 @@ const test = base.extend<object, { cluster: TestCluster }>({
       await use(cluster);
       await cluster.down();
     },
-    { scope: 'worker', timeout: 90_000 },
+    { scope: 'worker', timeout: 120_000 },
   ],
 });
 

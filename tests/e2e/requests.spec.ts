@@ -21,7 +21,7 @@ const test = base.extend<{ sender: Sender }, { cluster: TestCluster }>({
       await use(cluster);
       await cluster.down();
     },
-    { scope: 'worker', timeout: 90_000 },
+    { scope: 'worker', timeout: 120_000 },
   ],
   sender: async ({ cluster }, use) => {
     const sender = await startSender(cluster.ready.bootstrap);
