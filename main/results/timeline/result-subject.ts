@@ -160,6 +160,8 @@ function findFailure(harm: Harm | null, gap: Pause | undefined, evidence: Subjec
       ({ kind, repairedAtMs }) => kind === 'client' || (repairedAtMs ?? Infinity) + aftermathMs >= gap.fromMs,
     );
   }
+  // A change of a group's members that did not pause it is no cause of its lag.
+  if (harm?.measure === 'maxLag') return failures.find(({ kind }) => kind !== 'client');
   if (harm?.measure !== 'lost') return failures[0];
 
   // Records are lost to the failure that follows their acknowledgement, or else to one that had isolated their leader.
