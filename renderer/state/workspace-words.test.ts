@@ -22,3 +22,8 @@ test('the open cluster has the state in its header until it stops', () => {
 test('an external cluster that is not open is shown as connected, and not as healthy', () => {
   expect(sidebarStatusStyle(external, elsewhere)).toMatchObject({ word: 'Connected', tone: 'muted' });
 });
+
+test('an external cluster with a missing broker is degraded, even if it is not open', () => {
+  const degraded = { ...external, figures: { ...figures, brokersUp: 2 } } as WorkspaceView;
+  expect(sidebarStatusStyle(degraded, elsewhere).word).toBe('Degraded');
+});

@@ -81,9 +81,11 @@ function connectionStatusStyle({ state, figures, problem }: WorkspaceView): Stat
   switch (state) {
     case 'running':
       if (figures?.isRouteDown === true) return clusterStatusStyles.routeDown;
-      return figures?.state === 'degraded'
-        ? { ...clusterStatusStyles.unreachable, meaning: 'No broker is responding. Highwater is retrying.' }
-        : { word: 'Connected', shape: 'disc', tone: 'ok', meaning: 'Its brokers responded to the last poll.' };
+      if (figures?.state === 'degraded')
+        return { ...clusterStatusStyles.unreachable, meaning: 'No broker is responding. Highwater is retrying.' };
+      if (figures !== null && figures.brokersUp < figures.brokerCount)
+        return { ...clusterStatusStyles.degraded, meaning: 'Not all of its brokers responded to the last poll.' };
+      return { word: 'Connected', shape: 'disc', tone: 'ok', meaning: 'Its brokers responded to the last poll.' };
     case 'starting':
       return { word: 'Connecting', shape: 'clock', tone: 'degraded', meaning: 'Connecting for the first time.' };
     case 'failed':

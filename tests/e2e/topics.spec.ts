@@ -55,7 +55,7 @@ test('the topic list sorts, opens a topic by keyboard, and marks under-replicate
   await expect(grid.getByRole('columnheader', { name: /Partitions/ })).toHaveAttribute('aria-sort', 'descending');
   await expectAccessible(page, 'topics', 'body');
   await server.cluster.request('broker.kill', { brokerId: 3 });
-  await expect(grid.getByRole('row', { name: /orders.*of 6 out of sync/ })).toBeVisible();
+  await expect(grid.getByRole('row', { name: /orders.*\d under-replicated/ })).toBeVisible();
   await grid.focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');

@@ -86,3 +86,11 @@ test('a working copier has a rate, and the brokers’ rates cover only the topic
   expect(received).toBeGreaterThan(0);
   expect(received).toBeLessThan(1.2 * (stage.producers[0]?.perSecond ?? 0));
 });
+
+test('a new leader has no write rate until the producer finds it', async () => {
+  const { run, at } = await open('minority-partition');
+  const election = run.events.find(({ entry }) => entry.kind === 'partition.leaderElected');
+  const stage = at((election?.atMs ?? NaN) + 250);
+  expect(stage.producers[0]?.stalledMs).toBeGreaterThan(0);
+  expect(stage.brokers.find(({ leaders }) => leaders > 0)?.perSecond).toBe(0);
+});

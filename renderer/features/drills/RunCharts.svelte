@@ -110,6 +110,7 @@
           series={seriesOf(chart, compared)}
           label={chart.title}
           format={chart.format}
+          whole
           ceiling={Math.max(chart.ceiling, compared?.ceiling ?? 0)}
           note={compared === undefined ? chart.note : null}
           bands={chart.bands}

@@ -53,7 +53,7 @@
       >{/if}
     {#if summary.underReplicated > 0}<span class="badge degraded">{summary.underReplicated} under-replicated</span>{/if}
     <span class="space"></span>
-    <span class="caption rate" data-tip="Messages in per second, all partitions (sampled)"
+    <span class="caption rate" data-tip="Records written per second, all partitions (sampled)"
       >{formatRateSum(summary.messagesIn)} records/s</span
     >
     {#if !topic.internal}

@@ -100,7 +100,7 @@
     </div>
   {/if}
   {#if observed && shown.has('wasBlocked')}
-    <div class="problem truncate">
+    <div class="problem truncate" data-tip="The length of the last pause, which has ended">
       paused {nameLastBlockBound(observed)}{formatDuration(observed.lastBlockedMs ?? 0)}
     </div>
   {/if}

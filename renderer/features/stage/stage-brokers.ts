@@ -108,7 +108,11 @@ export function buildStageBrokers(
 function sumLeaderRates(brokerId: number, { cluster, topic }: StageInput): number | null {
   const led = (cluster.partitions.get(topic) ?? []).filter(({ leader }) => leader === brokerId);
   const rates = led.flatMap(({ messagesInPerSecond }) => messagesInPerSecond ?? []);
-  return rates.length < led.length ? null : rates.reduce((sum, rate) => sum + rate, 0);
+  if (rates.length < led.length) return null;
+  const total = rates.reduce((sum, rate) => sum + rate, 0);
+  // Just after an election, a partition's rate still includes the records that its former leader received.
+  const received = cluster.brokers.find(({ id }) => id === brokerId)?.messagesInPerSecond;
+  return Math.min(total, received ?? total);
 }
 
 /** Returns labels, such as "cut: broker 3", for the network faults on those links of a broker that are not drawn. */

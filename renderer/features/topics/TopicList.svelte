@@ -93,7 +93,7 @@
     {
       id: 'health',
       label: 'Replicas',
-      width: 150,
+      width: 160,
       cell: healthCell,
       sortBy: (row) => row.offline * 1e6 + row.underReplicated,
       tip: 'Partitions with every replica in sync, and with a leader (exact, from the metadata log)',
@@ -181,7 +181,7 @@
     <StateGlyph shape="half" tone="degraded" /><span class="degraded" data-tip={row.moves.obstacle}>move blocked</span>
   {:else if row.underReplicated > 0}
     <StateGlyph shape="half" tone="degraded" /><span class="degraded"
-      >{row.underReplicated} of {row.partitionCount} out of sync</span
+      >{formatCount(row.underReplicated)} under-replicated</span
     >
   {:else if row.moves.partitions > 0}
     <StateGlyph shape="disc" tone="accent" /><span data-tip={describeReassignmentProgress(row.moves)}

@@ -62,7 +62,7 @@
         ? []
         : [
             {
-              key: 'Messages in',
+              key: 'Records in',
               value: `${formatRateSum({ perSecond: messagesInPerSecond, isPartial: figures.isRatePartial === true })}/s`,
               tip: 'Records written per second, without internal topics (sampled over 2 s)',
             },

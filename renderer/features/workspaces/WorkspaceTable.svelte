@@ -112,7 +112,7 @@
   <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} /><span data-tip={statusStyle.meaning}
     >{statusStyle.word}</span
   >
-  {#if statusStyle.tone === 'ok' && row.figures?.polledWallMs}
+  {#if statusStyle.tone !== 'lost' && row.figures?.polledWallMs}
     <span class="caption" data-tip="The time of the last poll">at {formatTime(row.figures.polledWallMs)}</span>
   {/if}
 {/snippet}

@@ -42,6 +42,7 @@ const synonyms: Readonly<Record<string, string>> = {
   kill: 'crash',
   freeze: 'pause hang',
   delay: 'latency slow',
+  failRequests: 'error reject produce fetch commit',
   hold: 'stall replication',
   cutOff: 'isolate network partition replication',
 };
