@@ -50,7 +50,8 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await expect(verdict).toContainText('drill-payments-0');
   await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(/no acknowledged record was lost/i);
   // On a busy machine, working off the backlog takes longer than the election, so most of the outage is slow writes.
-  await expect(page.getByRole('region', { name: 'Main chart' })).toContainText(/writes (paused|slow) \d/);
+  // The chart follows the headline, which is about the group if that paused much longer than the producer.
+  await expect(page.getByRole('region', { name: 'Main chart' })).toContainText(/(writes|reads) (paused|slow) \d/);
   await expect(page.getByRole('list', { name: 'Legend' })).toContainText('broker down');
   await expect(page.getByRole('region', { name: 'Next' })).toContainText('Replication and the ISR');
   const evidence = page.getByRole('region', { name: 'Evidence' });

@@ -46,7 +46,7 @@ export function captionFault(fault: Fault): FaultCaptions {
     case 'error':
       return {
         active: `${broker} ${state}.`,
-        ended: `${broker} has stopped failing ${fault.api} requests with ${fault.code}.`,
+        ended: `${broker} no longer fails ${fault.api} requests with ${fault.code}.`,
       };
     case 'disk-full':
       return {
