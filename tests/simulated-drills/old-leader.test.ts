@@ -5,6 +5,10 @@ import { planDrill } from '../../main/drills/plan-drill.ts';
 import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { findLossMs } from '../../main/results/timeline/loss-time.ts';
+import { assertDefined } from '../../main/core/assert.ts';
+import { findReplayOpening } from '../../main/results/timeline/replay-opening.ts';
+import { buildScenarioDrill, drillScenarios } from '../../main/snippets/drill-scenarios.ts';
+import { buildDrillResultHeadline } from '../../main/wording/verdict-headline.ts';
 import { describeStageAsText } from '../../renderer/features/stage/stage-text.ts';
 
 const recordsAfterTakeover = 200;
@@ -45,4 +49,40 @@ test('the replay points the producer at the old leader, and counts only the reco
     // The loss has one number, which is on the producer's card.
     expect(describeStageAsText(stage).join(' ')).toMatch(/log end [\d,]+, diverged\./);
   }
+});
+
+const cutThenKill = `
+name: loss
+title: My loss
+topics: { pay: { partitions: 4 } }
+producers: { shop: { topic: pay, settings: { acks: 1, enable.idempotence: false }, rate: 100 } }
+groups: { bill: { topic: pay } }
+steps:
+  - wait: 2s
+  - cutOff: { of: leader of pay-2 }
+    as: v
+  - wait: 700ms
+  - kill: v
+  - wait: 4s
+  - heal: all
+  - start: v
+  - wait: 3s
+`;
+
+test('a cut-off leader that is killed later is replayed from before the first lost record', async () => {
+  const run = await simulateDrill({ plan: planDrill(cutThenKill, 'the drill'), seed: 1 });
+  const cut = assertDefined(run.steps[1], 'the cut');
+  expect(run.verdict?.measures['lost']).toBeGreaterThan(0);
+  expect(findReplayOpening(run).atMs).toBeLessThan(cut.startMs);
+});
+
+test('a cut-off zone pauses writes because the producer waits for the old leader', async () => {
+  const scenario = assertDefined(
+    drillScenarios.find(({ title }) => title === 'A zone is cut off'),
+    'the scenario',
+  );
+  const drill = buildScenarioDrill('zone', scenario, { racks: [null, null, null], controllers: 0 });
+  const run = await simulateDrill({ plan: planDrill(drill, 'the drill'), seed: 1 });
+  const { cause } = buildDrillResultHeadline(assertDefined(run.verdict, 'the verdict'));
+  expect(cause).toMatch(/producer kept waiting for the old leader, broker 1, for another [\d.]+ s/);
 });

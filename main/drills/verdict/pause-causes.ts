@@ -4,9 +4,9 @@ import type { ConsumerGroupWorkload } from '../../clients/group-load.ts';
 import type { PacedProducer } from '../../clients/paced-producer.ts';
 import type { ClientOutage, LostRecord, ProducerWait } from '../../contract/drill-views.ts';
 import type { Episode, RepairWait, EpisodeFailure } from '../../contract/episode-views.ts';
-import { capitalize, formatPeriod, plural } from '../../core/format.ts';
+import { capitalize, formatDuration, formatPeriod, plural } from '../../core/format.ts';
 import { offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
-import { pauseMsMin } from '../../core/pauses.ts';
+import { pauseMsMin, stallMsMin } from '../../core/pauses.ts';
 import { formatBrokers, repairWaitReasons } from '../../results/episodes/episode-words.ts';
 import { clipPeriods, durationOf } from '../../results/episodes/periods.ts';
 import type { DrillVerdictInput } from './evidence.ts';
@@ -118,6 +118,20 @@ function isRefusalInjected(gap: ClientOutage, findings: Findings): boolean {
   return states.length > 0 && !states.some(lacksReplicas);
 }
 
+/** Explains a pause that continued after an election, because the producer still addressed the previous leader. */
+function explainStaleLeader(gap: ClientOutage, findings: Findings): string | false {
+  const election = findings.episodes
+    .flatMap(({ elections }) => elections)
+    .findLast(({ of, decidedAtMs }) => of === gap.partition && decidedAtMs >= gap.fromMs && decidedAtMs <= gap.toMs);
+  const oldLeader = findStateAt(gap, gap.fromMs, findings)?.leader ?? -1;
+  if (election === undefined || election.leader < 0 || oldLeader < 0 || oldLeader === election.leader) return false;
+  const waits = gap.waits?.filter(({ brokerId }) => brokerId === oldLeader) ?? [];
+  const lateWaits = clipPeriods(waits, { fromMs: election.decidedAtMs, toMs: gap.toMs });
+  const waitedMs = lateWaits.reduce((sum, wait) => sum + durationOf(wait, gap.toMs), 0);
+  if (gap.isSlow === true || waitedMs < Math.max(stallMsMin, lengthOf(gap) / 2)) return false;
+  return `The producer kept waiting for the old leader, broker ${oldLeader}, for another ${formatDuration(waitedMs)}.`;
+}
+
 export function explainWritePause(
   { plan, expiredTimeouts, failureCounts }: PacedProducer,
   findings: Findings,
@@ -162,6 +176,7 @@ export function explainWritePause(
         !hasAwaitedFollower &&
         !lacksQuorum(findings.episodes, gap) &&
         `The producer waited for broker ${timedOut.brokerId} until its request.timeout.ms of ${formatPeriod(requestTimeoutMs)} expired.`,
+      timedOut === undefined && offline !== false && explainStaleLeader(gap, findings),
     ],
     gap,
     findings,

@@ -148,7 +148,7 @@ function hadRecovered(failure: EpisodeFailure, gap: Pause, pauses: readonly Paus
 }
 
 function findFailure(harm: Harm | null, gap: Pause | undefined, evidence: SubjectEvidence): EpisodeFailure | undefined {
-  const { episodes = [], producers } = evidence;
+  const { episodes = [], lostRecords = [], producers } = evidence;
   const failures = episodes.flatMap((episode) => findCauses(episode.failures));
   // A pause counts from the sending of its first record, which can be just before the failure.
   if (harm !== null && gap !== undefined) {
@@ -164,11 +164,19 @@ function findFailure(harm: Harm | null, gap: Pause | undefined, evidence: Subjec
   if (harm?.measure === 'maxLag') return failures.find(({ kind }) => kind !== 'client');
   if (harm?.measure !== 'lost') return failures[0];
 
-  // Records are lost to the failure that follows their acknowledgement, or else to one that had isolated their leader.
+  // Records are lost to a failure that was active when the first was acknowledged, or else to the one that followed.
   const episode = episodes.find(({ clients }) =>
     clients.some(({ client, lost }) => client === harm.client && (lost?.count ?? 0) > 0),
   );
   const suspects = episode === undefined ? failures : findCauses(episode.failures);
+  const firstLostMs = lostRecords
+    .filter(({ producer }) => producer === harm.client)
+    .reduce((earliestMs, { acknowledgedAtMs }) => Math.min(earliestMs, acknowledgedAtMs), Infinity);
+  const active = suspects.findLast(
+    ({ kind, atMs, repairedAtMs }) =>
+      kind !== 'client' && atMs <= firstLostMs && firstLostMs < (repairedAtMs ?? Infinity),
+  );
+  if (active !== undefined) return active;
   const lastLostMs = producers.find(({ producer }) => producer === harm.client)?.lostByTime?.at(-1)?.[0] ?? 0;
   return suspects.find(({ atMs }) => atMs >= lastLostMs - pauseMsMin) ?? suspects.at(-1);
 }
