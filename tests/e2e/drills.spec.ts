@@ -88,32 +88,6 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await page.keyboard.press('0');
   await expect(page).not.toHaveURL(/from=/);
 
-  // Click a client's error, and follow its link to the leader election that the client waited for. Then check that the
-  // phases of the client's recovery are shown.
-  await page
-    .getByRole('row', { name: /drill-payments-0/ })
-    .getByRole('button', { name: /^election of broker/ })
-    .first()
-    .click();
-  const decidedAt = new URL(page.url().replace('#', '')).searchParams.get('at');
-  const clients = page.getByRole('table').filter({ has: page.getByRole('columnheader', { name: 'Waited for' }) });
-  await clients
-    .getByRole('button', { name: /^\d+\.\d\d s$/ })
-    .first()
-    .click();
-  await expect(page).not.toHaveURL(new RegExp(`at=${decidedAt}\\b`));
-  await page.getByRole('button', { name: /^Go to the election that drill-payments-\d waited for/ }).click();
-  const elections = evidence.getByRole('row', { name: /drill-payments-\d Broker/ });
-  const decided = (await elections.getByRole('button').allTextContents()).map((each) => Number(each.replace(' s', '')));
-  const shown = Number((await page.locator('output').textContent())?.replace(' s', ''));
-  expect(decided.map((each) => Math.abs(each - shown) < 0.06)).toContain(true);
-  await expect(clients.getByRole('img').first()).toHaveAccessibleName(/no new leader elected for .*until acknowledged/);
-  await expectAccessible(page, 'waterfall');
-  // Scrolling to the last section must not scroll the app's frame: the status bar stays at the bottom of the window.
-  await page.getByRole('heading', { name: 'Client recovery' }).evaluate((head) => head.scrollIntoView());
-  await expect(page.getByRole('contentinfo')).toBeInViewport({ ratio: 1 });
-  expect((await page.getByRole('contentinfo').boundingBox())?.y).toBeGreaterThan(700);
-
   // Second drill: the record counts in the drill's result match what kafkajs reads.
   await page.getByRole('link', { name: 'Drills' }).first().click();
   await run(page, 'acks=1 and acks=all, side by side');
@@ -161,6 +135,41 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await page.getByRole('link', { name: 'Runs' }).click();
   await expect(page.getByRole('grid', { name: 'Runs' }).getByRole('row')).toHaveCount(4);
   await expectAccessible(page, 'runs');
+});
+
+// This run is simulated, because a busy machine adds timeouts and elections of its own to a real one.
+test('a result links a client’s error to the election that it waited for', async ({ app, page }) => {
+  const source = readFileSync('main/drills/catalog/leader-crash.yaml', 'utf8');
+  await page.goto(`${app.uiUrl}#/drills/what-if?drill=${encodeURIComponent(source)}`);
+  await page.getByTestId('verdict').locator('summary', { hasText: 'Details' }).click();
+  await expect(page.getByRole('region', { name: 'Main chart' })).toContainText(/writes paused \d/);
+  const evidence = page.getByRole('region', { name: 'Evidence' });
+
+  // Click a client's error, and follow its link to the leader election that the client waited for. Then check that the
+  // phases of the client's recovery are shown.
+  await page
+    .getByRole('row', { name: /payments-0/ })
+    .getByRole('button', { name: /^election of broker/ })
+    .first()
+    .click();
+  const decidedAt = await page.locator('output').innerText();
+  const clients = page.getByRole('table').filter({ has: page.getByRole('columnheader', { name: 'Waited for' }) });
+  await clients
+    .getByRole('button', { name: /^\d+\.\d\d s$/ })
+    .first()
+    .click();
+  await expect(page.locator('output')).not.toHaveText(decidedAt);
+  await page.getByRole('button', { name: /^Go to the election that payments-\d waited for/ }).click();
+  const elections = evidence.getByRole('row', { name: /payments-\d Broker/ });
+  const decided = (await elections.getByRole('button').allTextContents()).map((each) => Number(each.replace(' s', '')));
+  const shown = Number((await page.locator('output').textContent())?.replace(' s', ''));
+  expect(decided.map((each) => Math.abs(each - shown) < 0.06)).toContain(true);
+  await expect(clients.getByRole('img').first()).toHaveAccessibleName(/no new leader elected for .*until acknowledged/);
+  await expectAccessible(page, 'waterfall');
+  // Scrolling to the last section must not scroll the app's frame: the status bar stays at the bottom of the window.
+  await page.getByRole('heading', { name: 'Client recovery' }).evaluate((head) => head.scrollIntoView());
+  await expect(page.getByRole('contentinfo')).toBeInViewport({ ratio: 1 });
+  expect((await page.getByRole('contentinfo').boundingBox())?.y).toBeGreaterThan(700);
 });
 
 test('the drill editor reports mistakes, keeps edits across screens, and opens a dropped file', async ({
