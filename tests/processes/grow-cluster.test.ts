@@ -1,5 +1,6 @@
 // Grows a cluster from one broker to three while kafkajs writes to it, and then kills its first broker.
 
+import type { Producer } from 'kafkajs';
 import { expect, onTestFinished, test } from 'vitest';
 import { createTemporaryDirectory, TestCluster, runHighwaterCli } from '../support/cluster.ts';
 import { createKafkaJsClient, readAllRecords, startRetryingProducer } from '../support/kafkajs.ts';
@@ -19,8 +20,9 @@ test(
     );
     const run = (command: string) => runHighwaterCli(...command.split(' '), '--data', directory.path);
     const written: string[] = [];
-    async function writeDuring<Result>(action: Promise<Result>) {
-      const producer = await startRetryingProducer(createKafkaJsClient(cluster.ready.bootstrap));
+    const connect = () => startRetryingProducer(createKafkaJsClient(cluster.ready.bootstrap));
+    async function writeDuring<Result>(action: Promise<Result>, connected?: Producer) {
+      const producer = connected ?? (await connect());
       const state = { isDone: false };
       const result = action.finally(() => (state.isDone = true));
       do {
@@ -46,10 +48,14 @@ test(
     cluster = await TestCluster.up(...options);
     expect((await run('broker replicate')).stdout).toContain('nothing is left over');
     await cluster.until('every ISR is complete', ({ partitions }) => partitions.every(({ isr }) => isr.length === 3));
+    // kafkajs gives up if its request for a producer id goes to a dead broker, so connect before the kill.
+    const producer = await connect();
     await cluster.broker('kill', 1);
     await writeDuring(
       cluster.until('broker 1 is replaced', ({ partitions }) => partitions.every(({ leader }) => leader > 1)),
+      producer,
     );
+    await cluster.untilMetadataPropagated();
     const records = await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'orders');
     expect(records.map(({ value }) => value).sort()).toEqual(written.sort());
   },
