@@ -20,6 +20,9 @@ const fixtureSpecs = [
   'navigation.spec.ts',
 ];
 
+/** These specs need a drill on a busy cluster to pass, so they start late, when the process tests have usually ended. */
+const lateSpecs = ['long-use.spec.ts'];
+
 /** The spec can package the app only for Linux. Elsewhere it needs an installed app. */
 const canTestPackagedApp = process.platform === 'linux' || process.env['HIGHWATER_INSTALLED_APP'] !== undefined;
 
@@ -37,7 +40,8 @@ export default defineConfig({
   retries: 0,
   reporter: [['line']],
   projects: [
-    { name: 'browser', testIgnore: ['electron*.spec.ts', ...fixtureSpecs] },
+    { name: 'browser', testIgnore: ['electron*.spec.ts', ...lateSpecs, ...fixtureSpecs] },
+    { name: 'browser-late', testMatch: lateSpecs },
     // Runs the desktop app's bundles on a test double of Electron; see tests/support/electron-double/host.ts.
     { name: 'electron-double', testMatch: 'electron*.spec.ts', testIgnore: 'electron-installed.spec.ts' },
     // Runs specs on real Electron. This Playwright project is defined only if the Electron binary is installed, so that

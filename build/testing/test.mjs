@@ -19,7 +19,7 @@ const tier = tierFlags[tierFlag] ?? (requested.length === 0 ? 'quick' : 'all');
  * playwright.config.ts, which start no brokers and can run in parallel. `npm test -- browser` runs the rest, including
  * the Electron specs.
  */
-const pageProjects = { page: ['--project=page'], browser: ['--project=browser', '--project=electron*'] };
+const pageProjects = { page: ['--project=page'], browser: ['--project=browser*', '--project=electron*'] };
 const isRequested = (name) =>
   requested.length === 0 ||
   requested.includes(name) ||

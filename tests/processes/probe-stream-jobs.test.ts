@@ -83,7 +83,8 @@ test('a drill verifies one program, and only runs another', async () => {
     steps: [{ killProgram: 'idle' }, { killProgram: 'balance' }],
     expect: { 'exits.idle': 0 },
   });
-  expect(stdout).toContain('verifyFailures.balance: 0');
+  expect(stdout).toMatch(/the verify command passed/i);
+  expect(stdout).toContain('2 of 2 expectations held');
   expect(code).toBe(0);
 });
 

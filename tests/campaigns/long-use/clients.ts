@@ -131,7 +131,7 @@ export type ClientMetadata = {
   readonly underReplicated: number;
   /** The partitions that have fewer in-sync replicas than min.insync.replicas. */
   readonly belowMinimum: number;
-  /** The same counts without the internal topics. */
+  /** The same counts without the internal topics and those of drills, which the screens hide. */
   readonly own: { readonly underReplicated: number; readonly belowMinimum: number };
 };
 
@@ -173,7 +173,7 @@ export async function fetchMetadata(address: string): Promise<ClientMetadata> {
     });
     return {
       ...count(topics),
-      own: count(topics.filter(({ name }) => !name.startsWith('_'))),
+      own: count(topics.filter(({ name }) => !/^(_|drill-)/.test(name))),
       brokerIds: brokers.map(({ nodeId }) => nodeId),
       partitionCounts: new Map(topics.map((topic) => [topic.name, topic.partitions.length])),
     };
