@@ -81,7 +81,7 @@ function summarizeBurst(events: EventBurst['events'], isHidden: TopicTest): stri
     case 'replica.leading':
       return `Became the leader of ${partitions}.`;
     case 'replica.following':
-      return `Became a follower of ${partitions}.`;
+      return `Started to follow the current leader of ${partitions}.`;
     case 'log.recovered':
       return `${plural(events.length, 'log')} recovered.`;
     case 'coordinator.loaded':
