@@ -262,7 +262,7 @@ export function explainLag(group: ConsumerGroupWorkload, findings: Findings): (s
   if (hotKeys.length === 0) return orActiveFaults([], rise, findings);
   const formatShare = (share: number): string => formatMeasureValue('busiestLinkShare', share);
   const hotShare = hotKeys.reduce((sum, { share }) => sum + share, 0);
-  const skew = `Just ${plural(hotKeys.length, 'key')} had ${formatShare(hotShare)} of the records`;
+  const skew = `The producer was set to give ${plural(hotKeys.length, 'key')} ${formatShare(hotShare)} of the records`;
   const busiest = measures['busiestLinkShare'] ?? 0;
   const idlest = measures['idlestLinkShare'] ?? null;
   if (busiest >= saturatedShare && idlest !== null)

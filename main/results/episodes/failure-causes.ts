@@ -4,6 +4,7 @@ import type { EpisodeFailure } from '../../contract/episode-views.ts';
 import type { Fault, FaultKind, FaultOf, FaultPeer } from '../../core/faults.ts';
 import { plural } from '../../core/format.ts';
 import { describeSplit, failureVerbs, findCauses, formatBrokers } from './episode-words.ts';
+import { findStalledFollower } from './stalled-replication.ts';
 
 /** One action can add several faults, as a split of the network does. They begin within this time of each other. */
 const actionMs = 500;
@@ -30,12 +31,6 @@ const faultClauses: { readonly [Kind in FaultKind]: (brokers: string, fault: Fau
   'disk-error': (brokers) => `the disk of ${brokers} had I/O errors`,
   'clock-skew': (brokers) => `the clock of ${brokers} was skewed`,
 };
-
-/** Returns the follower whose replication a fault stalls by holding its fetch, or null for any other fault. */
-function findStalledFollower(fault: Fault): number | null {
-  if (fault.kind !== 'hold' || fault.api !== 'Fetch' || typeof fault.peer !== 'number') return null;
-  return fault.clientId === `broker-${fault.peer}-fetcher` ? fault.peer : null;
-}
 
 function describeFaults(first: Fault, faults: readonly Fault[]): string {
   const followers = faults.flatMap((fault) => findStalledFollower(fault) ?? []);

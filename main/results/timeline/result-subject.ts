@@ -58,7 +58,7 @@ function isMeasuredBy(harm: Harm, key: string): boolean {
  */
 function chooseHarm(harms: readonly Harm[], evidence: SubjectEvidence, requested?: string): Harm | undefined {
   const { expectations = [] } = evidence;
-  const demanded = expectations.filter(({ expected }) => !expected.startsWith('at most'));
+  const demanded = expectations.filter(({ isUpperBound }) => isUpperBound !== true);
   const candidates = [...harms, ...listLagPeaks(evidence)];
   const findMeasured = (keys: readonly { readonly measure: string }[]): Harm | undefined =>
     candidates.find((harm) => keys.some(({ measure }) => isMeasuredBy(harm, measure)));

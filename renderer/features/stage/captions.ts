@@ -23,9 +23,9 @@ import {
   type StageStatusColor,
 } from './stage-state.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
-import { findStalledFollower } from './stage-faults.ts';
 import { captionFault } from './fault-captions.ts';
 import { joinCauses, listCauses } from '../../../main/results/episodes/failure-causes.ts';
+import { findStalledFollower } from '../../../main/results/episodes/stalled-replication.ts';
 
 /**
  * How long the cluster diagram's caption describes an event, such as a failover. After that, the caption describes the

@@ -3,7 +3,7 @@
 import { faultKindDefinition } from '../../../main/core/fault-kinds.ts';
 import type { Fault, FaultPeer, FaultTarget, MessageHold } from '../../../main/core/faults.ts';
 import { describeCut } from '../../../main/results/episodes/episode-words.ts';
-import { findStalledFollower } from './stage-faults.ts';
+import { findStalledFollower } from '../../../main/results/episodes/stalled-replication.ts';
 
 type FaultCaptions = { readonly active: string; readonly ended: string };
 

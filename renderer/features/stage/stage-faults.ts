@@ -4,6 +4,7 @@
 import type { EpisodeFailure } from '../../../main/contract/episode-views.ts';
 import { faultKindDefinition } from '../../../main/core/fault-kinds.ts';
 import type { ActiveFault, Fault } from '../../../main/core/faults.ts';
+import { findStalledFollower } from '../../../main/results/episodes/stalled-replication.ts';
 
 /** Returns the label for the broker's card, or null for a network fault, which `faultOn` draws on its links. */
 export function labelFault(fault: Fault): string | null {
@@ -42,17 +43,6 @@ export const failureLabels: Readonly<Record<EpisodeFailure['kind'], string | nul
   fault: null,
   client: null,
 };
-
-/** Returns the id of the broker whose replica fetcher has this client id, or null for any other client. */
-export function parseFetcherId(clientId: string | null): number | null {
-  const brokerId = /^broker-(\d+)-fetcher(?:-\d+)?$/.exec(clientId ?? '')?.[1];
-  return brokerId === undefined ? null : Number(brokerId);
-}
-
-/** Returns the follower whose replication the fault is set to stall, or null if there is none. */
-export function findStalledFollower(fault: Fault): number | null {
-  return fault.kind === 'hold' && fault.api === 'Fetch' ? parseFetcherId(fault.clientId) : null;
-}
 
 /** Lists the client ids whose requests to a broker are held. A sender that gave up continues on a new connection. */
 export function listHeldSenders(faults: readonly ActiveFault[], brokerId: number, api: string): readonly string[] {

@@ -12,7 +12,8 @@ import {
   type StagePartition,
   type StageProducer,
 } from './stage-state.ts';
-import { listHeldSenders, parseFetcherId } from './stage-faults.ts';
+import { listHeldSenders } from './stage-faults.ts';
+import { parseFetcherId } from '../../../main/results/episodes/stalled-replication.ts';
 
 const replicationWindowMs = 600;
 
