@@ -1,14 +1,14 @@
 // Browser tests. They need `npm run build`.
 
-import { register } from 'node:module';
 import { defineConfig } from '@playwright/test';
 import { findElectronBinary } from './build/starting/electron-binary.mjs';
+import { registerTypeScript } from './build/typescript/hooks.mjs';
 import { chromiumLaunchOptions } from './tests/support/chromium.ts';
 
 // Compile the app's modules with the same hooks as Vitest, to reuse their cached output. Playwright's own compiler
 // would need half a minute of CPU time.
 const folders = ['app', 'main', 'renderer'].map((folder) => new URL(`./${folder}/`, import.meta.url).href);
-register('./build/typescript/hooks.mjs', { parentURL: import.meta.url, data: { folders } });
+registerTypeScript(folders);
 
 /** These specs use a fixture and start no brokers, so they can run in parallel. */
 const fixtureSpecs = [
