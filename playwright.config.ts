@@ -1,5 +1,6 @@
 // Browser tests. They need `npm run build`.
 
+import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 import { findElectronBinary } from './build/starting/electron-binary.mjs';
 import { registerTypeScript } from './build/typescript/hooks.mjs';
@@ -10,38 +11,24 @@ import { chromiumLaunchOptions } from './tests/support/chromium.ts';
 const folders = ['app', 'main', 'renderer'].map((folder) => new URL(`./${folder}/`, import.meta.url).href);
 registerTypeScript(folders);
 
-/** These specs use a fixture and start no brokers, so they can run in parallel. */
-const fixtureSpecs = [
-  'renderer.spec.ts',
-  'topics.spec.ts',
-  'messages.spec.ts',
-  'message-browsing.spec.ts',
-  'dialogs.spec.ts',
-  'navigation.spec.ts',
-];
-
-/** These specs need a drill on a busy cluster to pass, so they start late, when the process tests have usually ended. */
-const lateSpecs = ['long-use.spec.ts'];
-
 /** The spec can package the app only for Linux. Elsewhere it needs an installed app. */
 const canTestPackagedApp = process.platform === 'linux' || process.env['HIGHWATER_INSTALLED_APP'] !== undefined;
 
 export default defineConfig({
   testDir: 'tests/e2e',
   outputDir: 'test-results/e2e',
-  // Use one worker by default. The tests start real clusters, which distort each other's timing on a machine with few
-  // cores.
-  workers: 1,
-  // Each assertion and action has its own deadline, which ends a test that hangs. The deadline of the whole test is
-  // generous, because a journey of a hundred steps takes several times as long beside the process tests as alone.
-  timeout: 600_000,
-  expect: { timeout: 120_000 },
+  // A page with its cluster keeps a core busy, and the other half of the cores is for the stages beside this one.
+  workers: Math.min(2, Math.ceil(availableParallelism() / 2)),
+  timeout: 180_000,
+  expect: { timeout: 30_000 },
+  // Windows cannot freeze a process with a signal, or send one that the process can handle.
+  ...(process.platform === 'win32' && { grepInvert: /@signals/ }),
   forbidOnly: true,
   retries: 0,
   reporter: [['line']],
   projects: [
-    { name: 'browser', testIgnore: ['electron*.spec.ts', ...lateSpecs, ...fixtureSpecs] },
-    { name: 'browser-late', testMatch: lateSpecs },
+    { name: 'browser', testIgnore: ['electron*.spec.ts', 'e2e/timing/**', 'e2e/mocked/**'] },
+    { name: 'timing', testDir: 'tests/e2e/timing', workers: 1 },
     // Runs the desktop app's bundles on a test double of Electron; see tests/support/electron-double/host.ts.
     { name: 'electron-double', testMatch: 'electron*.spec.ts', testIgnore: 'electron-installed.spec.ts' },
     // Runs specs on real Electron. This Playwright project is defined only if the Electron binary is installed, so that
@@ -59,11 +46,10 @@ export default defineConfig({
           },
         ]),
     // Projects start in this order. These short tests come last, so that the workers finish together.
-    { name: 'page', testMatch: fixtureSpecs, fullyParallel: true },
+    { name: 'page', testDir: 'tests/e2e/mocked', fullyParallel: true },
   ],
   use: {
     browserName: 'chromium',
-    actionTimeout: 180_000,
     viewport: { width: 1280, height: 800 },
     // Disable animations, which are expensive without a GPU.
     contextOptions: { reducedMotion: 'reduce' },

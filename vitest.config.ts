@@ -1,7 +1,6 @@
-// Configures the Vitest projects: unit (including simulation), renderer, process and package tests. Browser tests are
-// configured in playwright.config.ts.
+// Configures the Vitest projects. A test's path decides its project, and each project is a stage of
+// build/testing/stage-plan.mjs. Browser tests are configured in playwright.config.ts.
 import { defaultExclude, defineConfig } from 'vitest/config';
-import { LongestFirstSequencer } from './build/testing/longest-first.ts';
 
 /**
  * Options that speed up the tests:
@@ -16,61 +15,59 @@ const onNode = {
 };
 
 /** These files need what Windows lacks: a shell script in place of Electron, and `--plaintext closed`. */
-const unixOnlyFiles = ['build/starting/start.test.ts', 'tests/processes/other-accounts.test.ts'];
-/** The files that belong to another tier or stage (see build/testing/tiers.mjs). */
-const otherFiles = (process.env['HIGHWATER_EXCLUDED_TESTS'] ?? '').split(',').filter(Boolean);
-const exclude = [...defaultExclude, ...otherFiles, ...(process.platform === 'win32' ? unixOnlyFiles : [])];
+const unixOnlyFiles = ['build/starting/start.slow.test.ts', 'tests/processes/other-accounts.test.ts'];
+const exclude = [...defaultExclude, ...(process.platform === 'win32' ? unixOnlyFiles : [])];
+
+const unitFolders = '{main,app,build,tests/conformance,tests/fuzz,tests/reading,tests/scenarios}';
+/** The one simulation of the quick tier, which checks that a seed repeats exactly. */
+const quickSimulation = 'tests/simulation/simulation.test.ts';
+
+const withProcesses = {
+  ...onNode,
+  exclude,
+  maxWorkers: 2,
+  sequence: { groupOrder: 1 },
+  // A probe waits for its client's timeouts and backoffs, which can add up to minutes on a busy machine.
+  testTimeout: 300_000,
+  hookTimeout: 120_000,
+};
 
 export default defineConfig({
   test: {
     // Ignore NodeStoppedError, which the simulation throws on purpose when code resumes on a stopped node (see
     // main/runtime/simulated/node-life.ts).
     onUnhandledError: (error) => error.name !== 'NodeStoppedError',
-    sequence: { sequencer: LongestFirstSequencer },
+    // Use every core. By default, Vitest leaves one core idle.
+    maxWorkers: '100%',
     projects: [
       {
         test: {
-          name: 'unit',
-          include: [
-            'main/**/*.test.ts',
-            'app/**/*.test.ts',
-            'build/**/*.test.ts',
-            'tests/conformance/**/*.test.ts',
-            'tests/fuzz/**/*.test.ts',
-            'tests/reading/**/*.test.ts',
-            'tests/scenarios/**/*.test.ts',
-            'tests/simulated-drills/**/*.test.ts',
-            'tests/simulation/**/*.test.ts',
-          ],
-          exclude,
-          testTimeout: 60_000,
           ...onNode,
+          name: 'unit',
+          include: [`${unitFolders}/**/*.test.ts`, quickSimulation],
+          exclude: [...exclude, '**/*.slow.test.ts'],
+          testTimeout: 60_000,
         },
       },
       {
         extends: './renderer/vite.config.ts',
         test: { name: 'renderer', include: ['renderer/**/*.test.ts'], environment: 'node', isolate: false },
       },
+      { test: { ...onNode, name: 'slow', include: [`${unitFolders}/**/*.slow.test.ts`], exclude, testTimeout: 60_000 } },
       {
         test: {
-          name: 'processes',
-          include: ['tests/processes/**/*.test.ts'],
-          exclude,
-          fileParallelism: false,
-          // A probe waits for its client's timeouts and backoffs, which can add up to minutes on a busy machine.
-          testTimeout: 300_000,
-          hookTimeout: 120_000,
           ...onNode,
+          name: 'simulation',
+          include: ['tests/{simulation,simulated-drills}/**/*.test.ts'],
+          exclude: [...exclude, quickSimulation],
+          testTimeout: 120_000,
         },
       },
+      { test: { ...withProcesses, name: 'smoke', include: ['tests/smoke/*.test.ts'] } },
+      { test: { ...withProcesses, name: 'processes', include: ['tests/processes/**/*.test.ts'] } },
+      { test: { ...withProcesses, name: 'timing', include: ['tests/timing/*.test.ts'], sequence: { groupOrder: 2 } } },
       {
-        test: {
-          name: 'package',
-          include: ['tests/package/*.test.ts'],
-          testTimeout: 120_000,
-          hookTimeout: 300_000,
-          ...onNode,
-        },
+        test: { ...onNode, name: 'package', include: ['tests/package/*.test.ts'], testTimeout: 120_000, hookTimeout: 300_000 },
       },
     ],
   },

@@ -22,25 +22,21 @@ console.log(`Changed files: ${changed.length}. Test files to run: ${tests.length
 
 const paths = changed.join(' ').length > pathListLengthMax ? undefined : changed;
 const specs = tests.filter((file) => file.endsWith('.spec.ts'));
-const processTests = tests.filter((file) => /^tests\/(processes|package)\/.*\.test\.ts$/.test(file));
+const processTests = tests.filter((file) => /^tests\/(smoke|processes|timing|package)\/.*\.test\.ts$/.test(file));
 const unitTests = tests.filter((file) => !specs.includes(file) && !processTests.includes(file));
 
 const stages = {
   ...commonCheckStages,
   format: () => commonCheckStages.format(paths),
   lint: () => commonCheckStages.lint(paths),
-  unit: () => runVitest('unit tests', 'unit', [...unitTests, '--maxWorkers=100%']),
+  unit: () => runVitest('unit tests', 'unit', unitTests),
   processes: () => runVitest('real processes', 'processes', processTests),
   pages: () => runPlaywright('the app in a browser', 'pages', specs),
 };
 const ifAny = (files, ...names) => (files.length > 0 ? names : []);
-const names = [
-  'types',
-  'renderer-types',
-  ...ifAny(changed, 'format', 'lint'),
-  ...ifAny([...processTests, ...specs], 'build'),
-  ...ifAny(unitTests, 'unit'),
-  ...ifAny(processTests, 'processes'),
-  ...ifAny(specs, 'pages'),
+const checks = [
+  ['types', 'renderer-types'],
+  [...ifAny(changed, 'format', 'lint'), ...ifAny([...processTests, ...specs], 'build')],
 ];
-await runStages(stages, names, { tier: 'changed' });
+const testLane = [...ifAny(unitTests, 'unit'), ...ifAny(processTests, 'processes'), ...ifAny(specs, 'pages')];
+await runStages(stages, [checks, [testLane]]);

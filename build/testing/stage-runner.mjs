@@ -3,11 +3,10 @@
 // failed`.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
-import { availableParallelism, freemem, tmpdir } from 'node:os';
+import { freemem, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { root } from '../root.mjs';
-import { recordedDurations, sortLongestFirst } from './durations.mjs';
-import { runInPool } from './stage-pool.mjs';
 import {
   readPlaywrightDurations,
   readVitestDurations,
@@ -58,35 +57,44 @@ export function resolveDependencyScript(packageName, command = packageName) {
   return join(folder, typeof bin === 'string' ? bin : bin[command]);
 }
 
+function buildStageEnvironment(usesNetwork) {
+  return {
+    ...process.env,
+    ...tempVariables,
+    PWTEST_CACHE_DIR: join(root, 'node_modules/.cache/playwright'),
+    // Vite and Vitest each choose their own mode, unless the user's shell or npm's `omit=dev` has set one.
+    NODE_ENV: undefined,
+    // With this variable, Node.js parses every root certificate when it starts, which triples its startup time.
+    NODE_EXTRA_CA_CERTS: usesNetwork ? process.env.NODE_EXTRA_CA_CERTS : undefined,
+  };
+}
+
 /**
- * Runs Node.js with `args` and resolves with its exit code. The output of a background command is printed when it
- * ends, so that stages which run in parallel do not interleave.
+ * Runs Node.js with `args` and resolves with its exit code. Each line of its output gets `label` as a prefix, because
+ * two stages can run side by side.
  */
-export async function run(title, args, { env = {}, isBackground = false } = {}) {
-  if (!isBackground) console.log(`\n── ${title}`);
-  const stdio = isBackground ? 'pipe' : 'inherit';
+export function run(title, args, { env = {}, label = title, usesNetwork = false } = {}) {
+  console.log(`── ${title}`);
   const child = spawn(process.execPath, args, {
     cwd: root,
-    stdio: ['ignore', stdio, stdio],
-    env: { ...process.env, ...tempVariables, PWTEST_CACHE_DIR: join(root, 'node_modules/.cache/playwright'), ...env },
+    stdio: ['ignore', 'pipe', 'pipe'],
+    env: { ...buildStageEnvironment(usesNetwork), ...env },
   });
-  const output = [];
-  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (part) => output.push(part));
-  const code = await new Promise((resolve) => {
+  for (const input of [child.stdout, child.stderr])
+    createInterface({ input }).on('line', (line) => console.log(`${label} │ ${line}`));
+  return new Promise((resolve) => {
     child.on('error', () => resolve(127));
     child.on('close', (exitCode) => resolve(exitCode ?? 1));
   });
-  if (isBackground) console.log(`\n── ${title}\n${Buffer.concat(output).toString().trimEnd()}`);
-  return code;
 }
 
 function fail(name) {
   failures.push({ name, cause: [] });
 }
 
-/** Runs a command in the background. The summary counts it as one test, which passes if the exit code is 0. */
+/** Runs a command. The summary counts it as one test, which passes if the exit code is 0. */
 export async function runCheckCommand(title, args) {
-  if ((await run(title, args, { isBackground: true })) === 0) passed += 1;
+  if ((await run(title, args)) === 0) passed += 1;
   else fail(title);
 }
 
@@ -121,7 +129,7 @@ export function runVitest(title, reportName, args, options = {}) {
     all,
     report,
     { summarize: summarizeVitestReport, readDurations: readVitestDurations },
-    options,
+    { ...options, label: reportName },
   );
 }
 
@@ -132,7 +140,7 @@ export function runPlaywright(title, reportName, args) {
     'test',
     ...args,
     `--output=${join(resultsDir, reportName)}`,
-    '--reporter=line,json',
+    '--reporter=list,json',
   ];
   const env = { PLAYWRIGHT_JSON_OUTPUT_NAME: report };
   return runSuite(
@@ -140,7 +148,7 @@ export function runPlaywright(title, reportName, args) {
     all,
     report,
     { summarize: summarizePlaywrightReport, readDurations: readPlaywrightDurations },
-    { env },
+    { env, label: reportName },
   );
 }
 
@@ -154,49 +162,32 @@ function loadPreviousTotals() {
 }
 
 function printDurations() {
-  const slowest = sortLongestFirst(durations.files).slice(0, listedFilesMax);
+  const slowest = Object.entries(durations.files).sort(([, one], [, other]) => other - one).slice(0, listedFilesMax);
   if (slowest.length > 0) console.log('\nslowest files:');
   for (const [file, seconds] of slowest) console.log(`${seconds.toFixed(1).padStart(7)} s  ${file}`);
   const stages = Object.entries(durations.stages).map(([name, seconds]) => `${name} ${seconds.toFixed(0)} s`);
   console.log(`\ntook: ${stages.join(', ')}`);
 }
 
-const labelStage = (name, tier) => (tier === 'quick' ? name : `${name} (${tier})`);
-
-/**
- * Describes a stage to the pool, whose capacity is the number of cores. Unit tests and simulations keep every core busy,
- * so they run alone and cannot disturb the timing of real clusters.
- */
-function planStage(name, tier) {
-  const secondsIn = (each) => recordedDurations.stages[labelStage(name, each)];
-  return {
-    name,
-    seconds: secondsIn(tier) ?? secondsIn('remainder') ?? secondsIn('quick') ?? 0,
-    load: ['unit', 'simulation', 'package', 'witnessed'].includes(name) ? availableParallelism() : 1,
-    after: ['unit', 'simulation', 'package', 'processes', 'witnessed', 'pages', 'unused'].includes(name)
-      ? ['build']
-      : [],
-  };
-}
-
 /**
  * Runs the test stages, prints the summary and exits.
  * @param {Record<string, () => Promise<unknown>>} stages The function that runs each stage, by name.
- * @param {string[]} names The stages to run.
- * @param {{ tier: 'quick' | 'remainder' | 'all' | 'changed', notes?: string[] }} options `notes` are lines for the summary
- * that list what did not run. The remainder adds its results to those of the previous run.
+ * @param {import('./stage-plan.mjs').Plan} plan
+ * @param {{ isContinuation?: boolean, notes?: string[] }} options `notes` are lines for the summary that list what did
+ * not run. A continuation adds its results to those of the previous run.
  */
-export async function runStages(stages, names, { tier, notes = [] }) {
-  const isContinuation = tier === 'remainder';
+export async function runStages(stages, plan, { isContinuation = false, notes = [] } = {}) {
   if (isContinuation) loadPreviousTotals();
   else rmSync(resultsDir, { recursive: true, force: true });
   mkdirSync(resultsDir, { recursive: true });
-  const pooled = names.map((name) => planStage(name, tier));
-  await runInPool(pooled, availableParallelism(), async (name) => {
-    const startMs = performance.now();
-    await stages[name]();
-    durations.stages[labelStage(name, tier)] = (performance.now() - startMs) / 1000;
-  });
+  const runLane = async (lane) => {
+    for (const name of lane) {
+      const startMs = performance.now();
+      await stages[name]();
+      durations.stages[name] = (performance.now() - startMs) / 1000;
+    }
+  };
+  for (const lanes of plan) await Promise.all(lanes.map(runLane));
   if (!isContinuation) writeFileSync(totalsFile, JSON.stringify({ passed, failures }));
   writeFileSync(durationsFile, JSON.stringify(durations));
   printDurations();

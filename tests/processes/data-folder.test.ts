@@ -1,5 +1,5 @@
 // Tests commands on data directories that were copied, moved or linked, or that have lost files.
-// main/host/simulation/damaged-files.test.ts damages the files of the log directories.
+// main/host/simulation/damaged-files.slow.test.ts damages the files of the log directories.
 
 import {
   cpSync,

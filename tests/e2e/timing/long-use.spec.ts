@@ -1,7 +1,7 @@
 // Runs the opening moves of the long-use campaign, with event lists so small that they overflow.
 
 import { expect, test } from '@playwright/test';
-import { runLongUseCampaign } from '../campaigns/long-use/campaign.ts';
+import { runLongUseCampaign } from '../../campaigns/long-use/campaign.ts';
 
 test('the headline and the results stay true while events drop out of the capped lists', async ({ page }, info) => {
   const { violations, counts, hasDroppedEvents } = await runLongUseCampaign({

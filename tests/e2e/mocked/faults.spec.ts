@@ -2,9 +2,9 @@
 // individually or all at once.
 
 import { expect, test } from '@playwright/test';
-import { startFixtureServer } from '../../renderer/dev/fixture-server.ts';
-import { expectAccessible } from '../support/accessible.ts';
-import { ClusterPage } from './pages/cluster-page.ts';
+import { startFixtureServer } from '../../../renderer/dev/fixture-server.ts';
+import { expectAccessible } from '../../support/accessible.ts';
+import { ClusterPage } from '../pages/cluster-page.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 

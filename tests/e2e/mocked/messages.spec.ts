@@ -4,9 +4,9 @@
 import { expect, test as base, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
-import { expectAccessible } from '../support/accessible.ts';
-import { chooseTopicAction } from './pages/navigation.ts';
+import { type FixtureServer, startFixtureServer } from '../../../renderer/dev/fixture-server.ts';
+import { expectAccessible } from '../../support/accessible.ts';
+import { chooseTopicAction } from '../pages/navigation.ts';
 
 const test = base.extend<{ server: FixtureServer }>({
   server: async ({ page }, use) => {

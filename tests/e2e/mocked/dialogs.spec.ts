@@ -3,10 +3,10 @@
 // closed.
 
 import { expect, test as base } from '@playwright/test';
-import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
-import { FixtureRequestError } from '../../renderer/dev/fixture-world.ts';
-import { countWebSocketFrames } from '../support/count-frames.ts';
-import { openClusterList } from './pages/navigation.ts';
+import { type FixtureServer, startFixtureServer } from '../../../renderer/dev/fixture-server.ts';
+import { FixtureRequestError } from '../../../renderer/dev/fixture-world.ts';
+import { countWebSocketFrames } from '../../support/count-frames.ts';
+import { openClusterList } from '../pages/navigation.ts';
 
 const test = base.extend<{ server: FixtureServer; open: (route: string) => Promise<void> }>({
   server: async ({}, use) => {

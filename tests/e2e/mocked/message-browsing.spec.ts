@@ -2,9 +2,9 @@
 // visit, and highlighting of matches.
 
 import { expect, test as base, type Page } from '@playwright/test';
-import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
-import { expectAccessibleInBothThemes } from '../support/accessible.ts';
-import { chooseTopicAction } from './pages/navigation.ts';
+import { type FixtureServer, startFixtureServer } from '../../../renderer/dev/fixture-server.ts';
+import { expectAccessibleInBothThemes } from '../../support/accessible.ts';
+import { chooseTopicAction } from '../pages/navigation.ts';
 
 const test = base.extend<{ server: FixtureServer }>({
   server: async ({ page }, use) => {

@@ -1,9 +1,9 @@
 // Tests the sidebar, old addresses and the palette's actions for a failover, against a mock backend.
 
 import { expect, test as base } from '@playwright/test';
-import { startFixtureServer } from '../../renderer/dev/fixture-server.ts';
-import { screenDefinitions } from '../../renderer/state/screen-list.ts';
-import { ClusterPage } from './pages/cluster-page.ts';
+import { startFixtureServer } from '../../../renderer/dev/fixture-server.ts';
+import { screenDefinitions } from '../../../renderer/state/screen-list.ts';
+import { ClusterPage } from '../pages/cluster-page.ts';
 
 const test = base.extend<{ url: string }>({
   url: async ({}, use) => {

@@ -2,9 +2,9 @@
 // accessibility.
 
 import { expect, test as base } from '@playwright/test';
-import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
-import { expectAccessible } from '../support/accessible.ts';
-import { chooseTopicAction } from './pages/navigation.ts';
+import { type FixtureServer, startFixtureServer } from '../../../renderer/dev/fixture-server.ts';
+import { expectAccessible } from '../../support/accessible.ts';
+import { chooseTopicAction } from '../pages/navigation.ts';
 
 const test = base.extend<{ server: FixtureServer; open: (route: string) => Promise<void> }>({
   server: async ({}, use) => {

@@ -2,11 +2,11 @@
 // real-cluster.spec.ts for tests on real brokers.
 
 import { expect, test as base } from '@playwright/test';
-import type { FixtureScenario } from '../../renderer/dev/fixture-world.ts';
-import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
-import { expectAccessible, expectAccessibleInBothThemes } from '../support/accessible.ts';
-import { ClusterPage } from './pages/cluster-page.ts';
-import { openScreen } from './pages/navigation.ts';
+import type { FixtureScenario } from '../../../renderer/dev/fixture-world.ts';
+import { type FixtureServer, startFixtureServer } from '../../../renderer/dev/fixture-server.ts';
+import { expectAccessible, expectAccessibleInBothThemes } from '../../support/accessible.ts';
+import { ClusterPage } from '../pages/cluster-page.ts';
+import { openScreen } from '../pages/navigation.ts';
 
 type Fixtures = { start: (scenario: FixtureScenario) => Promise<FixtureServer>; clusterPage: ClusterPage };
 
