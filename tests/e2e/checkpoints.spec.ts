@@ -8,8 +8,9 @@ test('restoring a checkpoint names the connected clients, removes a later topic,
   cluster,
   page,
 }) => {
+  test.setTimeout(150_000);
   const kafka = createKafkaJsClient(cluster.ready.bootstrap, 'checkout');
-  const restarted = { timeout: 120_000 };
+  const restarted = { timeout: 60_000 };
   const openCheckpoints = async () => {
     await page.getByRole('button', { name: /show its menu/ }).click();
     await page.getByRole('menuitem', { name: 'Checkpoints…' }).click();

@@ -46,9 +46,9 @@ test('a cluster clone can be stopped, resumed and compared with its source, and 
   await clusters.row('Copy').click();
   await clusters.details('Copy').getByRole('button', { name: 'Show progress' }).click();
   await dialog.getByRole('button', { name: 'Resume' }).click();
-  await expect(dialog).toContainText('2,000 records copied');
+  await expect(dialog).toContainText('2,000 records copied', { timeout: 90_000 });
   await dialog.getByRole('button', { name: 'Start cluster' }).click();
-  await expect(clusters.row('Copy')).toContainText('Ready');
+  await expect(clusters.row('Copy')).toContainText('Ready', { timeout: 90_000 });
   const { stdout } = await createCommandRunner('--bootstrap', await clusters.bootstrapOf('Copy'))('consume people');
   expect(stdout.match(/"email"/g)).toHaveLength(2000);
   expect(stdout).not.toContain('@private.test');

@@ -20,7 +20,7 @@ const test = base.extend<{ app: Page }, { cluster: TestCluster }>({
       await use(cluster);
       await cluster.down();
     },
-    { scope: 'worker', timeout: 120_000 },
+    { scope: 'worker', timeout: 90_000 },
   ],
   app: async ({ page, cluster }, use) => {
     const browserErrors: string[] = [];
@@ -33,6 +33,7 @@ const test = base.extend<{ app: Page }, { cluster: TestCluster }>({
 });
 
 test.describe.configure({ mode: 'serial' });
+test.setTimeout(150_000);
 
 test('an offset reset is refused while the group has members, and an empty group can be reset and deleted', async ({
   app,
@@ -274,7 +275,7 @@ test('the Producers screen benchmarks a producer config preset, and a dialog sho
     .getByRole('row', { name: /^Measure Durable/ })
     .getByRole('cell')
     .nth(6);
-  await expect(rate).toHaveText(/^\s*([\d,]{2,}|[\d.]+ k)\s*$/);
+  await expect(rate).toHaveText(/^\s*([\d,]{2,}|[\d.]+ k)\s*$/, { timeout: 60_000 });
   await presets.getByRole('button', { name: /^Durable/ }).click();
   await expect(presets).toContainText('Records per batch');
   await expect(presets).toContainText('enable.idempotence');

@@ -162,6 +162,7 @@ test('a saved message needs consent on a production connection, and is refused o
 });
 
 test('a saved message is not sent after a restore has removed its schema', async ({ page }) => {
+  test.setTimeout(150_000);
   const own = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry', '--topic', 'orders:1');
   const { request, close } = await WebSocketApiClient.connect(own.uiUrl);
   const register = (name: string) => {

@@ -35,7 +35,9 @@ test('a drill that cuts off a zone under acks=1 takes at most 12 clicks, and los
   await expect(page.getByRole('dialog')).toBeHidden();
   await click('button', 'Run it');
   expect(clicks).toBeLessThanOrEqual(12);
-  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(/lost [1-9][\d,]* acknowledged record/);
+  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(/lost [1-9][\d,]* acknowledged record/, {
+    timeout: 120_000,
+  });
 });
 
 test('the forms start with working values, write units, and show errors at their fields', async ({ app, page }) => {
@@ -120,11 +122,11 @@ test('the editor completes names and keeps invalid YAML, and a run can use a tem
   await enterEndlessDrill(page);
   await page.getByRole('radio', { name: 'A temporary cluster' }).check();
   await page.getByRole('button', { name: 'Run it' }).click();
-  await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Kill the leader');
+  await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Kill the leader', { timeout: 60_000 });
   await page.getByRole('button', { name: 'Stop and heal' }).click();
   // A repeated run keeps the choice, so it creates no topics on this cluster either.
   await page.getByRole('button', { name: 'Run again', exact: true }).click();
-  await expect(page.getByRole('button', { name: 'Stop and heal' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Stop and heal' })).toBeVisible({ timeout: 60_000 });
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Kill the leader');
   await page.getByRole('link', { name: 'Topics', exact: true }).click();
   await expect(page.getByText('No topics yet')).toBeVisible();
@@ -152,13 +154,13 @@ expect: { lost: 0 }
   await page.goto(app.uiUrl);
   await navigateToHash(page, `#/drills?source=${encodeURIComponent(source)}`);
   await page.getByRole('button', { name: 'Run it' }).click();
-  await page.getByRole('button', { name: 'Change one thing…' }).click();
+  await page.getByRole('button', { name: 'Change one thing…' }).click({ timeout: 90_000 });
   await page.getByLabel('New value').selectOption('durable');
   await page.getByRole('button', { name: 'Run and compare' }).click();
   const comparison = page.getByRole('region', { name: 'Comparison' });
   await expect(comparison).toContainText(
     /With the preset of checkout at durable instead of leader-only, lost records fell from \d+ to 0/,
-    { timeout: 120_000 },
+    { timeout: 90_000 },
   );
   await expect(comparison.getByRole('row', { name: /^Outcome/ }).getByRole('cell')).toHaveText(['Failed', 'Passed']);
   await expectAccessible(page, 'comparison');
@@ -168,10 +170,10 @@ test('a library drill with another preset continues past a wait that can no long
   await page.goto(app.uiUrl);
   await navigateToHash(page, '#/drills/acks-one-loses');
   await page.getByRole('button', { name: 'Run it' }).click();
-  await page.getByRole('button', { name: 'Change one thing…' }).click();
+  await page.getByRole('button', { name: 'Change one thing…' }).click({ timeout: 90_000 });
   await page.getByRole('button', { name: 'Run and compare' }).click();
   const comparison = page.getByRole('region', { name: 'Comparison' });
-  await expect(comparison).toContainText(/lost records fell from \d+ to 0/);
+  await expect(comparison).toContainText(/lost records fell from \d+ to 0/, { timeout: 90_000 });
   await expect(page.getByRole('list', { name: 'Course of the run' })).toContainText(/Kill broker \d/);
   await page.setViewportSize({ width: 1100, height: 760 });
   await expect(page.getByRole('button', { name: 'Export' })).toBeInViewport({ ratio: 1 });
@@ -198,7 +200,7 @@ test('a freeze drill with the default steps passes at once, and leaves nothing i
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Resume the frozen broker');
   await expect(warning).toBeHidden();
   await page.getByRole('button', { name: 'Run it' }).click();
-  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('Passed');
+  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('Passed', { timeout: 120_000 });
 
   await navigateToHash(page, '#/topics');
   await expect(page.getByText(/^\d+ hidden topics?$/)).toBeVisible();

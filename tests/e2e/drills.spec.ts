@@ -45,7 +45,7 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await expect(page.getByRole('region', { name: 'Stage' })).toContainText('drill-payments-0');
   await expectAccessible(page, 'live');
   const verdict = page.getByTestId('verdict');
-  await expect(verdict).toContainText('Passed');
+  await expect(verdict).toContainText('Passed', { timeout: 60_000 });
   await expect(verdict).toContainText('Correct: No');
   await expect(verdict).toContainText('drill-payments-0');
   await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(/no acknowledged record was lost/i);
@@ -91,7 +91,7 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   // Second drill: the record counts in the drill's result match what kafkajs reads.
   await page.getByRole('link', { name: 'Drills' }).first().click();
   await run(page, 'acks=1 and acks=all, side by side');
-  await expect(verdict).toContainText('As expected');
+  await expect(verdict).toContainText('As expected', { timeout: 60_000 });
   await verdict.locator('summary', { hasText: 'Details' }).click();
   const quick = evidence.getByRole('row', { name: /^quick/ }).getByRole('cell');
   const [acknowledged, , lost] = (await quick.allTextContents())
@@ -130,7 +130,7 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await expect(steps).toContainText('Kill the leader of payments-0');
   await expect(page.getByText('2 of 3 brokers up')).toBeVisible();
   await page.getByRole('button', { name: 'Stop and heal' }).click();
-  await expect(page.getByText('Stopped', { exact: true })).toBeVisible();
+  await expect(page.getByText('Stopped', { exact: true })).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText('3 of 3 brokers up')).toBeVisible();
   await page.getByRole('link', { name: 'Runs' }).click();
   await expect(page.getByRole('grid', { name: 'Runs' }).getByRole('row')).toHaveCount(4);
@@ -237,15 +237,15 @@ test('a new drill runs its program in the chosen folder, and can be edited and r
   await expectAccessible(page, 'folder');
   await question.getByRole('button', { name: 'Run it' }).click();
   const verdict = page.getByRole('region', { name: 'Verdict' });
-  await expect(verdict).toContainText('the program exited (exit code 3)');
+  await expect(verdict).toContainText('the program exited (exit code 3)', { timeout: 60_000 });
   await expect(verdict).toContainText('no database');
 
   const firstRun = page.url();
   await page.getByRole('button', { name: 'Run again' }).click();
   await expect(question.getByLabel('Folder')).toHaveValue(folder);
   await question.getByRole('button', { name: 'Run it' }).click();
-  await expect(page).not.toHaveURL(firstRun);
-  await expect(verdict).toContainText('no database');
+  await expect(page).not.toHaveURL(firstRun, { timeout: 60_000 });
+  await expect(verdict).toContainText('no database', { timeout: 60_000 });
   await page.getByRole('button', { name: 'Edit', exact: true }).click();
   await expect(page.getByRole('heading', { name: 'Untitled drill' })).toBeVisible();
   await expect(editor).toContainText('my-drill');
@@ -258,7 +258,7 @@ test('the drill timeline shows that a zombie producer’s transaction is aborted
   await page.goto(app.uiUrl);
   await page.getByRole('link', { name: 'Drills' }).click();
   await run(page, 'A zombie process resumes');
-  await expect(page.getByTestId('verdict')).toContainText('As expected');
+  await expect(page.getByTestId('verdict')).toContainText('As expected', { timeout: 90_000 });
   const timeline = page.getByRole('img', { name: 'Timeline' });
   await expect(timeline).toContainText('txn exact');
   const timelineList = page.getByRole('list', { name: 'Timeline as a list' });

@@ -21,6 +21,7 @@ let app: RunningDesktopApp;
 let page: Page;
 
 test.describe.configure({ mode: 'serial' });
+test.setTimeout(120_000);
 
 test.beforeAll(async () => {
   mkdirSync(userData);
@@ -229,7 +230,7 @@ test('the demo slows down while the window is minimized, and returns to its rate
     const { view } = (await requestThroughBridge(page, 'cluster.snapshot', {})) as { view: ClusterView };
     return view.workload.acknowledgedPerSecond;
   };
-  const patiently = { timeout: 120_000 };
+  const patiently = { timeout: 30_000 };
   await requestThroughBridge(page, 'workload.start', { messagesPerSecond: 200 });
   await expect.poll(rate, patiently).toBeGreaterThan(100);
   await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().forEach((window) => window.minimize()));

@@ -12,6 +12,8 @@ import { packageAppWithStubElectron } from '../support/packaged-app.ts';
 import { requestThroughBridge } from '../support/desktop-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
+test.setTimeout(180_000);
+
 const requiredFiles = [
   'package.json',
   'dist/electron/main.cjs',

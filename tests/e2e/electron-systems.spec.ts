@@ -19,6 +19,7 @@ const temporary = createTemporaryDirectory();
 const small = ['--cluster-port=0', '--brokers=1', '--no-demo'];
 let app: RunningDesktopApp | null = null;
 
+test.setTimeout(120_000);
 test.afterEach(async () => {
   await app?.dispose();
   app = null;

@@ -22,6 +22,7 @@ let app: RunningDesktopApp;
 let page: Page;
 
 test.describe.configure({ mode: 'serial' });
+test.setTimeout(120_000);
 
 test.beforeAll(async ({}, testInfo) => {
   mkdirSync(userData);

@@ -25,6 +25,7 @@ const otherOriginUrl = (): string => `http://127.0.0.1:${(otherOrigin.address() 
 
 // All tests share one app, because starting it takes most of the time.
 test.describe.configure({ mode: 'serial' });
+test.setTimeout(120_000);
 
 test.beforeAll(async ({}, testInfo) => {
   const userData = join(temporary.path, 'user-data');

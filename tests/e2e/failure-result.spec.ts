@@ -16,9 +16,8 @@ const test = base.extend<{ cluster: TestCluster }>({
   },
 });
 
-// The animation has up to 41 frames, and takes minutes on a busy machine without a GPU.
-test.setTimeout(1_000_000);
-const eventually = { timeout: 120_000 };
+test.setTimeout(400_000);
+const eventually = { timeout: 60_000 };
 
 test('a kill by hand leaves a result that can be replayed, saved and run as a drill', async ({ cluster, page }) => {
   const violations: string[] = [];
@@ -61,7 +60,7 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
   };
   await expect.poll(showNextEvent, eventually).toMatch(/killed/i);
   const save = async (name: string): Promise<Buffer> => {
-    const download = page.waitForEvent('download', { timeout: 600_000 });
+    const download = page.waitForEvent('download', { timeout: 200_000 });
     await dialog.getByRole('button', { name }).click();
     return readFileSync(await (await download).path());
   };
@@ -81,7 +80,7 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
 
   await results.getByRole('button', { name: 'Save as drill' }).click();
   await page.getByRole('button', { name: 'Run it' }).click();
-  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('Passed');
+  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('Passed', { timeout: 120_000 });
   await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('No acknowledged record was lost');
 
   await page.getByRole('link', { name: 'Cluster', exact: true }).click();

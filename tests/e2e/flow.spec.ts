@@ -14,6 +14,8 @@ const test = base.extend<{ cluster: TestCluster }>({
   },
 });
 
+test.setTimeout(150_000);
+
 test('Flow shows a producer that has exited, links to its pages, and marks a topic whose broker was killed', async ({
   cluster,
   page,

@@ -13,8 +13,10 @@ const test = base.extend<{ cluster: TestCluster }>({
   },
 });
 
+test.setTimeout(120_000);
+
 /** An election takes about a second, but much longer on a busy machine. */
-const eventually = { timeout: 120_000 };
+const eventually = { timeout: 30_000 };
 
 test('a frozen controller is replaced by another node and becomes a follower when resumed', async ({
   cluster,

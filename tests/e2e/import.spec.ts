@@ -30,7 +30,7 @@ test('imports every record of a large file exactly once when the import is stopp
   page,
   browser,
 }) => {
-  test.setTimeout(test.info().timeout + lines);
+  test.setTimeout(120_000 + lines);
   const folder = mkdtempSync(join(tmpdir(), 'highwater-import-'));
   const file = join(folder, 'orders.jsonl');
   await pipeline(Readable.from(orders()), createWriteStream(file));
@@ -57,7 +57,7 @@ test('imports every record of a large file exactly once when the import is stopp
   await dialog.getByLabel('Records/s').fill('');
   await dialog.getByRole('button', { name: 'Continue' }).click();
   const written = dialog.getByText(`${lines.toLocaleString('en-US')} records written`);
-  await expect(written).toBeVisible({ timeout: 120_000 + lines });
+  await expect(written).toBeVisible({ timeout: 60_000 + lines });
   const writtenMs = performance.now() - beginMs - readMs;
   if (isMeasured) {
     const longest = longestTask(await browser.stopTracing());

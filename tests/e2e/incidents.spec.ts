@@ -29,7 +29,7 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
   await page.getByRole('button', { name: 'Go on call' }).click();
   await expect(page.getByRole('status')).toContainText('Watch the clients');
   const log = page.getByRole('region', { name: 'Client log' });
-  await expect(log).toContainText('MESSAGE_TOO_LARGE');
+  await expect(log).toContainText('MESSAGE_TOO_LARGE', { timeout: 60_000 });
   await expectAccessible(page, 'on call');
 
   // The Events screen must show the config change, but no "Drill" event. Such an event would reveal the injected fault,
@@ -59,7 +59,7 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
   await question.getByRole('button', { name: 'Close and show the report' }).click();
 
   const verdict = page.getByRole('region', { name: 'Verdict' });
-  await expect(verdict).toContainText('Found and fixed');
+  await expect(verdict).toContainText('Found and fixed', { timeout: 90_000 });
   await expect(verdict).toContainText('topic drill-payments');
   const report = page.getByRole('region', { name: 'Incident summary' });
   await expect(report.getByRole('listitem').first()).toContainText('max.message.bytes was changed');

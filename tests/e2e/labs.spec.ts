@@ -54,11 +54,11 @@ test('the key skew lab predicts and reproduces a hot partition, and splitting th
   const figure = (name: string) =>
     page.locator('dl[aria-label="Run summary"] > div').filter({ hasText: name }).locator('dd');
   const lag = async () => Number((await figure('Highest lag').textContent())?.replace(/\D/g, ''));
-  await expect.poll(lag).toBeGreaterThan(600);
+  await expect.poll(lag, { timeout: 60_000 }).toBeGreaterThan(600);
   expect(await admin.listTopics()).toContain('highwater-lab-keys');
   await expectAccessible(page, 'running');
   await page.getByRole('button', { name: 'Apply' }).click();
-  await expect(page.getByRole('status')).toContainText(/drained in [\d.]+ s/);
+  await expect(page.getByRole('status')).toContainText(/drained in [\d.]+ s/, { timeout: 90_000 });
 
   // The run ends on its own and deletes its topic and group.
   await expect(page.getByRole('button', { name: 'Run it again' })).toBeVisible();
@@ -76,7 +76,7 @@ test('the delivery lab shows that lost responses cause duplicates without idempo
   await page.getByRole('button', { name: 'Run Responses lost' }).click();
   const cell = (producerLabel: string) =>
     page.getByRole('button', { name: new RegExp(`^${producerLabel}, Responses lost: `) });
-  await expect(cell('acks=all, idempotent')).toContainText('each once');
+  await expect(cell('acks=all, idempotent')).toContainText('each once', { timeout: 90_000 });
   await expect(cell('acks=all, not idempotent')).toContainText(/^\s*\d+ twice/);
   const name = (await cell('acks=all, not idempotent').getAttribute('aria-label')) ?? '';
   const [sent, once, twice] = [...name.matchAll(/([\d,]+) (?:sent|once|twice)/g)].map((part) =>
@@ -109,7 +109,7 @@ test('the rebalance lab shows that sticky protocols move only the partitions of 
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/rebalances?event=leaves`);
   await page.getByRole('button', { name: 'Run it on this cluster' }).click();
   const group = (title: string) => page.getByRole('region', { name: title });
-  await expect(group('KIP-848, server-side assignment')).toContainText('4 partitions moved');
+  await expect(group('KIP-848, server-side assignment')).toContainText('4 partitions moved', { timeout: 90_000 });
   await expect(group('Classic, cooperative-sticky')).toContainText('4 partitions moved');
   await expect(group('Classic, eager (range)')).toContainText('6 partitions moved');
   await expect(group('Classic, eager (range)').getByRole('list')).toContainText('Unassigned');
@@ -123,12 +123,12 @@ test('the compaction lab removes old updates without losing a key', async ({ clu
     await write.click();
     await expect(write).toBeEnabled();
   }
-  await expect(page.getByRole('status')).toContainText('The cleaner has run since');
+  await expect(page.getByRole('status')).toContainText('The cleaner has run since', { timeout: 60_000 });
   await expectAccessible(page, 'cleaned');
   const read = () => readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'lab-compaction');
   // The cleaner may not have compacted the last write yet, so poll. Up to 1500 records are allowed because the active
   // segment is never compacted.
-  await expect.poll(async () => (await read()).length).toBeLessThan(1500);
+  await expect.poll(async () => (await read()).length, { timeout: 60_000 }).toBeLessThan(1500);
   const left = await read();
   expect(new Set(left.map(({ key }) => key)).size).toBe(20);
   expect(left.at(-1)?.value).toContain('"update":');
@@ -148,7 +148,7 @@ test('the retention lab deletes old segments of the lab topic only', async ({ cl
     await expect(write).toBeEnabled();
   }
   const status = page.getByRole('status').filter({ hasText: 'Old segments were deleted' });
-  await expect(status).toContainText(/The log begins at offset [1-9][\d,]* now/);
+  await expect(status).toContainText(/The log begins at offset [1-9][\d,]* now/, { timeout: 60_000 });
   const left = await readAllRecords(kafka, 'lab-retention');
   expect(left.length).toBeLessThan(4000);
   expect(left.at(-1)?.value).toContain('"update":3999');

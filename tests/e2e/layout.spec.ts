@@ -18,8 +18,7 @@ const sizes = [
 ];
 const pictures = process.env['HIGHWATER_SCREENSHOTS'];
 
-/** The test's deadline grows with each screen, so that it detects a hang however many screens there are. */
-const timeoutPerScreenMs = 30_000;
+test.setTimeout(600_000);
 
 test('the search finds text that is cut, leaves its box or overlaps', async ({ page }) => {
   await page.setContent(`
@@ -66,7 +65,6 @@ test('no screen has clipped or overlapping text during overlapping faults', asyn
   const app = await TestCluster.app();
   const cluster = new ClusterPage(page);
   const inspect = async (name: string, check?: () => Promise<void>): Promise<void> => {
-    test.setTimeout(test.info().timeout + timeoutPerScreenMs);
     for (const size of sizes) {
       await page.setViewportSize(size);
       await page.evaluate(untilSettled);

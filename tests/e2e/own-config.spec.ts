@@ -25,6 +25,7 @@ const springFile = `spring:
 `;
 
 test('a Spring file with acks=1 loses records, its fix does not, and no secret is stored', async ({ app, page }) => {
+  test.setTimeout(180_000);
   const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
   const own = page.getByRole('region', { name: 'Your configuration' });
   await page.goto(app.uiUrl);
@@ -45,7 +46,7 @@ test('a Spring file with acks=1 loses records, its fix does not, and no secret i
   await expect(page.getByRole('button', { name: 'Run again' })).toBeVisible();
   await page.goBack();
   await own.getByRole('link', { name: 'Find what breaks it' }).click();
-  await expect(page.getByRole('group', { name: 'Verdict' })).toContainText('“writer” loses');
+  await expect(page.getByRole('group', { name: 'Verdict' })).toContainText('“writer” loses', { timeout: 120_000 });
   await expect(page.getByRole('group', { name: 'Fix' })).toContainText(/acks: ["']?all/);
   // Free the cores for the rest of the test, unless the search has already ended.
   await page

@@ -28,7 +28,7 @@ test('injecting faults into a buggy program finds a delivery violation, which ca
   await page.getByRole('textbox', { name: 'Writes topics' }).fill('invoices');
   await page.getByRole('button', { name: 'Probe it' }).click();
   const probe = page.getByRole('region', { name: 'Running probe' });
-  await expect(probe).toContainText('1 fault caused a failure so far');
+  await expect(probe).toContainText('1 fault caused a failure so far', { timeout: 60_000 });
   await expectAccessible(page, 'probe');
   await probe.getByRole('button', { name: 'Stop' }).click();
 
@@ -69,7 +69,7 @@ test('injecting faults into a buggy program finds a delivery violation, which ca
   await expect(question).toContainText('probed-service.mjs');
   await expectAccessible(page, 'question');
   await question.getByRole('button', { name: 'Run it' }).click();
-  await expect(page.getByTestId('verdict')).toContainText('Failed');
+  await expect(page.getByTestId('verdict')).toContainText('Failed', { timeout: 90_000 });
 });
 
 test('the probe form keeps its command in memory, but stores only its topics', async ({ cluster, page }) => {

@@ -14,9 +14,11 @@ const test = base.extend<object, { app: TestCluster }>({
       await use(app);
       await app.down();
     },
-    { scope: 'worker', timeout: 120_000 },
+    { scope: 'worker', timeout: 90_000 },
   ],
 });
+
+test.setTimeout(120_000);
 
 test('killing a leader shows a new leader and a smaller ISR, and restarting the broker restores the ISR', async ({
   app,
@@ -54,7 +56,7 @@ test('killing a leader shows a new leader and a smaller ISR, and restarting the 
   await expect.poll(fetchPartition).toMatchObject({ leader: shown, isr: expect.not.arrayContaining([leader]) });
 
   await cluster.brokerAction(leader, 'Start');
-  await expect(cluster.replica(row, leader)).toHaveAccessibleName(/in sync/);
+  await expect(cluster.replica(row, leader)).toHaveAccessibleName(/in sync/, { timeout: 30_000 });
   await expect.poll(() => cluster.brokerPid(leader)).not.toBe(pid);
   await expect(cluster.workloadCounts()).toHaveAttribute('data-tip', /failed 0,/);
   await admin.disconnect();

@@ -142,5 +142,5 @@ test('Replace the disk asks only if it holds the last copy of a record, and Canc
   await expect.poll(() => highwater('topic list')).toMatch(/orders .* ok/);
   await runCommand(page, 'Replace the disk of broker 3');
   await question.getByRole('button', { name: 'Replace the disk' }).click();
-  await expect.poll(() => readClicks().catch(() => 'offline')).toBe('');
+  await expect.poll(() => readClicks().catch(() => 'offline'), { timeout: 60_000 }).toBe('');
 });

@@ -13,9 +13,11 @@ const test = base.extend<object, { cluster: TestCluster }>({
       await use(cluster);
       await cluster.down();
     },
-    { scope: 'worker', timeout: 120_000 },
+    { scope: 'worker', timeout: 90_000 },
   ],
 });
+
+test.setTimeout(150_000);
 
 test('kafkajs sees a reassignment made in the UI, and the throttle is removed afterwards', async ({
   cluster,

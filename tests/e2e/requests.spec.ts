@@ -21,7 +21,7 @@ const test = base.extend<{ sender: Sender }, { cluster: TestCluster }>({
       await use(cluster);
       await cluster.down();
     },
-    { scope: 'worker', timeout: 120_000 },
+    { scope: 'worker', timeout: 90_000 },
   ],
   sender: async ({ cluster }, use) => {
     const sender = await startSender(cluster.ready.bootstrap);
@@ -29,6 +29,8 @@ const test = base.extend<{ sender: Sender }, { cluster: TestCluster }>({
     await sender.stop();
   },
 });
+
+test.setTimeout(150_000);
 
 /** Starts a producer that sends one record at a time, waiting for each acknowledgement. */
 async function startSender(bootstrap: string, clientId = 'parcel-service'): Promise<Sender> {

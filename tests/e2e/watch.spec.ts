@@ -19,6 +19,7 @@ const test = base.extend<{ url: string; staging: TestCluster }>({
 });
 
 test('a watch names what it writes, follows a restart, and saves its result', async ({ url, staging, page }) => {
+  test.slow();
   const clusters = new WorkspacesPage(page);
   await clusters.open(url);
   await page.getByRole('button', { name: 'Connect', exact: true }).click();

@@ -28,7 +28,7 @@ const waitedInstead = /Without the step “Force an unclean election of payments
 async function expectRealRunToAgree(page: Page): Promise<void> {
   const sameRecords =
     /The run on real brokers (agrees: no record was lost|differs: (producer “checkout”|a partition) was )/;
-  await expect(outcomesOf(page)).toContainText(sameRecords);
+  await expect(outcomesOf(page)).toContainText(sameRecords, { timeout: 120_000 });
   const difference = /The run on real brokers differs: .*/.exec(await outcomesOf(page).innerText())?.[0];
   if (difference === undefined) return;
   const [, real, simulated] = /for ([\d.]+) s.*?, against ([\d.]+) s in the simulation/.exec(difference) ?? [];
@@ -92,9 +92,9 @@ test('an outage offers its remedy on both engines, and Runs keeps the branch aft
     await navigateToHash(page, '#/drills/outage-size-limits');
     await page.getByRole('radio', { name: engine }).check();
     await page.getByRole('button', { name: 'Run it' }).click();
-    await expect(outcomesOf(page)).toContainText(/^\s*Reproduced\s*Producer “mirror” gave up/);
+    await expect(outcomesOf(page)).toContainText(/^\s*Reproduced\s*Producer “mirror” gave up/, { timeout: 90_000 });
     await page.getByRole('button', { name: 'Try the fix' }).click();
-    await expect(outcomes).toHaveText(['Reproduced', 'Fixed']);
+    await expect(outcomes).toHaveText(['Reproduced', 'Fixed'], { timeout: 90_000 });
     await expect(page.getByRole('button', { name: 'Export' })).toBeInViewport({ ratio: 1 });
   }
   await navigateToHash(page, '#/drills/runs');

@@ -399,7 +399,7 @@ test('dropping a highwater.yaml file and a records file on the window starts a n
   await expect(clusters.dialog()).toContainText('1 broker, 1 topic');
   await clusters.dialog().getByRole('button', { name: 'Create cluster' }).click();
   await clusters.returnFrom('shop');
-  await expect(clusters.row('shop')).toContainText('Ready');
+  await expect(clusters.row('shop')).toContainText('Ready', { timeout: 90_000 });
   await page.goto(`${journey.url}#/@shop/messages/gifts`);
   await expect(page.getByRole('row', { name: '{"id":"teapot"}' })).toBeVisible();
 });

@@ -94,7 +94,7 @@ test('killing a leader from the broker menu shows the failure, the election and 
   await clusterPage.dialog().getByRole('button', { name: 'Close' }).click();
 
   await clusterPage.page.getByRole('button', { name: 'Start broker 2' }).first().click();
-  await expect(clusterPage.isr(row)).toHaveText('1 2 3');
+  await expect(clusterPage.isr(row)).toHaveText('1 2 3', { timeout: 30_000 });
   await expect(clusterPage.replica(row, 2)).toHaveAccessibleName(/in sync/);
 });
 
@@ -299,6 +299,8 @@ test('the accessibility check detects low-contrast text', async ({ page }) => {
 });
 
 test('the Cluster screen has no axe violations in either theme', async ({ start, clusterPage, page }) => {
+  // Allow extra time, because axe is slow and this test runs it on several states of the screen, in both themes.
+  test.setTimeout(240_000);
   const server = await start('healthy');
   await clusterPage.open(server.url);
   const inspect = (label: string, selector = 'body') => expectAccessibleInBothThemes(page, label, selector);

@@ -3,6 +3,8 @@
 import { expect, test } from '@playwright/test';
 import { runLongUseCampaign } from '../../campaigns/long-use/campaign.ts';
 
+test.setTimeout(400_000);
+
 test('the headline and the results stay true while events drop out of the capped lists', async ({ page }, info) => {
   const { violations, counts, hasDroppedEvents } = await runLongUseCampaign({
     page,
