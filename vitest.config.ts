@@ -53,7 +53,9 @@ export default defineConfig({
         extends: './renderer/vite.config.ts',
         test: { name: 'renderer', include: ['renderer/**/*.test.ts'], environment: 'node', isolate: false },
       },
-      { test: { ...onNode, name: 'slow', include: [`${unitFolders}/**/*.slow.test.ts`], exclude, testTimeout: 60_000 } },
+      {
+        test: { ...onNode, name: 'slow', include: [`${unitFolders}/**/*.slow.test.ts`], exclude, testTimeout: 60_000 },
+      },
       {
         test: {
           ...onNode,
@@ -67,7 +69,13 @@ export default defineConfig({
       { test: { ...withProcesses, name: 'processes', include: ['tests/processes/**/*.test.ts'] } },
       { test: { ...withProcesses, name: 'timing', include: ['tests/timing/*.test.ts'], sequence: { groupOrder: 2 } } },
       {
-        test: { ...onNode, name: 'package', include: ['tests/package/*.test.ts'], testTimeout: 120_000, hookTimeout: 300_000 },
+        test: {
+          ...onNode,
+          name: 'package',
+          include: ['tests/package/*.test.ts'],
+          testTimeout: 120_000,
+          hookTimeout: 300_000,
+        },
       },
     ],
   },

@@ -46,7 +46,9 @@ const stageGroups = new Map([
 
 /** Returns the plan for the arguments of `npm test`. */
 export function selectPlan(/** @type {readonly string[]} */ commandArguments) {
-  const names = commandArguments.filter((each) => !tierFlags.has(each)).flatMap((each) => stageGroups.get(each) ?? each);
+  const names = commandArguments
+    .filter((each) => !tierFlags.has(each))
+    .flatMap((each) => stageGroups.get(each) ?? each);
   const [flaggedTier] = commandArguments.flatMap((each) => tierFlags.get(each) ?? []);
   const tier = flaggedTier ?? (names.length === 0 ? 'quick' : 'all');
   const isSelected = (/** @type {string} */ stage) => names.length === 0 || names.includes(stage);

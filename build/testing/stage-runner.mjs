@@ -162,7 +162,9 @@ function loadPreviousTotals() {
 }
 
 function printDurations() {
-  const slowest = Object.entries(durations.files).sort(([, one], [, other]) => other - one).slice(0, listedFilesMax);
+  const slowest = Object.entries(durations.files)
+    .sort(([, one], [, other]) => other - one)
+    .slice(0, listedFilesMax);
   if (slowest.length > 0) console.log('\nslowest files:');
   for (const [file, seconds] of slowest) console.log(`${seconds.toFixed(1).padStart(7)} s  ${file}`);
   const stages = Object.entries(durations.stages).map(([name, seconds]) => `${name} ${seconds.toFixed(0)} s`);

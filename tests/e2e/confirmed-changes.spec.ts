@@ -2,7 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import type { Admin } from 'kafkajs';
-import { TestCluster } from '../support/cluster.ts';
+import { longTimeouts, TestCluster } from '../support/cluster.ts';
 import { WebSocketApiClient } from '../support/contract-client.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
@@ -11,7 +11,7 @@ let client: WebSocketApiClient;
 let admin: Admin;
 
 test.beforeAll(async () => {
-  cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--topic', 'orders:1');
+  cluster = await TestCluster.up('--ui', '--ephemeral', ...longTimeouts, '--brokers', '1', '--topic', 'orders:1');
   client = await WebSocketApiClient.connect(cluster.ready.uiUrl ?? '');
   admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();

@@ -2,14 +2,14 @@
 
 import { expect, type Page, test } from '@playwright/test';
 import { expectAccessibleInBothThemes } from '../support/accessible.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { longTimeouts, TestCluster } from '../support/cluster.ts';
 import { WebSocketApiClient } from '../support/contract-client.ts';
 
 let cluster: TestCluster;
 let client: WebSocketApiClient;
 
 test.beforeAll(async () => {
-  cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1');
+  cluster = await TestCluster.up('--ui', '--ephemeral', ...longTimeouts, '--brokers', '1');
   client = await WebSocketApiClient.connect(cluster.ready.uiUrl ?? '');
   for (const topic of ['orders', 'invoices', 'payments', 'payments-dlt']) {
     await client.request('topic.create', { topic, partitions: 3, configs: {} });
@@ -163,7 +163,16 @@ test('a saved message needs consent on a production connection, and is refused o
 
 test('a saved message is not sent after a restore has removed its schema', async ({ page }) => {
   test.setTimeout(150_000);
-  const own = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry', '--topic', 'orders:1');
+  const own = await TestCluster.up(
+    '--ui',
+    '--ephemeral',
+    ...longTimeouts,
+    '--brokers',
+    '1',
+    '--schema-registry',
+    '--topic',
+    'orders:1',
+  );
   const { request, close } = await WebSocketApiClient.connect(own.uiUrl);
   const register = (name: string) => {
     const text = JSON.stringify({ type: 'record', name, fields: [{ name: 'item', type: 'string' }] });

@@ -1,20 +1,12 @@
 // Builds a drill through the UI without typing YAML, and runs it on real brokers.
 
 import { readFileSync } from 'node:fs';
-import { expect, test as base } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { expectAccessible } from '../support/accessible.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { test } from '../support/ui-cluster.ts';
 import { enterEndlessDrill } from './pages/endless-drill.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
-
-const test = base.extend<{ app: TestCluster }>({
-  app: async ({}, use) => {
-    const app = await TestCluster.app('--no-demo');
-    await use(app);
-    await app.down();
-  },
-});
 
 test('a drill that cuts off a zone under acks=1 takes at most 12 clicks, and loses records', async ({ app, page }) => {
   let clicks = 0;

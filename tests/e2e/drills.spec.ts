@@ -2,19 +2,11 @@
 // replay it, compare two runs and download a report. They also check accessibility with axe.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { expect, test as base, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { test } from '../support/ui-cluster.ts';
 import { createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { enterEndlessDrill } from './pages/endless-drill.ts';
-
-const test = base.extend<{ app: TestCluster }>({
-  app: async ({}, use) => {
-    const app = await TestCluster.app('--no-demo');
-    await use(app);
-    await app.down();
-  },
-});
 
 async function run(page: Page, title: string, answers: readonly string[] = []): Promise<void> {
   await page.getByLabel('Search drills').fill(title);
@@ -24,13 +16,6 @@ async function run(page: Page, title: string, answers: readonly string[] = []): 
   // A short drill can end before a busy browser has shown its live view.
   await expect(page.getByRole('button', { name: 'Stop and heal' }).or(page.getByTestId('verdict'))).toBeVisible();
 }
-
-test('“Start the first drill” starts it', async ({ app, page }) => {
-  await page.goto(app.uiUrl);
-  await page.getByRole('button', { name: 'Start the first drill' }).click();
-  await expect(page).toHaveURL(/#\/drills\/run/);
-  await expect(page.getByRole('heading', { name: 'A leader dies' })).toBeVisible();
-});
 
 test('runs, replays, compares and stops failure drills, and downloads a report', async ({ app, page }) => {
   await page.goto(app.uiUrl);
@@ -135,41 +120,6 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await page.getByRole('link', { name: 'Runs' }).click();
   await expect(page.getByRole('grid', { name: 'Runs' }).getByRole('row')).toHaveCount(4);
   await expectAccessible(page, 'runs');
-});
-
-// This run is simulated, because a busy machine adds timeouts and elections of its own to a real one.
-test('a result links a client’s error to the election that it waited for', async ({ app, page }) => {
-  const source = readFileSync('main/drills/catalog/leader-crash.yaml', 'utf8');
-  await page.goto(`${app.uiUrl}#/drills/what-if?drill=${encodeURIComponent(source)}`);
-  await page.getByTestId('verdict').locator('summary', { hasText: 'Details' }).click();
-  await expect(page.getByRole('region', { name: 'Main chart' })).toContainText(/writes paused \d/);
-  const evidence = page.getByRole('region', { name: 'Evidence' });
-
-  // Click a client's error, and follow its link to the leader election that the client waited for. Then check that the
-  // phases of the client's recovery are shown.
-  await page
-    .getByRole('row', { name: /payments-0/ })
-    .getByRole('button', { name: /^election of broker/ })
-    .first()
-    .click();
-  const decidedAt = await page.locator('output').innerText();
-  const clients = page.getByRole('table').filter({ has: page.getByRole('columnheader', { name: 'Waited for' }) });
-  await clients
-    .getByRole('button', { name: /^\d+\.\d\d s$/ })
-    .first()
-    .click();
-  await expect(page.locator('output')).not.toHaveText(decidedAt);
-  await page.getByRole('button', { name: /^Go to the election that payments-\d waited for/ }).click();
-  const elections = evidence.getByRole('row', { name: /payments-\d Broker/ });
-  const decided = (await elections.getByRole('button').allTextContents()).map((each) => Number(each.replace(' s', '')));
-  const shown = Number((await page.locator('output').textContent())?.replace(' s', ''));
-  expect(decided.map((each) => Math.abs(each - shown) < 0.06)).toContain(true);
-  await expect(clients.getByRole('img').first()).toHaveAccessibleName(/no new leader elected for .*until acknowledged/);
-  await expectAccessible(page, 'waterfall');
-  // Scrolling to the last section must not scroll the app's frame: the status bar stays at the bottom of the window.
-  await page.getByRole('heading', { name: 'Client recovery' }).evaluate((head) => head.scrollIntoView());
-  await expect(page.getByRole('contentinfo')).toBeInViewport({ ratio: 1 });
-  expect((await page.getByRole('contentinfo').boundingBox())?.y).toBeGreaterThan(700);
 });
 
 test('the drill editor reports mistakes, keeps edits across screens, and opens a dropped file', async ({

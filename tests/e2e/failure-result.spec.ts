@@ -1,20 +1,12 @@
 // Kills a broker of a real cluster by hand, and follows its result: the replay, its picture and animation, and the drill.
 
 import { readFileSync } from 'node:fs';
-import { expect, test as base } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { decode } from 'modern-gif';
 import { expectAccessible } from '../support/accessible.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { test } from '../support/ui-cluster.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
-
-const test = base.extend<{ cluster: TestCluster }>({
-  cluster: async ({}, use) => {
-    const cluster = await TestCluster.up('--ui', '--ephemeral');
-    await use(cluster);
-    await cluster.down();
-  },
-});
 
 test.setTimeout(400_000);
 const eventually = { timeout: 60_000 };

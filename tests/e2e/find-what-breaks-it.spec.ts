@@ -1,21 +1,16 @@
 // Searches for the failures that harm a topic, plays one of them, and applies the fix.
 
-import { expect, test as base, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { startMockService } from '../../main/check/mock-service.test-kit.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { expectAccessibleInBothThemes } from '../support/accessible.ts';
 import { createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { test } from '../support/ui-cluster.ts';
 import { WebSocketApiClient } from '../support/contract-client.ts';
+import { cacheSimulations } from '../support/simulation-cache.ts';
 
-const test = base.extend<{ app: TestCluster }>({
-  app: async ({}, use) => {
-    const app = await TestCluster.app('--no-demo');
-    await use(app);
-    await app.down();
-  },
-});
-const timeout = 600_000;
-test.setTimeout(1_800_000);
+const timeout = 300_000;
+test.setTimeout(600_000);
 
 test.use({ viewport: { width: 1100, height: 700 } });
 
@@ -59,6 +54,7 @@ async function alterPayments(app: TestCluster, set: Record<string, string>): Pro
 test('three clicks fix an unsafe topic, and the result survives a relaunch until the topic changes', async ({
   page,
 }) => {
+  await cacheSimulations(page);
   const directory = createTemporaryDirectory();
   const options = ['--json', '--no-open', '--no-demo', '--cluster-port', '0', '--data', `${directory.path}/cluster`];
   const launch = () => TestCluster.startWith({ HIGHWATER_HOME: `${directory.path}/home` }, 'app', ...options);
@@ -142,6 +138,7 @@ test('Check links to the tab, refuses an outdated fix, and applies a reassignmen
 });
 
 test('the fix includes the offsets topic if that is weak too', async ({ page }) => {
+  await cacheSimulations(page);
   const configs = ['--config', 'offsets.topic.replication.factor=2', '--config', 'offsets.topic.num.partitions=3'];
   const app = await TestCluster.app('--no-demo', '--offsets-topic', ...configs);
   try {
@@ -153,7 +150,7 @@ test('the fix includes the offsets topic if that is weak too', async ({ page }) 
     );
     await click(page, 'Apply');
     await expect(page.getByText('The fix was applied')).toBeVisible({ timeout });
-    await expect(verdictOf(page)).toContainText(/Simulating|Sound/, { timeout });
+    await expect(verdictOf(page)).toContainText('Sound', { timeout });
     await expect(fixOf(page)).toBeHidden();
   } finally {
     await app.down();
@@ -164,6 +161,7 @@ test('a read-only connection gets the commands, and a sequence of its search run
   app,
   page,
 }) => {
+  await cacheSimulations(page);
   const brokers = [1, 2, 3].map((id) => ({ id }));
   const topics = [
     { name: 'orders', settings: { 'min.insync.replicas': '1' }, partitions: [{ leader: 1, replicas: [1, 2, 3] }] },
@@ -200,9 +198,9 @@ test('a read-only connection gets the commands, and a sequence of its search run
     });
     await page.getByRole('button', { name: 'Run on real brokers' }).click();
     await expect(page.getByTestId('verdict')).toContainText('The run on real brokers', { timeout });
-    // This loss is a race within 300 ms, which a busy machine can miss. The real run must finish and count its losses.
+    // The size of the loss depends on the speed of the machine, but real brokers must lose records too.
     await expect(page.getByTestId('verdict')).toContainText(
-      /“writer” loses ([\d,]+) .*The run on real brokers (agrees|differs): ([\d,]+ records? \w+ lost, against \1 in|.* Both runs confirm a loss)/s,
+      /The run on real brokers (agrees: [\d,]+ records? (was|were) lost|differs: .* Both runs confirm a loss\.)/,
     );
   } finally {
     await mock.close();

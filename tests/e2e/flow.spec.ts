@@ -1,18 +1,10 @@
 // Tests the Flow screen and the lists of producers on real brokers, with a client that exits before the page is opened.
 
-import { expect, test as base } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { test } from '../support/ui-cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { openScreen } from './pages/navigation.ts';
-
-const test = base.extend<{ cluster: TestCluster }>({
-  cluster: async ({}, use) => {
-    const cluster = await TestCluster.up('--ui', '--ephemeral');
-    await use(cluster);
-    await cluster.down();
-  },
-});
 
 test.setTimeout(150_000);
 

@@ -9,13 +9,13 @@ import { pipeline } from 'node:stream/promises';
 import { gzipSync } from 'node:zlib';
 import { expect, test as base } from '@playwright/test';
 import { buildAvroFile, encodeAvroValues } from '../../main/serde/import/avro-container.test-kit.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { chooseTopicAction } from './pages/navigation.ts';
 
 const test = base.extend<{ cluster: TestCluster }>({
   cluster: async ({}, use) => {
-    const cluster = await TestCluster.up('--ui', '--ephemeral');
+    const cluster = await TestCluster.up('--ui', '--ephemeral', ...longTimeouts);
     await use(cluster);
     await cluster.down();
   },

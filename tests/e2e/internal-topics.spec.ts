@@ -3,7 +3,7 @@
 
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { longTimeouts, TestCluster } from '../support/cluster.ts';
 import { countWebSocketFrames } from '../support/count-frames.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
@@ -13,7 +13,7 @@ import { chooseTopicAction } from './pages/navigation.ts';
 test('the _schemas topic is not selected by default, and writes to the topic require confirmation', async ({
   page,
 }) => {
-  const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
+  const cluster = await TestCluster.up('--ui', '--ephemeral', ...longTimeouts, '--brokers', '1', '--schema-registry');
   try {
     await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'other-value', { schema: '"string"' });
     await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'invoices', 1, 1);

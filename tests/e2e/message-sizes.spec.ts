@@ -1,21 +1,13 @@
 // Tests large messages (up to 15 MB) through the UI on a real cluster. Their bytes must stay intact when they are
 // produced, read, exported and copied. It also tests reading past deleted records.
 
-import { expect, test as base, type Locator, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { createHash, randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { parseJsonRecord } from '../../main/serde/records/record-text.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { test } from '../support/shared-cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { chooseTopicAction } from './pages/navigation.ts';
-
-const test = base.extend<{ cluster: TestCluster }>({
-  cluster: async ({}, use) => {
-    const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1');
-    await use(cluster);
-    await cluster.down();
-  },
-});
 
 const hashOf = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 const values = [Buffer.from('ten bytes!'), randomBytes(1_000_000), Buffer.from(randomBytes(7_500_000).toString('hex'))];

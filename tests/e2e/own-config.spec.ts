@@ -2,18 +2,10 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test as base } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { test } from '../support/ui-cluster.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
-
-const test = base.extend<{ app: TestCluster }>({
-  app: async ({}, use) => {
-    const app = await TestCluster.app('--no-demo');
-    await use(app);
-    await app.down();
-  },
-});
 
 const springFile = `spring:
   kafka:

@@ -2,14 +2,14 @@
 // cross-checked with kafkajs, an independent client.
 
 import { expect, test as base } from '@playwright/test';
-import { TestCluster } from '../support/cluster.ts';
+import { longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 /** Both tests share one cluster, and each uses its own topic. */
 const test = base.extend<object, { cluster: TestCluster }>({
   cluster: [
     async ({}, use) => {
-      const cluster = await TestCluster.up('--ui', '--ephemeral');
+      const cluster = await TestCluster.up('--ui', '--ephemeral', ...longTimeouts);
       await use(cluster);
       await cluster.down();
     },

@@ -3,7 +3,7 @@
 import { createServer, request, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test as base, type Page } from '@playwright/test';
-import { TestCluster } from '../support/cluster.ts';
+import { longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
@@ -49,7 +49,7 @@ const order = { type: 'record', name: 'Order', fields: [{ name: 'city', type: 's
 
 const test = base.extend<{ cluster: TestCluster; registryProxy: RegistryProxy }>({
   cluster: async ({}, use) => {
-    const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
+    const cluster = await TestCluster.up('--ui', '--ephemeral', ...longTimeouts, '--brokers', '1', '--schema-registry');
     await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'orders-value', { schema: JSON.stringify(order) });
     await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'orders', 1, 1);
     await use(cluster);

@@ -3,7 +3,7 @@
 
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 
 const avro = (...fields: object[]) => JSON.stringify({ type: 'record', name: 'Order', fields });
@@ -11,7 +11,7 @@ const id = { name: 'id', type: 'long' };
 const note = { name: 'note', type: 'string' };
 
 test('a schema can be registered, evolved compatibly and used to decode messages', async ({ page }) => {
-  const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
+  const cluster = await TestCluster.up('--ui', '--ephemeral', ...longTimeouts, '--brokers', '1', '--schema-registry');
   try {
     await page.goto(`${cluster.ready.uiUrl ?? ''}#/schemas`);
     await page.getByRole('button', { name: 'Register a schema…' }).first().click();

@@ -4,7 +4,7 @@
 import { expect, test } from '@playwright/test';
 import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
 import { expectAccessible } from '../support/accessible.ts';
-import { eventually, TestCluster } from '../support/cluster.ts';
+import { eventually, longTimeouts, TestCluster } from '../support/cluster.ts';
 import { WebSocketApiClient } from '../support/contract-client.ts';
 import { chooseTopicAction } from './pages/navigation.ts';
 
@@ -18,7 +18,7 @@ const schemaWith = (...names: string[]) => ({
 test('a record sent to another cluster decodes correctly even if the same schema id means another schema there', async ({
   page,
 }) => {
-  const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
+  const cluster = await TestCluster.up('--ui', '--ephemeral', ...longTimeouts, '--brokers', '1', '--schema-registry');
   const client = await WebSocketApiClient.connect(cluster.ready.uiUrl ?? '');
   try {
     const local = { brokers: 1, racks: [], profile: 'laptop' as const, port: null, configs: {}, schemaRegistry: true };
@@ -81,7 +81,7 @@ test('a record sent to another cluster decodes correctly even if the same schema
 });
 
 test('Send to proposes fields to keep, and dialogs warn about the partition of a tombstone', async ({ page }) => {
-  const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1');
+  const cluster = await TestCluster.up('--ui', '--ephemeral', ...longTimeouts, '--brokers', '1');
   const client = await WebSocketApiClient.connect(cluster.ready.uiUrl ?? '');
   try {
     await client.request('topic.create', { topic: 'users', partitions: 3, configs: {} });

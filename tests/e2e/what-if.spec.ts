@@ -2,21 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { expect, test as base, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import type { Future } from '../../main/what-if/branches.ts';
 import { serializeRun } from '../../main/drills/run-file.ts';
 import { expectAccessible } from '../support/accessible.ts';
-import { runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { runHighwaterCli } from '../support/cluster.ts';
+import { test } from '../support/ui-cluster.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
-
-const test = base.extend<{ app: TestCluster }>({
-  app: async ({}, use) => {
-    const app = await TestCluster.app('--no-demo');
-    await use(app);
-    await app.down();
-  },
-});
 
 const outcomesOf = (page: Page) => page.getByTestId('verdict');
 const waitedInstead = /Without the step “Force an unclean election of payments-0”, lost records fell from \d+ to 0/;

@@ -7,12 +7,12 @@ import { run } from '../../app/cli/commands/check.ts';
 import { runAndCaptureOutput } from '../../app/cli/console.test-kit.ts';
 import { startMockService } from '../../main/check/mock-service.test-kit.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { longTimeouts, TestCluster } from '../support/cluster.ts';
 
 let cluster: TestCluster;
 
 beforeAll(async () => {
-  cluster = await TestCluster.up('--ephemeral', '--racks', 'a,b,c', '--topic', 'audit:3:1');
+  cluster = await TestCluster.up('--ephemeral', ...longTimeouts, '--racks', 'a,b,c', '--topic', 'audit:3:1');
 });
 
 afterAll(() => cluster.down());

@@ -11,7 +11,7 @@ import { SchemaIdTranslator } from '../../main/records/schema-id-translator.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
 import { sendMessages } from '../../renderer/features/messages/send-messages.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 let clusters: readonly TestCluster[] = [];
@@ -26,7 +26,7 @@ let target: EngineTransport['request'];
 
 beforeAll(async () => {
   const small = ['--brokers', '1', '--config', 'transaction.state.log.num.partitions=1'];
-  const up = (): Promise<TestCluster> => TestCluster.up('--ephemeral', '--schema-registry', ...small);
+  const up = (): Promise<TestCluster> => TestCluster.up('--ephemeral', ...longTimeouts, '--schema-registry', ...small);
   const [from, to] = await Promise.all([up(), up()]);
   clusters = [from, to];
   const open = ({ ready: { dataDir } }: TestCluster, readOnly: boolean): Promise<CliClusterConnection> =>

@@ -6,14 +6,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ConnectionReport } from '../../main/contract/connection-views.ts';
-import { runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { runHighwaterCli, longTimeouts, TestCluster } from '../support/cluster.ts';
 
 const password = 'pa,ss=w"ord';
 let cluster: TestCluster;
 let directory: string;
 
 beforeAll(async () => {
-  cluster = await TestCluster.up('--ephemeral', '--tls', '--user', `alice:${password}`);
+  cluster = await TestCluster.up('--ephemeral', ...longTimeouts, '--tls', '--user', `alice:${password}`);
   directory = mkdtempSync(join(tmpdir(), 'highwater-doctor-'));
   writeFileSync(join(directory, 'right'), `${password}\n`);
   writeFileSync(join(directory, 'wrong'), 'wrong\n');

@@ -17,7 +17,7 @@ import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import type { Api } from '../../main/wire/protocol/schema.ts';
 import { readFileSync } from 'node:fs';
 import { renderProtocolTable } from '../campaigns/compatibility/protocol-table.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { longTimeouts, TestCluster } from '../support/cluster.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 let cluster: TestCluster;
@@ -25,7 +25,7 @@ let address: string;
 let topicId: string;
 
 beforeAll(async () => {
-  cluster = await TestCluster.up('--ephemeral', '--brokers', '1');
+  cluster = await TestCluster.up('--ephemeral', ...longTimeouts, '--brokers', '1');
   address = cluster.brokerAddresses[0] ?? '';
   const client = await RawClient.connect(address);
   await client.request(createTopicsApi, 7, {

@@ -1,11 +1,11 @@
 // Runs `highwater group wait` against a real consumer that starts at the latest offset.
 
 import { expect, onTestFinished, test } from 'vitest';
-import { runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { runHighwaterCli, longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 test('a record that is produced after group wait is consumed, and --caught-up waits for its commit', async () => {
-  const cluster = await TestCluster.up('--ephemeral', '--brokers', '1');
+  const cluster = await TestCluster.up('--ephemeral', ...longTimeouts, '--brokers', '1');
   onTestFinished(() => cluster.down().then(() => undefined));
   const run = (...args: string[]) => runHighwaterCli(...args, '--data', cluster.ready.dataDir);
   expect(await run('topic', 'create', 'orders', '--partitions', '2')).toMatchObject({ code: 0 });

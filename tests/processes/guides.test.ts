@@ -106,7 +106,7 @@ test('the guide to the search works as written, and its saved cases are never re
   expect(await explore('orders.yaml --save=')).toEqual({ exitCode: 2, output: expect.stringContaining('empty') });
   const { output } = await explore('cases/fixed.yaml --failures 0 --json');
   expect(JSON.parse(output)).toMatchObject({ isComplete: true, limits: [{ measure: 'lost', state: 'kept' }] });
-}, 1_200_000);
+}, 600_000);
 
 test('the guide to drills in CI works as written', async () => {
   const directory = await follow('drill-for-ci');

@@ -15,7 +15,7 @@ import {
 import { randomRecord } from '../../main/serde/records/records.test-data.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { encodeKeyOrValueBytes, draftFromRecord } from '../../renderer/features/messages/record-draft.ts';
-import { runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { runHighwaterCli, longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { type MessageHandlers, createTestMessageHandlers, readPartition } from '../support/messages.ts';
 
@@ -24,7 +24,7 @@ let messages: MessageHandlers;
 let close: () => void;
 
 beforeAll(async () => {
-  cluster = await TestCluster.up('--ephemeral', '--brokers', '1');
+  cluster = await TestCluster.up('--ephemeral', ...longTimeouts, '--brokers', '1');
   ({ messages, close } = createTestMessageHandlers(cluster));
 });
 

@@ -12,7 +12,7 @@ import type { CompressionType } from '../../main/wire/records/compression-type.t
 import { loadCompressionCodec } from '../../main/wire/records/compression/compression.ts';
 import { RecordBatch } from '../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../main/wire/records/record.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { longTimeouts, TestCluster } from '../support/cluster.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 const codecs: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
@@ -29,7 +29,7 @@ let client: RawClient;
 beforeAll(async () => {
   const before = process.env['NODE_OPTIONS'];
   process.env['NODE_OPTIONS'] = `--require ${fileURLToPath(new URL('no-native-code.cjs', import.meta.url))}`;
-  cluster = await TestCluster.up('--ephemeral', '--brokers', '1');
+  cluster = await TestCluster.up('--ephemeral', ...longTimeouts, '--brokers', '1');
   if (before === undefined) delete process.env['NODE_OPTIONS'];
   else process.env['NODE_OPTIONS'] = before;
   client = await RawClient.connect(cluster.ready.bootstrap);

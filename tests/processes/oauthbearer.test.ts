@@ -6,7 +6,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Kafka, logLevel, type Admin } from 'kafkajs';
 import { afterAll, expect, test } from 'vitest';
-import { runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { runHighwaterCli, longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const mechanisms = ['--sasl', '--config', 'sasl.enabled.mechanisms=PLAIN,OAUTHBEARER'];
@@ -43,7 +43,7 @@ const servers: Server[] = [];
 afterAll(() => servers.forEach((server) => server.close()));
 
 test('accepts unsecured tokens and rejects expired ones', async () => {
-  const cluster = await TestCluster.up('--ephemeral', '--brokers', '1', ...mechanisms);
+  const cluster = await TestCluster.up('--ephemeral', ...longTimeouts, '--brokers', '1', ...mechanisms);
   await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'open', 1, 1);
   const unsecured = (seconds: number) => () => `${part({ alg: 'none' })}.${part(claims('alice', seconds))}.`;
   const kafka = kafkaWith(cluster, unsecured(600));
@@ -65,7 +65,7 @@ test('verifies signed tokens with the issuer’s published keys', async () => {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
   const cluster = await TestCluster.up(
-    ...['--ephemeral', '--brokers', '1', ...mechanisms],
+    ...['--ephemeral', ...longTimeouts, '--brokers', '1', ...mechanisms],
     ...['--config', `${prefix}.server.callback.handler.class=${handler}`],
     ...['--config', `${prefix}.oauthbearer.jwks.endpoint.url=http://127.0.0.1:${port}/keys`],
   );

@@ -3,7 +3,7 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
-import { eventually, TestCluster } from '../support/cluster.ts';
+import { eventually, longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createCommandRunner, type CommandRunner } from '../support/terminal-commands.ts';
 import { createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
@@ -11,7 +11,7 @@ let cluster: TestCluster;
 let run: CommandRunner;
 
 beforeAll(async () => {
-  cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--schema-registry');
+  cluster = await TestCluster.up('--ephemeral', ...longTimeouts, '--brokers', '1', '--schema-registry');
   run = createCommandRunner('--data', cluster.ready.dataDir);
 });
 afterAll(() => cluster.down());

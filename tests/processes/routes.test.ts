@@ -9,7 +9,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test
 import { plaintextConnection } from '../../app/cli/target/login-options.ts';
 import { ExternalCluster } from '../../main/host/external-cluster.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { cliPath, eventually, isAlive, runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { cliPath, eventually, isAlive, runHighwaterCli, longTimeouts, TestCluster } from '../support/cluster.ts';
 import { serveJson } from '../support/loopback-http.ts';
 import { installFakeSsh } from './install-fake-ssh.ts';
 
@@ -25,6 +25,7 @@ const toLocal = (address: string) => `${address}=${address.replace(host, '127.0.
 beforeAll(async () => {
   cluster = await TestCluster.up(
     '--ephemeral',
+    ...longTimeouts,
     '--tls',
     '--advertise',
     host,

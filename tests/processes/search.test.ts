@@ -3,7 +3,7 @@
 import type { Message } from 'kafkajs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { buildRelatedFilter } from '../../renderer/features/messages/search/related-filter.ts';
-import { runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { runHighwaterCli, longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient, createTopic, startRetryingProducer } from '../support/kafkajs.ts';
 import { createTestMessageHandlers } from '../support/messages.ts';
 
@@ -48,7 +48,7 @@ let cluster: TestCluster;
 const search = (...args: string[]) => runHighwaterCli('search', ...args, '--bootstrap', cluster.ready.bootstrap);
 
 beforeAll(async () => {
-  cluster = await TestCluster.up('--ephemeral', '--brokers', '1');
+  cluster = await TestCluster.up('--ephemeral', ...longTimeouts, '--brokers', '1');
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   for (const topic of ['orders', 'invoices', 'causes', 'effects']) await createTopic(kafka, topic, 1, 1);
   const producer = await startRetryingProducer(kafka);

@@ -7,7 +7,7 @@ import { encodeRequest } from '../../main/wire/protocol/headers.ts';
 import { describeConfigsApi } from '../../main/wire/protocol/messages/describe-configs.ts';
 import { fetchApi } from '../../main/wire/protocol/messages/fetch.ts';
 import type { Api, Encodable } from '../../main/wire/protocol/schema.ts';
-import { eventually, TestCluster } from '../support/cluster.ts';
+import { eventually, longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const mebibyte = 1024 * 1024;
@@ -22,7 +22,7 @@ let cluster: TestCluster;
 const silent: Socket[] = [];
 
 beforeAll(async () => {
-  cluster = await TestCluster.up('--ephemeral', '--brokers', '1');
+  cluster = await TestCluster.up('--ephemeral', ...longTimeouts, '--brokers', '1');
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'heavy', 1, 1);
   const producer = kafka.producer();

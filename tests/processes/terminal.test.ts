@@ -17,7 +17,14 @@ import type { EndpointHandlers } from '../../main/contract/host.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { RecordPacker } from '../../main/serde/records/packed-records.ts';
 import { randomRecord } from '../../main/serde/records/records.test-data.ts';
-import { authorizerConfig, cliPath, eventually, runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import {
+  authorizerConfig,
+  cliPath,
+  eventually,
+  runHighwaterCli,
+  longTimeouts,
+  TestCluster,
+} from '../support/cluster.ts';
 import { serveJson } from '../support/loopback-http.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { createTestMessageHandlers, readPartition } from '../support/messages.ts';
@@ -31,7 +38,7 @@ let direct: ReturnType<typeof createTestMessageHandlers>;
 beforeAll(async () => {
   const settings = [authorizerConfig, 'offsets.topic.num.partitions=1', 'transaction.state.log.num.partitions=1'];
   const configs = settings.flatMap((setting) => ['--config', setting]);
-  cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--schema-registry', ...configs);
+  cluster = await TestCluster.up('--ephemeral', ...longTimeouts, '--brokers', '1', '--schema-registry', ...configs);
   run = createCommandRunner('--data', cluster.ready.dataDir);
   direct = createTestMessageHandlers(cluster);
 });

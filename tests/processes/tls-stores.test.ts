@@ -9,7 +9,7 @@ import { expect, test } from 'vitest';
 import { issueCertificate, type CertificateWithKey } from '../../main/cluster/security/certificates.ts';
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../main/wire/protocol/messages/incremental-alter-configs.ts';
-import { eventually, TestCluster } from '../support/cluster.ts';
+import { eventually, longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createTopic, startRetryingProducer, createKafkaJsClient } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
@@ -34,7 +34,7 @@ function endMsAt(address: string): Promise<number> {
 }
 
 test('the broker reloads an overwritten certificate when the keystore location is set again', async () => {
-  const cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--tls', ...allowSanChanges);
+  const cluster = await TestCluster.up('--ephemeral', ...longTimeouts, '--brokers', '1', '--tls', ...allowSanChanges);
   const { bootstrap, securedBootstrap, dataDir } = cluster.ready;
   const address = securedBootstrap ?? '';
   const tls = join(dataDir, 'highwater', 'tls');

@@ -49,6 +49,16 @@ export const brokerScript = fileURLToPath(new URL('../../dist/broker/process.js'
 /** The `--config` value that enables ACLs. */
 export const authorizerConfig = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 
+/**
+ * The options for a cluster in which no broker fails. With the default timeouts of about a second, a busy machine can
+ * cause an election or shrink an ISR by itself.
+ */
+export const longTimeouts = [
+  'broker.session.timeout.ms=60000',
+  'replica.lag.time.max.ms=60000',
+  'controller.quorum.fetch.timeout.ms=5000',
+].flatMap((config) => ['--config', config]);
+
 export type CommandResult = { readonly code: number; readonly stdout: string; readonly stderr: string };
 
 export function runHighwaterCli(...args: string[]): Promise<CommandResult> {

@@ -68,9 +68,7 @@ test('partitions that are added after a kill do not change its result', async ()
     'the result is final',
     (each) => each.partitions.length === 7 && finalResultsOf(each).length > 0,
   );
-  // A busy machine can elect another controller before the result is final, which the result rightly mentions.
-  const withoutController = (all: readonly string[] = []) => all.filter((each) => !each.endsWith('the controller.'));
-  expect(view.results?.map((each) => withoutController(each.sentences))).toEqual([withoutController(sentences)]);
+  expect(view.results?.map((each) => each.sentences)).toEqual([sentences]);
 }, 120_000);
 
 test('the loss in a producer’s row equals the acknowledged records that are missing from the log', async () => {

@@ -3,7 +3,7 @@
 
 import { expect, type Page } from '@playwright/test';
 import { Kafka, logLevel, type Admin } from 'kafkajs';
-import { TestCluster } from '../../support/cluster.ts';
+import { longTimeouts, TestCluster } from '../../support/cluster.ts';
 import { FakeConnectWorker } from '../../support/connect/recorded-worker.ts';
 import { WebSocketApiClient } from '../../support/contract-client.ts';
 import { createTopic, startRetryingProducer } from '../../support/kafkajs.ts';
@@ -51,7 +51,10 @@ export class SharedEndToEndCluster {
   static async start(): Promise<SharedEndToEndCluster> {
     const app = ['app', '--json', '--no-open', '--ephemeral', '--cluster-port', '0'];
     const features = ['--schema-registry', '--user', `${login.username}:${login.password}`];
-    return new SharedEndToEndCluster(await TestCluster.start(...app, ...features), await FakeConnectWorker.start());
+    return new SharedEndToEndCluster(
+      await TestCluster.start(...app, ...features, ...longTimeouts),
+      await FakeConnectWorker.start(),
+    );
   }
 
   get url(): string {

@@ -7,6 +7,7 @@ import { expect, test as base, type Locator, type Page } from '@playwright/test'
 import { screenDefinitions } from '../../../renderer/state/screen-list.ts';
 import { navigateToHash } from '../../support/go-in-page.ts';
 import { holdRequests } from '../../support/hold-requests.ts';
+import { cacheSimulations } from '../../support/simulation-cache.ts';
 import { recordedConnectorPassword } from '../../support/connect/recorded-worker.ts';
 import { ConnectorsPage } from '../pages/connectors-page.ts';
 import { WorkspacesPage } from '../pages/workspaces-page.ts';
@@ -69,6 +70,13 @@ async function expectLoaded(page: Page): Promise<void> {
   await expect(page.getByRole('main').getByRole('alert')).toHaveCount(0);
 }
 
+/** The whole search has its own spec, and would occupy a core for the rest of the tour. */
+async function cancelAfterFirstSequence(page: Page): Promise<void> {
+  await expect(page.getByRole('main')).toContainText(/\b[1-9]\d* of \d+ sequences/);
+  await page.getByRole('button', { name: 'Cancel', exact: true }).click();
+  await expectLoaded(page);
+}
+
 for (const [kind, prefix] of [
   ['local', '#/'],
   ['external', '#/@remote/'],
@@ -80,8 +88,7 @@ for (const [kind, prefix] of [
     };
 
     test('every screen and detail tab opens without an error', async ({ page, journey }) => {
-      // Opening "Find what breaks it" starts a simulation, which would occupy every core for the rest of this test.
-      await page.route('**/simulator.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+      await cacheSimulations(page);
       await open(page, journey, 'settings');
       const visit = async (address: string) => {
         await navigateToHash(page, `${prefix}${address}`);
@@ -94,6 +101,7 @@ for (const [kind, prefix] of [
           for (const tab of await page.getByRole('tab').all()) {
             await tab.click();
             await expectLoaded(page);
+            if ((await tab.innerText()).startsWith('Find what breaks it')) await cancelAfterFirstSequence(page);
           }
         });
       }

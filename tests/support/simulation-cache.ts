@@ -1,0 +1,35 @@
+// Lets the pages of one Playwright worker simulate each sequence of failures only once. A simulation is deterministic, so
+// a stored response equals the one that the simulator would give. Every new request goes to the page's own simulator.
+
+import type { Page } from '@playwright/test';
+import { parse, stringify } from 'yaml';
+import type { SearchRequest, SearchResponse } from '../../main/explore/remote-simulator.ts';
+
+const responses = new Map<string, SearchResponse>();
+
+/** The script is a string because the tests are compiled without DOM types. */
+const pageScript = `
+  // A search takes every core, but the other cores belong to the tests that run beside this one.
+  Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 });
+  globalThis.Worker = class extends Worker {
+    async postMessage(request, transfer) {
+      if (request.call !== 'trySchedule') return super.postMessage(request, transfer);
+      const data = await readSimulation(request);
+      if (data !== undefined) return this.dispatchEvent(new MessageEvent('message', { data }));
+      this.addEventListener('message', (event) => storeSimulation(request, event.data), { once: true });
+      super.postMessage(request);
+    }
+  };`;
+
+/** A fix and the topic that it was applied to have the same drill, apart from its name and the order of its keys. */
+const keyOf = ({ source }: SearchRequest): string =>
+  stringify({ ...parse(source), name: undefined }, { sortMapEntries: true });
+
+/** Call this before the page's first navigation. */
+export async function cacheSimulations(page: Page): Promise<void> {
+  await page.exposeFunction('readSimulation', (request: SearchRequest) => responses.get(keyOf(request)));
+  await page.exposeFunction('storeSimulation', (request: SearchRequest, response: SearchResponse) => {
+    responses.set(keyOf(request), response);
+  });
+  await page.addInitScript(pageScript);
+}
