@@ -12,7 +12,7 @@ import type { LedPartition } from './contract.ts';
 export class WriteGate {
   readonly #clock: Clock;
   readonly #mayHaveBeenFrozen: () => boolean;
-  /** The held requests. Each connection limits its requests in flight, which bounds this queue. */
+  /** The held requests and responses. Each connection limits its requests in flight, which bounds this queue. */
   readonly #held: (() => void)[] = [];
   /** The requests with acks=1 that have passed the gate and may not have been appended yet. */
   readonly #inFlight = new Set<Promise<unknown>>();
@@ -51,9 +51,23 @@ export class WriteGate {
 
   pass<Result>({ acks }: ProduceRequest, handle: () => Result): Result | Promise<Awaited<Result>> {
     const mustWait = this.#isClosed || this.#held.length > 0 || (acks === 1 && this.#mayHaveBeenFrozen());
-    if (!mustWait) return this.#run(acks, handle);
-    if (!this.#isClosed) this.#clock.soon(() => this.#runHeld());
-    const run = async (): Promise<Awaited<Result>> => await this.#run(acks, handle);
+    if (mustWait) return this.#hold(() => this.#run(acks, handle));
+    const response = this.#run(acks, handle);
+    if (acks !== 1) return response;
+    if (!(response instanceof Promise)) return this.#acknowledge(response);
+    return response.then((settled: Awaited<Result>) => this.#acknowledge(settled));
+  }
+
+  /** A freeze can begin in the middle of an append, so the partition may have another leader by the time it ends. */
+  #acknowledge<Result>(response: Result): Result | Promise<Awaited<Result>> {
+    return this.#mayHaveBeenFrozen() ? this.#hold(() => response) : response;
+  }
+
+  #hold<Result>(proceed: () => Result): Promise<Awaited<Result>> {
+    // The first callback still runs in the current event-loop iteration, which may have polled for input before the
+    // freeze. Only the second one follows a poll that is certain to find the supervisor's command.
+    if (!this.#isClosed) this.#clock.soon(() => this.#clock.soon(() => this.#runHeld()));
+    const run = async (): Promise<Awaited<Result>> => await proceed();
     return new Promise((resolve) => this.#held.push(() => resolve(run())));
   }
 

@@ -5,6 +5,7 @@ import kafkajs from 'kafkajs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { assertDefined } from '../../main/core/assert.ts';
 import { Engine } from '../../main/host/engine.ts';
+import { supportsSigstop } from '../../main/runtime/node/cooperative-freeze.ts';
 import { brokerScript, createTemporaryDirectory, eventually } from '../support/cluster.ts';
 
 const topic = 'orders';
@@ -59,6 +60,7 @@ async function startWithProducers(configs: Record<string, string> = {}) {
   };
   return {
     cluster,
+    kafka,
     acknowledged,
     printed: () => printed.mock.calls.flat().join('\n'),
     writeTo,
@@ -138,20 +140,45 @@ test.each(['frozen', 'cut off'])(
 );
 
 test('a frozen broker that has lost its leadership acknowledges none of its queued writes during the stop', async () => {
-  const { cluster, write, untilWritten, acknowledged, partition, relaunch, findMissing, writeTo } =
-    await startWithProducers();
-  await writeTo(0, 1);
-  write();
-  await untilWritten();
+  const { cluster, write, untilWritten, partition, relaunch, findMissing, writeTo } = await startWithProducers();
+  // The freeze itself would lose any record that is not replicated yet, so the traffic starts after it.
+  for (const index of partitions) await writeTo(index, 1);
+  await eventually('the records are committed', () => partitions.every((each) => partition(each)?.highWatermark === 1));
   const leader = partition(0)?.leader ?? 0;
   await cluster.engine.supervisor.pause(leader);
+  write();
   await eventually('another broker leads', () => ![leader, -1, null].includes(partition(0)?.leader ?? null));
-  // The freeze itself may lose the earlier records.
-  acknowledged.length = 0;
   await relaunch();
   await untilWritten();
   expect(await findMissing()).toEqual([]);
 }, 60_000);
+
+test.runIf(supportsSigstop)(
+  'a leader that was frozen in the middle of an append does not acknowledge that record during the stop',
+  async () => {
+    const value = 'the record that freezes its leader';
+    vi.stubEnv('NODE_OPTIONS', `--import ${new URL('freeze-in-append.mjs', import.meta.url).href}`);
+    vi.stubEnv('FREEZE_AFTER_WRITING', value);
+    const { cluster, kafka, partition, printed, writeTo } = await startWithProducers().finally(vi.unstubAllEnvs);
+    await writeTo(0, 1);
+    await eventually('the record is committed', () => partition(0)?.highWatermark === 1);
+    const leader = partition(0)?.leader ?? 0;
+    // A retry would freeze the next leader too.
+    const producer = kafka.producer({
+      createPartitioner: kafkajs.Partitioners.DefaultPartitioner,
+      retry: { retries: 0 },
+    });
+    onTestFinished(() => producer.disconnect());
+    await producer.connect();
+    const sent = Promise.allSettled([producer.send({ topic, acks: 1, messages: [{ partition: 0, value }] })]);
+    await eventually('another broker leads', () => ![leader, -1, null].includes(partition(0)?.leader ?? null));
+    // The supervisor resumes only the brokers that it knows to be frozen.
+    await cluster.engine.supervisor.pause(leader);
+    await cluster.engine.stop();
+    expect(await sent, printed()).toMatchObject([{ status: 'rejected' }]);
+  },
+  60_000,
+);
 
 test('the stop names the records that cannot be replicated, and a checkpoint returns that warning', async () => {
   const { cluster, writeTo, partition, printed } = await startWithProducers();
