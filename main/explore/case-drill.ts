@@ -3,13 +3,15 @@
 import { capitalize } from '../core/format.ts';
 import { asYamlMap } from '../serde/yaml/edit-yaml.ts';
 import { printDrill } from '../what-if/print-drill.ts';
-import { describeFailures, writeSequenceSteps } from './failures.ts';
+import { describeFailures, listExposedProducers, writeSequenceSteps } from './failures.ts';
 import type { Schedule } from './schedules.ts';
 import type { Subject } from './subject.ts';
 import { parseMeasureKey, isDurationKey, isKeyOf } from '../contract/measures.ts';
 
 /** Held fetches represent a lasting fault, so a follower must not give up on one. */
 const stalledFetcherConfigs = { 'replica.socket.timeout.ms': 600_000 };
+/** A restart hands a partition over only to an in-sync follower, however long the steps before it have taken. */
+const lastingIsrConfigs = { 'replica.lag.time.max.ms': 600_000 };
 
 const repairDelayMsMax = 360_000;
 
@@ -31,7 +33,8 @@ export function writeCaseDrill(subject: Subject, schedule: Schedule, measure?: s
   };
   const steps = writeSequenceSteps(subject, schedule);
   const cluster = asYamlMap(file['cluster']);
-  const configs = { ...asYamlMap(cluster['configs']), ...stalledFetcherConfigs };
+  const mustKeepIsr = schedule.some((failure) => listExposedProducers(subject, failure).length > 0);
+  const configs = { ...asYamlMap(cluster['configs']), ...stalledFetcherConfigs, ...(mustKeepIsr && lastingIsrConfigs) };
   return printDrill({
     name,
     title: capitalize(describeFailures(subject, schedule) || 'nothing fails'),

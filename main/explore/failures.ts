@@ -48,15 +48,26 @@ const areSimultaneous = (failures: readonly Failure[]): boolean =>
 
 const burstRate = 1000;
 const burstLeadMs = 40;
+/** This many records with evenly spread keys reach every partition of a subject's topic. */
+const unreplicatedRecords = 100;
 /** Replication lags, but an acknowledgement still arrives before a write counts as slow. */
 const slowLinkDelay = '40ms';
 
 export const listTargetNodes = ({ nodes }: Subject, { target }: Failure): SubjectNode[] =>
   nodes.filter(({ id, rack }) => target === id || target === rack);
 
-export const listFollowers = ({ partitions }: Subject, leader: Failure['target']): number[] => [
+export const listFollowers = ({ partitions }: Pick<Subject, 'partitions'>, leader: Failure['target']): number[] => [
   ...new Set(partitions.flatMap(({ replicas }) => (replicas[0] === leader ? replicas.slice(1) : []))),
 ];
+
+/** Returns the producers that lose records in this restart whatever the timing, because its steps hold the fetches. */
+export function listExposedProducers(subject: Subject, { kind, target }: Failure): Subject['leaderOnlyProducers'] {
+  if (kind !== 'slowRestart') return [];
+  return subject.leaderOnlyProducers.filter(({ topic }) => listTopicFollowers(subject, target, topic).length > 0);
+}
+
+const listTopicFollowers = ({ partitions }: Subject, leader: Failure['target'], topic: string): number[] =>
+  listFollowers({ partitions: partitions.filter(({ family }) => family === topic) }, leader);
 
 function nameTarget(subject: Subject, failure: Failure): string {
   const isBroker = listTargetNodes(subject, failure).some((node) => node.isBroker);
@@ -115,7 +126,7 @@ function writeFailureSteps(subject: Subject, failure: Failure): YamlMap[] {
       return duringBurst(subject, failure, { stop: of });
     case 'slowRestart':
       // On fast links, a handover loses records only if a batch arrives within a few milliseconds of it.
-      return [{ delay: { of, by: slowLinkDelay } }, ...duringBurst(subject, failure, { stop: of })];
+      return [{ delay: { of, by: slowLinkDelay } }, ...stopWithFollowersBehind(subject, failure)];
     case 'freeze':
       return [{ freeze: of }, noticed];
     case 'kill':
@@ -143,11 +154,34 @@ function writeFailureSteps(subject: Subject, failure: Failure): YamlMap[] {
   }
 }
 
-function duringBurst({ burstRates }: Subject, { delayMs = 0 }: Failure, step: YamlMap): YamlMap[] {
-  const setRates = (to?: number) =>
-    Object.entries(burstRates).map(([of, rate]) => ({ rate: { of, perSecond: to ?? rate } }));
-  if (setRates().length === 0 && delayMs === 0) return [step];
-  return [...setRates(burstRate), { wait: `${burstLeadMs + delayMs}ms` }, step, ...setRates()];
+const setRates = ({ burstRates }: Subject, to?: number): YamlMap[] =>
+  Object.entries(burstRates).map(([of, rate]) => ({ rate: { of, perSecond: to ?? rate } }));
+
+function duringBurst(subject: Subject, { delayMs = 0 }: Failure, step: YamlMap): YamlMap[] {
+  if (setRates(subject).length === 0 && delayMs === 0) return [step];
+  return [...setRates(subject, burstRate), { wait: `${burstLeadMs + delayMs}ms` }, step, ...setRates(subject)];
+}
+
+/**
+ * A busy machine can miss the short time for which slow links keep the followers behind. A follower has only one fetch
+ * in flight, so once that is held, it is certain to lack every record that the leader acknowledges afterwards.
+ */
+function stopWithFollowersBehind(subject: Subject, failure: Failure): YamlMap[] {
+  const leader = nameTarget(subject, failure);
+  const producers = listExposedProducers(subject, failure);
+  if (producers.length === 0) return duringBurst(subject, failure, { stop: leader });
+  const { recoveryMs } = subject.patience;
+  const followers = new Set(producers.flatMap(({ topic }) => listTopicFollowers(subject, failure.target, topic)));
+  return [
+    ...[...followers].flatMap((id) => [
+      holdFetch(leader, id),
+      waitFor({ event: { kind: 'message.held' } }, recoveryMs),
+    ]),
+    ...setRates(subject, burstRate),
+    ...producers.map(({ name }) => waitFor({ acknowledged: { by: name, more: unreplicatedRecords } }, recoveryMs)),
+    { stop: leader },
+    ...setRates(subject),
+  ];
 }
 
 /** The leader must keep its controller. If brokers are the voters, a cut would take that too, so only fetches hang. */
@@ -156,8 +190,12 @@ function blockFollowers(subject: Subject, failure: Failure): YamlMap[] {
   const followers = listFollowers(subject, failure.target);
   if (subject.nodes.every(({ isBroker, quorumRole }) => !isBroker || quorumRole === 'none'))
     return [{ cutOff: { of: leader, from: followers.map((id) => `broker ${id}`) } }];
-  return followers.map((id) => ({
+  return followers.map((id) => holdFetch(leader, id));
+}
+
+function holdFetch(leader: string, id: number): YamlMap {
+  return {
     hold: { api: 'Fetch', from: `broker ${id}`, to: leader, client: `broker-${id}-fetcher`, for: '10m' },
     note: `Stall the replication from ${leader} to broker ${id}`,
-  }));
+  };
 }

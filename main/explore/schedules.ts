@@ -4,6 +4,7 @@
 // leave fewer replicas with the newest records, and the last one removes or destroys a replica that still has them.
 
 import {
+  listExposedProducers,
   listFollowers,
   listTargetNodes,
   type Failure,
@@ -105,8 +106,11 @@ const listIds = (subject: Subject, failures: Schedule): number[] =>
 
 function listSingles(subject: Subject): Schedule[] {
   const leads = ({ target }: Failure) => subject.partitions.some(({ replicas }) => replicas[0] === target);
+  // A result shows its first sequence, which real brokers should be able to confirm.
+  const isCertainLoss = (failure: Failure) => listExposedProducers(subject, failure).length > 0;
   return failureKinds
     .flatMap((kind) => listFailures(subject, kind))
+    .sort((one, other) => Number(isCertainLoss(other)) - Number(isCertainLoss(one)))
     .flatMap((failure) => {
       const isRace = subject.hasRaces && failure.kind === 'restart' && leads(failure);
       return [[failure], ...(isRace ? raceDelaysMs : []).map((delayMs) => [{ ...failure, delayMs }])];

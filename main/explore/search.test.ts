@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { readYamlMap } from '../serde/yaml/edit-yaml.ts';
+import { writeCaseDrill } from './case-drill.ts';
 import type { Outcome } from './outcome.ts';
 import { listSchedules } from './schedules.ts';
 import { runSearch, type Search, type SearchSimulator } from './search.ts';
@@ -23,6 +25,7 @@ const subject: Subject = {
   ],
   partitions: [{ family: 'orders', replicas: [1, 2, 3] }],
   burstRates: {},
+  leaderOnlyProducers: [],
   patience: { fenceMs: 1, shrinkMs: 1, requestMs: 1, deliveryMs: 1, recoveryMs: 1 },
   testedHarms: ['lost', 'duplicated', 'writes'],
   limits: { lost: 0 },
@@ -55,6 +58,17 @@ test('only one of two equal followers is killed, unless one of them coordinates 
   expect(listKilled(subject)).toEqual([1, 2, 101]);
   const partitions = [...subject.partitions, { family: 'offsets', replicas: [3] }];
   expect(listKilled({ ...subject, partitions })).toEqual([1, 2, 3, 101]);
+});
+
+test('a slow restart of a leader with acks=1 writes comes first, and orders its loss by events', () => {
+  const unsafe = { ...subject, leaderOnlyProducers: [{ name: 'app', topic: 'orders' }] };
+  const [first = []] = listSchedules(unsafe, 0);
+  expect(first).toEqual([{ kind: 'slowRestart', target: 1 }]);
+  const source = writeCaseDrill(unsafe, first);
+  expect(source).toMatch(/(hold:.*message\.held.*){2}acknowledged:.*stop: broker 1/s);
+  expect(readYamlMap(source)).toMatchObject({ cluster: { configs: { 'replica.lag.time.max.ms': 600_000 } } });
+  expect(writeCaseDrill(subject, first)).not.toMatch(/hold:|replica\.lag/);
+  expect(writeCaseDrill(unsafe, [{ kind: 'slowRestart', target: 2 }])).not.toMatch(/hold:|replica\.lag/);
 });
 
 test('a cell without a harm counts its schedules, and one without a test gives the reason', async () => {

@@ -59,6 +59,11 @@ export type Subject = {
   readonly burstRates: Readonly<Record<string, number>>;
   /** Whether a client can be harmed merely because a request is in flight when a leader changes. */
   readonly hasRaces: boolean;
+  /**
+   * The producers with acks=1 or acks=0, which keep writing while a restart stalls the replication. The list is empty if a
+   * limit depends on durations or on the load, because that stall would distort its measure.
+   */
+  readonly leaderOnlyProducers: readonly { readonly name: string; readonly topic: string }[];
   readonly patience: Patience;
   /** The harms that the clients can show. Without a group, for example, reads cannot stop. */
   readonly testedHarms: readonly HarmKind[];

@@ -65,6 +65,7 @@ export async function prepareSearch(source: string): Promise<Subject> {
     ],
     burstRates: Object.fromEntries(isLight ? racing.map(({ name, rate }) => [name, rate]) : []),
     hasRaces: racing.length > 0,
+    leaderOnlyProducers: clients.listLeaderOnlyProducers(plan, limits),
     patience,
     testedHarms: harmKinds.filter((harm) => hasReaders || (harm !== 'reads' && harm !== 'skipped')),
     limits,

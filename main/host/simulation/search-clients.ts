@@ -81,6 +81,14 @@ export const listRacingProducers = ({ producers, copiers }: DrillPlan) =>
       !settings.enableIdempotence || copiers.some(({ from, mode }) => from === topic && mode !== 'exactly-once'),
   );
 
+export function listLeaderOnlyProducers(
+  { producers }: DrillPlan,
+  limits: Subject['limits'],
+): Subject['leaderOnlyProducers'] {
+  if (listDemandingLimits(limits).timeouts.length > 0) return [];
+  return producers.filter(({ settings }) => settings.acks !== 'all').map(({ name, topic }) => ({ name, topic }));
+}
+
 /** Explains which limits a short simulated schedule cannot confirm. `plan` has the load with which the schedules run. */
 export function findDoubts(plan: DrillPlan, limits: Subject['limits']): Subject['doubts'] {
   const slow = findSlowGroup(plan);
