@@ -48,14 +48,17 @@ test(
     cluster = await TestCluster.up(...options);
     expect((await run('broker replicate')).stdout).toContain('nothing is left over');
     await cluster.until('every ISR is complete', ({ partitions }) => partitions.every(({ isr }) => isr.length === 3));
-    // kafkajs gives up if its request for a producer id goes to a dead broker, so connect before the kill.
+    // kafkajs gives up if its request for a producer id goes to a dead broker, so this producer connects before the kill.
     const producer = await connect();
     await cluster.broker('kill', 1);
     await writeDuring(
       cluster.until('broker 1 is replaced', ({ partitions }) => partitions.every(({ leader }) => leader > 1)),
       producer,
     );
+    // A new producer must get its id and write without broker 1, once the other brokers no longer list it.
+    await cluster.until('broker 1 is fenced', ({ brokers }) => brokers[0]?.registration === 'fenced');
     await cluster.untilMetadataPropagated();
+    await writeDuring(Promise.resolve());
     const records = await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'orders');
     expect(records.map(({ value }) => value).sort()).toEqual(written.sort());
   },
