@@ -1,6 +1,7 @@
 // Runs in the page. Lists text that is partly cut off, leaves its box or overlaps other text, placeholders and selected
 // options that do not fit, and areas that scroll sideways. Data, unlike a label, may end in an ellipsis, because a tooltip
-// shows all of it. Text counts as data if it is in a table cell, or contains a digit or `longName`.
+// shows all of it. Text counts as data if it is in a table cell, or contains a digit or `longName`. So does a group
+// member's client id, which the user chooses, provided that its tooltip has exactly that text.
 globalThis.findLayoutProblems = (longName) => {
   const root = document.querySelector('[role=dialog]') ?? document.body;
   const ignored = '.visually-hidden, .cm-editor, option, textarea, [aria-label=Notices], [role=tooltip]';
@@ -8,7 +9,8 @@ globalThis.findLayoutProblems = (longName) => {
   const isData = (element, text) =>
     text.includes(longName) ||
     /\d/.test(text) ||
-    element.closest('[role=gridcell], [role=rowheader], .member') !== null;
+    (element.matches('.member > span') && element.dataset.tip === text) ||
+    element.closest('[role=gridcell], [role=rowheader]') !== null;
   const problems = [];
 
   const canvas = document.createElement('canvas').getContext('2d');
