@@ -3,7 +3,7 @@
 //
 // Run it with a self-contained Node, such as the one from nodejs.org. Only the executable is copied, so any shared
 // libraries that it needs would be missing on other machines.
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync, execSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
   chmodSync,
@@ -30,8 +30,7 @@ const excludedFiles = /\.(map|bytecode|ts|mts|cts|md)$/;
 
 /** The directories of the runtime dependencies, including the native packages that npm installed for this system. */
 function packageFolders() {
-  const npm = isWindows ? 'npm.cmd' : 'npm';
-  const list = execFileSync(npm, ['ls', '--omit=dev', '--all', '--parseable'], { cwd: root, shell: isWindows });
+  const list = execSync('npm ls --omit=dev --all --parseable', { cwd: root });
   return list.toString().trim().split(/\r?\n/).slice(1);
 }
 

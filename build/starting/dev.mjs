@@ -8,6 +8,8 @@ import { installDependenciesIfNeeded } from './install.mjs';
 import { root } from '../root.mjs';
 
 installDependenciesIfNeeded(root);
+// Vite disables hot updates of components under NODE_ENV=production, which npm also sets if its settings omit `dev`.
+process.env.NODE_ENV = 'development';
 const { createServer } = await import('vite');
 const { bundleNodeEntryPoints } = await import('../building/bundle.mjs');
 

@@ -4,14 +4,14 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { root } from '../root.mjs';
 import { installDependenciesIfNeeded } from './install.mjs';
+import { runNpm } from './run-npm.mjs';
 
 installDependenciesIfNeeded(root);
 const options = { cwd: root, stdio: 'inherit' };
 const build = spawnSync(process.execPath, [join(root, 'build/building/build.mjs')], options);
 if (build.status !== 0) process.exit(build.status ?? 1);
 
-const isWindows = process.platform === 'win32';
-const link = spawnSync(isWindows ? 'npm.cmd' : 'npm', ['link', '--ignore-scripts'], { ...options, shell: isWindows });
+const link = runNpm(['link', '--ignore-scripts', '--no-engine-strict'], options);
 if (link.status === 0) {
   console.log('Installed the command "highwater". To remove it, run "npm uninstall --global highwater".');
 } else {
