@@ -24,6 +24,7 @@ test('the snippet of every preset writes its example record', async () => {
     const program = startNodeSnippet(generate(preset, 'examples'));
     await program.closed;
     expect(program.child.exitCode, program.output).toBe(0);
+    expect(program.output).not.toContain('TimeoutNegativeWarning');
   }
   await eventually(
     'all are stored',

@@ -144,6 +144,13 @@ function java(subject: SnippetOptions): string {
   ].join('\n');
 }
 
+const kafkajsTimerFix = `// Optional: kafkajs 2.2.4 polls its empty request queue with a negative timeout, which Node warns about.
+const { scheduleCheckPendingRequests } = RequestQueue.prototype;
+RequestQueue.prototype.scheduleCheckPendingRequests = function () {
+  if (this.pending.length > 0) scheduleCheckPendingRequests.call(this);
+};
+`;
+
 /** Returns the code that imports kafkajs and creates the `kafka` client. `imported` lists the names to import. */
 export function buildKafkajsClientCode({ bootstrap, security }: Connection, imported: string): readonly string[] {
   const brokers = bootstrap
@@ -156,8 +163,10 @@ export function buildKafkajsClientCode({ bootstrap, security }: Connection, impo
   return [
     ...(readsFiles ? ["import { readFileSync } from 'node:fs';"] : []),
     `import { ${imported} } from 'kafkajs';`,
+    "import RequestQueue from 'kafkajs/src/network/requestQueue/index.js';",
     ...before.filter((line) => line.startsWith('import')),
     '',
+    kafkajsTimerFix,
     ...before.filter((line) => !line.startsWith('import')),
     ...(entries.length === 0
       ? [`const kafka = new Kafka({ clientId: 'my-app', brokers: [${brokers}] });`]
