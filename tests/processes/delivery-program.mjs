@@ -10,6 +10,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
+import '../support/kafkajs-idle-timer.cjs';
 
 /** The program gives up if no batch arrives for this long. */
 const idleTimeoutMs = 20_000;

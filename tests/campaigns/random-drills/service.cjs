@@ -2,6 +2,7 @@
 // does not retry. Its timeouts are short, so that a drill does not take minutes.
 
 const { Kafka, logLevel } = require('kafkajs');
+require('../../support/kafkajs-idle-timer.cjs');
 
 const kafka = new Kafka({
   clientId: 'invoicer',
