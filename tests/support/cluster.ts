@@ -11,7 +11,6 @@ import { clusterStatusJson } from '../../app/cli/commands/status.ts';
 import { sendRequestToRunningCluster, fetchRunningClusterView } from '../../app/cli/running.ts';
 import { assertDefined } from '../../main/core/assert.ts';
 import { isProcessRunning } from '../../main/runtime/node/process-table.ts';
-import './kafkajs-idle-timer.cjs';
 import { parsePrometheusText } from './prometheus-text.ts';
 
 /** On Windows, every signal kills a process, so a test cluster is stopped by closing its standard input. */
