@@ -19,6 +19,7 @@ import { DrillRun, type DrillRunOptions } from './drill-run.ts';
 import type { DrillEnvironment } from './drill-environment.ts';
 import type { EarlierDrillTopicLookup } from './earlier-run.ts';
 import { buildDrillGrammar } from './drill-grammar.ts';
+import { explainDestructiveStep } from './destructive-steps.ts';
 import {
   explainTemporaryCluster,
   needsTemporaryCluster,
@@ -93,13 +94,14 @@ export class DrillService {
       'drill.check': ({ source }) => this.#check(source),
       'drill.grammar': buildDrillGrammar,
       'drill.placement': ({ source }) => ({
-        temporaryBecause: explainTemporaryCluster(planDrill(source, 'the drill'), this.#options.world().view()),
+        temporaryBecause: this.#explainTemporaryInApp(planDrill(source, 'the drill')),
       }),
       'drill.run': ({ source, seed, predictions, mayRunPrograms, onTemporaryCluster, directory = '' }) => {
         const plan = planDrill(source, 'the drill');
         if (mayRunPrograms !== true) requireNoPrograms(plan);
         const runOptions = { predictions: predictions ?? [], isOnCall: true };
-        return this.#start(this.#place(plan, directory), seed ?? null, runOptions, onTemporaryCluster).started;
+        const isApart = onTemporaryCluster === true || this.#explainTemporaryInApp(plan) !== null;
+        return this.#start(this.#place(plan, directory), seed ?? null, runOptions, isApart).started;
       },
       'drill.abort': () => this.#options.jobs.stop('drill'),
       'drill.runs': () => ({ current: this.#progress, runs: this.#runStore.list() }),
@@ -156,6 +158,15 @@ export class DrillService {
     const plan = planDrill(source, 'the drill');
     const { started, done } = this.#start(plan, null, { skipsSettlingOnAbort: true, afterRun }, true);
     return started.then(() => done);
+  }
+
+  /**
+   * The app keeps destructive steps away from the user's records, whereas a program that calls `run` has chosen its
+   * cluster. An incident must stay on the open cluster, because the user diagnoses it on that cluster's screens.
+   */
+  #explainTemporaryInApp(plan: DrillPlan): string | null {
+    const danger = plan.incident === null ? explainDestructiveStep(plan.steps) : null;
+    return explainTemporaryCluster(plan, this.#options.world().view()) ?? danger;
   }
 
   #read(runId: string): DrillRunRecord {
