@@ -39,6 +39,8 @@ const channel: ControlChannel = {
 // Exit when the supervisor is gone. Otherwise this process would keep holding its ports and locks. All acknowledged
 // data is already in the log.
 process.on('disconnect', () => process.exit(0));
+// The event is not repeated if the channel closed while this script was loading.
+if (!process.connected) process.exit(0);
 // Ignore SIGINT. The supervisor handles Ctrl-C and shuts the brokers down.
 process.on('SIGINT', () => undefined);
 

@@ -80,6 +80,8 @@ export class Engine implements LocalOrExternalCluster {
   #restarter: ClusterRestarter<Engine> | null = null;
   #isStarting = true;
   #isStopping = false;
+  /** True from the beginning of the start until its settings have been applied or rolled back. */
+  #hasUnappliedSettings = false;
 
   constructor(runtime: Runtime, prepared: PreparedCluster, options: EngineOptions, socketDirectory: string) {
     const { brokerScript } = options;
@@ -205,14 +207,21 @@ export class Engine implements LocalOrExternalCluster {
    * was given, and creates the initial topics.
    */
   async start(): Promise<{ readyMs: number }> {
+    this.#hasUnappliedSettings = true;
     try {
       return await this.#start();
     } catch (error) {
-      if (!this.#isStopping) this.#startup.rollBack(error);
+      if (!this.#isStopping) this.#rollBackUnfinishedStart(error);
       throw error;
     } finally {
       this.#isStarting = false;
     }
+  }
+
+  #rollBackUnfinishedStart(error: unknown): void {
+    if (!this.#hasUnappliedSettings) return;
+    this.#hasUnappliedSettings = false;
+    this.#startup.rollBack(error);
   }
 
   async #start(): Promise<{ readyMs: number }> {
@@ -229,6 +238,7 @@ export class Engine implements LocalOrExternalCluster {
       starting.then(() => Promise.race([this.supervisor.restorePreferredLeaders(), pause(clock, electionWaitMs)])),
     ]);
     this.#report = await this.#startup.apply(this.api().handlers, () => this.#project.apply(this.#options.project));
+    this.#hasUnappliedSettings = false;
     this.onViewChanged();
     await this.#revertLeftoverChanges();
     await waitForStartedView(this.#runtime.clock, () => this.view(), this.#options);
@@ -242,6 +252,8 @@ export class Engine implements LocalOrExternalCluster {
       () => this.jobs.stop(),
       () => this.#stopComponents({ isRestart: false }),
       () => this.#control?.close(),
+      // A start can still succeed while the components stop, so this step comes just before the lock is released.
+      () => this.#rollBackUnfinishedStart(null),
       () => this.directory.release(),
     ]);
   }

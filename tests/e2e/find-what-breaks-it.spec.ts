@@ -188,7 +188,9 @@ test('a read-only connection gets the commands, and a sequence of its search run
       { timeout },
     );
     await expect(page.getByRole('button', { name: /^Apply/ })).toHaveCount(0);
-    const loss = verdictOf(page).getByRole('paragraph').filter({ hasText: /links are slow.*“writer” loses/ });
+    const loss = verdictOf(page)
+      .getByRole('paragraph')
+      .filter({ hasText: /links are slow.*“writer” loses/ });
     await loss.getByRole('button', { name: 'Watch it' }).click({ timeout });
     // Reloading ends the search, which would take the cores from the real brokers.
     await page.reload();

@@ -213,6 +213,8 @@ async function runNode(earlyCommands: BrokerCommand[]): Promise<void> {
 const earlyCommands: BrokerCommand[] = [];
 process.on('message', (command) => void earlyCommands.push(command as BrokerCommand));
 process.on('disconnect', () => exit({ code: 0, signal: null }));
+// The event is not repeated if the channel closed while this script was loading.
+if (!process.connected) process.exit(0);
 process.on('SIGINT', () => undefined);
 process.on('SIGTERM', shutDown);
 process.on('uncaughtException', failUnexpectedly);
