@@ -6,6 +6,7 @@ import { planDrill } from '../../main/drills/plan-drill.ts';
 import { briefVerdictText, verdictText } from '../../main/drills/report/verdict-text.ts';
 import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
 import { library } from './library.ts';
+import { simulateBundledDrill } from './shared-runs.ts';
 
 async function simulate(sections: string) {
   const run = await simulateDrill({ plan: planDrill(`name: text\ntitle: Text\n${sections}`, 'text.yaml'), seed: 1 });
@@ -40,7 +41,7 @@ steps:
 });
 
 test('duplicates are stated once, and their ids and the general notes only on request', async () => {
-  const run = await simulateDrill({ plan: library.find('lost-answers'), seed: 1 });
+  const { run } = await simulateBundledDrill(library.find('lost-answers'));
   const verdict = assertDefined(run.verdict, 'the verdict');
   expect(briefVerdictText(verdict).match(/duplicate|more than once/g)).toHaveLength(1);
   for (const detail of ['plain#', 'Java client']) {

@@ -7,13 +7,13 @@ import { listFindings } from '../../main/explore/findings.ts';
 import { buildSearchReport } from '../../main/explore/report.ts';
 import { columnOf, listSchedules, type Schedule } from '../../main/explore/schedules.ts';
 import { runSearch } from '../../main/explore/search.ts';
-import { prepareSearch, trySchedule } from '../../main/host/simulation/prepare-search.ts';
 import { writeSearchDrill } from '../../main/preset-trials/proof-drill.ts';
 import { requireRunnable } from '../../main/presets/preset-catalog.ts';
 import { attack } from './opponent/attack.ts';
 import { generateDesign } from './opponent/designs.ts';
 import { findMisses } from './opponent/find-misses.ts';
 import { design, withGroup } from './search-cases.ts';
+import { prepareSearch, trySchedule } from './shared-runs.ts';
 import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
 
 vi.setConfig({ testTimeout: 900_000 });

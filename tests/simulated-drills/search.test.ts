@@ -12,10 +12,10 @@ import {
 } from '../../main/explore/schedules.ts';
 import { runSearch } from '../../main/explore/search.ts';
 import { checkLimits } from '../../main/explore/limits.ts';
-import { prepareSearch, trySchedule } from '../../main/host/simulation/prepare-search.ts';
 import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { design, knownCases, withGroup } from './search-cases.ts';
+import { prepareSearch, trySchedule } from './shared-runs.ts';
 import { compareSearchWithCheck } from './search-clusters.ts';
 import { findLossMs } from '../../main/results/timeline/loss-time.ts';
 

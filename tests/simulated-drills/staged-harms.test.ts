@@ -5,10 +5,11 @@ import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
 import { findReplayOpening } from '../../main/results/timeline/replay-opening.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { library } from './library.ts';
+import { simulateBundledDrill } from './shared-runs.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 
 async function open(name: string) {
-  const run = await simulateDrill({ plan: library.find(name), seed: 1 });
+  const { run } = await simulateBundledDrill(library.find(name));
   const { atMs, topic } = findReplayOpening(run);
   const replay = new ReplayStageBuilder(run);
   return { run, stage: replay.at(atMs, topic), at: (timeMs: number) => replay.at(timeMs, topic) };

@@ -7,6 +7,7 @@ import { buildDrillCharts } from '../../main/results/timeline/run-charts.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { checkSeed } from './check-seed.ts';
 import { library } from './library.ts';
+import { simulateBundledDrill } from './shared-runs.ts';
 
 async function simulate(body: string) {
   const run = await simulateDrill({ plan: planDrill(`name: case\ntitle: Case${body}`, 'case.yaml'), seed: 1 });
@@ -54,7 +55,7 @@ steps: [wait: { consumed: { by: mailer, more: 50 } }, stopProducer: shop, wait: 
 });
 
 test('a broker that is elected without the latest records is not described as caught up', async () => {
-  const run = await simulateDrill({ plan: library.find('unclean-election-loses'), seed: 1 });
+  const { run } = await simulateBundledDrill(library.find('unclean-election-loses'));
   const election = run.verdict?.elections.find(({ isUnclean }) => isUnclean);
   const replay = new ReplayStageBuilder(run);
   const captions = replay.stops('payments').map((atMs) => replay.at(atMs, 'payments').caption.text);

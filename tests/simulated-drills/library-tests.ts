@@ -1,19 +1,20 @@
 // Simulates every bundled drill and remedy, and compares its headline and captions with its file in transcripts/. After
 // an intended change, run `npm run transcripts` and check that every changed sentence is true.
+//
+// The drills are divided among several test files, so that more than one worker can simulate them.
 
-import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { DrillRunRecord, DrillVerdict } from '../../main/contract/drill-views.ts';
-import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
 import { findReplayOpening } from '../../main/results/timeline/replay-opening.ts';
 import { buildDrillResultHeadline } from '../../main/wording/verdict-headline.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { listSimulatedPlans, planRemedy } from './library.ts';
+import { simulateBundledDrill } from './shared-runs.ts';
 import { withNewCauses } from '../../main/wording/subject-words.ts';
 import { checkFrames } from './check-frames.ts';
-import { WireWitness, type Write } from './wire-witness.ts';
+import { canBranch, checkBranches } from './check-branches.ts';
 
-const plans = listSimulatedPlans().flatMap((plan) => [plan, ...planRemedy(plan)]);
+const partCount = 3;
 
 /** Lists the steps (marked with `>`) and the expectations too, so that a reader can judge the statements by them. */
 function formatTranscript(run: DrillRunRecord, verdict: DrillVerdict): string {
@@ -42,27 +43,25 @@ function formatTranscript(run: DrillRunRecord, verdict: DrillVerdict): string {
   ].join('\n');
 }
 
-test.each(plans.map((plan) => [plan.name, plan] as const))(
-  '%s passes, shows true frames and matches its transcript',
-  async (name, plan) => {
-    let writes: readonly Write[] = [];
-    const run = await simulateDrill({
-      plan,
-      seed: 1,
-      onStart: (_run, { world, supervisor }) => {
-        const ports = new Map(supervisor.topology.brokers.map(({ port, id }) => [port, id]));
-        writes = new WireWitness(world, ports).writes;
-      },
-    });
-    const verdict = run.verdict ?? expect.fail('the run has no verdict');
-    expect(verdict.passed, verdict.summary).toBe(true);
-    if (plan.outage) expect(verdict.summary).toContain(/^remedy:/m.test(run.source) ? 'Reproduced: ' : 'Fixed: ');
-    checkFrames(run, writes, (kind, isTrue, statement) => expect.soft(isTrue, `${kind}: ${statement}`).toBe(true));
-    await expect(formatTranscript(run, verdict)).toMatchFileSnapshot(`transcripts/${name}.txt`);
-  },
-);
+export function defineLibraryTests(part: 1 | 2 | 3): void {
+  const drills = listSimulatedPlans().filter((_plan, index) => index % partCount === part - 1);
+  const plans = drills.flatMap((plan) => [plan, ...planRemedy(plan)]);
 
-test('every transcript belongs to a bundled drill', () => {
-  const files = readdirSync(new URL('transcripts', import.meta.url));
-  expect(files.filter((file) => !plans.some(({ name }) => file === `${name}.txt`))).toEqual([]);
-});
+  test.each(plans.map((plan) => [plan.name, plan] as const))(
+    '%s passes, shows true frames and matches its transcript',
+    async (name, plan) => {
+      const { run, writes } = await simulateBundledDrill(plan);
+      const { verdict } = run;
+      expect(verdict.passed, verdict.summary).toBe(true);
+      if (plan.outage) expect(verdict.summary).toContain(/^remedy:/m.test(run.source) ? 'Reproduced: ' : 'Fixed: ');
+      checkFrames(run, writes, (kind, isTrue, statement) => expect.soft(isTrue, `${kind}: ${statement}`).toBe(true));
+      await expect(formatTranscript(run, verdict)).toMatchFileSnapshot(`transcripts/${name}.txt`);
+    },
+  );
+
+  test.each(drills.filter(canBranch))(
+    'a branch of $name changes only what it is asked to',
+    async (plan) => checkBranches(plan, await simulateBundledDrill(plan)),
+    600_000,
+  );
+}

@@ -1,0 +1,12 @@
+import { readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { listSimulatedPlans, planRemedy } from './library.ts';
+import { defineLibraryTests } from './library-tests.ts';
+
+defineLibraryTests(1);
+
+test('every transcript belongs to a bundled drill', () => {
+  const plans = listSimulatedPlans().flatMap((plan) => [plan, ...planRemedy(plan)]);
+  const files = readdirSync(new URL('transcripts', import.meta.url));
+  expect(files.filter((file) => !plans.some(({ name }) => file === `${name}.txt`))).toEqual([]);
+});

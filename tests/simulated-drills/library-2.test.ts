@@ -1,0 +1,3 @@
+import { defineLibraryTests } from './library-tests.ts';
+
+defineLibraryTests(2);
