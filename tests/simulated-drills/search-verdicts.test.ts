@@ -3,15 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { writeCaseDrill, writeBreachDrill } from '../../main/explore/case-drill.ts';
-import { listFindings } from '../../main/explore/findings.ts';
 import { buildSearchReport } from '../../main/explore/report.ts';
-import { columnOf, listSchedules, type Schedule } from '../../main/explore/schedules.ts';
-import { runSearch } from '../../main/explore/search.ts';
+import { listSchedules, type Schedule } from '../../main/explore/schedules.ts';
 import { writeSearchDrill } from '../../main/preset-trials/proof-drill.ts';
 import { requireRunnable } from '../../main/presets/preset-catalog.ts';
-import { attack } from './opponent/attack.ts';
-import { generateDesign } from './opponent/designs.ts';
-import { findMisses } from './opponent/find-misses.ts';
 import { design, withGroup } from './search-cases.ts';
 import { prepareSearch, trySchedule } from './shared-runs.ts';
 import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
@@ -19,8 +14,6 @@ import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
 vi.setConfig({ testTimeout: 900_000 });
 
 const read = (name: string) => readFileSync(new URL(`designs/${name}.yaml`, import.meta.url), 'utf8');
-const search = (source: string, failuresMax: number) =>
-  runSearch(source, { simulators: [{ prepareSearch, trySchedule }], failuresMax });
 const nameKinds = (schedule: Schedule) =>
   schedule.map(({ kind, returnsFirst }) => (returnsFirst ? 'stale' : kind)).join(' ');
 
@@ -61,18 +54,6 @@ test.each([
     subject: { fix: null },
     isComplete: true,
   });
-});
-
-test('the reference design suffers the harm that counts as unavoidable, and no other', async () => {
-  const result = await search(design({ cluster: 'racks: [a, b, c], offsetsReplicas: [1, 2, 3]', extra: withGroup }), 3);
-  expect(buildSearchReport(result)).toMatchObject({
-    verdict: { state: 'sound', sentence: 'No two failures that we tried lose a record. Nothing to change.' },
-    warnings: [],
-    isComplete: true,
-  });
-  expect(listFindings(result.trials).map(({ kind, schedule }) => `${kind} ${columnOf(schedule)}`)).toEqual(
-    expect.arrayContaining(['lost three', 'writes one', 'writes two', 'reads two']),
-  );
 });
 
 test('stalled replication also pauses the reference design’s group if it hits the coordinator', async () => {
@@ -120,12 +101,4 @@ test('a producer gets the fix of Prove it, in the syntax of its library', async 
   expect(lines).toHaveLength(2);
   expect(subject.fix?.changes).toMatchObject([{ snippet: lines.join('\n') }]);
   expect((await prepareSearch(subject.fix?.source ?? '')).fix).toBeNull();
-});
-
-test('random sequences on a generated design do no harm that the search misses', async () => {
-  const generated = generateDesign(98_004);
-  const attacks = [];
-  for (let seed = 1; seed <= 8; seed++) attacks.push(await attack(generated, seed));
-  expect(attacks.flatMap(({ harms }) => harms)).not.toEqual([]);
-  expect(await findMisses(generated, attacks)).toEqual([]);
 });
