@@ -91,7 +91,7 @@ export function checkReaderPauses(
 
   const stored = writers
     .flatMap(({ writes }) => writes)
-    .filter((each) => each.isStored && each.outcome === 'acknowledged');
+    .filter((each) => each.copies > 0 && each.outcome === 'acknowledged');
   const hasWaited = stored.some(({ partition, sentMs, doneMs }) => {
     const nextReadMs = timesOf(reads, partition).find((each) => each >= sentMs) ?? untilMs;
     return Math.min(nextReadMs, closingMs) - doneMs > waitMsMax;

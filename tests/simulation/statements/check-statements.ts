@@ -9,11 +9,12 @@ import type { Progress, Write } from './writers.ts';
 export type Truth = {
   readonly plan: WriterPlan;
   readonly lost: number;
+  /** Each result counts the duplicates that its period left in the log, even if a later result's failure destroys them. */
   readonly duplicated: number;
-  /** The duplicates that were in the log until a later failure of the act destroyed them. A result may count them. */
+  /** The part of `duplicated` that is no longer in the log at the end of the act. */
   readonly destroyedDuplicates: number;
-  /** The writes since the act began, and whether each is in the log. */
-  readonly writes: readonly (Write & { readonly isStored: boolean })[];
+  /** The writes since the act began, each with the number of its copies in the log. */
+  readonly writes: readonly (Write & { readonly copies: number })[];
   readonly hasRetried: boolean;
   readonly acknowledgements: readonly Progress[];
   /** Infinity if the producer is still running. */
@@ -41,9 +42,6 @@ const reportIntervalMs = 100;
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-const countMost = (truth: Truth, figure: Count['figure']): number =>
-  figure === 'lost' ? truth.lost : truth.duplicated + truth.destroyedDuplicates;
-
 function checkClient(truth: Truth, rows: readonly ClientResult[], findings: Findings): void {
   const { plan, writes } = truth;
   const check = (figure: string, intervals: readonly (Interval | null)[], [least, most]: readonly [number, number]) => {
@@ -61,12 +59,12 @@ function checkClient(truth: Truth, rows: readonly ClientResult[], findings: Find
     const width = check(
       figure,
       rows.map((row) => row[figure]),
-      [truth[figure], countMost(truth, figure)],
+      [truth[figure], truth[figure]],
     );
     if (plan.role === 'writer') findings.counts.push({ figure, truth: truth[figure], width });
   }
   const failed = writes.filter(({ outcome }) => outcome !== 'acknowledged');
-  const rejected = failed.filter(({ outcome, isStored }) => outcome === 'rejected' && !isStored).length;
+  const rejected = failed.filter(({ outcome, copies }) => outcome === 'rejected' && copies === 0).length;
   // With acks=0, a client counts a rejected record as acknowledged.
   check(
     'rejected',
@@ -134,11 +132,10 @@ function checkHeadlines(
     const counts = summaries.map((summary) => readCount(summary, noun) ?? [0, unknown.test(summary) ? Infinity : 0]);
     const [least, most] = [sum(counts.map(([value = 0]) => value)), sum(counts.map(([, value = 0]) => value))];
     const truth = sum(truths.map((each) => each[figure]));
-    if (sum(truths.map((each) => countMost(each, figure))) < least || truth > most)
-      problems.push(`headline: ${truth} ${figure}`);
+    if (truth < least || truth > most) problems.push(`headline: ${truth} ${figure}`);
   }
   const writes = truths.flatMap((truth) => truth.writes);
-  if (writes.some(({ outcome, isStored }) => outcome === 'rejected' && !isStored) && !/rejected/.test(text))
+  if (writes.some(({ outcome, copies }) => outcome === 'rejected' && copies === 0) && !/rejected/.test(text))
     problems.push('headline: the rejected writes are missing');
   const lost = sum(truths.map((each) => each.lost));
   if (lost > 0 && !results.some(({ hasLoss, mayHaveLoss }) => hasLoss || mayHaveLoss))

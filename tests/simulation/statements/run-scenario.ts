@@ -3,12 +3,14 @@
 import { ClusterClient } from '../../../main/cluster/client/cluster-client.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { FailureResultView } from '../../../main/contract/episode-views.ts';
+import type { JournalEvent } from '../../../main/contract/views.ts';
 import { SimulatedCluster } from '../../../main/host/simulation/simulated-cluster.ts';
 import { pause } from '../../../main/runtime/pause.ts';
 import type { Runtime } from '../../../main/runtime/runtime.ts';
 import { alterPartitionReassignmentsApi } from '../../../main/wire/protocol/messages/alter-partition-reassignments.ts';
 import { checkReaderPauses } from './check-pauses.ts';
 import { checkStatements, type Findings, type Truth } from './check-statements.ts';
+import { countNewDuplicates, listCopiesBetween, type StartedFailure } from './count-duplicates.ts';
 import { LogWitness } from './log-witness.ts';
 import { Reader } from './readers.ts';
 import type { Act, Failure, Scenario } from './scenario.ts';
@@ -17,17 +19,18 @@ import { Writer } from './writers.ts';
 export type ScenarioOutcome = Findings & {
   readonly results: readonly FailureResultView[];
   readonly truths: readonly Truth[];
+  /** The latest events of the cluster's last launch. */
+  readonly events: readonly JournalEvent[];
 };
 
 const recoveryMsMax = 200_000;
 
-/** Causes a failure, waits, and repairs it. It is added to `done` unless its broker has already failed. */
+/** Causes a failure, waits, and repairs it. `onStart` is called unless the failure's broker has already failed. */
 async function cause(
   cluster: SimulatedCluster,
   runtime: Runtime,
   failure: Failure,
-  done: Failure[],
-  beforeDataLoss: () => void,
+  onStart: () => void,
 ): Promise<void> {
   const { supervisor } = cluster;
   const attempt = async (action: () => Promise<unknown>): Promise<boolean> => {
@@ -43,11 +46,11 @@ async function cause(
   if (failure.kind === 'move') {
     const client = new ClusterClient({ runtime, bootstrap: cluster.bootstrap, clientId: 'operator' });
     const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, replicas: [...failure.replicas] }] }];
-    if (await attempt(() => client.sendToAny(alterPartitionReassignmentsApi, { topics }))) done.push(failure);
+    if (await attempt(() => client.sendToAny(alterPartitionReassignmentsApi, { topics }))) onStart();
     return client.close();
   }
   if (failure.kind === 'faults') {
-    done.push(failure);
+    onStart();
     const added = await Promise.all(failure.faults.map((fault) => supervisor.addFault(fault)));
     await pause(runtime.clock, failure.forMs);
     for (const { id } of added) await attempt(() => supervisor.clearFault(id));
@@ -65,8 +68,7 @@ async function cause(
     supervisor.brokers().some((each) => each.id === id && each.state === 'running'),
   );
   if (alive.length === 0) return;
-  done.push(failure);
-  if (['power', 'wipe', 'torn'].includes(failure.kind)) beforeDataLoss();
+  onStart();
   await Promise.all(alive.map((id) => attempt(() => actions[failure.kind](id))));
   await pause(runtime.clock, failure.forMs);
   for (const id of alive)
@@ -166,12 +168,12 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
     await world.runFor(3500);
     for (const writer of writers) writer.hasRetried = false;
     if (act === scenario.acts.at(-1)) scheduleEnds([...writers, ...readers], runtime);
-    const [known, done] = [cluster.view().results?.length ?? 0, [] as Failure[]];
-    const earlierCopies: (typeof start.copies)[] = [];
-    const beforeDataLoss = () => void earlierCopies.push(witness.countCopies());
-    await cluster.settle(
-      Promise.all(act.failures.map((failure) => cause(cluster, runtime, failure, done, beforeDataLoss))),
-    );
+    const known = cluster.view().results?.length ?? 0;
+    const started: StartedFailure[] = [];
+    const noteStart = (failure: Failure): void => {
+      started.push({ failure, atMs: runtime.clock.monotonicMs(), copies: witness.countCopies() });
+    };
+    await cluster.settle(Promise.all(act.failures.map((each) => cause(cluster, runtime, each, () => noteStart(each)))));
     if (!(await recover(cluster))) {
       outcome.problems.push('the cluster did not recover, or a result did not become final');
       break;
@@ -179,8 +181,11 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
     const { copies, stocks } = await takeStock();
     // A change of leaders that no failure preceded gets its result only now.
     await recover(cluster);
+    const results = cluster.view().results?.slice(known) ?? [];
+    const periodEnds = [...listCopiesBetween(results, started), copies];
     const truths = writers.map(({ plan, writes, hasRetried, acknowledgements, exitedMs }, index): Truth => {
       const [before, after] = [start.stocks[index], stocks[index]];
+      const duplicated = countNewDuplicates(writes, start.copies, periodEnds);
       return {
         plan,
         hasRetried,
@@ -190,23 +195,18 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
         sinceMs,
         untilMs: runtime.clock.monotonicMs(),
         lost: (after?.lost ?? NaN) - (before?.lost ?? NaN),
-        // A power loss can also remove the duplicates of an earlier act.
-        duplicated: writes.reduce(
-          (total, { id }) => total + Math.max(0, (copies.get(id) ?? 1) - (start.copies.get(id) ?? 1)),
-          0,
-        ),
-        destroyedDuplicates: writes.reduce((total, { id }) => {
-          const kept = Math.max(copies.get(id) ?? 1, start.copies.get(id) ?? 1);
-          return total + Math.max(0, ...earlierCopies.map((each) => (each.get(id) ?? 0) - kept));
-        }, 0),
-        writes: writes.slice(before?.sent, after?.sent).map((write) => ({ ...write, isStored: copies.has(write.id) })),
+        duplicated,
+        destroyedDuplicates: duplicated - countNewDuplicates(writes, start.copies, [copies]),
+        writes: writes
+          .slice(before?.sent, after?.sent)
+          .map((write) => ({ copies: copies.get(write.id) ?? 0, ...write })),
       };
     });
-    const results = cluster.view().results?.slice(known) ?? [];
-    checkStatements(truths, results, done, outcome);
+    const failures = started.map(({ failure }) => failure);
+    checkStatements(truths, results, failures, outcome);
     for (const reader of readers) checkReaderPauses(reader, cluster.view().events, truths, results, outcome);
     outcome.results.push(...results);
     outcome.truths.push(...truths);
   }
-  return outcome;
+  return { ...outcome, events: cluster.view().events };
 }
