@@ -24,12 +24,16 @@ type TailBatch = StoredBatch & {
   readonly mayBeCommitted: boolean;
 };
 
+/** The part of the log that has been read. It belongs to the log of `term`. */
+type Scan = { from: number; to: number; term: Term; batches: StoredBatch[] };
+
 export type ReadLog = (brokerId: number, offset: number, bytesMax: number) => readonly StoredBatch[] | null;
 type Period = Pick<HarmQuery, 'fromMs' | 'toMs'>;
 type Writer = { readonly acks: number; readonly isIdempotent: boolean; readonly atMs: number };
 
 /** Consecutive acknowledgements of one client share a receipt for this long. */
 const mergedMsMax = 1000;
+const earlierScansMax = 4;
 const stepBytesMax = 1024 * 1024;
 /** A small record costs as much time and memory to compare as this many bytes. */
 const recordBytesMin = 128;
@@ -52,8 +56,9 @@ export class PartitionLedger {
   /** The receipts that a later report or a retry can replace, by client id and offset. */
   readonly #doubts = new Map<string, Receipt>();
   readonly #tails = new Map<string, TailBatch>();
-  /** The part of the log that has been read. It belongs to the log of `term`. */
-  #scan: { from: number; to: number; term: Term; batches: StoredBatch[] } | null = null;
+  #scan: Scan | null = null;
+  /** The scan as it was before each takeover that lost acknowledged records, oldest first. */
+  #earlierScans: (Scan & { readonly successor: Term })[] = [];
   readonly #read: ReadLog;
 
   constructor(read: ReadLog) {
@@ -218,8 +223,10 @@ export class PartitionLedger {
     }
     this.#receipts = this.#receipts.filter(({ lastMs }) => lastMs >= beforeMs);
     this.#gapBoundaries = this.#receipts.reduce((sum, { gaps }) => sum + (gaps?.length ?? 0), 0);
+    this.#earlierScans = this.#earlierScans.filter(({ successor }) => successor.sinceMs >= beforeMs);
     // A batch without its receipt would count as a write that was never acknowledged.
-    if (this.#scan !== null) this.#scan.batches = this.#scan.batches.filter(({ to }) => to > this.#releasedEnd);
+    for (const scan of [this.#scan, ...this.#earlierScans])
+      if (scan !== null) scan.batches = scan.batches.filter(({ to }) => to > this.#releasedEnd);
     for (const [key, { lastMs }] of this.#doubts) if (lastMs < beforeMs) this.#doubts.delete(key);
     for (const [key, { atMs }] of this.#tails) if (atMs < beforeMs) this.#tails.delete(key);
     for (const [key, { atMs }] of this.writers) if (atMs < beforeMs) this.writers.delete(key);
@@ -304,6 +311,8 @@ export class PartitionLedger {
     const scan = (this.#scan ??= this.#startScan(sinceMs, term));
     if (scan.term !== term) {
       const end = findCommonEnd(scan.term, term);
+      if (end < this.#findEndAt(Infinity, scan.term))
+        this.#earlierScans = [...this.#earlierScans, { successor: term, ...scan }].slice(-earlierScansMax);
       scan.batches = scan.batches.filter(({ to }) => to <= end);
       scan.from = Math.min(scan.from, end);
       scan.to = Math.min(scan.to, end);
@@ -334,8 +343,20 @@ export class PartitionLedger {
     return { from, to: from, term, batches: [] };
   }
 
+  /**
+   * Returns the scan that has the log as it was at a time, if a later failure has destroyed part of that log. The present
+   * log would hide duplicates that consumers may already have read.
+   */
+  #findEarlierScan(atMs: number): Scan | undefined {
+    return this.#earlierScans.find(
+      ({ term, successor }) => atMs < successor.sinceMs && findCommonEnd(term, successor) < this.#findEndAt(atMs, term),
+    );
+  }
+
   /** Whether the scan has reached an offset, or else all the records that were acknowledged before a time. */
   hasScanned(endOffset: number, toMs: number): boolean {
+    const earlier = this.#findEarlierScan(toMs);
+    if (earlier !== undefined) return earlier.to >= this.#findEndAt(toMs, earlier.term);
     const scan = this.#scan;
     return (
       scan !== null && scan.to >= Math.min(endOffset, toMs === Infinity ? Infinity : this.#findEndAt(toMs, scan.term))
@@ -348,11 +369,12 @@ export class PartitionLedger {
 
   endScan(): void {
     this.#scan = null;
+    this.#earlierScans = [];
   }
 
   /** Returns the records that the log held at the end of a period, as far as they have been read. */
   findStored({ fromMs, toMs }: Period): readonly Copies[] {
-    const scan = this.#scan;
+    const scan = this.#findEarlierScan(toMs) ?? this.#scan;
     if (scan === null) return [];
     // A failed batch can have offsets without having been appended, so a later batch can have the same ones.
     const keyOf = ({ from, to, isIdempotent }: Pick<Receipt, 'from' | 'to' | 'isIdempotent'>): string =>

@@ -25,6 +25,7 @@ async function runOn(
   replicas: readonly number[],
   failures: readonly Failure[],
   writers: readonly Partial<WriterPlan>[],
+  resultCount = 1,
 ) {
   const plain = {
     library: 'java',
@@ -50,7 +51,7 @@ async function runOn(
     writers: writers.map((each) => ({ ...defaults, ...each })),
     acts: [{ before: 'nothing', failures }],
   });
-  expect([problems, results.length]).toEqual([[], 1]);
+  expect([problems, results.length]).toEqual([[], resultCount]);
   return { summary: results[0]?.summary, sentences: results[0]?.sentences, rows: results[0]?.clients ?? [], truths };
 }
 
@@ -70,6 +71,13 @@ test('retries after failed responses are counted as duplicates, unless the produ
     { least: count, most: count },
     { least: 0, most: 0 },
   ]);
+});
+
+test('a result keeps its duplicates if a power loss destroys them before the result is final', async () => {
+  const powerLoss: Failure = { kind: 'power', brokerIds: [1, 2, 3], afterMs: 2000, forMs: 300 };
+  const { rows, truths } = await runOn([1, 2, 3], [{ ...failResponses, forMs: 300 }, powerLoss], [{}], 2);
+  expect(truths[0]?.destroyedDuplicates).toBeGreaterThan(0);
+  expect(rows[0]?.duplicated?.least).toBe(truths[0]?.destroyedDuplicates);
 });
 
 test('the duplicates of an application that writes equal records are only an upper bound', async () => {
