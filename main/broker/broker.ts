@@ -12,6 +12,7 @@ import type { AccessControl } from './access/access.ts';
 import { wrapRoutesWithAuthorization } from './access/guarded-routes.ts';
 import { toBrokerId, type BrokerId } from '../core/ids.ts';
 import type { QuickRejoinState } from '../core/quick-rejoin.ts';
+import { merge } from '../core/merge.ts';
 import { createControllerRoutes } from './controller/controller-routes.ts';
 import { readGroupCoordinatorConfig } from './coordinators/group/group-config.ts';
 import { readShareCoordinatorConfig } from './coordinators/share/share-coordinator-config.ts';
@@ -506,11 +507,10 @@ class BrokerNode implements RunningBroker {
         consumerSignals: () => this.#services.consumerSignals.takeReport(),
         producers: (isLast) => this.#producerTraffic.takeReports(isLast),
         quorum: () => this.#quorum.raft.report(),
-        counters: () => ({
-          ...this.#services.counters(),
-          ...this.#runtime.usage(),
-          connections: this.#servers.clients.reduce((sum, { counters }) => sum + counters.connectionsOpen, 0),
-        }),
+        counters: () =>
+          merge(merge(this.#services.counters(), this.#runtime.usage()), {
+            connections: this.#servers.clients.reduce((sum, { counters }) => sum + counters.connectionsOpen, 0),
+          }),
         isActiveController: () => this.#quorum.controller.isActive,
         image: () => this.#loader.image,
       },

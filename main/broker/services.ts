@@ -19,6 +19,7 @@ import type { MetadataImage } from './metadata/metadata-image.ts';
 import type { MetadataLoader } from './metadata/metadata-loader.ts';
 import { ConfigResourceType } from './metadata/settings-image.ts';
 import { isInternalTopic } from '../core/internal-topics.ts';
+import { merge } from '../core/merge.ts';
 import type { AdvertisedVersions, Route } from '../wire/net/route.ts';
 import { alterPartitionApi } from '../wire/protocol/messages/alter-partition.ts';
 import { getTelemetrySubscriptionsApi } from '../wire/protocol/messages/get-telemetry-subscriptions.ts';
@@ -395,7 +396,7 @@ export class BrokerServices {
   }
 
   counters(): Omit<BrokerCounters, 'connections' | keyof ProcessUsage> {
-    return { ...this.#replicas.counters, ...this.#counters };
+    return merge(this.#replicas.counters, this.#counters);
   }
 
   /**

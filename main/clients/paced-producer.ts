@@ -6,6 +6,7 @@ import type { NodeEndpoint } from '../wire/net/node-connections.ts';
 import type { Random, Runtime, Timer } from '../runtime/runtime.ts';
 import { BatchingProducer, type ProducerEvent, type ProducerTimeoutName } from './client-producer.ts';
 import { formatRecordIdPrefix, type HistoryEvent } from '../delivery-checks/history.ts';
+import { merge } from '../core/merge.ts';
 import type { ProducerKeyPlan, ProducerPlan } from './client-plans.ts';
 import { createKeyGenerator, type KeyGenerator, stripHotKeySuffix } from './keys.ts';
 import { ProducerWaitTracker } from './producer/wait-tracker.ts';
@@ -285,7 +286,7 @@ export class PacedProducer {
       sentRecord.partition = outcome.partition;
       sentRecord.outcome = outcome.type;
       sentRecord.attempts = outcome.attempts;
-      const eventFields = { ...name, topic, partition: outcome.partition, atMs };
+      const eventFields = merge(name, { topic, partition: outcome.partition, atMs });
       if (outcome.type === 'acknowledged') {
         this.#acknowledged += 1;
         this.#recentLatencies.push(atMs - sentMs);

@@ -6,6 +6,7 @@ import { chooseTopicIdOrName } from '../cluster/client/topic-address.ts';
 import { ClusterError, requireOk } from '../cluster/cluster-error.ts';
 import type { TransactionTracker } from '../cluster/messages/transactions.ts';
 import { errorMessage } from '../core/error-message.ts';
+import { merge } from '../core/merge.ts';
 import { ErrorCode } from '../wire/protocol/errors.ts';
 import { fetchApi } from '../wire/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../wire/protocol/messages/list-offsets.ts';
@@ -54,9 +55,9 @@ export async function readRecordIds(
       offsets.push(cursor.offset);
       const name = parseRecordIdPrefix(cursor.value()?.toString('latin1', 0, recordIdBytesMax) ?? '');
       if (name === null) continue;
-      const stored = { ...name, offset: cursor.offset, leaderEpoch: batch.partitionLeaderEpoch };
+      const stored = merge(name, { offset: cursor.offset, leaderEpoch: batch.partitionLeaderEpoch });
       const key = withKeys ? cursor.key() : null;
-      names.push(key === null ? stored : { ...stored, key: key.toString('latin1') });
+      names.push(key === null ? stored : merge(stored, { key: key.toString('latin1') }));
     }
   }
   return { offsets, names, nextOffset };

@@ -575,7 +575,7 @@ export class RaftNode<R> {
     const bytes = this.#log.read(fetchOffset, this.#options.config.fetchBytesMax);
     const records = bytes.length === 0 ? null : { bytes, baseOffset: fetchOffset };
     const head = { api: 'fetch' as const, error: 'NONE' as const, epoch, leader, highWatermark };
-    this.#reply(token, { ...head, records, divergingEpoch: null, snapshotId: null });
+    this.#reply(token, { records, divergingEpoch: null, snapshotId: null, ...head });
   }
 
   #replySnapshot(effect: QuorumStateMachineEffect & { type: 'replySnapshot' }): void {

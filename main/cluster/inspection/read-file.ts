@@ -14,7 +14,8 @@ export function withOpenFile<Result>(disk: Disk, path: string, action: (file: Fi
 /** Reads `length` bytes, or fewer if the file ends before that. */
 export function readBytes(file: File, position: number, length: number): Buffer {
   const target = Buffer.alloc(length);
-  return target.subarray(0, file.read(target, 0, length, position));
+  const count = file.read(target, 0, length, position);
+  return count === length ? target : target.subarray(0, count);
 }
 
 /** Returns the result of `read`, or `fallback` if the file does not exist. Retention may delete a file at any time. */

@@ -114,7 +114,8 @@ export class AcknowledgementSeries {
   describeOpenGap(nowMs: number): Gap {
     const span = { fromMs: this.#latestMs, toMs: Math.max(nowMs, this.#latestMs) };
     const certain = this.#doubtfulTimesMs.reduce((rest: Span, atMs) => keepLongerSide(rest, atMs, atMs), span);
-    return { ...span, ...this.#open, certain, usualIntervalMs: this.usualInterval.find(), hasEnded: false };
+    const { fromMs, toMs } = span;
+    return { fromMs, toMs, ...this.#open, certain, usualIntervalMs: this.usualInterval.find(), hasEnded: false };
   }
 
   #correct(firstMs: number, lastMs: number): void {

@@ -43,6 +43,7 @@ import { activeControllerOf, buildQuorumView } from './quorum-view.ts';
 import { countReplicas, type ReplicaCounts } from './replica-counts.ts';
 import { buildTopicView } from './topic-view.ts';
 import { isDrillResource } from '../../core/own-clients.ts';
+import { merge } from '../../core/merge.ts';
 
 type ClusterFacts = Omit<
   ClusterView,
@@ -388,9 +389,8 @@ export class ClusterViewBuilder {
   }
 
   view(): ClusterView {
-    return {
-      ...this.#facts,
-      ...(this.#producerUpdates.published && { producers: this.#producerUpdates.published }),
+    const producers = this.#producerUpdates.published;
+    return merge(producers ? merge(this.#facts, { producers }) : this.#facts, {
       monotonicMs: this.#monotonicMs,
       wallMs: this.#wallMs,
       ...this.samplingView(),
@@ -399,7 +399,7 @@ export class ClusterViewBuilder {
       partitions: [...this.#partitions.values()].map((partition) => buildPartitionView(partition, this.#brokers)),
       quorum: this.#quorumView(),
       events: [...this.#events.newest],
-    };
+    });
   }
 
   /** Returns the given partitions and the groups that read them. On a large cluster it costs far less than `view`. */
@@ -567,8 +567,5 @@ export class ClusterViewBuilder {
 
 /** Looks up each of `keys` in the map and returns the values. Missing keys are skipped. */
 function lookUpValues<Key, Value>(values: ReadonlyMap<Key, Value>, keys: Iterable<Key>): Value[] {
-  return [...keys].flatMap((key) => {
-    const value = values.get(key);
-    return value === undefined ? [] : [value];
-  });
+  return [...keys].map((key) => values.get(key)).filter((value) => value !== undefined);
 }

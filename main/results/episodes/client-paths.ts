@@ -32,18 +32,19 @@ export class ClientPaths {
   readonly #failures: readonly EpisodeFailure[];
   /** The cluster before the failure and at present. A leader or replica in either state is on the path. */
   readonly #states: readonly ClusterState[];
+  readonly #producers: NonNullable<ClusterState['facts']['producers']>;
   /** The partitions that went offline or changed their leaders. */
   readonly #moved: ReadonlySet<string>;
 
   constructor({ failures, outages, elections }: Episode, before: ClusterState, now: ClusterState) {
     this.#failures = failures;
     this.#states = [before, now];
+    this.#producers = this.#states.flatMap(({ facts }) => facts.producers ?? []);
     this.#moved = new Set([...outages.map(({ partition }) => partition), ...elections.map(({ of }) => of)]);
   }
 
   affectsWrites({ clientId, topic, partition }: WritePath): boolean {
-    const producers = this.#states.flatMap(({ facts }) => facts.producers ?? []);
-    const own = producers.filter((each) => each.clientId === clientId && each.topic === topic);
+    const own = this.#producers.filter((each) => each.clientId === clientId && each.topic === topic);
     const needsReplication = own.length === 0 || own.some(({ acks }) => acks === -1);
     const route = { clientIds: [clientId], topic, apis: producerApis, needsReplication };
     return (

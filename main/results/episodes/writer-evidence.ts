@@ -7,6 +7,7 @@ import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { Interval } from '../../core/interval.ts';
 import { demoClientId } from '../../core/own-clients.ts';
+import { merge } from '../../core/merge.ts';
 import { toOpenPause, type WriterEvidence } from './client-results.ts';
 import type { ClusterState, EpisodeJournal } from './episode-journal.ts';
 import { findOpenBlocks } from './episode-result.ts';
@@ -40,8 +41,7 @@ export function gatherWriterEvidence(
     const blockedMs = blocks.get(clientId);
     const usesAcksZero = producers.some((each) => each.clientId === clientId && each.acks === 0);
     const hasAffectedAcksZero = written.some((each) => each.acks === 0 && paths.affectsWrites(each));
-    const evidence = {
-      ...findProducerPauses(gaps.get(clientId) ?? [], episode.startMs, unmeasured),
+    const evidence = merge(findProducerPauses(gaps.get(clientId) ?? [], episode.startMs, unmeasured), {
       clientId,
       isBlocked: blockedMs !== undefined,
       open: blockedMs === undefined ? [] : keepMeasured([toOpenPause(blockedMs, monotonicMs)], unmeasured),
@@ -50,7 +50,7 @@ export function gatherWriterEvidence(
       rejections: rejections.get(clientId) ?? [],
       harms: harms.get(clientId) ?? [],
       hasUnacknowledgedWrites: hasAffectedAcksZero || (usesAcksZero && rejections.has(clientId)),
-    };
+    });
     if (clientId !== demoClientId) return evidence;
     const pauses = listWorkloadPauses(episode, journal, unmeasured);
     return {
@@ -72,8 +72,8 @@ function selectGaps({ episode, paths, toMs, nextMs }: EpisodeScope, gaps: readon
 }
 
 function findBlocksOnPaths({ episode, paths }: EpisodeScope, { facts }: ClusterState): ReadonlyMap<string, Interval> {
-  const producers = (facts.producers ?? []).filter((each) =>
-    each.partitions.some((partition) => paths.affectsWrites({ ...each, partition })),
+  const producers = (facts.producers ?? []).filter(({ clientId, topic, partitions }) =>
+    partitions.some((partition) => paths.affectsWrites({ clientId, topic, partition })),
   );
   const isWorkloadAffected = paths.affectsWorkload(facts.workload.topic);
   const workload = isWorkloadAffected ? facts.workload : { ...facts.workload, unavailableForMs: null };
