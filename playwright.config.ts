@@ -5,7 +5,7 @@ import { defineConfig } from '@playwright/test';
 import { findElectronBinary } from './build/starting/electron-binary.mjs';
 import { registerTypeScript } from './build/typescript/hooks.mjs';
 import { chromiumLaunchOptions } from './tests/support/chromium.ts';
-import './tests/support/kafkajs-idle-timer.cjs';
+import './tests/support/kafkajs-idle-timer.mjs';
 
 // Compile the app's modules with the same hooks as Vitest, to reuse their cached output. Playwright's own compiler
 // would need half a minute of CPU time.

@@ -26,7 +26,7 @@ const withProcesses = {
   ...onNode,
   exclude,
   maxWorkers: 2,
-  setupFiles: ['./tests/support/kafkajs-idle-timer.cjs'],
+  setupFiles: ['./tests/support/kafkajs-idle-timer.mjs'],
   sequence: { groupOrder: 1 },
   // A probe waits for its client's timeouts and backoffs, which can add up to minutes on a busy machine.
   testTimeout: 300_000,

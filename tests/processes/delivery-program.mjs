@@ -10,7 +10,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
-import '../support/kafkajs-idle-timer.cjs';
+import '../support/kafkajs-idle-timer.mjs';
 
 /** The program gives up if no batch arrives for this long. */
 const idleTimeoutMs = 20_000;

@@ -22,7 +22,7 @@ if (bootstrap === 'verify') {
 }
 
 const { Kafka, logLevel } = await import('kafkajs');
-await import('../support/kafkajs-idle-timer.cjs');
+await import('../support/kafkajs-idle-timer.mjs');
 const kafka = new Kafka({ clientId: 'job', brokers: bootstrap.split(','), logLevel: logLevel.ERROR });
 const producer = kafka.producer();
 const consumer = kafka.consumer({ groupId: 'job', maxWaitTimeInMs: 200 });

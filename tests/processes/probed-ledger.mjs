@@ -6,7 +6,7 @@
 import { appendFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
-import '../support/kafkajs-idle-timer.cjs';
+import '../support/kafkajs-idle-timer.mjs';
 
 const [, , bootstrap = '', file = '', commits = ''] = process.argv;
 const kafka = new Kafka({ clientId: 'ledger', brokers: bootstrap.split(','), logLevel: logLevel.ERROR });

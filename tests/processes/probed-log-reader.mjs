@@ -4,7 +4,7 @@
 // Usage: probed-log-reader.mjs BOOTSTRAP sound|waits-for-end|reads-uncommitted|counts-offsets|decodes-nulls|gives-up|drops-poll
 
 import { Kafka, logLevel } from 'kafkajs';
-import '../support/kafkajs-idle-timer.cjs';
+import '../support/kafkajs-idle-timer.mjs';
 
 const [, , bootstrap = '', variant = ''] = process.argv;
 const kafka = new Kafka({ clientId: 'billing', brokers: bootstrap.split(','), logLevel: logLevel.NOTHING });

@@ -6,7 +6,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
-import '../support/kafkajs-idle-timer.cjs';
+import '../support/kafkajs-idle-timer.mjs';
 
 const [, , bootstrap = '', variant = ''] = process.argv;
 const kafka = new Kafka({ clientId: 'billing', brokers: bootstrap.split(','), logLevel: logLevel.ERROR });

@@ -2,7 +2,7 @@
 // does not retry. Its timeouts are short, so that a drill does not take minutes.
 
 const { Kafka, logLevel } = require('kafkajs');
-require('../../support/kafkajs-idle-timer.cjs');
+require('../../support/kafkajs-idle-timer.mjs');
 
 const kafka = new Kafka({
   clientId: 'invoicer',

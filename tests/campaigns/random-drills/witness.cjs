@@ -17,7 +17,7 @@ const ConnectionPool = require('kafkajs/src/network/connectionPool');
 const createSocketFactory = require('kafkajs/src/network/socketFactory');
 const filterAbortedMessages = require('kafkajs/src/consumer/filterAbortedMessages');
 const { Kafka, logLevel } = require('kafkajs');
-require('../../support/kafkajs-idle-timer.cjs');
+require('../../support/kafkajs-idle-timer.mjs');
 const { setTimeout: sleep } = require('node:timers/promises');
 
 const [bootstrap, partitionCount, ...topics] = process.argv.slice(2);
