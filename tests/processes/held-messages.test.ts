@@ -4,7 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
-import { runHighwaterCli, longTimeouts, TestCluster, type ClusterStatusJson } from '../support/cluster.ts';
+import { runHighwaterCli, TestCluster, type ClusterStatusJson } from '../support/cluster.ts';
 import { createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
@@ -20,7 +20,7 @@ const isHeld = (status: ClusterStatusJson): boolean => status.faults.some((each)
 const isr = (status: ClusterStatusJson) => status.partitions.find((each) => each.topic === topic)?.isr ?? [];
 
 async function up(brokers: number): Promise<TestCluster> {
-  cluster = await TestCluster.up('--ephemeral', ...longTimeouts, '--brokers', String(brokers));
+  cluster = await TestCluster.up('--ephemeral', '--brokers', String(brokers));
   const admin = await RawClient.connect(cluster.brokerAddresses[0] ?? '');
   const topics = [{ name: topic, numPartitions: 1, replicationFactor: brokers }];
   await admin.request(createTopicsApi, 7, { topics, timeoutMs: 5000 });
