@@ -46,7 +46,7 @@ export default defineConfig({
             ],
           },
         ]),
-    // Projects start in this order. These short tests come last, so that the workers finish together.
+    // These specs use a mock engine and start no brokers.
     { name: 'page', testDir: 'tests/e2e/mocked', fullyParallel: true },
   ],
   use: {

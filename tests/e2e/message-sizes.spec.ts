@@ -3,7 +3,7 @@
 
 import { expect, type Locator, type Page } from '@playwright/test';
 import { createHash, randomBytes } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { parseJsonRecord } from '../../main/serde/records/record-text.ts';
 import { test } from '../support/shared-cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
@@ -48,7 +48,10 @@ test('messages of 10 bytes, 1 MB and 15 MB stay intact when produced, read, expo
   await page.getByRole('button', { name: 'Produce', exact: true }).click();
   for (const [offset, buffer] of values.entries()) {
     await produce.getByLabel('Key', { exact: true }).fill(`key-${offset}`);
-    await produce.getByLabel('From a file').setInputFiles({ name: 'value', mimeType: '', buffer });
+    // Playwright copies a buffer into the page through Base64, whereas the browser reads a file itself.
+    const file = test.info().outputPath(`value-${offset}`);
+    writeFileSync(file, buffer);
+    await produce.getByLabel('From a file').setInputFiles(file);
     await produce.getByRole('button', { name: 'Produce' }).click();
     await expect(produce.getByRole('status')).toContainText(`offset ${offset}`);
   }

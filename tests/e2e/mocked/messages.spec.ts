@@ -61,7 +61,7 @@ test('an import warns when record timestamps are older than the topic’s retent
 });
 
 const importFile = (name: string): string =>
-  fileURLToPath(new URL(`../../main/serde/import/fixtures/${name}`, import.meta.url));
+  fileURLToPath(new URL(`../../../main/serde/import/fixtures/${name}`, import.meta.url));
 
 test('a file with an ambiguous format cannot be imported until the user resolves the ambiguity', async ({
   page,
