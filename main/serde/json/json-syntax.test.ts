@@ -32,12 +32,23 @@ function generate(depth: number): string {
   return padded(`{${some(() => `${padded(pick(names))}:${generate(depth - 1)}`).join(',')}${space()}}`);
 }
 
+const toHex = (text: string) => Buffer.from(text, 'utf16le').toString('hex');
+
+/**
+ * Parses valid JSON, with every string in hexadecimal. In Node.js 26.10, JSON.parse can return the key `\` of an earlier
+ * object in place of an escaped key such as `\"`, so it must decode each string separately.
+ */
+function parseWithHexStrings(text: string) {
+  return JSON.parse(text.replaceAll(/"(?:[^"\\]|\\.)*"/g, (quoted) => `"${toHex(JSON.parse(quoted))}"`));
+}
+
 function parse(text: string) {
   try {
-    return { value: JSON.parse(text) };
+    JSON.parse(text);
   } catch {
     return null;
   }
+  return { value: parseWithHexStrings(text) };
 }
 
 function reprint(text: string) {
@@ -60,7 +71,7 @@ test('the scanner and the parser accept what JSON.parse accepts, and find the sa
     const parsed = parse(text);
     counts[parsed === null ? 'invalid' : 'valid'] += 1;
     const isObject = parsed !== null && text.trimStart().startsWith('{');
-    const members = jsonMembers(text)?.map((member) => [member.name, JSON.parse(member.text)]);
+    const members = jsonMembers(text)?.map((member) => [toHex(member.name), parseWithHexStrings(member.text)]);
     const found = [isJson(text), members && Object.fromEntries(members), quoteJsonString(text), reprint(text)];
     const expected = [parsed !== null, isObject ? parsed.value : undefined, JSON.stringify(text), parsed];
     if (JSON.stringify(found) !== JSON.stringify(expected)) expect(found, text).toEqual(expected);
