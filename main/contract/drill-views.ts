@@ -2,7 +2,7 @@
 // `atMs` is measured from the start of the run on the machine's monotonic clock.
 
 import type { JournalEvent } from '../core/journal.ts';
-import type { ClientActivity, ElectionRecord, Episode } from './episode-views.ts';
+import type { ClientActivity, ElectionRecord, Episode, UserImpact } from './episode-views.ts';
 import type { IncidentReport, OnCallView } from './incident-views.ts';
 import type { OutageRehearsalResult } from './rehearsal-result.ts';
 import type { ClusterDelta, ClusterView, ProducerView } from './views.ts';
@@ -446,6 +446,10 @@ export type DrillVerdict = {
   readonly failure: string | null;
   /** Set if something other than the drill changed a node or a fault during the run, which then does not pass. */
   readonly disturbance?: string;
+  /**
+   * Set if the drill shared its cluster with topics of the user. All other figures cover only the drill's own clients.
+   */
+  readonly userImpact?: UserImpact;
   readonly expectations: readonly ExpectationResult[];
   /** All measured values, by name. The pass/fail checks in the drill file refer to these names. */
   readonly measures: Readonly<Record<string, number | null>>;

@@ -257,3 +257,15 @@ export type FailureResultView = EpisodeResult & {
 /** A result without its episode, whose monotonic times are meaningless after a relaunch. */
 export type StoredResult = Omit<FailureResultView, 'episode' | 'totals'>;
 export type PublicResult = Omit<StoredResult, 'clients'> & { readonly clients: readonly PublicClientResult[] };
+
+/** The effect of a drill on the topics and clients that the user has on the same cluster. */
+export type UserImpact = {
+  /** One sentence about the user's records, which names the topics that lost any. */
+  readonly summary: string;
+  /** The acknowledged records that were lost. Only an upper bound of 0 shows that there were none. */
+  readonly lost: Interval;
+  /** The user's topics, with the greatest loss first. */
+  readonly topics: readonly { readonly topic: string; readonly lost: Interval }[];
+  /** The clients that the drill's failures affected, with the worst effect first. */
+  readonly clients: readonly ClientResult[];
+};

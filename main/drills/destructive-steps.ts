@@ -3,14 +3,21 @@
 // with acks=1 and are not yet replicated, which these tables do not count.
 
 import type { FaultKind } from '../core/faults.ts';
-import type { BrokerActionKind, DrillAction, PlannedStep } from './drill-plan.ts';
+import type { BrokerActionKind, DrillAction, DrillPlan } from './drill-plan.ts';
 
-/** Each reason is a clause that follows "because". Null means that the step destroys nothing. */
-type Reasons<Kind extends string> = Readonly<Record<Kind, string | null>>;
+export type Danger = {
+  /** A clause that follows "because". */
+  readonly reason: string;
+  /** A step that is certain to destroy records never runs on the user's cluster, even with a confirmation. */
+  readonly isCertain: boolean;
+};
 
-const ofBrokerActions: Reasons<BrokerActionKind> = {
-  powerLoss: 'its power loss would erase the unflushed records of your own topics',
-  wipe: 'it deletes a broker’s data',
+/** Null means that the step destroys nothing. */
+type Dangers<Kind extends string> = Readonly<Record<Kind, Danger | null>>;
+
+const ofBrokerActions: Dangers<BrokerActionKind> = {
+  powerLoss: { reason: 'its power loss erases the unflushed records of your own topics', isCertain: false },
+  wipe: { reason: 'it deletes a broker’s data', isCertain: true },
   kill: null,
   stop: null,
   start: null,
@@ -19,8 +26,11 @@ const ofBrokerActions: Reasons<BrokerActionKind> = {
   resume: null,
 };
 
-const ofFaults: Reasons<FaultKind> = {
-  'clock-skew': 'its wrong clock could make retention delete the records of your own topics',
+const ofFaults: Dangers<FaultKind> = {
+  'clock-skew': {
+    reason: 'its wrong clock can make retention delete the records of your own topics',
+    isCertain: false,
+  },
   cut: null,
   refuse: null,
   flap: null,
@@ -35,7 +45,7 @@ const ofFaults: Reasons<FaultKind> = {
 };
 
 /** Steps such as `recreateTopic` and `elect` can destroy records, but only in the topic that they name. */
-const ofOtherActions: Reasons<Exclude<DrillAction['kind'], 'broker' | 'fault'>> = {
+const ofOtherActions: Dangers<Exclude<DrillAction['kind'], 'broker' | 'fault'>> = {
   wait: null,
   pause: null,
   rollingRestart: null,
@@ -73,13 +83,13 @@ const ofOtherActions: Reasons<Exclude<DrillAction['kind'], 'broker' | 'fault'>> 
   recreateTopic: null,
 };
 
-function explainAction(action: DrillAction): string | null {
+function findDanger(action: DrillAction): Danger | null {
   if (action.kind === 'broker') return ofBrokerActions[action.verb];
   if (action.kind === 'fault') return ofFaults[action.fault];
   return ofOtherActions[action.kind];
 }
 
-/** Returns how the first destructive step endangers the user's records, or null if there is no such step. */
-export function explainDestructiveStep(steps: readonly PlannedStep[]): string | null {
-  return steps.map(({ action }) => explainAction(action)).find((reason) => reason !== null) ?? null;
+/** Lists the dangers to the user's records, including those of the steps that repair an incident. */
+export function listDangers({ steps, incident }: Pick<DrillPlan, 'steps' | 'incident'>): readonly Danger[] {
+  return [...steps, ...(incident?.cure ?? [])].flatMap(({ action }) => findDanger(action) ?? []);
 }

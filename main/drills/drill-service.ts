@@ -19,7 +19,7 @@ import { DrillRun, type DrillRunOptions } from './drill-run.ts';
 import type { DrillEnvironment } from './drill-environment.ts';
 import type { EarlierDrillTopicLookup } from './earlier-run.ts';
 import { buildDrillGrammar } from './drill-grammar.ts';
-import { explainDestructiveStep } from './destructive-steps.ts';
+import { listDangers } from './destructive-steps.ts';
 import {
   explainTemporaryCluster,
   needsTemporaryCluster,
@@ -34,6 +34,7 @@ import { placePrograms } from './program-directory.ts';
 import { chooseIncident } from './choose-incident.ts';
 import type { OnCallSession } from '../incidents/on-call.ts';
 import { exportRun } from './report/export-run.ts';
+import type { Placement, PlacementLimits } from '../contract/placement.ts';
 
 export type DrillServiceOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>;
@@ -93,14 +94,12 @@ export class DrillService {
       'drill.list': () => this.#list(),
       'drill.check': ({ source }) => this.#check(source),
       'drill.grammar': buildDrillGrammar,
-      'drill.placement': ({ source }) => ({
-        temporaryBecause: this.#explainTemporaryInApp(planDrill(source, 'the drill')),
-      }),
-      'drill.run': ({ source, seed, predictions, mayRunPrograms, onTemporaryCluster, directory = '' }) => {
+      'drill.placement': ({ source }) => this.#findLimits(planDrill(source, 'the drill')),
+      'drill.run': ({ source, seed, predictions, mayRunPrograms, directory = '', ...placement }) => {
         const plan = planDrill(source, 'the drill');
         if (mayRunPrograms !== true) requireNoPrograms(plan);
         const runOptions = { predictions: predictions ?? [], isOnCall: true };
-        const isApart = onTemporaryCluster === true || this.#explainTemporaryInApp(plan) !== null;
+        const isApart = choosesTemporaryCluster(placement, this.#findLimits(plan));
         return this.#start(this.#place(plan, directory), seed ?? null, runOptions, isApart).started;
       },
       'drill.abort': () => this.#options.jobs.stop('drill'),
@@ -160,13 +159,11 @@ export class DrillService {
     return started.then(() => done);
   }
 
-  /**
-   * The app keeps destructive steps away from the user's records, whereas a program that calls `run` has chosen its
-   * cluster. An incident must stay on the open cluster, because the user diagnoses it on that cluster's screens.
-   */
-  #explainTemporaryInApp(plan: DrillPlan): string | null {
-    const danger = plan.incident === null ? explainDestructiveStep(plan.steps) : null;
-    return explainTemporaryCluster(plan, this.#options.world().view()) ?? danger;
+  #findLimits(plan: DrillPlan): PlacementLimits {
+    return {
+      temporaryBecause: explainTemporaryCluster(plan, this.#options.world().view()),
+      destructiveBecause: listDangers(plan)[0]?.reason ?? null,
+    };
   }
 
   #read(runId: string): DrillRunRecord {
@@ -321,5 +318,16 @@ function requireNoPrograms(plan: DrillPlan): void {
     'RUNS_A_PROGRAM',
     `this drill runs a program on this computer: ${program}`,
     'allow the program to run only if you trust the drill file',
+  );
+}
+
+/** Decides where the app runs a drill. Throws if it could destroy the user's records and has no confirmation. */
+function choosesTemporaryCluster(placement: Placement, limits: PlacementLimits): boolean {
+  if (placement.onTemporaryCluster !== false || limits.temporaryBecause !== null) return true;
+  if (limits.destructiveBecause === null || placement.mayDestroyRecords === true) return false;
+  throw new ClusterError(
+    'DESTROYS_RECORDS',
+    `this run can destroy records on this cluster, because ${limits.destructiveBecause}`,
+    'run it on a temporary cluster, or confirm that records may be lost',
   );
 }

@@ -8,6 +8,7 @@ import { plural } from '../core/format.ts';
 import { schemasTopic } from '../core/internal-topics.ts';
 import type { DrillPlan, PlannedStep } from './drill-plan.ts';
 import type { DrillEnvironment } from './drill-environment.ts';
+import { listDangers } from './destructive-steps.ts';
 
 export type ClusterRequirements = Pick<
   DrillPlan,
@@ -69,8 +70,8 @@ export function explainTemporaryCluster(plan: DrillPlan, view: ClusterView): str
   if (plan.engine !== undefined && plan.engine !== engine?.name) return `it needs the engine ${plan.engine}`;
   if (listUpgradeEngines(plan).length > 0 || steps.some(({ action }) => action.kind === 'upgradeFeatures'))
     return 'its upgrade could not be undone';
-  if (steps.some(({ action }) => action.kind === 'broker' && action.verb === 'wipe'))
-    return 'it deletes a broker’s data';
+  const certainLoss = listDangers(plan).find(({ isCertain }) => isCertain);
+  if (certainLoss !== undefined) return certainLoss.reason;
   if (steps.some(({ action }) => action.kind === 'reassign' && action.bytesPerSecond !== null))
     return 'its throttle applies to whole brokers';
   if (chooseEligibleLeaderReplicas(plan) !== undefined) return 'it turns eligible leader replicas on or off';

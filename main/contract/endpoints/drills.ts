@@ -4,6 +4,7 @@
 import * as v from 'valibot';
 import type { DrillGrammar } from '../drill-grammar.ts';
 import type { DrillProgress, DrillRunRecord, DrillRunSummary, DrillSummary } from '../drill-views.ts';
+import { placementInputs, type PlacementLimits } from '../placement.ts';
 
 const source = v.pipe(v.string(), v.maxLength(262_144));
 const runId = v.pipe(v.string(), v.regex(/^[a-z0-9.-]+$/));
@@ -14,7 +15,7 @@ export const drillEndpointInputs = {
   /** Validates a drill file and returns its problems with line numbers. */
   'drill.check': v.object({ source }),
   'drill.grammar': emptyInput,
-  /** Reports whether a valid drill needs a temporary cluster, and why. */
+  /** Reports whether a valid drill can run on the open cluster, and whether it could destroy records there. */
   'drill.placement': v.object({ source }),
   /**
    * Runs a drill (a scripted failure scenario). If the drill is not suited to the current cluster, it runs on a
@@ -23,8 +24,7 @@ export const drillEndpointInputs = {
   'drill.run': v.object({
     source,
     seed: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
-    /** Uses a temporary cluster even if the drill could run on the current one. */
-    onTemporaryCluster: v.optional(v.boolean()),
+    ...placementInputs,
     /** The user's guesses about the outcome of the run, one for each quiz question in the drill file. */
     predictions: v.optional(v.array(v.nullable(v.string()))),
     /** Confirms that the user has reviewed the commands that the drill runs. */
@@ -43,8 +43,7 @@ export type DrillEndpointOutputs = {
   'drill.list': readonly DrillSummary[];
   'drill.check': { readonly problems: readonly string[]; readonly summary: DrillSummary | null };
   'drill.grammar': DrillGrammar;
-  /** `temporaryBecause` is a clause such as "it runs a program", or null if the current cluster suits the drill. */
-  'drill.placement': { readonly temporaryBecause: string | null };
+  'drill.placement': PlacementLimits;
   'drill.run': { readonly runId: string };
   'drill.abort': null;
   'drill.runs': {

@@ -4,7 +4,6 @@
 -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
-  import { isHighwaterClientId } from '../../../main/core/own-clients.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
@@ -24,13 +23,10 @@
 
   async function startFirstDrill(): Promise<void> {
     isStarting = true;
-    // The drill kills a broker without further confirmation, so it avoids a cluster that the user's clients write to.
-    const onTemporaryCluster =
-      model.current.facts.producers?.some(({ clientId }) => !isHighwaterClientId(clientId)) ?? true;
     try {
       const library = await cluster.responses.request('drill.list', {});
       const source = library.find(({ name }) => name === firstDrillName)?.source ?? '';
-      await cluster.bridge.request('drill.run', { source, predictions: [], onTemporaryCluster });
+      await cluster.bridge.request('drill.run', { source, predictions: [] });
       router.go('drills', ['run']);
     } catch (error) {
       notices.refused('The drill did not start', toDisplayableError(error));
