@@ -19,7 +19,7 @@
     gap: 4px;
     height: 18px;
     padding: 0 6px;
-    border-radius: var(--radius-control);
+    border-radius: 999px;
     background: var(--surface-3);
     font-size: var(--size-caption);
     line-height: 14px;

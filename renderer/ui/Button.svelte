@@ -5,7 +5,7 @@
 
   type Props = {
     children: Snippet;
-    look?: 'plain' | 'primary' | 'quiet' | 'danger';
+    look?: 'plain' | 'primary' | 'quiet' | 'link' | 'danger';
     size?: 'normal' | 'small';
     tip?: string | undefined;
   } & HTMLButtonAttributes;
@@ -23,10 +23,11 @@
     height: 28px;
     padding: 0 10px;
     border-radius: var(--radius-control);
-    border: 1px solid var(--line-strong);
-    background: var(--surface-2);
+    /* The border becomes visible with forced colors, which remove the fill. */
+    border: 1px solid transparent;
+    background: var(--fill);
     color: var(--text-1);
-    font-weight: 500;
+    font-weight: 550;
     white-space: nowrap;
     transition: background 120ms var(--ease);
   }
@@ -36,11 +37,10 @@
     font-size: var(--size-table);
   }
   .button:hover:not(:disabled) {
-    background: var(--surface-3);
+    background: var(--fill-hover);
   }
   .primary {
     background: var(--accent);
-    border-color: transparent;
     color: var(--on-accent);
     font-weight: 600;
   }
@@ -49,16 +49,25 @@
   }
   .quiet {
     background: transparent;
-    border-color: transparent;
     color: var(--text-2);
   }
+  .link {
+    background: transparent;
+    color: var(--accent-text);
+  }
   .danger {
-    border-color: var(--lost);
+    background: var(--lost-soft);
     color: var(--lost-text);
+  }
+  .danger:hover:not(:disabled) {
+    border-color: var(--lost);
+    background: var(--lost-soft);
   }
   .button:disabled {
     color: var(--text-3);
     background: var(--surface-2);
-    border-color: var(--line);
+  }
+  .button:is(.quiet, .link):disabled {
+    background: transparent;
   }
 </style>

@@ -117,7 +117,7 @@
     background: var(--surface-1);
   }
   .dialog :global(.dialog-title) {
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 600;
     padding: 2px 0;

@@ -35,7 +35,7 @@
   }
   .icon-button:hover,
   .icon-button[data-state='open'] {
-    background: var(--surface-3);
+    background: var(--fill);
     color: var(--text-1);
   }
 </style>

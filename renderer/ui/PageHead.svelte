@@ -1,4 +1,4 @@
-<!-- A page header with breadcrumbs, a title, a summary line and actions. -->
+<!-- The one row at the top of a screen: breadcrumbs, the title, tabs, a summary and actions. -->
 <script lang="ts" module>
   export type Breadcrumb = { readonly label: string; readonly href: string };
 </script>
@@ -9,13 +9,14 @@
   type Props = {
     title: string;
     crumbs?: readonly Breadcrumb[];
-    facts?: Snippet;
-    actions?: Snippet;
+    facts?: Snippet | undefined;
+    actions?: Snippet | undefined;
     mono?: boolean;
-    /** Shown instead of the title, which then remains only for screen readers. */
-    tabs?: Snippet;
+    tabs?: Snippet | undefined;
+    /** The name that several screens share. It is shown instead of the title, which remains for screen readers. */
+    section?: string | undefined;
   };
-  const { title, crumbs = [], facts, actions, mono = false, tabs }: Props = $props();
+  const { title, crumbs = [], facts, actions, mono = false, tabs, section }: Props = $props();
   /** Titles with at least this many characters may be truncated. */
   const longTextLengthMin = 40;
   const isCrumbShrinkable = $derived((crumbs.at(-1)?.label.length ?? 0) >= longTextLengthMin / 2);
@@ -27,10 +28,11 @@
       {#each crumbs as crumb (crumb.href)}<a href={crumb.href}>{crumb.label}</a><span aria-hidden="true">/</span>{/each}
     </nav>
   {/if}
-  {#if tabs}<h1 class="visually-hidden">{title}</h1>
-    {@render tabs()}{:else}
-    <h1 class="truncate" class:mono class:long={title.length >= longTextLengthMin}>{title}</h1>{/if}
-  <div class="facts" class:divided={tabs && facts}>{@render facts?.()}</div>
+  {#if section !== undefined && section !== title}<h1 class="visually-hidden">{title}</h1>
+    <span class="title" aria-hidden="true">{section}</span>{:else}
+    <h1 class="title truncate" class:mono class:long={title.length >= longTextLengthMin}>{title}</h1>{/if}
+  {#if tabs}<div class="tabs">{@render tabs()}</div>{/if}
+  <div class="facts">{@render facts?.()}</div>
   <span class="space"></span>
   <div class="actions" data-actions>{@render actions?.()}</div>
 </div>
@@ -39,18 +41,17 @@
   .head {
     display: flex;
     align-items: center;
-    gap: 8px;
-    height: 40px;
+    gap: 4px 8px;
+    min-height: calc(36px + var(--page-gutter));
     flex: none;
-    padding: 0 8px 0 16px;
-    background: var(--surface-1);
-    border-bottom: 1px solid var(--line);
+    padding: 6px 0;
     white-space: nowrap;
   }
   nav {
     display: flex;
     flex: none;
     gap: 8px;
+    font-size: var(--size-heading);
     color: var(--text-3);
   }
   /* When space is short, let a long last breadcrumb shrink faster than the summary line. */
@@ -74,11 +75,24 @@
     color: var(--accent-text);
     text-decoration: underline;
   }
-  h1 {
-    font-size: var(--size-headline);
-    line-height: 20px;
-    font-weight: 600;
+  .title {
     flex: none;
+    max-width: 100%;
+    font-size: var(--size-title);
+    line-height: 28px;
+    font-weight: 600;
+    letter-spacing: -0.01em;
+  }
+  nav + .title {
+    font-size: var(--size-headline);
+  }
+  .title:has(+ .tabs) {
+    flex: 0 1 auto;
+  }
+  .tabs {
+    flex: none;
+    max-width: 100%;
+    margin-left: 10px;
   }
   /* When space is short, truncate a long title first. The values in the summary line are useless when cut off. */
   .long {
@@ -103,10 +117,8 @@
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  .divided {
-    margin-left: -4px;
-    padding-left: 16px;
-    border-left: 1px solid var(--line-strong);
+  .tabs + .facts {
+    flex: 1000 1 0;
   }
   .space {
     flex: 1;
@@ -116,5 +128,16 @@
     align-items: center;
     gap: 8px;
     flex: none;
+  }
+  /* At a high zoom level, the row wraps so that every action stays within reach. */
+  @media (max-width: 959px) {
+    .head,
+    .actions {
+      flex-wrap: wrap;
+    }
+    .actions {
+      max-width: 100%;
+      margin-left: auto;
+    }
   }
 </style>

@@ -41,8 +41,8 @@
   h2 {
     flex: 0 1 auto;
     min-width: 48px;
-    font-size: var(--size-table);
-    line-height: 16px;
+    font-size: var(--size-heading);
+    line-height: 20px;
     font-weight: 600;
   }
   /* When space is short, the caption shrinks first, so that the title stays readable. */

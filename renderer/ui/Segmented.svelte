@@ -1,10 +1,11 @@
-<!-- A segmented control for choosing one of a few options. -->
+<!-- The control for a single choice among a few options. It wraps if they do not fit in one row. -->
 <script lang="ts" module>
   export type SegmentedControlOption<Value extends string> = {
     readonly value: Value;
     readonly label: string;
     readonly count?: string | undefined;
     readonly alarm?: 'degraded' | 'lost' | null;
+    readonly disabled?: boolean | undefined;
     readonly tip?: string | undefined;
   };
 </script>
@@ -12,7 +13,8 @@
 <script lang="ts" generics="Value extends string">
   type Props = {
     choices: readonly SegmentedControlOption<Value>[];
-    value: Value;
+    /** Null while nothing is chosen. */
+    value: Value | null;
     label: string;
     onchange: (value: Value) => void;
   };
@@ -24,6 +26,7 @@
     <button
       type="button"
       aria-pressed={choice.value === value}
+      disabled={choice.disabled}
       data-tip={choice.tip}
       onclick={() => onchange(choice.value)}
     >
@@ -37,33 +40,41 @@
   .segments {
     display: flex;
     flex: none;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-control);
-    overflow: hidden;
+    flex-wrap: wrap;
+    gap: 4px;
+    max-width: 100%;
   }
   button {
     height: 24px;
     padding: 0 8px;
+    border: 1px solid transparent;
+    border-radius: 999px;
+    background: var(--fill);
     font-size: var(--size-table);
     color: var(--text-2);
     white-space: nowrap;
   }
-  button + button {
-    border-left: 1px solid var(--line-strong);
-  }
-  button:hover {
-    background: var(--surface-2);
+  button:hover:enabled {
+    color: var(--text-1);
   }
   button:focus-visible {
-    outline-offset: -2px;
+    outline-offset: -1px;
   }
-  button[aria-pressed='true'] {
-    background: var(--surface-3);
-    color: var(--text-1);
-    font-weight: 550;
+  button:disabled {
+    background: var(--surface-2);
+    color: var(--text-3);
+  }
+  .segments button[aria-pressed='true'] {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+    color: var(--accent-text);
+  }
+  @media (forced-colors: active) {
+    button[aria-pressed='true'] {
+      text-decoration: underline;
+    }
   }
   .count {
-    color: var(--text-3);
     font-weight: 500;
   }
   .count.degraded {

@@ -13,10 +13,12 @@
     onchange: (id: string) => void;
     /** Rendered at the right end of the tab bar. */
     actions?: Snippet;
+    /** Replaces the tab bar. It receives the tabs, so that a page can show them in its head. */
+    head?: Snippet<[Snippet]>;
     /** Content of the selected tab. */
     children: Snippet;
   };
-  const { tabs, current, label, onchange, actions, children }: Props = $props();
+  const { tabs, current, label, onchange, actions, head, children }: Props = $props();
   const uid = $props.id();
 
   function onkeydown(event: KeyboardEvent, index: number): void {
@@ -29,12 +31,13 @@
   }
 </script>
 
-<div class="bar">
+{#snippet list()}
   <div class="tabs" role="tablist" aria-label={label}>
     {#each tabs as tab, index (tab.id)}
       <button
         type="button"
         role="tab"
+        class="page-tab"
         id="{uid}-{tab.id}"
         aria-selected={tab.id === current}
         aria-controls="{uid}-panel"
@@ -46,9 +49,14 @@
       </button>
     {/each}
   </div>
-  <span class="space"></span>
-  {@render actions?.()}
-</div>
+{/snippet}
+
+{#if head}{@render head(list)}{:else}
+  <div class="bar">
+    {@render list()}
+    <span class="space"></span>
+    {@render actions?.()}
+  </div>{/if}
 <div class="panel" role="tabpanel" id="{uid}-panel" aria-labelledby="{uid}-{current}" tabindex="-1">
   {@render children()}
 </div>
@@ -58,52 +66,22 @@
     display: flex;
     align-items: center;
     gap: 8px;
-    height: 36px;
+    min-height: 40px;
     flex: none;
-    padding: 0 8px 0 8px;
+    padding: 4px 8px;
     background: var(--surface-1);
     border-bottom: 1px solid var(--line);
   }
   .tabs {
     display: flex;
-    align-self: stretch;
+    flex-wrap: wrap;
+    gap: 2px;
     min-width: 0;
   }
-  button {
-    position: relative;
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    padding: 0 10px;
-    font-weight: 500;
-    color: var(--text-2);
-    white-space: nowrap;
-  }
-  button:hover {
-    color: var(--text-1);
-  }
-  button[aria-selected='true'] {
-    color: var(--text-1);
-    font-weight: 550;
-  }
-  button[aria-selected='true']::after {
-    content: '';
-    position: absolute;
-    inset: auto 6px -1px 6px;
-    height: 2px;
-    background: var(--accent);
-  }
-  button:focus-visible {
-    outline-offset: -3px;
-  }
   .count {
-    padding: 0 5px;
-    border-radius: 999px;
-    background: var(--surface-3);
-    font-size: var(--size-caption);
-    line-height: 16px;
-    font-weight: 500;
-    color: var(--text-2);
+    font-size: var(--size-table);
+    font-weight: 400;
+    color: var(--text-3);
   }
   .space {
     flex: 1;

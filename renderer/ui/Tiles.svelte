@@ -10,6 +10,8 @@
 </script>
 
 <script lang="ts">
+  import Figure from './Figure.svelte';
+
   const { tiles, label }: { tiles: readonly MetricTile[]; label: string } = $props();
 </script>
 
@@ -18,7 +20,9 @@
     <div class="tile {tile.tone ?? ''}" data-tip={tile.tip}>
       <dt>{tile.label}</dt>
       <dd>
-        <span class="value">{tile.value}</span>{#if tile.note}<span class="note">{tile.note}</span>{/if}
+        <span class="value"><Figure value={tile.value} tone={tile.tone} /></span>{#if tile.note}<span class="note"
+            >{tile.note}</span
+          >{/if}
       </dd>
     </div>
   {/each}
@@ -28,20 +32,17 @@
   .tiles {
     display: flex;
     flex: none;
+    flex-wrap: wrap;
+    gap: 8px 20px;
     margin: 0;
+    padding: 10px var(--panel-padding);
     background: var(--surface-1);
     border-bottom: 1px solid var(--line);
     overflow: hidden;
   }
   .tile {
     flex: 1 1 0;
-    min-width: 0;
-    padding: 8px 16px;
-    border-right: 1px solid var(--line);
     white-space: nowrap;
-  }
-  .tile:last-child {
-    border-right: 0;
   }
   dt {
     font-size: var(--size-caption);
@@ -54,9 +55,6 @@
     flex-wrap: wrap;
     align-items: baseline;
     column-gap: 6px;
-    font-size: var(--size-title);
-    line-height: 22px;
-    font-weight: 600;
   }
   .value,
   .note {
@@ -69,11 +67,5 @@
     font-size: var(--size-caption);
     font-weight: 400;
     color: var(--text-3);
-  }
-  .degraded dd {
-    color: var(--degraded-text);
-  }
-  .lost dd {
-    color: var(--lost-text);
   }
 </style>

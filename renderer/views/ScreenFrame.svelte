@@ -122,6 +122,7 @@
     flex: 1;
     min-height: 0;
     min-width: 0;
+    padding: 0 var(--page-gutter) var(--panel-gap);
   }
   .old {
     filter: grayscale(0.9) opacity(0.7);
@@ -143,7 +144,7 @@
     }
   }
   h1 {
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     font-weight: 600;
   }
 </style>

@@ -162,7 +162,7 @@
   }
   h2 {
     margin-bottom: 12px;
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 600;
   }

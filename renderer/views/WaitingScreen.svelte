@@ -84,6 +84,6 @@
     right: 0;
     text-align: center;
     color: var(--text-2);
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
   }
 </style>

@@ -103,7 +103,7 @@
     margin-bottom: 2px;
   }
   h2 {
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 600;
   }

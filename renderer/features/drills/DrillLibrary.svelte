@@ -508,7 +508,7 @@
     min-width: 0;
   }
   header h2 {
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 600;
   }

@@ -11,7 +11,7 @@
   p {
     flex: none;
     padding: 10px 16px;
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 550;
     background: var(--surface-2);

@@ -50,7 +50,7 @@
     min-width: 0;
   }
   b {
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     font-weight: 600;
   }
   span {

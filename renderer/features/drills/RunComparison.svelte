@@ -56,7 +56,7 @@
   }
   b {
     display: block;
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     font-weight: 550;
   }
   table {

@@ -88,7 +88,7 @@
     overflow-wrap: anywhere;
   }
   .sentence {
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 22px;
     font-weight: 550;
   }

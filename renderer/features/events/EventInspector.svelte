@@ -140,7 +140,7 @@
     outline-offset: -2px;
   }
   .sentence {
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 500;
   }

@@ -199,7 +199,7 @@
     flex: 1;
     min-width: 0;
     margin-left: 2px;
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 19px;
     font-weight: 550;
     overflow-wrap: anywhere;

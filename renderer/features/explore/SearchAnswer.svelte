@@ -132,7 +132,7 @@
     gap: 4px;
   }
   h2 {
-    font-size: var(--size-title);
+    font-size: var(--size-headline);
     line-height: 24px;
     font-weight: 550;
   }

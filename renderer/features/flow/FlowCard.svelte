@@ -119,7 +119,7 @@
   }
   .rate {
     flex: 1 0 auto;
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
   }
   .name,

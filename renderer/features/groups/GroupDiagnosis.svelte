@@ -53,7 +53,7 @@
   p {
     flex: 1;
     min-width: 0;
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 500;
     overflow-wrap: anywhere;

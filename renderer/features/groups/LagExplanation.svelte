@@ -78,7 +78,7 @@
     padding: 10px 16px;
     border-bottom: 1px solid var(--line);
     background: var(--surface-1);
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 500;
     overflow-wrap: anywhere;

@@ -88,7 +88,7 @@
     background: var(--surface-1);
   }
   h2 {
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 600;
   }

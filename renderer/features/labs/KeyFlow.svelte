@@ -329,7 +329,7 @@
     color: var(--text-2);
   }
   strong {
-    font-size: var(--size-title);
+    font-size: var(--size-headline);
     line-height: 20px;
     font-weight: 600;
   }

@@ -44,7 +44,7 @@
   }
   h2 {
     padding: 20px 0 6px;
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 600;
   }

@@ -72,7 +72,7 @@
     max-width: 720px;
   }
   h2 {
-    font-size: var(--size-title);
+    font-size: var(--size-headline);
     line-height: 20px;
     font-weight: 600;
   }

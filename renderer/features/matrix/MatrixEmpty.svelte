@@ -67,7 +67,7 @@
     margin: 16px auto 8px;
   }
   h2 {
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 600;
     color: var(--text-1);

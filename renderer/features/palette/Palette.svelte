@@ -101,7 +101,7 @@
     border: 0;
     border-bottom: 1px solid var(--line);
     background: none;
-    font-size: var(--size-title);
+    font-size: var(--size-headline);
     outline: none;
   }
   .palette :global(.palette-input::placeholder) {

@@ -158,7 +158,7 @@
     white-space: normal;
   }
   .finding h2 {
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     font-weight: 600;
   }
   .example {

@@ -79,7 +79,7 @@
     background: var(--surface-1);
   }
   h2 {
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     font-weight: 600;
   }
   p {

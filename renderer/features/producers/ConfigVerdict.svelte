@@ -83,7 +83,7 @@
 
 <style>
   .verdict {
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
   }
   b {

@@ -27,7 +27,7 @@
   h1 {
     flex: none;
     margin-left: -8px;
-    font-size: var(--size-title);
+    font-size: var(--size-headline);
     line-height: 20px;
     font-weight: 600;
     letter-spacing: -0.01em;

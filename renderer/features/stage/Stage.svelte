@@ -196,7 +196,7 @@
     border-left: 3px solid var(--tone);
     border-radius: var(--radius-control);
     background: color-mix(in srgb, var(--tone) 11%, var(--surface-1));
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 550;
   }

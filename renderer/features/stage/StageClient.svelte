@@ -166,7 +166,7 @@
     color: var(--text-1);
   }
   .rate {
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 600;
     color: var(--text-1);

@@ -84,7 +84,7 @@
     display: flex;
     align-items: center;
     gap: 8px;
-    font-size: var(--size-title);
+    font-size: var(--size-headline);
     line-height: 22px;
     font-weight: 550;
   }

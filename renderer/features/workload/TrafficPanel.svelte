@@ -82,7 +82,7 @@
     padding-right: 4px;
   }
   b {
-    font-size: var(--size-title);
+    font-size: var(--size-headline);
     font-weight: 600;
     color: var(--accent-text);
   }

@@ -55,7 +55,7 @@
   }
   h3 {
     margin-top: 8px;
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     font-weight: 600;
   }
   code {
