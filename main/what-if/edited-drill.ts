@@ -12,6 +12,9 @@ const settings = v.optional(v.record(v.string(), v.union([v.string(), v.number()
 const cluster = v.object({
   brokers: number,
   racks: v.optional(v.array(v.union([v.string(), v.number()]))),
+  controllers: number,
+  voters: v.optional(v.array(v.number())),
+  offsetsReplicas: v.optional(v.array(v.number())),
   activeController: number,
   profile: text,
 });

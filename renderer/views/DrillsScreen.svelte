@@ -6,6 +6,7 @@
   import { onMount, untrack } from 'svelte';
   import DrillLibrary from '../features/drills/DrillLibrary.svelte';
   import { setDraftFolder } from '../features/drills/draft-folders.ts';
+  import DrillPage from '../features/drills/DrillPage.svelte';
   import LiveRun from '../features/drills/LiveRun.svelte';
   import RunList from '../features/drills/RunList.svelte';
   import RunPage from '../features/drills/RunPage.svelte';
@@ -29,6 +30,7 @@
   const firstSegment = $derived(router.route.path[0] ?? '');
   const secondSegment = $derived(router.route.path[1] ?? '');
   const tab = $derived(firstSegment === 'runs' || firstSegment === 'probe' ? firstSegment : 'library');
+  const bundled = $derived(library.value?.find(({ name }) => name === firstSegment));
   const running = $derived(feed.isRunning);
 
   onMount(() => {
@@ -67,6 +69,8 @@
   {:else if firstSegment === 'on-call'}
     <ScreenHead title="Learn" />
     <OnCallStart busy={running} />
+  {:else if bundled || feed.drafts.all.has(firstSegment)}
+    {#key firstSegment}<DrillPage name={firstSegment} original={bundled} runs={runs.value ?? []} />{/key}
   {:else if firstSegment === 'what-if'}
     <WhatIfScreen hasCluster />
   {:else if firstSegment === 'runs' && secondSegment !== ''}

@@ -4,6 +4,7 @@
   `StageState` and uses no page context, so that the HTML report can include it.
 -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
   import { formatCount } from '../../text/format.ts';
   import { observeSize } from '../../ui/observe-size.ts';
@@ -23,6 +24,10 @@
     stage: StageState;
     /** The preferred height of the cluster diagram, in pixels. If undefined, the diagram fills its flex container. */
     height?: number;
+    /** Fills the container too, but makes it taller instead of scrolling if the brokers do not fit. */
+    grows?: boolean;
+    /** Controls that are shown beside the caption. */
+    children?: Snippet;
     /** The playback time of a replay. If undefined, the diagram shows a live cluster. */
     clockMs?: number;
     /** Stops the traffic animation, for use while the live data is paused or stale. */
@@ -53,6 +58,11 @@
   );
   const width = $derived(Math.max(widthMin, size?.width ?? 0));
   const layout = $derived(computeStageLayout(stage, width, props.height ?? Math.floor(size?.height ?? 0)));
+  const compactHeight = 276;
+  const heightMin = $derived.by(() => {
+    if (props.height !== undefined) return layout.height;
+    return props.grows ? computeStageLayout(stage, width, compactHeight).height : null;
+  });
   const scale = $derived(stage.focus && createStripScale(stage.focus, layout.cellCount));
   const leaderCard = $derived(layout.brokers.get(stage.focus?.leader ?? -1));
   const sides = $derived([
@@ -80,10 +90,19 @@
 </script>
 
 <svelte:document bind:visibilityState={visibility} />
-<section class="stage" class:fills={props.height === undefined} aria-label="Stage" {@attach observeView}>
-  {#if !props.hidesCaption}<p class="stage-caption {stage.caption.tone}" aria-live="polite">
-      {stage.caption.text}
-    </p>{/if}
+<section
+  class="stage"
+  class:grows={props.grows}
+  class:fills={props.height === undefined && !props.grows}
+  aria-label="Stage"
+  {@attach observeView}
+>
+  {#if !props.hidesCaption}
+    <div class="top">
+      <p class="stage-caption {stage.caption.tone}" aria-live="polite">{stage.caption.text}</p>
+      {@render props.children?.()}
+    </div>
+  {/if}
   {#if stage.partitions.length > 1}<StageTiles {stage} onchoose={props.onpartition} />{/if}
   {#if stage.controllers.length > 0 && size !== null && !isText}
     <StageControllers {stage} width={size.width} inset={layout.columns.producers.x} onopen={props.onbroker} />
@@ -97,7 +116,7 @@
     tabindex={isText || width > (size?.width ?? width) || layout.height > (size?.height ?? Infinity) + 1
       ? 0
       : undefined}
-    style:min-height={props.height === undefined ? null : `${layout.height}px`}
+    style:min-height={heightMin === null ? null : `${heightMin}px`}
     {@attach observeSize((box) => (size = { width: box.width, height: box.height }))}
   >
     <ul class={isText ? 'text' : 'visually-hidden'} aria-label="The stage as text">
@@ -162,7 +181,7 @@
       </div>
     {/if}
   </div>
-  <StageLegend isExternal={stage.isExternal} recordsPerCell={scale?.recordsPerCell ?? null} bind:isText />
+  <StageLegend {stage} recordsPerCell={scale?.recordsPerCell ?? null} bind:isText />
 </section>
 
 <style>
@@ -184,29 +203,43 @@
   .fills > :global(.legend) {
     anchor-name: --below-notices;
   }
-  .stage-caption {
-    --tone: var(--line-strong);
+  .grows,
+  .grows .view {
+    flex: 1 0 auto;
+  }
+  .grows .view {
+    contain: size;
+    overflow-y: hidden;
+  }
+  .grows .view:has(.text) {
+    overflow-y: auto;
+  }
+  .top {
     display: flex;
     flex: none;
     align-items: center;
-    /* Reserve room for two lines, so that a longer caption does not shift the diagram. */
-    min-height: 44px;
-    margin: 8px 12px 0;
-    padding: 2px 12px;
-    border-left: 3px solid var(--tone);
-    border-radius: var(--radius-control);
-    background: color-mix(in srgb, var(--tone) 11%, var(--surface-1));
-    font-size: var(--size-heading);
-    line-height: 20px;
-    font-weight: 550;
+    gap: 12px;
+    padding: 6px 16px 0;
   }
-  @media (max-height: 760px) {
-    .stage-caption {
-      min-height: 34px;
-      margin-top: 4px;
-      font-size: var(--size-body);
-      line-height: 15px;
-    }
+  .stage-caption {
+    --tone: var(--line-strong);
+    display: flex;
+    flex: 1;
+    align-items: center;
+    gap: 8px;
+    /* Reserve room for two lines, so that a longer caption does not shift the diagram. */
+    min-height: 36px;
+    font-size: var(--size-heading);
+    line-height: 18px;
+    font-weight: 600;
+  }
+  .stage-caption::before {
+    content: '';
+    flex: none;
+    width: 8px;
+    height: 8px;
+    border-radius: 50%;
+    background: var(--tone);
   }
   .ok {
     --tone: var(--ok);

@@ -1,21 +1,22 @@
-<!-- The legend for the replica logs in the cluster diagram, and a switch between the diagram and its text version. -->
+<!-- The legend for the cells that have no label of their own, and a switch between the diagram and its text version. -->
 <script lang="ts">
   import { plural } from '../../text/format.ts';
+  import type { StageState } from './stage-state.ts';
 
-  type Props = { isExternal: boolean; recordsPerCell: number | null; isText: boolean };
-  let { isExternal, recordsPerCell, isText = $bindable() }: Props = $props();
+  type Props = { stage: StageState; recordsPerCell: number | null; isText: boolean };
+  let { stage, recordsPerCell, isText = $bindable() }: Props = $props();
+  const replicas = $derived(stage.focus?.replicas ?? []);
 </script>
 
 <div class="legend">
   <span><i class="committed"></i><i class="committed follower"></i>committed</span>
-  <span><i class="watermark"></i>high watermark</span>
-  <span><i class="uncommitted"></i>uncommitted</span>
-  {#if !isExternal}
+  {#if replicas.some(({ divergesAt }) => divergesAt !== null)}
     <span><i class="diverged" aria-hidden="true">✕</i>diverged</span>
-    <span><b>✕</b>truncated</span>
   {/if}
   {#if recordsPerCell !== null}<span class="scale">1 cell ≈ {plural(recordsPerCell, 'record')}</span>{/if}
-  {#if isExternal}<p class="scale truncate">Producers’ names, sessions and votes are not visible from outside.</p>{/if}
+  {#if stage.isExternal}<p class="scale truncate">
+      Producers’ names, sessions and votes are not visible from outside.
+    </p>{/if}
   <button type="button" aria-pressed={isText} onclick={() => (isText = !isText)}>Show as text</button>
 </div>
 
@@ -48,15 +49,6 @@
     margin-left: -3px;
     background: var(--ok);
   }
-  .watermark {
-    width: 2px;
-    height: 14px;
-    background: var(--text-1);
-  }
-  .uncommitted {
-    border: 1px solid var(--degraded);
-    background: var(--degraded-soft);
-  }
   .diverged {
     background: var(--lost);
     color: var(--surface-1);
@@ -64,9 +56,6 @@
     font-style: normal;
     line-height: 12px;
     text-align: center;
-  }
-  b {
-    color: var(--lost-text);
   }
   .scale {
     min-width: 0;

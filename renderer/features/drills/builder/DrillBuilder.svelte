@@ -6,7 +6,7 @@
   import ArrowDown from '@lucide/svelte/icons/arrow-down';
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
   import X from '@lucide/svelte/icons/x';
-  import { tick } from 'svelte';
+  import { tick, type Snippet } from 'svelte';
   import { drillClientSections, type DrillGrammar, type DrillShape } from '../../../../main/contract/drill-grammar.ts';
   import type { DrillSummary } from '../../../../main/contract/drill-views.ts';
   import type { ProducerPresetView } from '../../../../main/contract/producer-views.ts';
@@ -32,6 +32,8 @@
   import Dialog from '../../../ui/Dialog.svelte';
   import IconButton from '../../../ui/IconButton.svelte';
   import Menu from '../../../ui/Menu.svelte';
+  import DrillLayout from '../DrillLayout.svelte';
+  import StepsPanel from '../StepsPanel.svelte';
   import { describeLimit, describeSettings, initialValue, limitShape, withSection } from './drill-forms.ts';
   import { listNames, memberShape, renameEverywhere, replaceEntry } from './drill-names.ts';
   import EntryFields, { type EntryForm } from './EntryFields.svelte';
@@ -43,9 +45,10 @@
     /** The summary of the last valid text, which has a sentence for each step. */
     summary: DrillSummary | undefined;
     problems: readonly string[];
+    stage: Snippet;
     onchange: (source: string) => void;
   };
-  const { grammar, presets, source, summary, problems, onchange }: Props = $props();
+  const { grammar, presets, source, summary, problems, stage, onchange }: Props = $props();
   const { cluster } = getPage();
   const undoStepsMax = 100;
 
@@ -252,93 +255,109 @@
 {/snippet}
 
 <section class="builder" aria-label="Builder" bind:this={root}>
-  {#if parsed === null}<p>
-      The YAML cannot be read. Your text is kept, and the lists can be edited once it is fixed.
-    </p>{/if}
-  <fieldset disabled={parsed === null}>
-    {#if failure !== ''}<p class="problem" role="alert">{failure}</p>{/if}
-    <header>
-      <h3>Setup</h3>
-      <Button id="undo-edit" size="small" look="quiet" disabled={history.at(-1)?.after !== source} onclick={undo}
-        >Undo</Button
-      >
-      <Button size="small" onclick={() => editEntry('topics', null)}>Add topic</Button>
-      <Menu
-        items={drillClientSections.map((section) => ({
-          kind: 'action',
-          label: section === 'groups' ? 'Consumer group' : capitalize(nounOf(section)),
-          blocked: section === 'copiers' && listNames(scope, 'topics').length < 2 ? 'needs two topics' : null,
-          run: () => editEntry(section, null),
-        }))}
-      >
-        {#snippet trigger({ props })}<Button size="small" {...props}>Add client</Button>{/snippet}
-      </Menu>
-    </header>
-    <ul aria-label="Setup">
-      <li>{@render entry('Name and title', describe(file['name'] ?? ''), 'name', editBasics)}</li>
-      <li>
-        {@render entry(
-          'Cluster',
-          describeSettings(shapeOf('cluster'), file['cluster']) || `${plural(3, 'broker')}, no racks`,
-          'cluster',
-          editCluster,
-        )}
-      </li>
-      {#each ['topics', ...drillClientSections] as section (section)}{@render entries(section)}{/each}
-    </ul>
-    <header>
-      <h3>Steps</h3>
-      <Button
-        size="small"
-        look="quiet"
-        disabled={steps.length === 0}
-        onclick={() => void apply(() => updateYaml(source, { ...file, steps: [] }), '#add-step')}>Remove all</Button
-      >
-      <Button id="add-step" size="small" onclick={() => editStep(steps.length)}>Add step</Button>
-    </header>
-    <ol aria-label="Steps">
-      {#each steps as step, index (index)}
-        {@const alias = asYamlMap(step)['as']}
-        {@const sentence = sentences.get(JSON.stringify(step))}
-        <li
-          draggable={parsed !== null}
-          ondragstart={() => (dragged = index)}
-          ondragend={() => (dragged = null)}
-          ondragover={(event) => dragged !== null && event.preventDefault()}
-          ondrop={() => dragged !== null && moveStep(dragged, index)}
-        >
-          <span class="number">{index + 1}</span>
-          {@render entry(
-            sentence ?? describe(step),
-            sentence !== undefined && typeof alias === 'string' ? `as “${alias}”` : '',
-            `steps.${index}`,
-            () => editStep(index),
-            (event) => onStepKey(event, index),
-          )}
-          <IconButton
-            label="Move step {index + 1} up"
-            tip="Move up (Alt ↑)"
-            data-move="up"
-            onclick={() => moveStep(index, index - 1, '[data-move=up]')}><ArrowUp size={14} /></IconButton
-          >
-          <IconButton
-            label="Move step {index + 1} down"
-            tip="Move down (Alt ↓)"
-            data-move="down"
-            onclick={() => moveStep(index, index + 1, '[data-move=down]')}><ArrowDown size={14} /></IconButton
-          >
-          <IconButton label="Remove step {index + 1}" tip="Remove (Delete)" onclick={() => removeStep(index)}
-            ><X size={14} /></IconButton
-          >
-        </li>
-      {/each}
-    </ol>
-    <header>
-      <h3>Expectations</h3>
-      <Button size="small" onclick={() => editEntry('expect', null)}>Add expectation</Button>
-    </header>
-    <ul aria-label="Expectations">{@render entries('expect')}</ul>
-  </fieldset>
+  <DrillLayout {stage}>
+    {#snippet top()}
+      <fieldset class="setup panel-surface" disabled={parsed === null}>
+        <div>
+          <header>
+            <h2>Setup</h2>
+            <Button id="undo-edit" size="small" look="quiet" disabled={history.at(-1)?.after !== source} onclick={undo}
+              >Undo</Button
+            >
+            <Button size="small" onclick={() => editEntry('topics', null)}>Add topic</Button>
+            <Menu
+              items={drillClientSections.map((section) => ({
+                kind: 'action',
+                label: section === 'groups' ? 'Consumer group' : capitalize(nounOf(section)),
+                blocked: section === 'copiers' && listNames(scope, 'topics').length < 2 ? 'needs two topics' : null,
+                run: () => editEntry(section, null),
+              }))}
+            >
+              {#snippet trigger({ props })}<Button size="small" {...props}>Add client</Button>{/snippet}
+            </Menu>
+          </header>
+          <ul aria-label="Setup">
+            <li>{@render entry('Name and title', describe(file['name'] ?? ''), 'name', editBasics)}</li>
+            <li>
+              {@render entry(
+                'Cluster',
+                describeSettings(shapeOf('cluster'), file['cluster']) || `${plural(3, 'broker')}, no racks`,
+                'cluster',
+                editCluster,
+              )}
+            </li>
+            {#each ['topics', ...drillClientSections] as section (section)}{@render entries(section)}{/each}
+          </ul>
+        </div>
+        <div>
+          <header>
+            <h2>Expectations</h2>
+            <Button size="small" onclick={() => editEntry('expect', null)}>Add expectation</Button>
+          </header>
+          <ul aria-label="Expectations">{@render entries('expect')}</ul>
+        </div>
+      </fieldset>
+    {/snippet}
+    {#snippet side()}
+      <fieldset class="steps" disabled={parsed === null}>
+        <StepsPanel>
+          {#snippet actions()}
+            <Button
+              size="small"
+              look="quiet"
+              disabled={steps.length === 0}
+              onclick={() => void apply(() => updateYaml(source, { ...file, steps: [] }), '#add-step')}
+              >Remove all</Button
+            >
+            <Button id="add-step" size="small" onclick={() => editStep(steps.length)}>Add step</Button>
+          {/snippet}
+          {#if parsed === null}<p>
+              The YAML cannot be read. Your text is kept, and the lists can be edited once it is fixed.
+            </p>{/if}
+          {#if failure !== ''}<p class="problem" role="alert">{failure}</p>{/if}
+          <ol aria-label="Steps">
+            {#each steps as step, index (index)}
+              {@const alias = asYamlMap(step)['as']}
+              {@const sentence = sentences.get(JSON.stringify(step))}
+              <li
+                draggable={parsed !== null}
+                ondragstart={() => (dragged = index)}
+                ondragend={() => (dragged = null)}
+                ondragover={(event) => dragged !== null && event.preventDefault()}
+                ondrop={() => dragged !== null && moveStep(dragged, index)}
+              >
+                <span class="number">{index + 1}</span>
+                {@render entry(
+                  sentence ?? describe(step),
+                  sentence !== undefined && typeof alias === 'string' ? `as “${alias}”` : '',
+                  `steps.${index}`,
+                  () => editStep(index),
+                  (event) => onStepKey(event, index),
+                )}
+                <span class="tools"
+                  ><IconButton
+                    label="Move step {index + 1} up"
+                    tip="Move up (Alt ↑)"
+                    data-move="up"
+                    onclick={() => moveStep(index, index - 1, '[data-move=up]')}><ArrowUp size={14} /></IconButton
+                  >
+                  <IconButton
+                    label="Move step {index + 1} down"
+                    tip="Move down (Alt ↓)"
+                    data-move="down"
+                    onclick={() => moveStep(index, index + 1, '[data-move=down]')}><ArrowDown size={14} /></IconButton
+                  >
+                  <IconButton label="Remove step {index + 1}" tip="Remove (Delete)" onclick={() => removeStep(index)}
+                    ><X size={14} /></IconButton
+                  >
+                </span>
+              </li>
+            {/each}
+          </ol>
+        </StepsPanel>
+      </fieldset>
+    {/snippet}
+  </DrillLayout>
 </section>
 
 <Dialog bind:open={() => form !== null, closeForm} title={form?.title ?? ''} width={640}>
@@ -346,16 +365,31 @@
 </Dialog>
 
 <style>
-  .builder {
+  .builder,
+  .steps {
+    display: flex;
+    flex-direction: column;
+    flex: 1;
     min-height: 0;
-    overflow: auto;
-    padding: 2px;
   }
   fieldset {
     min-width: 0;
     margin: 0;
+  }
+  .steps {
     padding: 0;
     border: 0;
+  }
+  .setup {
+    display: grid;
+    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+    gap: 12px 32px;
+    padding: 12px;
+  }
+  @media (max-width: 959px) {
+    .setup {
+      grid-template-columns: minmax(0, 1fr);
+    }
   }
   fieldset:disabled {
     color: var(--text-3);
@@ -369,16 +403,23 @@
     gap: 4px;
     padding-bottom: 4px;
   }
-  :is(ul, ol) + header {
-    margin-top: 20px;
-  }
-  h3 {
+  h2 {
     flex: 1;
-    font-size: inherit;
+    padding-left: 4px;
+    font-size: var(--size-heading);
     font-weight: 600;
   }
   li {
-    border-top: 1px solid var(--line);
+    border-radius: var(--radius-control);
+  }
+  ol li {
+    min-height: 32px;
+  }
+  .tools {
+    display: flex;
+  }
+  li:not(:hover, :focus-within) .tools {
+    opacity: 0;
   }
   li:hover {
     background: var(--surface-2);
@@ -393,7 +434,7 @@
   }
   .name {
     display: inline-block;
-    min-width: 176px;
+    min-width: 148px;
   }
   .number {
     width: 20px;

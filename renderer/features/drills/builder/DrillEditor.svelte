@@ -1,4 +1,4 @@
-<!-- The builder's lists and, on request, the drill's YAML. Both of them edit the same text. -->
+<!-- The builder's lists and, on request, the drill's YAML in place of the stage. Both of them edit the same text. -->
 <script lang="ts" module>
   /** Shared by all drills, so that the choice survives a visit to another screen. */
   let isYamlShown = $state(false);
@@ -14,6 +14,7 @@
   import CodeEditor from '../../../ui/CodeEditor.svelte';
   import type { EditorCompletions } from '../../../ui/editor-completions.ts';
   import RefusalBox from '../../../ui/RefusalBox.svelte';
+  import PlannedStage from '../../stage/PlannedStage.svelte';
   import { completeDrill } from './complete-drill.ts';
   import DrillBuilder from './DrillBuilder.svelte';
   import DrillReference from './DrillReference.svelte';
@@ -48,18 +49,7 @@
   }
 </script>
 
-<div class="panes">
-  {#if grammar.value}<DrillBuilder
-      grammar={grammar.value}
-      presets={presets.value ?? []}
-      {source}
-      {summary}
-      {problems}
-      onchange={applyEdit}
-    />
-  {:else}<div>
-      {#if grammar.refusal}<RefusalBox refusal={grammar.refusal} />{/if}
-    </div>{/if}
+{#snippet stage()}
   {#if isYamlShown}
     <div class="yaml">
       <CodeEditor
@@ -72,8 +62,24 @@
         {complete}
       />
     </div>
-  {/if}
-</div>
+  {:else}<PlannedStage source={summary?.source ?? ''} />{/if}
+{/snippet}
+
+{#if grammar.value}
+  <DrillBuilder
+    grammar={grammar.value}
+    presets={presets.value ?? []}
+    {source}
+    {summary}
+    {problems}
+    {stage}
+    onchange={applyEdit}
+  />
+{:else}
+  <div class="fallback">
+    {#if grammar.refusal}<RefusalBox refusal={grammar.refusal} />{@render stage()}{/if}
+  </div>
+{/if}
 {#if problems.length > 0}
   <div class="problems" role="alert">
     <ul>
@@ -92,18 +98,15 @@
 <DrillReference bind:open={isReferenceOpen} />
 
 <style>
-  .panes {
-    flex: 1;
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(340px, 1fr));
-    grid-auto-rows: minmax(0, 1fr);
-    gap: 12px;
-    min-height: 240px;
-    margin-top: 12px;
-  }
+  .fallback,
   .yaml {
     display: flex;
+    flex: 1;
     flex-direction: column;
+  }
+  .yaml {
+    contain: size;
+    padding: 8px;
   }
   .problems {
     margin-top: 8px;

@@ -1,0 +1,73 @@
+<!-- A drill before its run: its story, its cluster and its steps. -->
+<script lang="ts">
+  import type { DrillSummary } from '../../../main/contract/drill-views.ts';
+  import Button from '../../ui/Button.svelte';
+  import Card from '../../ui/Card.svelte';
+  import PlannedStage from '../stage/PlannedStage.svelte';
+  import DrillLayout from './DrillLayout.svelte';
+  import StepsPanel from './StepsPanel.svelte';
+
+  const { drill, onedit }: { drill: DrillSummary; onedit: () => void } = $props();
+  const headline = $derived(drill.situation ?? drill.teaches);
+</script>
+
+<DrillLayout>
+  {#snippet top()}
+    {#if headline !== '' || drill.story !== '' || drill.outage}
+      <Card label="Drill">
+        {#if headline !== ''}<p class="headline">{headline}</p>{/if}
+        {#if drill.story !== ''}<p>{drill.story}</p>{/if}
+        {#if drill.outage}
+          <p>
+            <b>Differences from the report:</b>
+            {drill.outage.leavesOut}
+            <a href={drill.outage.source} target="_blank" rel="noreferrer"
+              >Read the report at {new URL(drill.outage.source).host}</a
+            >
+          </p>
+        {/if}
+      </Card>
+    {/if}
+  {/snippet}
+  {#snippet stage()}<PlannedStage source={drill.source} />{/snippet}
+  {#snippet side()}
+    <StepsPanel>
+      {#snippet actions()}<Button id="edit-drill" look="link" size="small" onclick={onedit}>Edit</Button>{/snippet}
+      <ol aria-label="Steps">
+        {#each drill.steps as step, index (index)}<li><span>{index + 1}</span>{step}</li>{/each}
+      </ol>
+    </StepsPanel>
+  {/snippet}
+</DrillLayout>
+
+<style>
+  p {
+    max-width: 120ch;
+    line-height: 20px;
+    color: var(--text-2);
+  }
+  .headline {
+    font-size: var(--size-headline);
+    line-height: 24px;
+    font-weight: 600;
+    color: var(--text-1);
+  }
+  b {
+    font-weight: 600;
+  }
+  a {
+    color: var(--accent-text);
+  }
+  li {
+    display: flex;
+    gap: 8px;
+    padding: 7px 8px;
+    overflow-wrap: anywhere;
+  }
+  span {
+    flex: none;
+    min-width: 16px;
+    font-size: var(--size-table);
+    color: var(--text-3);
+  }
+</style>

@@ -1,0 +1,29 @@
+<!-- The stage of a drill before any run, which is derived from its file. -->
+<script lang="ts">
+  import { readEditedDrill } from '../../../main/what-if/edited-drill.ts';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import { buildPlannedStage } from './planned-stage.ts';
+  import Stage from './Stage.svelte';
+  import StageFocus from './StageFocus.svelte';
+
+  /** `source` is the text of a valid drill, or empty if there is none yet. */
+  const { source }: { source: string } = $props();
+
+  const file = $derived(readEditedDrill(source));
+  const topics = $derived(Object.keys(file?.topics ?? {}));
+  let chosen = $state.raw<{ topic: string; partition: number | null }>({ topic: '', partition: null });
+  const topic = $derived(topics.includes(chosen.topic) ? chosen.topic : (topics[0] ?? ''));
+</script>
+
+{#if file === null}
+  <EmptyState title="No cluster to show">The stage appears once the drill is valid and has a topic.</EmptyState>
+{:else}
+  <Stage
+    stage={buildPlannedStage(file, topic, chosen.partition)}
+    grows
+    isStill
+    onpartition={(partition) => (chosen = { topic, partition })}
+  >
+    <StageFocus {topics} {topic} onchange={(name) => (chosen = { topic: name, partition: null })} />
+  </Stage>
+{/if}
