@@ -28,6 +28,7 @@ import { createFaultEndpointHandlers } from '../cluster/supervisor/fault-handler
 import { nodeProgramLauncher } from '../runtime/node/node-programs.ts';
 import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
+import { withAwakeClock } from '../runtime/awake-clock.ts';
 import { pause } from '../runtime/pause.ts';
 import type { Listener, Runtime } from '../runtime/runtime.ts';
 import type { ProjectReport } from '../project/project-report.ts';
@@ -95,7 +96,7 @@ export class Engine implements LocalOrExternalCluster {
     this.#startup = new ClusterStart(runtime, prepared, options);
     this.#publisher = new ClusterViewPublisher(runtime.clock, this.supervisor, this.#pushes, this.directory);
     this.#fleet = new BrokerFleet({
-      runtime,
+      runtime: withAwakeClock(runtime),
       supervisor: this.supervisor,
       cordons: {
         read: () => this.directory.readCordons(),
@@ -110,7 +111,7 @@ export class Engine implements LocalOrExternalCluster {
     const { supervisor, directory, jobs } = this;
     const onViewChange = () => this.#publisher.scheduleDelta();
     this.#demo = new HostedDemo({ runtime, supervisor, directory, socketDirectory, onViewChange });
-    this.#registry = new HostedSchemaRegistry(runtime, supervisor, directory);
+    this.#registry = new HostedSchemaRegistry(withAwakeClock(runtime), supervisor, directory);
     this.#services = new LocalClusterHandlers({
       runtime,
       jobs,
@@ -241,7 +242,7 @@ export class Engine implements LocalOrExternalCluster {
     this.#hasUnappliedSettings = false;
     this.onViewChanged();
     await this.#revertLeftoverChanges();
-    await waitForStartedView(this.#runtime.clock, () => this.view(), this.#options);
+    await waitForStartedView(withAwakeClock(this.#runtime).clock, () => this.view(), this.#options);
     return started;
   }
 

@@ -13,6 +13,7 @@ import type { Project } from '../project/project.ts';
 import type { HostedSchemaRegistry } from './hosted-schema-registry.ts';
 import { createTemporaryFile } from '../cluster/supervisor/temporary-file.ts';
 import { readProjectUsers } from '../project/project-ownership.ts';
+import { withAwakeClock } from '../runtime/awake-clock.ts';
 
 /**
  * The client id of a schema registry that a probe or drill starts for a program under test. It marks the registry's
@@ -59,7 +60,7 @@ export class HostedProject {
     const { ProjectFileApplier: ProjectFileApplier } = await import('../project/project-file-applier.ts');
     return new ProjectFileApplier({
       ...options,
-      runtime: this.#options.runtime,
+      runtime: withAwakeClock(this.#options.runtime),
       bootstrap: brokerEndpoints(this.#options.supervisor.topology),
       directory: this.#options.directory,
       handlers: this.#options.handlers(),

@@ -1,11 +1,10 @@
 // Notices that this process did not run for a while, because it was suspended or the computer slept. Sessions expire
 // during such a time although no client has failed.
 
+import { suspensionMsMin } from '../runtime/awake-clock.ts';
 import type { Clock, Timer } from '../runtime/runtime.ts';
 
 const intervalMs = 2000;
-/** A shorter delay can be caused by a busy computer. */
-const suspensionMsMin = 5000;
 
 /**
  * Calls `onSuspension` after each suspension, with a duration that is up to two seconds too short. The returned timer

@@ -3,7 +3,6 @@
 // contents are therefore saved in the data directory, in `highwater/project.json`, until they have been applied
 // completely. They then move to `applied-project.json`, from which a reset brings them back.
 
-import { supportsQuickRejoin } from '../cluster/supervisor/quick-rejoin-control.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { numberControllers, placeControllers } from '../cluster/supervisor/dedicated-controllers.ts';
@@ -14,20 +13,15 @@ import type { LocalWorkspace } from '../contract/workspace-views.ts';
 import { decodeBase64 } from '../core/bytes.ts';
 import { loadProject } from './load-project.ts';
 import { parseProjectFile } from './project-file.ts';
-import { getProjectSecuritySettings, type ProjectStartOptions } from './project-launch.ts';
+import { settingsOfProject, type ProjectStartOptions } from './project-launch.ts';
 import { listBrokerPaths, listTopicPaths } from './project-paths.ts';
 import type { Project, ProjectTopicSchema } from './project.ts';
 import { resolvePath } from './read-project.ts';
 import { openSeedRecordSource } from './seed-records.ts';
-import {
-  buildTopology,
-  defaultDefinition,
-  definitionOf,
-  type ClusterDefinition,
-} from '../cluster/supervisor/cluster-definition.ts';
+import { buildTopology } from '../cluster/supervisor/cluster-definition.ts';
+import { resolveSettings } from '../cluster/supervisor/resolve-settings.ts';
 
 const fileName = 'project.json';
-const defaultBrokers = 3;
 
 /**
  * Summarizes an uploaded project file, including the schema and seed files that the user still has to select. Throws
@@ -70,26 +64,21 @@ export async function createWorkspaceFromProjectFile(
       value: unregistered(topic.schema),
     });
   }
-  const {
-    brokers = defaultBrokers,
-    brokerIds = [],
-    racks = [],
-    ports,
-    port = 0,
-    profile = 'laptop',
-    ...cluster
-  } = project.cluster;
+  const file = settingsOfProject(project);
+  const { definition } = resolveSettings({ options: { prefersQuickRejoin: true }, file, stored: null });
+  const { ports, port = 0 } = file;
+  const brokerIds = definition.brokers.map(({ id }) => id);
   const settings: LocalWorkspace = {
     kind: 'local',
-    brokers,
-    controllers: cluster.controllers,
-    racks: Array.from({ length: brokers }, (_, index) => racks[index % racks.length] ?? null),
-    profile,
+    brokers: brokerIds.length,
+    controllers: file.controllers,
+    racks: definition.brokers.map(({ rack }) => rack),
+    profile: definition.profile,
     port: port === 0 ? null : port,
-    ...(cluster.engine === undefined ? {} : { engine: cluster.engine }),
-    configs: cluster.configs,
-    schemaRegistry: cluster.schemaRegistry === true,
-    quickRejoin: cluster.quickRejoin ?? supportsQuickRejoin(cluster.engine),
+    ...(definition.engine === undefined ? {} : { engine: definition.engine }),
+    configs: definition.configs,
+    schemaRegistry: definition.schemaRegistry,
+    quickRejoin: definition.quickRejoin,
   };
   const warnings = [...project.warnings];
   const usedPorts = new Set(workspaces.usedPorts());
@@ -109,25 +98,18 @@ export async function createWorkspaceFromProjectFile(
   }
   const hasOwnPorts = clash === undefined && (port === 0 || topology.brokers[0]?.port === port);
   const placed = hasOwnPorts && listed !== undefined ? listed : topology.brokers;
-  const registryPort = hasOwnPorts && cluster.schemaRegistry === true ? cluster.schemaRegistryPort : undefined;
+  const registryPort = hasOwnPorts && definition.schemaRegistry ? file.schemaRegistryPort : undefined;
   const numbered = placed.map((broker, index) => ({ ...broker, id: brokerIds[index] ?? broker.id }));
   // The controllers must avoid the ids and ports that the project gives to its brokers.
-  const controllerIds = numberControllers(cluster.controllers ?? 0, brokerIds);
+  const controllerIds = numberControllers(definition.controllers, brokerIds);
   const first = topology.brokers[0]?.port ?? defaultPort;
-  const definition: ClusterDefinition = {
-    ...definitionOf(topology),
-    brokers: numbered.map(({ id: brokerId, rack }) => ({ id: brokerId, rack })),
-    host: cluster.host ?? defaultDefinition.host,
-    logDirs: cluster.logDirs ?? defaultDefinition.logDirs,
-    secured: getProjectSecuritySettings(project),
-  };
   const placement = {
     clusterId: topology.clusterId,
     brokers: numbered,
     controllers: placeControllers(controllerIds, first, numbered),
     schemaRegistryPort: registryPort ?? topology.schemaRegistryPort,
   };
-  directory.writeTopology(buildTopology(definition, placement));
+  directory.writeTopology(buildTopology({ ...definition, engine: topology.engine }, placement));
   directory.writeDocument(fileName, upload);
   return { id, warnings };
 }

@@ -1,10 +1,9 @@
-// Combines a project file's cluster settings with explicit options and with the cluster that is already in the data
-// directory. Explicit options override the file. A setting that cannot be applied to the existing cluster produces a
-// warning.
+// Prepares a launch with a project file: claims the cluster, and warns about each setting that cannot be applied to it.
+// `resolveSettings` decides the precedence.
 
 import { brokerConfigs } from '../broker/metadata/configs/config-schema.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
-import { mergeSecuredListenerSettings, type SecuredAccess } from '../cluster/security/secured-access.ts';
+import { resolveSettings, type RequestedSettings } from '../cluster/supervisor/resolve-settings.ts';
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { LaunchOptions } from '../cluster/supervisor/launch-options.ts';
 import type { Topology } from '../cluster/supervisor/topology.ts';
@@ -41,12 +40,16 @@ export type ProjectStartOptions = {
   readonly onComplete?: () => void;
 };
 
-/** Returns the options with the project's settings added. Throws ClusterError if the directory can't be used. */
+/**
+ * Returns the options with the project's settings added. `applied` holds the options that an earlier start of the same
+ * app has stored. Throws ClusterError if the directory can't be used.
+ */
 export function mergeProjectOptions<Options extends ClusterOptions>(
   disk: Disk,
   given: Options,
   project: Project,
   consent: ProjectConsent = {},
+  applied?: ClusterOptions,
 ): Options & { readonly project: ProjectStartOptions } {
   const directory = new ClusterDirectory(given.dataDir, disk);
   const stored = directory.readTopology();
@@ -56,41 +59,22 @@ export function mergeProjectOptions<Options extends ClusterOptions>(
   }
   const { cluster, origin } = project;
   const claimed = origin && claimCluster(disk, given.dataDir, origin, consent);
-  const withheld = claimed?.protectsRecords === true ? listDeletingSettings(cluster.configs, given, stored) : [];
+  const file = settingsOfProject(project);
+  const sources = { options: given, applied, file, stored };
+  const wanted = resolveSettings(sources).requested.configs ?? {};
+  const withheld = claimed?.protectsRecords === true ? listDeletingSettings(wanted, given, stored) : [];
   const configs = Object.fromEntries(Object.entries(cluster.configs).filter(([name]) => !withheld.includes(name)));
-  // Ignore the project's broker count for an existing cluster, because the cluster's data and quorum depend on its
-  // current brokers.
-  const brokers = given.brokers ?? (stored === null ? cluster.brokers : undefined);
-  const brokerIds = cluster.brokerIds?.length === brokers ? cluster.brokerIds : undefined;
-  const logDirs = Math.max(cluster.logDirs ?? 1, stored?.logDirs ?? 1);
-  const { racks, port, ports, profile, schemaRegistry, schemaRegistryPort } = cluster;
-  const secured = mergeSecuredListenerSettings(getProjectSecuritySettings(project), given.secured);
+  const { requested } = resolveSettings({ ...sources, file: { ...file, configs } });
   const options = {
-    ...(brokers === undefined ? {} : { brokers }),
-    ...(brokerIds === undefined ? {} : { brokerIds }),
-    ...(stored !== null || cluster.controllers === undefined ? {} : { controllers: cluster.controllers }),
-    ...(racks === undefined ? {} : { racks }),
-    ...(port === undefined ? {} : { port }),
-    ...(ports === undefined ? {} : { ports }),
-    ...(cluster.engine === undefined ? {} : { engine: cluster.engine }),
-    ...(cluster.host === undefined ? {} : { host: cluster.host }),
-    ...(profile === undefined ? {} : { profile }),
-    ...(cluster.quickRejoin === undefined ? {} : { quickRejoin: cluster.quickRejoin }),
-    ...(schemaRegistry === undefined ? {} : { schemaRegistry }),
-    // If the user overrides the broker port, ignore the project file's registry port and derive it from the broker
-    // port. Otherwise two clusters started from the same file would both try to use that registry port.
-    ...(schemaRegistryPort === undefined || given.port !== undefined ? {} : { schemaRegistryPort }),
-    logDirs,
     ...given,
-    ...(secured === undefined ? {} : { secured }),
-    configs: { ...configs, ...given.configs },
+    ...Object.fromEntries(Object.entries(requested).filter(([, value]) => value !== undefined)),
   };
   const launch = {
     warnings: [
       ...(claimed?.warnings ?? []),
       ...withheld.map((name) => project.locate(['cluster', 'configs', name], describeWithheldSetting(name))),
       ...project.warnings,
-      ...(stored === null ? [] : describeDifferences(project, options, stored)),
+      ...(stored === null ? [] : describeDifferences(project, requested, applied ?? given, stored)),
     ],
   };
   // A project that could not be applied completely does not become the owner. Otherwise its next start would apply the
@@ -116,12 +100,33 @@ function listDeletingSettings(
     .map(([name]) => name);
 }
 
-export function getProjectSecuritySettings({ users, cluster }: Project): SecuredAccess | undefined {
+export function settingsOfProject({ users, cluster }: Project): RequestedSettings {
   const secured = { ...(Object.keys(users).length > 0 ? { users } : {}), ...(cluster.tls === true ? { tls: {} } : {}) };
-  return Object.keys(secured).length > 0 ? secured : undefined;
+  return {
+    brokers: cluster.brokers,
+    brokerIds: cluster.brokerIds,
+    racks: cluster.racks,
+    controllers: cluster.controllers,
+    engine: cluster.engine,
+    host: cluster.host,
+    profile: cluster.profile,
+    quickRejoin: cluster.quickRejoin,
+    logDirs: cluster.logDirs,
+    schemaRegistry: cluster.schemaRegistry,
+    configs: cluster.configs,
+    port: cluster.port,
+    ports: cluster.ports,
+    schemaRegistryPort: cluster.schemaRegistryPort,
+    secured: Object.keys(secured).length > 0 ? secured : undefined,
+  } satisfies Record<Exclude<keyof Project['cluster'], 'tls'> | 'secured', unknown>;
 }
 
-function describeDifferences({ cluster, locate }: Project, options: ClusterOptions, stored: Topology): string[] {
+function describeDifferences(
+  { cluster, locate }: Project,
+  requested: RequestedSettings,
+  options: ClusterOptions,
+  stored: Topology,
+): string[] {
   const warnings: string[] = [];
   const warn = (path: YamlPath, message: string) => void warnings.push(locate(path, message));
   const ids = stored.brokers.map(({ id }) => id);
@@ -136,12 +141,12 @@ function describeDifferences({ cluster, locate }: Project, options: ClusterOptio
     const message = `the number of dedicated controllers stays ${controllers}, not ${cluster.controllers}`;
     warn(['cluster', 'controllers'], `${message}; use another data directory`);
   }
-  if (cluster.logDirs !== undefined && cluster.logDirs < (stored.logDirs ?? 1)) {
+  if (options.logDirs === undefined && cluster.logDirs !== undefined && cluster.logDirs < (stored.logDirs ?? 1)) {
     warn(['cluster', 'logDirs'], `the brokers keep their ${stored.logDirs} log directories, which hold replicas`);
   }
-  const warnKept = (key: keyof Project['cluster'], kept: string, reset: string) => {
+  const warnKept = (key: keyof RequestedSettings, kept: string, reset: string) => {
     const message = `the cluster keeps ${kept}, which the file does not have; to change that, set "${key}: ${reset}"`;
-    if (cluster[key] === undefined && !(key in options)) warn(['cluster', key], message);
+    if (requested[key] === undefined) warn(['cluster', key], message);
   };
   if (stored.profile !== 'laptop') warnKept('profile', `the profile ${stored.profile}`, 'laptop');
   if (stored.brokers.some(({ rack, isObserver }) => rack !== null && isObserver !== true))
@@ -152,7 +157,7 @@ function describeDifferences({ cluster, locate }: Project, options: ClusterOptio
   // Find the stored settings that Kafka does not recognize. They have no effect, so it is harmless if they differ from
   // the project file.
   const ignored = checkBrokerConfigs(stored.configs).filter(({ severity }) => severity === 'warning');
-  const kept = extra(stored.configs, { ...cluster.configs, ...options.configs }).filter(
+  const kept = extra(stored.configs, { ...cluster.configs, ...requested.configs }).filter(
     (name) => !ignored.some((each) => each.name === name),
   );
   const settings = kept.filter((name) => name !== 'authorizer.class.name');
@@ -163,7 +168,7 @@ function describeDifferences({ cluster, locate }: Project, options: ClusterOptio
     const message = `the brokers keep settings that the file does not have: ${settings.join(', ')}`;
     warn(['cluster', 'configs'], `${message}; to change one, set it in cluster.configs`);
   }
-  const users = extra(stored.secured?.users, options.secured?.users);
+  const users = extra(stored.secured?.users, requested.secured?.users);
   if (users.length > 0)
     warn(
       ['users'],

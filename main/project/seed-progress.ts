@@ -3,7 +3,10 @@
 
 import * as v from 'valibot';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import type { ClusterClient } from '../cluster/client/cluster-client.ts';
+import type { Project } from './project.ts';
 
+const metadataTimeoutMs = 10_000;
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 const progressSchema = v.variant('state', [
@@ -49,7 +52,7 @@ export type SeedProgressStore = {
  * damaged.
  */
 export function openSeedingProgressStore(directory: ClusterDirectory): SeedProgressStore {
-  const entries = directory.readDocument('seeds.json', v.record(v.string(), progressSchema)) ?? {};
+  const entries = readEntries(directory);
   return {
     get: (topicId) => entries[topicId] ?? null,
     set(topicId, progress) {
@@ -57,4 +60,24 @@ export function openSeedingProgressStore(directory: ClusterDirectory): SeedProgr
       directory.writeDocument('seeds.json', entries);
     },
   };
+}
+
+function readEntries(directory: ClusterDirectory): Record<string, TopicSeedingProgress> {
+  return directory.readDocument('seeds.json', v.record(v.string(), progressSchema)) ?? {};
+}
+
+/** Returns a warning for each interrupted seed that this start does not continue, because `project` lacks it. */
+export async function describeUnfinishedSeeds(
+  directory: ClusterDirectory,
+  client: ClusterClient,
+  project: Project | undefined,
+): Promise<string[]> {
+  const entries = readEntries(directory);
+  if (Object.values(entries).every(({ state }) => state === 'complete')) return [];
+  const { topics } = await client.metadata(metadataTimeoutMs);
+  const isContinued = (name: string | null) => project?.topics.some((each) => each.name === name && each.seed !== null);
+  const advice = 'start with its project file (--file) to finish it, or delete the topic';
+  return topics
+    .filter(({ name, topicId }) => entries[topicId]?.state === 'writing' && !isContinued(name))
+    .map(({ name }) => `the seed of ${name} is incomplete, because it was interrupted; ${advice}`);
 }

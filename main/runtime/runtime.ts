@@ -20,6 +20,8 @@ export type Clock = {
   at(deadlineMs: number, action: () => void): Timer;
   /** Runs `action` after the current event and its microtasks (setImmediate). */
   soon(action: () => void): Timer;
+  /** A clock that stops while the process is suspended or the computer sleeps. A simulation needs none. */
+  readonly awake?: Clock;
 };
 
 export type ProcessUsage = {

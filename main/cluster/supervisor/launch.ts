@@ -18,6 +18,7 @@ import { rejectShortenedLogs } from './shortened-logs.ts';
 import { requireMatchingFolders } from './folder-shape.ts';
 import { FreePortAllocator } from './free-ports.ts';
 import type { Topology } from './topology.ts';
+import { resolveSettings } from './resolve-settings.ts';
 import { decideAccess, decideTopology } from './decide-topology.ts';
 import type { ClusterReservations, LaunchOptions } from './launch-options.ts';
 
@@ -51,9 +52,10 @@ export async function prepareCluster(
     rejectManagedSettings(options.configs ?? {});
     const stored = directory.readTopology();
     rejectCommaInPath(runtime.disk, directory.path, stored);
-    rejectSecuredApacheKafka(options.engine ?? stored?.engine, decideAccess(runtime.random, stored, options.secured));
+    const { definition } = resolveSettings({ options, stored });
+    rejectSecuredApacheKafka(definition.engine, decideAccess(runtime.random, definition.secured));
     // Reject quick rejoin on Apache Kafka before the download, which can take minutes.
-    quickRejoinField(options.quickRejoin, options.engine ?? stored?.engine);
+    quickRejoinField(options.quickRejoin, definition.engine);
     const engines = new ClusterEngines(processes, options.loadApacheKafka);
     const engine = await engines.decide(options.engine, stored, directory.path);
     for (const choice of options.upgradeEngines ?? []) await engines.load(choice);

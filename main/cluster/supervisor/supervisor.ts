@@ -41,6 +41,7 @@ import { WritePause } from './write-pause.ts';
 import { routeBrokerReport } from './broker-reports.ts';
 import { buildProcessConfig, logFileOf } from './process-config.ts';
 import type { SupervisorOptions } from './supervisor-options.ts';
+import { withAwakeClock } from '../../runtime/awake-clock.ts';
 
 export class Supervisor implements ClusterControlOperations {
   readonly view: ClusterViewBuilder;
@@ -60,6 +61,8 @@ export class Supervisor implements ClusterControlOperations {
   readonly reportedMs = new Map<number, number>();
   readonly brokersWithClients = new Set<number>();
   readonly #options: SupervisorOptions;
+  /** The runtime for deadlines, against which sleep must not count. */
+  readonly #awake: SupervisorOptions['runtime'];
   /** The brokers and the dedicated controllers. */
   readonly #brokers: Map<number, SupervisedBroker>;
   readonly #faults: FaultControl;
@@ -80,6 +83,7 @@ export class Supervisor implements ClusterControlOperations {
 
   constructor(options: SupervisorOptions) {
     this.#options = options;
+    this.#awake = withAwakeClock(options.runtime);
     this.#topology = options.topology;
     this.#brokers = new Map(
       listNodes(options.topology).map((topologyEntry) => [
@@ -87,7 +91,7 @@ export class Supervisor implements ClusterControlOperations {
         this.#createSupervisedBroker(topologyEntry),
       ]),
     );
-    this.#writes = new WritePause(options.runtime.clock, () => this.#brokers.values());
+    this.#writes = new WritePause(this.#awake.clock, () => this.#brokers.values());
     this.view = createInitialView(options);
     this.#faults = new FaultControl({
       clock: options.runtime.clock,
@@ -119,13 +123,13 @@ export class Supervisor implements ClusterControlOperations {
    * if a broker cannot start.
    */
   async startAll(): Promise<{ readyMs: number }> {
-    const { clock } = this.#options.runtime;
+    const { clock } = this.#awake;
     const startedMs = clock.monotonicMs();
     for (const broker of this.#brokers.values()) this.#start(broker, null);
     try {
       const deadlineMs = startedMs + this.#startTimeoutMs;
       await Promise.all([...this.#brokers.values()].map((broker) => broker.waitUntilUnfenced(deadlineMs)));
-      await waitUntilBrokersListEachOther(this.#options.runtime, this.#topology, deadlineMs);
+      await waitUntilBrokersListEachOther(this.#awake, this.#topology, deadlineMs);
     } catch (error) {
       this.view.setFacts({ state: 'failed', problem: errorMessage(error) });
       this.#notifyChange();
@@ -147,7 +151,7 @@ export class Supervisor implements ClusterControlOperations {
     const { host, brokers, configs } = this.#topology;
     if (this.#stopping || configs['auto.leader.rebalance.enable']?.trim().toLowerCase() === 'false') return;
     const bootstrap = brokers.map(({ port }) => ({ host, port }));
-    this.#election = new PreferredLeaderElection(this.#options.runtime, bootstrap, this.#writes);
+    this.#election = new PreferredLeaderElection(this.#awake, bootstrap, this.#writes);
     await this.#election.finished;
   }
 
@@ -164,7 +168,7 @@ export class Supervisor implements ClusterControlOperations {
     const isDataKept = isRestart || !this.#options.ephemeral;
     if (isDataKept) this.stopWarning ??= await this.#writes.beforeStop(() => void this.#faults.healReplication());
     const voterIds = this.view.view().quorum.voterIds ?? initialVoters(this.#topology).map(({ id }) => id);
-    const stops = await stopNodes(this.#options.runtime.clock, [...this.#brokers.values()], { voterIds, isDataKept });
+    const stops = await stopNodes(this.#awake.clock, [...this.#brokers.values()], { voterIds, isDataKept });
     if (!isRestart) await this.#options.freePorts.close();
     await Promise.all(stops);
   }
@@ -184,7 +188,7 @@ export class Supervisor implements ClusterControlOperations {
     const broker = this.#createSupervisedBroker(topologyEntry);
     this.#brokers.set(topologyEntry.id, broker);
     this.#changeTopology([...this.#topology.brokers, topologyEntry]);
-    const deadlineMs = runtime.clock.monotonicMs() + this.#startTimeoutMs;
+    const deadlineMs = this.#awake.clock.monotonicMs() + this.#startTimeoutMs;
     this.#start(broker, 'broker.add');
     const serving = broker
       .waitUntilUnfenced(deadlineMs)
@@ -277,7 +281,7 @@ export class Supervisor implements ClusterControlOperations {
       throw new ClusterError('BROKER_RUNNING', `${broker.name} is already running with pid ${broker.process?.pid}`);
     }
     this.#start(broker, 'broker.start');
-    await broker.waitUntilUnfenced(this.#options.runtime.clock.monotonicMs() + this.#startTimeoutMs);
+    await broker.waitUntilUnfenced(this.#awake.clock.monotonicMs() + this.#startTimeoutMs);
   }
 
   async #changeEngine(brokerId: number, choice: string): Promise<void> {
@@ -414,11 +418,11 @@ export class Supervisor implements ClusterControlOperations {
   }
 
   #createSupervisedBroker(topologyEntry: TopologyNode): SupervisedBroker {
-    const { runtime, engines, brokerScript, onBrokerEnd } = this.#options;
+    const { engines, brokerScript, onBrokerEnd } = this.#options;
     const brokerId = topologyEntry.id;
     const broker = new SupervisedBroker({
       topologyEntry,
-      clock: runtime.clock,
+      clock: this.#awake.clock,
       processes: { spawn: (options) => engines.of(this.#topology, brokerId).spawn(options) },
       script: brokerScript,
       logFile: logFileOf(this.#options.directory, topologyEntry),
@@ -465,7 +469,7 @@ export class Supervisor implements ClusterControlOperations {
   #waitUntilVisible(newBrokerId: number, deadlineMs: number): Promise<void> {
     const { brokers } = this.#topology;
     const running = brokers.filter(({ id }) => id === newBrokerId || this.#broker(id).process?.state === 'running');
-    return waitUntilBrokersListEachOther(this.#options.runtime, { ...this.#topology, brokers: running }, deadlineMs);
+    return waitUntilBrokersListEachOther(this.#awake, { ...this.#topology, brokers: running }, deadlineMs);
   }
 
   /**

@@ -16,6 +16,7 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import type { EngineOptions } from '../engine-options.ts';
 import {
   compareExistingTopics,
+  compareInternalTopics,
   describeOverriddenSetting,
   findOverriddenSettings,
   minIsrSetting,
@@ -26,6 +27,9 @@ import { planStart, type StartPlan } from './start-plan.ts';
 import { describeUserStep, type UserStep } from './user-plan.ts';
 import { fetchBrokerSettings } from '../../cluster/admin/broker-settings.ts';
 import { checkBrokerConfigs } from '../../cluster/supervisor/check-broker-configs.ts';
+import { restoreVoters } from '../../cluster/supervisor/fleet/replicate-cluster.ts';
+import { describeUnfinishedSeeds } from '../../project/seed-progress.ts';
+import { withAwakeClock } from '../../runtime/awake-clock.ts';
 
 const writesPassword = ({ action }: UserStep): boolean => action === 'create' || action === 'set-password';
 
@@ -37,7 +41,7 @@ export class ClusterStart {
   #hasWrittenUsers = false;
 
   constructor(runtime: Runtime, prepared: PreparedCluster, options: EngineOptions) {
-    this.#runtime = runtime;
+    this.#runtime = withAwakeClock(runtime);
     this.#prepared = prepared;
     this.#options = options;
     this.#plan = planStart(runtime.disk, prepared, options);
@@ -72,6 +76,14 @@ export class ClusterStart {
       const created = await createStartupTopics(this.#runtime, bootstrap, firstTopics);
       const existing = firstTopics.topics?.filter(({ name }) => !created.includes(name)) ?? [];
       const warnings = [...(project?.warnings ?? []), ...(await compareExistingTopics(client, existing))];
+      if (this.#plan.isNew) {
+        await restoreVoters(client, this.#runtime.clock, supervisor).catch((error: unknown) => {
+          warnings.push(
+            `the voters could not be added again: ${errorMessage(error)}; run "highwater broker replicate"`,
+          );
+        });
+      }
+      warnings.push(...(await this.#checkStoredTopics(client)));
       // This step comes last, so that a start that fails on a topic leaves the minimum ISR unchanged.
       if (this.#plan.changesMinIsr) await this.#copyMinIsrToCluster(client, handlers);
       directory.removeDocument('last-start.json');
@@ -82,6 +94,20 @@ export class ClusterStart {
       return this.#report(overridden, { changes: project?.changes ?? [], warnings });
     } finally {
       client.close();
+    }
+  }
+
+  async #checkStoredTopics(client: ClusterClient): Promise<string[]> {
+    const { supervisor, directory } = this.#prepared;
+    const subjects = new Set(this.#plan.changes.map(({ subject }) => subject));
+    const changed = Object.entries(supervisor.topology.configs).filter(([name]) => subjects.has(configSubject(name)));
+    try {
+      return [
+        ...(await compareInternalTopics(client, Object.fromEntries(changed))),
+        ...(await describeUnfinishedSeeds(directory, client, this.#options.project?.project)),
+      ];
+    } catch (error) {
+      return [`the internal topics and the seeds could not be checked: ${errorMessage(error)}`];
     }
   }
 

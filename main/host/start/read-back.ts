@@ -88,3 +88,30 @@ export async function compareExistingTopics(client: ClusterClient, topics: reado
   }
   return warnings;
 }
+
+/** The prefixes of the broker settings that Kafka reads only when it creates an internal topic. */
+const settingPrefixes = {
+  __consumer_offsets: 'offsets.topic',
+  __transaction_state: 'transaction.state.log',
+  __share_group_state: 'share.coordinator.state.topic',
+};
+
+/** Returns a warning for each of the `changed` settings that comes too late for its internal topic. */
+export async function compareInternalTopics(client: ClusterClient, changed: Topology['configs']): Promise<string[]> {
+  if (Object.keys(changed).length === 0) return [];
+  const { topics } = await client.metadata(metadataTimeoutMs);
+  return Object.entries(settingPrefixes).flatMap(([topic, prefix]) => {
+    const partitions = topics.find(({ name }) => name === topic)?.partitions ?? [];
+    if (partitions[0] === undefined) return [];
+    const present = [
+      [`${prefix}.num.partitions`, partitions.length, 'partition'],
+      [`${prefix}.replication.factor`, partitions[0].replicaNodes.length, 'replica'],
+    ] as const;
+    return present
+      .filter(([name, count]) => Number(changed[name] ?? count) !== count)
+      .map(
+        ([name, count, noun]) =>
+          `${topic} already exists and keeps ${plural(count, noun)}; ${name}=${changed[name]} applies only after a reset`,
+      );
+  });
+}

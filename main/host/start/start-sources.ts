@@ -2,7 +2,7 @@
 
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { mergeProjectOptions } from '../../project/project-launch.ts';
-import { keepOverriddenValues, reloadProject } from '../../project/reload-project.ts';
+import { reloadProject } from '../../project/reload-project.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import type { EngineOptions } from '../engine-options.ts';
 
@@ -38,8 +38,8 @@ export async function readStartSources(
   if (origin === undefined) return withDroppedProject(disk, options);
   const project = reloadProject(disk, origin);
   const isConfirmed = wasDiscarded && launch.project?.claim?.protectsRecords === false;
-  const merged = repeatsLaunch ? project : keepOverriddenValues(project, given, stored);
-  return mergeProjectOptions(disk, options, merged, { confirmation: isConfirmed ? 'asked' : undefined });
+  const consent = { confirmation: isConfirmed ? 'asked' : undefined } as const;
+  return mergeProjectOptions(disk, options, project, consent, repeatsLaunch ? undefined : given);
 }
 
 /** Adds the project file from which the cluster was created in the app, if it has yet to be applied. */

@@ -5,6 +5,7 @@
 // quarter.
 
 import { performance } from 'node:perf_hooks';
+import { omitSuspensions } from '../awake-clock.ts';
 import type { Clock, Timer } from '../runtime.ts';
 
 /** setTimeout's delay is limited to 31 bits, so later deadlines are reached in several steps. */
@@ -23,11 +24,26 @@ function sampleOriginMs(): number {
   return seconds * 1000 + nanoseconds / 1e6 - performance.now();
 }
 
+const heartbeatMs = 2000;
+let readAwakeMs: (() => number) | undefined;
+
+/** All clocks of a process share one heartbeat. It begins with the first reading, so a broker has none. */
+function awakeMs(): number {
+  if (readAwakeMs === undefined) {
+    readAwakeMs = omitSuspensions(() => performance.now());
+    setInterval(readAwakeMs, heartbeatMs).unref();
+  }
+  return readAwakeMs();
+}
+
 export function nodeClock(): Clock {
   // performance.now() counts from the start of the process. Add the process's start time on the machine's monotonic
   // clock, so that times from different processes can be compared.
   const originMs = Math.max(...Array.from({ length: originSamples }, sampleOriginMs));
-  const monotonicMs = (): number => originMs + performance.now();
+  return { ...createClock(() => originMs + performance.now()), awake: createClock(awakeMs) };
+}
+
+function createClock(monotonicMs: () => number): Clock {
   return {
     wallMs: () => Date.now(),
     monotonicMs,

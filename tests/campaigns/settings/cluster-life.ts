@@ -6,9 +6,11 @@ import { join } from 'node:path';
 import { assertDefined } from '../../../main/core/assert.ts';
 import { createTemporaryDirectory, eventually } from '../../support/cluster.ts';
 import { Model, type Data, type ExpectedStart } from './model.ts';
-import { launchApp, type RunningApp } from './running-app.ts';
+import { launchApp, spawnCommand, type RunningApp } from './running-app.ts';
 import type { Flags, Life, ProjectFile, Step, Values } from './steps.ts';
-import { appendAndRead, compare, createOrders, listDifferences } from './witness.ts';
+import { appendAndRead, compare, compareRegistry, createOrders, listDifferences } from './witness.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { StartReport } from '../../../main/contract/workspace-views.ts';
 
 export type LifeOptions = {
   /** The path of the command line's script. */
@@ -25,9 +27,9 @@ const noFlags: Flags = { configs: {}, users: {} };
 const propagationMs = 3000;
 
 /** Throws at the first difference. */
-export async function runLife({ brokers, steps }: Life, options: LifeOptions): Promise<void> {
+export async function runLife({ brokers, controllers = 0, steps }: Life, options: LifeOptions): Promise<void> {
   const directory = createTemporaryDirectory();
-  const life = new ClusterLife(directory.path, brokers, options);
+  const life = new ClusterLife(directory.path, new Model(brokers, controllers), options);
   try {
     await life.begin();
     for (const [index, generated] of steps.entries()) {
@@ -59,10 +61,10 @@ class ClusterLife {
   #checkpoint: Data | null = null;
   #sequence = 0;
 
-  constructor(root: string, brokers: number, options: LifeOptions) {
+  constructor(root: string, model: Model, options: LifeOptions) {
     this.#root = root;
     this.#options = options;
-    this.#model = new Model(brokers);
+    this.#model = model;
   }
 
   get #app(): RunningApp {
@@ -71,7 +73,7 @@ class ClusterLife {
 
   async begin(): Promise<void> {
     this.#writeFile();
-    const flags = { configs: quickSettings, users: {}, advertise: '127.0.0.1' };
+    const flags = { configs: quickSettings, users: {}, advertise: '127.0.0.1', controllers: this.#model.controllers };
     await this.#launch(flags, true, ['--brokers', String(this.#model.brokers.length), '--cluster-port', '0']);
     await this.check();
   }
@@ -85,6 +87,9 @@ class ClusterLife {
   adapt(step: Step): Step | null {
     const { brokers, data } = this.#model;
     if (step.kind === 'restore' && this.#checkpoint === null) return { kind: 'checkpoint' };
+    if (step.kind === 'replicate' && this.#model.initialBrokers >= 3) return null;
+    // Topics with three replicas need three brokers.
+    if (step.kind === 'removeBroker' && brokers.at(-1)?.isReplicated === true) return null;
     if (step.kind === 'removeBroker' && !brokers.some(({ isAdded }) => isAdded))
       return { kind: 'addBroker', rack: 'b' };
     if (step.kind === 'deleteUser' && !(step.user in data.passwords))
@@ -98,6 +103,39 @@ class ClusterLife {
     switch (step.kind) {
       case 'relaunch':
         return this.#launch(step.flags, step.withFile);
+      case 'up':
+        return this.#runUp(step.flags, step.withFile);
+      case 'killedStart': {
+        const command = await this.#spawnUp(step.flags, step.withFile);
+        await sleep(step.afterMs);
+        await command.quit('SIGKILL');
+        // The killed start may already have reported the changes, so only their effect is compared.
+        await this.#spawn(this.#toArguments(step.flags, step.withFile));
+        return this.#startModel(step.flags, step.withFile);
+      }
+      case 'refusedStart': {
+        const args = [
+          `--${step.field}`,
+          step.field === 'engine' ? 'apache-kafka' : '3',
+          '--config',
+          'num.partitions=9',
+        ];
+        await rejects(this.#spawn(args), /ENGINE_UNSUPPORTED|TOPOLOGY_DIFFERS/);
+        return this.#launch(noFlags, false);
+      }
+      case 'killApp':
+        await this.#app.quit('SIGKILL');
+        this.#running = null;
+        return this.#launch(noFlags, false);
+      case 'killBroker':
+        await request('broker.kill', { brokerId: 1 });
+        return request('broker.start', { brokerId: 1 });
+      case 'replicate': {
+        while (model.brokers.length < 3) await this.perform({ kind: 'addBroker', rack: 'c' });
+        const topicIds = (await request('broker.replicationPlan', {}))?.topics.map(({ topicId }) => topicId) ?? [];
+        model.replicate();
+        return request('broker.replicate', { topicIds, waitsForMoves: true });
+      }
       case 'failedStart': {
         const args = [
           '--config',
@@ -171,11 +209,12 @@ class ClusterLife {
     }
   }
 
-  async #editForm({ configs, rack, address }: Extract<Step, { kind: 'editForm' }>): Promise<void> {
+  async #editForm({ configs, rack, address, switches }: Extract<Step, { kind: 'editForm' }>): Promise<void> {
     const model = this.#model;
     const { id, name, settings } = await this.#app.home();
     if (settings.kind !== 'local') throw new Error('the cluster is not local');
     model.configs = { ...quickSettings, ...configs };
+    Object.assign(model.switches, switches);
     model.savedAddress = address;
     model.flagAddress = undefined;
     for (const broker of model.brokers) broker.rack = rack ?? broker.rack;
@@ -183,7 +222,7 @@ class ClusterLife {
     await this.#app.request('workspaces.update', {
       id,
       name,
-      settings: { ...settings, configs: model.configs, racks, advertise: address },
+      settings: { ...settings, ...switches, configs: model.configs, racks, advertise: address },
     });
   }
 
@@ -220,13 +259,38 @@ class ClusterLife {
   }
 
   async #launch(flags: Flags, withFile: boolean, otherArgs: readonly string[] = []): Promise<void> {
+    await this.#spawn([...this.#toArguments(flags, withFile), ...otherArgs]);
+    const { report } = await this.#app.home();
+    this.#checkReport(report, this.#startModel(flags, withFile));
+    this.#require(compare('report in the terminal', this.#app.report, report));
+  }
+
+  #toArguments(flags: Flags, withFile: boolean): string[] {
+    return [...toArguments(flags), ...(withFile ? ['--file', join(this.#root, 'highwater.yaml')] : [])];
+  }
+
+  async #spawnUp(flags: Flags, withFile: boolean): Promise<ReturnType<typeof spawnCommand>> {
+    await this.quit();
+    const args = ['up', '--data', join(this.#root, this.#id), ...this.#toArguments(flags, withFile)];
+    return spawnCommand(this.#options.cli, this.#root, args);
+  }
+
+  /** Checks the cluster while `highwater up` runs it, and then returns to the app. */
+  async #runUp(flags: Flags, withFile: boolean): Promise<void> {
+    const command = await this.#spawnUp(flags, withFile);
+    try {
+      const { address, report } = await command.waitUntilReady('bootstrap');
+      this.#checkReport(report, this.#startModel(flags, withFile));
+      await this.#requireSoon(() => listDifferences(address, this.#model));
+    } finally {
+      await command.quit();
+    }
+    await this.#launch(noFlags, false);
+  }
+
+  #startModel(flags: Flags, withFile: boolean): ExpectedStart {
     this.#flags = flags;
     this.#usesFile = withFile;
-    await this.#spawn([
-      ...toArguments(flags),
-      ...(withFile ? ['--file', join(this.#root, 'highwater.yaml')] : []),
-      ...otherArgs,
-    ]);
     const file = this.#activeFile;
     const source = {
       ...file,
@@ -235,8 +299,7 @@ class ClusterLife {
       users: { ...file.users, ...flags.users },
     };
     this.#model.flagAddress = flags.advertise;
-    await this.#checkReport(this.#model.start(source, file.retention));
-    this.#require(compare('report in the terminal', this.#app.report, (await this.#app.home()).report));
+    return this.#model.start(source, file.retention);
   }
 
   async #stopAndStart(whileStopped?: () => Promise<unknown>): Promise<void> {
@@ -248,7 +311,7 @@ class ClusterLife {
     const confirmed = (await app.home()).retentionQuestion;
     if (confirmed !== undefined) await app.request('workspaces.start', { id: this.#id, confirmed });
     await eventually('the start ends', async () => (await app.home()).state !== 'starting', 90_000);
-    const { state, problem } = await app.home();
+    const { state, problem, report } = await app.home();
     if (state !== 'running') throw new Error(`the cluster is ${state}: ${problem}`);
     // The file does not replace a stored value for which the launch had an option.
     const source = { ...this.#activeFile };
@@ -265,13 +328,15 @@ class ClusterLife {
     };
     if (this.#flags.racks !== undefined) delete source.racks;
     if (this.#flags.host !== undefined) delete source.host;
+    if (this.#flags.profile !== undefined) delete source.profile;
+    if (this.#flags.quickRejoin !== undefined) delete source.quickRejoin;
+    if (this.#flags.schemaRegistry !== undefined) delete source.schemaRegistry;
     const expected = model.start(source, source.retention);
     this.#require(compare('question before the start', confirmed !== undefined, expected.asks));
-    await this.#checkReport(expected);
+    this.#checkReport(report, expected);
   }
 
-  async #checkReport({ changed, overridden }: ExpectedStart): Promise<void> {
-    const { report } = await this.#app.home();
+  #checkReport(report: StartReport | undefined, { changed, overridden }: ExpectedStart): void {
     const namesIn = (lines: readonly string[] = [], pattern = /^\w+ broker setting (\S+)$/) =>
       lines.flatMap((line) => pattern.exec(line)?.[1] ?? []).sort();
     this.#require([
@@ -290,18 +355,30 @@ class ClusterLife {
     const { figures, settings } = await this.#app.home();
     if (figures === null || settings.kind !== 'local') throw new Error('the cluster is not running');
     if (model.data.records.length === 0) await createOrders(figures.bootstrap);
-    const read = async () => this.#select(await listDifferences(figures.bootstrap, model));
-    let differences = await read();
-    const deadlineMs = Date.now() + propagationMs;
-    while (differences.length > 0 && Date.now() < deadlineMs) differences = await read();
+    await this.#requireSoon(async () => {
+      const { view } = await this.#app.request('cluster.snapshot', {});
+      return [
+        ...(await listDifferences(figures.bootstrap, model)),
+        ...(await compareRegistry(view.schemaRegistryUrl, model)),
+        ...compare('voters', view.quorum.voterIds?.length, model.data.voters),
+      ];
+    });
     this.#require([
-      ...differences,
+      ...compare('listed quick rejoin', settings.quickRejoin === true, model.switches.quickRejoin),
+      ...compare('listed engine', settings.engine, undefined),
       ...compare('listed configs', settings.configs, model.configs),
       ...compare('listed address', settings.advertise, model.savedAddress),
     ]);
     const value = `record ${++this.#sequence}`;
     model.data.records.push(value);
     this.#require(compare('records', await appendAndRead(figures.bootstrap, value), model.data.records));
+  }
+
+  async #requireSoon(read: () => Promise<string[]>): Promise<void> {
+    let differences = await read();
+    const deadlineMs = Date.now() + propagationMs;
+    while (this.#select(differences).length > 0 && Date.now() < deadlineMs) differences = await read();
+    this.#require(differences);
   }
 
   #select(differences: readonly string[]): string[] {
@@ -318,9 +395,19 @@ function without(values: Values, names: readonly string[]): Values {
   return Object.fromEntries(Object.entries(values).filter(([name]) => !names.includes(name)));
 }
 
-function toArguments({ configs, users, racks, host, logDirs, advertise }: Flags): string[] {
-  const single = { '--racks': racks?.join(','), '--host': host, '--log-dirs': logDirs, '--advertise': advertise };
+function toArguments({ configs, users, quickRejoin, schemaRegistry, ...flags }: Flags): string[] {
+  const single = {
+    '--racks': flags.racks?.join(','),
+    '--host': flags.host,
+    '--log-dirs': flags.logDirs,
+    '--advertise': flags.advertise,
+    '--controllers': flags.controllers,
+    '--engine': flags.engine,
+    '--profile': flags.profile,
+  };
   return [
+    ...(quickRejoin === undefined ? [] : [quickRejoin ? '--quick-rejoin' : '--no-quick-rejoin']),
+    ...(schemaRegistry === true ? ['--schema-registry'] : []),
     ...Object.entries(configs).flatMap(([name, value]) => ['--config', `${name}=${value}`]),
     ...Object.entries(users).flatMap(([name, password]) => ['--user', `${name}:${password}`]),
     ...Object.entries(single).flatMap(([flag, value]) => (value === undefined ? [] : [flag, String(value)])),

@@ -12,23 +12,38 @@ export type RunningApp = {
   /** The report that the launch printed. */
   readonly report: StartReport | undefined;
   home(): Promise<WorkspaceView>;
-  quit(): Promise<void>;
+  quit(signal?: 'SIGKILL'): Promise<void>;
 };
 
-export async function launchApp(cli: string, root: string, args: readonly string[]): Promise<RunningApp> {
-  const common = ['app', '--json', '--yes', '--no-open', '--no-demo', '--with-stdin'];
-  const child = spawn(process.execPath, [cli, ...common, ...args], { env: { ...process.env, HIGHWATER_HOME: root } });
+type ReadyLine = { bootstrap?: string; uiUrl?: string; report?: StartReport };
+
+/** Spawns `app` or `up`. `waitUntilReady` throws with the command's output if it fails. */
+export function spawnCommand(cli: string, root: string, args: readonly string[]) {
+  const env = { ...process.env, HIGHWATER_HOME: root };
+  const child = spawn(process.execPath, [cli, ...args, '--json', '--yes', '--with-stdin'], { env });
   const closed = once(child, 'close');
   let errors = '';
   child.stderr.on('data', (chunk) => (errors += String(chunk)));
-  const [line] = (await Promise.race([once(createInterface(child.stdout), 'line'), closed.then(() => ['{}'])])) as [
-    string,
-  ];
-  const { uiUrl, report } = JSON.parse(line) as { uiUrl?: string; report?: StartReport };
-  if (uiUrl === undefined) {
-    await closed;
-    throw new Error(`the launch failed: ${line} ${errors}`);
-  }
+  const firstLine = Promise.race([once(createInterface(child.stdout), 'line'), closed.then(() => ['{}'])]);
+  return {
+    async waitUntilReady(field: 'bootstrap' | 'uiUrl') {
+      const [line] = (await firstLine) as [string];
+      const { [field]: address, report } = JSON.parse(line) as ReadyLine;
+      if (address !== undefined) return { address, report };
+      await closed;
+      throw new Error(`the launch failed: ${line} ${errors}`);
+    },
+    async quit(signal?: 'SIGKILL'): Promise<void> {
+      if (signal === undefined) child.stdin.end();
+      else child.kill(signal);
+      await closed;
+    },
+  };
+}
+
+export async function launchApp(cli: string, root: string, args: readonly string[]): Promise<RunningApp> {
+  const command = spawnCommand(cli, root, ['app', '--no-open', '--no-demo', ...args]);
+  const { address: uiUrl, report } = await command.waitUntilReady('uiUrl');
   const { request, close } = await WebSocketApiClient.connect(uiUrl);
   return {
     uiUrl,
@@ -40,10 +55,9 @@ export async function launchApp(cli: string, root: string, args: readonly string
       if (home === undefined) throw new Error('the app does not list its cluster');
       return home;
     },
-    async quit() {
+    quit(signal) {
       close();
-      child.stdin.end();
-      await closed;
+      return command.quit(signal);
     },
   };
 }

@@ -72,7 +72,14 @@ async function describe(admin: Admin, type: 'BROKER' | 'TOPIC', name: string, co
 }
 
 async function compareBroker(admin: Admin, model: Model, { id, rack }: Model['brokers'][number]): Promise<string[]> {
-  const settings = [minIsr, 'message.max.bytes', 'num.partitions'];
+  const settings = [
+    minIsr,
+    'message.max.bytes',
+    'num.partitions',
+    'default.replication.factor',
+    'broker.session.timeout.ms',
+    'process.roles',
+  ];
   const values = await describe(admin, 'BROKER', String(id), [
     ...settings,
     'broker.rack',
@@ -129,7 +136,7 @@ async function canLogIn(address: string, sasl: SASLOptions): Promise<boolean> {
 async function compareTopics(admin: Admin, model: Model): Promise<string[]> {
   const found: Values = {};
   for (const topic of await admin.listTopics()) {
-    if (topic.startsWith('__')) continue;
+    if (topic.startsWith('_')) continue;
     const values = await describe(admin, 'TOPIC', topic, ['retention.ms']);
     found[topic] = values['retention.ms'] ?? 'unknown';
   }
@@ -145,4 +152,9 @@ async function compareOffset(admin: Admin, { data }: Model): Promise<string[]> {
   const [offsets] = await fetchOffsets();
   const expected = data.records.length === 0 ? -1 : data.records.length;
   return compare('committed offset', offsets?.partitions[0]?.offset, String(expected));
+}
+
+export async function compareRegistry(url: string | null | undefined, model: Model): Promise<string[]> {
+  const subjects: unknown = url ? await (await fetch(`${url}/subjects`)).json() : null;
+  return compare('subjects of the registry', subjects, model.switches.schemaRegistry ? [] : null);
 }

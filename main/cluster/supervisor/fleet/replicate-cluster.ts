@@ -87,7 +87,17 @@ function addReplicas(
   return mover.addReplicas(names, resilientCount, supervisor.topology.brokers, { isCancelled, onProgress });
 }
 
-async function addVoters(ids: readonly number[], context: ReplicationContext): Promise<void> {
+/** Gives a replicated cluster its voters back after a reset, which deletes them together with the metadata log. */
+export async function restoreVoters(client: ClusterClient, clock: Clock, supervisor: Supervisor): Promise<void> {
+  if (!supervisor.topology.brokers.some(({ countsForDefaults }) => countsForDefaults)) return;
+  const plan = await readReplicationPlan(client, supervisor.topology);
+  const isCancelled = () => supervisor.view.facts.state === 'stopping';
+  await addVoters(plan?.newVoterIds ?? [], { client, clock, supervisor, isCancelled, onProgress: () => undefined });
+}
+
+type VoterContext = Pick<ReplicationContext, 'client' | 'clock' | 'supervisor' | 'isCancelled' | 'onProgress'>;
+
+async function addVoters(ids: readonly number[], context: VoterContext): Promise<void> {
   if (ids.length === 0) return;
   const { client, supervisor, onProgress } = context;
   const { host, brokers } = supervisor.topology;
@@ -155,7 +165,7 @@ async function raiseMinimums({ defaults }: ReplicationPlan, { client }: Replicat
 /** A request can fail while a broker restarts, so an error counts only if it is the last thing seen. */
 async function waitUntil(
   problem: string,
-  { clock, isCancelled }: ReplicationContext,
+  { clock, isCancelled }: VoterContext,
   holds: () => Promise<boolean>,
 ): Promise<void> {
   const deadlineMs = clock.monotonicMs() + settleMs;
