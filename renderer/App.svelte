@@ -8,6 +8,7 @@
   import { rememberRoute } from './state/reopen-route.svelte.ts';
   import WorkspaceShell from './WorkspaceShell.svelte';
   import ErrorBoundary from './ui/ErrorBoundary.svelte';
+  import { IncidentCluster } from './state/incident-cluster.svelte.ts';
 
   const { owners }: { owners: AppState } = $props();
   const { appPreferences, kept, preferences, router, workspaces } = untrack(() => owners);
@@ -17,6 +18,12 @@
   onMount(() => router.follow());
   onMount(() => workspaces.follow());
   const workspace = $derived(router.route.workspace);
+  const incidentCluster = new IncidentCluster();
+  const incident = $derived(incidentCluster.runIdOf(workspace));
+  $effect(() => {
+    const followed = workspace;
+    return untrack(() => incidentCluster.follow(owners.link, followed, router));
+  });
   // Open the list of clusters when the displayed one is deleted, in this window or another. A cluster that has never
   // been listed is not treated as deleted, because a new one can be opened before the list includes it.
   let listedWorkspace: string | null = null;
@@ -29,6 +36,6 @@
   });
 </script>
 
-{#key `${workspace ?? ''} ${workspaces.restartsOf(workspace)}`}
-  <ErrorBoundary resetKey={router.route}><WorkspaceShell {owners} {workspace} /></ErrorBoundary>
+{#key `${workspace ?? ''} ${workspaces.restartsOf(workspace)} ${incident ?? ''}`}
+  <ErrorBoundary resetKey={router.route}><WorkspaceShell {owners} {workspace} {incident} /></ErrorBoundary>
 {/key}

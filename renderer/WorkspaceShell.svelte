@@ -27,7 +27,7 @@
   import ScreenFrame from './views/ScreenFrame.svelte';
   import StatusBar from './features/shell/StatusBar.svelte';
   import type { ClusterModel } from './state/cluster-model.ts';
-  import { linkForWorkspace, linkForCluster } from './engine/scoped-link.ts';
+  import { linkForWorkspace, linkForCluster, linkForIncident } from './engine/scoped-link.ts';
   import StoppedScreen from './views/StoppedScreen.svelte';
   import { controllerIdsOf } from '../main/core/nodes.ts';
   import { ClusterActions } from './state/actions.ts';
@@ -61,7 +61,13 @@
   import { buildWorkspaceMenu } from './features/workspaces/workspace-menu.ts';
   import { countBrokerReplicas, findHiddenResources } from './state/hidden-topics.ts';
 
-  const { owners, workspace }: { owners: AppState; workspace: string | null } = $props();
+  type Props = {
+    owners: AppState;
+    workspace: string | null;
+    /** The run id of the incident whose temporary cluster is shown in place of the workspace's, or null. */
+    incident: string | null;
+  };
+  const { owners, workspace, incident }: Props = $props();
   // The props never change during this component's lifetime, so they are read untracked.
   const notices = untrack(() => {
     const { notices: all, workspaces: clusters } = owners;
@@ -78,10 +84,11 @@
       return shown.settings.environment === 'production' && !shown.settings.readOnly ? shown.name : null;
     });
     const shownClusterId = (): string | undefined => untrack(() => ownCluster.model?.facts.clusterId) || undefined;
-    const link = linkForCluster(production.guard(linkForWorkspace(owners.link, workspace)), shownClusterId);
+    const scoped = (incident === null ? linkForWorkspace : linkForIncident)(owners.link, workspace);
+    const link = linkForCluster(production.guard(scoped), shownClusterId);
     const ownCluster = new ClusterState(
       link,
-      getFailureRecorder(`${all.keyOf(workspace)} ${all.restartsOf(workspace)}`),
+      getFailureRecorder(incident ?? `${all.keyOf(workspace)} ${all.restartsOf(workspace)}`),
     );
     const ownScreen = new ClusterUiState();
     const ownActions = new ClusterActions(
@@ -108,7 +115,14 @@
       scope: { workspace },
       onRefused: (failureText, refusal) => notices.refused(failureText, refusal),
     });
-    return { ...owners, ...thisWorkspace, clusterPreferences, production, notices };
+    return {
+      ...owners,
+      ...thisWorkspace,
+      clusterPreferences,
+      production,
+      notices,
+      showsIncidentCluster: incident !== null,
+    };
   });
   setPage(page);
   setFallbackErrorReporter((failureText, refusal) => page.notices.refused(failureText, refusal));

@@ -53,6 +53,7 @@ export function withUserEnvironment(api: AppApi, waitForEnvironment: () => Promi
     cluster(workspace) {
       const cluster = api.cluster(workspace);
       return {
+        incidentCluster: cluster.incidentCluster,
         handlers: {
           ...cluster.handlers,
           // Look up the cluster when the handler runs, because it may have stopped while the login shell's variables

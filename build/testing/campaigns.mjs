@@ -114,6 +114,10 @@ export const campaigns = {
     file: 'tests/campaigns/settings/run.ts',
     summary: 'generated changes to long-lived clusters, compared with a model',
   },
+  'user-data': {
+    file: 'tests/campaigns/user-data/run.ts',
+    summary: 'every bundled drill beside a topic with one replica and a live producer',
+  },
   'simulated-drills': {
     file: 'tests/simulated-drills/run-generated.ts',
     summary: 'verdicts, captions and blamed settings of simulated drills against a witness',

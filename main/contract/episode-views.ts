@@ -258,7 +258,7 @@ export type FailureResultView = EpisodeResult & {
 export type StoredResult = Omit<FailureResultView, 'episode' | 'totals'>;
 export type PublicResult = Omit<StoredResult, 'clients'> & { readonly clients: readonly PublicClientResult[] };
 
-/** The effect of a drill on the topics and clients that the user has on the same cluster. */
+/** The effect of an experiment on the topics and clients that the user has on the same cluster. */
 export type UserImpact = {
   /** One sentence about the user's records, which names the topics that lost any. */
   readonly summary: string;
@@ -266,6 +266,6 @@ export type UserImpact = {
   readonly lost: Interval;
   /** The user's topics, with the greatest loss first. */
   readonly topics: readonly { readonly topic: string; readonly lost: Interval }[];
-  /** The clients that the drill's failures affected, with the worst effect first. */
+  /** The clients that its failures affected, with the worst effect first. */
   readonly clients: readonly ClientResult[];
 };

@@ -27,6 +27,7 @@ import { workspaceEndpointInputs } from './endpoints/workspaces.ts';
 import { PushPacer } from './push-pacer.ts';
 import { findUnboundFact } from './bindings.ts';
 import { previewedSchema } from './previewed.ts';
+import { parseIncidentAddress } from './placement.ts';
 
 /** One handler per cluster endpoint. A missing handler is a compile error. */
 export type EndpointHandlers = {
@@ -39,6 +40,8 @@ export type AppHandlers = {
 /** The endpoint handlers and push channels of one cluster. */
 export type ClusterApi = {
   readonly handlers: EndpointHandlers;
+  /** The temporary cluster of the incident that the user is handling, if there is one. */
+  readonly incidentCluster?: ClusterApi | undefined;
   /** Returns a function that unsubscribes. */
   subscribe<Name extends ClusterPushChannel>(
     channel: Name,
@@ -145,7 +148,7 @@ export function openSession(app: AppApi, send: (message: MessageFromEngine) => v
       const scope = workspace === undefined ? {} : { workspace };
       subscriptions.set(
         key,
-        app.subscribe(channel, workspace ?? null, (payload) => {
+        subscribeTo(app, channel, workspace ?? null, (payload) => {
           const push = { type: 'push', channel, payload, ...scope } as const;
           if (client.isPaced === true) pacer.push(push);
           else send(push);
@@ -158,6 +161,30 @@ export function openSession(app: AppApi, send: (message: MessageFromEngine) => v
       subscriptions.clear();
     },
   };
+}
+
+/** A request for an incident that has ended is refused, so that it can never change the user's cluster instead. */
+function findCluster(app: AppApi, address: string | null): ClusterApi {
+  const incident = parseIncidentAddress(address);
+  const cluster = incident === null ? app.cluster(address) : app.cluster(incident.workspace).incidentCluster;
+  if (cluster !== undefined) return cluster;
+  throw Object.assign(new Error('the incident has ended, and its temporary cluster is gone'), { code: 'NO_INCIDENT' });
+}
+
+function subscribeTo(
+  app: AppApi,
+  channel: PushChannel,
+  address: string | null,
+  receive: (payload: unknown) => void,
+): () => void {
+  if (channel === 'workspaces.changed' || parseIncidentAddress(address) === null)
+    return app.subscribe(channel, address, receive);
+  try {
+    return findCluster(app, address).subscribe(channel, receive);
+  } catch {
+    // A subscription has no response. The page learns from `drill.progress` that the incident has ended.
+    return () => undefined;
+  }
 }
 
 /** Validates and handles one request. Errors are returned as error responses, never thrown. */
@@ -179,7 +206,7 @@ async function handleRequest(
   const unboundFact = findUnboundFact(endpoint, binding.output.previewed ?? {});
   if (unboundFact !== undefined) return refuseInput(endpoint, `previewed.${unboundFact} does not apply`);
   try {
-    const handlers = isAppEndpoint(endpoint) ? app.handlers : app.cluster(workspace ?? null).handlers;
+    const handlers = isAppEndpoint(endpoint) ? app.handlers : findCluster(app, workspace ?? null).handlers;
     const handler = (handlers as Record<string, (value: unknown) => unknown>)[endpoint];
     return { type: 'answer', output: (await handler?.({ ...parsed.output, ...binding.output })) ?? null };
   } catch (error) {

@@ -1,5 +1,7 @@
 // Types for the key-skew lab, an experiment that shows how hot keys overload some partitions and consumers.
 
+import type { UserImpact } from './episode-views.ts';
+
 export type KeyTrafficShare = { readonly key: string; readonly share: number };
 
 export type KeyDistribution =
@@ -108,6 +110,9 @@ export type KeySkewLabTuningChange = {
 };
 
 export type KeySkewLabRunView = {
+  readonly isOnTemporaryCluster?: boolean;
+  /** Set after a run that shared its cluster with topics of the user. */
+  readonly userImpact?: UserImpact | undefined;
   readonly state: 'preparing' | 'running' | 'ending' | 'ended';
   readonly topic: string;
   readonly setup: KeySkewLabSetup;

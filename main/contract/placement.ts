@@ -18,3 +18,19 @@ export type PlacementLimits = {
   /** The reason why a run on the open cluster needs `mayDestroyRecords`. */
   readonly destructiveBecause: string | null;
 };
+
+/** Every incident needs the confirmation, because a question about only some of them would reveal the hidden fault. */
+export const incidentLimits: PlacementLimits = {
+  temporaryBecause: null,
+  destructiveBecause: 'the hidden fault may be a wrong clock, which can make retention delete your records',
+};
+
+const incidentSuffix = '/incident';
+
+/** Returns the `workspace` of a request that is meant for the temporary cluster of a workspace's incident. */
+export const formatIncidentAddress = (workspace: string | null): string => `${workspace ?? ''}${incidentSuffix}`;
+
+/** Returns null for the address of an ordinary workspace. */
+export function parseIncidentAddress(address: string | null): { readonly workspace: string | null } | null {
+  return address?.endsWith(incidentSuffix) ? { workspace: address.slice(0, -incidentSuffix.length) || null } : null;
+}

@@ -1,6 +1,7 @@
 // Types for the account of the producers, and for the Producers screen.
 
 import type { Interval } from '../core/interval.ts';
+import type { UserImpact } from './episode-views.ts';
 
 /** The totals of one client id's writes to one topic. Times are comparable to `ClusterView.monotonicMs`. */
 export type ProducerTotals = {
@@ -248,6 +249,8 @@ export type ProducerPresetBenchmarkResult = {
 };
 
 export type ProducerBenchmarkView = {
+  /** Set after a run that shared its cluster with topics of the user. */
+  readonly userImpact?: UserImpact | undefined;
   readonly isRunning: boolean;
   readonly current: { readonly preset: string; readonly phase: ProducerBenchmarkPhase; readonly round: number } | null;
   readonly rounds: number;

@@ -13,6 +13,8 @@ import { electLeadersApi } from '../wire/protocol/messages/elect-leaders.ts';
 import { incrementalAlterConfigsApi } from '../wire/protocol/messages/incremental-alter-configs.ts';
 import type { TopicPlan } from './drill-plan.ts';
 import { createPartitionsApi } from '../wire/protocol/messages/create-partitions.ts';
+import { describeGroupsApi } from '../wire/protocol/messages/describe-groups.ts';
+import { leaveGroupApi } from '../wire/protocol/messages/leave-group.ts';
 
 const timeoutMs = 10_000;
 const topicResource = 2;
@@ -90,6 +92,17 @@ export async function removeGroupIfEmpty(client: ClusterClient, groupId: string)
   const coordinator = await client.coordinatorOf(groupId);
   await client.send(coordinator, deleteGroupsApi, { groupsNames: [groupId] });
   client.forgetCoordinator(groupId);
+}
+
+/** Deletes a classic group whose consumers were killed, without waiting for their sessions to expire. */
+export async function removeAbandonedGroup(client: ClusterClient, groupId: string): Promise<void> {
+  client.forgetCoordinator(groupId);
+  const coordinator = await client.coordinatorOf(groupId);
+  const { groups } = await client.send(coordinator, describeGroupsApi, { groups: [groupId] });
+  const members = groups.flatMap((group) => group.members.map(({ memberId }) => ({ memberId })));
+  if (members.length > 0) await client.send(coordinator, leaveGroupApi, { groupId, members });
+  const [result] = (await client.send(coordinator, deleteGroupsApi, { groupsNames: [groupId] })).results;
+  if (result?.errorCode !== ErrorCode.GROUP_ID_NOT_FOUND) requireOk(result?.errorCode);
 }
 
 export async function setTopicConfigs(

@@ -12,6 +12,7 @@ import type { IncidentFilter } from '../incidents/incident-filter.ts';
 import type { RequestDetails, RequestMonitorUpdate } from '../contract/request-views.ts';
 import type { ProgramLauncher } from '../runtime/programs.ts';
 import type { Runtime } from '../runtime/runtime.ts';
+import type { UserImpact } from '../contract/episode-views.ts';
 
 /**
  * A feed of the requests that clients send to the brokers. The brokers report requests only while this feed or another
@@ -70,6 +71,8 @@ export type DrillEnvironment = {
   readonly incidentFilter: Pick<IncidentFilter, 'over' | 'lift'>;
   /** Returns a snapshot of the cluster view, and passes its later changes to `receive` until `end` is called. */
   follow(receive: (delta: ClusterDelta) => void): { readonly snapshot: ClusterView; end(): void };
+  /** Observes the user's topics and clients until the returned function is called. Null means that there are none. */
+  observeUserImpact(): () => UserImpact | null;
   /** Adds an entry, such as an action that the drill performed, to the cluster's event log. */
   record(entry: JournalEntry): EventId;
 };

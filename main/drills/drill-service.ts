@@ -5,7 +5,7 @@ import { findDrillEngineProblem, requireSupportedDrill } from './drill-engine.ts
 import { onAbort, type JobRunner } from '../cluster/job-runner.ts';
 import { errorMessage } from '../core/error-message.ts';
 import type { DrillProgress, DrillRunRecord, DrillRunSummary, DrillSummary } from '../contract/drill-views.ts';
-import type { EndpointHandlers } from '../contract/host.ts';
+import type { ClusterApi, EndpointHandlers } from '../contract/host.ts';
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { brokerEngineNameOf } from '../core/broker-engine.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
@@ -34,7 +34,8 @@ import { placePrograms } from './program-directory.ts';
 import { chooseIncident } from './choose-incident.ts';
 import type { OnCallSession } from '../incidents/on-call.ts';
 import { exportRun } from './report/export-run.ts';
-import type { Placement, PlacementLimits } from '../contract/placement.ts';
+import { incidentLimits, type Placement, type PlacementLimits } from '../contract/placement.ts';
+import type { UserImpact } from '../contract/episode-views.ts';
 
 export type DrillServiceOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>;
@@ -69,6 +70,7 @@ export class DrillService {
   readonly #createdTopics: CreatedTopicTracker;
   readonly #quotas: QuotaChangeTracker;
   #onCallSession: OnCallSession | null = null;
+  #incidentCluster: ClusterApi | undefined;
   /** The accumulated progress of the current run. */
   #progress: DrillProgress | null = null;
 
@@ -89,6 +91,10 @@ export class DrillService {
     this.#quotas = new QuotaChangeTracker({ disk, directory: runsDirectory });
   }
 
+  get incidentCluster(): ClusterApi | undefined {
+    return this.#incidentCluster;
+  }
+
   handlers(): Pick<EndpointHandlers, DrillEndpoint> {
     return {
       'drill.list': () => this.#list(),
@@ -106,7 +112,8 @@ export class DrillService {
       'drill.runs': () => ({ current: this.#progress, runs: this.#runStore.list() }),
       'drill.get': ({ runId }) => this.#read(runId),
       'drill.report': ({ runId, form }) => exportRun(this.#read(runId), form, this.#options),
-      'incident.start': ({ level = null, seed = null }) => this.#startIncident(level, seed),
+      'incident.start': ({ level = null, seed = null, ...placement }) =>
+        this.#startIncident(level, seed, choosesTemporaryCluster(placement, incidentLimits)),
       'incident.notice': () => {
         this.#onCall.notice();
         return null;
@@ -191,7 +198,7 @@ export class DrillService {
     return this.#onCallSession;
   }
 
-  #startIncident(level: string | null, wanted: number | null): StartResult['started'] {
+  #startIncident(level: string | null, wanted: number | null, isApart: boolean): StartResult['started'] {
     const { random } = this.#options.runtime;
     const engine = brokerEngineNameOf(this.#options.world().view().engine?.name);
     const plans = this.#library.plans().filter((plan) => findDrillEngineProblem(plan, engine) === null);
@@ -203,7 +210,7 @@ export class DrillService {
       seed = random.below(seedsMax);
       plan = chooseIncident(plans, level, seed);
     }
-    return this.#start(plan, seed, { isOnCall: true }).started;
+    return this.#start(plan, seed, { isOnCall: true }, isApart).started;
   }
 
   #place(plan: DrillPlan, directory: string): DrillPlan {
@@ -262,13 +269,15 @@ export class DrillService {
       },
     });
     this.#onCallSession = run.onCall;
+    if (isSecret) this.#incidentCluster = temporaryCluster?.api;
     onAbort(signal, () => run.abort());
     onStarted({ runId });
     // Save the run even if the temporary cluster fails to shut down.
     const close = () => temporaryCluster?.close().catch(() => undefined);
     const record = await world
       .withoutQuickRejoin(async () => {
-        const finished = await run.run();
+        const readUserImpact = temporaryCluster === null ? world.observeUserImpact() : () => null;
+        const finished = withUserImpact(await run.run(), readUserImpact());
         await runOptions.afterRun?.(finished, world, signal);
         return finished;
       })
@@ -290,6 +299,7 @@ export class DrillService {
   #onEnd(): void {
     const progress = this.#progress;
     this.#onCallSession = null;
+    this.#incidentCluster = undefined;
     this.#progress = null;
     if (progress !== null) this.#options.push({ ...progress, steps: [], samples: [], marks: [], isOver: true });
   }
@@ -330,4 +340,11 @@ function choosesTemporaryCluster(placement: Placement, limits: PlacementLimits):
     `this run can destroy records on this cluster, because ${limits.destructiveBecause}`,
     'run it on a temporary cluster, or confirm that records may be lost',
   );
+}
+
+function withUserImpact(run: DrillRunRecord, userImpact: UserImpact | null): DrillRunRecord {
+  if (run.verdict === null || userImpact === null) return run;
+  const own = run.verdict.summary;
+  const summary = userImpact.lost.most === 0 ? own : `${userImpact.summary} In the drill’s own topics: ${own}`;
+  return { ...run, narration: summary, verdict: { ...run.verdict, userImpact, summary } };
 }

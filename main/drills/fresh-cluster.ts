@@ -9,6 +9,7 @@ import { schemasTopic } from '../core/internal-topics.ts';
 import type { DrillPlan, PlannedStep } from './drill-plan.ts';
 import type { DrillEnvironment } from './drill-environment.ts';
 import { listDangers } from './destructive-steps.ts';
+import type { ClusterApi } from '../contract/host.ts';
 
 export type ClusterRequirements = Pick<
   DrillPlan,
@@ -18,6 +19,8 @@ export type ClusterRequirements = Pick<
 
 export type TemporaryCluster = {
   readonly world: DrillEnvironment;
+  /** Serves the app's screens during an incident. */
+  readonly api?: ClusterApi;
   close(): Promise<void>;
 };
 

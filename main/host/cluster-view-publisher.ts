@@ -101,7 +101,7 @@ export class ClusterViewPublisher {
    * Returns what a drill (a scripted failure scenario) needs: the unfiltered cluster view, and the means to hide
    * injected faults while the user diagnoses them.
    */
-  forDrill(): Pick<DrillEnvironment, 'view' | 'follow' | 'incidentFilter'> {
+  forDrill(): Pick<DrillEnvironment, 'view' | 'follow' | 'incidentFilter' | 'observeUserImpact'> {
     const { view } = this.#supervisor;
     return {
       view: () => view.view(),
@@ -111,6 +111,14 @@ export class ClusterViewPublisher {
         this.#publishDelta();
         this.#recorders.add(receive);
         return { snapshot: view.view(), end: () => this.#recorders.delete(receive) };
+      },
+      observeUserImpact: () => {
+        this.#publishDelta();
+        const finish = this.#results.observeUserImpact(this.#clock.monotonicMs());
+        return () => {
+          this.#publishDelta();
+          return finish();
+        };
       },
       incidentFilter: {
         over: (control) => this.#incidentFilter.over(control),

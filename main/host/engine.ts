@@ -114,14 +114,12 @@ export class Engine implements LocalOrExternalCluster {
     this.#registry = new HostedSchemaRegistry(withAwakeClock(runtime), supervisor, directory);
     this.#services = new LocalClusterHandlers({
       runtime,
-      jobs,
       supervisor: this.supervisor,
       directory: this.directory,
       registry: () => this.#registry.handlers,
       onSample: (sample) => this.#pushes.push('cluster.sample', sample),
       onViewChange: () => this.#publisher.scheduleDelta(),
       onGroupAlert: (alert) => this.#pushes.push('groups.alert', alert),
-      onMeasurement: (view) => this.#pushes.push('producers.measurement', view),
       requests: {
         audience: () => ({
           clients: this.#pushes.hasReceivers('requests.clients'),
@@ -430,6 +428,7 @@ export class Engine implements LocalOrExternalCluster {
         'fault.clearAll': () => this.#clearVisibleFaults(),
       }),
       subscribe: (channel, receive) => this.#subscribe(channel, receive),
+      incidentCluster: this.#experiments.drills.incidentCluster,
     };
   }
 
@@ -473,6 +472,7 @@ export class Engine implements LocalOrExternalCluster {
   async #revertLeftoverChanges(): Promise<void> {
     await this.#fleet.uncordonBrokers().catch(() => undefined);
     await this.#experiments.drills.restoreLeftoverQuotas().catch(() => undefined);
+    await this.#experiments.site.removeLeftovers();
   }
 
   #writeRunningFile(): void {

@@ -1,11 +1,10 @@
-// Assembles the services that run experiments for a local cluster: drills, proofs, probes, rehearsals and the key lab.
+// Assembles the services that run experiments for a local cluster: drills, trials, probes, rehearsals and the key lab.
 
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { PushDispatcher } from '../contract/pushes.ts';
 import type { JobRunner } from '../cluster/job-runner.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.ts';
-import { brokerEndpoints } from '../cluster/supervisor/topology.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { DrillService } from '../drills/drill-service.ts';
 import type { DrillEnvironment } from '../drills/drill-environment.ts';
@@ -23,6 +22,9 @@ import {
   openFreshCluster,
   type PrepareEngine,
 } from './temporary-cluster.ts';
+import { ExperimentSite } from '../drills/experiment-site.ts';
+import { PresetCatalog } from '../presets/preset-catalog.ts';
+import { ProducerBenchmarkService } from '../preset-trials/producer-benchmark-service.ts';
 
 /** The prefix for a drill's topic and group names when the drill runs on the user's own cluster. */
 const sharedDrillPrefix = 'drill-';
@@ -74,17 +76,31 @@ export function createExperiments(options: ExperimentOptions) {
     ...createRehearsalServices(prepare, brokerScript, { engine: topology.engine }),
     push: (progress) => pushes.push('rehearsal.progress', progress),
   });
+  const site = new ExperimentSite({
+    runtime,
+    directory: directory.file('drills'),
+    world: () => drillEnvironment(''),
+    openCluster,
+  });
+  const measurements = new ProducerBenchmarkService({
+    runtime,
+    jobs,
+    site,
+    catalog: new PresetCatalog(directory),
+    onChange: (view) => pushes.push('producers.measurement', view),
+  });
   const keyLab = new KeySkewLabService(jobs, {
     runtime,
-    bootstrap: brokerEndpoints(topology),
-    control: supervisor,
+    site,
     onView: (view) => pushes.push('labs.keys', view),
   });
   return {
     drills,
+    site,
     handlers: {
       ...drills.handlers(),
       ...proofs.handlers(),
+      ...measurements.handlers(),
       ...probes.handlers(),
       ...rehearsals.handlers(),
       ...localWatchHandlers,

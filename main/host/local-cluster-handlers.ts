@@ -2,12 +2,10 @@
 // uses a separate one, because long-polling fetches would block other requests.
 
 import { hasControllerListener } from '../cluster/supervisor/topology.ts';
-import type { JobRunner } from '../cluster/job-runner.ts';
 import { listNodes } from '../core/nodes.ts';
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { GroupAlert } from '../contract/lag-views.ts';
 import type { RequestDetails } from '../contract/request-views.ts';
-import type { ProducerBenchmarkView } from '../contract/producer-views.ts';
 import { sampleIntervalMs, type ClusterMetricsSample } from '../contract/sample-views.ts';
 import { listReadGroups } from '../wording/reader-words.ts';
 import { AccessAdmin } from '../cluster/admin/access-admin.ts';
@@ -34,21 +32,18 @@ import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
 import { nextAlignedTickMs } from '../core/aligned-ticks.ts';
 import type { Runtime, Timer } from '../runtime/runtime.ts';
 import { PresetCatalog } from '../presets/preset-catalog.ts';
-import { ProducerBenchmarkService } from '../preset-trials/producer-benchmark-service.ts';
 import { CheckEndpointHandlers } from '../check/check-endpoint-handlers.ts';
 import { ClientProblemRecorder } from './client-problem-recorder.ts';
 import { bindToPreviews } from '../cluster/admin/previewed-facts.ts';
 
 export type LocalClusterHandlersOptions = {
   readonly runtime: Runtime;
-  readonly jobs: JobRunner;
   readonly supervisor: Supervisor;
   readonly directory: ClusterDirectory;
   readonly registry: SubjectRegistryProvider;
   onSample(sample: ClusterMetricsSample): void;
   onViewChange(): void;
   onGroupAlert(alert: GroupAlert): void;
-  onMeasurement(view: ProducerBenchmarkView): void;
   /**
    * Callbacks for the live feed of Kafka requests. `audience` returns whether client requests have subscribers, and
    * whether inter-broker requests do. `push` delivers updates to the subscribers.
@@ -73,7 +68,6 @@ export class LocalClusterHandlers {
   readonly #transactions: TransactionAdmin;
   readonly #brokers: BrokerInspectionHandlers;
   readonly #check: CheckEndpointHandlers;
-  readonly #measurements: ProducerBenchmarkService;
   readonly #requests: RequestMonitor;
   readonly #problems: ClientProblemRecorder;
   #timer: Timer | null = null;
@@ -130,14 +124,6 @@ export class LocalClusterHandlers {
       () => new ClusterClient({ runtime, bootstrap, clientId: 'highwater-ui-check' }),
       () => listReadGroups(supervisor.view.facts),
     );
-    this.#measurements = new ProducerBenchmarkService({
-      runtime,
-      bootstrap,
-      jobs: options.jobs,
-      catalog: new PresetCatalog(directory),
-      control: supervisor,
-      onChange: options.onMeasurement,
-    });
     this.#requests = new RequestMonitor({
       ...options.requests,
       clock: runtime.clock,
@@ -161,7 +147,6 @@ export class LocalClusterHandlers {
       ...this.#transactions.handlers(),
       ...this.#brokers.handlers(),
       ...this.#check.handlers(),
-      ...this.#measurements.handlers(),
       ...new PresetCatalog(this.#options.directory).handlers(),
       ...this.#requests.handlers(),
       'labs.checkRetention': ({ topic }) => {

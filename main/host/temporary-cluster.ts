@@ -10,9 +10,11 @@ import type { ClusterRequirements, TemporaryCluster } from '../drills/fresh-clus
 import type { OutageRehearsalDependencies } from '../check/rehearse/outage-rehearsal-service.ts';
 import type { EngineOptions } from './engine-options.ts';
 import { buildVoterOptions } from '../drills/drill-quorum.ts';
+import type { ClusterApi } from '../contract/host.ts';
 
 export type PrepareEngine = (options: EngineOptions) => Promise<{
   start(): Promise<unknown>;
+  api(): ClusterApi;
   stop(): Promise<void>;
   drillEnvironment(prefix: string): DrillEnvironment;
 }>;
@@ -86,5 +88,5 @@ async function openEphemeral(
     await engine.stop();
     throw error;
   }
-  return { world: engine.drillEnvironment(''), close: () => engine.stop() };
+  return { world: engine.drillEnvironment(''), api: engine.api(), close: () => engine.stop() };
 }

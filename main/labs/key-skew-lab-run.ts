@@ -34,6 +34,10 @@ export type KeySkewLabRunOptions = {
 
 const topic = 'highwater-lab-keys';
 const groupId = topic;
+export const keyLabResources = [
+  { kind: 'group', name: groupId },
+  { kind: 'topic', name: topic },
+] as const;
 const sampleMs = 500;
 const rateWindowMs = 2000;
 const readyTimeoutMs = 20_000;

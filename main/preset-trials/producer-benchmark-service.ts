@@ -16,13 +16,15 @@ import type { Runtime } from '../runtime/runtime.ts';
 import { ProducerPresetBenchmark } from './producer-preset-benchmark.ts';
 import type { PresetCatalog } from '../presets/preset-catalog.ts';
 import type { BenchmarkLoadOptions } from './trial-load.ts';
+import { trialTopicsOf } from './trial-topic.ts';
+import type { DrillEnvironment } from '../drills/drill-environment.ts';
+import type { ExperimentSite } from '../drills/experiment-site.ts';
 
 export type ProducerBenchmarkServiceOptions = {
   readonly runtime: Runtime;
   readonly jobs: JobRunner;
   readonly catalog: PresetCatalog;
-  readonly bootstrap: readonly NodeEndpoint[];
-  readonly control: Pick<ClusterControlOperations, 'kill' | 'start'>;
+  readonly site: ExperimentSite;
   onChange(view: ProducerBenchmarkView): void;
 };
 
@@ -30,14 +32,16 @@ type ProducerHandlers = Pick<EndpointHandlers, 'producers.measurements' | 'produ
 type MeasuredPreset = BenchmarkLoadOptions['preset'];
 type MeasurementSettings = { readonly withKill: boolean; readonly seconds: number; readonly recordBytes: number };
 
-type MeasurementOptions = MeasurementSettings &
-  Pick<ProducerBenchmarkServiceOptions, 'runtime' | 'bootstrap' | 'control'> & {
-    readonly presets: readonly MeasuredPreset[];
-    readonly signal: AbortSignal;
-    readonly onPhase?: (progress: Pick<ProducerBenchmarkView, 'current' | 'waiting'>) => void;
-    /** Receives a preset's result so far after each of its turns. */
-    readonly onResult?: (result: ProducerPresetBenchmarkResult, preset: MeasuredPreset) => void;
-  };
+type MeasurementOptions = MeasurementSettings & {
+  readonly runtime: Runtime;
+  readonly bootstrap: readonly NodeEndpoint[];
+  readonly control: Pick<ClusterControlOperations, 'kill' | 'start'>;
+  readonly presets: readonly MeasuredPreset[];
+  readonly signal: AbortSignal;
+  readonly onPhase?: (progress: Pick<ProducerBenchmarkView, 'current' | 'waiting'>) => void;
+  /** Receives a preset's result so far after each of its turns. */
+  readonly onResult?: (result: ProducerPresetBenchmarkResult, preset: MeasuredPreset) => void;
+};
 
 const defaultSeconds = 3;
 /** The number of rounds into which the throughput and latency measurements are split. */
@@ -49,6 +53,8 @@ export class ProducerBenchmarkService {
   readonly #results = new Map<string, { result: ProducerPresetBenchmarkResult; settings: string }>();
   #progress: Pick<ProducerBenchmarkView, 'current' | 'waiting'> = { current: null, waiting: [] };
   #problem: string | null = null;
+  #userImpact: ProducerBenchmarkView['userImpact'];
+  #wasApart = true;
 
   constructor(options: ProducerBenchmarkServiceOptions) {
     this.#options = options;
@@ -60,8 +66,8 @@ export class ProducerBenchmarkService {
         this.#dropOutdatedResults();
         return this.#view();
       },
-      'producers.measure': ({ presets: names, withKill, seconds, recordBytes }) => {
-        this.#start(names, { withKill, seconds: seconds ?? defaultSeconds, recordBytes });
+      'producers.measure': ({ presets: names, withKill, seconds, recordBytes, onTemporaryCluster = true }) => {
+        this.#start(names, { withKill, seconds: seconds ?? defaultSeconds, recordBytes }, onTemporaryCluster);
         return null;
       },
       'producers.cancel': () => {
@@ -73,15 +79,21 @@ export class ProducerBenchmarkService {
     };
   }
 
-  #start(names: readonly string[], settings: MeasurementSettings): void {
-    const { jobs, catalog } = this.#options;
+  #start(names: readonly string[], settings: MeasurementSettings, onTemporaryCluster: boolean): void {
+    const { runtime, jobs, catalog, site } = this.#options;
     jobs.requireFree('measurement');
     const presets = names.map((name) => catalog.find(name));
     this.#progress = { current: null, waiting: names };
     this.#problem = null;
-    const done = jobs.run('measurement', (signal) =>
+    this.#userImpact = undefined;
+    // Figures from different clusters cannot be compared.
+    if (onTemporaryCluster !== this.#wasApart) this.#results.clear();
+    this.#wasApart = onTemporaryCluster;
+    const measure = (world: DrillEnvironment, signal: AbortSignal) =>
       measurePresets({
-        ...this.#options,
+        runtime,
+        bootstrap: world.bootstrap,
+        control: announceKills(world),
         ...settings,
         presets,
         signal,
@@ -91,8 +103,14 @@ export class ProducerBenchmarkService {
         },
         onResult: (result, preset) =>
           this.#results.set(preset.name, { result, settings: JSON.stringify(preset.settings) }),
-      }),
-    );
+      });
+    const topics = presets.flatMap(({ name }) => Object.values(trialTopicsOf(name)));
+    const resources = topics.map((name) => ({ kind: 'topic', name }) as const);
+    const done = jobs.run('measurement', async (signal) => {
+      const impact = await site.run({ onTemporaryCluster, brokers: 3, resources }, (world) => measure(world, signal));
+      this.#userImpact = impact ?? undefined;
+    });
+    this.#options.onChange(this.#view());
     void done
       .catch((error: unknown) => (this.#problem = errorMessage(error)))
       .finally(() => {
@@ -114,8 +132,20 @@ export class ProducerBenchmarkService {
       rounds,
       results: [...this.#results.values()].map(({ result }) => result),
       problem: this.#problem,
+      userImpact: this.#userImpact,
     };
   }
+}
+
+/** Records each kill as a scripted step. It would otherwise count as the user's, and replace the cluster's last result. */
+function announceKills(world: DrillEnvironment): MeasurementOptions['control'] {
+  return {
+    start: (brokerId) => world.control.start(brokerId),
+    kill(brokerId) {
+      world.record({ kind: 'drill.step', drill: 'preset-trial', step: 1, text: `Kill broker ${brokerId}` });
+      return world.control.kill(brokerId);
+    },
+  };
 }
 
 /** Measures the presets on topics of their own, which it deletes afterwards. An abort returns the results so far. */

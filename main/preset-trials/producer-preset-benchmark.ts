@@ -19,6 +19,7 @@ import {
   createBenchmarkTopic,
   deleteBenchmarkTopic,
   minInSyncReplicas,
+  trialTopicsOf,
   benchmarkPartitionCount,
 } from './trial-topic.ts';
 
@@ -59,7 +60,7 @@ export class ProducerPresetBenchmark {
 
   constructor(options: ProducerPresetBenchmarkOptions) {
     this.#options = options;
-    this.#topic = `highwater-trial-${options.preset.name}`;
+    this.#topic = trialTopicsOf(options.preset.name).load;
   }
 
   get preset(): BenchmarkLoadOptions['preset'] {
@@ -157,7 +158,7 @@ async function measureKill(options: ProducerPresetBenchmarkOptions): Promise<Pro
   options.onPhase('kill');
   const { client, control, runtime, replicationFactor } = options;
   const { clock } = runtime;
-  const topic = `highwater-trial-${options.preset.name}-kill`;
+  const topic = trialTopicsOf(options.preset.name).kill;
   await createBenchmarkTopic(client, clock, topic, replicationFactor);
   const ledger = new RecordLedger(recordsMax);
   const load = await BenchmarkLoadGenerator.start(options, topic, { ledger });

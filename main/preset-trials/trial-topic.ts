@@ -13,6 +13,11 @@ const adminTimeoutMs = 10_000;
 const leadersTimeoutMs = 10_000;
 const pollMs = 50;
 
+export const trialTopicsOf = (preset: string) => ({
+  load: `highwater-trial-${preset}`,
+  kill: `highwater-trial-${preset}-kill`,
+});
+
 /**
  * Returns the benchmark topic's `min.insync.replicas`: one less than the replication factor, but at least 1. Kafka's
  * default of 1 would let acks=all succeed with a single replica.

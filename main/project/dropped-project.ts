@@ -18,7 +18,7 @@ import { listBrokerPaths, listTopicPaths } from './project-paths.ts';
 import type { Project, ProjectTopicSchema } from './project.ts';
 import { resolvePath } from './read-project.ts';
 import { openSeedRecordSource } from './seed-records.ts';
-import { buildTopology } from '../cluster/supervisor/cluster-definition.ts';
+import { buildTopology, defaultDefinition } from '../cluster/supervisor/cluster-definition.ts';
 import { resolveSettings } from '../cluster/supervisor/resolve-settings.ts';
 
 const fileName = 'project.json';
@@ -31,7 +31,10 @@ export function summarizeProject(sourceName: string, text: string): ProjectSumma
   const { file } = parseProjectFile(text, sourceName);
   return {
     name: file.name ?? null,
-    brokers: file.cluster?.brokers ?? (file.cluster?.brokerIds ?? file.cluster?.ports)?.length ?? defaultBrokers,
+    brokers:
+      file.cluster?.brokers ??
+      (file.cluster?.brokerIds ?? file.cluster?.ports)?.length ??
+      defaultDefinition.brokers.length,
     topics: Object.keys(file.topics ?? {}).length,
     users: Object.keys(file.users ?? {}).length,
     files: [...new Set(listTopicPaths(file).map(({ path }) => path))],

@@ -17,7 +17,8 @@ export function omitSuspensions(monotonicMs: () => number): () => number {
   let awakeMs = lastMs;
   return () => {
     const nowMs = monotonicMs();
-    if (nowMs - lastMs < suspensionMsMin) awakeMs += nowMs - lastMs;
+    const gapMs = nowMs - lastMs;
+    if (gapMs > 0 && gapMs < suspensionMsMin) awakeMs += gapMs;
     lastMs = nowMs;
     return awakeMs;
   };

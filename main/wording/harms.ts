@@ -12,8 +12,10 @@ export const describeHarm = ({ subject, predicate }: Harm): string => `${capital
 
 /** Names the outcome of a run whose expectations all held. A loss is as expected only if an expectation covers it. */
 export function classifyPass(
-  verdict: HarmEvidence & Pick<DrillVerdict, 'expectations' | 'isOutage'>,
+  verdict: HarmEvidence & Pick<DrillVerdict, 'expectations' | 'isOutage' | 'userImpact'>,
 ): 'Passed' | 'As expected' | 'Passed despite a loss' | 'Finished' | 'Reproduced' | 'Fixed' {
+  const userLoss = verdict.userImpact?.lost;
+  if (userLoss && userLoss.most !== 0) return userLoss.least > 0 ? 'Passed despite a loss' : 'Finished';
   // Every run is checked for violations. Without an expectation of its own, it had nothing to pass.
   if (verdict.expectations.every(({ measure }) => measure === 'violations')) return 'Finished';
   const harms = listHarms(verdict);

@@ -88,13 +88,17 @@ function describeUneventfulRun(verdict: DrillVerdict): Statement {
   };
 }
 
-function describeSafety({ measures, producers }: DrillVerdict): { readonly text: string; readonly tone: StatusColor } {
+function describeSafety({ measures, producers, userImpact }: DrillVerdict): {
+  readonly text: string;
+  readonly tone: StatusColor;
+} {
   const hasOnlyPrograms = producers.length === 0 && 'handled' in measures;
   const lost = measures[hasOnlyPrograms ? 'recordsLost' : 'lost'] ?? null;
   if (producers.length === 0 && !hasOnlyPrograms && measures['verifyFailures'] === 0)
     return { text: 'the verify command passed', tone: 'ok' };
   if (lost === null) return { text: 'losses were not measured', tone: 'muted' };
   if (lost > 0) return { text: `${plural(lost, 'record')} ${lost === 1 ? 'was' : 'were'} lost`, tone: 'lost' };
+  if (userImpact && userImpact.lost.most !== 0) return { text: 'the drill’s own clients lost no record', tone: 'ok' };
   return { text: `no ${producers.length === 0 ? '' : 'acknowledged '}record was lost`, tone: 'ok' };
 }
 

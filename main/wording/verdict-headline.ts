@@ -54,6 +54,22 @@ export const describeDisturbance = (disturbance: string): string =>
   `The run was disturbed from outside, so its result does not count: ${disturbance}`;
 
 export function buildDrillResultHeadline(verdict: DrillVerdict, lead: ResultLead | null = null): DrillResultHeadline {
+  const headline = describeOwnClients(verdict, lead);
+  const { userImpact } = verdict;
+  if (userImpact === undefined || userImpact.lost.most === 0) return headline;
+  // A loss of the user's records matters more than anything that the drill set out to show.
+  const { sentence, tone, cause, others } = headline;
+  const isBad = userImpact.lost.least > 0 || tone === 'lost';
+  return {
+    ...headline,
+    sentence: userImpact.summary,
+    tone: isBad ? 'lost' : 'degraded',
+    cause: null,
+    others: [{ sentence, tone, cause }, ...others],
+  };
+}
+
+function describeOwnClients(verdict: DrillVerdict, lead: ResultLead | null): DrillResultHeadline {
   const { passed, failure, incident } = verdict;
   const empty = { cause: null, others: [], unmet: [], notes: [], output: null };
   if (verdict.watch) {

@@ -18,6 +18,7 @@ const requestTimeoutMs = 30_000;
 const clusterStartEndpoints: ReadonlySet<Endpoint> = new Set([
   'drill.run',
   'incident.start',
+  'labs.runKeys',
   'checkpoints.save',
   'checkpoints.restore',
 ]);

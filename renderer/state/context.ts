@@ -39,6 +39,8 @@ export type ClusterPageState = Omit<AppState, 'notices'> & {
   readonly cluster: ClusterState;
   readonly clusterPreferences: PreferenceStore;
   readonly drills: DrillProgressTracker;
+  /** Whether `cluster` is the temporary cluster of an incident, and not the workspace's own. */
+  readonly showsIncidentCluster: boolean;
   readonly generations: MessageGeneratorManager;
   readonly probes: ProbeProgressTracker;
   readonly screen: ClusterUiState;

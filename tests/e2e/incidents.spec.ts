@@ -10,6 +10,7 @@ import { expectAccessible } from '../support/accessible.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
 import { test } from '../support/ui-cluster.ts';
 import { openScreen } from './pages/navigation.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 /** Finds the first seed for which the on-call exercise, at difficulty "Easy", picks the incident `name`. */
 function seedOf(name: string): number {
@@ -26,11 +27,17 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
   await page.getByRole('button', { name: 'Easy' }).click();
   await page.getByLabel('Seed').fill(String(seedOf('incident-topic-setting')));
   await expectAccessible(page, 'the way in');
+  await page.getByRole('button', { name: 'Choose a cluster' }).click();
+  await page.getByRole('menuitem', { name: 'Run on this cluster' }).click();
+  await page.getByRole('dialog', { name: 'Run on this cluster?' }).getByRole('button', { name: 'Cancel' }).click();
   await page.getByRole('button', { name: 'Go on call' }).click();
   await expect(page.getByRole('status')).toContainText('Watch the clients');
   const log = page.getByRole('region', { name: 'Client log' });
   await expect(log).toContainText('MESSAGE_TOO_LARGE', { timeout: 60_000 });
   await expectAccessible(page, 'on call');
+  const temporary = page.getByRole('heading', { name: 'Temporary cluster' });
+  await page.reload();
+  await expect(temporary).toBeVisible();
 
   // The Events screen must show the config change, but no "Drill" event. Such an event would reveal the injected fault,
   // which the user is supposed to find.
@@ -44,26 +51,31 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
 
   const diagnosis = page.getByRole('region', { name: 'Diagnosis' });
   await diagnosis.getByLabel('What is the cause?').selectOption('A topic setting was changed');
-  await diagnosis.getByLabel('Where?').selectOption('drill-payments');
+  await diagnosis.getByLabel('Where?').selectOption('payments');
   await diagnosis.getByRole('button', { name: 'Submit diagnosis' }).click();
   await expect(page.getByRole('status')).toContainText('The report shows whether it is right');
 
-  await navigateToHash(page, '#/topics/drill-payments?tab=configs');
+  await navigateToHash(page, '#/topics/payments?tab=configs');
   await page.getByRole('row', { name: /max\.message\.bytes/ }).click();
   await page.getByRole('button', { name: 'Reset to 1048588' }).click();
   await bar.getByRole('button', { name: 'Diagnosis and repairs' }).click();
   await expect(log).toContainText('resumed writing');
   await page.getByRole('button', { name: 'Close the incident' }).click();
   const question = page.getByRole('dialog', { name: 'Close the incident?' });
-  await expect(question).toContainText('Your diagnosis: A setting of topic drill-payments was changed');
+  await expect(question).toContainText('Your diagnosis: A setting of topic payments was changed');
   await question.getByRole('button', { name: 'Close and show the report' }).click();
 
   const verdict = page.getByRole('region', { name: 'Verdict' });
   await expect(verdict).toContainText('Found and fixed', { timeout: 90_000 });
-  await expect(verdict).toContainText('topic drill-payments');
+  await expect(verdict).toContainText('topic payments');
   const report = page.getByRole('region', { name: 'Incident summary' });
   await expect(report.getByRole('listitem').first()).toContainText('max.message.bytes was changed');
   await expect(report.locator('dl')).not.toContainText('never');
   await expect(page.getByRole('list', { name: 'Timeline as a list' })).toContainText('closed the incident');
   await expectAccessible(page, 'told');
+  await expect(temporary).toHaveCount(0);
+  const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
+  expect(await admin.listTopics().finally(() => admin.disconnect())).not.toContainEqual(
+    expect.stringContaining('payments'),
+  );
 });

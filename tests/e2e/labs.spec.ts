@@ -50,7 +50,8 @@ test('the key skew lab predicts and reproduces a hot partition, and splitting th
   await fixedSetup.getByLabel('Record key').selectOption('hot keys split');
   await expectAccessible(page, 'computed');
 
-  await page.getByRole('button', { name: 'Run it on this cluster' }).click();
+  await page.getByRole('button', { name: 'Choose a cluster' }).click();
+  await page.getByRole('menuitem', { name: 'Run on this cluster' }).click();
   const figure = (name: string) =>
     page.locator('dl[aria-label="Run summary"] > div').filter({ hasText: name }).locator('dd');
   const lag = async () => Number((await figure('Highest lag').textContent())?.replace(/\D/g, ''));
@@ -62,6 +63,7 @@ test('the key skew lab predicts and reproduces a hot partition, and splitting th
 
   // The run ends on its own and deletes its topic and group.
   await expect(page.getByRole('button', { name: 'Run it again' })).toBeVisible();
+  await expect(page.getByText('Your own topics lost no acknowledged record.')).toBeVisible();
   await expect.poll(async () => (await admin.listTopics()).includes('highwater-lab-keys')).toBe(false);
   expect((await admin.listGroups()).groups.map(({ groupId }) => groupId)).not.toContain('highwater-lab-keys');
   await admin.disconnect();
@@ -73,7 +75,12 @@ test('the key skew lab predicts and reproduces a hot partition, and splitting th
 
 test('the delivery lab shows that lost responses cause duplicates without idempotence', async ({ cluster, page }) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/delivery`);
-  await page.getByRole('button', { name: 'Run Responses lost' }).click();
+  // The run uses this cluster, so that kafkajs can read its topic afterwards.
+  await page
+    .getByRole('columnheader', { name: 'Responses lost' })
+    .getByRole('button', { name: 'Choose a cluster' })
+    .click();
+  await page.getByRole('menuitem', { name: 'Run on this cluster' }).click();
   const cell = (producerLabel: string) =>
     page.getByRole('button', { name: new RegExp(`^${producerLabel}, Responses lost: `) });
   await expect(cell('acks=all, idempotent')).toContainText('each once', { timeout: 90_000 });
@@ -107,7 +114,7 @@ test('the rebalance lab shows that sticky protocols move only the partitions of 
   page,
 }) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/rebalances?event=leaves`);
-  await page.getByRole('button', { name: 'Run it on this cluster' }).click();
+  await page.getByRole('button', { name: 'Run it', exact: true }).click();
   const group = (title: string) => page.getByRole('region', { name: title });
   await expect(group('KIP-848, server-side assignment')).toContainText('4 partitions moved', { timeout: 90_000 });
   await expect(group('Classic, cooperative-sticky')).toContainText('4 partitions moved');

@@ -411,7 +411,7 @@ test('after the app is killed during a drill, the next start reverts only the qu
   });
   const page = await WebSocketApiClient.connect(first.cluster.ready.uiUrl ?? '');
   cleanUps.push(() => page.close());
-  await page.request('drill.run', { source });
+  await page.request('drill.run', { source, onTemporaryCluster: false });
   await eventually(
     'the drill has set its quotas',
     async () => (await fetchProducerQuota(first.client, 'billing')) === 8000,

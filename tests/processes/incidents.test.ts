@@ -37,7 +37,11 @@ test('in an on-call exercise, the injected network fault stays hidden until the 
     now = progress;
   });
   const progress = () => now as DrillProgress | null;
-  const { runId } = await handlers['drill.run']({ source: incidentFile('clients-cut-off'), seed: 5 });
+  const { runId } = await handlers['drill.run']({
+    source: incidentFile('clients-cut-off'),
+    seed: 5,
+    onTemporaryCluster: false,
+  });
 
   // Wait for the producer to stall, and then check that no event or status output reveals the fault.
   const waitsMs = () => progress()?.samples.at(-1)?.producers['checkout']?.unansweredMs ?? 0;

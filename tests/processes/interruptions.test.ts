@@ -1,11 +1,14 @@
 // Tests that an experiment or an interrupted start leaves the user's cluster as it was.
 
 import { fork } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { expect, onTestFinished, test } from 'vitest';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Engine } from '../../main/host/engine.ts';
-import { brokerScript, createTemporaryDirectory, eventually } from '../support/cluster.ts';
+import { brokerScript, cliPath, createTemporaryDirectory, eventually } from '../support/cluster.ts';
 import { createKafkaJsClient, createTopic, readAllRecords } from '../support/kafkajs.ts';
+import { buildDrillResultHeadline } from '../../main/wording/verdict-headline.ts';
+import { launchApp } from '../campaigns/settings/running-app.ts';
+import { runBesideUser } from '../campaigns/user-data/beside-user.ts';
 
 async function startEngine(brokers: number) {
   const { path: dataDir, remove } = createTemporaryDirectory();
@@ -15,8 +18,17 @@ async function startEngine(brokers: number) {
   return engine;
 }
 
-test('a power loss drill in the app leaves the user’s topic with one replica whole', async () => {
+test('a power loss drill spares the user’s topic by default, and counts its losses after a confirmation', async () => {
   const engine = await startEngine(3);
+  const { handlers } = engine.api();
+  const source = readFileSync('main/drills/catalog/power-loss-replicated.yaml', 'utf8');
+  expect((await runBesideUser(engine, source, 'payments')).verdict).toMatchObject({ failure: null });
+
+  const here = { onTemporaryCluster: false };
+  const refusal = { code: 'DESTROYS_RECORDS' };
+  await expect(async () => handlers['drill.run']({ source, ...here })).rejects.toMatchObject(refusal);
+  await expect(async () => handlers['incident.start'](here)).rejects.toMatchObject(refusal);
+
   const kafka = createKafkaJsClient(engine.view().bootstrap);
   await createTopic(kafka, 'orders', 3, 1);
   const producer = kafka.producer();
@@ -24,18 +36,85 @@ test('a power loss drill in the app leaves the user’s topic with one replica w
   const messages = Array.from({ length: 300 }, (_, index) => ({ partition: index % 3, value: String(index) }));
   await producer.send({ topic: 'orders', messages });
   await producer.disconnect();
-
-  const { handlers } = engine.api();
-  const readDrill = (name: string) => ({ source: readFileSync(`main/drills/catalog/${name}.yaml`, 'utf8') });
-  const { runId } = await handlers['drill.run'](readDrill('power-loss-replicated'));
+  const { runId } = await handlers['drill.run']({ source, ...here, mayDestroyRecords: true });
   await eventually('the drill ends', () => !engine.jobs.isRunning('drill'), 120_000);
-  expect(await handlers['drill.get']({ runId })).toMatchObject({ verdict: { failure: null } });
-  expect(new Set((await readAllRecords(kafka, 'orders')).map(({ value }) => value)).size).toBe(300);
+  const { verdict } = await handlers['drill.get']({ runId });
+  const lost = 300 - new Set((await readAllRecords(kafka, 'orders')).map(({ value }) => value)).size;
+  expect(lost).toBeGreaterThan(0);
+  expect(verdict?.userImpact?.topics).toContainEqual({ topic: 'orders', lost: { least: lost, most: lost } });
+  expect(verdict?.userImpact?.clients[0]?.lost?.least).toBeGreaterThanOrEqual(lost);
+  const headline = verdict && buildDrillResultHeadline(verdict);
+  expect(headline).toMatchObject({ tone: 'lost', sentence: expect.stringMatching(/^Your topic.* orders.* lost /) });
+  expect(JSON.stringify(headline)).not.toContain('No acknowledged record was lost');
+});
 
-  const explain = async (name: string) => (await handlers['drill.placement'](readDrill(name))).temporaryBecause;
-  expect(await explain('power-loss')).toContain('unflushed records');
-  expect(await explain('clock-skew')).toContain('retention');
-  expect(await explain('leader-crash')).toBeNull();
+test('a preset trial that kills one of the user’s brokers does not become the cluster’s last result', async () => {
+  const engine = await startEngine(3);
+  const { handlers } = engine.api();
+  await createTopic(createKafkaJsClient(engine.view().bootstrap), 'orders', 3);
+  await handlers['producers.measure']({
+    presets: ['durable'],
+    withKill: true,
+    seconds: 0.5,
+    recordBytes: 120,
+    onTemporaryCluster: false,
+  });
+  await eventually('the trial ends', () => !engine.jobs.isRunning('measurement'), 120_000);
+  expect(await handlers['producers.measurements']({})).toMatchObject({
+    problem: null,
+    results: [{ kill: { brokerId: expect.any(Number) } }],
+    userImpact: { lost: { most: 0 } },
+  });
+  expect(engine.view().results).toEqual([]);
+});
+
+test('the start after a kill removes what a key lab or a trial left, and reports an unfinished seed', async () => {
+  const { path, remove } = createTemporaryDirectory();
+  const launch = (...args: string[]) =>
+    launchApp(cliPath, path, ['--data', `${path}/shop`, '--brokers', '1', '--cluster-port', '0', ...args]);
+  writeFileSync(`${path}/highwater.yaml`, 'topics: { clicks: { generate: { count: 9999, rate: 2 } } }');
+  let app = await launch('--file', `${path}/highwater.yaml`);
+  onTestFinished(() => app.quit().finally(remove));
+  const listLeftovers = async () => {
+    const admin = createKafkaJsClient((await app.home()).figures?.bootstrap ?? '').admin();
+    await admin.connect();
+    const names = [...(await admin.listTopics()), ...(await admin.listGroups()).groups.map(({ groupId }) => groupId)];
+    await admin.disconnect();
+    return names.filter((name) => name.startsWith('highwater-'));
+  };
+  const killAndRelaunch = async (...args: string[]) => {
+    await expect.poll(listLeftovers, { timeout: 30_000 }).toHaveLength(2);
+    await app.quit('SIGKILL');
+    app = await launch(...args);
+    await expect.poll(listLeftovers, { timeout: 30_000 }).toEqual([]);
+  };
+  const common = { recordBytes: 120, onTemporaryCluster: false };
+  const layout = { partitions: 1, members: 1, keying: { kind: 'plain' } } as const;
+  await app.request('labs.runKeys', {
+    ...common,
+    stream: { kind: 'uniform', keys: 9 },
+    layout,
+    perSecond: 9,
+    workMs: 0,
+  });
+  await eventually('the lab runs', async () => (await app.request('labs.keys', {}))?.state === 'running');
+  await killAndRelaunch('--config', 'offsets.topic.num.partitions=7');
+  expect(app.report?.warnings).toContainEqual(expect.stringContaining('the seed of clicks is incomplete'));
+  expect(app.report?.warnings).toContainEqual(expect.stringContaining('__consumer_offsets already exists and keeps'));
+  await app.request('producers.measure', { ...common, presets: ['durable', 'leader-only'], withKill: false });
+  await killAndRelaunch();
+});
+
+test('a suspension that outlasts the start timeout does not fail the start', async () => {
+  const { path: dataDir, remove } = createTemporaryDirectory();
+  const engine = await Engine.prepare({ dataDir, brokers: 1, port: 0, brokerScript });
+  onTestFinished(() => engine.stop().finally(remove));
+  const now = performance.now.bind(performance);
+  const starting = engine.supervisor.startAll();
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + 120_000);
+  onTestFinished(() => clock.mockRestore());
+  await starting;
+  expect(engine.view().state).not.toBe('failed');
 });
 
 test('the settings of a canceled start are not kept for the next one', async () => {

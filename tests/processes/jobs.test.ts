@@ -41,12 +41,15 @@ const refusal = (start: () => unknown) => Promise.resolve().then(start);
 test('a drill and a measurement of producer presets refuse to run at the same time', async () => {
   const { handlers } = (await startEngine()).api();
   const { name = '' } = (await handlers['producers.presets']({}))[0] ?? {};
-  const measure = () => handlers['producers.measure']({ presets: [name], withKill: true, recordBytes: 100 });
+  const measure = () =>
+    handlers['producers.measure']({ presets: [name], withKill: true, recordBytes: 100, onTemporaryCluster: false });
   await measure();
-  await expect(refusal(() => handlers['drill.run']({ source }))).rejects.toMatchObject({ code: 'MEASUREMENT_RUNNING' });
+  await expect(refusal(() => handlers['drill.run']({ source, onTemporaryCluster: false }))).rejects.toMatchObject({
+    code: 'MEASUREMENT_RUNNING',
+  });
   await handlers['producers.cancel']({});
   await eventually('the measurement ends', async () => !(await handlers['producers.measurements']({})).isRunning);
-  await handlers['drill.run']({ source });
+  await handlers['drill.run']({ source, onTemporaryCluster: false });
   await expect(refusal(measure)).rejects.toMatchObject({ code: 'DRILL_RUNNING' });
 });
 
@@ -67,7 +70,7 @@ test.for(disturbances)('a drill does not pass after %s, and names it', async ([n
   skip(process.platform === 'win32' && name.endsWith('shell'), 'Windows has no signals');
   const engine = await startEngine();
   const { handlers } = engine.api();
-  const { runId } = await handlers['drill.run']({ source });
+  const { runId } = await handlers['drill.run']({ source, onTemporaryCluster: false });
   const stateOf = async () => (await handlers['drill.runs']({})).current?.state;
   await eventually('the drill runs its step', async () => (await stateOf()) === 'running');
   await disturb(handlers, engine.view().brokers.find(({ id }) => id === 2)?.pid ?? NaN);

@@ -13,6 +13,7 @@ import { brokerRegistrationApi } from '../../wire/protocol/messages/broker-regis
 import type { Endpoint, SupportedFeature } from '../metadata/cluster-image.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import type { ControllerChannel } from './controller-channel.ts';
+import { withAwakeClock } from '../../runtime/awake-clock.ts';
 
 export type BrokerLifecyclePhase = 'starting' | 'fenced' | 'running' | 'stopping' | 'stopped';
 
@@ -90,7 +91,7 @@ export class BrokerLifecycle {
 
   /** Registers the broker and starts sending heartbeats. Resolves to the broker epoch. */
   async start(): Promise<number> {
-    const { clock, registrationTimeoutMs } = this.#options;
+    const { clock, registrationTimeoutMs } = withAwakeClock(this.#options);
     this.#registrationDeadlineMs = clock.monotonicMs() + registrationTimeoutMs;
     void this.#register();
     await this.#waitUntil(() => this.#brokerEpoch !== null);
@@ -199,7 +200,8 @@ export class BrokerLifecycle {
       logDirs: this.#options.directories,
       previousBrokerEpoch: this.#options.previousBrokerEpoch,
     };
-    const timeoutMs = Math.max(1, this.#registrationDeadlineMs - clock.monotonicMs());
+    const awake = withAwakeClock(this.#options).clock;
+    const timeoutMs = Math.max(1, this.#registrationDeadlineMs - awake.monotonicMs());
     const response = await channel.send(brokerRegistrationApi, request, { timeoutMs }).catch(() => null);
     if (this.#phase === 'stopped') return;
     if (response?.errorCode === ErrorCode.NONE) {
@@ -213,7 +215,7 @@ export class BrokerLifecycle {
     // Retry if no controller responded, if the request timed out on the controller, or if the session of this broker's
     // previous run has not expired yet.
     const canRetry = response === null || retriableRegistrationErrors.has(response.errorCode);
-    if (!canRetry || clock.monotonicMs() >= this.#registrationDeadlineMs) {
+    if (!canRetry || awake.monotonicMs() >= this.#registrationDeadlineMs) {
       this.#options.onFailure(`broker ${nodeId} could not register: ${reason}`);
       return;
     }
@@ -274,7 +276,7 @@ export class BrokerLifecycle {
    * now shut down.
    */
   #handleHeartbeatResponse(response: BrokerHeartbeatResponse): boolean {
-    const { clock, registrationTimeoutMs } = this.#options;
+    const { clock, registrationTimeoutMs } = withAwakeClock(this.#options);
     if (
       response.errorCode === ErrorCode.STALE_BROKER_EPOCH ||
       response.errorCode === ErrorCode.BROKER_ID_NOT_REGISTERED

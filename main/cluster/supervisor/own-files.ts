@@ -16,7 +16,7 @@ const logDirectoryName = /^node-\d+(-disk-\d+)?$/;
  */
 const managedFilePatterns = [
   { folder: 'highwater/logs', names: /^broker-\d+\.log(\.\d+)?$/ },
-  { folder: 'highwater/drills', names: /(\.hwrun\.jsonl|^(made-topics|changed-quotas)\.json)(\.tmp)?$/ },
+  { folder: 'highwater/drills', names: /(\.hwrun\.jsonl|^(made-topics|changed-quotas|leftovers)\.json)(\.tmp)?$/ },
   { folder: 'highwater/probes', names: /\.(hwrun\.jsonl|hwprobe\.json)(\.tmp)?$/ },
   { folder: 'highwater/bin', names: /^highwater(\.cmd)?$/ },
   { folder: 'highwater/tls', names: /^(ca|ca-key|broker|client-.+)\.pem(\.tmp)?$/ },

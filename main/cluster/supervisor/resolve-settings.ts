@@ -16,8 +16,8 @@ type Field = DefinitionField | 'brokerIds' | 'racks' | 'port' | 'ports' | 'schem
  * The definition and the ports that a source requests. Undefined leaves a value to the next source. No field is
  * optional, so a new field of the definition does not compile until the project file and the precedence have it.
  */
-export type RequestedSettings = { readonly [Name in Field]: LaunchOptions[Name] };
-type Layer = Partial<RequestedSettings>;
+export type RequestedSettings = { readonly [Name in Field]: LaunchOptions[Name] | undefined };
+type Layer = { readonly [Name in Field]?: LaunchOptions[Name] | undefined };
 
 type SettingSources = {
   readonly options: Layer & Pick<LaunchOptions, 'prefersQuickRejoin'>;

@@ -3,6 +3,7 @@
 
 import * as v from 'valibot';
 import { incidentCauseKinds, repairKinds } from '../incident-views.ts';
+import { placementInputs } from '../placement.ts';
 
 const emptyInput = v.object({});
 const targetName = v.pipe(v.string(), v.maxLength(249));
@@ -13,6 +14,7 @@ export const incidentEndpointInputs = {
    * and difficulty (`level`) select the same scenario.
    */
   'incident.start': v.object({
+    ...placementInputs,
     level: v.optional(v.picklist(['first', 'basic', 'advanced'])),
     seed: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
   }),

@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import type { KeySkewLabRunView, KeySkewLabSetup, KeySkewLabTuning } from '../lab-views.ts';
+import { placementInputs } from '../placement.ts';
 
 const integerBetween = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 const keyCount = integerBetween(0, 50_000);
@@ -57,7 +58,7 @@ const setup = v.object({
 
 export const labEndpointInputs = {
   /** Starts the key-skew lab. It uses its own topic and group, which are deleted when the lab ends. */
-  'labs.runKeys': setup,
+  'labs.runKeys': v.object({ ...setup.entries, ...placementInputs }),
   /**
    * Changes the running key-skew experiment: its partition count, its number of consumers, or the form of its record
    * keys (plain, with a suffix, or none).

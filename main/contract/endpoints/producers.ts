@@ -1,4 +1,4 @@
-// Endpoints of the Producers screen, which lists preset producer configurations and benchmarks them on this cluster.
+// Endpoints of the Producers screen, which lists preset producer configurations and benchmarks them.
 
 import * as v from 'valibot';
 import { producerLibraries, type ProducerConfigCheckView } from '../producer-config-views.ts';
@@ -8,6 +8,7 @@ import type {
   ProducerPresetView,
   ProducerProofView,
 } from '../producer-views.ts';
+import { placementInputs } from '../placement.ts';
 
 const name = v.pipe(v.string(), v.maxLength(1000));
 const count = v.pipe(v.number(), v.integer(), v.minValue(1));
@@ -26,6 +27,7 @@ export const producerEndpointInputs = {
   'producers.presets': v.object({}),
   'producers.measurements': v.object({}),
   'producers.measure': v.object({
+    ...placementInputs,
     presets: v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(100)),
     withKill: v.boolean(),
     /**

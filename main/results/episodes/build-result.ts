@@ -21,17 +21,18 @@ const takeoverLeadMs = 1000;
 
 /**
  * Returns null if the user caused none of the episode's failures, none of the user's records were at risk, and no
- * reassignment held up a producer.
+ * reassignment held up a producer. With `isRequested`, such an episode gets a result too.
  */
 export function buildFailureResult(
   episode: Episode,
   sources: ResultSources,
   isFinal: boolean,
+  { isRequested = false } = {},
 ): FailureResultView | null {
   const scope = findEpisodeScope(episode, sources);
   if (scope === null) return null;
   const harm = compareWithLogs(scope, sources, isFinal);
-  const isAlwaysReported = isCausedByUser(episode, sources) || areRecordsAtRisk(episode, harm, sources);
+  const isAlwaysReported = isRequested || isCausedByUser(episode, sources) || areRecordsAtRisk(episode, harm, sources);
   const isReassignment = isCausedByReassignment(episode, sources);
   if (!isAlwaysReported && !isReassignment) return null;
 

@@ -5,7 +5,7 @@
 // until the cluster and its clients have recovered. It is then stored, and is never computed again.
 
 import { isBrokerUp } from '../../contract/broker-status.ts';
-import type { Episode, FailureResultView } from '../../contract/episode-views.ts';
+import type { Episode, FailureResultView, UserImpact } from '../../contract/episode-views.ts';
 import type { ProducerAccount } from '../../contract/producer-views.ts';
 import { resultsMax } from '../../contract/stored-results.ts';
 import { type ClusterDelta, type ClusterView, type JournalEvent } from '../../contract/views.ts';
@@ -21,6 +21,7 @@ import { findOpenBlocks } from './episode-result.ts';
 import { GroupStalls } from './group-stalls.ts';
 import { Suspensions } from './suspensions.ts';
 import type { ResultSources } from './episode-scope.ts';
+import { UserImpactObserver } from './user-impact.ts';
 
 const drillStepsMax = 500;
 /** With its default retries, KafkaJS can wait this long before it sends a record again. */
@@ -45,6 +46,8 @@ export class FailureResultTracker {
   readonly #account: ProducerAccount;
   /** The brokers that were shut down by their removal, after their replicas had moved away. */
   readonly #retiredIds = new Set<number>();
+  /** Only one experiment at a time can run on a cluster. */
+  #experiment: UserImpactObserver | null = null;
   #drillSteps: JournalEvent[] = [];
   /** The episodes whose results are not final yet. */
   #episodes: readonly Episode[] = [];
@@ -70,6 +73,22 @@ export class FailureResultTracker {
 
   get isTracking(): boolean {
     return this.#journal.baselines.length > 0;
+  }
+
+  /** Observes the user's topics and clients during an experiment. The returned function ends the observation. */
+  observeUserImpact(fromMs: number): () => UserImpact | null {
+    const experiment = new UserImpactObserver(this.#state, fromMs);
+    this.#experiment = experiment;
+    return () => {
+      if (this.isTracking && this.#isOutdated) this.#analyze();
+      for (const episode of this.#episodes) this.#addToExperiment(episode);
+      this.#experiment = null;
+      return experiment.finish(this.#state, this.#account, this.#nowMs);
+    };
+  }
+
+  #addToExperiment(episode: Episode): void {
+    this.#experiment?.addResult(buildFailureResult(episode, this.#sourcesOf(episode), true, { isRequested: true }));
   }
 
   /** Takes the next delta, and returns it with the results if they have changed. */
@@ -98,7 +117,12 @@ export class FailureResultTracker {
       if (events.length > 0) this.#unsettledMs = this.#nowMs;
       this.#update(events.some(({ source }) => source === 'supervisor'));
     }
-    this.#account.ledger.release(this.#nowMs, this.#journal.baselines[0]?.failureMs ?? Infinity);
+    this.#experiment?.observe(after, delta.events ?? []);
+    const neededFromMs = Math.min(
+      this.#journal.baselines[0]?.failureMs ?? Infinity,
+      this.#experiment?.fromMs ?? Infinity,
+    );
+    this.#account.ledger.release(this.#nowMs, neededFromMs);
     if (finished === this.#finished && unfinished === this.#unfinished) return delta;
     return { ...delta, cluster: { ...delta.cluster, results: this.results } };
   }
@@ -179,6 +203,7 @@ export class FailureResultTracker {
     for (let [episode] = this.#episodes; episode !== undefined && isFinished(episode); [episode] = this.#episodes) {
       const { endMs } = episode;
       assert(endMs !== null && endMs >= episode.startMs, 'only an episode that has ended can have a final result');
+      this.#addToExperiment(episode);
       const result = this.#describe(episode, true);
       if (result !== null) this.#finished = [...this.#finished, result].slice(-resultsMax);
       this.#unfinished = this.#unfinished.filter((each) => each.episode.startMs !== episode.startMs);

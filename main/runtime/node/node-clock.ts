@@ -27,7 +27,7 @@ function sampleOriginMs(): number {
 const heartbeatMs = 2000;
 let readAwakeMs: (() => number) | undefined;
 
-/** All clocks of a process share one heartbeat. It begins with the first reading, so a broker has none. */
+/** All clocks of a process share one heartbeat, which begins with the first reading. */
 function awakeMs(): number {
   if (readAwakeMs === undefined) {
     readAwakeMs = omitSuspensions(() => performance.now());

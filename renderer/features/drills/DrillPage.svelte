@@ -20,7 +20,7 @@
   import { drillLevelLabels } from './drill-words.ts';
   import DrillPreview from './DrillPreview.svelte';
   import { openSimulation } from './open-drill.ts';
-  import RunButton from './RunButton.svelte';
+  import RunButton from '../shell/RunButton.svelte';
 
   type Props = {
     name: string;

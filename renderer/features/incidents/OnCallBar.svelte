@@ -8,7 +8,7 @@
   import { formatMinutesAndSeconds } from './incident-words.ts';
   import Button from '../../ui/Button.svelte';
 
-  const { actions, drills, router } = getPage();
+  const { actions, drills, router, showsIncidentCluster } = getPage();
   const onCall = $derived(drills.isRunning ? (drills.run?.onCall ?? null) : null);
   const isOnRunPage = $derived(router.route.screen === 'drills' && router.route.path[0] === 'run');
 </script>
@@ -16,7 +16,10 @@
 {#if onCall !== null && !isOnRunPage}
   <section class="bar" aria-label="On call">
     <Phone size={14} />
-    <p><b>On call</b> for {formatMinutesAndSeconds(drills.run?.elapsedMs ?? 0)}</p>
+    <p>
+      <b>On call</b> for {formatMinutesAndSeconds(drills.run?.elapsedMs ?? 0)}{#if showsIncidentCluster}. The screens
+        show the incident’s temporary cluster until you close the incident.{/if}
+    </p>
     {#if onCall.noticedAtMs === null}
       <Button size="small" onclick={() => void actions.notice()}>Something is wrong</Button>
     {/if}

@@ -8,10 +8,11 @@
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { difficultyLabels } from './incident-words.ts';
-  import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
+  import { incidentLimits, type Placement } from '../../../main/contract/placement.ts';
+  import RunButton from '../shell/RunButton.svelte';
 
   const { busy }: { busy: boolean } = $props();
   const { cluster, router } = getPage();
@@ -20,22 +21,19 @@
   let level = $state<Level>('any');
   let seed = $state('');
   let refusal = $state.raw<ErrorResponse | null>(null);
-  let starting = $state(false);
   const isSeedValid = $derived(seed === '' || /^\d{1,9}$/.test(seed));
 
-  async function start(): Promise<void> {
+  async function start(placement: Placement): Promise<void> {
     refusal = null;
-    starting = true;
     try {
       await cluster.bridge.request('incident.start', {
+        ...placement,
         ...(level === 'any' ? {} : { level }),
         ...(seed === '' ? {} : { seed: Number(seed) }),
       });
       router.go('drills', ['run']);
     } catch (error) {
       refusal = toDisplayableError(error);
-    } finally {
-      starting = false;
     }
   }
 </script>
@@ -63,14 +61,12 @@
       {#snippet control(props)}<input {...props} inputmode="numeric" placeholder="random" bind:value={seed} />{/snippet}
     </Field>
   </div>
-  <Button look="primary" disabled={busy || starting || !isSeedValid} onclick={() => void start()}>
-    <Phone size={14} /> Go on call
-  </Button>
+  <RunButton limits={incidentLimits} disabled={busy || !isSeedValid} onrun={start}
+    ><Phone size={14} /> Go on call</RunButton
+  >
   {#if refusal}<RefusalBox {refusal} />{/if}
   {#if busy}<p class="note">A drill is running. <a href={router.href('drills', ['run'])}>Watch it</a></p>{/if}
-  <p class="note">
-    The incident runs on this cluster with its own topics and clients (drill-…). Other clients are affected, too.
-  </p>
+  <p class="note">The incident runs on a temporary cluster, which all screens show until you close the incident.</p>
 </section>
 
 <style>

@@ -27,12 +27,15 @@
   import LabFrame from './LabFrame.svelte';
   import LedgerBar from './LedgerBar.svelte';
   import LedgerView from './LedgerView.svelte';
+  import type { Placement } from '../../../main/contract/placement.ts';
+  import RunButton from '../shell/RunButton.svelte';
 
   const { cluster, drills: feed, router } = getPage();
   const runs = new RequestState<readonly DrillRunSummary[]>();
 
   const activeRun = $derived(feed.isRunning ? feed.run : null);
   let queuedFaults = $state.raw<readonly DeliveryLabFault[]>([]);
+  let queuedPlacement: Placement = {};
   let starting = $state(false);
   /** Whether a drill is running, starting or queued. */
   const busy = $derived(activeRun !== null || starting || queuedFaults.length > 0);
@@ -56,14 +59,14 @@
     const [next, ...others] = untrack(() => queuedFaults);
     if (next === undefined) return;
     queuedFaults = others;
-    void start(next);
+    void start(next, queuedPlacement);
   });
 
-  async function start(fault: DeliveryLabFault): Promise<void> {
+  async function start(fault: DeliveryLabFault, placement: Placement): Promise<void> {
     refusal = null;
     starting = true;
     try {
-      await cluster.bridge.request('drill.run', { source: generateDeliverySemanticsDrill(fault) });
+      await cluster.bridge.request('drill.run', { source: generateDeliverySemanticsDrill(fault), ...placement });
     } catch (error) {
       queuedFaults = [];
       refusal = toDisplayableError(error);
@@ -71,10 +74,11 @@
       starting = false;
     }
   }
-  function runAll(): void {
+  function runAll(placement: Placement): void {
+    queuedPlacement = placement;
     const [first, ...others] = deliveryFaults;
     queuedFaults = others;
-    if (first) void start(first);
+    if (first) void start(first, placement);
   }
   function stop(): void {
     queuedFaults = [];
@@ -93,7 +97,9 @@
   {#if busy}
     <Button onclick={stop}>Stop and heal</Button>
   {:else}
-    <Button look="primary" onclick={runAll}><Play size={14} /> Run all five faults</Button>
+    <RunButton source={deliveryFaults[0] && generateDeliverySemanticsDrill(deliveryFaults[0])} onrun={runAll}
+      ><Play size={14} /> Run all five faults</RunButton
+    >
   {/if}
 {/snippet}
 
@@ -139,19 +145,20 @@
             <th scope="col" data-tip={fault.description}>
               <span class="head"
                 >{fault.title}
-                <Button
+                <RunButton
+                  source={generateDeliverySemanticsDrill(fault)}
                   size="small"
                   look="quiet"
                   disabled={busy}
-                  aria-label="Run {fault.title}"
-                  onclick={() => void start(fault)}
+                  label="Run {fault.title}"
+                  onrun={(placement) => start(fault, placement)}
                   ><Play size={12} />{isRunning(fault)
                     ? 'runs'
                     : queuedFaults.includes(fault)
                       ? 'waits'
                       : latestRuns.get(fault.name)
                         ? 'again'
-                        : 'run'}</Button
+                        : 'run'}</RunButton
                 ></span
               >
             </th>
@@ -173,11 +180,7 @@
   {/if}
 {/snippet}
 
-<LabFrame
-  current="delivery"
-  about="every client gets the same records and the same fault; the faults are real and affect other clients, too"
-  {actions}
->
+<LabFrame current="delivery" about="every client gets the same records and the same real fault" {actions}>
   {#if refusal}<RefusalBox {refusal} />{/if}
   <p class="said" role="status">
     {#if activeRun}<b>{runStateLabels[activeRun.state]}, {(activeRun.elapsedMs / 1000).toFixed(0)} s.</b>

@@ -18,6 +18,9 @@
   import KeySkewRun from './KeySkewRun.svelte';
   import LabFrame from './LabFrame.svelte';
   import NumberField from './NumberField.svelte';
+  import type { Placement } from '../../../main/contract/placement.ts';
+  import RunButton from '../shell/RunButton.svelte';
+  import UserImpactNote from '../shell/UserImpactNote.svelte';
 
   const { cluster, kept, router } = getPage();
   const model = getModel();
@@ -48,8 +51,8 @@
     readKeySkewSetup((name) => router.query(name), kept.keyList, chooseBrokersForKeySkew(model.current)),
   );
   const hasKeys = $derived(setup.stream.kind !== 'list' || setup.stream.list.length > 0);
-  async function run(): Promise<void> {
-    if (await awaitRequest(cluster.bridge.request('labs.runKeys', setup))) showRun();
+  async function run(placement: Placement): Promise<void> {
+    if (await awaitRequest(cluster.bridge.request('labs.runKeys', { ...setup, ...placement }))) showRun();
   }
 </script>
 
@@ -90,24 +93,21 @@
       >{feed.run?.state === 'ending' ? 'Cleaning up' : 'End and clean up'}</Button
     >
   {:else}
-    <Button
-      look="primary"
-      disabled={!hasKeys}
-      tip={hasKeys ? undefined : 'There are no keys yet'}
-      onclick={() => void run()}><Play size={14} /> {showsRun ? 'Run it again' : 'Run it on this cluster'}</Button
-    >
+    {#if !hasKeys}<span class="caption">There are no keys yet</span>{/if}
+    <RunButton disabled={!hasKeys} onrun={run}><Play size={14} /> {showsRun ? 'Run it again' : 'Run it'}</RunButton>
   {/if}
 {/snippet}
 
 {#if showsRun && feed.run !== null}
   <PageHead
-    title="On this cluster"
+    title={feed.run.isOnTemporaryCluster ? 'On a temporary cluster' : 'On this cluster'}
     crumbs={[{ label: 'Key skew', href: router.href('labs', ['keys'], router.route.query) }]}
     {actions}
   >
     {#snippet facts()}<span>uses its own topic and group, which are removed afterwards</span>{/snippet}
   </PageHead>
   {#if refusal}<RefusalBox {refusal} />{/if}
+  {#if feed.run.userImpact}<UserImpactNote impact={feed.run.userImpact} />{/if}
   <KeySkewRun
     run={feed.run}
     onchange={async (layout) => void (await awaitRequest(cluster.bridge.request('labs.changeKeys', layout)))}

@@ -114,7 +114,7 @@
     {#key view.topic}<ForecastTab {view} isFollowed />{/key}
   {:else}
     <EmptyState title="Nothing written yet">
-      The first click creates the topic {scenario?.topic}, with segments of 1 MB, and writes {formatCount(
+      The first click creates the topic {scenario?.topic} on this cluster, with segments of 1 MB, and writes {formatCount(
         sampleRecordsPerWrite,
       )} updates of {keyCount} keys. After three or four clicks, there are records to remove.
     </EmptyState>

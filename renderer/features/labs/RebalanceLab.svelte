@@ -29,6 +29,8 @@
   import Toolbar from '../../ui/Toolbar.svelte';
   import RebalanceLanes from '../groups/RebalanceLanes.svelte';
   import LabFrame from './LabFrame.svelte';
+  import type { Placement } from '../../../main/contract/placement.ts';
+  import RunButton from '../shell/RunButton.svelte';
 
   const { cluster, drills: feed, router } = getPage();
   const lastRun = new RequestState<DrillRunRecord | null>();
@@ -53,11 +55,11 @@
   const rebalances = $derived(lastRun.value ? findRebalancesInRun(lastRun.value) : []);
   const timeouts = $derived(describeShortenedTimeouts(lastRun.value?.verdict?.shortTimeouts));
 
-  async function run(): Promise<void> {
+  async function run(placement: Placement): Promise<void> {
     refusal = null;
     if (event === undefined) return;
     try {
-      await cluster.bridge.request('drill.run', { source: generateRebalanceComparisonDrill(event) });
+      await cluster.bridge.request('drill.run', { source: generateRebalanceComparisonDrill(event), ...placement });
     } catch (error) {
       refusal = toDisplayableError(error);
     }
@@ -70,7 +72,9 @@
   {#if activeRun}
     <Button onclick={() => void cluster.bridge.request('drill.abort', {})}>Stop</Button>
   {:else}
-    <Button look="primary" onclick={() => void run()}><Play size={14} /> Run it on this cluster</Button>
+    <RunButton source={event && generateRebalanceComparisonDrill(event)} onrun={run}
+      ><Play size={14} /> Run it</RunButton
+    >
   {/if}
 {/snippet}
 

@@ -10,12 +10,14 @@
   import NumberField from '../../ui/NumberField.svelte';
   import Switch from '../../ui/Switch.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
+  import type { Placement } from '../../../main/contract/placement.ts';
+  import RunButton from '../shell/RunButton.svelte';
 
   type Props = {
     measurement: ProducerBenchmarkView | null;
     presets: readonly ProducerPresetView[];
     chosen: readonly string[];
-    onmeasure: (options: { withKill: boolean; seconds: number; recordBytes: number }) => void;
+    onmeasure: (options: Placement & { withKill: boolean; seconds: number; recordBytes: number }) => void;
     oncancel: () => void;
   };
   const { measurement, presets, chosen, onmeasure, oncancel }: Props = $props();
@@ -50,11 +52,12 @@
   {#if running}
     <span class="pulse" aria-hidden="true"></span>
     <p role="status">
-      Measuring <b>{title}</b>{measurement?.current
-        ? `: ${phases[measurement.current.phase]}`
-        : ''}{roundText}{(measurement?.waiting.length ?? 0) > 0
-        ? `, ${plural(measurement?.waiting.length ?? 0, 'preset')} left`
-        : ''}
+      {#if title === ''}Preparing the cluster{:else}Measuring <b>{title}</b>{measurement?.current
+          ? `: ${phases[measurement.current.phase]}`
+          : ''}{roundText}{(measurement?.waiting.length ?? 0) > 0
+          ? `, ${plural(measurement?.waiting.length ?? 0, 'preset')} left`
+          : ''}
+      {/if}
     </p>
     <span class="space"></span>
     <Button size="small" onclick={oncancel}>Cancel</Button>
@@ -90,12 +93,10 @@
     {#if chosen.length > 0}<span class="caption"
         >takes about {Math.ceil(estimatedSecondsPerPreset * chosen.length)} s</span
       >{/if}
-    <Button
-      size="small"
-      look="primary"
+    <RunButton
       disabled={chosen.length === 0 || !areSecondsValid || !areBytesValid}
-      onclick={() => onmeasure({ withKill, seconds, recordBytes })}
-      >{chosen.length > 1 ? 'Compare' : 'Measure'} {plural(chosen.length, 'preset')}</Button
+      onrun={(placement) => onmeasure({ ...placement, withKill, seconds, recordBytes })}
+      >{chosen.length > 1 ? 'Compare' : 'Measure'} {plural(chosen.length, 'preset')}</RunButton
     >
   {/if}
 </Toolbar>

@@ -1,4 +1,4 @@
-<!-- Compares and explains producer presets, and measures them on the current cluster. -->
+<!-- Compares and explains producer presets, and measures them. -->
 <script lang="ts">
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { ProducerBenchmarkView } from '../../../main/contract/producer-views.ts';
@@ -14,6 +14,7 @@
   import PanelHead from '../../ui/PanelHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import * as v from 'valibot';
+  import UserImpactNote from '../shell/UserImpactNote.svelte';
 
   type Props = { clients: readonly ClientView[]; onmeasuring: (isRunning: boolean) => void };
   const { clients, onmeasuring }: Props = $props();
@@ -81,6 +82,7 @@
 {#if measurement?.problem}
   <RefusalBox refusal={{ code: 'NOT_MEASURED', message: measurement.problem, advice: null }} />
 {/if}
+{#if measurement?.userImpact}<UserImpactNote impact={measurement.userImpact} />{/if}
 {#if noiseWarning !== null}<p role="status">{noiseWarning}</p>{/if}
 {#if presets.value}
   <PresetTable

@@ -7,19 +7,19 @@
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
 
   const { name, tip, items }: { name: string; tip: string; items: readonly MenuItem[] } = $props();
-  const { router, workspaces } = getPage();
+  const { router, workspaces, showsIncidentCluster } = getPage();
   const currentWorkspace = $derived(workspaces.find(router.route.workspace));
   const environment = $derived(currentWorkspace === null ? null : environmentBadge(currentWorkspace));
 </script>
 
 <h1 data-tip={tip}>
-  <Menu {items} align="start">
-    {#snippet trigger({ props })}
-      <button {...props} type="button" aria-label="Cluster {currentWorkspace?.name ?? name}, show its menu"
-        ><span class="truncate">{currentWorkspace?.name ?? name}</span><ChevronDown size={14} /></button
-      >
-    {/snippet}
-  </Menu>
+  {#if showsIncidentCluster}<span class="temporary">Temporary cluster</span>{:else}<Menu {items} align="start">
+      {#snippet trigger({ props })}
+        <button {...props} type="button" aria-label="Cluster {currentWorkspace?.name ?? name}, show its menu"
+          ><span class="truncate">{currentWorkspace?.name ?? name}</span><ChevronDown size={14} /></button
+        >
+      {/snippet}
+    </Menu>{/if}
 </h1>
 {#if environment}<Badge tone={environment.tone} tip={environment.meaning}>{environment.word}</Badge>{/if}
 
@@ -31,6 +31,9 @@
     line-height: 20px;
     font-weight: 600;
     letter-spacing: -0.01em;
+  }
+  .temporary {
+    padding: 0 8px;
   }
   button {
     display: flex;

@@ -71,7 +71,10 @@ export class Actions {
     const { api, report } = this.#session.parts;
     this.#note(`drill ${name}`);
     const drill = (await api.request('drill.list', {})).find((each) => each.name === name);
-    const { runId } = await api.request('drill.run', { source: assertDefined(drill, name).source });
+    const { runId } = await api.request('drill.run', {
+      source: assertDefined(drill, name).source,
+      onTemporaryCluster: false,
+    });
     await until(async () => {
       const { current, runs } = await api.request('drill.runs', {});
       const run = runs.find((each) => each.runId === runId);

@@ -297,7 +297,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     name: 'labs-run',
     show: async (page) => {
       await navigateToHash(page, '#/labs');
-      await page.getByRole('button', { name: 'Run it on this cluster' }).click();
+      await page.getByRole('button', { name: 'Run it', exact: true }).click();
       await text(page, /^lag 1,\d\d\d$/);
       await page.getByRole('button', { name: 'Apply' }).click();
       await page.getByRole('status').filter({ hasText: 'drained in' }).waitFor({ timeout: 90_000 });
@@ -320,7 +320,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     name: 'labs-rebalances',
     show: async (page) => {
       await navigateToHash(page, '#/labs/rebalances');
-      const start = page.getByRole('button', { name: 'Run it on this cluster' });
+      const start = page.getByRole('button', { name: 'Run it', exact: true });
       await start.click();
       // Wait for the run to start and then to end. Otherwise the previous run's result would be captured.
       await page.getByRole('button', { name: 'Stop' }).waitFor();

@@ -21,7 +21,7 @@ test('“Start the first drill” starts it, and its result links a client’s e
   // Click a client's error, and follow its link to the leader election that the client waited for. Then check that the
   // phases of the client's recovery are shown.
   await page
-    .getByRole('row', { name: /drill-payments-0/ })
+    .getByRole('row', { name: /payments-0/ })
     .getByRole('button', { name: /^election of broker/ })
     .first()
     .click();
@@ -32,8 +32,8 @@ test('“Start the first drill” starts it, and its result links a client’s e
     .first()
     .click();
   await expect(page).not.toHaveURL(new RegExp(`at=${decidedAt}\\b`));
-  await page.getByRole('button', { name: /^Go to the election that drill-payments-\d waited for/ }).click();
-  const elections = evidence.getByRole('row', { name: /drill-payments-\d Broker/ });
+  await page.getByRole('button', { name: /^Go to the election that payments-\d waited for/ }).click();
+  const elections = evidence.getByRole('row', { name: /payments-\d Broker/ });
   const decided = (await elections.getByRole('button').allTextContents()).map((each) => Number(each.replace(' s', '')));
   const shown = Number((await page.locator('output').textContent())?.replace(' s', ''));
   expect(decided.map((each) => Math.abs(each - shown) < 0.06)).toContain(true);

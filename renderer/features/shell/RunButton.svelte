@@ -20,7 +20,10 @@
     source?: string | undefined;
     /** The limits of an experiment that has no drill file. */
     limits?: PlacementLimits;
-    look?: 'primary' | 'plain';
+    look?: 'primary' | 'plain' | 'quiet';
+    size?: 'normal' | 'small';
+    /** The accessible name of the main button, if its text is not enough. */
+    label?: string;
     /** Disables the runs on real brokers. The simulation stays available. */
     disabled?: boolean;
     /** Starts the run with a request that includes `placement`. A failure that it throws is shown as a notice. */
@@ -33,6 +36,8 @@
     source,
     limits = { temporaryBecause: null, destructiveBecause: null },
     look = 'primary',
+    size = 'normal',
+    label,
     disabled = false,
     onrun,
     onsimulate,
@@ -96,10 +101,12 @@
 </script>
 
 <div class="run-button">
-  <Button {look} disabled={isBlocked} tip="Runs on a temporary cluster" onclick={runApart}>{@render children()}</Button>
+  <Button {look} {size} aria-label={label} disabled={isBlocked} tip="Runs on a temporary cluster" onclick={runApart}
+    >{@render children()}</Button
+  >
   <Menu {items} bind:open={isMenuOpen}>
     {#snippet trigger({ props })}
-      <Button {...props} {look} disabled={isBlocked && onsimulate === undefined} aria-label="Choose a cluster"
+      <Button {...props} {look} {size} disabled={isBlocked && onsimulate === undefined} aria-label="Choose a cluster"
         ><ChevronDown size={14} /></Button
       >
     {/snippet}

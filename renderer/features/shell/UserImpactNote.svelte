@@ -1,0 +1,27 @@
+<!-- States what a lab or a preset trial on the user's cluster did to the user's own topics and clients. -->
+<script lang="ts">
+  import type { UserImpact } from '../../../main/contract/episode-views.ts';
+  import { formatInterval } from '../../../main/core/interval.ts';
+  import { formatDuration } from '../../text/format.ts';
+
+  const { impact }: { impact: UserImpact } = $props();
+  const pauses = $derived(
+    impact.clients
+      .filter(({ pauseMs }) => pauseMs.least > 0)
+      .map(({ name, pauseMs }) => `“${name}” was paused for ${formatInterval(pauseMs, formatDuration)}.`),
+  );
+</script>
+
+<p class:lost={impact.lost.most !== 0}>{impact.summary} {pauses.join(' ')}</p>
+
+<style>
+  p {
+    flex: none;
+    padding: 8px 16px;
+    font-size: var(--size-table);
+    color: var(--text-2);
+  }
+  .lost {
+    color: var(--lost-text);
+  }
+</style>
