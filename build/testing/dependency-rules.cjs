@@ -40,7 +40,7 @@ const layers = {
   'main/results': 'episodes timeline',
   app: 'browser cli electron simulator',
   renderer: 'theme engine text ui state features views dev',
-  'renderer/features': `stage shell access faults incidents schemas messages probe producers quorum requests settings workload workspaces
+  'renderer/features': `result stage shell access faults incidents schemas messages probe producers quorum requests settings workload workspaces
     drills rehearsal watch generate groups connect topics transactions check brokers events flow partition labs learn matrix what-if explore palette`,
 };
 

@@ -60,7 +60,8 @@ export const findStepsEndMs = (steps: readonly DrillStepRecord[]): number =>
 export const positionOf = ({ index, position = index }: DrillStepRecord): number => position;
 
 export type RecordedAction = Pick<DrillStepRecord, 'index' | 'startMs' | 'text' | 'detail'> & {
-  readonly state: 'done' | 'skipped' | 'impossible' | 'clean-up';
+  /** A repair is `unneeded` if the failure that it would end was skipped. */
+  readonly state: 'done' | 'skipped' | 'unneeded' | 'impossible' | 'clean-up';
 };
 
 /** Lists what a run did, without its waits. */
@@ -68,12 +69,24 @@ export function listActions(steps: readonly DrillStepRecord[]): readonly Recorde
   return steps
     .filter((step) => !isWaitStep(step) || step.isSkipped)
     .map((step) => {
-      const { index, startMs, detail, outcome, isSkipped, isCleanUp } = step;
+      const { index, startMs, miss } = step;
       const text = nameStepBrokers(step);
-      const hasFailed = outcome === 'failed' || step.miss?.kind === 'failedAction';
-      const state = isCleanUp ? 'clean-up' : isSkipped ? 'skipped' : hasFailed ? 'impossible' : 'done';
-      return { index, startMs, text, state, detail: text.includes(detail) ? '' : detail };
+      // A simulated process id means nothing to the user.
+      const detail = miss?.kind === 'failedAction' ? miss.reason.replace(/ with pid \d+$/, '') : step.detail;
+      return { index, startMs, text, state: findActionState(step, steps), detail: text.includes(detail) ? '' : detail };
     });
+}
+
+function findActionState(step: DrillStepRecord, steps: readonly DrillStepRecord[]): RecordedAction['state'] {
+  if (step.isCleanUp) return 'clean-up';
+  if (step.isSkipped) return 'skipped';
+  if (step.outcome !== 'failed' && step.miss?.kind !== 'failedAction') return 'done';
+  // A skipped step resolves no roles, but a what-if has written its brokers into its text.
+  const nodes = (step.roles ?? []).map(([, node]) => new RegExp(`\\b${node}\\b`));
+  const previous = steps
+    .filter((each) => each.index < step.index && (each.isSkipped || !isWaitStep(each)))
+    .findLast((each) => nodes.some((node) => node.test(nameStepBrokers(each))));
+  return step.kind === 'repair' && previous?.isSkipped ? 'unneeded' : 'impossible';
 }
 
 const failureVerbs = { kill: 'Kill', stop: 'Stop cleanly', freeze: 'Freeze', powerOff: 'Power off' };

@@ -23,9 +23,9 @@ test('an outage that only the clean-up ended is worse than a longer one that end
   const ended = verdict({ offlineMs: 9000, lost: 0 });
   const lasting = verdict({ offlineMs: 5000, lost: null }, { unresolvedMs: { offlineMs: 4000 } });
   expect(describeRunDifference(ended, lasting, 'so')).toBe('So, the time offline never ended.');
-  expect(tabulateDifferences([ended, lasting], false)).toEqual([
-    { label: 'Time offline', cells: ['9.0 s', 'still going after 4.0 s'] },
-    { label: 'Lost records', cells: ['0', 'not measured'] },
+  expect(tabulateDifferences([ended, lasting])).toEqual([
+    { label: 'Longest time without a working leader', cells: ['9.0 s', 'still going after 4.0 s'] },
+    { label: 'Acknowledged and lost', cells: ['0', 'not measured'] },
   ]);
 });
 
@@ -33,6 +33,6 @@ test('the drill’s own measure leads, and a smaller lag is not blamed for drain
   const expectations = [{ measure: 'maxLag', expected: 'at least 350', actual: 495, passed: true }];
   const before = verdict({ maxLag: 495, drainMs: 2300, offlineMs: 900 }, { expectations });
   expect(describeRunDifference(before, verdict({ maxLag: 33, drainMs: 11_300, offlineMs: 200 }), 'so')).toBe(
-    'So, the highest lag fell from 495 to 33 and the time offline fell from 900 ms to 200 ms.',
+    'So, the highest lag fell from 495 to 33.',
   );
 });

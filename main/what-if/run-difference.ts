@@ -2,6 +2,7 @@
 
 import type { DrillVerdict } from '../contract/drill-views.ts';
 import { capitalize, formatDuration, formatList } from '../core/format.ts';
+import { pauseMsMin } from '../core/pauses.ts';
 import { listHarms } from '../wording/harms.ts';
 import { formatMeasureLabel, formatMeasureValue } from '../wording/measure-words.ts';
 import { buildDrillResultHeadline, splitRunFailure } from '../wording/verdict-headline.ts';
@@ -37,7 +38,6 @@ const consumerMeasures: readonly NamedMeasure[] = [
   ['drainMs', 'the time to drain the lag'],
 ];
 const nouns = new Map([...comparedMeasures, ...consumerMeasures]);
-const rowsMax = 4;
 
 /** The value is infinite for an outage that only the drill's clean-up ended, and null if it was not measured. */
 type Figure = { readonly value: number | null; readonly text: string };
@@ -52,6 +52,8 @@ function readFigure(verdict: DrillVerdict, name: string): Figure {
   const lasted = Object.entries(unresolvedMs).flatMap(([key, ms]) =>
     key === name || toMeasure(key) === name ? ms : [],
   );
+  // A shorter wait is not recorded, although a chart can show it.
+  if (value === 0 && measure === 'writesUnavailableMs') return { value, text: `under ${formatDuration(pauseMsMin)}` };
   if (lasted.length === 0) return { value, text: value === null ? 'not measured' : formatDuration(value) };
   return {
     value: Infinity,
@@ -86,26 +88,19 @@ function rankFigures(verdicts: readonly DrillVerdict[]) {
         (isDurationKey(measure) && most - least < Math.max(ms, share * most)));
     const noun =
       measure === 'writesUnavailableMs' && areWritesSlow ? 'the time with slow or paused writes' : nouns.get(measure);
-    const label = noun === undefined ? formatMeasureLabel(measure) : capitalize(noun.replace(/^the /, ''));
-    const isPartlyUnknown = measure !== 'drainMs' && values.length > 0 && values.length < figures.length;
-    return { measure, noun: noun ?? `“${label}”`, label, figures, differs: most > least && !isNoise, isPartlyUnknown };
+    return { measure, noun: noun ?? `“${formatMeasureLabel(measure)}”`, figures, differs: most > least && !isNoise };
   });
 }
 
-/** Returns a row for each of the most important differences, or for every measure that differs, with a cell for each run. */
+/** Returns a row for every measure that differs, with a cell for each run. */
 export function tabulateDifferences(
   verdicts: readonly DrillVerdict[],
-  showsAll: boolean,
 ): readonly { readonly label: string; readonly cells: readonly string[] }[] {
   const cellsOf = (name: string) => verdicts.map((verdict) => readFigure(verdict, name).text);
   const repeatsTotal = (name: string) => name.includes('.') && cellsOf(name).join() === cellsOf(toMeasure(name)).join();
-  const rows = showsAll
-    ? [...new Set(verdicts.flatMap(({ measures }) => Object.keys(measures)))]
-        .filter((name) => new Set(cellsOf(name)).size > 1 && !repeatsTotal(name))
-        .map((measure) => ({ measure, label: formatMeasureLabel(measure) }))
-    : rankFigures(verdicts)
-        .filter(({ differs, isPartlyUnknown }) => differs || isPartlyUnknown)
-        .slice(0, rowsMax);
+  const rows = [...new Set(verdicts.flatMap(({ measures }) => Object.keys(measures)))]
+    .filter((name) => new Set(cellsOf(name)).size > 1 && !repeatsTotal(name))
+    .map((measure) => ({ measure, label: formatMeasureLabel(measure) }));
   const areJudged = verdicts.every(({ expectations }) => expectations.some(({ measure }) => measure !== 'violations'));
   const outcomes = verdicts.map((verdict) => buildDrillResultHeadline(verdict).status);
   return [
@@ -140,7 +135,7 @@ export function describeRunDifference(
     return { isGain, text: `${noun} ${isGain ? 'fell' : 'rose'} from ${before.text} to ${after.text}` };
   });
   // The sentence names a trade: the main difference, and the main one in the opposite direction.
-  const second = rest.find(({ isGain }) => isGain !== lead?.isGain) ?? rest[0];
+  const second = rest.find(({ isGain }) => isGain !== lead?.isGain);
   const loss = listHarms(run).find(({ tone }) => tone === 'lost');
   const kept = ranked.find(({ measure, differs }) => measure === loss?.measure && !differs);
   const remainder = kept ? `; ${kept.noun} stayed at ${kept.figures[1]?.text}` : '';

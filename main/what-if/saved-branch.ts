@@ -3,16 +3,21 @@
 import * as v from 'valibot';
 import type { BranchChange } from './branches.ts';
 
+// The simulator refuses a change that does not suit the drill.
+const changeSchema = v.custom<BranchChange>((each) => v.is(v.object({ kind: v.string() }), each));
+
+/** Reads the change in a page address. An address without a readable one opens the original run. */
+export function parseChanges(json: string): readonly BranchChange[] {
+  const result = v.safeParse(v.pipe(v.string(), v.parseJson(), changeSchema), json);
+  return result.success ? [result.output] : [];
+}
+
 export const savedBranchSchema = v.object({
   session: v.object({
     title: v.string(),
     source: v.string(),
     seed: v.number(),
-    // The simulator refuses a change that does not suit the drill.
-    changes: v.pipe(
-      v.array(v.custom<BranchChange>((each) => v.is(v.object({ kind: v.string() }), each))),
-      v.readonly(),
-    ),
+    changes: v.pipe(v.array(changeSchema), v.readonly()),
   }),
   state: v.picklist(['passed', 'failed']),
   status: v.string(),

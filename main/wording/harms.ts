@@ -10,6 +10,9 @@ export * from '../results/timeline/rank-harms.ts';
 /** Returns a sentence without its period, such as "Producer “shop” gave up on 3 records". */
 export const describeHarm = ({ subject, predicate }: Harm): string => `${capitalize(subject)} ${predicate}`;
 
+export const describeHarmAndCause = (harm: Harm): string =>
+  `${describeHarm(harm)}.${harm.cause === null ? '' : ` ${harm.cause}`}`;
+
 /** Names the outcome of a run whose expectations all held. A loss is as expected only if an expectation covers it. */
 export function classifyPass(
   verdict: HarmEvidence & Pick<DrillVerdict, 'expectations' | 'isOutage' | 'userImpact'>,

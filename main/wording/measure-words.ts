@@ -103,6 +103,10 @@ export function describeShortenedTimeouts(timeouts: readonly ShortenedTimeout[] 
   return `The timeouts of this run are short. With Kafka’s defaults, ${formatList(effects)}.`;
 }
 
+/** Returns the lesson of the drill's file, unless the run did not bear it out. */
+export const listLessons = ({ passed, incident, teaches }: DrillVerdict): readonly string[] =>
+  passed && !incident && teaches !== undefined ? [teaches] : [];
+
 /** Returns the notes on how far a result applies to production, except those that are shown without being requested. */
 export function listGeneralNotes(verdict: DrillVerdict): readonly string[] {
   const { assumptions = [], keyAssumptions = assumptions, shortTimeouts, isSimulated } = verdict;

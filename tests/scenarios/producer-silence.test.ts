@@ -6,7 +6,7 @@ import type { ClientResult } from '../../main/contract/episode-views.ts';
 import { none, unknown } from '../../main/core/interval.ts';
 import { describeGaps } from '../../main/results/episodes/gap-sentences.ts';
 import { findProducerPauses } from '../../main/results/episodes/producer-pauses.ts';
-import { buildResultClientLanes } from '../../main/wording/client-lanes.ts';
+import { buildFailureTables } from '../../main/wording/failure-card.ts';
 
 const failureMs = 1000;
 const endMs = 9000;
@@ -30,7 +30,5 @@ test.each([
   expect(describeGaps(clients)).toEqual([
     `“shop” has not written to ${target} since the failure; it usually writes every 200 ms.`,
   ]);
-  expect(buildResultClientLanes({ clients, isFinal: true }).lanes[0]?.effects).toEqual([
-    `has not resumed on ${target}`,
-  ]);
+  expect(buildFailureTables(clients, true)[0]?.rows[0]?.detail).toBe(`has not resumed on ${target}`);
 });

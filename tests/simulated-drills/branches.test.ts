@@ -13,6 +13,9 @@ import {
   type Future,
 } from '../../main/what-if/branches.ts';
 import { compareWithLiveFailure, compareWithReality } from '../../main/what-if/agreement.ts';
+import { buildComparisonCard } from '../../main/what-if/comparison-card.ts';
+import { keepRecordedRoles } from '../../main/what-if/recorded-roles.ts';
+import { suggestChanges } from '../../main/what-if/suggest-changes.ts';
 import { library } from './library.ts';
 
 const unclean = simulateFuture({ source: library.find('unclean-election-loses').source, seed: 1 });
@@ -77,6 +80,33 @@ test('a replaced failure keeps its broker, and a repair that no longer fits is r
   expect(run.verdict.passed).toBe(true);
   expect(run.verdict.measures['offlineMs']).toBeLessThan(3000);
   expect(describeSideEffects(parent.run.steps, run.steps)).toContain(`“Start broker ${brokerId}” became impossible`);
+});
+
+test('a what-if keeps the brokers of another cluster in their roles, and a skipped kill needs no start', async () => {
+  const { source } = library.find('acks-one-loses');
+  const placed = source.replace('payments: { configs', 'payments: { replicas: [[3, 1, 2]], configs');
+  const real = {
+    ...(await simulateFuture({ source: `${placed}cluster: { activeController: 2 }\n`, seed: 1 })).run,
+    source,
+  };
+  const parent = await simulateFuture({ source: keepRecordedRoles(real), seed: 1 });
+  expect(parent.run.snapshot.quorum.leaderId).toBe(2);
+  expect(listActions(parent.run.steps).map(({ text }) => text)).toEqual(
+    listActions(real.steps).map(({ text }) => text),
+  );
+
+  const suggestions = suggestChanges(real);
+  expect(suggestions.map(({ label }) => label)).toEqual(['“quick” used acks=all', 'broker 3 was not killed']);
+  const future = await branch(parent, suggestions[1]?.change ?? expect.fail('no second suggestion'));
+  expect(listActions(future.run.steps).at(-1)).toMatchObject({ text: 'Start broker 3', state: 'unneeded' });
+  const sides = [parent, future].map(({ run }) => ({ name: '', run, isShown: false }));
+  const [quick] = buildComparisonCard({ sentence: '', sideEffects: null, sides }).tables.flatMap(({ rows }) => rows);
+  expect(quick?.figures[0]).toMatchObject({
+    before: String(parent.run.verdict.measures['lost']),
+    text: '0',
+    tone: 'ok',
+  });
+  expect(quick?.figures.at(-1)).toMatchObject({ bound: 'under', text: '250 ms' });
 });
 
 test('the file of a branch hits the same leader on a cluster that another seed has started', async () => {

@@ -11,6 +11,7 @@ import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.t
 import { listSimulatedPlans, planRemedy } from './library.ts';
 import { simulateBundledDrill } from './shared-runs.ts';
 import { withNewCauses } from '../../main/wording/subject-words.ts';
+import { checkCard, checkSuggestions } from './check-card.ts';
 import { checkFrames } from './check-frames.ts';
 import { canBranch, checkBranches } from './check-branches.ts';
 
@@ -48,13 +49,15 @@ export function defineLibraryTests(part: 1 | 2 | 3): void {
   const plans = drills.flatMap((plan) => [plan, ...planRemedy(plan)]);
 
   test.each(plans.map((plan) => [plan.name, plan] as const))(
-    '%s passes, shows true frames and matches its transcript',
+    '%s passes, shows true frames and figures, and matches its transcript',
     async (name, plan) => {
       const { run, writes } = await simulateBundledDrill(plan);
       const { verdict } = run;
       expect(verdict.passed, verdict.summary).toBe(true);
       if (plan.outage) expect(verdict.summary).toContain(/^remedy:/m.test(run.source) ? 'Reproduced: ' : 'Fixed: ');
       checkFrames(run, writes, (kind, isTrue, statement) => expect.soft(isTrue, `${kind}: ${statement}`).toBe(true));
+      checkCard(verdict);
+      checkSuggestions(run);
       await expect(formatTranscript(run, verdict)).toMatchFileSnapshot(`transcripts/${name}.txt`);
     },
   );

@@ -41,7 +41,11 @@ export const drillEndpointInputs = {
 
 export type DrillEndpointOutputs = {
   'drill.list': readonly DrillSummary[];
-  'drill.check': { readonly problems: readonly string[]; readonly summary: DrillSummary | null };
+  'drill.check': {
+    readonly problems: readonly string[];
+    readonly summary: DrillSummary | null;
+    readonly canSimulate?: boolean;
+  };
   'drill.grammar': DrillGrammar;
   'drill.placement': PlacementLimits;
   'drill.run': { readonly runId: string };

@@ -12,19 +12,15 @@ import { buildDrillCharts, chooseMainChart } from '../../results/timeline/run-ch
 import { buildDrillTimelineLanes, timelineInputFromRun } from '../../results/timeline/run-lanes.ts';
 import { DrillCommentaryGenerator } from '../../wording/drill-commentary-generator.ts';
 import { parseDrillFile } from '../parse-drill-file.ts';
+import { buildDrillCard } from '../../wording/drill-card.ts';
+import { cardCss, renderCardHtml } from './card-html.ts';
 import { chartHtml, renderTimelineSvg, legendHtml } from './charts.ts';
 import { clientOutagesHtml, clientOutagesCss } from './clients.ts';
 import { incidentCss, incidentHtml } from './incident-html.ts';
 import { rebalancesHtml, rebalancesCss } from './rebalances.ts';
 import { outageRehearsalCss, renderOutageRehearsalHtml } from './rehearsal-report.ts';
 import { renderReplayHtml, type ReportAnimationScript } from './replay.ts';
-import {
-  verdictDetailsHtml,
-  headlineHtml,
-  renderRecordOutcomeChartHtml,
-  renderNextDrillHtml,
-  verdictCss,
-} from './verdict-html.ts';
+import { verdictDetailsHtml, renderNextDrillHtml, verdictCss } from './verdict-html.ts';
 import { formatDrillRunLog } from './verdict-text.ts';
 import { renderWatchHtml, watchCss } from './watch-report.ts';
 import { findStatedValue, formatCheckedValue } from '../../wording/pause-lengths.ts';
@@ -37,7 +33,7 @@ th{color:var(--soft);font-weight:500}th:first-child,td:first-child{text-align:le
 .ok{color:var(--ok)}.bad{color:var(--bad)}.wide>svg{display:block;width:100%;height:auto;margin:4px 0}
 svg text{font:11px system-ui,sans-serif;fill:var(--soft)}svg .bar-label{fill:var(--fg);stroke:color-mix(in srgb,var(--tone) 25%,var(--bg));stroke-width:3;stroke-linejoin:round;paint-order:stroke}svg .outage{fill:var(--bad)}.legend b{color:var(--fg)}pre{background:var(--panel);padding:12px;white-space:pre-wrap;overflow-wrap:anywhere;font-size:12px;border-radius:4px}.wide{overflow-x:auto}.wide>svg{min-width:760px}.legend svg{display:inline-block;width:14px;margin:0 6px 0 0;vertical-align:-2px}.story{max-width:72ch}summary{font-size:15px;font-weight:700;margin:24px 0 8px;cursor:pointer}
 .course{margin:0;padding:0;list-style:none;font-variant-numeric:tabular-nums}.course li{display:flex;gap:12px;padding:2px 0}.course time{flex:none;width:56px;text-align:right;color:var(--soft)}
-${verdictCss}${incidentCss}${clientOutagesCss}${rebalancesCss}${outageRehearsalCss}${watchCss}`;
+${verdictCss}${cardCss}${incidentCss}${clientOutagesCss}${rebalancesCss}${outageRehearsalCss}${watchCss}`;
 
 /**
  * A column header: `{ words }` for a left-aligned column, or a string for the default alignment (right, except in the
@@ -60,17 +56,17 @@ export function renderHtmlReport(run: DrillRunRecord, player: ReportAnimationScr
     charts.map((chart) => ((chart.kind === mainKind) === isMain ? chartHtml(run, chart, isMain) : '')).join('');
   if (verdict?.watch) {
     const body = `<p class="soft">${formatReportTime(run.startedWallMs)} · ${plural(run.brokers, 'broker')} · ${formatDuration(run.elapsedMs)} · recorded by Highwater</p>
-${headlineHtml(verdict)}${renderWatchHtml(verdict, verdict.watch)}
+${renderCardHtml(buildDrillCard(verdict))}${renderWatchHtml(verdict, verdict.watch)}
 <h2>Replay</h2>${renderReplayHtml(run, player)}${chartsHtml(true)}${chartsHtml(false)}
 <h2>Timeline</h2><div class="wide">${renderTimelineSvg(run, lanes)}</div>${legendHtml(lanes)}
 <details><summary>Full log</summary><pre>${text(formatDrillRunLog(run))}</pre></details>`;
     return renderReportPage({ title: run.title, kind: 'watch report', style, body, scriptSha256: player?.sha256 });
   }
   const body = `<p class="soft">${text(run.drill)} · ${verdict?.isSimulated ? 'simulated' : formatReportTime(run.startedWallMs)} · ${text(describeNodeCounts(run.brokers, run.snapshot.controllers?.length))} · ${text(formatRunEngine(run))} · profile ${text(run.profile)} · ${(run.elapsedMs / 1000).toFixed(1)} s · recorded by Highwater</p>
-${verdict === null ? '<p>No verdict.</p>' : headlineHtml(verdict)}
+${verdict === null ? '<p>No verdict.</p>' : renderCardHtml(buildDrillCard(verdict))}
 ${verdict?.rehearsal ? renderOutageRehearsalHtml(verdict.rehearsal) : ''}
 ${renderReplayHtml(run, player)}
-${mainKind === 'records' && verdict !== null ? renderRecordOutcomeChartHtml(verdict) : chartsHtml(true)}
+${chartsHtml(true)}
 ${verdict?.incident ? incidentHtml(verdict.incident) : ''}
 ${verdict === null ? '' : verdictDetailsHtml(verdict)}
 ${aboutHtml(run)}

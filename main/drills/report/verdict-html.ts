@@ -1,56 +1,23 @@
-// The parts of the HTML report that show the verdict, such as its headline, record counts and key figures.
+// The parts of the HTML report that show the verdict, except for its card.
 
 import type { DrillRunRecord, DrillVerdict } from '../../contract/drill-views.ts';
 import { escapeMarkup as text } from '../../wording/escape-markup.ts';
 import { findLongestElectionOutage, layOutElectionPhases } from '../../results/timeline/election-phases.ts';
 import { describeEpisodes } from '../../results/episodes/episode-words.ts';
 import { formatDuration } from '../../core/format.ts';
-import { buildRecordOutcomeBars, recordOutcomeChartTitle } from '../../results/timeline/ledger-bars.ts';
-import { listGeneralNotes } from '../../wording/measure-words.ts';
+import { listGeneralNotes, listLessons } from '../../wording/measure-words.ts';
 import { suggestNextDrill } from '../../course/next-step.ts';
 import { buildDrillSummaryStatistics, type SummaryStatistic } from '../../wording/verdict-figures.ts';
-import { buildDrillResultHeadline } from '../../wording/verdict-headline.ts';
 import { isProbeTrialId } from '../run-file.ts';
-import { withNewCauses } from '../../wording/subject-words.ts';
 
 export const verdictCss = `
 .is-ok{color:var(--ok)}.is-degraded{color:var(--warn)}.is-lost{color:var(--bad)}i.is-muted{color:var(--soft)}
-.verdict{display:flex;align-items:flex-start;gap:12px;margin:16px 0 20px}.verdict ul{margin:6px 0;padding-left:18px}.verdict p{margin:0;overflow-wrap:anywhere}
-.status{flex:none;padding:2px 10px;border:1px solid;border-radius:4px}.sentence{font-size:18px;font-weight:600}
-.sentence i{display:inline-block;width:10px;height:10px;margin-right:8px;border-radius:50%;background:currentColor}
 .tiles{display:flex;flex-wrap:wrap;gap:8px 32px;margin:12px 0;padding:10px 16px;background:var(--panel);border-radius:4px}
 .tiles dt{font-size:12px;color:var(--soft)}.tiles dd{margin:0;font-size:17px;font-weight:600}
 .bars td{border:0;text-align:left;white-space:nowrap}.bars .track{width:60%;min-width:120px}.track span{display:flex;gap:1px;height:14px}
 .track i{min-width:2px;background:currentColor}.track .is-ok{opacity:.45}
 .episodes{margin:12px 0;padding:0;list-style:none}.episodes li{margin:8px 0}.episodes p{margin:0;overflow-wrap:anywhere}
 .next{margin:32px 0;padding:12px 16px;background:var(--panel);border-radius:4px}.next h2,.next p{margin:0}`;
-
-export function headlineHtml(verdict: DrillVerdict): string {
-  const { status, sentence, tone, cause, others, unmet, notes, output } = buildDrillResultHeadline(verdict);
-  const { passed, incident, teaches, original } = verdict;
-  const lesson = passed && !incident && teaches !== undefined ? [teaches] : [];
-  const lines = withNewCauses(others, cause).map((line) => `<li>${text(line)}</li>`);
-  const remarks = [
-    cause === null ? '' : `<p>${text(cause)}</p>`,
-    output === null ? '' : `<pre>${text(output)}</pre>`,
-    ...unmet.map((each) => `<p class="is-lost">${text(each)}</p>`),
-    lines.length === 0 ? '' : `<ul>${lines.join('')}</ul>`,
-    ...[...lesson, ...notes, ...(original?.leftOut ?? [])].map((each) => `<p class="soft">${text(each)}</p>`),
-  ];
-  const badge = status === 'Finished' ? '' : `<b class="status${passed ? '' : ' is-lost'}">${text(status)}</b>`;
-  return `<div class="verdict">${badge}<div><p class="sentence"><i class="is-${tone}" aria-hidden="true"></i>${text(sentence)}</p>${remarks.join('')}</div></div>`;
-}
-
-export function renderRecordOutcomeChartHtml(verdict: DrillVerdict): string {
-  const rows = buildRecordOutcomeBars(verdict).map(({ label, parts }) => {
-    const bars = parts.map(
-      ({ tone, share }) => `<i class="is-${tone}" style="width:${(share * 100).toFixed(2)}%"></i>`,
-    );
-    const counts = parts.map((part) => `<span class="is-${part.tone}">${text(part.text)}</span>`);
-    return `<tr><td>${text(label)}</td><td class="track"><span>${bars.join('')}</span></td><td>${counts.join(', ') || 'no records'}</td></tr>`;
-  });
-  return `<p class="legend"><b>${recordOutcomeChartTitle}</b></p><div class="wide"><table class="bars">${rows.join('')}</table></div>`;
-}
 
 export function renderSummaryStatisticsHtml(figures: readonly SummaryStatistic[]): string {
   const tiles = figures.map(
@@ -61,7 +28,9 @@ export function renderSummaryStatisticsHtml(figures: readonly SummaryStatistic[]
 }
 
 export function verdictDetailsHtml(verdict: DrillVerdict): string {
-  const notes = listGeneralNotes(verdict).map((note) => `<p class="soft">${text(note)}</p>`);
+  const notes = [...listLessons(verdict), ...listGeneralNotes(verdict)].map(
+    (note) => `<p class="soft">${text(note)}</p>`,
+  );
   const figures = renderSummaryStatisticsHtml(buildDrillSummaryStatistics(verdict));
   return `<details><summary>All figures and notes</summary>${figures}${episodesHtml(verdict)}${phasesHtml(verdict)}${notes.join('')}</details>`;
 }

@@ -17,6 +17,7 @@ import { listTimesWithin, lengthOf } from '../../clients/pause-meter.ts';
 import type { PartitionView } from '../../contract/views.ts';
 import { joinCauses, listCauses } from '../../results/episodes/failure-causes.ts';
 import { formatMeasureValue } from '../../wording/measure-words.ts';
+import { findMainGap } from '../../results/timeline/client-gaps.ts';
 
 export type Findings = DrillVerdictInput & {
   readonly measures: DrillMeasures;
@@ -30,9 +31,13 @@ type Pause = Pick<ClientOutage, 'fromMs' | 'toMs'>;
 export const describeRepairWait = (reason: RepairWait['reason']): string =>
   `No replica could take over, because ${repairWaitReasons[reason]}.`;
 
-function findLongestGap({ gaps }: Findings, client: string, kind: ClientOutage['kind']): ClientOutage | undefined {
+function findLongestGap(
+  { gaps, steps }: Findings,
+  client: string,
+  kind: ClientOutage['kind'],
+): ClientOutage | undefined {
   const own = gaps.filter((gap) => gap.client === client && gap.kind === kind);
-  return own.sort((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs))[0];
+  return findMainGap(own, steps);
 }
 
 /** Whether some periods cover at least a third of a pause, and so are a main part of it. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findClientInterruptions, formatInterruptionLabel } from './client-gaps.ts';
+import { findClientInterruptions, findMainGap, formatInterruptionLabel } from './client-gaps.ts';
 
 test.each([
   [16_000, 'no results 17.0 s'],
@@ -22,4 +22,23 @@ test("a program's label keeps its longest pause when a later pause of one partit
   expect(interruptions.map((each) => formatInterruptionLabel('results', each))).toEqual([
     'no results 15.4 s at a stretch',
   ]);
+});
+
+test('the main gap is on the partition whose leader a step killed, unless another is clearly longer', () => {
+  const gapOn = (partition: string, toMs: number) =>
+    ({ client: 'shop', kind: 'writes', partition, fromMs: 0, toMs }) as const;
+  const kill = {
+    index: 0,
+    text: '',
+    kind: 'fault',
+    startMs: 0,
+    endMs: 1,
+    outcome: 'done',
+    detail: '',
+    brokerId: 1,
+  } as const;
+  const steps = [{ ...kill, roles: [['the leader of payments-0', 'broker 1']] } as const];
+  const named = gapOn('drill-payments-0', 1500);
+  expect(findMainGap([gapOn('drill-payments-1', 1550), named], steps)).toBe(named);
+  expect(findMainGap([gapOn('drill-payments-1', 3000), named], steps)?.partition).toBe('drill-payments-1');
 });

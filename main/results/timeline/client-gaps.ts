@@ -1,7 +1,13 @@
 // Finds the "gaps" of a run: the periods in which its clients could not write or read. The timeline and the charts both
 // draw them.
 
-import type { ClientOutage, DrillSample, DrillVerdict, ProducerVerdict } from '../../contract/drill-views.ts';
+import type {
+  ClientOutage,
+  DrillSample,
+  DrillStepRecord,
+  DrillVerdict,
+  ProducerVerdict,
+} from '../../contract/drill-views.ts';
 import { pauseMsMin, stallMsMin } from '../../core/pauses.ts';
 import { formatDuration, plural } from '../../core/format.ts';
 import { formatMeasureKey } from '../../contract/measures.ts';
@@ -216,6 +222,29 @@ export function classifyWriteOutage(producer: ProducerVerdict): 'slow' | 'blocke
 /** Returns the producer with the longest pause or period of slow writes. */
 export function findWorstProducer(producers: readonly ProducerVerdict[]): ProducerVerdict | undefined {
   return producers.toSorted((one, other) => other.unavailableMs - one.unavailableMs)[0];
+}
+
+/**
+ * Returns the longest of a client's gaps. One failure pauses several partitions for about the same time, so a partition
+ * that a step names is preferred to one whose gap was slightly longer by chance.
+ */
+export function findMainGap(
+  gaps: readonly ClientOutage[],
+  steps: readonly DrillStepRecord[],
+): ClientOutage | undefined {
+  const lengthOf = ({ fromMs, toMs }: ClientOutage): number => toMs - fromMs;
+  const sorted = gaps.toSorted((one, other) => lengthOf(other) - lengthOf(one));
+  const [longest] = sorted;
+  if (longest === undefined) return undefined;
+  const roles = steps.flatMap((step) => (step.startMs <= longest.toMs ? (step.roles ?? []) : [])).map(([role]) => role);
+  const isNamed = ({ partition }: ClientOutage): boolean =>
+    [partition, partition.replace(/^drill-/, '')].some((name) => roles.includes(`the leader of ${name}`));
+  const isAlike = (gap: ClientOutage): boolean =>
+    gap.isSlow === longest.isSlow &&
+    gap.fromMs <= longest.toMs &&
+    gap.toMs >= longest.fromMs &&
+    lengthOf(gap) >= lengthOf(longest) * coveredShareMin;
+  return sorted.find((gap) => isAlike(gap) && isNamed(gap)) ?? longest;
 }
 
 /** Returns a producer's longest pause if a period of slow writes was longer, so that its measure does not show it. */

@@ -52,7 +52,20 @@ function controllerLane({ events, controllerBefore, controllers }: TimelineInput
   return { id: 'controller', label: 'Controller', kind: 'leader', spans: named, marks: [] };
 }
 
-function partitionLanes(input: TimelineInput, absences: Absences): readonly TimelineLane[] {
+/** Returns the periods in which a broker led a partition, which has a name such as `orders-0`. */
+export function listLeaderSpans(input: TimelineInput, partition: string, brokerId: number): readonly TimelineSpan[] {
+  const { terms, ends } = listPartitionTerms(input);
+  const all = terms.get(partition) ?? [];
+  const takeovers = all.map(({ fromMs, epoch }) => ({ atMs: fromMs, epoch: epoch - 1 }));
+  return spansOf(
+    all.filter(({ leader }) => leader === brokerId),
+    [...(ends.get(partition) ?? []), ...takeovers].sort((one, other) => one.atMs - other.atMs),
+    new Map([[brokerId, absencesOf(brokerId, input.events)]]),
+    () => `Broker ${brokerId} leads ${partition}`,
+  );
+}
+
+function listPartitionTerms(input: TimelineInput): { terms: Map<string, Term[]>; ends: Map<string, TermEnd[]> } {
   const { events, topics, leadersBefore = [] } = input;
   const terms = new Map<string, Term[]>();
   const ends = new Map<string, TermEnd[]>();
@@ -78,6 +91,11 @@ function partitionLanes(input: TimelineInput, absences: Absences): readonly Time
     const later = terms.get(name) ?? [];
     if (later.every((term) => term.epoch > epoch)) terms.set(name, [{ fromMs: 0, leader, epoch }, ...later]);
   }
+  return { terms, ends };
+}
+
+function partitionLanes(input: TimelineInput, absences: Absences): readonly TimelineLane[] {
+  const { terms, ends } = listPartitionTerms(input);
   const lanes = [...terms]
     .sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }))
     .map(([name, partitionTerms]): TimelineLane => {

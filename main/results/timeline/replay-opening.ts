@@ -1,9 +1,11 @@
-// Derives the first frame of a replay from the subject of its result: that partition, just before the cause.
+// Derives two frames of a replay from the subject of its result: the one just before the cause, where playback starts,
+// and the one that shows the effect, where the stage rests.
 
 import { type DrillRunRecord, isWaitStep } from '../../contract/drill-views.ts';
 import type { Episode } from '../../contract/episode-views.ts';
 import { controllerIdsOf, nameControllers } from '../../core/nodes.ts';
 import { failureVerbs, formatBrokers } from '../episodes/episode-words.ts';
+import { findLossMs } from './loss-time.ts';
 import { findClientTopic } from './replayed-harms.ts';
 import { chooseResultSubject, type ResultSubject } from './result-subject.ts';
 import { nameStepBrokers } from './step-brokers.ts';
@@ -13,7 +15,9 @@ export type ReplayFocus = { readonly topic: string; readonly partition: number |
 
 export type ReplayOpening = ReplayFocus & {
   readonly atMs: number;
-  /** Explains why the first frame does not show what the headline states. */
+  /** The moment that shows what the headline states. */
+  readonly effectMs: number;
+  /** States where playback starts. */
   readonly caption: string;
 };
 
@@ -28,7 +32,8 @@ export function openBefore({ topic, partition }: ReplayFocus, causeAtMs: number,
     topic,
     partition,
     atMs: Math.max(0, Math.round(causeAtMs) - leadMs),
-    caption: `The replay starts just before ${cause}. Press Play to see how the result above came about.`,
+    effectMs: Math.round(causeAtMs),
+    caption: `The replay starts just before ${cause}.`,
   };
 }
 
@@ -46,12 +51,26 @@ export function findReplayOpening(run: DrillRunRecord, measure?: string): Replay
     return openBefore(parseFocus(rewind.partition, topics) ?? focus, rewind.atMs, `${rewind.partition} lost records`);
 
   const readyMs = findFirstPictureMs(run, focus.topic);
+  const effectMs = Math.min(Math.floor(run.elapsedMs), Math.ceil(Math.max(readyMs, findEffectMs(run, subject))));
   if (subject.causeAtMs === null || subject.causeAtMs <= readyMs) {
-    const caption = 'The replay starts at the beginning of the run. Press Play to see how the result above came about.';
-    return { ...focus, atMs: readyMs, caption };
+    const caption = 'The replay starts at the beginning of the run.';
+    return { ...focus, atMs: readyMs, effectMs, caption };
   }
   const opening = openBefore(focus, subject.causeAtMs, describeCause(subject, run));
-  return { ...opening, atMs: Math.max(opening.atMs, readyMs) };
+  return { ...opening, atMs: Math.max(opening.atMs, readyMs), effectMs };
+}
+
+/** Records that have no time of their own, such as skipped ones, are counted in the last frame. */
+function findEffectMs(run: DrillRunRecord, { harm, client, pause, failure }: ResultSubject): number {
+  const { verdict, elapsedMs } = run;
+  const middleOf = (fromMs: number, toMs: number | null): number => (fromMs + (toMs ?? elapsedMs)) / 2;
+  if (harm === null) return failure === null ? elapsedMs : middleOf(failure.atMs, failure.repairedAtMs);
+  const producer = verdict?.producers.find((each) => each.producer === client);
+  if (harm.measure === 'lost' && client !== null)
+    return Math.max(findLossMs(run, client), producer?.lostByTime?.at(-1)?.[0] ?? 0) + 1;
+  if (harm.measure === 'duplicated') return producer?.duplicatedByTime?.at(-1)?.[0] ?? elapsedMs;
+  if (harm.measure === 'maxLag') return verdict?.groups.find(({ group }) => group === client)?.maxLagAtMs ?? elapsedMs;
+  return harm.kind === 'records' || pause === null ? elapsedMs : middleOf(pause.fromMs, pause.toMs);
 }
 
 /** Returns the partition of a topic that a failure of a live cluster affected most. */

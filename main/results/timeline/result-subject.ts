@@ -5,6 +5,7 @@ import type { ClientActivity, EpisodeFailure, Period } from '../../contract/epis
 import { type MeasureName, parseMeasureKey } from '../../contract/measures.ts';
 import { aftermathMs, pauseMsMin, stallMsMin } from '../../core/pauses.ts';
 import { findCauses } from '../episodes/episode-words.ts';
+import { findMainGap } from './client-gaps.ts';
 import { type Harm, type HarmEvidence, listLagPeaks, listStatedHarms } from './rank-harms.ts';
 
 type SubjectEvidence = HarmEvidence &
@@ -18,6 +19,8 @@ export type ResultSubject = {
   readonly client: string | null;
   /** A name such as `orders-0`. Null if the evidence does not single out a partition. */
   readonly partition: string | null;
+  /** The pause that is the harm, or during which it arose. */
+  readonly pause: Period | null;
   /** The failure that led to the harm, or the first failure of a run without harm. Null if none did. */
   readonly failure: EpisodeFailure | null;
   /** The time of that failure, or else of the step that disturbed the run. Null if neither is known. */
@@ -33,13 +36,14 @@ type SubjectOptions = {
 export function chooseResultSubject(evidence: SubjectEvidence, options: SubjectOptions = {}): ResultSubject {
   const harms = listStatedHarms(evidence);
   const harm = chooseHarm(harms, evidence, options.measure) ?? null;
-  const gap = harm === null ? undefined : findPause(harm, evidence);
+  const gap = harm === null ? undefined : findPause(harm, evidence, options.steps ?? []);
   const failure = findFailure(harm, gap, evidence) ?? null;
   return {
     harm,
     others: harms.filter((each) => each !== harm),
     client: harm?.client ?? null,
     partition: findPartition(harm, gap, evidence) ?? null,
+    pause: gap ?? null,
     failure,
     causeAtMs: failure?.atMs ?? findDisturbingStep(harm, gap, options.steps ?? [])?.startMs ?? null,
   };
@@ -106,19 +110,24 @@ const pausedActivities: Partial<Record<MeasureName, ClientActivity>> = {
 
 type Pause = Period & { readonly partition?: string };
 
-function listPauses({ client, measure }: Harm, evidence: SubjectEvidence): readonly Pause[] {
-  const { gaps = [], commitPauses = [], episodes = [] } = evidence;
+const listGaps = ({ client, measure }: Harm, { gaps = [] }: SubjectEvidence) =>
+  gaps.filter((gap) => gap.client === client && gap.kind === pausedActivities[measure]);
+
+function listPauses(harm: Harm, evidence: SubjectEvidence): readonly Pause[] {
+  const { client, measure } = harm;
+  const { commitPauses = [], episodes = [] } = evidence;
   if (measure === 'offlineMs') return episodes.flatMap(({ outages }) => outages);
   if (measure === 'commitsUnavailableMs') return commitPauses.filter((pause) => pause.client === client);
-  return gaps.filter((gap) => gap.client === client && gap.kind === pausedActivities[measure]);
+  return listGaps(harm, evidence);
 }
 
 /** Returns the longest pause behind a harm, or the last one if that outlasted the steps and an earlier one was longer. */
-function findPause(harm: Harm, evidence: SubjectEvidence): Pause | undefined {
+function findPause(harm: Harm, evidence: SubjectEvidence, steps: readonly DrillStepRecord[]): Pause | undefined {
   if (harm.shorterPause !== undefined) return harm.shorterPause;
   const wantsLast = harm.kind === 'unresolved' && evidence.hadLongerOutage?.includes(harm.name) === true;
   const rank = ({ fromMs, toMs }: Pause): number => (wantsLast ? fromMs : (toMs ?? Number.MAX_SAFE_INTEGER) - fromMs);
-  return listPauses(harm, evidence).toSorted((one, other) => rank(other) - rank(one))[0];
+  const mainGap = wantsLast ? undefined : findMainGap(listGaps(harm, evidence), steps);
+  return mainGap ?? listPauses(harm, evidence).toSorted((one, other) => rank(other) - rank(one))[0];
 }
 
 function findPartition(harm: Harm | null, gap: Pause | undefined, evidence: SubjectEvidence): string | undefined {

@@ -4,6 +4,7 @@ import { controllerIdsOf, nameControllers } from '../../core/nodes.ts';
 import {
   type ClientOutage,
   type ClientTimelineEvent,
+  type DrillReplayData,
   type DrillRunRecord,
   type DrillStepRecord,
   isWaitStep,
@@ -84,7 +85,7 @@ const downtimes: Readonly<Partial<Record<JournalKind, Downtime>>> = {
 };
 
 /** Builds a broker's timeline row. Its bars show when the broker was down, frozen or fenced, and never overlap. */
-function brokerLane(id: number, { events, topics, controllers }: TimelineInput): TimelineLane {
+export function brokerLane(id: number, { events, topics, controllers }: TimelineInput): TimelineLane {
   const spans: TimelineSpan[] = [];
   let down: Downtime | null = null;
   let isFenced = false;
@@ -186,8 +187,8 @@ function outageSpans(kind: ClientOutage['kind'], name: string, input: TimelineIn
   });
 }
 
-export function timelineInputFromRun(run: DrillRunRecord): TimelineInput {
-  const { steps, samples, marks, events, topics, verdict, snapshot } = run;
+export function timelineInputFromRun(run: DrillReplayData & Partial<Pick<DrillRunRecord, 'steps'>>): TimelineInput {
+  const { steps = [], samples, marks, events, topics, verdict, snapshot } = run;
   const brokers = snapshot.brokers.map((broker) => broker.id).sort((one, other) => one - other);
   return {
     steps,

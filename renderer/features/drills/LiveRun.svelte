@@ -1,4 +1,4 @@
-<!-- The live view of a running drill: its steps, the animated cluster diagram, and a timeline with charts. -->
+<!-- The live view of a running drill: its clients' totals, the stage with its lanes, and the steps so far. -->
 <script lang="ts">
   import { controllerIdsOf } from '../../../main/core/nodes.ts';
   import Square from '@lucide/svelte/icons/square';
@@ -6,15 +6,20 @@
   import type { DrillProgress } from '../../../main/contract/drill-views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import type { TimedEvent } from '../../../main/results/timeline/lane-types.ts';
-  import { quorumLeaderAndEpoch, buildDrillTimelineLanes } from '../../../main/results/timeline/run-lanes.ts';
+  import { quorumLeaderAndEpoch } from '../../../main/results/timeline/run-lanes.ts';
+  import { buildScrubberLanes } from '../../../main/results/timeline/scrubber-lanes.ts';
+  import { buildRunningTables } from '../../../main/wording/drill-card-tables.ts';
   import { runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
+  import Chip from '../../ui/Chip.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import { buildClusterModel } from '../../state/cluster-model.ts';
   import DrillStage from '../stage/DrillStage.svelte';
-  import Lanes from './Lanes.svelte';
-  import RunCharts from './RunCharts.svelte';
-  import StepList from './StepList.svelte';
+  import ResultCard from '../result/ResultCard.svelte';
+  import ScrubberLanes from '../stage/ScrubberLanes.svelte';
+  import DrillLayout from './DrillLayout.svelte';
+  import RunSteps from './RunSteps.svelte';
+  import StepsPanel from './StepsPanel.svelte';
   import { axisLengthMs } from './time-axis.ts';
 
   const { run }: { run: DrillProgress } = $props();
@@ -35,9 +40,13 @@
   const controllerBefore = untrack(() => quorumLeaderAndEpoch(runModel.facts));
   const brokers = $derived(runModel.brokers.map((broker) => broker.id));
   const controllers = $derived(controllerIdsOf(runModel.facts));
-  const lanes = $derived(
-    buildDrillTimelineLanes({ ...run, events, brokers, controllers, controllerBefore, gaps: null }),
-  );
+  const timeline = $derived({ ...run, events, brokers, controllers, controllerBefore, gaps: null });
+  const card = $derived({
+    headline: `${runStateLabels[run.state]}…`,
+    tone: 'muted' as const,
+    cause: 'The figures follow after the last step, when the logs are read back.',
+    tables: run.samples.slice(-1).flatMap(buildRunningTables),
+  });
   let stopping = $state(false);
 
   $effect(() => {
@@ -53,45 +62,22 @@
 </script>
 
 <PageHead title={run.title} crumbs={[{ label: 'Drills', href: router.href('drills') }]}>
-  {#snippet facts()}<span>{runStateLabels[run.state]}</span><span>{(run.elapsedMs / 1000).toFixed(1)} s</span>{/snippet}
+  {#snippet facts()}<Chip>{run.isOnOwnCluster ? 'Temporary cluster' : 'This cluster'}</Chip><span
+      >{(run.elapsedMs / 1000).toFixed(1)} s</span
+    >{/snippet}
   {#snippet actions()}
     <Button look="danger" disabled={stopping} onclick={stop}><Square size={12} /> Stop and heal</Button>
   {/snippet}
 </PageHead>
-<div class="live">
-  <div class="left"><StepList steps={run.steps} /></div>
-  <!-- A scrollable region must be focusable by keyboard. -->
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="right" tabindex="0" role="region" aria-label="Current run">
-    {#if run.isOnOwnCluster}<p class="elsewhere">
-        The drill is running on a separate cluster, which is removed afterwards.
-      </p>{/if}
-    <DrillStage {run} cluster={runModel} ageMs={run.isOnOwnCluster ? 0 : cluster.extrapolatedMs} />
-    <Lanes {lanes} toMs={axisLengthMs(run.elapsedMs)} atMs={null} />
-    <RunCharts samples={run.samples} toMs={axisLengthMs(run.elapsedMs)} />
-  </div>
-</div>
-
-<style>
-  .live {
-    display: grid;
-    grid-template-columns: clamp(240px, 21vw, 340px) minmax(0, 1fr);
-    flex: 1;
-    min-height: 0;
-    background: var(--surface-1);
-  }
-  .left {
-    overflow: auto;
-    border-right: 1px solid var(--line);
-    padding-top: 8px;
-  }
-  .elsewhere {
-    padding: 8px 16px;
-    font-size: var(--size-table);
-    line-height: 16px;
-    color: var(--text-2);
-  }
-  .right {
-    overflow: auto;
-  }
-</style>
+<DrillLayout>
+  {#snippet top()}<ResultCard {card} label="Current run" />{/snippet}
+  {#snippet stage()}
+    <DrillStage {run} cluster={runModel} ageMs={run.isOnOwnCluster ? 0 : cluster.extrapolatedMs}>
+      {#snippet lanes(partition)}<ScrubberLanes
+          lanes={buildScrubberLanes(timeline, partition, null)}
+          lengthMs={axisLengthMs(run.elapsedMs)}
+        />{/snippet}
+    </DrillStage>
+  {/snippet}
+  {#snippet side()}<StepsPanel><RunSteps steps={run.steps} atMs={run.elapsedMs} /></StepsPanel>{/snippet}
+</DrillLayout>

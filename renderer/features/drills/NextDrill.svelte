@@ -15,19 +15,15 @@
   const next = $derived(suggestNextDrill(run));
 </script>
 
-<section aria-label="Next">
+<section class="panel-surface" aria-label="Next">
   <h2>Next</h2>
   {#if next.kind === 'drill'}
     {@const { name, lesson } = next}
     <p><b>{library.find((each) => each.name === name)?.title ?? name}</b> <span>{lesson}</span></p>
-    <Button look="primary" onclick={() => router.go('drills', [name])}
-      >Open the next drill <ArrowRight size={14} /></Button
-    >
+    <Button onclick={() => router.go('drills', [name])}>Open the next drill <ArrowRight size={14} /></Button>
   {:else}
     <p><b>{next.text}</b></p>
-    <Button look="primary" onclick={() => router.go('drills', ['on-call'])}
-      >Choose an incident <ArrowRight size={14} /></Button
-    >
+    <Button onclick={() => router.go('drills', ['on-call'])}>Choose an incident <ArrowRight size={14} /></Button>
   {/if}
 </section>
 
@@ -37,8 +33,6 @@
     align-items: center;
     gap: 12px;
     padding: 12px 16px;
-    background: var(--surface-2);
-    border-top: 1px solid var(--line);
   }
   h2 {
     font-size: var(--size-body);

@@ -6,14 +6,16 @@
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTimeWithoutMillis } from '../../text/date-time.ts';
-  import { findShownRunState, runStateLabels } from './drill-words.ts';
+  import { runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
+  import Chip from '../../ui/Chip.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { saveFile } from '../../ui/save-file.ts';
   import NextDrill from './NextDrill.svelte';
-  import RerunActions from './RerunActions.svelte';
+  import { editDrillOfRun } from './open-drill.ts';
+  import RunAgain from './RunAgain.svelte';
   import { describeSettingChange, findSingleChange } from '../../../main/what-if/drill-variants.ts';
   import { describeSideEffects } from '../../../main/what-if/branches.ts';
   import { describeRunDifference } from '../../../main/what-if/run-difference.ts';
@@ -23,7 +25,8 @@
 
   type Props = { runId: string; runs: readonly DrillRunSummary[]; library: readonly DrillSummary[] };
   const { runId, runs, library }: Props = $props();
-  const { cluster, drills, router } = getPage();
+  const page = getPage();
+  const { cluster, drills, router } = page;
 
   /**
    * The id of the probe that this run belongs to, if any. A probe is a series of fault tests of the user's own program,
@@ -51,7 +54,9 @@
 
   const run = $derived(runRequest.value);
   const other = $derived(otherId === '' ? null : otherRunRequest.value);
-  let rerun = $state<RerunActions>();
+  let rerun = $state<RunAgain>();
+  const hasFile = $derived(run !== null && run.source !== '' && !run.verdict?.rehearsal);
+  const edit = (): void => void (run && editDrillOfRun(page, run, library));
   const nameOf = ({ title, startedWallMs }: DrillRunSummary | DrillRunRecord): string =>
     `${title}, ${formatDateTimeWithoutMillis(startedWallMs)}`;
   const comparison = $derived.by(() => {
@@ -64,7 +69,6 @@
         { name: 'Other run', run: { ...other, verdict: other.verdict }, isShown: false },
         { name: 'This run', run: { ...run, verdict: run.verdict }, isShown: true },
       ],
-      onshow: () => router.go('drills', ['runs', otherId], { beside: runId }),
     };
   });
 
@@ -79,40 +83,49 @@
   crumbs={[{ label: 'Drills', href: router.href('drills') }, breadcrumbs]}
 >
   {#snippet facts()}
-    {#if run}{@const shown = findShownRunState({
-        state: run.state,
-        isDisturbed: run.verdict?.disturbance !== undefined,
-      })}{#if shown !== 'passed'}<span>{runStateLabels[shown]}</span>{/if}<span
-        >{(run.elapsedMs / 1000).toFixed(1)} s</span
-      ><span>{formatRunEngine(run)}</span>{/if}
+    {#if run}
+      {#if run.state === 'aborted'}<Chip tone="degraded">{runStateLabels.aborted}</Chip>{/if}
+      {#if run.verdict?.isSimulated}<Chip>Simulated</Chip>{:else}
+        <Chip>{run.snapshot.dataDir === cluster.model?.facts.dataDir ? 'This cluster' : 'Temporary cluster'}</Chip>
+        <Chip>{formatRunEngine(run)}</Chip>{/if}
+    {/if}
   {/snippet}
   {#snippet actions()}
-    <select
-      aria-label="Compare with"
-      value={otherId}
-      onchange={(event) => router.setQuery({ beside: event.currentTarget.value || null })}
-    >
-      <option value="">{otherId === '' ? 'Compare with…' : 'No other run'}</option>
-      {#each runs.filter((each) => each.runId !== runId) as each (each.runId)}
-        <option value={each.runId}>{nameOf(each)}</option>
-      {/each}
-    </select>
-    {#if run && run.source !== '' && !run.verdict?.rehearsal}<RerunActions bind:this={rerun} {run} {library} />{/if}
     <Menu
       items={[
         { kind: 'action', label: 'Report', hint: 'HTML', run: () => void downloadReport('html') },
         { kind: 'action', label: 'Whole run', hint: 'JSON', run: () => void downloadReport('json') },
       ]}
     >
-      {#snippet trigger({ props })}<Button {...props}>Export</Button>{/snippet}
+      {#snippet trigger({ props })}<Button {...props} look="quiet">Export</Button>{/snippet}
     </Menu>
+    {#if run && hasFile}<RunAgain bind:this={rerun} {run} onedit={edit} />{/if}
   {/snippet}
 </PageHead>
 
 {#if runRequest.refusal}<RefusalBox refusal={runRequest.refusal} />{/if}
 {#if otherId !== '' && otherRunRequest.refusal}<RefusalBox refusal={otherRunRequest.refusal} />{/if}
 {#if run}
-  <RunView {run} {comparison} place={router} change={rerun?.offerChange()}>
+  <RunView
+    {run}
+    {comparison}
+    place={router}
+    whatIf={rerun?.offerWhatIfs()}
+    onedit={hasFile ? edit : undefined}
+    onshow={() => router.go('drills', ['runs', otherId], { beside: runId })}
+  >
+    {#snippet compare()}
+      <select
+        aria-label="Compare with"
+        value={otherId}
+        onchange={(event) => router.setQuery({ beside: event.currentTarget.value || null })}
+      >
+        <option value="">{otherId === '' ? 'Compare with…' : 'No other run'}</option>
+        {#each runs.filter((each) => each.runId !== runId) as each (each.runId)}
+          <option value={each.runId}>{nameOf(each)}</option>
+        {/each}
+      </select>
+    {/snippet}
     {#snippet tools(recording)}<SaveRecording {...recording} />{/snippet}
     {#if probeId === undefined}<NextDrill {run} {library} />{/if}
   </RunView>
@@ -122,6 +135,6 @@
 
 <style>
   select {
-    max-width: min(260px, 12vw);
+    max-width: 260px;
   }
 </style>

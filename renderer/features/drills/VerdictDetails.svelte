@@ -6,102 +6,62 @@
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { findLongestElectionOutage, layOutElectionPhases } from '../../../main/results/timeline/election-phases.ts';
   import { describeEpisodes } from '../../../main/results/episodes/episode-words.ts';
-  import { listGeneralNotes } from '../../../main/wording/measure-words.ts';
+  import { listGeneralNotes, listLessons } from '../../../main/wording/measure-words.ts';
   import { buildDrillSummaryStatistics } from '../../../main/wording/verdict-figures.ts';
   import { formatDuration } from '../../text/format.ts';
-  import StateGlyph from '../../ui/StateGlyph.svelte';
   import Tiles from '../../ui/Tiles.svelte';
-  import { buildDrillClientLanes } from '../../../main/wording/client-lanes.ts';
-  import { buildDrillResultHeadline } from '../../../main/wording/verdict-headline.ts';
-  import ClientTimeline from './ClientTimeline.svelte';
+  import Predictions from './Predictions.svelte';
 
   const { verdict }: { verdict: DrillVerdict } = $props();
 
   const episodes = $derived(describeEpisodes(verdict.episodes, verdict.repairs && verdict.stepsEndMs));
   const outage = $derived(findLongestElectionOutage(verdict));
-  const explained = $derived(buildDrillResultHeadline(verdict).others.filter(({ cause }) => cause !== null));
-  const notes = $derived(listGeneralNotes(verdict).join(' '));
+  const notes = $derived([...listLessons(verdict), ...listGeneralNotes(verdict)].join(' '));
   const hasPredicted = $derived(verdict.questions.some(({ predicted }) => predicted !== null));
 </script>
 
-{#snippet questions()}
-  <dl>
-    {#each verdict.questions as question (question.ask)}
-      {@const isRight = question.predicted === question.actual}
-      <div>
-        <dt>{question.ask}</dt>
-        <dd>
-          {#if question.predicted !== null}
-            <StateGlyph shape={isRight ? 'disc' : 'half'} tone={isRight ? 'ok' : 'degraded'} size={10} />
-            {isRight ? 'Correct:' : `You predicted “${question.predicted}”. Actual:`}
-          {/if}
-          <strong data-tip={question.because}>{question.actual}</strong>
-        </dd>
-      </div>
-    {/each}
-  </dl>
-{/snippet}
-
 <section aria-label="Results">
-  {#if hasPredicted}<div class="why">{@render questions()}</div>{/if}
-  <details>
-    <summary>All figures and notes</summary>
-    <Tiles label="Client results compared with the logs" tiles={buildDrillSummaryStatistics(verdict)} />
-    <div class="lanes"><ClientTimeline timeline={buildDrillClientLanes(verdict)} /></div>
-    {#if explained.length > 0}
-      <ol aria-label="Other causes">
-        {#each explained as { sentence, cause }, index (index)}<li class="episode">{sentence} {cause}</li>{/each}
-      </ol>
-    {/if}
-    {#if episodes.length > 0}
-      <ol aria-label="Episodes">
-        {#each episodes as { startMs, period, cluster, clients } (startMs)}
-          <li class="episode">
-            <p><span class="because">{period}:</span> {cluster.join(' ')}</p>
-            {#each clients as { text } (text)}<p>{text}</p>{/each}
-          </li>
-        {/each}
-      </ol>
-    {/if}
-    {#if verdict.questions.length > 0 && !hasPredicted}<div class="why">{@render questions()}</div>{/if}
-    {#if outage !== null}
-      <div class="why">
-        <figure>
-          <figcaption>
-            {outage.title}: {formatDuration(outage.ms)}
-          </figcaption>
-          <ul>
-            {#each layOutElectionPhases(outage) as phase, index (index)}
-              <li data-tip={phase.meaning}>
-                <b>{phase.name}</b>
-                <span class="track" aria-hidden="true"
-                  ><i class={phase.tone} style:left="{phase.left}%" style:width="{phase.width}%"></i></span
-                >
-                <span class="duration">{formatDuration(phase.ms)}</span>
-                <span class="mono because">{phase.setting}</span>
-              </li>
-            {/each}
-          </ul>
-        </figure>
-      </div>
-    {/if}
-    {#if notes !== ''}<p class="timeouts because">{notes}</p>{/if}
-  </details>
+  <Tiles label="Client results compared with the logs" tiles={buildDrillSummaryStatistics(verdict)} />
+  {#if episodes.length > 0}
+    <ol aria-label="Episodes">
+      {#each episodes as { startMs, period, cluster, clients } (startMs)}
+        <li class="episode">
+          <p><span class="because">{period}:</span> {cluster.join(' ')}</p>
+          {#each clients as { text } (text)}<p>{text}</p>{/each}
+        </li>
+      {/each}
+    </ol>
+  {/if}
+  {#if verdict.questions.length > 0 && !hasPredicted}<div class="why">
+      <Predictions questions={verdict.questions} />
+    </div>{/if}
+  {#if outage !== null}
+    <div class="why">
+      <figure>
+        <figcaption>
+          {outage.title}: {formatDuration(outage.ms)}
+        </figcaption>
+        <ul>
+          {#each layOutElectionPhases(outage) as phase, index (index)}
+            <li data-tip={phase.meaning}>
+              <b>{phase.name}</b>
+              <span class="track" aria-hidden="true"
+                ><i class={phase.tone} style:left="{phase.left}%" style:width="{phase.width}%"></i></span
+              >
+              <span class="duration">{formatDuration(phase.ms)}</span>
+              <span class="mono because">{phase.setting}</span>
+            </li>
+          {/each}
+        </ul>
+      </figure>
+    </div>
+  {/if}
+  {#if notes !== ''}<p class="timeouts because">{notes}</p>{/if}
 </section>
 
 <style>
   section {
-    border-block: 1px solid var(--line);
-  }
-  summary {
-    padding: 10px 16px;
-    font-size: var(--size-table);
-    font-weight: 600;
-    cursor: pointer;
-  }
-  .lanes {
-    max-width: 720px;
-    padding: 8px 16px;
+    border-top: 1px solid var(--line);
   }
   ol {
     display: grid;
@@ -131,24 +91,6 @@
     background: var(--surface-1);
     border-bottom: 1px solid var(--line);
   }
-  dl {
-    display: grid;
-    align-content: start;
-    gap: 6px;
-    flex: 1 1 380px;
-    margin: 0;
-  }
-  dt {
-    color: var(--text-2);
-  }
-  dd {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 6px;
-    margin: 0;
-  }
-  strong,
   b {
     font-weight: 600;
   }

@@ -3,6 +3,7 @@
 
 import type { DrillRunRecord, DrillSummary } from '../../../main/contract/drill-views.ts';
 import { isProjectFile } from '../../../main/contract/project-source.ts';
+import type { BranchChange } from '../../../main/what-if/branches.ts';
 import type { ClusterPageState } from '../../state/context.ts';
 import type { Router } from '../../state/router.svelte.ts';
 import { setDraftFolder } from './draft-folders.ts';
@@ -52,10 +53,12 @@ export function openSimulation(
   router: Router,
   source: string,
   real?: { readonly runId: string; readonly seed: number },
+  change?: BranchChange,
 ): void {
   router.go('drills', ['what-if'], {
     drill: source,
     start: String(Date.now()),
     ...(real && { seed: String(real.seed), real: real.runId }),
+    ...(change && { change: JSON.stringify(change) }),
   });
 }

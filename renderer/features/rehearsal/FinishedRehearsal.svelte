@@ -6,10 +6,11 @@
   import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
   import RunCharts from '../drills/RunCharts.svelte';
   import StepList from '../drills/StepList.svelte';
-  import VerdictHead from '../drills/VerdictHead.svelte';
+  import ResultCard from '../result/ResultCard.svelte';
   import { axisLengthMs } from '../drills/time-axis.ts';
   import Replay from '../stage/Replay.svelte';
   import OutcomeTable from './OutcomeTable.svelte';
+  import { buildDrillCard } from '../../../main/wording/drill-card.ts';
   import { findReplayOpening } from '../../../main/results/timeline/replay-opening.ts';
   import { listReportedGaps } from '../../../main/results/timeline/client-gaps.ts';
 
@@ -25,7 +26,7 @@
 </script>
 
 <div class="run" data-testid="rehearsal">
-  {#if run.verdict}<VerdictHead verdict={run.verdict} />{/if}
+  {#if run.verdict}<ResultCard card={buildDrillCard(run.verdict)} isBare />{/if}
   {#if run.verdict?.rehearsal}<OutcomeTable result={run.verdict.rehearsal} />{/if}
   <Replay {run} opening={findReplayOpening(run)} {atMs} {onseek} />
   <RunCharts

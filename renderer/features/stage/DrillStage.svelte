@@ -1,5 +1,6 @@
 <!-- Shows a running drill (a scripted failure scenario) in the animated cluster diagram. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { DrillProgress } from '../../../main/contract/drill-views.ts';
   import type { ClusterModel } from '../../state/cluster-model.ts';
   import { LiveStageBuilder } from './live-stage.ts';
@@ -8,7 +9,14 @@
   import StageFocus from './StageFocus.svelte';
 
   type ShownRun = Pick<DrillProgress, 'topics' | 'state' | 'narration' | 'samples' | 'marks' | 'originMs'>;
-  const { run, cluster, ageMs }: { run: ShownRun; cluster: ClusterModel; ageMs: number } = $props();
+  type Props = {
+    run: ShownRun;
+    cluster: ClusterModel;
+    ageMs: number;
+    /** Draws the lanes for the partition on the stage. With lanes, the stage fills its flex container. */
+    lanes?: Snippet<[partition: string]>;
+  };
+  const { run, cluster, ageMs, lanes }: Props = $props();
 
   const diagramBuilder = new LiveStageBuilder();
   let chosen = $state.raw<{ topic: string; partition: number | null }>({ topic: '', partition: null });
@@ -20,19 +28,11 @@
   });
 </script>
 
-<div class="focus">
-  <StageFocus topics={run.topics} {topic} onchange={(name) => (chosen = { topic: name, partition: null })} />
-</div>
 <Stage
   {stage}
-  height={preferredStageHeight(cluster.brokers.length)}
+  {...lanes ? { grows: true } : { height: preferredStageHeight(cluster.brokers.length) }}
   onpartition={(partition) => (chosen = { topic, partition })}
-/>
-
-<style>
-  .focus {
-    display: flex;
-    gap: 8px;
-    padding: 0 12px;
-  }
-</style>
+>
+  <StageFocus topics={run.topics} {topic} onchange={(name) => (chosen = { topic: name, partition: null })} />
+</Stage>
+{@render lanes?.(`${topic}-${stage.focus?.partition ?? 0}`)}

@@ -3,6 +3,7 @@
   slow down and step from event to event.
 -->
 <script lang="ts">
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import Pause from '@lucide/svelte/icons/pause';
@@ -12,11 +13,14 @@
   import { MediaQuery } from 'svelte/reactivity';
   import type { DrillReplayData } from '../../../main/contract/drill-views.ts';
   import type { ReplayOpening } from '../../../main/results/timeline/replay-opening.ts';
+  import { timelineInputFromRun } from '../../../main/results/timeline/run-lanes.ts';
+  import { buildScrubberLanes } from '../../../main/results/timeline/scrubber-lanes.ts';
   import type { ClusterModel } from '../../state/cluster-model.ts';
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
-  import Segmented from '../../ui/Segmented.svelte';
+  import Menu from '../../ui/Menu.svelte';
   import { ReplayStageBuilder } from './replay-stage.ts';
+  import ScrubberLanes from './ScrubberLanes.svelte';
   import { preferredStageHeight, type StageLink } from './stage-state.ts';
   import Stage from './Stage.svelte';
   import StageFocus from './StageFocus.svelte';
@@ -27,24 +31,34 @@
     /** Its topic and partition are shown until the user chooses others. */
     opening: ReplayOpening;
     autoplay?: boolean;
+    /** Makes the stage fill the flex container. */
+    grows?: boolean;
+    /** A compared run, which the lanes draw faintly. */
+    other?: { readonly name: string; readonly run: DrillReplayData } | undefined;
     /** Called when the user seeks, and a few times per second during playback. */
     onseek: (atMs: number) => void;
     /** For two runs that share the scrubber: the length of the longer one, and the time at which they part. */
     fork?: { readonly lengthMs: number; readonly atMs: number } | undefined;
     /** Makes the brokers and the links clickable. Playback pauses, and `model` is the cluster at that moment. */
-    ontarget?: (target: number | StageLink, anchor: HTMLElement, model: ClusterModel) => void;
+    ontarget?: ((target: number | StageLink, anchor: HTMLElement, model: ClusterModel) => void) | undefined;
     /** Additional controls, shown at the end of the playback bar. */
     children?: Snippet;
   };
-  const { run, atMs, opening, autoplay = false, onseek, fork, ontarget, children }: Props = $props();
+  const {
+    run,
+    atMs,
+    opening,
+    autoplay = false,
+    grows = false,
+    other,
+    onseek,
+    fork,
+    ontarget,
+    children,
+  }: Props = $props();
 
   /** A recording of several minutes, such as that of a watch, can also be played faster than real time. */
-  const speeds = $derived(
-    ['0.1', '0.25', '1', ...(run.elapsedMs > 120_000 ? ['10', '60'] : [])].map((value) => ({
-      value,
-      label: `${value}×`,
-    })),
-  );
+  const speeds = $derived([0.1, 0.25, 1, ...(run.elapsedMs > 120_000 ? [10, 60] : [])]);
   /**
    * The minimum interval between `onseek` calls during playback. A parent may store the position in the URL, and
    * browsers limit how often the URL can change.
@@ -66,7 +80,7 @@
     [chosen.topic, opening.topic, ...run.topics].find((name) => run.topics.includes(name ?? '')) ?? '',
   );
   const stops = $derived(replay.stops(topic, chosen.partition));
-  let speed = $state('0.25');
+  let speed = $state(0.25);
   /** The position during playback, or null while paused. */
   let playheadMs = $state<number | null>(null);
   let reportedMs = 0;
@@ -75,11 +89,13 @@
   let savedFrameMs = $state<number | null>(null);
   let container = $state<HTMLElement>();
   const nowMs = $derived(savedFrameMs ?? playheadMs ?? atMs);
-  const isAtOpening = $derived(atMs === opening.atMs && !isPlaying && savedFrameMs === null);
-  const stage = $derived.by(() => {
-    const state = replay.at(nowMs, topic, chosen.partition);
-    return isAtOpening ? { ...state, caption: { text: opening.caption, tone: 'accent' as const } } : state;
-  });
+  /** From the resting frame and from the end, playback starts again just before the cause. */
+  const startsAgain = $derived(atMs === opening.effectMs || atMs >= Math.floor(lengthMs));
+  const stage = $derived(replay.at(nowMs, topic, chosen.partition));
+  const partition = $derived(`${topic}-${stage.focus?.partition ?? 0}`);
+  const lanesOf = (each: DrillReplayData) => buildScrubberLanes(timelineInputFromRun(each), partition, each.verdict);
+  const lanes = $derived(lanesOf(run));
+  const otherLanes = $derived(other ? lanesOf(other.run) : []);
 
   const height = $derived.by(() => {
     const preferred = preferredStageHeight(stage.brokers.length);
@@ -103,7 +119,7 @@
   export function togglePlay(): void {
     if (playheadMs !== null) return seek(playheadMs);
     reportedMs = atMs;
-    playheadMs = atMs >= lengthMs ? opening.atMs : atMs;
+    playheadMs = startsAgain ? opening.atMs : atMs;
   }
 
   onMount(() => {
@@ -139,7 +155,7 @@
     let nextReportMs = 0;
     const advance = (frameMs: number): void => {
       const elapsedMs = Math.max(0, Math.min(frameMsMax, frameMs - previousMs));
-      const toMs = untrack(() => nowMs + elapsedMs * Number(speed));
+      const toMs = untrack(() => nowMs + elapsedMs * speed);
       previousMs = frameMs;
       if (toMs >= lengthMs) return seek(lengthMs);
       playheadMs = toMs;
@@ -154,99 +170,65 @@
   });
 </script>
 
-<div class="controls" role="group" aria-label="Replay">
-  <Button look="primary" size="small" onclick={togglePlay}>
-    {#if isPlaying}<Pause size={12} /><span class="verb">Pause</span>{:else}<Play size={12} /><span class="verb"
-        >Play</span
-      >{/if}
-  </Button>
-  <Segmented choices={speeds} value={speed} label="Speed" onchange={(value) => (speed = value)} />
-  <IconButton label="Previous event" tip="Previous event (←)" onclick={() => step(-1)}
-    ><ChevronLeft size={16} /></IconButton
-  >
-  <div class="track">
-    <input
-      type="range"
-      aria-label="Moment of the run"
-      min="0"
-      max={lengthMs}
-      step="1"
-      value={nowMs}
-      aria-valuetext="{(nowMs / 1000).toFixed(2)} seconds"
-      oninput={(event) => seek(Number(event.currentTarget.value))}
-      onkeydown={(event) => {
-        if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return;
-        event.preventDefault();
-        step(event.key === 'ArrowLeft' ? -1 : 1);
-      }}
-    />
-    <svg aria-hidden="true" viewBox="0 0 {Math.max(1, lengthMs)} 1" preserveAspectRatio="none">
-      <path d={stops.map((stop) => `M${stop} 0v1`).join('')} />
-      {#if fork}<path class="fork" d="M{fork.atMs} -4v5.5" />{/if}
-    </svg>
-  </div>
-  <IconButton label="Next event" tip="Next event (→)" onclick={() => step(1)}><ChevronRight size={16} /></IconButton>
-  <output aria-live="off">{(nowMs / 1000).toFixed(2)} s</output>
-  <StageFocus topics={run.topics} {topic} onchange={(name) => (chosen = { topic: name, partition: null })} />
-  {@render children?.()}
-</div>
-<div bind:this={container}>
+<div class="frame" bind:this={container}>
   <Stage
     {stage}
-    {height}
+    {...grows ? { grows } : { height }}
     clockMs={nowMs}
     onbroker={ontarget && openTarget}
     onlink={ontarget && openTarget}
     onpartition={(partition) => (chosen = { topic, partition })}
-  />
+  >
+    <StageFocus topics={run.topics} {topic} onchange={(name) => (chosen = { topic: name, partition: null })} />
+  </Stage>
 </div>
+<div class="controls" role="group" aria-label="Replay">
+  <Button look="primary" tip={startsAgain && !isPlaying ? opening.caption : undefined} onclick={togglePlay}>
+    {#if isPlaying}<Pause size={12} />{:else}<Play size={12} />{/if}
+    <span class="verb">{isPlaying ? 'Pause' : startsAgain ? 'Replay' : 'Play'}</span>
+  </Button>
+  <Menu align="start" items={speeds.map((each) => ({ kind: 'action', label: `${each}×`, run: () => (speed = each) }))}>
+    {#snippet trigger({ props })}<Button {...props} look="quiet" aria-label="Speed: {speed}×"
+        >{speed}× <ChevronDown size={12} /></Button
+      >{/snippet}
+  </Menu>
+  <IconButton label="Previous event" tip="Previous event (←)" onclick={() => step(-1)}
+    ><ChevronLeft size={16} /></IconButton
+  >
+  <IconButton label="Next event" tip="Next event (→)" onclick={() => step(1)}><ChevronRight size={16} /></IconButton>
+  <span class="time"
+    ><output aria-live="off">{(nowMs / 1000).toFixed(2)} s</output> of {(lengthMs / 1000).toFixed(2)} s</span
+  >
+  {#if other}<span class="key">Thin lines: {other.name.toLowerCase()}</span>{/if}
+  {@render children?.()}
+</div>
+<ScrubberLanes {lanes} {otherLanes} {lengthMs} forkMs={fork?.atMs} playhead={{ atMs: nowMs, seek, step }} />
 
 <style>
-  .controls {
-    position: sticky;
-    top: 0;
-    z-index: 3;
+  .frame {
     display: flex;
+    flex: 1 0 auto;
+    flex-direction: column;
+  }
+  .controls {
+    display: flex;
+    flex: none;
     flex-wrap: wrap;
     align-items: center;
-    gap: 4px 8px;
-    min-height: 40px;
-    padding: 4px 12px;
-    background: var(--surface-2);
-    border-bottom: 1px solid var(--line);
+    gap: 4px;
+    padding: 2px 12px 2px 16px;
   }
   .verb {
-    width: 36px;
+    width: 42px;
     text-align: left;
   }
-  .track {
-    position: relative;
-    flex: 1;
-    min-width: 120px;
+  .time,
+  .key {
+    margin: 0 6px;
+    font-size: var(--size-table);
+    color: var(--text-3);
   }
-  input {
-    display: block;
-    width: 100%;
-    margin: 0;
-  }
-  svg {
-    position: absolute;
-    top: 100%;
-    left: 8px;
-    width: calc(100% - 16px);
-    height: 5px;
-    overflow: visible;
-    pointer-events: none;
-  }
-  path {
-    stroke: var(--text-3);
-    vector-effect: non-scaling-stroke;
-  }
-  .fork {
-    stroke: var(--degraded);
-    stroke-width: 3px;
-  }
-  output {
-    min-width: 52px;
+  .time {
+    margin-right: auto;
   }
 </style>

@@ -9,7 +9,7 @@
   import type { ReplayOpening } from '../../../main/results/timeline/replay-opening.ts';
 
   const { run, opening }: { run: DrillReplayData; opening: ReplayOpening } = $props();
-  let atMs = $state(untrack(() => opening.atMs));
+  let atMs = $state(untrack(() => opening.effectMs));
 </script>
 
 <div><Replay {run} {atMs} {opening} onseek={(toMs) => (atMs = toMs)} /></div>
@@ -19,6 +19,7 @@
     overflow: clip;
     border: 1px solid var(--line);
     border-radius: var(--radius-panel);
+    background: var(--surface-1);
     color: var(--text-1);
     font: 400 var(--size-body) / 18px var(--font-text);
   }

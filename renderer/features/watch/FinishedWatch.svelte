@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
+  import { buildDrillCard } from '../../../main/wording/drill-card.ts';
   import { findReplayOpening } from '../../../main/results/timeline/replay-opening.ts';
   import { buildWatchStatistics } from '../../../main/wording/watch-words.ts';
   import { getPage } from '../../state/context.ts';
@@ -16,7 +17,7 @@
   import Tiles from '../../ui/Tiles.svelte';
   import RunCharts from '../drills/RunCharts.svelte';
   import { axisLengthMs } from '../drills/time-axis.ts';
-  import VerdictHead from '../drills/VerdictHead.svelte';
+  import ResultCard from '../result/ResultCard.svelte';
   import Replay from '../stage/Replay.svelte';
   import WatchFindings from './WatchFindings.svelte';
 
@@ -61,7 +62,7 @@
   <RefusalBox refusal={request.refusal} />
 {:else if run?.verdict && result}
   <div class="run" data-testid="watch-result">
-    <VerdictHead verdict={run.verdict} />
+    <ResultCard card={buildDrillCard(run.verdict)} isBare />
     <Tiles label="Figures" tiles={buildWatchStatistics(run.verdict)} />
     <WatchFindings findings={result} {onseek} />
     <p class="notes">{result.notes.join(' ')}</p>

@@ -25,11 +25,11 @@
     display: flex;
     flex-direction: column;
     height: 100%;
-    min-width: 960px;
+    padding: 0 var(--page-gutter) var(--panel-gap);
   }
   p {
     margin: 0;
-    padding: 8px 16px;
+    padding-top: 12px;
     color: var(--text-2);
   }
 </style>

@@ -48,8 +48,7 @@
 
 <style>
   p {
-    padding: 4px 16px;
-    border-bottom: 1px solid var(--line);
+    font-size: var(--size-table);
     color: var(--text-2);
   }
   p :global(svg) {

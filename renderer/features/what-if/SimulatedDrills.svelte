@@ -12,7 +12,9 @@
   } from '../../../main/what-if/branches.ts';
   import { simulationNote } from '../../../main/wording/measure-words.ts';
   import type { PlayableDrill } from '../../../main/what-if/playable-page.ts';
+  import { suggestChanges, type SuggestedChange } from '../../../main/what-if/suggest-changes.ts';
   import Button from '../../ui/Button.svelte';
+  import Chip from '../../ui/Chip.svelte';
   import PageHead, { type Breadcrumb } from '../../ui/PageHead.svelte';
   import { saveFile } from '../../ui/save-file.ts';
   import type { Futures } from './futures.svelte.ts';
@@ -37,7 +39,12 @@
     tools?: ComponentProps<typeof RunView>['tools'];
     /** The headline of the original run. A branch has its own. */
     lead?: ComponentProps<typeof RunView>['lead'];
+    /** The what-ifs that were offered on the run on real brokers from which this simulation was opened. */
+    offered?: readonly SuggestedChange[] | undefined;
+    onedit?: ((future: Future) => void) | undefined;
     onbranched?: () => void;
+    /** Called once the drill and all of its changes have been simulated. */
+    onopened?: () => void;
   };
   const {
     futures,
@@ -49,12 +56,15 @@
     exports = [],
     tools,
     lead = null,
+    offered,
+    onedit,
     onbranched,
+    onopened,
   }: Props = $props();
 
   let drill = $derived(drills.find(isOpen) ?? drills[0]);
   const shown = $derived(futures.shownPath.at(-1));
-  const open = (): void => void (drill && futures.open(drill));
+  const open = (): void => void (drill && futures.open(drill).then(onopened));
   $effect(() => {
     if (drill && !isOpen(drill)) untrack(open);
   });
@@ -84,7 +94,7 @@
       return name ? { name, run: future.run, isShown: future === shown } : [];
     });
     const sideEffects = describeSideEffects(parent.run.steps, latest.run.steps);
-    return { sentence: describeTrade(parent, latest), sideEffects, sides, onshow: futures.show };
+    return { sentence: describeTrade(parent, latest), sideEffects, sides };
   });
 
   /** The moment and the zoom. They are reset for each new run, so that it shows its opening frame. */
@@ -94,11 +104,22 @@
   });
 
   let view = $state<RunView>();
-  async function branch(change: BranchChange): Promise<void> {
-    if (!(await futures.branch(change))) return;
+  async function branch(change: BranchChange, earlier = futures.shownPath): Promise<void> {
+    if (!(await futures.branch(change, earlier))) return;
     onbranched?.();
     await tick();
     if (change.kind === 'act') view?.togglePlay();
+  }
+
+  const original = $derived(futures.path[0]);
+  const suggestions = $derived(offered ?? (original ? suggestChanges(original.run) : []));
+  const chosen = $derived(
+    suggestions.find(({ change }) => JSON.stringify(change) === JSON.stringify(futures.path[1]?.fork?.change)),
+  );
+  /** The suggestions are alternatives to each other, so each starts from the original run. */
+  function toggleSuggestion(suggestion: SuggestedChange): void {
+    if (suggestion === chosen) futures.goBack(1);
+    else void branch(suggestion.change, futures.path.slice(0, 1));
   }
 
   function saveDrillFile(): void {
@@ -121,7 +142,7 @@
 </script>
 
 <PageHead title={drill?.title ?? ''} {crumbs}>
-  {#snippet facts()}<span data-tip="{simulationNote} Its seed is {drill?.seed}.">Simulated</span>{/snippet}
+  {#snippet facts()}<Chip tip="{simulationNote} Its seed is {drill?.seed}.">Simulated</Chip>{/snippet}
   {#snippet actions()}
     {#if drills.length > 1}
       <Menu items={drills.map((each) => ({ kind: 'action', label: each.title, run: () => (drill = each) }))}>
@@ -130,11 +151,11 @@
     {/if}
     {#if shown}
       {#if futures.isSimulating}<Button onclick={() => futures.cancel()}>Cancel simulating</Button>
-      {:else if parent}<Button onclick={() => futures.goBack()}>Undo the what-if</Button>{/if}
-      {@render buttons?.(shown)}
+      {:else if parent}<Button look="quiet" onclick={() => futures.goBack()}>Undo the what-if</Button>{/if}
       <Menu items={[{ kind: 'action', label: 'Drill file', hint: 'YAML', run: saveDrillFile }, ...exports]}>
-        {#snippet trigger({ props })}<Button {...props}>Export</Button>{/snippet}
+        {#snippet trigger({ props })}<Button {...props} look="quiet">Export</Button>{/snippet}
       </Menu>
+      {@render buttons?.(shown)}
     {/if}
   {/snippet}
 </PageHead>
@@ -148,13 +169,20 @@
     {fork}
     {tools}
     place={{ query: (name) => query[name] ?? '', setQuery: (changes) => (query = { ...query, ...changes }) }}
-    change={{
+    whatIf={{
+      suggestions,
+      chosen,
+      engines: ['simulation'],
       isBusy: futures.isSimulating,
       presets: presets ?? shown.presets,
-      note: 'The simulation starts again from the beginning, with the same seed.',
-      onrun: (setting, value, definition) => void branch({ kind: 'setting', setting, value, definition }),
+      onsuggestion: toggleSuggestion,
+      onchange: (change) => void branch(change),
     }}
-    onbranch={(change) => void branch(change)}
+    changed={shown.fork
+      ? { position: shown.fork.position, restore: () => futures.goBack(futures.shownPath.length - 1) }
+      : undefined}
+    onedit={onedit && (() => onedit(shown))}
+    onshow={futures.show}
     ontarget={openMenu}
   >
     {#snippet note()}{@render remark?.(shown)}{/snippet}

@@ -25,6 +25,10 @@
   import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
   import { describeTrade, writeBranchFile, type Future } from '../../../main/what-if/branches.ts';
   import { writePlayablePage, type PlayableDrill } from '../../../main/what-if/playable-page.ts';
+  import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
+  import { explainSimulatedCounts } from '../../../main/what-if/recorded-roles.ts';
+  import { parseChanges } from '../../../main/what-if/saved-branch.ts';
+  import { suggestChanges } from '../../../main/what-if/suggest-changes.ts';
   import { readYamlMap } from '../../../main/serde/yaml/edit-yaml.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
@@ -69,7 +73,14 @@
     if (branchId !== '') return saved && [saved.session];
     if (source === '') return leading.value;
     const title = readYamlMap(source)?.['title'];
-    return [{ title: typeof title === 'string' ? title : 'What if', source, seed, changes: [] }];
+    return [
+      {
+        title: typeof title === 'string' ? title : 'What if',
+        source,
+        seed,
+        changes: parseChanges(router.query('change')),
+      },
+    ];
   });
 
   const crumb = $derived.by(() => {
@@ -100,6 +111,23 @@
     const state = verdict.passed ? 'passed' : 'failed';
     saveBranch(appPreferences, { session, state, status, summary, elapsedMs, startedWallMs: Date.now() });
   }
+
+  /** The address no longer needs the change that it brought. Returning to it must not undo the user's later ones. */
+  function keepFirstChange(): void {
+    if (router.query('change') === '' || futures.path.length < 2) return;
+    keepBranch();
+    router.setQuery({ change: null });
+  }
+
+  /** The run on real brokers from which the simulation was opened. */
+  const originId = $derived(router.query('real'));
+  const originRequest = new RequestState<DrillRunRecord>();
+  const origin = $derived(originRequest.value?.runId === originId ? originRequest.value : null);
+  $effect(() => {
+    const runId = originId;
+    if (runId !== '' && hasCluster)
+      untrack(() => void originRequest.load(cluster.bridge.request('drill.get', { runId })));
+  });
 
   const keyOf = ({ seed, source }: Future['run']): string => `${router.route.workspace} ${seed} ${source}`;
   let isStarting = $state(false);
@@ -143,12 +171,14 @@
     {lead}
     presets={presets.value}
     exports={[{ kind: 'action', label: 'Playable page', hint: 'HTML', run: () => void savePlayablePage() }]}
+    offered={origin ? suggestChanges(origin) : undefined}
+    onedit={hasCluster ? (future) => editDrillOfRun(page, future.run) : undefined}
     onbranched={keepBranch}
+    onopened={keepFirstChange}
     crumbs={[crumb]}
   >
     {#snippet tools(recording)}<SaveRecording {...recording} />{/snippet}
     {#snippet buttons(future)}
-      {#if hasCluster}<Button onclick={() => editDrillOfRun(page, future.run)}>Edit</Button>{/if}
       <Button
         disabled={!(hasCluster || (isExternal && local)) || isStarting || feed.isRunning}
         tip={hasCluster || (isExternal && local)
@@ -158,7 +188,17 @@
         >{isStarting ? 'Starting…' : 'Run on real brokers'}</Button
       >
     {/snippet}
-    {#snippet note(future)}<RealityCheck {future} runId={findRealRunId(future)} />{/snippet}
+    {#snippet note(future)}
+      {#if origin && futures.path[0]}<p>{explainSimulatedCounts(futures.path[0].run, origin)}</p>{/if}
+      <RealityCheck {future} runId={findRealRunId(future)} />
+    {/snippet}
   </SimulatedDrills>
 {:else if branchId !== '' && appPreferences.isLoaded}<EmptyState title="This what-if is not saved here" />
 {:else if leading.refusal}<RefusalBox refusal={leading.refusal} />{/if}
+
+<style>
+  p {
+    font-size: var(--size-table);
+    color: var(--text-2);
+  }
+</style>

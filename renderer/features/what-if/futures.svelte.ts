@@ -42,9 +42,8 @@ export class Futures {
     for (const change of changes) isOpen &&= await this.branch(change);
   }
 
-  /** Branches from the future on the stage. Resolves to false if the simulation failed or was canceled. */
-  async branch(change: BranchChange): Promise<boolean> {
-    const earlier = this.shownPath;
+  /** Branches from the last of `earlier`. Resolves to false if the simulation failed or was canceled. */
+  async branch(change: BranchChange, earlier = this.shownPath): Promise<boolean> {
     const run = earlier.at(-1)?.run;
     if (run === undefined) return false;
     return this.#add(earlier, { source: run.source, seed: run.seed, branch: { change, steps: run.steps } });

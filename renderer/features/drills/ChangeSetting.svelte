@@ -1,29 +1,33 @@
 <!-- A dialog that changes one durability setting of a finished drill, in order to run it again and compare. -->
 <script lang="ts" module>
-  export type ChangeOffer = {
-    isBusy: boolean;
-    presets: readonly PresetChoice[];
-    /** The error with which the presets failed to load. */
-    refusal?: ErrorResponse | null;
-    /** States how the drill runs again. */
-    note: string;
-    onrun: (setting: DrillSetting, value: string, definition: unknown) => Promise<void> | void;
-  };
+  export type ChangeEngine = 'simulation' | 'real';
 </script>
 
 <script lang="ts">
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
-  import type { PresetChoice } from '../../../main/what-if/branches.ts';
+  import type { BranchChange, PresetChoice } from '../../../main/what-if/branches.ts';
   import { listSettingChoices, nameDrillSetting, type DrillSetting } from '../../../main/what-if/drill-variants.ts';
   import { capitalize } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
+  import Segmented from '../../ui/Segmented.svelte';
 
-  type Props = ChangeOffer & { settings: readonly DrillSetting[]; onclose: () => void };
-  const { settings, isBusy, presets, refusal, note, onrun, onclose }: Props = $props();
+  type Props = {
+    settings: readonly DrillSetting[];
+    engines: readonly ChangeEngine[];
+    isBusy: boolean;
+    presets: readonly PresetChoice[];
+    refusal?: ErrorResponse | null;
+    onchange: (change: BranchChange, engine: ChangeEngine) => Promise<void> | void;
+    onclose: () => void;
+  };
+  const { settings, engines, isBusy, presets, refusal, onchange, onclose }: Props = $props();
 
+  const engineLabels = { simulation: 'Simulated', real: 'On real brokers' };
+  let chosenEngine = $state<ChangeEngine>();
+  const engine = $derived(chosenEngine ?? engines[0] ?? 'simulation');
   let index = $state(0);
   const setting = $derived(settings[index]);
   const presetNames = $derived(presets.map(({ name }) => name));
@@ -32,12 +36,13 @@
   const preset = $derived(setting?.kind === 'preset' ? presets.find(({ name }) => name === value) : undefined);
 
   async function run(): Promise<void> {
-    if (setting !== undefined && value !== undefined) await onrun(setting, value, preset?.definition);
+    if (setting !== undefined && value !== undefined)
+      await onchange({ kind: 'setting', setting, value, definition: preset?.definition ?? null }, engine);
     onclose();
   }
 </script>
 
-<Dialog bind:open={() => true, onclose} title="Change one thing and compare" width={560}>
+<Dialog bind:open={() => true, onclose} title="What if a setting changed?" width={560}>
   <DialogForm
     onsubmit={run}
     {onclose}
@@ -73,6 +78,20 @@
     {#if preset}<p class="wide">
         {preset.summary} It runs with the preset’s own timeouts, unless the file sets others.
       </p>{/if}
-    <p class="note">{note}</p>
+    {#if engines.length > 1}
+      <div class="wide">
+        <Segmented
+          label="Brokers"
+          choices={engines.map((each) => ({ value: each, label: engineLabels[each] }))}
+          value={engine}
+          onchange={(each) => (chosenEngine = each)}
+        />
+      </div>
+    {/if}
+    <p class="note">
+      {#if engine === 'real'}The drill runs again with the same seed, on a temporary cluster.
+      {:else}The simulation uses the same seed. There you can also skip or change a step, or add one by clicking a
+        broker or a link at any moment.{/if}
+    </p>
   </DialogForm>
 </Dialog>

@@ -1,0 +1,56 @@
+// Draws the result card in the HTML report. It needs no script, so the causes and the caveats are in a disclosure.
+
+import { escapeMarkup as text } from '../../wording/escape-markup.ts';
+import type { CardBar, CardFigure, CardTable, ResultCard } from '../../wording/result-card.ts';
+
+export const cardCss = `
+.card{margin:16px 0;padding:14px 18px;border:1px solid var(--line);border-radius:10px}.card p{margin:2px 0;overflow-wrap:anywhere}
+.status{float:right;margin:4px 0 0 16px;font-size:13px;font-weight:500}.sentence{font-size:18px;font-weight:600}
+.sentence i{display:inline-block;width:10px;height:10px;margin-right:8px;border-radius:50%;background:currentColor}
+.card table{min-width:720px;margin-top:10px;table-layout:fixed}.card th,.card td{padding:1px 0;border:0}.card thead{font-size:12px}
+.card thead th:first-child{width:18%}.card .text{width:28%}.card tbody th{color:var(--fg);font-weight:600;overflow-wrap:anywhere}
+.card small{font-size:12px;font-weight:400;color:var(--soft)}.figure{font-size:22px;font-weight:600}.figure.is-muted{font-weight:400;color:var(--soft)}
+.total{display:flex;align-items:center;gap:2px}.total i{min-width:3px;height:10px;border-radius:2px;background:currentColor}.total small{width:48px}
+.card summary{margin:8px 0 0;font-size:13px;font-weight:500;color:var(--accent)}`;
+
+export function renderCardHtml(card: ResultCard): string {
+  const { headline, tone, cause, status, output, tables, unmet = [], remarks = [], caveats = [] } = card;
+  const causes = tables.flatMap(({ rows }) =>
+    rows.flatMap(({ figures }) => figures.flatMap((each) => each.cause ?? [])),
+  );
+  const notes = [...new Set(causes), ...caveats.map((each) => each.text)].map((note) => `<p>${text(note)}</p>`);
+  const summary = ['Causes', ...caveats.map(({ label }) => label)].join(' · ');
+  const parts = [
+    status ? `<b class="status${status.hasFailed ? ' is-lost' : ''}">${text(status.text)}</b>` : '',
+    `<p class="sentence"><i class="is-${tone}" aria-hidden="true"></i>${text(headline)}</p>`,
+    cause === null ? '' : `<p class="soft">${text(cause)}</p>`,
+    output ? `<pre>${text(output)}</pre>` : '',
+    ...unmet.map((each) => `<p class="is-lost"><b>Expectation not met.</b> ${text(each)}</p>`),
+    ...tables.map(renderTable),
+    ...remarks.map((each) => `<p class="is-${each.tone}">${text(each.sentence)}</p>`),
+    notes.length === 0 ? '' : `<details><summary>${text(summary)}</summary>${notes.join('')}</details>`,
+  ];
+  return `<section class="card" aria-label="Verdict">${parts.join('')}</section>`;
+}
+
+function renderTable({ title, barTitle, columns, rows }: CardTable): string {
+  const heads = columns.map(({ label }) => `<th>${text(label)}</th>`).join('');
+  const barHead = barTitle === '' ? '<td class="text"></td>' : `<th class="text">${text(barTitle)}</th>`;
+  const lines = rows.map(
+    ({ client, detail, bar, figures }) =>
+      `<tr><th scope="row">${text(client)} <small>${text(detail)}</small></th><td>${bar === null ? '' : renderBar(bar)}</td>${figures.map(renderFigure).join('')}</tr>`,
+  );
+  return `<div class="wide"><table><thead><tr><th>${text(title)}</th>${barHead}${heads}</tr></thead><tbody>${lines.join('')}</tbody></table></div>`;
+}
+
+function renderBar({ total, parts }: CardBar): string {
+  const segments = parts.map(
+    (part) => `<i class="is-${part.tone}" style="flex:${text(part.count)}" title="${text(part.text)}"></i>`,
+  );
+  return `<span class="total">${segments.join('')}<small>${text(total)}</small></span>`;
+}
+
+function renderFigure(figure: CardFigure): string {
+  const bound = figure.bound === undefined ? '' : `<small>${text(figure.bound)}</small> `;
+  return `<td class="figure is-${figure.tone}" title="${text(figure.cause ?? '')}">${bound}${text(figure.text)}</td>`;
+}

@@ -1,0 +1,99 @@
+// Builds the result card of a finished run. Its headline is shorter than the terminal's, because the steps and the
+// figures are shown beside it.
+
+import type { DrillVerdict } from '../contract/drill-views.ts';
+import { isKeyOf, pauseMeasures } from '../contract/measures.ts';
+import { capitalize, formatDuration, plural } from '../core/format.ts';
+import { classifyWriteOutage } from '../results/timeline/client-gaps.ts';
+import { chooseResultSubject } from '../results/timeline/result-subject.ts';
+import { buildDrillTables } from './drill-card-tables.ts';
+import { buildFailureTables } from './failure-card.ts';
+import { describeHarmAndCause, listStatedHarms, type Harm } from './harms.ts';
+import { describeShortenedTimeouts, formatWaitCaveat } from './measure-words.ts';
+import { findStatedValue } from './pause-lengths.ts';
+import type { CardRemark, CardTable, ResultCard } from './result-card.ts';
+import { describeSafeRecords, listKeyNotes, toStatement, type Statement } from './subject-words.ts';
+import { buildDrillResultHeadline, type ResultLead } from './verdict-headline.ts';
+
+type CardOptions = {
+  readonly lead?: ResultLead | null | undefined;
+  /** The verdict of the run that this one is compared with. */
+  readonly before?: DrillVerdict | undefined;
+};
+
+export function buildDrillCard(verdict: DrillVerdict, { lead = null, before }: CardOptions = {}): ResultCard {
+  const full = buildDrillResultHeadline(verdict, lead);
+  const { sentence, tone, cause } = (lead === null ? shortenHeadline(verdict) : null) ?? full;
+  const hasStatus = !verdict.passed || (lead === null && full.status !== 'Finished');
+  const status = hasStatus ? { text: full.status, hasFailed: !verdict.passed } : undefined;
+  const head = { headline: sentence, tone, cause, status, unmet: full.unmet, output: full.output };
+  // A watch and a rehearsal are about a cluster's partitions, and have their own tables for them.
+  if (verdict.watch || verdict.rehearsal)
+    return { ...head, tables: [], remarks: full.others, caveats: toCaveats(full.notes) };
+
+  // The figures of a disturbed run do not count.
+  const tables = verdict.disturbance === undefined ? buildDrillTables(verdict, before) : [];
+  const ofUser = buildFailureTables(verdict.userImpact?.clients ?? [], true);
+  return {
+    ...head,
+    tables: [...tables, ...ofUser.map((table) => ({ ...table, title: `Your ${table.title.toLowerCase()}` }))],
+    remarks: listRemarks(verdict, tables, sentence),
+    caveats: [
+      ...listTimeoutCaveats(verdict),
+      ...toCaveats([...listKeyNotes(verdict, []), ...(verdict.original?.leftOut ?? [])]),
+    ],
+  };
+}
+
+/** Returns null if the result is about something else than one of the drill's clients. */
+function shortenHeadline(verdict: DrillVerdict): Statement | null {
+  const { failure, disturbance, incident, rehearsal, watch, userImpact } = verdict;
+  if (failure !== null || disturbance !== undefined || incident || rehearsal || watch) return null;
+  if (userImpact !== undefined && userImpact.lost.most !== 0) return null;
+  const { harm, others } = chooseResultSubject(verdict);
+  if (harm === null) return null;
+
+  // If a drill passed and its clients only had to wait, the answer to its question is that the records are safe.
+  const [safety] = describeSafeRecords(verdict, [harm, ...others]);
+  const hasOnlyPauses = [harm, ...others].every(({ kind }) => kind === 'pause');
+  if (
+    verdict.passed &&
+    !verdict.isOutage &&
+    hasOnlyPauses &&
+    safety?.tone === 'ok' &&
+    isKeyOf(harm.name, ...pauseMeasures)
+  )
+    return { sentence: `${safety.sentence} ${describePause(verdict, harm)}`, tone: 'ok', cause: harm.cause };
+  // Without a known cause, the full sentence at least names the failure that came before.
+  return harm.cause === null ? null : toStatement(harm);
+}
+
+function describePause(verdict: DrillVerdict, harm: Harm): string {
+  const producer = verdict.producers.find((each) => each.producer === harm.client);
+  if (producer === undefined || harm.shorterPause !== undefined) return toStatement(harm).sentence;
+  const state = classifyWriteOutage(producer) === 'slow' ? 'was slowed down' : 'paused';
+  return `${capitalize(harm.subject)} ${state} for ${formatDuration(findStatedValue(verdict, harm.name) ?? harm.value)}.`;
+}
+
+/** Lists the outcomes that neither a figure nor the headline shows, such as an offline partition. */
+function listRemarks(verdict: DrillVerdict, tables: readonly CardTable[], headline: string): CardRemark[] {
+  const shownKeys = new Set(tables.flatMap(({ rows }) => rows.flatMap(({ figures }) => figures.map(({ key }) => key))));
+  const harms = verdict.disturbance === undefined ? listStatedHarms(verdict) : [];
+  const remarks = harms
+    .filter(({ name, predicate }) => !shownKeys.has(name) && !headline.includes(predicate))
+    .map((harm) => ({ sentence: describeHarmAndCause(harm), tone: harm.tone }));
+  if (verdict.userImpact === undefined || verdict.userImpact.summary === headline) return remarks;
+  const { summary, lost } = verdict.userImpact;
+  return [...remarks, { sentence: summary, tone: lost.most === 0 ? 'ok' : lost.least > 0 ? 'lost' : 'degraded' }];
+}
+
+function listTimeoutCaveats({ shortTimeouts, producers }: DrillVerdict): NonNullable<ResultCard['caveats']> {
+  const ofProducers = producers
+    .filter(({ shortenedTimeouts }) => shortenedTimeouts !== undefined)
+    .map((each) => `A timeout of “${each.producer}” expired${formatWaitCaveat(each)}.`);
+  const text = [describeShortenedTimeouts(shortTimeouts) ?? [], ofProducers].flat().join(' ');
+  return text === '' ? [] : [{ label: 'short timeouts', text }];
+}
+
+const toCaveats = (notes: readonly string[]): NonNullable<ResultCard['caveats']> =>
+  notes.length === 0 ? [] : [{ label: plural(notes.length, 'caveat'), text: notes.join(' ') }];
