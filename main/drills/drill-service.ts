@@ -1,7 +1,7 @@
 // Implements the endpoints for drills (scripted failure scenarios): listing them, running one at a time, and reading
 // saved runs and reports.
 
-import { findDrillEngineProblem, requireSupportedDrill } from './drill-engine.ts';
+import { findDrillEngineProblem, findSimulationProblem, requireSupportedDrill } from './drill-engine.ts';
 import { onAbort, type JobRunner } from '../cluster/job-runner.ts';
 import { errorMessage } from '../core/error-message.ts';
 import type { DrillProgress, DrillRunRecord, DrillRunSummary, DrillSummary } from '../contract/drill-views.ts';
@@ -184,9 +184,14 @@ export class DrillService {
     return this.#library.drills().map(summarizeDrillPlan);
   }
 
-  #check(source: string): { readonly problems: readonly string[]; readonly summary: DrillSummary | null } {
+  #check(source: string): {
+    readonly problems: readonly string[];
+    readonly summary: DrillSummary | null;
+    readonly canSimulate?: boolean;
+  } {
     try {
-      return { problems: [], summary: summarizeDrillPlan(planDrill(source, 'the file')) };
+      const plan = planDrill(source, 'the file');
+      return { problems: [], summary: summarizeDrillPlan(plan), canSimulate: findSimulationProblem(plan) === null };
     } catch (error) {
       const { problems } = error as { problems?: readonly string[] };
       return { problems: problems ?? [errorMessage(error)], summary: null };
