@@ -25,7 +25,7 @@ test(
 );
 
 test(
-  'an edited file, a deleted user, a new minimum ISR, a saved address and an added rack all stay in effect',
+  'an edited file, a deleted user, a new minimum ISR, a saved address, an added rack and added voters all stay in effect',
   async () => {
     const steps: Step[] = [
       { kind: 'editFile', file: { configs: {}, users: {}, racks: ['a'], retention: { orders: '-1', payments: '-1' } } },
@@ -46,6 +46,8 @@ test(
       { kind: 'removeBroker' },
       { kind: 'duplicate', withData: true },
       { kind: 'export' },
+      { kind: 'replicate' },
+      { kind: 'reset' },
     ];
     await expect(runLife({ brokers: 1, steps }, { cli: cliPath })).resolves.toBeUndefined();
   },

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import type { FailureResultView } from '../../contract/episode-views.ts';
+import type { ProducerAccount } from '../../contract/producer-views.ts';
+import type { JournalEvent } from '../../contract/views.ts';
+import { exactly, none, unknown } from '../../core/interval.ts';
+import type { ClusterState } from './episode-journal.ts';
+import { UserImpactObserver } from './user-impact.ts';
+
+function summarize({ topic = 'orders', acks = -1, fault = 'cut', deleted = 0, lost = none }) {
+  const stateAt = (logStartOffset: number) =>
+    ({
+      facts: { producers: [{ clientId: 'shop', topic, acks }] },
+      topics: [{ topic, internal: false }],
+      partitions: new Map([[topic, [{ partition: 0, logStartOffset }]]]),
+    }) as unknown as ClusterState;
+  const account: ProducerAccount = {
+    findCosts: () => ({ gaps: [], rejections: [], isComplete: true }),
+    ledger: { findHarm: () => ({ clients: [], lost, duplicated: none, limits: [] }), release: () => undefined },
+  };
+  const observer = new UserImpactObserver(stateAt(0), 0);
+  observer.observe(stateAt(0), [{ entry: { kind: 'fault.added', fault: { kind: fault } } } as JournalEvent]);
+  observer.addResult({ episode: { endMs: 1, failures: [] }, clients: [] } as unknown as FailureResultView);
+  return observer.finish(stateAt(deleted), account, 2)?.summary;
+}
+
+test.for([
+  [{ deleted: 40 }, 'Your own topics lost no acknowledged record.'],
+  [{ deleted: 40, fault: 'clock-skew' }, 'Your topic orders may have lost up to 40 acknowledged records.'],
+  [{ lost: exactly(100) }, 'Your topic orders lost 100 acknowledged records.'],
+  [{ lost: unknown }, 'It is unknown whether your topic orders lost records.'],
+  [{ acks: 0 }, 'It is unknown whether your topic orders lost records.'],
+  [{ topic: 'drill-orders' }, undefined],
+] as const)('the summary of the user’s records follows the evidence %j', ([evidence, expected]) => {
+  expect(summarize(evidence)).toBe(expected);
+});
