@@ -15,10 +15,7 @@ export type DrillSummary = {
   readonly name: string;
   readonly title: string;
   readonly teaches: string;
-  /**
-   * Describes the failure scenario without giving away the answers to `questions`. Null if the drill file has no such
-   * description.
-   */
+  /** Describes the failure scenario without revealing the answers to `questions`. Null if the file has no such text. */
   readonly situation: string | null;
   readonly story: string;
   /** The address of the published outage that the drill stages, and the parts of it that the drill leaves out. */
@@ -298,10 +295,7 @@ export type ProducerVerdict = {
 
 export type GroupVerdict = {
   readonly group: string;
-  /**
-   * The group id used in Kafka, which is `group` with a prefix added. Absent in runs saved by earlier Highwater
-   * versions.
-   */
+  /** The group id used in Kafka, which is `group` with a prefix. Absent in runs saved by earlier versions. */
   readonly groupId?: string;
   readonly assignor: string;
   readonly consumed: number;
@@ -446,9 +440,7 @@ export type DrillVerdict = {
   readonly failure: string | null;
   /** Set if something other than the drill changed a node or a fault during the run, which then does not pass. */
   readonly disturbance?: string;
-  /**
-   * Set if the drill shared its cluster with topics of the user. All other figures cover only the drill's own clients.
-   */
+  /** Set if the user had topics on the drill's cluster. All other figures cover only the drill's own clients. */
   readonly userImpact?: UserImpact;
   readonly expectations: readonly ExpectationResult[];
   /** All measured values, by name. The pass/fail checks in the drill file refer to these names. */

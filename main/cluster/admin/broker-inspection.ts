@@ -97,6 +97,8 @@ export class BrokerInspectionHandlers {
       if (given === undefined || value === null) return given === undefined && value === null;
       return found?.sensitive === true || given.value === value;
     };
+    // During a cluster's start, the client may know no broker yet, and the change would count as visible at once.
+    if (this.#client.nodeIds.length === 0) await this.#client.refresh([]).catch(() => undefined);
     const ids = brokerId === null ? this.#client.nodeIds : [brokerId];
     const shown = await Promise.all(ids.map((id) => isVisibleOn(id).catch(() => true)));
     return shown.every(Boolean);

@@ -76,7 +76,7 @@ function overlay(options: Layer, file: Layer): RequestedSettings {
 }
 
 /**
- * Limits a file to what it may change in an existing cluster. Wherever the app's launch had an option, the stored value
+ * Drops the file's values that an existing cluster must keep. Wherever the app's launch had an option, the stored value
  * replaces the file's. The option thus keeps overriding the file, without reverting later changes in the app.
  */
 function fitToCluster(

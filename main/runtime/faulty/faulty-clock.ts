@@ -26,6 +26,11 @@ export class FaultyClock implements Clock {
     return Math.max(0, Math.round(wallMs + offMs));
   }
 
+  /** The awake clock serves only deadlines, which a wrong wall clock does not affect. */
+  get awake(): Clock {
+    return this.#base.awake ?? this;
+  }
+
   monotonicMs(): number {
     return this.#base.monotonicMs();
   }
