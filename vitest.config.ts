@@ -18,7 +18,7 @@ const onNode = {
 const unixOnlyFiles = ['build/starting/start.slow.test.ts', 'tests/processes/other-accounts.test.ts'];
 const exclude = [...defaultExclude, ...(process.platform === 'win32' ? unixOnlyFiles : [])];
 
-const unitFolders = '{main,app,build,tests/conformance,tests/fuzz,tests/reading,tests/scenarios}';
+const unitFolders = '{main,app,build,tests/conformance,tests/fuzz,tests/interruptions,tests/reading,tests/scenarios}';
 /** The one simulation of the quick tier, which checks that a seed repeats exactly. */
 const quickSimulation = 'tests/simulation/simulation.test.ts';
 

@@ -11,6 +11,8 @@ import type { EngineOptions } from '../../main/host/engine-options.ts';
 import { mergeProjectOptions } from '../../main/project/project-launch.ts';
 import { listProjectConcerns } from '../../main/project/project-ownership.ts';
 import { readProject } from '../../main/project/read-project.ts';
+import { recoverIfInterrupted } from '../../main/cluster/supervisor/recover-directory.ts';
+import { nodeProcesses } from '../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import {
   choiceOption,
@@ -95,6 +97,9 @@ export async function parseEngineOptions(
     name !== null && (parsed.values.data ?? readEnvironmentVariable('HIGHWATER_DATA')) === undefined;
   const ownDir = isDirectoryNamed ? join(resolveWorkspacesDir(dirname(persistentDir)), name) : persistentDir;
   const isTemporary = parsed.values.data === undefined && ephemeral;
+  // The project file is compared with the stored settings, which a recovery can change.
+  if (project !== null && !isTemporary)
+    await recoverIfInterrupted({ runtime: nodeRuntime(), processes: nodeProcesses() }, ownDir);
   const concerns = project === null ? [] : listProjectConcerns(disk, isTemporary ? null : ownDir, project);
   const confirmation =
     parsed.values.yes === true ? 'all' : concerns.length > 0 && (await confirm(concerns)) ? 'asked' : undefined;

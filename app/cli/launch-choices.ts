@@ -20,17 +20,17 @@ export type LaunchChoices = {
 export function decideLaunch(
   values: Pick<ArgumentsOf<'app'>['values'], 'json' | 'yes' | 'file' | 'topic' | 'no-cluster' | 'no-demo'>,
   workspaces: Pick<WorkspaceManager, 'wasHomeStopped'>,
-  engine: Pick<Engine, 'wasWorkloadStopped' | 'retentionQuestion'>,
+  engine: Pick<Engine, 'wasWorkloadStopped' | 'retentionQuestion'> | null,
 ): LaunchChoices {
   const isScripted = values.json === true;
   const needsCluster = isScripted || values.file !== undefined || values.topic !== undefined;
   // The demo would add its own topic to a project's cluster.
   const allowsDemo = values['no-demo'] !== true && values.file === undefined;
   const wantsCluster = values['no-cluster'] !== true && (needsCluster || !workspaces.wasHomeStopped);
-  const question = wantsCluster && !isScripted && values.yes !== true ? engine.retentionQuestion : null;
+  const question = wantsCluster && !isScripted && values.yes !== true ? (engine?.retentionQuestion ?? null) : null;
   return {
     question,
     startsCluster: wantsCluster && question === null,
-    startsDemo: allowsDemo && (isScripted || !engine.wasWorkloadStopped),
+    startsDemo: allowsDemo && (isScripted || engine?.wasWorkloadStopped !== true),
   };
 }

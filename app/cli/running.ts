@@ -8,6 +8,8 @@ import type { ClusterEndpoint, InputOf, OutputOf } from '../../main/contract/con
 import type { ClusterView } from '../../main/contract/views.ts';
 import { nodeProcesses } from '../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
+import { operationKinds, type OperationKind } from '../../main/cluster/operations/operation-kinds.ts';
+import { runBeforeTermination } from './end-signal.ts';
 
 /**
  * Opens a connection for any number of requests and subscriptions. The caller must close it. Throws ClusterError on
@@ -34,6 +36,22 @@ export async function sendRequestToRunningCluster<Name extends ClusterEndpoint>(
 ): Promise<OutputOf<Name>> {
   const connection = await connectToRunningCluster(dataDir);
   return connection.request(endpoint, input).finally(connection.close);
+}
+
+/** Sends the request for a long operation. The cluster runs it, so Ctrl-C ends only the wait for its result. */
+export async function sendOperationToRunningCluster<Name extends ClusterEndpoint>(
+  kind: OperationKind,
+  dataDir: string,
+  endpoint: Name,
+  input: InputOf<Name>,
+): Promise<OutputOf<Name>> {
+  const connection = await connectToRunningCluster(dataDir);
+  const release = runBeforeTermination(async () =>
+    console.error(
+      `highwater: only this command was interrupted; ${operationKinds[kind].subject} continues in the background`,
+    ),
+  );
+  return connection.request(endpoint, input).finally(connection.close).finally(release);
 }
 
 export async function fetchRunningClusterView(dataDir: string): Promise<ClusterView> {

@@ -15,7 +15,7 @@ import { findDeepLink, deepLinkScheme } from './deep-links.ts';
 import { serveApiOverIpc } from './ipc-host.ts';
 import { prepareLocalDataDir } from './local-data-dir.ts';
 import { wasStartedAtLogin } from './login-item.ts';
-import { prepareAppWithPortPrompt } from './port-prompt.ts';
+import { openAppWithPortPrompt } from './port-prompt.ts';
 import { confirmProjectStart, ProjectStartDeclined } from './project-prompt.ts';
 import { DesktopIntegration } from './shell.ts';
 import { commandRefusal, isMeantForCommand, parseStartOptions } from './start-options.ts';
@@ -66,16 +66,17 @@ async function start(): Promise<void> {
   const root = isRootEphemeral
     ? join(tmpdir(), `highwater-workspaces-${randomUUID()}`)
     : resolveWorkspacesDir(join(localData, 'clusters'));
-  const prepared = await prepareAppWithPortPrompt({
-    engine: { ...options.engine, brokerScript },
-    root,
-    isRootEphemeral,
-  });
-  if (prepared === null) return app.quit();
-  const { engine, workspaces } = prepared;
+  const { engine, workspaces } = await openAppWithPortPrompt(
+    {
+      engine: { ...options.engine, brokerScript },
+      root,
+      isRootEphemeral,
+    },
+    (opened) => decideLaunch(options.values, opened.workspaces, opened.engine).startsCluster,
+  );
   const { startsCluster, startsDemo, question } = decideLaunch(options.values, workspaces, engine);
   // Launch the brokers now, so that they start while Electron initializes and opens the window.
-  const homeFailure = startsCluster ? startHomeCluster(workspaces, engine, startsDemo) : null;
+  const homeFailure = startsCluster && engine !== null ? startHomeCluster(workspaces, engine, startsDemo) : null;
   await app.whenReady();
   serveRendererFiles(join(distDir, 'renderer'));
   // Call `loadUserEnvironment` only after the data directories are chosen. It loads the login shell's environment
@@ -84,7 +85,8 @@ async function start(): Promise<void> {
   const waitForEnvironment = loadUserEnvironment();
   const api = withUserEnvironment(workspaces, waitForEnvironment);
   serveApiOverIpc(api, isAppUrl);
-  shell = new DesktopIntegration({ engine, workspaces, api, waitForEnvironment, distDir, localDataDir: localData });
+  const home = { dataDir: options.engine.dataDir, bootstrap: engine?.view().bootstrap ?? null };
+  shell = new DesktopIntegration({ home, workspaces, api, waitForEnvironment, distDir, localDataDir: localData });
   for (const open of pendingOpens) open(shell);
   const staysInTray = wasStartedAtLogin(args);
   const lacksWindow = (): boolean => !staysInTray && BrowserWindow.getAllWindows().length === 0;

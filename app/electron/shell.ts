@@ -9,7 +9,6 @@ import { app, dialog, Menu, Notification, powerMonitor, powerSaveBlocker, shell 
 import * as v from 'valibot';
 import type { AppApi } from '../../main/contract/host.ts';
 import { errorMessage } from '../../main/core/error-message.ts';
-import type { Engine } from '../../main/host/engine.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { decodeTextFile } from '../../main/serde/file-text.ts';
 import { drillFileCharactersMax, isDrillFile } from '../../main/contract/drill-source.ts';
@@ -42,7 +41,8 @@ import { type WorkspaceAlert, WorkspaceAlerts } from './workspace-alerts.ts';
 const kafkaDocumentation = 'https://kafka.apache.org/documentation/';
 
 type DesktopOptions = {
-  readonly engine: Engine;
+  /** The cluster that the app was launched with. It has no address if it could not be prepared. */
+  readonly home: { readonly dataDir: string; readonly bootstrap: string | null };
   readonly workspaces: WorkspaceManager;
   /** The requests of `workspaces`, which wait for the login shell's variables if they need them. */
   readonly api: AppApi;
@@ -64,12 +64,12 @@ export class DesktopIntegration {
   /** The directory in which the Open dialog starts. Electron's default is always Downloads. */
   #lastFileDirectory = homedir();
   /** The default cluster's latest bootstrap address, which can still be copied after the cluster has stopped. */
-  #homeBootstrap: string;
+  #homeBootstrap: string | null;
   /** Keeps references to visible notifications, because a garbage-collected notification no longer emits clicks. */
   readonly #notifications = new Set<Notification>();
 
   constructor(options: DesktopOptions) {
-    const { engine, workspaces, distDir } = options;
+    const { home, workspaces, distDir } = options;
     this.#workspaces = workspaces;
     const { homeId } = workspaces;
     const settings = new DesktopSettings(join(app.getPath('userData'), 'shell.json'), homeId);
@@ -87,7 +87,7 @@ export class DesktopIntegration {
       },
       onSessionEnd: () => this.#guard.quitUnattended(),
     });
-    this.#homeBootstrap = engine.view().bootstrap;
+    this.#homeBootstrap = home.bootstrap;
     const actions = this.#actions(options);
     this.#tray = new ClusterTray({
       iconDir: join(distDir, 'electron', 'tray'),
@@ -211,7 +211,7 @@ export class DesktopIntegration {
     });
   }
 
-  #actions({ engine, api, waitForEnvironment, distDir, localDataDir }: DesktopOptions): MenuActions {
+  #actions({ home, api, waitForEnvironment, distDir, localDataDir }: DesktopOptions): MenuActions {
     const actions: MenuActions = {
       navigate: (hash) => this.#windows.showCurrent(hash),
       showWindow: () => this.#windows.showCurrent(),
@@ -223,8 +223,7 @@ export class DesktopIntegration {
       setUpdateChecksEnabled: (updates) => this.#settings.rememberUpdates(updates),
       openKafkaDocumentation: () => void shell.openExternal(kafkaDocumentation),
       openManual: () => void openManual(distDir),
-      installCommand: () =>
-        void waitForEnvironment().then(() => installCommandForUser(localDataDir, engine.view().dataDir)),
+      installCommand: () => void waitForEnvironment().then(() => installCommandForUser(localDataDir, home.dataDir)),
       setStartsAtLogin: (isOn) => {
         try {
           setStartsAtLogin(isOn);

@@ -73,6 +73,10 @@ export const campaigns = {
   },
   lag: { file: 'tests/campaigns/lag/run.ts', summary: 'lag figures compared with kafka-consumer-groups' },
   layout: { file: 'tests/campaigns/screenshots/layout.ts', summary: 'clipped text on every screen' },
+  interruptions: {
+    file: 'tests/interruptions/run.ts',
+    summary: 'ends every operation on a cluster at each of its disk writes, and runs every pair from two processes',
+  },
   'hard-seeds': {
     file: 'tests/simulation/statements/find-hard-seeds.ts',
     summary: 'new seeds for rare situations that no longer occur',

@@ -34,7 +34,7 @@ const layers = {
   'main/broker/coordinators': 'runtime share transaction group',
   'main/serde': 'json yaml client-config records schemas decoders generator masking import',
   'main/cluster':
-    'client inspection security losses view admin groups messages copy lag quorum requests faults topics external shape supervisor',
+    'operations client inspection security losses view admin groups messages copy lag quorum requests faults topics external shape supervisor',
   'main/registry': 'formats client server',
   'main/registry/server': 'state log operations http',
   'main/results': 'episodes timeline',
@@ -174,8 +174,8 @@ module.exports = {
           '^main/broker/process\\.ts$',
           '^main/(cluster/(copy|external|messages)|registry|preset-trials)/',
           realMachineFiles,
-          // These two files use only the pure functions of node:path.
-          '^main/cluster/supervisor/(cluster-directory|checkpoint-store)\\.ts$',
+          // These files use only the pure functions of node:path.
+          '^main/cluster/supervisor/(cluster-directory|locked-directory|checkpoint-store)\\.ts$',
           '^main/host/apache-kafka/',
           '^main/host/(engine|embed|temporary-cluster)\\.ts$',
           // read-project.ts is exempt because it only uses node:path to resolve the paths in a project file.

@@ -8,7 +8,9 @@ import * as v from 'valibot';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { CheckpointStore } from '../cluster/copy/copy-types.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import { LockedDirectory } from '../cluster/supervisor/locked-directory.ts';
 import { removeHighwaterFolder } from '../cluster/supervisor/own-files.ts';
+import type { ClonePlan } from '../contract/clone-views.ts';
 import type { Disk } from '../runtime/runtime.ts';
 
 const settings = v.record(v.string(), v.string());
@@ -36,6 +38,18 @@ export type UnfinishedClone = v.InferOutput<typeof unfinishedCloneSchema>;
 
 export function readUnfinishedClone(directory: ClusterDirectory): UnfinishedClone | null {
   return directory.readDocument('unfinished-clone.json', unfinishedCloneSchema);
+}
+
+export function markUnfinishedClone(
+  directory: LockedDirectory,
+  {
+    sourceClusterId,
+    topicPattern,
+    plan,
+  }: Pick<UnfinishedClone, 'sourceClusterId' | 'topicPattern'> & { plan: ClonePlan },
+  isSecretTemporary: boolean,
+): void {
+  directory.writeDocument('unfinished-clone.json', { sourceClusterId, topicPattern, isSecretTemporary, plan });
 }
 
 export function checkpointStoreOf(directory: ClusterDirectory): CheckpointStore {
@@ -69,14 +83,14 @@ export function requireUsableCloneDirectory(disk: Disk, directory: ClusterDirect
  * Deletes the broker data, topology and checkpoint of an unfinished clone. This is safe because the user cannot start
  * such a clone, so it contains only data from its source.
  */
-export function clearUnfinishedClone(disk: Disk, directory: ClusterDirectory): void {
+export function clearUnfinishedClone(disk: Disk, directory: LockedDirectory): void {
   directory.removeDocument('clone-checkpoint.json');
-  for (const path of directory.dataPaths()) disk.removeTree(path);
+  directory.removeData('reset');
   disk.remove(directory.file('cluster.json'));
 }
 
 /** Deletes all files of an unfinished clone, but not its directory, which the user may have created. */
 export function discardUnfinishedClone(disk: Disk, directory: ClusterDirectory): void {
-  clearUnfinishedClone(disk, directory);
+  LockedDirectory.change(disk, directory.path, (locked) => clearUnfinishedClone(disk, locked));
   removeHighwaterFolder(disk, directory.path);
 }

@@ -14,7 +14,12 @@ export type CheckpointList = {
   readonly checkpoints: readonly Checkpoint[];
   /** The state that the last restore replaced, under the name of the restored checkpoint. Null if there is none. */
   readonly undo: Checkpoint | null;
+  /** The directories of the checkpoints whose manifest cannot be read. Absent if there are none. */
+  readonly damaged?: readonly string[];
 };
+
+export const describeDamagedCheckpoint = (path: string): string =>
+  `The checkpoint in ${path} cannot be restored, because its checkpoint.json is damaged. Repair that file, or delete the directory.`;
 
 export type RestorePreview = {
   readonly checkpoint: Checkpoint;

@@ -60,6 +60,8 @@ export type AppApi = {
    * is not running.
    */
   cluster(workspace: string | null): ClusterApi;
+  /** Returns the few handlers that serve a workspace while it is stopped, and none while it runs. */
+  stoppedHandlers?(workspace: string | null): Partial<EndpointHandlers>;
   /**
    * Subscribes to a channel and returns a function that unsubscribes. The subscription survives restarts of the
    * cluster.
@@ -206,12 +208,21 @@ async function handleRequest(
   const unboundFact = findUnboundFact(endpoint, binding.output.previewed ?? {});
   if (unboundFact !== undefined) return refuseInput(endpoint, `previewed.${unboundFact} does not apply`);
   try {
-    const handlers = isAppEndpoint(endpoint) ? app.handlers : findCluster(app, workspace ?? null).handlers;
+    const handlers = isAppEndpoint(endpoint) ? app.handlers : findClusterHandlers(app, workspace ?? null, endpoint);
     const handler = (handlers as Record<string, (value: unknown) => unknown>)[endpoint];
     return { type: 'answer', output: (await handler?.({ ...parsed.output, ...binding.output })) ?? null };
   } catch (error) {
     return { type: 'refusal', refusal: toErrorResponse(error) };
   }
+}
+
+function findClusterHandlers(
+  app: AppApi,
+  workspace: string | null,
+  endpoint: ClusterEndpoint,
+): Partial<EndpointHandlers> {
+  const stopped = app.stoppedHandlers?.(workspace) ?? {};
+  return endpoint in stopped ? stopped : findCluster(app, workspace).handlers;
 }
 
 const bindingSchema = v.object({ previewed: v.optional(previewedSchema) });

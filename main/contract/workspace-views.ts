@@ -43,6 +43,12 @@ export type StartReport = {
   readonly warnings: readonly string[];
 };
 
+/** What stands in the way of a cluster that is not running. The text explains it and names the way out. */
+export type WorkspaceObstacle = {
+  readonly kind: 'busy' | 'interrupted' | 'damaged' | 'no-space' | 'port-taken';
+  readonly text: string;
+};
+
 export type WorkspaceView = {
   /**
    * Identifies the workspace in page URLs. It is also the name of the workspace's directory, unless `isAdopted` is
@@ -92,6 +98,11 @@ export type WorkspaceView = {
   readonly dataDir: string | null;
   /** Pid of another Highwater process that is using this directory. */
   readonly runBy: number | null;
+  /** The plaintext address at which that process runs the cluster, if it has one. */
+  readonly runningAt?: string | undefined;
+  readonly obstacle?: WorkspaceObstacle | undefined;
+  /** True if the settings cannot be read. `settings` is then a placeholder, which must not be shown. */
+  readonly isUnreadable?: boolean;
   /**
    * True while a drill is running on this workspace's cluster. A drill that uses a temporary cluster does not count.
    */
@@ -147,10 +158,9 @@ export type WorkspaceList = {
   readonly workspaces: readonly WorkspaceView[];
   /** The directory that contains the workspaces. */
   readonly root: string;
-  /**
-   * Workspace directories with a damaged or unreadable file. If only a connection's secrets file is damaged, the
-   * connection is also listed in `workspaces`.
-   */
+  /** The outcomes of interrupted operations that no row shows, such as a deletion that this launch finished. */
+  readonly notices?: readonly string[];
+  /** Workspace directories with a damaged or unreadable file. Each also has a row in `workspaces`. */
   readonly damaged: readonly { readonly path: string; readonly problem: string }[];
 };
 

@@ -2,7 +2,7 @@
 // saved runs and reports.
 
 import { findDrillEngineProblem, findSimulationProblem, requireSupportedDrill } from './drill-engine.ts';
-import { onAbort, type JobRunner } from '../cluster/job-runner.ts';
+import { onAbort, type JobRunner } from '../cluster/operations/job-runner.ts';
 import { errorMessage } from '../core/error-message.ts';
 import type { DrillProgress, DrillRunRecord, DrillRunSummary, DrillSummary } from '../contract/drill-views.ts';
 import type { ClusterApi, EndpointHandlers } from '../contract/host.ts';

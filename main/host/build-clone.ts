@@ -7,6 +7,7 @@ import { ClusterError } from '../cluster/cluster-error.ts';
 import { copyRecords } from '../cluster/copy/copy-records.ts';
 import type { CopyOptions, CopyProgress, CopyResult } from '../cluster/copy/copy-types.ts';
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import { LockedDirectory } from '../cluster/supervisor/locked-directory.ts';
 import {
   plaintextBootstrapServers,
   schemaRegistryPortOffset,
@@ -42,7 +43,7 @@ import {
   type PreparedClone,
   type EndpointRequestFunction,
 } from '../clone/read-source.ts';
-import { checkpointStoreOf, clearUnfinishedClone } from '../clone/unfinished-clone.ts';
+import { checkpointStoreOf, clearUnfinishedClone, markUnfinishedClone } from '../clone/unfinished-clone.ts';
 import { definitionOf } from '../cluster/supervisor/cluster-definition.ts';
 
 export type CloneRecordCopyOptions = Pick<CopyOptions, 'slice' | 'masking' | 'bytesPerSecond'> & {
@@ -79,7 +80,7 @@ export type CloneBuildOptions = {
 export async function buildClone(options: CloneBuildOptions): Promise<CloneReport> {
   const { runtime, prepared, dataDir, brokerScript } = options;
   const directory = new ClusterDirectory(dataDir, runtime.disk);
-  if (!options.resumes) beginClone(options, directory);
+  if (!options.resumes) beginClone(options);
   options.onProgress({
     text: `Starting ${describeNodeCounts(prepared.plan.brokers.length, prepared.plan.controllers?.length)}`,
     done: 0,
@@ -100,9 +101,11 @@ export async function buildClone(options: CloneBuildOptions): Promise<CloneRepor
     options,
     assertDefined(directory.readTopology(), 'the topology of the clone'),
   );
-  directory.writeTopology(topology);
-  directory.removeDocument('unfinished-clone.json');
-  directory.removeDocument('clone-checkpoint.json');
+  LockedDirectory.change(runtime.disk, dataDir, (locked) => {
+    locked.writeTopology(topology);
+    locked.removeDocument('unfinished-clone.json');
+    locked.removeDocument('clone-checkpoint.json');
+  });
   const summary = summarizeClone(prepared);
   return {
     ...summary,
@@ -113,14 +116,10 @@ export async function buildClone(options: CloneBuildOptions): Promise<CloneRepor
   };
 }
 
-function beginClone({ runtime: { disk }, prepared, records }: CloneBuildOptions, directory: ClusterDirectory): void {
-  const { sourceClusterId, topicPattern, plan } = prepared;
-  const isSecretTemporary = records?.isSecretTemporary ?? false;
-  disk.makeDirectory(directory.file('logs'));
-  // Hold the directory's lock while resetting it, to make sure that no other process is building a clone there.
-  directory.withLock(() => {
+function beginClone({ runtime: { disk }, prepared, records, dataDir }: CloneBuildOptions): void {
+  LockedDirectory.change(disk, dataDir, (directory) => {
     directory.removeDocument('clone-checkpoint.json');
-    directory.writeDocument('unfinished-clone.json', { sourceClusterId, topicPattern, isSecretTemporary, plan });
+    markUnfinishedClone(directory, prepared, records?.isSecretTemporary ?? false);
     clearUnfinishedClone(disk, directory);
   });
 }

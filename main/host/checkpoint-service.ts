@@ -1,7 +1,13 @@
 // Serves the checkpoint endpoints of a local cluster, whether it is running or stopped.
 
 import { ClusterError } from '../cluster/cluster-error.ts';
-import type { JobRunner } from '../cluster/job-runner.ts';
+import { onAbort } from '../cluster/operations/job-runner.ts';
+import { describeOutcome, UnfinishedOperationError, type Operation } from '../cluster/operations/operation-kinds.ts';
+import type { OperationRunner } from '../cluster/operations/operation-runner.ts';
+import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import type { LockedDirectory } from '../cluster/supervisor/locked-directory.ts';
+import { withLockedDirectory, type Machine } from '../cluster/supervisor/recover-directory.ts';
+import { errorMessage } from '../core/error-message.ts';
 import { CheckpointStore, type RestoreDirectories } from '../cluster/supervisor/checkpoint-store.ts';
 import type { Topology } from '../cluster/supervisor/topology.ts';
 import type { CheckpointEndpointOutputs } from '../contract/endpoints/checkpoints.ts';
@@ -12,8 +18,8 @@ import type { Clock, Runtime } from '../runtime/runtime.ts';
 
 export type CheckpointServiceOptions = {
   readonly runtime: Runtime;
-  readonly jobs: JobRunner;
-  readonly dataDir: string;
+  readonly jobs: OperationRunner;
+  readonly directory: LockedDirectory;
   readonly topology: () => Topology;
   /** Returns the ids of the connected clients, or null if they are unknown. */
   readonly listClients: () => Promise<readonly string[] | null>;
@@ -31,7 +37,7 @@ export class CheckpointService {
 
   constructor(options: CheckpointServiceOptions) {
     this.#options = options;
-    this.#store = new CheckpointStore(options.runtime, options.dataDir);
+    this.#store = new CheckpointStore(options.runtime, options.directory);
   }
 
   handlers(): CheckpointHandlers {
@@ -45,7 +51,7 @@ export class CheckpointService {
       'checkpoints.list': () => store.list(),
       'checkpoints.save': async ({ name, replace }) => {
         store.requireSavable(name, replace);
-        const warning = await this.#run(`Saving the checkpoint "${name}"`, (throwIfCancelled) =>
+        const warning = await this.#run(store.planSave(), `Saving the checkpoint "${name}"`, (throwIfCancelled) =>
           store.save(name, topology(), throwIfCancelled),
         );
         return { ...store.get(name), ...(warning !== null && { warning }) };
@@ -61,33 +67,96 @@ export class CheckpointService {
       'checkpoints.restore': async ({ name }) => {
         store.requireRestorable(name, topology());
         const activity = name === null ? 'Undoing the last restore' : `Restoring the checkpoint "${name}"`;
-        await this.#run(activity, (throwIfCancelled) => store.restore(name, topology(), throwIfCancelled, prepareCopy));
+        await this.#run(store.planRestore(name), activity, (throwIfCancelled) =>
+          store.restore(name, topology(), throwIfCancelled, prepareCopy),
+        );
         return null;
       },
-      'checkpoints.delete': ({ name }) => {
-        this.#requireIdle();
-        store.delete(name);
+      'checkpoints.delete': async ({ name }) => {
+        await this.#options.jobs.operate(store.planDelete(name), () => store.delete(name), 'apart');
         return null;
       },
     };
   }
 
-  #run(activity: string, change: (throwIfCancelled: () => void) => Promise<unknown>): Promise<string | null> {
-    return this.#options.jobs.run('checkpoint', (signal) =>
-      this.#options.whileStopped(activity, async () => {
-        this.#onRestarting();
-        await change(() => {
-          if (signal.aborted)
-            throw new ClusterError('CLUSTER_STOPPED', 'the cluster was stopped, so nothing was changed');
+  #run(
+    operation: Operation,
+    activity: string,
+    change: (throwIfCancelled: () => void) => Promise<unknown>,
+  ): Promise<string | null> {
+    return this.#options.jobs.operate(operation, async (signal) => {
+      const throwIfCancelled = (): void => {
+        if (signal.aborted)
+          throw new ClusterError('CLUSTER_STOPPED', 'the cluster was stopped, so nothing was changed');
+      };
+      let changed = Promise.resolve(false);
+      try {
+        return await this.#options.whileStopped(activity, async () => {
+          this.#onRestarting();
+          changed = change(throwIfCancelled).then(() => true);
+          await changed;
         });
-      }),
-    );
+      } catch (error) {
+        // An error of the change itself takes precedence over that of the restart.
+        if (!(await changed)) throw error;
+        const message = `${describeOutcome(operation.kind, 'finished')}; only the restart failed: ${errorMessage(error)}`;
+        throw new UnfinishedOperationError(
+          'RESTART_FAILED',
+          message,
+          'start the cluster, and do not repeat the operation',
+          error,
+        );
+      }
+    });
   }
 
   /** Throws ClusterError only while a checkpoint is being saved or restored, because other jobs do not use the store. */
   #requireIdle(): void {
-    if (this.#options.jobs.isRunning('checkpoint')) this.#options.jobs.requireFree('checkpoint');
+    this.#options.jobs.requireFree('restore', 'apart');
   }
+}
+
+export function requireTopology(directory: ClusterDirectory): Topology {
+  const topology = directory.readTopology();
+  if (topology !== null) return topology;
+  throw new ClusterError(
+    'NO_CLUSTER',
+    `there is no cluster in ${directory.path}`,
+    'select one with --cluster or --data',
+  );
+}
+
+/** Returns handlers that lock a stopped cluster's directory for each request. `signal` cancels a copy. */
+export function createStoppedCheckpointHandlers(
+  machine: Machine,
+  path: string,
+  signal?: AbortSignal,
+): CheckpointHandlers {
+  const { runtime } = machine;
+  const locked = <Result>(call: (handlers: CheckpointHandlers) => Promise<Result> | Result, onlyDeletes = false) => {
+    const serve = (directory: LockedDirectory, jobs: OperationRunner): Promise<Result> | Result => {
+      const topology = requireTopology(directory);
+      const service = new CheckpointService({
+        runtime,
+        jobs,
+        directory,
+        topology: () => topology,
+        listClients: () => Promise.resolve([]),
+        whileStopped: (_activity, change) => change().then(() => null),
+      });
+      const result = call(service.handlers());
+      if (signal !== undefined) onAbort(signal, () => void jobs.stop());
+      return result;
+    };
+    return withLockedDirectory(machine, path, serve, { onlyDeletes });
+  };
+  return {
+    'checkpoints.list': () => new CheckpointStore(runtime, new ClusterDirectory(path, runtime.disk)).list(),
+    'checkpoints.save': (input) => locked((handlers) => handlers['checkpoints.save'](input)),
+    'checkpoints.previewRestore': (input) => locked((handlers) => handlers['checkpoints.previewRestore'](input)),
+    'checkpoints.restore': (input) => locked((handlers) => handlers['checkpoints.restore'](input)),
+    'checkpoints.delete': (input) => locked((handlers) => handlers['checkpoints.delete'](input), true),
+  };
 }
 
 /** The first list of clients can precede the brokers' first reports, so an earlier list is ignored. */

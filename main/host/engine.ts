@@ -10,8 +10,9 @@ import { PushDispatcher } from '../contract/pushes.ts';
 import type { ClusterView } from '../contract/views.ts';
 import type { StartReport, WorkspaceMetrics } from '../contract/workspace-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
-import { JobRunner } from '../cluster/job-runner.ts';
-import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import type { OperationRunner } from '../cluster/operations/operation-runner.ts';
+import { createOperationRunner } from '../cluster/supervisor/recover-directory.ts';
+import type { LockedDirectory } from '../cluster/supervisor/locked-directory.ts';
 import { BrokerFleet } from '../cluster/supervisor/fleet/broker-fleet.ts';
 import { startControlServer } from '../cluster/supervisor/control-server.ts';
 import { abandonLaunch, prepareCluster, type PreparedCluster } from '../cluster/supervisor/launch.ts';
@@ -30,7 +31,7 @@ import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { withAwakeClock } from '../runtime/awake-clock.ts';
 import { pause } from '../runtime/pause.ts';
-import type { Listener, Runtime } from '../runtime/runtime.ts';
+import { DiskError, type Listener, type Runtime } from '../runtime/runtime.ts';
 import type { ProjectReport } from '../project/project-report.ts';
 import type { OutageRehearsalDependencies } from '../check/rehearse/outage-rehearsal-service.ts';
 import { waitForStartedView } from './wait-for-started-view.ts';
@@ -57,8 +58,8 @@ const electionWaitMs = 250;
 
 export class Engine implements LocalOrExternalCluster {
   readonly supervisor: Supervisor;
-  readonly directory: ClusterDirectory;
-  readonly jobs = new JobRunner();
+  readonly directory: LockedDirectory;
+  readonly jobs: OperationRunner;
   readonly #runtime: Runtime;
   readonly #options: EngineOptions;
   readonly #reservations: ClusterReservations;
@@ -92,16 +93,15 @@ export class Engine implements LocalOrExternalCluster {
     this.#socketDirectory = socketDirectory;
     this.supervisor = prepared.supervisor;
     this.directory = prepared.directory;
+    this.jobs = createOperationRunner(runtime, prepared.directory);
     this.#token = Buffer.from(runtime.random.bytes(24)).toString('base64url');
     this.#startup = new ClusterStart(runtime, prepared, options);
     this.#publisher = new ClusterViewPublisher(runtime.clock, this.supervisor, this.#pushes, this.directory);
     this.#fleet = new BrokerFleet({
       runtime: withAwakeClock(runtime),
       supervisor: this.supervisor,
-      cordons: {
-        read: () => this.directory.readCordons(),
-        write: (record) => this.directory.writeCordons(record),
-      },
+      directory: this.directory,
+      jobs: this.jobs,
       onProcessChange: () => this.#writeRunningFile(),
       onChange: (fleet) => {
         this.supervisor.view.setFacts({ fleet });
@@ -153,7 +153,7 @@ export class Engine implements LocalOrExternalCluster {
     this.#checkpoints = new CheckpointService({
       runtime,
       jobs,
-      dataDir: directory.path,
+      directory,
       topology: () => supervisor.topology,
       listClients: () => listConnectedClients(runtime.clock, (receive) => this.#subscribe('requests.clients', receive)),
       whileStopped: (activity, change) => this.#restart(activity, change).then(() => this.stopWarning),
@@ -220,7 +220,14 @@ export class Engine implements LocalOrExternalCluster {
   #rollBackUnfinishedStart(error: unknown): void {
     if (!this.#hasUnappliedSettings) return;
     this.#hasUnappliedSettings = false;
-    this.#startup.rollBack(error);
+    try {
+      this.#startup.rollBack(error);
+    } catch (writeError) {
+      if (!(writeError instanceof DiskError)) throw writeError;
+      // The earlier settings were also set aside, from where they can return on a full disk.
+      this.directory.restoreSettings('start');
+    }
+    this.directory.endStart();
   }
 
   async #start(): Promise<{ readyMs: number }> {
@@ -228,6 +235,8 @@ export class Engine implements LocalOrExternalCluster {
     const { clock } = this.#runtime;
     this.#control = await startControlServer(this.#runtime, this.#token, this.api());
     const starting = this.supervisor.startAll();
+    // The write below can fail for the same reason as the start, whose rejection must then not end the process.
+    starting.catch(() => undefined);
     // Write the pids of the newly spawned broker processes to running.json.
     this.#writeRunningFile();
     this.#services.start();
@@ -252,7 +261,10 @@ export class Engine implements LocalOrExternalCluster {
       () => this.#stopComponents({ isRestart: false }),
       () => this.#control?.close(),
       // A start can still succeed while the components stop, so this step comes just before the lock is released.
-      () => this.#rollBackUnfinishedStart(null),
+      () => {
+        this.#rollBackUnfinishedStart(null);
+        this.directory.endStart();
+      },
       () => this.directory.release(),
     ]);
   }
@@ -352,7 +364,12 @@ export class Engine implements LocalOrExternalCluster {
 
   setUiUrl(url: string): void {
     this.#uiUrl = url;
-    this.#writeRunningFile();
+    try {
+      this.#writeRunningFile();
+    } catch (error) {
+      // The app must open on a full disk. The start writes the same file, and reports the error.
+      if (!(error instanceof DiskError)) throw error;
+    }
   }
 
   view(): ClusterView {

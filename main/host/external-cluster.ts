@@ -2,7 +2,7 @@
 // local broker's process, disk or network are rejected with the reason.
 
 import { errorMessage } from '../core/error-message.ts';
-import { JobRunner } from '../cluster/job-runner.ts';
+import { JobRunner } from '../cluster/operations/job-runner.ts';
 import { isBrokerUp } from '../contract/broker-status.ts';
 import type { ConnectionSecrets, ExternalSettings } from '../contract/connection-views.ts';
 import type { ClusterPushChannel, PushChannelPayloads } from '../contract/contract.ts';

@@ -2,7 +2,7 @@
 
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { PushDispatcher } from '../contract/pushes.ts';
-import type { JobRunner } from '../cluster/job-runner.ts';
+import type { JobRunner } from '../cluster/operations/job-runner.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';

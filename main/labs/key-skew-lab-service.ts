@@ -3,7 +3,7 @@
 
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { KeySkewLabRunView, KeySkewLabSetup } from '../contract/lab-views.ts';
-import { onAbort, type JobRunner } from '../cluster/job-runner.ts';
+import { onAbort, type JobRunner } from '../cluster/operations/job-runner.ts';
 import { keyLabResources, KeySkewLabRun, type KeySkewLabRunOptions } from './key-skew-lab-run.ts';
 import { errorMessage } from '../core/error-message.ts';
 import type { DrillEnvironment } from '../drills/drill-environment.ts';

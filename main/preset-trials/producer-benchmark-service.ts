@@ -1,7 +1,7 @@
 // Benchmarks producer presets and keeps the latest result of each. The presets take turns over several rounds.
 
 import { errorMessage } from '../core/error-message.ts';
-import type { JobRunner } from '../cluster/job-runner.ts';
+import type { JobRunner } from '../cluster/operations/job-runner.ts';
 import type {
   ProducerBenchmarkView,
   ProducerBenchmarkPhase,

@@ -2,7 +2,7 @@
 // service runs one probe at a time, publishes its progress and saves the result.
 
 import { ClusterError } from '../cluster/cluster-error.ts';
-import { onAbort, type JobRunner } from '../cluster/job-runner.ts';
+import { onAbort, type JobRunner } from '../cluster/operations/job-runner.ts';
 import type { InputOf } from '../contract/contract.ts';
 import type { EndpointHandlers } from '../contract/host.ts';
 import { defaultProbeMs, type ProbeReport, type ProbeView } from '../contract/probe-views.ts';

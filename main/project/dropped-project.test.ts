@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import { LockedDirectory } from '../cluster/supervisor/locked-directory.ts';
 import type { Topology } from '../cluster/supervisor/topology.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { createWorkspaceFromProjectFile, summarizeProject } from './dropped-project.ts';
@@ -18,7 +18,7 @@ async function drop(text: string, usedPorts: readonly number[], controllers?: To
   const path = mkdtempSync(join(tmpdir(), 'dropped-project-'));
   onTestFinished(() => rmSync(path, { recursive: true }));
   disk.makeDirectory(join(path, 'highwater'));
-  const directory = new ClusterDirectory(path, disk);
+  const directory = LockedDirectory.lock(disk, path);
   const brokers = [0, 1].map((at) => ({ id: at + 1, port: 5000 + at, controllerPort: 5100 + at, rack: null }));
   const host = '127.0.0.1';
   directory.writeTopology({
@@ -32,7 +32,14 @@ async function drop(text: string, usedPorts: readonly number[], controllers?: To
   });
   const { warnings } = await createWorkspaceFromProjectFile(
     { fileName: 'highwater.yaml', text, files: [] },
-    { create: () => Promise.resolve('shop'), directoryOf: () => directory, usedPorts: () => usedPorts },
+    {
+      create: async (_, fill) => {
+        fill(directory);
+        directory.release();
+        return 'shop';
+      },
+      usedPorts: () => usedPorts,
+    },
   );
   return { topology: directory.readTopology(), warnings };
 }

@@ -5,6 +5,8 @@
 
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import type { LockedDirectory } from '../cluster/supervisor/locked-directory.ts';
+import { assertDefined } from '../core/assert.ts';
 import { numberControllers, placeControllers } from '../cluster/supervisor/dedicated-controllers.ts';
 import { withClientPorts } from '../cluster/supervisor/port-assignment.ts';
 import { defaultPort } from '../cluster/supervisor/topology.ts';
@@ -43,8 +45,8 @@ export function summarizeProject(sourceName: string, text: string): ProjectSumma
 }
 
 export type WorkspaceFactory = {
-  create(settings: LocalWorkspace): Promise<string>;
-  directoryOf(id: string): ClusterDirectory;
+  /** The workspace exists only once `fill` has completed it. */
+  create(settings: LocalWorkspace, fill: (directory: LockedDirectory) => void): Promise<string>;
   /** Returns the ports that belong to the existing workspaces. */
   usedPorts(): readonly number[];
 };
@@ -85,35 +87,35 @@ export async function createWorkspaceFromProjectFile(
   };
   const warnings = [...project.warnings];
   const usedPorts = new Set(workspaces.usedPorts());
-  const id = await workspaces.create(settings).catch((error: unknown) => {
+  const fill = (directory: LockedDirectory): void => {
+    const topology = assertDefined(directory.readTopology(), 'the topology of the new cluster');
+    const listed = ports && withClientPorts(topology.brokers, ports);
+    const clash = listed?.flatMap((each) => [each.port, each.controllerPort]).find((each) => usedPorts.has(each));
+    if (clash !== undefined) {
+      const message = `port ${clash} belongs to another cluster, so this one uses different ports`;
+      warnings.push(project.locate(['cluster', 'ports'], message));
+    }
+    const hasOwnPorts = clash === undefined && (port === 0 || topology.brokers[0]?.port === port);
+    const placed = hasOwnPorts && listed !== undefined ? listed : topology.brokers;
+    const registryPort = hasOwnPorts && definition.schemaRegistry ? file.schemaRegistryPort : undefined;
+    const numbered = placed.map((broker, index) => ({ ...broker, id: brokerIds[index] ?? broker.id }));
+    // The controllers must avoid the ids and ports that the project gives to its brokers.
+    const controllerIds = numberControllers(definition.controllers, brokerIds);
+    const first = topology.brokers[0]?.port ?? defaultPort;
+    const placement = {
+      clusterId: topology.clusterId,
+      brokers: numbered,
+      controllers: placeControllers(controllerIds, first, numbered),
+      schemaRegistryPort: registryPort ?? topology.schemaRegistryPort,
+    };
+    directory.writeTopology(buildTopology({ ...definition, engine: topology.engine }, placement));
+    directory.writeDocument(fileName, upload);
+  };
+  const id = await workspaces.create(settings, fill).catch((error: unknown) => {
     if (!(error instanceof ClusterError) || error.code !== 'PORT_TAKEN') throw error;
     warnings.push(project.locate(['cluster', 'port'], `${error.message}, so the cluster uses different ports`));
-    return workspaces.create({ ...settings, port: null });
+    return workspaces.create({ ...settings, port: null }, fill);
   });
-  const directory = workspaces.directoryOf(id);
-  const topology = directory.readTopology();
-  if (topology === null) throw new ClusterError('UNKNOWN_WORKSPACE', `there is no workspace ${id}`);
-  const listed = ports && withClientPorts(topology.brokers, ports);
-  const clash = listed?.flatMap((each) => [each.port, each.controllerPort]).find((each) => usedPorts.has(each));
-  if (clash !== undefined) {
-    const message = `port ${clash} belongs to another cluster, so this one uses different ports`;
-    warnings.push(project.locate(['cluster', 'ports'], message));
-  }
-  const hasOwnPorts = clash === undefined && (port === 0 || topology.brokers[0]?.port === port);
-  const placed = hasOwnPorts && listed !== undefined ? listed : topology.brokers;
-  const registryPort = hasOwnPorts && definition.schemaRegistry ? file.schemaRegistryPort : undefined;
-  const numbered = placed.map((broker, index) => ({ ...broker, id: brokerIds[index] ?? broker.id }));
-  // The controllers must avoid the ids and ports that the project gives to its brokers.
-  const controllerIds = numberControllers(definition.controllers, brokerIds);
-  const first = topology.brokers[0]?.port ?? defaultPort;
-  const placement = {
-    clusterId: topology.clusterId,
-    brokers: numbered,
-    controllers: placeControllers(controllerIds, first, numbered),
-    schemaRegistryPort: registryPort ?? topology.schemaRegistryPort,
-  };
-  directory.writeTopology(buildTopology({ ...definition, engine: topology.engine }, placement));
-  directory.writeDocument(fileName, upload);
   return { id, warnings };
 }
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import { LockedDirectory } from '../cluster/supervisor/locked-directory.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { loadProject, standardAuthorizer } from './load-project.ts';
 import { mergeProjectOptions } from './project-launch.ts';
@@ -21,7 +21,7 @@ async function laterStart(text: string, configs: Record<string, string>) {
   const dataDir = mkdtempSync(join(tmpdir(), 'project-launch-'));
   onTestFinished(() => rmSync(dataDir, { recursive: true }));
   disk.makeDirectory(join(dataDir, 'highwater'));
-  const directory = new ClusterDirectory(dataDir, disk);
+  const directory = LockedDirectory.lock(disk, dataDir);
   const stored: Topology = {
     formatVersion: 1,
     clusterId: '5qLDh2JrS5SXfaJKRhPYAg',

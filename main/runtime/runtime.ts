@@ -67,6 +67,14 @@ export class DiskError extends Error {
   }
 }
 
+export class LockHeldError extends DiskError {
+  readonly holderPid: number;
+  constructor(path: string, holderPid: number) {
+    super('busy', path, `${path}: locked by process ${holderPid}, which is running`);
+    this.holderPid = holderPid;
+  }
+}
+
 /**
  * An open file. Writes are visible to reads immediately, but are guaranteed to survive a power loss only after a sync.
  */
@@ -146,7 +154,7 @@ export type Disk = {
   volume(path: string): { totalBytes: number; usableBytes: number };
   /**
    * Acquires the exclusive lock file `path`, taking it over if its holder is dead. If the holder is alive, throws a
-   * 'busy' DiskError that names the holder if it is known.
+   * 'busy' DiskError, which is a LockHeldError if the holder is known. Locking needs no free space.
    */
   lock(path: string): { release(): void };
 };

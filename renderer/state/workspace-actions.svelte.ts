@@ -56,6 +56,40 @@ export class WorkspaceActions {
     await this.#requestOrNotify('workspaces.start', { id, confirmed }, `${name} could not be started`);
   }
 
+  /**
+   * Connects to a cluster that another process runs, through a saved connection to its address. Returns the
+   * connection's id, or null if it could not be created or needs a login from the user.
+   */
+  async connectToOtherProcess(
+    { name, runningAt }: WorkspaceView,
+    all: readonly WorkspaceView[],
+  ): Promise<string | null> {
+    if (runningAt === undefined) {
+      this.open({ kind: 'connect' });
+      return null;
+    }
+    const settings = {
+      kind: 'external',
+      bootstrap: runningAt,
+      protocol: 'PLAINTEXT',
+      mechanism: 'PLAIN',
+      user: '',
+      authority: null,
+      certificate: null,
+      environment: 'development',
+      readOnly: false,
+    } as const;
+    const input = { name: `${name.slice(0, 35)} at ${runningAt.split(',')[0]}`, settings };
+    const connection =
+      all.find(
+        (each) =>
+          each.settings.kind === 'external' && (each.settings.bootstrap === runningAt || each.name === input.name),
+      ) ?? (await this.#requestOrNotify('workspaces.create', input, `No connection to ${name}`));
+    if (connection === undefined) return null;
+    await this.startById(connection.id, name);
+    return connection.id;
+  }
+
   async declineStart({ id, name }: WorkspaceView): Promise<void> {
     await this.#requestOrNotify('workspaces.stop', { id }, `The start of ${name} could not be cancelled`);
   }

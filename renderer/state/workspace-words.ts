@@ -4,6 +4,7 @@ import {
   displayedClusterState,
   losesDataOnStop,
   type WorkspaceMetrics,
+  type WorkspaceObstacle,
   type WorkspaceView,
 } from '../../main/contract/workspace-views.ts';
 import { environmentStyles } from '../text/external-words.ts';
@@ -19,6 +20,14 @@ const cloneStatusStyles: Readonly<Record<NonNullable<WorkspaceView['clone']>, St
     tone: 'lost',
     meaning: 'The clone is not finished and cannot be started.',
   },
+};
+
+const obstacleStyles: Readonly<Record<WorkspaceObstacle['kind'], Omit<StatusStyle, 'meaning'>>> = {
+  busy: { word: 'Busy', shape: 'clock', tone: 'degraded' },
+  interrupted: { word: 'Interrupted', shape: 'triangle', tone: 'degraded' },
+  damaged: { word: 'Damaged', shape: 'triangle', tone: 'lost' },
+  'no-space': { word: 'Out of space', shape: 'triangle', tone: 'lost' },
+  'port-taken': { word: 'Port taken', shape: 'triangle', tone: 'lost' },
 };
 
 const unknownStatusStyle: StatusStyle = {
@@ -45,14 +54,15 @@ export function sidebarStatusStyle(
 }
 
 export function workspaceStatusStyle(workspace: WorkspaceView): StatusStyle {
-  const { state, figures, problem, runBy } = workspace;
+  const { state, figures, problem, runBy, obstacle } = workspace;
   if (workspace.clone !== undefined) return cloneStatusStyles[workspace.clone];
+  if (obstacle !== undefined) return { ...obstacleStyles[obstacle.kind], meaning: obstacle.text };
   if (runBy !== null) {
     return {
       word: 'In use',
       shape: 'disc',
       tone: 'muted',
-      meaning: `Another Highwater process (pid ${runBy}) is using this directory. Stop it to use the cluster here.`,
+      meaning: `Another Highwater process (pid ${runBy}) is running this cluster. Open it as a connection, or stop that process to control the brokers here.`,
     };
   }
   if (workspace.settings.kind === 'external') return connectionStatusStyle(workspace);
@@ -114,6 +124,8 @@ export type EnvironmentBadge = {
 
 export function environmentBadge(workspace: WorkspaceView): EnvironmentBadge {
   const { drilling, ephemeral, settings } = workspace;
+  if (workspace.isUnreadable === true)
+    return { word: 'unknown', tone: 'plain', meaning: 'Its settings cannot be read.' };
   if (settings.kind === 'external') return environmentStyles[settings.environment];
   if (drilling) return { word: 'drill', tone: 'degraded', meaning: 'A drill is breaking things here on purpose.' };
   const kept = ephemeral
@@ -124,7 +136,7 @@ export function environmentBadge(workspace: WorkspaceView): EnvironmentBadge {
 
 /** Returns the reason why `verb` is unavailable for the workspace in its current state, or null if it is available. */
 export function workspaceActionDisabledReason(
-  verb: 'start' | 'stop' | 'edit' | 'duplicate' | 'reset' | 'delete' | 'read',
+  verb: 'start' | 'stop' | 'edit' | 'duplicate' | 'reset' | 'delete' | 'read' | 'checkpoints',
   workspace: WorkspaceView,
 ): string | null {
   const { state, figures, runBy, isAdopted } = workspace;
@@ -136,6 +148,8 @@ export function workspaceActionDisabledReason(
   const isActive = runs || state === 'starting';
   if (workspace.clone === 'building') return 'is being cloned';
   if (workspace.clone === 'incomplete' && verb !== 'delete') return 'the clone is incomplete';
+  if (workspace.obstacle?.kind === 'busy') return 'is busy';
+  if (workspace.isUnreadable === true && verb !== 'delete' && verb !== 'stop') return 'its settings cannot be read';
   if (verb === 'read') {
     return state === 'running' ? null : workspace.settings.kind === 'external' ? 'connect first' : 'start it first';
   }
@@ -148,7 +162,7 @@ export function workspaceActionDisabledReason(
   if (runBy !== null && verb !== 'duplicate') return `in use by pid ${runBy}`;
   if (verb === 'start') return runs ? 'already running' : state === 'starting' ? 'is starting' : null;
   if (verb === 'stop') return !isActive ? 'not running' : state === 'stopping' ? 'is stopping' : null;
-  if (verb === 'duplicate') return null;
+  if (verb === 'duplicate' || verb === 'checkpoints') return null;
   if (verb === 'delete') return isAdopted ? 'given on the command line' : null;
   return isActive ? 'stop it first' : null;
 }

@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
   import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
+  import WayOut from '../features/workspaces/WayOut.svelte';
   import { getPage } from '../state/context.ts';
   import { workspaceActionDisabledReason, workspaceStatusStyle } from '../state/workspace-words.ts';
   import Button from '../ui/Button.svelte';
@@ -28,13 +29,16 @@
   {:else}
     <PageHead title={workspace.name} crumbs={[{ label: 'Clusters', href: router.href('workspaces') }]} />
     <EmptyState title="{workspace.name}: {statusStyle.word.toLowerCase()}">
-      {workspace.problem ?? statusStyle.meaning}
+      {workspace.obstacle?.text ?? workspace.problem ?? statusStyle.meaning}
       {#snippet actions()}
-        <Button
-          look="primary"
-          disabled={starting || workspaceActionDisabledReason('start', workspace) !== null}
-          onclick={() => void workspaceActions.start(workspace)}>{labels[starting ? 'doing' : 'begin']}</Button
-        >
+        {#if workspace.runBy === null}
+          <Button
+            look="primary"
+            disabled={starting || workspaceActionDisabledReason('start', workspace) !== null}
+            onclick={() => void workspaceActions.start(workspace)}>{labels[starting ? 'doing' : 'begin']}</Button
+          >
+        {/if}
+        <WayOut {workspace} />
         <Button onclick={() => router.go('drills', ['what-if'])}>Simulate a drill</Button>
         <Button onclick={() => router.go('workspaces')}>All clusters</Button>
       {/snippet}

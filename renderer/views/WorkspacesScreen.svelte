@@ -30,9 +30,11 @@
       shown[0] ??
       null,
   );
-  const running = $derived(list.filter(({ figures, settings }) => figures !== null && settings.kind === 'local'));
+  const running = $derived(
+    list.filter(({ figures, settings, runBy }) => (figures !== null || runBy !== null) && settings.kind === 'local'),
+  );
   const memory = $derived(running.reduce((sum, { figures }) => sum + (figures?.residentBytes ?? 0), 0));
-  const damaged = $derived(workspaces.list?.damaged ?? []);
+  const notices = $derived(workspaces.list?.notices ?? []);
 </script>
 
 <main>
@@ -54,8 +56,8 @@
       >
     {/snippet}
   </PageHead>
-  {#each damaged as each (each.path)}
-    <div class="damaged" role="alert"><StateGlyph shape="triangle" tone="lost" />{each.problem}</div>
+  {#each notices as notice, index (index)}
+    <div class="recovered" role="status"><StateGlyph shape="triangle" tone="degraded" />{notice}</div>
   {/each}
   {#if workspaces.list === null}
     {#if workspaces.refusal}<div class="refused"><RefusalBox refusal={workspaces.refusal} /></div>{/if}
@@ -87,14 +89,14 @@
   main {
     background: var(--surface-1);
   }
-  .damaged {
+  .recovered {
     display: flex;
     align-items: center;
     gap: 8px;
     flex: none;
     padding: 8px 16px;
-    background: var(--lost-soft);
-    color: var(--lost-text);
+    background: var(--degraded-soft);
+    color: var(--degraded-text);
   }
   .refused {
     padding: 16px;

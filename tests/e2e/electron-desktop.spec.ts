@@ -261,7 +261,7 @@ test('offers free ports when the cluster’s ports are in use', async () => {
   });
   await expect
     .poll(() => promptingApp.evaluate(({ double }) => double.questions.map(({ box }) => box.buttons)))
-    .toEqual([[expect.stringMatching(/^Start on port \d+$/), 'Quit']]);
+    .toEqual([[expect.stringMatching(/^Start on port \d+$/), 'Leave it stopped']]);
   await promptingApp.evaluate(
     ({ double }) => double.questions[0]?.answer({ response: 0, checkboxChecked: false }) ?? null,
   );

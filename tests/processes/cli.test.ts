@@ -149,7 +149,16 @@ test('up fails if its port is in use, and suggests a free --port', async () => {
   expect(JSON.parse(result.stdout)).toMatchObject({ error: { code: 'PORT_TAKEN' } });
   expect(result.stderr).toContain(`port ${port}`);
   expect(result.stderr).toMatch(/--port \d+ is free; --port 0 picks any/);
-  const app = await runHighwaterCli('app', '--no-open', '--data', directory(), '--cluster-port', String(port));
+  const app = await runHighwaterCli(
+    'app',
+    '--json',
+    '--no-open',
+    '--data',
+    directory(),
+    '--cluster-port',
+    String(port),
+  );
+  expect(app.code).toBe(1);
   expect(app.stderr).toMatch(/--cluster-port \d+ is free/);
 });
 

@@ -4,6 +4,7 @@
 import { openInBrowser } from '../../browser/open-page.ts';
 import { startUiServer } from '../../browser/server.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import { openApp, prepareApp, type OpenedApp } from '../../../main/host/app.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { releaseMemoryWhenIdle, supervisorIdleGcThresholdBytes } from '../../../main/runtime/node/idle-memory.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
@@ -34,7 +35,12 @@ async function runApp(parsed: ArgumentsOf<'app'>): Promise<number> {
   const { port: _uiPort, ...values } = parsed.values;
   const clusterPort = parsed.values['cluster-port'];
   const given = { ...parsed, values: clusterPort === undefined ? values : { ...values, port: clusterPort } };
-  const { engine, workspaces } = await prepareClusters(given, '--cluster-port', { prefersQuickRejoin: true });
+  const onlyExternal = parsed.values['no-cluster'] === true;
+  // A program that waits for the cluster's addresses relies on the exit code.
+  const prepare = asJson && !onlyExternal ? prepareApp : openApp;
+  const { engine, workspaces, failure } = await prepareClusters<OpenedApp>(prepare, given, '--cluster-port', {
+    prefersQuickRejoin: true,
+  });
   const ui = await startUiServer(workspaces, { port, rendererDir }).catch(async (error: unknown) => {
     await workspaces.close();
     const message = `the page can't be served on port ${port}: ${errorMessage(error)}`;
@@ -49,11 +55,10 @@ async function runApp(parsed: ArgumentsOf<'app'>): Promise<number> {
     parsed.values['no-open'] === true ? () => undefined : openInBrowser(`${ui.oneTimeUrl()}${route}`);
   let removeRedirectFile: () => void = () => undefined;
   releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
-  const endReports = asJson ? null : printLaterStartReports(workspaces, (report) => report === engine.report);
+  const endReports = asJson ? null : printLaterStartReports(workspaces, (report) => report === engine?.report);
   try {
     const { startsCluster, startsDemo, question } = decideLaunch(parsed.values, workspaces, engine);
-    if (!startsCluster) {
-      const onlyExternal = parsed.values['no-cluster'] === true;
+    if (!startsCluster || engine === null) {
       await workspaces.releaseHome(question);
       if (!onlyExternal) workspaces.setUiUrl(ui.url);
       void workspaces.resume({ onlyExternal });
@@ -61,14 +66,19 @@ async function runApp(parsed: ArgumentsOf<'app'>): Promise<number> {
       console.log(
         asJson ? JSON.stringify({ ...getVersionsAndPid(), uiUrl: ui.url }) : `Highwater is at ${ui.url}#/workspaces`,
       );
-      if (question !== null)
+      if (startsCluster) reportStartFailure(failure);
+      else if (question !== null)
         console.log(`The start can delete records:\n${question}\nConfirm it in the app, or add --yes.`);
       else if (!onlyExternal)
         console.log('The cluster stays stopped, as you left it. Start it on the Clusters screen.');
       await end.whenRequested;
       return 0;
     }
-    const started = workspaces.startHome();
+    const started = workspaces.startHome().catch((error: unknown) => {
+      if (asJson) throw error;
+      if (workspaces.homeStatus().state === 'failed') reportStartFailure(error);
+      return null;
+    });
     workspaces.setUiUrl(ui.url);
     void workspaces.resume();
     removeRedirectFile = open();
@@ -89,8 +99,8 @@ async function runApp(parsed: ArgumentsOf<'app'>): Promise<number> {
       } else if (!asJson && engine.wasWorkloadStopped) {
         console.log('The demo workload stays stopped, as you left it. Start it in the Workload panel.');
       }
-      await end.whenRequested;
     }
+    await end.whenRequested;
     if (!asJson) console.log('Shutting down…');
     return 0;
   } finally {
@@ -100,4 +110,9 @@ async function runApp(parsed: ArgumentsOf<'app'>): Promise<number> {
     await workspaces.close();
     end.release();
   }
+}
+
+function reportStartFailure(error: unknown): void {
+  console.error(`highwater: the cluster was not started: ${errorMessage(error)}`);
+  console.error('  the app is open, and its Clusters screen shows what you can do; press Ctrl-C to quit');
 }

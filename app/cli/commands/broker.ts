@@ -6,7 +6,12 @@ import { formatList, plural } from '../../../main/core/format.ts';
 import { menuFaults, toCommandWord } from '../../../main/core/menu-faults.ts';
 import { listNodes } from '../../../main/core/nodes.ts';
 import { listBrokerIdsInRack, spreadFault } from '../../../main/core/racks.ts';
-import { fetchRunningClusterView, nameControllersIn, sendRequestToRunningCluster } from '../running.ts';
+import {
+  fetchRunningClusterView,
+  nameControllersIn,
+  sendOperationToRunningCluster,
+  sendRequestToRunningCluster,
+} from '../running.ts';
 import { selectLocalDataDir } from '../target/select-target.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
 import { parseArguments } from '../parse-options.ts';
@@ -98,7 +103,7 @@ export async function actOnBrokers(
   }
   const send = (brokerId: number): Promise<null> => {
     if (verb === 'remove')
-      return sendRequestToRunningCluster(dataDir, 'broker.remove', { brokerId, waitsForMoves: true });
+      return sendOperationToRunningCluster('removeBroker', dataDir, 'broker.remove', { brokerId, waitsForMoves: true });
     if (verb === 'power-off')
       return sendRequestToRunningCluster(dataDir, 'broker.powerLoss', { brokerId, torn: false });
     return sendRequestToRunningCluster(dataDir, `broker.${verb === 'freeze' ? 'pause' : verb}`, { brokerId });
@@ -143,7 +148,7 @@ async function add(parsed: ArgumentsOf<'broker'>): Promise<number> {
   const receivesReplicas = parsed.values.empty !== true;
   const input = { rack: parsed.values.rack ?? null, takesShare: receivesReplicas, waitsForMoves: true };
   const dataDir = selectLocalDataDir(parsed);
-  const { brokerId, replicaCount } = await sendRequestToRunningCluster(dataDir, 'broker.add', input);
+  const { brokerId, replicaCount } = await sendOperationToRunningCluster('addBroker', dataDir, 'broker.add', input);
   const share = replicaCount === 0 ? 'was added without replicas' : 'was added; replicas were moved to it';
   console.log(parsed.values.json === true ? JSON.stringify({ broker: brokerId }) : `broker ${brokerId} ${share}`);
   const { brokers } = await fetchRunningClusterView(dataDir);
@@ -175,7 +180,7 @@ async function replicate(parsed: ArgumentsOf<'broker'>): Promise<number> {
   if (plan !== null) {
     for (const line of describeReplicationSteps(plan)) console.error(line);
     const topicIds = plan.topics.map(({ topicId }) => topicId);
-    await sendRequestToRunningCluster(dataDir, 'broker.replicate', { topicIds, waitsForMoves: true });
+    await sendOperationToRunningCluster('replicate', dataDir, 'broker.replicate', { topicIds, waitsForMoves: true });
   }
   const outcome =
     plan === null ? 'nothing is left over from a smaller cluster' : 'the brokers report all of these changes';

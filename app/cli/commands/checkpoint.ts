@@ -1,22 +1,31 @@
 // `highwater checkpoint save|restore|undo|list|delete`: manages the checkpoints of a running or stopped local cluster.
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import { JobRunner } from '../../../main/cluster/job-runner.ts';
+import { describeOutcome, type Operation } from '../../../main/cluster/operations/operation-kinds.ts';
 import { CheckpointStore } from '../../../main/cluster/supervisor/checkpoint-store.ts';
 import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
-import type { Topology } from '../../../main/cluster/supervisor/topology.ts';
-import { describeRestore, type CheckpointList } from '../../../main/contract/checkpoint-views.ts';
+import { recoverIfInterrupted } from '../../../main/cluster/supervisor/recover-directory.ts';
+import {
+  describeDamagedCheckpoint,
+  describeRestore,
+  type CheckpointList,
+} from '../../../main/contract/checkpoint-views.ts';
 import type { InputOf, OutputOf } from '../../../main/contract/contract.ts';
 import type { EndpointHandlers } from '../../../main/contract/host.ts';
 import { formatBytes } from '../../../main/core/format.ts';
-import { CheckpointService, type CheckpointHandlers } from '../../../main/host/checkpoint-service.ts';
+import {
+  createStoppedCheckpointHandlers,
+  requireTopology,
+  type CheckpointHandlers,
+} from '../../../main/host/checkpoint-service.ts';
 import { nodeProcesses } from '../../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
 import { confirmChange, createStdioConsole, printResult } from '../console.ts';
 import { formatTable } from '../output/table.ts';
 import { parseArguments } from '../parse-options.ts';
-import { sendRequestToRunningCluster } from '../running.ts';
+import { runBeforeTermination } from '../end-signal.ts';
+import { sendOperationToRunningCluster, sendRequestToRunningCluster } from '../running.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { unknownSubcommandError, UsageError } from '../usage.ts';
 
@@ -38,11 +47,18 @@ export async function run(args: string[]): Promise<number> {
   const directory = new ClusterDirectory(target.dataDir, nodeRuntime().disk);
   const io = createStdioConsole();
   const [name = ''] = names;
-  const store = new CheckpointStore(nodeRuntime(), directory.path);
+  const store = new CheckpointStore(nodeRuntime(), directory);
+  await recoverIfInterrupted({ runtime: nodeRuntime(), processes: nodeProcesses() }, directory.path);
+  for (const note of directory.journal.listNotes()) console.error(`highwater: ${note}`);
   requireTopology(directory);
   if (verb === 'list') printResult(io, parsed, store.list(), formatCheckpoints(store.list()));
   else if (verb === 'save') {
-    const saved = await request(directory, 'checkpoints.save', { name, replace: parsed.values.replace === true });
+    const saved = await request(
+      directory,
+      'checkpoints.save',
+      { name, replace: parsed.values.replace === true },
+      store.planSave(),
+    );
     printResult(io, parsed, saved, `Saved the checkpoint "${name}" (${formatBytes(saved.bytes)}).`);
     if (saved.warning !== undefined) console.error(`highwater: ${saved.warning}`);
   } else if (verb === 'delete') {
@@ -58,7 +74,7 @@ export async function run(args: string[]): Promise<number> {
     const question = preview.isUndo ? 'Undo the last restore?' : `Restore "${name}"?`;
     const text = [`Cluster: ${target.name}`, ...lines].join('\n');
     if (!(await confirmChange(io, parsed, target, { text, json: preview, question }))) return 0;
-    await request(directory, 'checkpoints.restore', input);
+    await request(directory, 'checkpoints.restore', input, store.planRestore(input.name));
     const done = preview.isUndo
       ? 'The restore was undone.'
       : `Restored the checkpoint "${name}". To go back: highwater checkpoint undo ${target.selector}`;
@@ -67,49 +83,43 @@ export async function run(args: string[]): Promise<number> {
   return 0;
 }
 
-/** Sends a request to the running cluster. If none is running, it locks the directory and handles the request itself. */
+/**
+ * Sends a request to the running cluster. If none is running, it locks the directory and handles the request itself.
+ * If an `operation` is interrupted, its outcome is read from the directory.
+ */
 async function request<Name extends keyof CheckpointHandlers>(
   directory: ClusterDirectory,
   endpoint: Name,
   input: InputOf<Name>,
+  operation?: Operation,
 ): Promise<OutputOf<Name>> {
   const [runtime, processes] = [nodeRuntime(), nodeProcesses()];
+  const readOutcome = (planned: Operation) =>
+    describeOutcome(planned.kind, new CheckpointStore(runtime, directory).isCommitted(planned) ? 'finished' : 'undone');
   if (directory.readLiveSupervisor(processes) !== null) {
-    return sendRequestToRunningCluster(directory.path, endpoint, input);
-  }
-  await directory.acquire(processes, runtime.clock, { ephemeral: false });
-  try {
-    await new CheckpointStore(runtime, directory.path).recoverWhenUnlocked();
-    const service = new CheckpointService({
-      runtime,
-      jobs: new JobRunner(),
-      dataDir: directory.path,
-      topology: () => requireTopology(directory),
-      listClients: () => Promise.resolve([]),
-      whileStopped: (_activity, change) => change().then(() => null),
+    if (operation === undefined) return sendRequestToRunningCluster(directory.path, endpoint, input);
+    return sendOperationToRunningCluster(operation.kind, directory.path, endpoint, input).catch((error: unknown) => {
+      if (!(error instanceof ClusterError) || error.code !== 'NO_ANSWER') throw error;
+      throw new ClusterError(error.code, error.message, readOutcome(operation), error);
     });
-    const handle = service.handlers()[endpoint] as EndpointHandlers[Name];
-    return await handle(input);
-  } finally {
-    directory.release();
   }
-}
-
-function requireTopology(directory: ClusterDirectory): Topology {
-  const topology = directory.readTopology();
-  if (topology !== null) return topology;
-  throw new ClusterError(
-    'NO_CLUSTER',
-    `there is no cluster in ${directory.path}`,
-    'select one with --cluster or --data',
-  );
+  const cancellation = new AbortController();
+  const handlers = createStoppedCheckpointHandlers({ runtime, processes }, directory.path, cancellation.signal);
+  const handled = Promise.resolve((handlers[endpoint] as EndpointHandlers[Name])(input));
+  const release = runBeforeTermination(async () => {
+    cancellation.abort();
+    await Promise.allSettled([handled]);
+    if (operation !== undefined) console.error(`highwater: ${readOutcome(operation)}`);
+  });
+  return handled.finally(release);
 }
 
 const formatTime = (wallMs: number): string => new Date(wallMs).toISOString().replace(/\.\d+Z$/, 'Z');
 
-function formatCheckpoints({ checkpoints, undo }: CheckpointList): string {
+function formatCheckpoints({ checkpoints, undo, damaged = [] }: CheckpointList): string {
   const rows = checkpoints.map(({ name, savedWallMs, bytes }) => [name, formatTime(savedWallMs), formatBytes(bytes)]);
-  const table = rows.length === 0 ? 'There are no checkpoints.' : formatTable(['name', 'saved', 'size'], rows);
+  const intact = rows.length === 0 ? [] : [formatTable(['name', 'saved', 'size'], rows)];
+  const table = [...intact, ...damaged.map(describeDamagedCheckpoint)].join('\n\n') || 'There are no checkpoints.';
   if (undo === null) return table;
   return `${table}\n\n"${undo.name}" was restored at ${formatTime(undo.savedWallMs)}, which can be undone.`;
 }

@@ -9,7 +9,7 @@ import { formatBrokerEngine } from '../../../main/core/broker-engine.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { highwaterVersion } from '../../../main/core/version.ts';
 import type { UiServer } from '../../browser/server.ts';
-import { prepareApp } from '../../../main/host/app.ts';
+import { prepareApp, type AppOptions, type OpenedApp } from '../../../main/host/app.ts';
 import { externalBootstrapServers } from '../../../main/cluster/supervisor/topology.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { describeStrayLogs } from '../../../main/core/stray-logs.ts';
@@ -17,7 +17,6 @@ import type { Engine } from '../../../main/host/engine.ts';
 import type { EngineOptions } from '../../../main/host/engine-options.ts';
 import { findFreePortRange, listNodePorts } from '../../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import type { WorkspaceManager } from '../../../main/host/workspaces/workspace-manager.ts';
 import { releaseMemoryWhenIdle, supervisorIdleGcThresholdBytes } from '../../../main/runtime/node/idle-memory.ts';
 import { confirmOnTerminal } from '../confirm-project.ts';
 import { createStdioConsole } from '../console.ts';
@@ -72,7 +71,7 @@ export function createShutdownSignal(parsed: ArgumentsOf<'up'>): ReturnType<type
 async function runCluster(parsed: ArgumentsOf<'up'>): Promise<number> {
   const asJson = parsed.values.json === true;
   const end = createShutdownSignal(parsed);
-  const { engine, workspaces } = await prepareClusters(parsed);
+  const { engine, workspaces } = await prepareClusters(prepareApp, parsed);
   let ui: UiServer | null = null;
   try {
     releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
@@ -105,11 +104,12 @@ async function runCluster(parsed: ArgumentsOf<'up'>): Promise<number> {
  * Prepares the cluster that the command line describes, and creates the manager of all the app's clusters. `portOption`
  * is the option that error messages suggest for choosing another broker port. `defaults` apply to a new cluster.
  */
-export async function prepareClusters(
+export async function prepareClusters<App extends OpenedApp>(
+  open: (options: AppOptions) => Promise<App>,
   parsed: ArgumentsOf<'up'>,
   portOption = '--port',
   defaults: Pick<EngineOptions, 'prefersQuickRejoin'> = {},
-): Promise<{ workspaces: WorkspaceManager; engine: Engine }> {
+): Promise<App> {
   // A program that reads the JSON line may have passed on its terminal, but it cannot answer a question.
   const confirm = parsed.values.json === true ? () => Promise.resolve(false) : confirmOnTerminal(createStdioConsole());
   const engine = { ...(await parseEngineOptions(parsed, resolveDataDir(parsed), confirm)), ...defaults, brokerScript };
@@ -118,7 +118,7 @@ export async function prepareClusters(
   // until the first one is added, so that a killed process does not leave an empty directory behind.
   const root = isRootEphemeral ? join(tmpdir(), `highwater-workspaces-${randomUUID()}`) : resolveWorkspacesDir();
   try {
-    return await prepareApp({ engine, root, isRootEphemeral });
+    return await open({ engine, root, isRootEphemeral });
   } catch (error) {
     if (!isClusterError(error) || error.code !== 'PORT_TAKEN') throw error;
     const free = await findFreePortRange(nodeRuntime().network, engine.brokers ?? 3, new Set());

@@ -4,7 +4,7 @@
 // To keep startup fast, the code that plans, runs and reports a rehearsal is imported on demand.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import type { JobRunner } from '../../cluster/job-runner.ts';
+import type { JobRunner } from '../../cluster/operations/job-runner.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import type { RehearsalEndpointOutputs } from '../../contract/endpoints/rehearsals.ts';
 import type { CheckReport } from '../../contract/findings.ts';

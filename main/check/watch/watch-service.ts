@@ -1,7 +1,7 @@
 // Serves the `watch.*` endpoints of a connected cluster, and saves the finished watches.
 
 import type { InputOf } from '../../contract/contract.ts';
-import { onAbort, type JobRunner } from '../../cluster/job-runner.ts';
+import { onAbort, type JobRunner } from '../../cluster/operations/job-runner.ts';
 import type { DrillRunRecord, DrillRunSummary } from '../../contract/drill-views.ts';
 import type { WatchEndpointOutputs } from '../../contract/endpoints/watch.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';

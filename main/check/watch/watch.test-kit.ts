@@ -1,7 +1,7 @@
 // Connects a watch to a simulated cluster in the way that the app and the command line do.
 
 import type { ExternalSettings } from '../../contract/connection-views.ts';
-import { JobRunner } from '../../cluster/job-runner.ts';
+import { JobRunner } from '../../cluster/operations/job-runner.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import type { LiveWatch } from '../../contract/endpoints/watch.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';

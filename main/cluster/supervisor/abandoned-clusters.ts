@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { Processes } from '../../runtime/processes.ts';
 import { DiskError, type Runtime } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { ClusterDirectory } from './cluster-directory.ts';
+import { LockedDirectory } from './locked-directory.ts';
 import { readEphemeralClusterMarker } from './ephemeral-marker.ts';
 
 /** Matches the names created by `makeTemporaryDirectory`. */
@@ -23,8 +23,7 @@ export async function removeAbandonedClusters({ disk, clock }: Runtime, processe
       const lock = `${path}/highwater/lock`;
       const isStale = processes.lockHolder(lock) === null && disk.exists(lock);
       if (!isStale || readEphemeralClusterMarker(disk, path)?.isDirectoryOwn !== true) continue;
-      const directory = new ClusterDirectory(path, disk);
-      await directory.acquire(processes, clock, { ephemeral: true });
+      const directory = await LockedDirectory.acquire({ disk, clock }, processes, path, { ephemeral: true });
       directory.release();
     } catch (error) {
       // A ClusterError or DiskError is expected here, for example if the cluster is in use or belongs to another user.

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { DiskError, type Clock, type Disk } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { CheckpointStore } from './checkpoint-store.ts';
-import { ClusterDirectory } from './cluster-directory.ts';
+import { LockedDirectory } from './locked-directory.ts';
 import type { Topology } from './topology.ts';
 
 const broker = (id: number, isObserver = false) => ({ id, port: id, controllerPort: id, rack: null, isObserver });
@@ -64,8 +64,9 @@ function createCluster() {
       .list(path)
       .flatMap((name) => (['checkpoints', 'restored.json'].includes(name) ? [] : read(`${path}/${name}`)));
   };
+  const directory = LockedDirectory.lock(disk, '/data');
   const open = (before: (operation: string) => void = proceed) =>
-    new CheckpointStore({ disk: intercept(disk, before), clock }, '/data');
+    new CheckpointStore({ disk: intercept(disk, before), clock }, directory);
   return { disk, write, setState, read, open, store: open() };
 }
 
@@ -114,8 +115,17 @@ test('deleting the cluster deletes its checkpoints', async () => {
   const { store, setState, disk } = createCluster();
   setState('early');
   await store.save('clean', topology, proceed);
-  new ClusterDirectory('/data', disk).remove();
+  store.directory.removeCluster('delete');
+  store.directory.abandon();
   expect(disk.exists('/data')).toBe(false);
+});
+
+test('a checkpoint with an empty manifest is listed as damaged', async () => {
+  const { store, setState, write } = createCluster();
+  setState('early');
+  await store.save('clean', topology, proceed);
+  write('highwater/checkpoints/1.hwcheckpoint/checkpoint.json', '');
+  expect(store.list().damaged).toEqual(['/data/highwater/checkpoints/1.hwcheckpoint']);
 });
 
 test('a copy keeps a file’s zeros without writing them', async () => {

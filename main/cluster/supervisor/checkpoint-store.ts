@@ -1,4 +1,4 @@
-// Stores the checkpoints of a local cluster. The caller must hold the data directory's lock to change them, and the
+// Stores the checkpoints of a local cluster. Only a store on a locked directory can change them, and the
 // brokers must be stopped during `save` and `restore`.
 //
 // Each checkpoint is a numbered directory with a copy of the log directories. It exists once its manifest has been
@@ -23,6 +23,10 @@ import { copyDirectoryTree, directorySizeBytes } from '../../runtime/copy-tree.t
 import { pause } from '../../runtime/pause.ts';
 import { DiskError, type Runtime } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
+import { estimateCopyBytes, freeSpaceAdvice, requireFreeSpace } from '../operations/free-space.ts';
+import type { Operation } from '../operations/operation-kinds.ts';
+import type { ClusterDirectory } from './cluster-directory.ts';
+import type { LockedDirectory } from './locked-directory.ts';
 import {
   checkpointDirectoryOf,
   checkpointsFolderOf,
@@ -75,20 +79,62 @@ const lockPollIntervalMs = 250;
 /** Matches a replica that is waiting for its removal. A broker only deletes such a directory when it starts. */
 const deletedReplicaName = /-\d+\.[0-9a-f]{32}-delete$/;
 
-export class CheckpointStore {
+type WritableStore = CheckpointStore<LockedDirectory>;
+
+export class CheckpointStore<Directory extends ClusterDirectory = LockedDirectory> {
+  readonly directory: Directory;
   readonly #runtime: Pick<Runtime, 'disk' | 'clock'>;
   readonly #dataDir: string;
 
-  constructor(runtime: Pick<Runtime, 'disk' | 'clock'>, dataDir: string) {
+  constructor(runtime: Pick<Runtime, 'disk' | 'clock'>, directory: Directory) {
+    this.directory = directory;
     this.#runtime = runtime;
-    this.#dataDir = dataDir;
+    this.#dataDir = directory.path;
   }
 
   list(): CheckpointList {
     const current = this.#listCurrent();
     const undo = current.find(({ kind }) => kind === 'undo');
     const checkpoints = current.filter(({ kind }) => kind === 'saved').map(toCheckpoint);
-    return { checkpoints, undo: undo === undefined ? null : toCheckpoint(undo) };
+    const damaged = this.#listPaths().filter(
+      (path) => this.#runtime.disk.exists(manifestPathOf(path)) && this.#read(path) === null,
+    );
+    return {
+      checkpoints,
+      undo: undo === undefined ? null : toCheckpoint(undo),
+      ...(damaged.length > 0 && { damaged }),
+    };
+  }
+
+  /** Returns the journal's entry for a save. Throws ClusterError if the copy does not fit on the disk. */
+  planSave(): Operation {
+    this.#requireSpaceFor(this.directory.logDirectories());
+    return { kind: 'saveCheckpoint', argument: this.#nextNumber() };
+  }
+
+  /** Like `planSave`, for a restore or an undo. */
+  planRestore(name: string | null): Operation {
+    this.#requireSpaceFor([this.#find(name).path]);
+    return name === null ? { kind: 'undoRestore' } : { kind: 'restore', argument: this.#nextNumber() };
+  }
+
+  planDelete(name: string): Operation {
+    return { kind: 'deleteCheckpoint', argument: parseInt(posix.basename(this.#find(name).path), 10) };
+  }
+
+  /** Whether a planned operation has passed the point from which it can only be finished. */
+  isCommitted({ kind, argument = 0 }: Operation): boolean {
+    if (kind === 'undoRestore') return this.list().undo === null;
+    const hasManifest = this.#runtime.disk.exists(manifestPathOf(checkpointDirectoryOf(this.#dataDir, argument)));
+    return kind === 'deleteCheckpoint' ? !hasManifest : hasManifest;
+  }
+
+  #requireSpaceFor(paths: readonly string[]): void {
+    requireFreeSpace(this.#runtime.disk, this.#dataDir, estimateCopyBytes(this.#runtime.disk, paths));
+  }
+
+  #nextNumber(): number {
+    return (listCheckpointNumbers(this.#runtime.disk, this.#dataDir)[0] ?? 0) + 1;
   }
 
   /** Throws ClusterError if there is no checkpoint with this name. */
@@ -106,7 +152,7 @@ export class CheckpointStore {
     throw new ClusterError('NAME_TAKEN', `the checkpoint "${name}" exists`, 'choose another name, or add --replace');
   }
 
-  async save(name: string, topology: Topology, throwIfCancelled: () => void): Promise<Checkpoint> {
+  async save(this: WritableStore, name: string, topology: Topology, throwIfCancelled: () => void): Promise<Checkpoint> {
     const entries = this.#listClusterEntries();
     const manifest = await this.#create(async (path) => {
       let bytes = 0;
@@ -139,6 +185,7 @@ export class CheckpointStore {
 
   /** Restores a checkpoint, or undoes the last restore if `name` is null. The cluster keeps its id. */
   async restore(
+    this: WritableStore,
     name: string | null,
     topology: Topology,
     throwIfCancelled: () => void,
@@ -167,13 +214,13 @@ export class CheckpointStore {
     await this.recoverWhenUnlocked(throwIfCancelled);
   }
 
-  delete(name: string): void {
+  delete(this: WritableStore, name: string): void {
     this.recover();
     this.#remove(this.#find(name).path);
   }
 
   /** Like `recover`, but waits while another program has the files open. A cancellation only ends the wait. */
-  async recoverWhenUnlocked(throwIfCancelled: () => void = () => undefined): Promise<void> {
+  async recoverWhenUnlocked(this: WritableStore, throwIfCancelled: () => void = () => undefined): Promise<void> {
     const { clock } = this.#runtime;
     for (let waitedMs = 0; ; waitedMs += lockPollIntervalMs) {
       try {
@@ -191,7 +238,7 @@ export class CheckpointStore {
   }
 
   /** Finishes a committed restore, and removes incomplete and superseded checkpoints. */
-  recover(): void {
+  recover(this: WritableStore): void {
     const { disk } = this.#runtime;
     const paths = this.#listPaths();
     const stored = paths.map((path) => this.#read(path));
@@ -228,8 +275,7 @@ export class CheckpointStore {
   /** Creates a numbered directory, lets `fill` copy data into it, and commits the manifest that `fill` returns. */
   async #create(fill: (path: string) => Promise<Manifest>): Promise<Manifest> {
     const { disk } = this.#runtime;
-    const [newest = 0] = listCheckpointNumbers(disk, this.#dataDir);
-    const path = checkpointDirectoryOf(this.#dataDir, newest + 1);
+    const path = checkpointDirectoryOf(this.#dataDir, this.#nextNumber());
     try {
       disk.makeDirectory(path);
       const manifest = await fill(path);
@@ -241,7 +287,7 @@ export class CheckpointStore {
     } catch (error) {
       this.#remove(path);
       if (!(error instanceof DiskError)) throw error;
-      const advice = error.code === 'no-space' ? 'free some disk space, for example by deleting a checkpoint' : null;
+      const advice = error.code === 'no-space' ? freeSpaceAdvice : null;
       const message = `the data could not be copied, so nothing was changed: ${errorMessage(error)}`;
       throw new ClusterError('COPY_FAILED', message, advice, error);
     }

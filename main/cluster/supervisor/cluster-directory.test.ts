@@ -7,6 +7,7 @@ import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ClusterDirectory } from './cluster-directory.ts';
+import { LockedDirectory } from './locked-directory.ts';
 import type { Topology } from './topology.ts';
 
 const topology: Topology = {
@@ -18,12 +19,14 @@ const topology: Topology = {
   configs: { 'log.retention.ms': '1000' },
 };
 
-function directoryWith(name: string, text: string): ClusterDirectory {
+function runtimeWith(name: string, text: string) {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   disk.makeDirectory('/d/highwater');
   disk.writeFileAtomic(`/d/highwater/${name}`, Buffer.from(text));
-  return new ClusterDirectory('/d', disk);
+  return { disk, clock: nodeRuntime().clock };
 }
+
+const directoryWith = (name: string, text: string) => LockedDirectory.lock(runtimeWith(name, text).disk, '/d');
 
 test('a topology round-trips through cluster.json', () => {
   const directory = directoryWith('running.json', '{}');
@@ -56,16 +59,18 @@ test('reading cluster.json gives different errors for a newer format, invalid JS
 });
 
 test('a damaged running.json is ignored if no supervisor is alive', async () => {
-  const directory = directoryWith('running.json', '');
+  const runtime = runtimeWith('running.json', '');
   const processes = { ...nodeProcesses(), lockHolder: () => null };
-  expect(directory.readLiveSupervisor(processes)).toBeNull();
-  await expect(directory.acquire(processes, nodeRuntime().clock, { ephemeral: false })).resolves.toBeUndefined();
+  expect(new ClusterDirectory('/d', runtime.disk).readLiveSupervisor(processes)).toBeNull();
+  await expect(LockedDirectory.acquire(runtime, processes, '/d', { ephemeral: false })).resolves.toMatchObject({
+    isHeld: true,
+  });
 });
 
 test('startup waits for a suspected orphaned broker instead of killing it when its command line cannot be read', async () => {
   const brokers = [{ id: 1, pid: 308 }];
   const running = { supervisorPid: 300, controlPort: 1, token: 'token', uiUrl: null, brokers };
-  const directory = directoryWith('running.json', JSON.stringify(running));
+  const runtime = runtimeWith('running.json', JSON.stringify(running));
   const holders = [308, 308, 308];
   const signal = vi.fn<Processes['signal']>();
   const processes: Processes = {
@@ -74,7 +79,7 @@ test('startup waits for a suspected orphaned broker instead of killing it when i
     commandLine: () => null,
     lockHolder: (path) => (path === '/d/highwater/node-1.lock' ? (holders.pop() ?? null) : null),
   };
-  await directory.acquire(processes, nodeRuntime().clock, { ephemeral: false });
+  await LockedDirectory.acquire(runtime, processes, '/d', { ephemeral: false });
   expect(holders).toEqual([]);
   expect(signal).not.toHaveBeenCalled();
 });
@@ -83,11 +88,11 @@ test('abandon() removes a newly created directory but keeps one that holds a clu
   const home = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   try {
     const { disk, clock } = nodeRuntime();
-    const directory = new ClusterDirectory(join(home, 'clusters/one'), disk);
-    await directory.acquire(nodeProcesses(), clock, { ephemeral: false });
-    directory.abandon();
+    const acquire = () =>
+      LockedDirectory.acquire({ disk, clock }, nodeProcesses(), join(home, 'clusters/one'), { ephemeral: false });
+    (await acquire()).abandon();
     expect(disk.list(home)).toEqual([]);
-    await directory.acquire(nodeProcesses(), clock, { ephemeral: false });
+    const directory = await acquire();
     directory.writeTopology(topology);
     directory.abandon();
     expect(directory.readTopology()).toEqual(topology);
@@ -104,10 +109,10 @@ test('deleting an ephemeral cluster keeps the certificates that were in its dire
     disk.makeDirectory(directory.tls.path);
     const existingFiles = [directory.tls.authorityFile, directory.tls.clientFile('billing')];
     for (const file of existingFiles) disk.writeFileAtomic(file, Buffer.from('made before'));
-    await directory.acquire(nodeProcesses(), clock, { ephemeral: true });
-    directory.writeTopology(topology);
+    const locked = await LockedDirectory.acquire({ disk, clock }, nodeProcesses(), home, { ephemeral: true });
+    locked.writeTopology(topology);
     disk.writeFileAtomic(directory.tls.brokerFile, Buffer.from('made for this run'));
-    directory.release();
+    locked.release();
     expect(disk.list(directory.tls.path).toSorted()).toEqual(['ca.pem', 'client-billing.pem']);
     expect(disk.list(directory.file(''))).toEqual(['tls']);
   } finally {

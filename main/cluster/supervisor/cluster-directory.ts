@@ -1,31 +1,23 @@
 // Manages a cluster's data directory, DIR. `DIR/highwater/` holds Highwater's own files, such as the topology, the
 // address of the running supervisor and the brokers' application logs. `DIR/node-N/` is the first Kafka log directory
-// of broker N.
+// of broker N. Only a LockedDirectory can change the topology or the data.
 
 import { dirname, isAbsolute, resolve } from 'node:path';
 import * as v from 'valibot';
-import { errorMessage } from '../../core/error-message.ts';
-import { pause } from '../../runtime/pause.ts';
-import { DiskError, type Clock, type Disk } from '../../runtime/runtime.ts';
+import type { Disk } from '../../runtime/runtime.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { offsetChangesSchema, type OffsetChange } from '../groups/offset-changes.ts';
 import { sentLettersSchema, type SentLetterStore } from '../messages/sent-letters.ts';
-import {
-  readEphemeralClusterMarker,
-  removeEphemeralCluster,
-  unmarkClusterAsEphemeral,
-  buildEphemeralClusterMarker,
-  writeEphemeralClusterMarker,
-} from './ephemeral-marker.ts';
+import { OperationJournal, type JournalReader } from '../operations/operation-journal.ts';
+import { readEphemeralClusterMarker } from './ephemeral-marker.ts';
 import { listFormattedDirectories, opensAll } from './folder-shape.ts';
-import { listBrokerApplicationLogs, listLogDirectories, removeHighwaterFolder, removeIfEmpty } from './own-files.ts';
+import { listBrokerApplicationLogs, listLogDirectories } from './own-files.ts';
 import type { SavedCordonSettings } from './fleet/leaving-cordon.ts';
 import type { SavedReassignmentThrottles } from '../topics/move-throttle.ts';
 import { TlsDirectory } from '../security/tls-material.ts';
 import { logDirsMax, type Topology } from './topology.ts';
 import { nodeIdSchema as id, portSchema as port, topologySchema } from './topology-schema.ts';
-import { listDefinitionChanges } from './definition-changes.ts';
 
 const pid = v.pipe(v.number(), v.integer(), v.minValue(1));
 
@@ -78,25 +70,12 @@ type DocumentName =
   | 'unfinished-clone.json'
   | 'clone-checkpoint.json';
 
-/**
- * How long to wait for an orphaned broker process to exit. After SIGKILL, only a hung disk should make it take longer.
- */
-const killedWithinMs = 2000;
-
 /** A copy of cluster.json, which replaces that file if it is lost. */
-const backupName = 'cluster-backup.json';
+export const backupName = 'cluster-backup.json';
 
 export class ClusterDirectory {
   readonly path: string;
   readonly #disk: Disk;
-  #lock: { release(): void } | null = null;
-  /** The content of the lock file that `acquire()` wrote. */
-  #lockText: string | null = null;
-  /**
-   * The outermost directory that `acquire()` had to create, or null. After a failed launch, `abandon()` removes it if
-   * it is empty.
-   */
-  #createdRoot: string | null = null;
 
   constructor(path: string, disk: Disk) {
     this.path = path;
@@ -123,44 +102,24 @@ export class ClusterDirectory {
     return `${this.path}/highwater/${name}`;
   }
 
+  get journal(): JournalReader {
+    return new OperationJournal(this.#disk, `${this.path}/highwater`);
+  }
+
   /** The directory of the generated keys and certificates. */
   get tls(): TlsDirectory {
     return new TlsDirectory(this.file('tls'));
   }
 
   /**
-   * Locks the directory for this supervisor, or throws an error that names the current holder. The directory is marked
-   * as ephemeral if requested, unless it already holds a persistent cluster.
-   */
-  async acquire(processes: Processes, clock: Clock, { ephemeral }: { ephemeral: boolean }): Promise<void> {
-    const marker = ephemeral ? buildEphemeralClusterMarker(this.#disk, this.path) : null;
-    this.#prepare();
-    this.#forgetOriginal(processes);
-    this.#lock = this.#takeLock();
-    this.#lockText = this.#readText('lock');
-    await this.#endOrphanedBrokers(processes, clock);
-    if (marker !== null) writeEphemeralClusterMarker(this.#disk, this.path, marker);
-    else unmarkClusterAsEphemeral(this.#disk, this.path);
-  }
-
-  /** Deletes the locks and running.json of a copy, because they name the live processes of the original. */
-  #forgetOriginal(processes: Processes): void {
-    const running = this.#readOrIgnore(() => this.readRunningFile());
-    if (running === null || this.#locate(running, processes).kind !== 'copy') return;
-    for (const path of this.#logDirectories()) this.#disk.remove(`${path}/.highwater-lock`);
-    const nodeLocks = this.#disk.list(this.file('')).filter((name) => /^node-\d+\.lock/.test(name));
-    for (const name of [...nodeLocks, 'lock', 'running.json']) this.#disk.remove(this.file(name));
-  }
-
-  /**
    * Finds the directory that the supervisor in running.json uses. A copied or moved directory has that file too. Every
    * release writes the directory's path into the brokers' config files, so this also works for an older supervisor.
    */
-  #locate(running: RunningSupervisor, processes: Pick<Processes, 'lockHolder'>) {
+  protected locate(running: RunningSupervisor, processes: Pick<Processes, 'lockHolder'>) {
     const name = `broker-${running.brokers[0]?.id}.json`;
     const config = v.safeParse(
       brokerConfigSchema,
-      this.#readOrIgnore(() => this.#readJson(name)),
+      this.readOrIgnore(() => this.#readJson(name)),
     );
     const path = config.success
       ? (config.output.dataDir ?? dirname(dirname(dirname(config.output.logFile))))
@@ -176,43 +135,8 @@ export class ClusterDirectory {
     return { kind: isOriginalLive ? 'copy' : 'moved', path } as const;
   }
 
-  /** Returns an error if the directory that `acquire()` locked has been moved or deleted since. */
-  findMove(): ClusterError | null {
-    if (this.#lock === null) return null;
-    const lockText = this.#readText('lock');
-    if (lockText === null ? this.#disk.exists(this.file('cluster.json')) : lockText === this.#lockText) return null;
-    const message = `data directory ${this.path} was moved or deleted while its cluster was running`;
-    return new ClusterError(
-      'DIRECTORY_MOVED',
-      message,
-      'stop the cluster, and start it with --data in its new directory',
-    );
-  }
-
-  /** Throws the error of `findMove`, so that nothing is written to a path that another cluster may use by now. */
-  requireInPlace(): void {
-    const moved = this.findMove();
-    if (moved !== null) throw moved;
-  }
-
-  /**
-   * Ends the broker processes that a killed supervisor left behind. They normally exit when their IPC channel closes,
-   * but a frozen broker cannot. A process is sent SIGKILL only if its command line shows that it is one of this
-   * cluster's brokers, because its pid may have been reused.
-   */
-  async #endOrphanedBrokers(processes: Processes, clock: Clock): Promise<void> {
-    for (const { id, pid } of this.#readOrIgnore(() => this.readRunningFile())?.brokers ?? []) {
-      const isOrphan = processes.commandLine(pid)?.includes(this.file('broker-')) === true;
-      if (isOrphan) processes.signal(pid, 'SIGKILL');
-      const isPresent = () =>
-        isOrphan ? processes.isAlive(pid) : processes.lockHolder(this.file(`node-${id}.lock`)) === pid;
-      const deadlineMs = clock.monotonicMs() + killedWithinMs;
-      while (isPresent() && clock.monotonicMs() < deadlineMs) await pause(clock, 5);
-    }
-  }
-
   /** Returns null if the file that `read` reads is damaged, so that a dispensable file cannot block a start. */
-  #readOrIgnore<Value>(read: () => Value): Value | null {
+  protected readOrIgnore<Value>(read: () => Value): Value | null {
     try {
       return read();
     } catch (error) {
@@ -221,56 +145,14 @@ export class ClusterDirectory {
     }
   }
 
-  /**
-   * Locks the directory, or throws ClusterError if another process holds the lock. A lock left by a dead process is
-   * recognized as stale even if its pid has been reused.
-   */
-  #takeLock(): { release(): void } {
-    try {
-      return this.#disk.lock(this.file('lock'));
-    } catch (error) {
-      if (!(error instanceof DiskError) || error.code !== 'busy') throw error;
-      const pid = /by process (\d+)/.exec(error.message)?.[1];
-      throw new ClusterError(
-        'DIRECTORY_IN_USE',
-        `data directory ${this.path} is in use by highwater${pid === undefined ? '' : ` with pid ${pid}`}`,
-        'stop that process, or specify another directory with --data',
-        error,
-      );
-    }
-  }
-
-  /** Runs `change` while holding the directory's lock. Throws ClusterError if a supervisor is using the directory. */
-  withLock(change: () => void): void {
-    const lock = this.#takeLock();
-    try {
-      change();
-    } finally {
-      lock.release();
-    }
-  }
-
   /** Whether the directory holds a clone that is still being built, or whose build was interrupted. */
   get isUnfinishedClone(): boolean {
     return this.#disk.exists(this.file('unfinished-clone.json'));
   }
 
-  /** Whether the cluster is temporary. If so, `release()` deletes it after unlocking the data directory. */
+  /** Whether the cluster is temporary. If so, it is deleted when its directory is unlocked. */
   get isEphemeral(): boolean {
     return readEphemeralClusterMarker(this.#disk, this.path) !== null;
-  }
-
-  #prepare(): void {
-    try {
-      this.#createdRoot = this.#disk.makeDirectory(this.file('logs'));
-    } catch (error) {
-      throw new ClusterError(
-        'DIRECTORY_NOT_WRITABLE',
-        `data directory ${this.path} can't be written: ${errorMessage(error)}`,
-        'specify a directory that you own with --data',
-        error,
-      );
-    }
   }
 
   readTopology(): Topology | null {
@@ -291,30 +173,13 @@ export class ClusterDirectory {
   #withSavedAddress(topology: Topology): Topology {
     const { advertise, savedAddress } = topology;
     if (advertise === undefined || savedAddress !== undefined) return topology;
-    const workspace = this.#readOrIgnore(() => this.#readJson('workspace.json'));
+    const workspace = this.readOrIgnore(() => this.#readJson('workspace.json'));
     const isSaved = v.is(v.object({ settings: v.object({ advertise: v.literal(advertise) }) }), workspace);
     return { ...topology, savedAddress: isSaved ? advertise : null };
   }
 
   get hasData(): boolean {
-    return this.#logDirectories().length > 0;
-  }
-
-  /**
-   * Stores settings that the next start has yet to apply. last-start.json keeps the last successful start's settings
-   * until then, so that the difference survives further edits, a failed start and a crash.
-   */
-  stageTopology(next: Topology, stored: Topology | null): void {
-    if (!this.hasData) {
-      // A new cluster takes everything from its brokers' properties, except for the users.
-      if (next.secured?.users === undefined) this.removeDocument('last-start.json');
-      else this.writeDocument('last-start.json', { ...next, secured: { ...next.secured, users: {} } });
-    } else if (stored !== null && this.readLastStart() === null) {
-      const hasSameUsers = JSON.stringify(stored.secured?.users) === JSON.stringify(next.secured?.users);
-      if (!hasSameUsers || listDefinitionChanges(stored, next).length > 0)
-        this.writeDocument('last-start.json', stored);
-    }
-    this.writeTopology(next);
+    return this.logDirectories().length > 0;
   }
 
   /** Returns the settings of the last successful start, or null if they have not been changed since. */
@@ -326,17 +191,12 @@ export class ClusterDirectory {
   #readBackup(): Topology | null {
     const backup = v.safeParse(
       topologySchema,
-      this.#readOrIgnore(() => this.#readJson(backupName)),
+      this.readOrIgnore(() => this.#readJson(backupName)),
     );
     if (!backup.success) return null;
     const found = listFormattedDirectories(this.#disk, this.path);
     const hasClusterId = found.some(({ nodeId }) => this.existingClusterId(nodeId) === backup.output.clusterId);
     return hasClusterId && opensAll(backup.output, found) ? backup.output : null;
-  }
-
-  writeTopology(topology: Topology): void {
-    this.requireInPlace();
-    for (const name of ['cluster.json', backupName]) this.#writeJson(name, topology);
   }
 
   readRunningFile(): RunningSupervisor | null {
@@ -353,33 +213,13 @@ export class ClusterDirectory {
     const holder = processes.lockHolder(this.file('lock'));
     const running = holder === null ? null : this.readRunningFile();
     if (running === null || running.supervisorPid !== holder) return null;
-    const { kind, path } = this.#locate(running, processes);
+    const { kind, path } = this.locate(running, processes);
     if (kind !== 'moved') return kind === 'here' ? running : null;
     throw new ClusterError(
       'DIRECTORY_MOVED',
       `the cluster in ${this.path} was started in ${path}, and that directory was moved while it was running`,
       `stop highwater with pid ${holder}, and start the cluster again in its new directory`,
     );
-  }
-
-  writeRunningFile(running: RunningSupervisor): void {
-    this.requireInPlace();
-    this.#writeJson('running.json', running);
-  }
-
-  writeBrokerConfig(brokerId: number, config: object): string {
-    this.requireInPlace();
-    this.#writeJson(`broker-${brokerId}.json`, { ...config, dataDir: resolve(this.path) });
-    return this.file(`broker-${brokerId}.json`);
-  }
-
-  /** Deletes the log directories, config file and lock file of a permanently removed broker. */
-  removeBroker(brokerId: number): void {
-    const managedDirectories = new Set(this.#logDirectories());
-    for (const path of this.existingLogDirs(brokerId)) if (managedDirectories.has(path)) this.#disk.removeTree(path);
-    const extensions = ['json', 'properties', 'log4j.properties', 'log4j2.properties'];
-    for (const name of [...extensions.map((each) => `broker-${brokerId}.${each}`), `node-${brokerId}.lock`])
-      this.#disk.remove(this.file(name));
   }
 
   /** Reads the replication throttles that were set for reassignments and have not been removed yet. */
@@ -391,7 +231,7 @@ export class ClusterDirectory {
   }
 
   writeThrottles(record: SavedReassignmentThrottles): void {
-    this.#writeJson('throttles.json', record);
+    this.writeJson('throttles.json', record);
   }
 
   /**
@@ -401,11 +241,6 @@ export class ClusterDirectory {
   readCordons(): SavedCordonSettings {
     const stored = this.#readJson('cordons.json');
     return stored === undefined ? {} : this.#validate('cordons.json', cordonSchema, stored);
-  }
-
-  writeCordons(record: SavedCordonSettings): void {
-    if (Object.keys(record).length === 0) this.#disk.remove(this.file('cordons.json'));
-    else this.#writeJson('cordons.json', record);
   }
 
   /** Returns when a checkpoint was restored, or undefined if the cluster has started since. */
@@ -420,7 +255,7 @@ export class ClusterDirectory {
   }
 
   writeOffsetChanges(changes: readonly OffsetChange[]): void {
-    this.#writeJson('offsets.json', changes);
+    this.writeJson('offsets.json', changes);
   }
 
   get sentLetters(): SentLetterStore {
@@ -440,7 +275,7 @@ export class ClusterDirectory {
   }
 
   writeDocument(name: DocumentName, value: unknown): void {
-    this.#writeJson(name, value);
+    this.writeJson(name, value);
   }
 
   /** Does nothing if the file is missing. */
@@ -462,48 +297,14 @@ export class ClusterDirectory {
 
   /** Returns the paths that a reset deletes: the Kafka log directories and the brokers' application logs. */
   dataPaths(): string[] {
-    return [...this.#logDirectories(), ...listBrokerApplicationLogs(this.#disk, this.path)];
+    return [...this.logDirectories(), ...listBrokerApplicationLogs(this.#disk, this.path)];
   }
 
-  #logDirectories(): string[] {
+  logDirectories(): string[] {
     return listLogDirectories(this.#disk, this.path).map((name) => `${this.path}/${name}`);
   }
 
-  /** Permanently deletes the cluster, and the directory too if it contains no other files. */
-  remove(): void {
-    // Delete workspace.json and cluster.json first, so that a half-deleted directory is not listed as a cluster after a
-    // crash.
-    for (const name of ['workspace.json', backupName, 'cluster.json']) this.#disk.remove(this.file(name));
-    for (const path of this.#logDirectories()) this.#disk.removeTree(path);
-    removeHighwaterFolder(this.#disk, this.path);
-    removeIfEmpty(this.#disk, this.path);
-  }
-
-  /** Unlocks the directory, and deletes the cluster if it is ephemeral. */
-  release(): void {
-    if (this.#lock === null) return;
-    const isInPlace = this.findMove() === null;
-    const marker = isInPlace ? readEphemeralClusterMarker(this.#disk, this.path) : null;
-    if (isInPlace) this.#disk.remove(this.file('running.json'));
-    this.#lock.release();
-    this.#lock = null;
-    if (marker !== null) removeEphemeralCluster(this.#disk, this.path, marker);
-  }
-
-  /**
-   * Releases the directory after a failed launch. If no cluster exists there, also removes the directories that the
-   * launch created.
-   */
-  abandon(): void {
-    this.release();
-    if (this.#createdRoot === null || this.#disk.exists(this.file('cluster.json'))) return;
-    const { length } = this.#createdRoot;
-    for (let path = this.file('logs'); path.length >= length && path !== dirname(path); path = dirname(path)) {
-      removeIfEmpty(this.#disk, path);
-    }
-  }
-
-  #readText(name: string): string | null {
+  protected readText(name: string): string | null {
     const path = this.file(name);
     return this.#disk.exists(path) ? Buffer.from(this.#disk.readFile(path)).toString('utf8') : null;
   }
@@ -517,7 +318,7 @@ export class ClusterDirectory {
 
   /** Returns undefined if the file is missing. */
   #readJson(name: string): unknown {
-    const text = this.#readText(name);
+    const text = this.readText(name);
     if (text === null) return undefined;
     try {
       return JSON.parse(text) as unknown;
@@ -537,7 +338,7 @@ export class ClusterDirectory {
     );
   }
 
-  #writeJson(name: string, value: unknown): void {
+  protected writeJson(name: string, value: unknown): void {
     this.#disk.writeFileAtomic(this.file(name), Buffer.from(`${JSON.stringify(value, null, 2)}\n`));
   }
 }

@@ -68,7 +68,8 @@ export async function connectToControlServer(
         },
         onClose(reason) {
           deadline.cancel();
-          failure ??= noResponseError(reason ?? 'the supervisor closed the connection');
+          const advice = 'a requested change may have taken effect: the next start reports any interrupted operation';
+          failure ??= noResponseError(reason ?? 'the supervisor closed the connection', isOpen ? advice : undefined);
           client.rejectPending(failure);
           reject(failure);
           onClosed(failure);

@@ -8,13 +8,13 @@ import type { Disk, Runtime } from '../../runtime/runtime.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { describeQuorum, isDynamicQuorum, listVoters } from '../quorum/quorum-admin.ts';
 import { ClusterError } from '../cluster-error.ts';
-import type { ClusterDirectory } from './cluster-directory.ts';
+import type { LockedDirectory } from './locked-directory.ts';
 import type { SupervisedBroker } from './supervised-broker.ts';
 import type { Topology } from './topology.ts';
 
 type SupervisedCluster = {
   readonly runtime: Runtime;
-  readonly directory: ClusterDirectory;
+  readonly directory: LockedDirectory;
   readonly topology: Topology;
   readonly nodes: readonly SupervisedBroker[];
   readonly voterIds: readonly number[];

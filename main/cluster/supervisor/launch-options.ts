@@ -1,6 +1,6 @@
 // The options with which a cluster is launched.
 
-import type { ClusterDirectory } from './cluster-directory.ts';
+import type { LockedDirectory } from './locked-directory.ts';
 import type { ApacheKafkaLoader } from './cluster-engines.ts';
 import type { ProfileName } from '../../core/broker-profiles.ts';
 import type { SecuredAccess } from '../security/secured-access.ts';
@@ -93,4 +93,4 @@ export type LaunchOptions = {
 };
 
 /** The locked data directory and the reserved ports of a cluster. */
-export type ClusterReservations = { readonly directory: ClusterDirectory; readonly freePorts: FreePortAllocator };
+export type ClusterReservations = { readonly directory: LockedDirectory; readonly freePorts: FreePortAllocator };

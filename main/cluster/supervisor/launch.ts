@@ -6,6 +6,9 @@ import type { Processes } from '../../runtime/processes.ts';
 import type { Disk, Runtime } from '../../runtime/runtime.ts';
 import { CheckpointStore } from './checkpoint-store.ts';
 import { ClusterDirectory } from './cluster-directory.ts';
+import { listDefinitionChanges } from './definition-changes.ts';
+import { LockedDirectory } from './locked-directory.ts';
+import { recoverDirectory } from './recover-directory.ts';
 import { ClusterEngines } from './cluster-engines.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { quickRejoinField } from './quick-rejoin-control.ts';
@@ -36,19 +39,19 @@ export async function prepareCluster(
 ): Promise<PreparedCluster> {
   const { reservations } = options;
   if (options.ephemeral === true) await removeAbandonedClusters(runtime, processes);
-  const directory = reservations?.directory ?? new ClusterDirectory(options.dataDir, runtime.disk);
-  if (directory.isUnfinishedClone && options.buildsClone !== true) {
+  if (new ClusterDirectory(options.dataDir, runtime.disk).isUnfinishedClone && options.buildsClone !== true) {
     const advice = 'finish it by repeating the "highwater clone" command or resuming it in the app, or delete it';
     throw new ClusterError('CLONE_INCOMPLETE', `${options.dataDir} holds an incomplete clone`, advice);
   }
-  if (reservations === undefined)
-    await directory.acquire(processes, runtime.clock, { ephemeral: options.ephemeral === true });
+  const directory =
+    reservations?.directory ??
+    (await LockedDirectory.acquire(runtime, processes, options.dataDir, { ephemeral: options.ephemeral === true }));
   const freePorts = reservations?.freePorts ?? new FreePortAllocator(runtime);
   try {
-    const checkpoints = new CheckpointStore(runtime, directory.path);
-    // In a restart, the restore has already waited for locked files.
-    if (reservations === undefined) await checkpoints.recoverWhenUnlocked();
-    else checkpoints.recover();
+    // In a restart, the journal's operation is still running, and it has already waited for locked files.
+    if (reservations === undefined) await recoverDirectory(runtime, directory);
+    else new CheckpointStore(runtime, directory).recover();
+    runtime.disk.makeDirectory(directory.file('logs'));
     rejectManagedSettings(options.configs ?? {});
     const stored = directory.readTopology();
     rejectCommaInPath(runtime.disk, directory.path, stored);
@@ -71,6 +74,8 @@ export async function prepareCluster(
     // Brokers that use the user's key store still read the generated CA certificate as their default trust store.
     if (usesGeneratedTrustStore(topology.secured, topology.configs) && !disk.exists(directory.tls.authorityFile))
       await ensureCertificates({ disk, clock, directory: directory.tls, hosts });
+    if (stored !== null && listDefinitionChanges(stored, topology).length > 0)
+      directory.beginStart(revertStart(stored, topology));
     directory.stageTopology(topology, stored);
     const supervisor = new Supervisor({
       runtime,
@@ -91,6 +96,12 @@ export async function prepareCluster(
   } catch (error) {
     return abandonLaunch({ directory, freePorts }, options, error);
   }
+}
+
+/** Returns the stored settings, except for those of a failed start on which the data may depend by now. */
+export function revertStart(stored: Topology, started: Topology): Topology {
+  const brokers = started.brokers.map((broker) => stored.brokers.find(({ id }) => id === broker.id) ?? broker);
+  return { ...stored, brokers, engine: started.engine, logDirs: started.logDirs };
 }
 
 /** Releases the directory and the ports of a failed launch, unless an earlier run owns them, and throws `error`. */

@@ -5,6 +5,7 @@
 // - a file under `highwater/` with a name that Highwater uses
 // - a `node-N` or `node-N-disk-M` directory that contains Kafka's `meta.properties`, or nothing but a lock file
 // - a `highwater/checkpoints/N.hwcheckpoint` directory
+// - an entry of the operations' journal (see operation-journal.ts)
 // - an empty directory
 
 import type { Disk } from '../../runtime/runtime.ts';
@@ -18,6 +19,7 @@ const managedFilePatterns = [
   { folder: 'highwater/logs', names: /^broker-\d+\.log(\.\d+)?$/ },
   { folder: 'highwater/drills', names: /(\.hwrun\.jsonl|^(made-topics|changed-quotas|leftovers)\.json)(\.tmp)?$/ },
   { folder: 'highwater/probes', names: /\.(hwrun\.jsonl|hwprobe\.json)(\.tmp)?$/ },
+  { folder: 'highwater/watches', names: /\.hwrun\.jsonl(\.tmp)?$/ },
   { folder: 'highwater/bin', names: /^highwater(\.cmd)?$/ },
   { folder: 'highwater/tls', names: /^(ca|ca-key|broker|client-.+)\.pem(\.tmp)?$/ },
   {
@@ -40,6 +42,9 @@ export function listCandidateLogDirectories(disk: Disk, path: string): string[] 
 export function listLogDirectories(disk: Disk, path: string): string[] {
   return listCandidateLogDirectories(disk, path).filter((name) => isLogDirectory(disk, `${path}/${name}`));
 }
+
+/** Whether a file in `highwater/` belongs to the lock of the whole directory. */
+export const isLockFileName = (name: string): boolean => /^lock(\..+)?$/.test(name);
 
 export const isFormattedLogDirectory = (disk: Disk, path: string): boolean => disk.exists(`${path}/meta.properties`);
 

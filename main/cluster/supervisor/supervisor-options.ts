@@ -1,7 +1,7 @@
 // The dependencies and settings of a supervisor.
 
 import type { Runtime } from '../../runtime/runtime.ts';
-import type { ClusterDirectory } from './cluster-directory.ts';
+import type { LockedDirectory } from './locked-directory.ts';
 import type { ClusterEngines } from './cluster-engines.ts';
 import type { UnexpectedBrokerExit } from './supervised-broker.ts';
 import type { FreePortAllocator } from './free-ports.ts';
@@ -10,7 +10,7 @@ import type { Topology } from './topology.ts';
 export type SupervisorOptions = {
   readonly runtime: Runtime;
   readonly engines: ClusterEngines;
-  readonly directory: ClusterDirectory;
+  readonly directory: LockedDirectory;
   readonly topology: Topology;
   /** The port reservations, which are released after all brokers have stopped. */
   readonly freePorts: FreePortAllocator;

@@ -34,7 +34,6 @@ import {
   securedSchemaRegistryUrlOf,
   initialVoters,
   type TopologyNode,
-  type TopologyBroker,
   type Topology,
 } from './topology.ts';
 import { WritePause } from './write-pause.ts';
@@ -185,9 +184,10 @@ export class Supervisor implements ClusterControlOperations {
       rack,
     );
     this.#requireNotStopping();
+    this.saveTopology({ ...this.#topology, brokers: [...this.#topology.brokers, topologyEntry] });
     const broker = this.#createSupervisedBroker(topologyEntry);
     this.#brokers.set(topologyEntry.id, broker);
-    this.#changeTopology([...this.#topology.brokers, topologyEntry]);
+    this.#announceBrokers();
     const deadlineMs = this.#awake.clock.monotonicMs() + this.#startTimeoutMs;
     this.#start(broker, 'broker.add');
     const serving = broker
@@ -219,8 +219,9 @@ export class Supervisor implements ClusterControlOperations {
       affected.map(({ id }) => id),
       [],
     );
+    this.saveTopology({ ...this.#topology, brokers: this.#topology.brokers.filter(({ id }) => id !== brokerId) });
     this.#brokers.delete(brokerId);
-    this.#changeTopology(this.#topology.brokers.filter(({ id }) => id !== brokerId));
+    this.#announceBrokers();
     this.view.removeBroker(brokerId);
     this.#options.directory.removeBroker(brokerId);
     this.#updateClusterState();
@@ -265,8 +266,7 @@ export class Supervisor implements ClusterControlOperations {
     });
   }
 
-  #changeTopology(brokers: readonly TopologyBroker[]): void {
-    this.saveTopology({ ...this.#topology, brokers });
+  #announceBrokers(): void {
     for (const broker of this.#brokers.values()) {
       broker.send({ type: 'neighbours', neighbours: otherBrokerPorts(this.#topology, broker.topologyEntry.id) });
     }

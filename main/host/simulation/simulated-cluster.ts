@@ -10,7 +10,7 @@
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { CheckpointStore } from '../../cluster/supervisor/checkpoint-store.ts';
-import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import { LockedDirectory } from '../../cluster/supervisor/locked-directory.ts';
 import { prepareCluster } from '../../cluster/supervisor/launch.ts';
 import type { LaunchOptions } from '../../cluster/supervisor/launch-options.ts';
 import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
@@ -52,7 +52,7 @@ export type SimulatedClusterOptions = Pick<
 type Launch = {
   readonly runtime: Runtime;
   readonly supervisor: Supervisor;
-  readonly directory: ClusterDirectory;
+  readonly directory: LockedDirectory;
   readonly publisher: ClusterViewPublisher;
 };
 
@@ -90,7 +90,7 @@ export class SimulatedCluster {
   }
 
   /** The data directory. Read its files through the disk of `createClientRuntime`. */
-  get directory(): ClusterDirectory {
+  get directory(): LockedDirectory {
     return this.#requireLaunch().directory;
   }
 
@@ -177,7 +177,12 @@ export class SimulatedCluster {
   async #whileStopped(change: (store: CheckpointStore, runtime: Runtime) => Promise<unknown>): Promise<void> {
     await this.stop({ isRestart: true });
     const runtime = this.createClientRuntime();
-    await runAllSteps([() => change(new CheckpointStore(runtime, dataDir), runtime), () => this.start()]);
+    const directory = LockedDirectory.lock(runtime.disk, dataDir);
+    await runAllSteps([
+      () => change(new CheckpointStore(runtime, directory), runtime),
+      () => directory.release(),
+      () => this.start(),
+    ]);
   }
 
   async #prepare(processes: SimulatedProcesses): Promise<Launch> {
@@ -200,6 +205,7 @@ export class SimulatedCluster {
     await supervisor.startAll();
     await supervisor.restorePreferredLeaders();
     directory.removeDocument('restored.json');
+    directory.endStart();
     await createStartupTopics(runtime, this.bootstrap, this.#options.firstTopics ?? {});
     await waitForStartedView(runtime.clock, () => this.view(), this.#options);
   }

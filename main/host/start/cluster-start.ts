@@ -4,7 +4,7 @@
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { configSubject } from '../../cluster/supervisor/definition-changes.ts';
-import type { PreparedCluster } from '../../cluster/supervisor/launch.ts';
+import { revertStart, type PreparedCluster } from '../../cluster/supervisor/launch.ts';
 import { listOverriddenSettingWarnings } from '../../cluster/supervisor/managed-settings.ts';
 import { writeScramUsers } from '../../cluster/supervisor/scram-users.ts';
 import { brokerEndpoints, withPassword } from '../../cluster/supervisor/topology.ts';
@@ -86,6 +86,7 @@ export class ClusterStart {
       warnings.push(...(await this.#checkStoredTopics(client)));
       // This step comes last, so that a start that fails on a topic leaves the minimum ISR unchanged.
       if (this.#plan.changesMinIsr) await this.#copyMinIsrToCluster(client, handlers);
+      directory.endStart();
       directory.removeDocument('last-start.json');
       const overridden = await findOverriddenSettings(client, supervisor.topology).catch((error: unknown) => {
         warnings.push(`the broker settings could not be read back: ${errorMessage(error)}`);
@@ -140,6 +141,7 @@ export class ClusterStart {
         ...ofTopics.changes,
       ],
       warnings: [
+        ...this.#prepared.directory.journal.takeNotes(),
         ...ofTopics.warnings,
         ...replacedEdits.map(
           ({ subject }) => `the saved change to ${subject} is not in effect: ${source} sets it too; change it there`,
@@ -171,10 +173,7 @@ export class ClusterStart {
     }
     const keepsUsers = this.#hasWrittenUsers && stored.secured?.users !== undefined;
     directory.writeTopology({
-      ...stored,
-      brokers: topology.brokers.map((broker) => stored.brokers.find(({ id }) => id === broker.id) ?? broker),
-      engine: topology.engine,
-      logDirs: topology.logDirs,
+      ...revertStart(stored, topology),
       secured: keepsUsers ? { ...stored.secured, users: topology.secured?.users } : stored.secured,
     });
   }

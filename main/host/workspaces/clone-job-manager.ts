@@ -1,7 +1,7 @@
 // Builds clones of clusters in the background. The secret that is used to mask record data is kept only in memory.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { onAbort, type JobRunner } from '../../cluster/job-runner.ts';
+import { onAbort, type JobRunner } from '../../cluster/operations/job-runner.ts';
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import type { CloneJobView } from '../../contract/clone-views.ts';
 import type { InputOf } from '../../contract/contract.ts';
@@ -11,7 +11,7 @@ import type { WorkspaceView } from '../../contract/workspace-views.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { CloneBuildOptions, CloneRecordCopyOptions } from '../build-clone.ts';
-import { canResumeClone } from '../../clone/unfinished-clone.ts';
+import { canResumeClone, markUnfinishedClone } from '../../clone/unfinished-clone.ts';
 import { findFreePortRange } from './port-ranges.ts';
 import type { WorkspaceStore } from './workspace-store.ts';
 
@@ -129,7 +129,10 @@ export class CloneJobManager {
     if (this.#isClosed) throw new ClusterError('WORKSPACE_BUSY', 'the app is shutting down');
     // Create the workspace with placeholder settings. `buildClone` later replaces them with the clone's real settings.
     const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs: {} } as const;
-    const id = await this.#options.store.create({ name, settings });
+    const id = await this.#options.store.create(
+      { name, settings },
+      { fill: (directory) => markUnfinishedClone(directory, prepared, false) },
+    );
     this.#run(id, { source, sourceId, prepared, records: records && toRecordsRequest(records) }, false);
     return { id };
   }
@@ -171,7 +174,7 @@ export class CloneJobManager {
       return { state: 'complete', report };
     } catch (error) {
       const isResumable = canResumeClone(directory);
-      if (!isResumable && (directory.isUnfinishedClone || !build.resumes)) directory.remove();
+      if (!isResumable && (directory.isUnfinishedClone || !build.resumes)) await store.remove(id);
       const advice = error instanceof ClusterError && error.advice !== null ? ` (${error.advice})` : '';
       const outcome = isResumable ? 'The clone is incomplete' : 'No clone was created';
       return { state: 'stopped', problem: `${outcome}: ${errorMessage(error)}${advice}.`, canResume: isResumable };

@@ -43,12 +43,12 @@ export class ConnectSettingsStore {
 
   save({ id, settings, secrets }: InputOf<'workspaces.setConnect'>): void {
     const { path } = this.#store.get(id);
-    if (settings === null) return this.write(id, null);
+    if (settings === null) return this.write(path, null);
     const access = mergeSavedConnectSecrets(settings, secrets, this.#read(path));
     // Construct a client only to validate the settings: the constructor throws for an invalid address, login or
     // certificate.
     void new ConnectClient({ ...access, clusterTls: null, clock: this.#runtime.clock });
-    this.write(id, access);
+    this.write(path, access);
   }
 
   test({ id, settings, secrets }: InputOf<'workspaces.testConnect'>): Promise<readonly ConnectWorkerTestResult[]> {
@@ -62,7 +62,7 @@ export class ConnectSettingsStore {
   }
 
   /**
-   * Returns the Kafka Connect settings of a saved cluster (a workspace), so that it can be exported or duplicated.
+   * Returns the Kafka Connect settings of a saved cluster (a workspace), so that it can be exported.
    * Throws ClusterError if the settings file is damaged.
    */
   export(id: string, withSecrets: boolean): ConnectSettingsWithSecrets | undefined {
@@ -71,8 +71,8 @@ export class ConnectSettingsStore {
     return withSecrets ? saved : { settings: saved.settings, secrets: noSecrets };
   }
 
-  write(id: string, access: ConnectSettingsWithSecrets | null): void {
-    writeConnectSettingsFile(this.#runtime.disk, this.#store.get(id).path, access);
+  write(path: string, access: ConnectSettingsWithSecrets | null): void {
+    writeConnectSettingsFile(this.#runtime.disk, path, access);
   }
 
   /**

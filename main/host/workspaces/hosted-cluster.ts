@@ -1,7 +1,7 @@
 // The interface that local and external clusters offer to the app.
 
 import type { ClusterApi } from '../../contract/host.ts';
-import type { JobRunner } from '../../cluster/job-runner.ts';
+import type { JobRunner } from '../../cluster/operations/job-runner.ts';
 import type { StartReport, WorkspaceMetrics } from '../../contract/workspace-views.ts';
 
 export type LocalOrExternalCluster = {

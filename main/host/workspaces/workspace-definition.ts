@@ -87,17 +87,20 @@ export async function placeCluster(
 ): Promise<Topology> {
   const usedPorts = new Set(others.flatMap(({ ports }) => ports));
   const requestedPorts = port === null ? [] : listNodePorts(buildTopologyNodes(port, definition, known));
-  const clash = requestedPorts.find((each) => usedPorts.has(each));
+  // A cluster may keep its ports, even if a copy of its folder has them too.
+  const ownPorts = known === null ? [] : listNodePorts(known);
+  const clash = requestedPorts.find((each) => usedPorts.has(each) && !ownPorts.includes(each));
+  const findFree = () =>
+    findFreePortRange(runtime.network, definition.brokers.length, usedPorts, definition.controllers);
   if (clash !== undefined) {
     const holder = others.find(({ ports }) => ports.includes(clash));
     throw new ClusterError(
       'PORT_TAKEN',
-      `port ${clash} belongs to the workspace ${holder?.name ?? ''}`,
-      'choose another first port, or leave the field empty',
+      `port ${clash} belongs to the cluster ${holder?.name ?? ''}`,
+      `choose another first port, such as ${await findFree()}, or leave the field empty`,
     );
   }
-  const first =
-    port ?? (await findFreePortRange(runtime.network, definition.brokers.length, usedPorts, definition.controllers));
+  const first = port ?? (await findFree());
   const hasMoved = known?.brokers[0]?.port !== first;
   const registryPort = (hasMoved ? undefined : known.schemaRegistryPort) ?? first + schemaRegistryPortOffset;
   const securedRegistryPort = hasMoved ? undefined : known.securedSchemaRegistryPort;

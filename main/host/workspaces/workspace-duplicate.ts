@@ -5,38 +5,32 @@ import { listLogDirectories, rewriteClusterId } from '../../cluster/supervisor/o
 import type { Runtime } from '../../runtime/runtime.ts';
 import { identityOf } from './topology-brokers.ts';
 import { copyDirectoryTree } from '../../runtime/copy-tree.ts';
-import { CheckpointStore } from '../../cluster/supervisor/checkpoint-store.ts';
+import type { LockedDirectory } from '../../cluster/supervisor/locked-directory.ts';
 
 type Duplication = {
   readonly original: ClusterDirectory;
-  readonly copy: ClusterDirectory;
+  readonly copy: LockedDirectory;
   readonly withData: boolean;
   readonly throwIfCancelled: () => void;
 };
 
 const settingFiles = ['presets.json', 'project.json', 'applied-project.json'];
 /** The files that describe the data, or changes to it that are still to be applied or reverted. */
-const dataFiles = ['last-start.json', 'restored.json', 'seeds.json', 'throttles.json'];
+const dataFiles = ['last-start.json', 'restored.json', 'seeds.json', 'throttles.json', 'cordons.json'];
 
-/** Deletes the duplicate if the copy fails, because it would otherwise start as a damaged cluster. */
 export async function fillDuplicate(runtime: Runtime, duplication: Duplication): Promise<void> {
   const { disk, clock } = runtime;
   const { original, copy, withData, throwIfCancelled } = duplication;
-  try {
-    if (withData) await copyData(runtime, duplication);
-    for (const name of withData ? [...settingFiles, ...dataFiles] : settingFiles) {
-      if (disk.exists(original.file(name))) disk.writeFileAtomic(copy.file(name), disk.readFile(original.file(name)));
-    }
-    if (!withData) copy.renameDocument('applied-project.json', 'project.json');
-    // With the same CA, the original's TLS clients can connect to the duplicate.
-    if (disk.isDirectory(original.tls.path))
-      await copyDirectoryTree(disk, clock, original.tls.path, copy.tls.path, throwIfCancelled);
-  } catch (error) {
-    // `ClusterDirectory.remove` does not recognize a log directory whose meta.properties has not been copied yet.
-    for (const node of listLogDirectories(disk, original.path)) disk.removeTree(`${copy.path}/${node}`);
-    copy.remove();
-    throw error;
+  if (withData) await copyData(runtime, duplication);
+  // Kafka Connect's workers use the original cluster, so only the duplicate of a connection gets their settings.
+  const connectFiles = original.readTopology() === null ? ['connect.json'] : [];
+  for (const name of [...settingFiles, ...connectFiles, ...(withData ? dataFiles : [])]) {
+    if (disk.exists(original.file(name))) disk.writeFileAtomic(copy.file(name), disk.readFile(original.file(name)));
   }
+  if (!withData) copy.renameDocument('applied-project.json', 'project.json');
+  // With the same CA, the original's TLS clients can connect to the duplicate.
+  if (disk.isDirectory(original.tls.path))
+    await copyDirectoryTree(disk, clock, original.tls.path, copy.tls.path, throwIfCancelled);
 }
 
 async function copyData(runtime: Runtime, { original, copy, throwIfCancelled }: Duplication): Promise<void> {
@@ -51,10 +45,12 @@ async function copyData(runtime: Runtime, { original, copy, throwIfCancelled }: 
     id: source.controllers?.[index]?.id ?? each.id,
   }));
   copy.writeTopology({ ...target, brokers, controllers });
-  new CheckpointStore(runtime, original.path).recover();
   throwIfCancelled();
   for (const node of listLogDirectories(disk, original.path)) {
-    await copyDirectoryTree(disk, clock, `${original.path}/${node}`, `${copy.path}/${node}`, throwIfCancelled);
-    rewriteClusterId(disk, `${copy.path}/${node}`, target.clusterId);
+    const aside = copy.journal.scratchPath('create', node);
+    await copyDirectoryTree(disk, clock, `${original.path}/${node}`, aside, throwIfCancelled);
+    rewriteClusterId(disk, aside, target.clusterId);
+    disk.rename(aside, `${copy.path}/${node}`);
   }
+  disk.syncDirectory(copy.path);
 }

@@ -7,7 +7,7 @@ import { parseRegistryUrls } from '../../registry/client/registry-endpoint.ts';
 import type { ConnectSettingsStore } from './connect-settings.ts';
 import type { SharedSchemaRegistrySettings } from './shared-schema-registry-settings.ts';
 import { serializeWorkspaceFile, type WorkspaceFile } from './workspace-file.ts';
-import type { WorkspaceStore } from './workspace-store.ts';
+import type { FillWorkspace, WorkspaceStore } from './workspace-store.ts';
 import type { SecuredAccess } from '../../cluster/security/secured-access.ts';
 import {
   defaultDefinition,
@@ -76,20 +76,25 @@ function listOmissions({ secured, configs, brokers }: Topology, withSecrets: boo
 /** Returns the id of the new workspace. Throws ClusterError. */
 export async function importWorkspace(stores: Stores, file: WorkspaceFile): Promise<string> {
   if (file.connect !== undefined) parseRegistryUrls(file.connect.settings.url, kafkaConnectErrorLabels);
-  const id = await createWorkspace(stores, file);
-  if (file.connect !== undefined) stores.connect.write(id, file.connect);
-  new PresetCatalog(stores.store.directoryOf(id)).import(file.presets ?? {});
-  return id;
+  return createWorkspace(stores, file, (directory) => {
+    if (file.connect !== undefined) stores.connect.write(directory.path, file.connect);
+    new PresetCatalog(directory).import(file.presets ?? {});
+  });
 }
 
-async function createWorkspace({ store, registries }: Stores, file: WorkspaceFile): Promise<string> {
+async function createWorkspace(
+  { store, registries }: Stores,
+  file: WorkspaceFile,
+  fill: FillWorkspace,
+): Promise<string> {
   const { name, settings } = file;
-  if (settings.kind === 'external') return store.create({ ...registries.prepareImport({ ...file, settings }), name });
+  if (settings.kind === 'external')
+    return store.create({ ...registries.prepareImport({ ...file, settings }), name }, { fill });
   const { brokerIds, ...others } = file.cluster ?? { brokerIds: [] };
   const base = { ...defaultDefinition, ...others, brokers: brokerIds.map((id) => ({ id, rack: null })) };
-  return store.create({ name, settings }, base).catch((error: unknown) => {
+  return store.create({ name, settings }, { base, fill }).catch((error: unknown) => {
     if (!(error instanceof ClusterError) || error.code !== 'PORT_TAKEN') throw error;
     // The ports in the imported file belong to another workspace, so pick free ones.
-    return store.create({ name, settings: { ...settings, port: null } }, base);
+    return store.create({ name, settings: { ...settings, port: null } }, { base, fill });
   });
 }

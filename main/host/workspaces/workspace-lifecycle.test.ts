@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { JobRunner } from '../../cluster/job-runner.ts';
+import { JobRunner } from '../../cluster/operations/job-runner.ts';
 import type { LocalOrExternalCluster } from './hosted-cluster.ts';
 import { WorkspaceLifecycle } from './workspace-lifecycle.ts';
 
@@ -54,7 +54,7 @@ test('the error for a port in use advises changing the workspace’s port and do
   await expect(workspace.start(() => Promise.reject(portTakenError))).rejects.toMatchObject({ code: 'PORT_TAKEN' });
   expect(workspace.view).toMatchObject({
     state: 'failed',
-    problem: 'port 9092 is taken. stop the program that uses this port, or change the workspace’s first port',
+    problem: 'port 9092 is taken. Stop the program that uses this port, or change the cluster’s first port.',
   });
   await workspace.stop();
   expect(workspace.view).toMatchObject({ state: 'stopped', problem: null });

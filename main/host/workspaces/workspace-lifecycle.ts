@@ -1,12 +1,12 @@
 // The runtime state of one workspace: its cluster (if any), its status and its subscribers. Subscriptions survive a
 // restart of the cluster.
 
-import { errorMessage } from '../../core/error-message.ts';
 import { ClusterError, DifferentClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterApi } from '../../contract/host.ts';
 import type { WorkspaceState, WorkspaceView } from '../../contract/workspace-views.ts';
 import { joinProgressLines } from '../progress-lines.ts';
 import type { LocalOrExternalCluster } from './hosted-cluster.ts';
+import { problemText, withUiAdvice } from './workspace-obstacle.ts';
 
 export type WorkspaceLifecycleOptions = {
   /** Returns the URL of the web UI, or null if there is none yet. */
@@ -22,6 +22,7 @@ export class WorkspaceLifecycle {
   readonly #subscriptions = new Map<Subscribe, (() => void) | null>();
   #state: WorkspaceState = 'stopped';
   #problem: string | null = null;
+  #failure: unknown;
   #progress: string | undefined;
   #question: string | undefined;
   #replacement: WorkspaceView['replacement'];
@@ -44,6 +45,18 @@ export class WorkspaceLifecycle {
 
   get cluster(): LocalOrExternalCluster | null {
     return this.#cluster;
+  }
+
+  /** The error of the last start, while the state is `failed`. */
+  get failure(): unknown {
+    return this.#failure;
+  }
+
+  fail(error: unknown): void {
+    // The directory itself shows that it is in use, and for how long.
+    if (error instanceof ClusterError && error.code === 'DIRECTORY_IN_USE') return this.#setState('stopped');
+    this.#setState('failed', problemText(error));
+    this.#failure = error;
   }
 
   /** Settles when the cluster's latest start has succeeded or failed. */
@@ -116,7 +129,7 @@ export class WorkspaceLifecycle {
         this.#replacement = error.ids;
         return;
       }
-      this.#setState('failed', problemText(error));
+      this.fail(error);
       throw withUiAdvice(error);
     }
     if (this.#isClosed || this.#opening !== opening) return cluster.stop();
@@ -164,7 +177,7 @@ export class WorkspaceLifecycle {
     this.#progress = activity;
     this.#setState('starting');
     const successor = await replace().catch((error: unknown) => {
-      if (this.#state === 'starting') this.#setState('failed', problemText(error));
+      if (this.#state === 'starting') this.fail(error);
       throw error;
     });
     this.attach(successor, 'starting');
@@ -185,7 +198,7 @@ export class WorkspaceLifecycle {
     } catch (error) {
       // Do not stop a cluster that failed to start, so that the user can still inspect its logs and any running
       // brokers.
-      if (isStarting()) this.#setState('failed', problemText(error));
+      if (isStarting()) this.fail(error);
       throw error;
     }
   }
@@ -231,24 +244,9 @@ export class WorkspaceLifecycle {
   #setState(state: WorkspaceState, problem: string | null = null): void {
     this.#state = state;
     this.#problem = problem;
+    this.#failure = undefined;
     this.#question = undefined;
     this.#replacement = undefined;
     this.#options.onChange();
   }
-}
-
-/** Replaces an error's advice about command-line options with advice that applies in the UI. */
-function withUiAdvice(error: unknown): unknown {
-  if (!(error instanceof ClusterError)) return error;
-  const advice: Readonly<Record<string, string>> = {
-    PORT_TAKEN: 'stop the program that uses this port, or change the workspace’s first port',
-    DIRECTORY_IN_USE: 'stop that process first',
-  };
-  return new ClusterError(error.code, error.message, advice[error.code] ?? error.advice, error);
-}
-
-function problemText(error: unknown): string {
-  const shown = withUiAdvice(error);
-  if (!(shown instanceof ClusterError)) return errorMessage(shown);
-  return shown.advice === null ? shown.message : `${shown.message}. ${shown.advice}`;
 }

@@ -46,7 +46,8 @@ function createManager(
 ) {
   const world = new SimulatedWorld({ seed: 1 });
   const runtime = world.runtimeFor(1);
-  const processes = { pid: 1, isAlive: () => false, lockHolder: () => null } as unknown as Processes;
+  const lockHolder = (path: string) => (world.disk(1).locks.has(path) ? 1 : null);
+  const processes = { pid: 1, isAlive: () => false, lockHolder } as unknown as Processes;
   const cluster = {
     api: () => ({ handlers: {}, subscribe: () => () => undefined }),
     figures: () => null,
@@ -261,7 +262,7 @@ test('a workspace cannot start while it is being copied, and closing the app del
     runtime.disk.writeFileAtomic(`${node}/${name}`, Buffer.from('cluster.id=x'));
   const copying = Promise.resolve(handlers['workspaces.duplicate']({ id, name: 'two', withData: true }));
   const refused = expect(copying).rejects.toMatchObject({ code: 'COPY_ENDED' });
-  await world.runUntil(() => runtime.disk.exists('/highwater/two/node-1/billing'));
+  await world.runUntil(() => runtime.disk.exists('/highwater/two/highwater/scratch.create.node-1/billing'));
   for (const busy of [id, 'two'])
     await expect(handlers['workspaces.start']({ id: busy })).rejects.toMatchObject({ code: 'WORKSPACE_BUSY' });
   await world.settle(app.close());
@@ -517,8 +518,8 @@ test('a damaged secrets file neither blocks nor erases the password of a shared 
 });
 
 test.each([
-  ['workspace.json', ['good'], 1],
-  ['secrets.json', ['good'], 1],
+  ['workspace.json', ['good', 'bad'], 1],
+  ['secrets.json', ['good', 'bad'], 1],
   ['connect.json', ['bad', 'good'], 0],
 ])('an unreadable %s does not prevent listing or creating other workspaces', async (file, ids, damagedCount) => {
   const { app, handlers, store, runtime } = createManager();
@@ -575,4 +576,23 @@ test('a connection form does not undo settings that were saved while it was open
     secrets: { password: 'his' },
   });
   await expect(rename()).rejects.toMatchObject({ code: 'PREVIEW_OUTDATED' });
+});
+
+test.each([
+  ['an empty workspace.json', ['workspace.json'], []],
+  ['an empty cluster.json', ['cluster.json'], []],
+  ['a deletion that 0.8.0 began', [], ['workspace.json', 'cluster.json', 'cluster-backup.json']],
+])('a cluster with %s has a row, and can be stopped and deleted', async (_, emptied, removed) => {
+  const { app, handlers, store, runtime } = createManager();
+  const { id } = await handlers['workspaces.create']({ name: 'orders', settings: local });
+  await handlers['workspaces.start']({ id });
+  const directory = store.directoryOf(id);
+  runtime.disk.makeDirectory(directory.logDir(1));
+  runtime.disk.writeFileAtomic(`${directory.logDir(1)}/meta.properties`, Buffer.from('cluster.id=x'));
+  for (const name of emptied) runtime.disk.writeFileAtomic(directory.file(name), Buffer.alloc(0));
+  for (const name of removed) runtime.disk.remove(directory.file(name));
+  expect(app.list().workspaces).toMatchObject([{ id, isUnreadable: true, obstacle: { kind: 'damaged' } }]);
+  await handlers['workspaces.stop']({ id });
+  await handlers['workspaces.delete']({ id });
+  expect(runtime.disk.exists(directory.path)).toBe(false);
 });

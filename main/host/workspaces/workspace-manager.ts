@@ -9,7 +9,7 @@ import {
   type ExternalSettings,
 } from '../../contract/connection-views.ts';
 import type { PreferenceScope } from '../../contract/endpoints/preferences.ts';
-import type { AppApi, AppHandlers, ClusterApi } from '../../contract/host.ts';
+import type { AppApi, AppHandlers, ClusterApi, EndpointHandlers } from '../../contract/host.ts';
 import { PushDispatcher } from '../../contract/pushes.ts';
 import type { WorkspaceList, WorkspaceSettings, WorkspaceView } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -32,9 +32,12 @@ import { ignorePreferenceErrors, PreferenceFiles, type PreferenceLocation } from
 import { SharedSchemaRegistrySettings } from './shared-schema-registry-settings.ts';
 import { saveStop, StopMarks } from './stop-marks.ts';
 import { parseWorkspaceFile } from './workspace-file.ts';
-import { WorkspaceStore, type StoredWorkspace } from './workspace-store.ts';
+import { WorkspaceStore, type FillWorkspace, type StoredWorkspace } from './workspace-store.ts';
 import { exportWorkspace, importWorkspace } from './workspace-export.ts';
-import { runningElsewhereError, WorkspaceGuards } from './workspace-guards.ts';
+import { baseName } from './workspace-folders.ts';
+import { findObstacle, readActivity } from './workspace-obstacle.ts';
+import { createStoppedCheckpointHandlers } from '../checkpoint-service.ts';
+import { JobRunner } from '../../cluster/operations/job-runner.ts';
 import { SavedConnectionGuard } from '../saved-connection.ts';
 import { mergeConnectionEdit } from './connection-edit.ts';
 
@@ -51,7 +54,8 @@ export type WorkspaceManagerOptions = {
   readonly home: {
     readonly dataDir: string;
     readonly ephemeral: boolean;
-    readonly cluster: LocalOrExternalCluster;
+    /** Null if it could not be prepared, which `failHome` explains. */
+    readonly cluster: LocalOrExternalCluster | null;
     /** `wasDiscarded` is true while the options of the launch have yet to be applied. */
     reopen(onProgress?: ProgressReceiver, wasDiscarded?: boolean): Promise<LocalOrExternalCluster>;
   };
@@ -83,6 +87,14 @@ const runningPreferenceName = (id: string): string => `running:${id}`;
 /** The status of a saved cluster that has not been started since the app was launched. */
 const neverStartedView = { state: 'stopped', problem: null, run: 0, drilling: false, figures: null } as const;
 
+/** Represents the settings of a workspace that cannot be read. */
+const placeholder = {
+  settings: { kind: 'local', brokers: 0, racks: [], profile: 'laptop', port: null, configs: {} },
+  secrets: [],
+  ports: [],
+  runBy: null,
+} as const;
+
 export class WorkspaceManager implements AppApi {
   readonly handlers: AppHandlers;
   readonly homeId: string;
@@ -93,7 +105,9 @@ export class WorkspaceManager implements AppApi {
   readonly #preferences: PreferenceFiles;
   readonly #homeStopMarks: StopMarks;
   readonly #clones: CloneJobManager;
-  readonly #guards: WorkspaceGuards;
+  /** Lets `close` cancel the copies in progress, and wait until their remains are gone. */
+  readonly #jobs = new JobRunner();
+  readonly #notices: string[] = [];
   readonly #tests: ConnectionTestRunner;
   readonly #lifecycles = new Map<string, WorkspaceLifecycle>();
   readonly #pushes = new PushDispatcher();
@@ -101,6 +115,8 @@ export class WorkspaceManager implements AppApi {
   #timer: Timer | null = null;
   #coalesceTimer: Timer | null = null;
   #isLaunchPostponed = false;
+  /** The list that was last published, if no cluster was running then. */
+  #lastIdleList: string | null = null;
   #isClosed = false;
 
   constructor(options: WorkspaceManagerOptions) {
@@ -108,7 +124,7 @@ export class WorkspaceManager implements AppApi {
     const { root, runtime, processes, home } = options;
     const homeName = home.ephemeral ? 'Ephemeral cluster' : null;
     this.#store = new WorkspaceStore({ root, runtime, processes, home: home.dataDir, homeName });
-    this.homeId = this.#store.idOf(home.dataDir) ?? 'default';
+    this.homeId = this.#store.homeId ?? 'default';
     this.#registries = new SharedSchemaRegistrySettings(this.#store);
     this.#connect = new ConnectSettingsStore(this.#store, runtime);
     this.#preferences = new PreferenceFiles(runtime.disk);
@@ -122,10 +138,16 @@ export class WorkspaceManager implements AppApi {
       jobsOf: (id) => this.#lifecycles.get(id)?.cluster?.jobs,
       onChange: () => this.#schedulePublish(),
     });
-    this.#guards = new WorkspaceGuards(this.#store, this.#clones, this.#lifecycles);
     this.handlers = this.#handlers();
-    this.#workspace(this.homeId).attach(home.cluster, 'stopped');
+    if (home.cluster !== null) this.#workspace(this.homeId).attach(home.cluster, 'stopped');
     this.#tick();
+  }
+
+  /** Shows why the home cluster could not be prepared. Its next start repeats the options of the launch. */
+  failHome(error: unknown): void {
+    this.#store.listsMissingHome = true;
+    this.#isLaunchPostponed = true;
+    this.#workspace(this.homeId).fail(error);
   }
 
   /** Returns the state and metrics of the home cluster. Unlike `list`, it does not read the disk. */
@@ -153,17 +175,21 @@ export class WorkspaceManager implements AppApi {
    */
   releaseHome(question: string | null = null): Promise<void> {
     const home = this.#workspace(this.homeId);
+    if (home.cluster === null) return Promise.resolve();
     if (question === null) return home.stop();
     this.#isLaunchPostponed = true;
-    return home.postpone(this.#options.home.cluster, question);
+    return home.postpone(home.cluster, question);
   }
 
   /**
+   * Recovers interrupted operations first.
+   *
    * Starts the workspaces that were running when the app last exited. Failures to start are ignored. Skips the home
    * workspace, which `startHome` starts, and any workspace that runs in another process. With `onlyExternal`, it skips
    * all local clusters. The start requests go through `api`.
    */
   async resume({ api = this, onlyExternal = false }: { api?: AppApi; onlyExternal?: boolean } = {}): Promise<void> {
+    await this.#recover();
     const resumed = this.#store.list().workspaces.filter(({ id, settings, runBy }) => {
       if (id === this.homeId || runBy !== null || (onlyExternal && settings.kind !== 'external')) return false;
       return this.appPreference(runningPreferenceName(id)) !== null;
@@ -176,6 +202,11 @@ export class WorkspaceManager implements AppApi {
     // the connections that are still in the `failed` state.
     await Promise.allSettled([...this.#lifecycles.values()].map(({ lastStart }) => lastStart));
     await Promise.allSettled(unreachable.filter(({ id }) => this.#lifecycles.get(id)?.state === 'failed').map(start));
+  }
+
+  async #recover(): Promise<void> {
+    this.#notices.push(...(await this.#store.recover()));
+    this.#schedulePublish();
   }
 
   /** Returns the stored text of an app-wide preference, or null if it is not set or the file cannot be read. */
@@ -208,8 +239,8 @@ export class WorkspaceManager implements AppApi {
     this.#coalesceTimer?.cancel();
     const hosted = [...this.#lifecycles.values()];
     const clusters = hosted.map(({ cluster }) => cluster);
-    const parts = [this.#clones, this.#store, ...hosted];
-    const ended = await Promise.allSettled(parts.map((part) => part.close()));
+    const parts = [this.#clones, ...hosted];
+    const ended = await Promise.allSettled([this.#jobs.stop(), ...parts.map((part) => part.close())]);
     if (this.#options.isRootEphemeral) this.#options.runtime.disk.removeTree(this.#options.root);
     // Throw only after all workspaces have stopped, because the caller exits the process on an error.
     const failed = ended.find((each) => each.status === 'rejected');
@@ -225,6 +256,17 @@ export class WorkspaceManager implements AppApi {
     throw new ClusterError('WORKSPACE_STOPPED', `${name} is not running`, 'start it on the Clusters screen');
   }
 
+  /** The checkpoints of a stopped cluster can be deleted, because it may need that space to start. */
+  stoppedHandlers(workspace: string | null): Partial<EndpointHandlers> {
+    const id = workspace ?? this.homeId;
+    if (this.#lifecycles.get(id)?.cluster) return {};
+    const open = () => createStoppedCheckpointHandlers(this.#options, this.#store.requireListed(id));
+    return {
+      'checkpoints.list': (input) => open()['checkpoints.list'](input),
+      'checkpoints.delete': (input) => open()['checkpoints.delete'](input),
+    };
+  }
+
   subscribe<Name extends PushChannel>(
     channel: Name,
     workspace: string | null,
@@ -238,7 +280,16 @@ export class WorkspaceManager implements AppApi {
 
   list(): WorkspaceList {
     const { workspaces, damaged } = this.#store.list();
-    return { workspaces: workspaces.map((each) => this.#view(each)), damaged, root: this.#store.root };
+    const damageOf = (id: string) => damaged.find((each) => each.id === id)?.problem;
+    const unreadable = damaged.filter(({ id }) => !workspaces.some((each) => each.id === id));
+    const rows = [
+      ...workspaces.map((each) => this.#view(each, damageOf(each.id))),
+      ...unreadable.map(({ id, path, problem }) => ({
+        ...this.#view({ ...placeholder, id, path, name: baseName(path) }, problem),
+        isUnreadable: true,
+      })),
+    ];
+    return { workspaces: rows, damaged, notices: this.#notices, root: this.#store.root };
   }
 
   #handlers(): AppHandlers {
@@ -261,13 +312,25 @@ export class WorkspaceManager implements AppApi {
         return notifyChanged({ id });
       },
       'workspaces.update': async ({ id, secrets: given = {}, withoutTls = false, opened, ...edited }) => {
-        this.#guards.requireIdle(id, 'change it');
-        this.#guards.requireFinishedClone(id);
+        this.#requireStopped(id, 'change it');
+        this.#requireComplete(id);
+        if (id === this.homeId && this.#options.home.ephemeral)
+          throw new ClusterError(
+            'NO_CLUSTER',
+            'an ephemeral cluster keeps no settings while it is stopped',
+            'create a cluster instead',
+          );
         const changed = opened === undefined ? edited : mergeConnectionEdit(opened, edited, store.get(id));
         const settings = restoreSecretValues(changed.settings, store.get(id).settings);
         this.#requireValid(settings);
         const secrets = settings.kind === 'external' ? this.#secretsFor(id, settings, given, withoutTls) : undefined;
         await store.update(id, { name: changed.name, settings, secrets });
+        // The form replaces the settings with which the last start failed.
+        const hosted = this.#workspace(id);
+        if (hosted.state === 'failed') {
+          if (id === this.homeId) this.#isLaunchPostponed = false;
+          await hosted.stop();
+        }
         await this.#registries.propagate(id);
         return notifyChanged(null);
       },
@@ -282,7 +345,7 @@ export class WorkspaceManager implements AppApi {
         return null;
       },
       'workspaces.stop': async ({ id }) => {
-        store.get(id);
+        store.requireListed(id);
         // Record the cluster as stopped even if `stop` rejects, so that the next launch does not restart it. `stop`
         // rejects if a broker had to be killed, but the cluster has stopped in that case too.
         await this.#workspace(id)
@@ -291,27 +354,25 @@ export class WorkspaceManager implements AppApi {
         return null;
       },
       'workspaces.duplicate': async ({ id, name, withData }) => {
-        if (withData) this.#guards.requireStopped(id, 'copy it with its data');
-        this.#guards.requireFinishedClone(id);
-        // A duplicated external connection points to the same Kafka cluster, so it gets the Kafka Connect settings too.
-        // A duplicated local cluster does not, because the Connect workers still use the original.
-        const connect = store.get(id).settings.kind === 'external' ? this.#connect.export(id, true) : undefined;
-        const copy = await store.duplicate(id, name, withData);
-        if (connect !== undefined) this.#connect.write(copy, connect);
+        if (withData) this.#requireStopped(id, 'copy it with its data');
+        this.#requireComplete(id);
+        const copy = await this.#jobs.run('clone', (signal) => store.duplicate(id, name, withData, signal));
         return notifyChanged({ id: copy });
       },
-      'workspaces.reset': ({ id }) => {
+      'workspaces.reset': async ({ id }) => {
         if (store.get(id).settings.kind === 'external') {
           throw new ClusterError('NEEDS_LOCAL_CLUSTER', 'only local clusters can be reset');
         }
-        this.#guards.requireIdle(id, 'reset it');
-        this.#guards.requireFinishedClone(id);
-        return notifyChanged({ freedBytes: store.reset(id) });
+        this.#requireStopped(id, 'reset it');
+        this.#requireComplete(id);
+        const freedBytes = await store.reset(id);
+        if (this.#workspace(id).state === 'failed') await this.#workspace(id).stop();
+        return notifyChanged({ freedBytes });
       },
-      'workspaces.delete': ({ id }) => {
-        this.#guards.requireIdle(id, 'delete it');
+      'workspaces.delete': async ({ id }) => {
+        this.#requireStopped(id, 'delete it');
         const preferences = this.#preferenceLocation({ workspace: id });
-        store.remove(id);
+        await store.remove(id);
         this.#preferences.forget(preferences);
         if (id !== this.homeId) ignorePreferenceErrors(() => this.#saveRunningState(id, false));
         this.#lifecycles.delete(id);
@@ -329,10 +390,9 @@ export class WorkspaceManager implements AppApi {
       'workspaces.checkProject': async ({ fileName, text }) => (await loadProjects()).summarizeProject(fileName, text),
       'workspaces.createFromProject': async ({ name, upload }) => {
         const { createWorkspaceFromProjectFile } = await loadProjects();
-        const create = (settings: WorkspaceSettings) => store.create({ name, settings });
-        const directoryOf = (id: string) => store.directoryOf(id);
+        const create = (settings: WorkspaceSettings, fill: FillWorkspace) => store.create({ name, settings }, { fill });
         const usedPorts = () => store.list().workspaces.flatMap(({ ports }) => ports);
-        return notifyChanged(await createWorkspaceFromProjectFile(upload, { create, directoryOf, usedPorts }));
+        return notifyChanged(await createWorkspaceFromProjectFile(upload, { create, usedPorts }));
       },
       'workspaces.dataSize': ({ id }) => ({ bytes: store.dataBytes(id) }),
       'workspaces.testConnection': ({ id, settings, secrets: given = {}, withoutTls = false }) => {
@@ -373,7 +433,7 @@ export class WorkspaceManager implements AppApi {
     const id = scope.workspace ?? this.homeId;
     // Do not look up an ephemeral cluster in the WorkspaceStore, because its directory is deleted when it stops.
     if (id === this.homeId && home.ephemeral) return { directory: home.dataDir, isEphemeral: true };
-    return { directory: `${this.#store.get(id).path}/highwater`, isEphemeral: isRootEphemeral };
+    return { directory: `${this.#store.requireListed(id)}/highwater`, isEphemeral: isRootEphemeral };
   }
 
   /**
@@ -397,15 +457,18 @@ export class WorkspaceManager implements AppApi {
 
   async #start(id: string, confirmed: string | undefined): Promise<void> {
     if (this.#isClosed) throw new ClusterError('WORKSPACE_BUSY', 'the app is shutting down');
+    this.#store.requireListed(id);
+    // A recovery can change the settings, or remove the workspace.
+    if (this.#store.directoryOf(id).journal.needsRecovery) await this.#recover();
     const workspace = this.#store.get(id);
     const hosted = this.#workspace(id);
     if (hosted.state === 'starting' || hosted.state === 'running') return;
     if (hosted.state === 'stopping') {
       throw new ClusterError('WORKSPACE_BUSY', `${workspace.name} is stopping`, 'wait until it has stopped');
     }
-    if (workspace.runBy !== null) throw runningElsewhereError(workspace, workspace.runBy);
-    this.#guards.requireNotBeingCopied(workspace);
-    this.#guards.requireFinishedClone(id);
+    // A failed start keeps its brokers and the directory's lock.
+    if (hosted.cluster !== null) return hosted.stop().then(() => this.#start(id, confirmed));
+    this.#requireComplete(id);
     if (confirmed !== undefined && confirmed === hosted.view.replacement?.reportedId)
       new SavedConnectionGuard(this.#options.runtime.disk, workspace.path).rememberClusterId(confirmed);
     await hosted.start(
@@ -416,6 +479,30 @@ export class WorkspaceManager implements AppApi {
       confirmed,
     );
     if (id === this.homeId && hosted.view.retentionQuestion === undefined) this.#isLaunchPostponed = false;
+  }
+
+  /**
+   * The directory's lock keeps operations apart. This check adds what holds no lock: an open connection, a start that
+   * has yet to take it, and a clone between its steps.
+   */
+  #requireStopped(id: string, action: string): void {
+    const row = this.list().workspaces.find((each) => each.id === id);
+    if (row === undefined) return;
+    if (this.#lifecycles.get(id)?.cluster || row.state === 'starting')
+      throw new ClusterError('WORKSPACE_RUNS', `${row.name} is running`, `stop it before you ${action}`);
+    if (row.clone !== 'building' && !this.#clones.isSourceOfRunningJob(id)) return;
+    const advice = `wait until the clone is complete, or cancel it, before you ${action}`;
+    throw new ClusterError('WORKSPACE_BUSY', `${row.name} is being cloned`, advice);
+  }
+
+  /** Throws ClusterError if the workspace's files may be half written. */
+  #requireComplete(id: string): void {
+    const { name } = this.#store.get(id);
+    const activity = readActivity(this.#options, this.#store.directoryOf(id));
+    if (activity !== null)
+      throw new ClusterError('WORKSPACE_BUSY', `${name} is busy: ${activity}`, 'wait until it ends');
+    if (this.#clones.stateOf(id) === undefined) return;
+    throw new ClusterError('CLONE_INCOMPLETE', `${name} is an incomplete clone`, 'finish the clone, or delete it');
   }
 
   async #open(workspace: StoredWorkspace, onProgress: ProgressReceiver): Promise<LocalOrExternalCluster> {
@@ -442,8 +529,13 @@ export class WorkspaceManager implements AppApi {
     return hosted;
   }
 
-  #view(workspace: StoredWorkspace): WorkspaceView {
-    const { id, name, settings, secrets, path, runBy } = workspace;
+  #view(workspace: StoredWorkspace, damage: string | undefined): WorkspaceView {
+    const { id, name, settings, secrets, path, runBy, runningAt } = workspace;
+    const hosted = this.#lifecycles.get(id);
+    const isIdle = runBy === null && ['stopped', 'failed'].includes(hosted?.state ?? 'stopped');
+    const failure = damage === undefined ? hosted?.failure : new ClusterError('DIRECTORY_DAMAGED', damage);
+    const obstacle =
+      isIdle || damage !== undefined ? findObstacle(this.#options, this.#store.directoryOf(id), failure) : undefined;
     const isHome = id === this.homeId;
     const clone = this.#clones.stateOf(id);
     return {
@@ -453,12 +545,14 @@ export class WorkspaceManager implements AppApi {
       secrets,
       brokerIds: workspace.brokerIds,
       connect: this.#connect.view(workspace),
-      ...(this.#lifecycles.get(id)?.view ?? neverStartedView),
+      ...(hosted?.view ?? neverStartedView),
       isHome,
       isAdopted: this.#store.isAdopted(id),
       ephemeral: this.#options.isRootEphemeral || (isHome && this.#options.home.ephemeral),
       dataDir: settings.kind === 'local' ? path : null,
       runBy,
+      runningAt,
+      obstacle,
       ...(clone === undefined ? {} : { clone }),
     };
   }
@@ -473,19 +567,17 @@ export class WorkspaceManager implements AppApi {
     if (problem !== undefined) throw new ClusterError('INVALID_CONFIG', problem.message, `correct ${problem.name}`);
   }
 
-  /**
-   * Publishes the workspace list periodically while any workspace has a cluster, so that the displayed metrics stay
-   * current.
-   */
+  /** Publishes the workspace list periodically, because the metrics change and other processes use the directories too. */
   #tick(): void {
     const { clock } = this.#options.runtime;
     this.#timer = clock.at(nextAlignedTickMs(clock.monotonicMs(), metricsIntervalMs), () => {
-      if ([...this.#lifecycles.values()].some(({ cluster }) => cluster !== null)) this.#publishList();
+      this.#publishList();
       this.#tick();
     });
   }
 
   #schedulePublish(): void {
+    this.#lastIdleList = null;
     if (this.#coalesceTimer !== null || this.#isClosed) return;
     const { clock } = this.#options.runtime;
     this.#coalesceTimer = clock.at(clock.monotonicMs() + coalesceMs, () => {
@@ -497,7 +589,11 @@ export class WorkspaceManager implements AppApi {
   #publishList(): void {
     if (!this.#pushes.hasReceivers('workspaces.changed')) return;
     try {
-      this.#pushes.push('workspaces.changed', this.list());
+      const list = this.list();
+      const isIdle = [...this.#lifecycles.values()].every(({ cluster }) => cluster === null);
+      const idleList = isIdle ? JSON.stringify(list) : null;
+      if (idleList === null || idleList !== this.#lastIdleList) this.#pushes.push('workspaces.changed', list);
+      this.#lastIdleList = idleList;
     } catch (error) {
       // This method runs in a timer, where an exception would end the process. If the root directory cannot be read,
       // subscribers keep their previous list, and `workspaces.list` reports the error.

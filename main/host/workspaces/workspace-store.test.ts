@@ -1,7 +1,7 @@
 // Tests creating, reading, copying, resetting and deleting workspaces on a simulated disk.
 
 import { expect, test } from 'vitest';
-import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import { LockedDirectory } from '../../cluster/supervisor/locked-directory.ts';
 import type { ExternalWorkspace, LocalClusterSettings, LocalWorkspace } from '../../contract/workspace-views.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
@@ -67,7 +67,7 @@ test('a port or name used by another workspace is rejected', async () => {
   await store.create({ name: 'one', settings: localWorkspace({ port: 20000 }) });
   await expect(store.create({ name: 'two', settings: localWorkspace({ port: 20001 }) })).rejects.toMatchObject({
     code: 'PORT_TAKEN',
-    message: 'port 20001 belongs to the workspace one',
+    message: 'port 20001 belongs to the cluster one',
   });
   await expect(store.create({ name: 'one', settings: localWorkspace() })).rejects.toMatchObject({ code: 'NAME_TAKEN' });
 });
@@ -95,12 +95,12 @@ test('duplicating a workspace assigns new ports, and resetting one deletes only 
   await expect(store.update(id, { name: 'one', settings: localWorkspace({ brokers: 3 }) })).rejects.toMatchObject({
     code: 'WORKSPACE_HAS_DATA',
   });
-  expect(store.reset(id)).toBe('version=1\ncluster.id=old\nnode.id=1\n'.length + 'records'.length);
+  expect(await store.reset(id)).toBe('version=1\ncluster.id=old\nnode.id=1\n'.length + 'records'.length);
   expect(runtime.disk.exists(`${root}/${id}/node-1`)).toBe(false);
   expect(store.get(id).settings).toEqual(before.settings);
   await store.update(id, { name: 'one', settings: localWorkspace({ brokers: 3, racks: [] }) });
   expect(store.get(id).settings).toMatchObject({ brokers: 3 });
-  store.remove(id);
+  await store.remove(id);
   expect(store.list().workspaces.map((each) => each.id)).toEqual([copy]);
 });
 
@@ -155,7 +155,7 @@ test('a connection stores its secrets in a separate file', async () => {
   ).rejects.toMatchObject({
     code: 'BAD_ADDRESS',
   });
-  store.remove(copy);
+  await store.remove(copy);
   expect(runtime.disk.exists(`${root}/${copy}`)).toBe(false);
 });
 
@@ -223,9 +223,9 @@ test('duplicating a workspace copies all log directories, and resetting it delet
     logDirs: 2,
   });
 
-  store.reset(id);
+  await store.reset(id);
   expect(disk.list(path)).toEqual(['highwater', 'node-20']);
-  store.remove(id);
+  await store.remove(id);
   expect(disk.list(path)).toEqual(['node-20']);
   expect(store.list().workspaces.map(({ name }) => name)).toEqual(['two']);
 });
@@ -277,13 +277,26 @@ test('renaming a workspace keeps the ids, ports and quorum roles of added broker
 test('a cluster with a non-default port layout reserves the ports that it actually uses', async () => {
   const { store, runtime } = open();
   const id = await store.create({ name: 'one', settings: localWorkspace({ port: 20000, brokers: 3, racks: [] }) });
-  const directory = new ClusterDirectory(store.pathOf(id), runtime.disk);
+  const directory = LockedDirectory.lock(runtime.disk, store.pathOf(id));
   const topology = directory.readTopology() ?? expect.fail('the workspace has no topology');
   directory.writeTopology({ ...topology, brokers: topology.brokers.filter(({ port }) => port !== 20001) });
+  directory.release();
   const createAt = (port: number) =>
     store.create({ name: `at ${port}`, settings: localWorkspace({ port, brokers: 1, racks: [] }) });
-  await expect(createAt(20002)).rejects.toMatchObject({ message: 'port 20002 belongs to the workspace one' });
+  await expect(createAt(20002)).rejects.toMatchObject({ message: 'port 20002 belongs to the cluster one' });
   await createAt(20001);
   await store.update(id, { name: 'renamed', settings: localWorkspace({ port: 20000, racks: [] }) });
   expect(store.get(id).name).toBe('renamed');
+});
+
+test.each(['one copy', 'bücher'])('a cluster whose folder was renamed to "%s" stays in the list', async (folder) => {
+  const { store, runtime } = open();
+  runtime.disk.rename(
+    store.pathOf(await store.create({ name: 'one', settings: localWorkspace() })),
+    `${root}/${folder}`,
+  );
+  const { workspaces } = store.list();
+  expect(workspaces).toMatchObject([{ id: expect.stringMatching(/^[\w-]+$/), name: 'one', path: `${root}/${folder}` }]);
+  await store.remove(workspaces[0]?.id ?? '');
+  expect(runtime.disk.list(root)).toEqual([]);
 });

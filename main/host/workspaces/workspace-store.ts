@@ -7,22 +7,25 @@
 // An external connection keeps its settings in `workspace.json` and its secrets in a separate file.
 
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
-import type { ExternalWorkspace, WorkspaceSettings } from '../../contract/workspace-views.ts';
+import type { WorkspaceSettings } from '../../contract/workspace-views.ts';
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { formatBootstrapServers, parseBootstrap } from '../../cluster/external/connection-settings.ts';
-import type { Topology } from '../../cluster/supervisor/topology.ts';
-import { randomUuid } from '../../wire/protocol/uuid.ts';
+import { plaintextBootstrapServers, type Topology } from '../../cluster/supervisor/topology.ts';
+import { estimateCopyBytes, requireFreeSpace } from '../../cluster/operations/free-space.ts';
+import type { LockedDirectory } from '../../cluster/supervisor/locked-directory.ts';
+import { finishReset, withLockedDirectory, type Machine } from '../../cluster/supervisor/recover-directory.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { DiskError, type Runtime } from '../../runtime/runtime.ts';
 import { workspacesMax } from '../../contract/workspace-views.ts';
 import { noSecrets, readSecrets, secretNames, writeSecrets } from './connection-secrets.ts';
-import { readIssuedIds, writeIssuedIds } from '../../cluster/supervisor/issued-ids-file.ts';
+import { readIssuedIds } from '../../cluster/supervisor/issued-ids-file.ts';
 import { findNextProducerId } from '../restore/issued-ids.ts';
 import { directorySizeBytes } from '../../runtime/copy-tree.ts';
-import { CheckpointStore } from '../../cluster/supervisor/checkpoint-store.ts';
 import { listNodePorts, listLocalClusterPorts } from './port-ranges.ts';
-import { preferencesFileName } from './preference-files.ts';
+import { baseName, WorkspaceFolders } from './workspace-folders.ts';
+import { recoverWorkspace } from './workspace-recovery.ts';
+import { problemText } from './workspace-obstacle.ts';
 import {
   parseWorkspaceFile,
   deriveUniqueWorkspaceId,
@@ -56,29 +59,26 @@ export type StoredWorkspace = Omit<WorkspaceFile, 'secrets' | 'connect'> & {
   readonly ports: readonly number[];
   /** The pid of another Highwater process that is running this workspace, or null if there is none. */
   readonly runBy: number | null;
+  /** The plaintext address of a cluster that another process is running, if it has one. */
+  readonly runningAt?: string | undefined;
 };
+
+/** Adds files to a new workspace. The workspace exists only once this function has returned. */
+export type FillWorkspace = (directory: LockedDirectory) => Promise<void> | void;
 
 export type WorkspaceStoreContents = {
   readonly workspaces: readonly StoredWorkspace[];
-  readonly damaged: readonly { readonly path: string; readonly problem: string }[];
+  readonly damaged: readonly { readonly id: string; readonly path: string; readonly problem: string }[];
 };
 
 export class WorkspaceStore {
   readonly root: string;
   readonly #runtime: Runtime;
   readonly #processes: Processes;
-  /**
-   * The data directory that the app was started with. It is listed as an extra workspace under `id`. Null if the `home`
-   * option is null, or if the directory is directly inside the workspace root.
-   */
-  readonly #adopted: { readonly id: string; readonly path: string } | null;
-
-  /**
-   * The workspace duplications in progress. If data is being copied, `ids` lists the source and target workspaces,
-   * whose data must not change until the copy ends.
-   */
-  readonly #copies = new Set<{ readonly ids: string[]; readonly made: Promise<string> }>();
-  #isClosed = false;
+  readonly #machine: Machine;
+  readonly #folders: WorkspaceFolders;
+  /** Whether the home cluster is listed although it has no directory, because it could not be created at the launch. */
+  listsMissingHome = false;
   #lastChange: Promise<unknown> = Promise.resolve();
 
   /**
@@ -102,15 +102,17 @@ export class WorkspaceStore {
     this.#processes = options.processes;
     const { home, homeName = null } = options;
     this.#homeDisplayName = home === null || homeName === null ? null : { path: home, name: homeName };
-    const isInRoot = home === null || normalizeSlashes(home).replace(/\/[^/]*$/, '') === normalizeSlashes(options.root);
-    this.#adopted = isInRoot
-      ? null
-      : { id: deriveUniqueWorkspaceId(baseName(home), new Set(this.#names())), path: home };
+    this.#machine = { runtime: options.runtime, processes: options.processes };
+    this.#folders = new WorkspaceFolders(options.runtime.disk, options.root, home);
+  }
+
+  get homeId(): string | null {
+    return this.#folders.homeId;
   }
 
   list(): WorkspaceStoreContents {
     const workspaces: StoredWorkspace[] = [];
-    const damaged: { path: string; problem: string }[] = [];
+    const damaged: { id: string; path: string; problem: string }[] = [];
     for (const id of this.#ids()) {
       const path = this.pathOf(id);
       try {
@@ -121,29 +123,34 @@ export class WorkspaceStore {
         if (workspace.settings.kind === 'external') this.secretsOf(id);
       } catch (error) {
         if (!(error instanceof ClusterError || error instanceof DiskError)) throw error;
-        const advice = error instanceof ClusterError ? error.advice : null;
-        damaged.push({ path, problem: [error.message, advice ?? ''].join('. ') });
+        damaged.push({ id, path, problem: problemText(error) });
       }
     }
     return { workspaces, damaged };
   }
 
   get(id: string): StoredWorkspace {
-    if (!this.#ids().includes(id)) throw new ClusterError('UNKNOWN_WORKSPACE', `there is no workspace ${id}`);
+    this.requireListed(id);
     return this.#read(id);
   }
 
+  /** Unlike `get`, this accepts a damaged workspace. Returns the path of its directory. */
+  requireListed(id: string): string {
+    if (!this.#ids().includes(id)) throw new ClusterError('UNKNOWN_WORKSPACE', `there is no workspace ${id}`);
+    return this.pathOf(id);
+  }
+
   pathOf(id: string): string {
-    return this.#adopted?.id === id ? this.#adopted.path : `${this.root}/${id}`;
+    return this.#folders.pathOf(id);
   }
 
   isAdopted(id: string): boolean {
-    return this.#adopted?.id === id;
+    return this.#folders.adopted?.id === id;
   }
 
-  /** Returns the workspace id of a data directory, or null if it is not a workspace. */
+  /** Returns the workspace id of a data directory, or null if it is neither in the root nor the home directory. */
   idOf(path: string): string | null {
-    return this.#ids().find((id) => normalizeSlashes(this.pathOf(id)) === normalizeSlashes(path)) ?? null;
+    return this.#folders.idOf(path);
   }
 
   secretsOf(id: string): ConnectionSecrets {
@@ -161,98 +168,117 @@ export class WorkspaceStore {
   }
 
   /** `base` supplies the part of a local cluster's definition that its settings do not have. */
-  create(file: WorkspaceFile, base = defaultDefinition): Promise<string> {
-    return this.#runSerially(() => this.#create(file, base));
-  }
-
-  async #create(file: WorkspaceFile, base: ClusterDefinition): Promise<string> {
-    const names = this.#names();
-    if (names.length >= workspacesMax) {
-      throw new ClusterError('TOO_MANY_WORKSPACES', `there are ${names.length} workspaces`, 'delete one first');
-    }
-    this.#requireFreeName(file.name, null);
-    const id = deriveUniqueWorkspaceId(file.name, new Set([...names, this.#adopted?.id ?? '']));
-    const directory = this.directoryOf(id);
-    if (file.settings.kind === 'external') {
-      this.#writeConnection(id, { ...file, settings: file.settings });
+  create(
+    file: WorkspaceFile,
+    { base = defaultDefinition, fill }: { base?: ClusterDefinition; fill?: FillWorkspace } = {},
+  ): Promise<string> {
+    return this.#runSerially(async (admitNext) => {
+      const ids = this.#folders.listIds();
+      const count = ids.filter((each) => !this.isAdopted(each)).length;
+      if (count >= workspacesMax)
+        throw new ClusterError('TOO_MANY_WORKSPACES', `there are ${count} workspaces`, 'delete one first');
+      this.#requireFreeName(file.name, null);
+      const id = deriveUniqueWorkspaceId(file.name, new Set([...ids, ...this.#ids()]));
+      const write = await this.#prepareWrite(id, file, base, null);
+      await withLockedDirectory(this.#machine, this.pathOf(id), (directory, runner) => {
+        // Another process may have taken the name or the directory since, and undoing the operation would delete it.
+        this.#requireFreeName(file.name, null);
+        if (this.#folders.holdsWorkspace(id))
+          throw new ClusterError('NAME_TAKEN', `${directory.path} already holds a cluster`, 'choose another name');
+        return runner.operate({ kind: 'create' }, () => {
+          write(directory);
+          admitNext();
+          return fill?.(directory);
+        });
+      });
       return id;
-    }
-    const topology = await this.#place(applySettings(base, file.settings), file.settings.port, id, null);
-    this.#runtime.disk.makeDirectory(directory.file('logs'));
-    directory.writeTopology(topology);
-    this.#writeFile(id, file);
-    return id;
+    });
   }
 
   update(id: string, file: WorkspaceFile): Promise<void> {
-    return this.#runSerially(() => this.#update(id, file));
+    return this.#runSerially(() =>
+      withLockedDirectory(this.#machine, this.requireListed(id), async (directory, runner) => {
+        const before = this.get(id);
+        if (file.name !== before.name) this.#requireFreeName(file.name, id);
+        if (before.settings.kind !== file.settings.kind) {
+          const message = `${before.name} is ${before.settings.kind} and can’t be changed to another kind`;
+          throw new ClusterError('ANOTHER_KIND', message, 'create a new one');
+        }
+        const known = directory.readTopology();
+        if (known !== null && file.settings.kind === 'local' && directory.hasData)
+          requireSameNodes(before.name, known, file.settings);
+        const write = await this.#prepareWrite(
+          id,
+          file,
+          known === null ? defaultDefinition : definitionOf(known),
+          known,
+          true,
+        );
+        await runner.operate({ kind: 'edit' }, () => {
+          directory.preserveSettings();
+          write(directory);
+        });
+      }),
+    );
   }
 
-  async #update(id: string, file: WorkspaceFile): Promise<void> {
-    const before = this.get(id);
-    this.#requireFreeName(file.name, id);
-    if (before.settings.kind !== file.settings.kind) {
-      throw new ClusterError(
-        'ANOTHER_KIND',
-        `${before.name} is ${before.settings.kind} and can’t be changed to another kind`,
-        'create a new one',
-      );
+  /** Validates the settings and chooses the ports, and returns a function that writes them. Throws ClusterError. */
+  async #prepareWrite(
+    id: string,
+    { name, settings, secrets = noSecrets }: WorkspaceFile,
+    base: ClusterDefinition,
+    known: Topology | null,
+    isEdit = false,
+  ): Promise<(directory: LockedDirectory) => void> {
+    const { disk } = this.#runtime;
+    const writeFile = (directory: LockedDirectory, saved: WorkspaceSettings): void =>
+      disk.writeFileAtomic(directory.file(fileName), Buffer.from(serializeWorkspaceFile({ name, settings: saved })));
+    if (settings.kind === 'external') {
+      const bootstrap = formatBootstrapServers(parseBootstrap(settings.bootstrap));
+      return (directory) => {
+        writeSecrets(disk, directory, secrets);
+        writeFile(directory, { ...settings, bootstrap });
+      };
     }
-    if (file.settings.kind === 'external') return this.#writeConnection(id, { ...file, settings: file.settings });
-    const directory = this.directoryOf(id);
-    const known = directory.readTopology();
-    if (known !== null && directory.hasData) requireSameNodes(before.name, known, file.settings);
-    const definition = applySettings(known === null ? defaultDefinition : definitionOf(known), file.settings);
-    directory.stageTopology(await this.#place(definition, file.settings.port, id, known), known);
-    this.#writeFile(id, file);
+    const topology = await this.#place(applySettings(base, settings), settings.port, id, known);
+    return (directory) => {
+      if (isEdit) directory.stageTopology(topology, known);
+      else directory.writeTopology(topology);
+      writeFile(directory, settings);
+    };
   }
 
   /**
    * Creates a workspace with the same settings. The duplicate of a local cluster gets its own ports and, if `withData`
-   * is true, a copy of the data.
+   * is true, a copy of the data, during which the original is locked. `signal` cancels the copy.
    */
-  async duplicate(id: string, name: string, withData: boolean): Promise<string> {
-    const ids = withData ? [id] : [];
-    const copy = { ids, made: this.#duplicate(id, name, withData, ids) };
-    this.#copies.add(copy);
-    try {
-      return await copy.made;
-    } finally {
-      this.#copies.delete(copy);
-    }
-  }
-
-  /** Whether the workspace is the source or target of a data copy in progress. */
-  isBeingCopied(id: string): boolean {
-    return [...this.#copies].some(({ ids }) => ids.includes(id));
-  }
-
-  async #duplicate(id: string, name: string, withData: boolean, ids: string[]): Promise<string> {
-    const { settings } = this.get(id);
-    const original = this.directoryOf(id);
-    const topology = original.readTopology();
-    const copy = await (settings.kind === 'external'
-      ? this.create({ name, settings, secrets: this.secretsOf(id) })
-      : this.create(
-          { name, settings: { ...settings, port: null } },
-          topology === null ? defaultDefinition : definitionOf(topology),
-        ));
-    ids.push(copy);
+  async duplicate(id: string, name: string, withData: boolean, signal?: AbortSignal): Promise<string> {
     const throwIfCancelled = (): void => {
-      if (this.#isClosed)
-        throw new ClusterError('COPY_ENDED', 'the app quit before the copy was complete', 'copy it again');
+      if (signal?.aborted === true)
+        throw new ClusterError('COPY_ENDED', 'the app quit before the copy was complete, so no copy was kept');
     };
-    await fillDuplicate(this.#runtime, { original, copy: this.directoryOf(copy), withData, throwIfCancelled });
-    return copy;
+    const createCopy = (original: ClusterDirectory): Promise<string> => {
+      const { settings } = this.get(id);
+      const topology = original.readTopology();
+      const fill: FillWorkspace = (copy) =>
+        fillDuplicate(this.#runtime, { original, copy, withData, throwIfCancelled });
+      if (settings.kind === 'external') return this.create({ name, settings, secrets: this.secretsOf(id) }, { fill });
+      const base = topology === null ? defaultDefinition : definitionOf(topology);
+      return this.create({ name, settings: { ...settings, port: null } }, { base, fill });
+    };
+    if (!withData) return createCopy(this.directoryOf(id));
+    return withLockedDirectory(this.#machine, this.requireListed(id), (original, runner) => {
+      const { disk } = this.#runtime;
+      disk.makeDirectory(this.root);
+      requireFreeSpace(disk, this.root, estimateCopyBytes(disk, original.logDirectories()));
+      return runner.operate({ kind: 'duplicate' }, () => createCopy(original));
+    });
   }
 
-  /**
-   * Aborts the data copy of any workspace that is being duplicated, and resolves when the partial copies have been
-   * deleted.
-   */
-  async close(): Promise<void> {
-    this.#isClosed = true;
-    await Promise.allSettled([...this.#copies].map(({ made }) => made));
+  /** Recovers the interrupted operations of all workspaces. Returns the outcomes that no cluster's start will report. */
+  async recover(): Promise<string[]> {
+    const notes = this.#folders.listIds().map((id) => recoverWorkspace(this.#machine, this.directoryOf(id)));
+    return (await Promise.all(notes)).flat();
   }
 
   /**
@@ -262,11 +288,14 @@ export class WorkspaceStore {
    * may already know them.
    */
   reassignUnusedPorts(id: string): Promise<boolean> {
-    return this.#runSerially(() => this.#reassignUnusedPorts(id));
+    return this.#runSerially(() =>
+      withLockedDirectory(this.#machine, this.requireListed(id), (directory) =>
+        this.#reassignUnusedPorts(id, directory),
+      ),
+    );
   }
 
-  async #reassignUnusedPorts(id: string): Promise<boolean> {
-    const directory = this.directoryOf(id);
+  async #reassignUnusedPorts(id: string, directory: LockedDirectory): Promise<boolean> {
     const [known, path] = [directory.readTopology(), directory.file(fileName)];
     if (known === null || !this.#runtime.disk.exists(path) || directory.hasData) return false;
     const { settings: wanted } = parseWorkspaceFile(
@@ -281,17 +310,20 @@ export class WorkspaceStore {
 
   /**
    * Runs changes one at a time, because each change picks names and ports that must differ from those of the existing
-   * workspaces.
+   * workspaces. A long change calls `admitNext` once it has stored its own.
    */
-  #runSerially<Result>(change: () => Promise<Result>): Promise<Result> {
-    const changed = this.#lastChange.then(change);
-    this.#lastChange = changed.catch(() => undefined);
-    return changed;
+  #runSerially<Result>(change: (admitNext: () => void) => Promise<Result>): Promise<Result> {
+    const previous = this.#lastChange;
+    return new Promise((resolve) => {
+      this.#lastChange = new Promise<void>((admitNext) =>
+        resolve(previous.then(() => change(admitNext)).finally(admitNext)),
+      );
+    });
   }
 
   /** Returns the number of bytes that a reset would free. */
   dataBytes(id: string): number {
-    this.get(id);
+    this.requireListed(id);
     return this.directoryOf(id)
       .dataPaths()
       .reduce((sum, each) => sum + directorySizeBytes(this.#runtime.disk, each), 0);
@@ -301,27 +333,20 @@ export class WorkspaceStore {
    * Deletes the Kafka log directories and the brokers' application logs, and returns the bytes freed. The name, the
    * settings, the checkpoints and the results of past drills are kept.
    */
-  reset(id: string): number {
-    // An interrupted restore would otherwise be finished at the next start, and bring its data into the empty cluster.
-    new CheckpointStore(this.#runtime, this.get(id).path).recover();
-    const freed = this.dataBytes(id);
-    const directory = this.directoryOf(id);
-    // Change the cluster id before deleting data. If the reset is interrupted, brokers reject the remaining old data
-    // instead of serving it.
-    const topology = directory.readTopology();
-    if (topology !== null) {
-      const issued = readIssuedIds(directory, topology.clusterId);
+  async reset(id: string): Promise<number> {
+    return withLockedDirectory(this.#machine, this.requireListed(id), async (directory, runner) => {
+      const freed = this.dataBytes(id);
+      const issued = readIssuedIds(directory, directory.readTopology()?.clusterId ?? '');
       const nextProducerId = Math.max(issued.nextProducerId, findNextProducerId(this.#runtime.disk, directory.path));
-      if (nextProducerId > 0) writeIssuedIds(directory, topology.clusterId, { ...issued, nextProducerId });
-      directory.writeTopology({ ...topology, clusterId: randomUuid(this.#runtime.random) });
-    }
-    directory.renameDocument('applied-project.json', 'project.json');
-    for (const each of directory.dataPaths()) this.#runtime.disk.removeTree(each);
-    return freed;
+      await runner.operate({ kind: 'reset', argument: nextProducerId }, () =>
+        finishReset(this.#runtime, directory, nextProducerId),
+      );
+      return freed;
+    });
   }
 
-  remove(id: string): void {
-    const { path } = this.get(id);
+  async remove(id: string): Promise<void> {
+    const path = this.requireListed(id);
     if (this.isAdopted(id)) {
       throw new ClusterError(
         'WORKSPACE_ELSEWHERE',
@@ -329,17 +354,30 @@ export class WorkspaceStore {
         'reset it here, or remove the directory yourself',
       );
     }
-    this.directoryOf(id).remove();
+    await withLockedDirectory(
+      this.#machine,
+      path,
+      (directory, runner) => runner.operate({ kind: 'delete' }, () => directory.removeCluster('delete')),
+      { onlyDeletes: true },
+    );
+    if (id === this.homeId) this.listsMissingHome = false;
   }
 
   #read(id: string): StoredWorkspace {
     const directory = this.directoryOf(id);
-    const { disk } = this.#runtime;
-    const path = directory.file(fileName);
-    const file = disk.exists(path) ? parseWorkspaceFile(Buffer.from(disk.readFile(path)).toString('utf8'), path) : null;
+    const file = this.#readFile(directory);
     const topology = directory.readTopology();
+    if (file === null && topology === null && directory.hasData) {
+      const advice = `run "highwater up --data ${directory.path}" to learn how to start the rest, or delete the cluster`;
+      throw new ClusterError(
+        'DIRECTORY_DAMAGED',
+        `${directory.path} holds logs but no settings, as after an interrupted deletion`,
+        advice,
+      );
+    }
     const settings = topology === null ? file?.settings : settingsOf(topology);
     const pid = directory.readLiveSupervisor(this.#processes)?.supervisorPid ?? null;
+    const runBy = pid === this.#processes.pid ? null : pid;
     return {
       id,
       path: directory.path,
@@ -349,22 +387,25 @@ export class WorkspaceStore {
       settings: settings ?? { kind: 'local', brokers: 3, racks: [], profile: 'laptop', port: null, configs: {} },
       brokerIds: topology?.brokers.map((broker) => broker.id),
       ports: topology === null ? listPlannedPorts(settings) : listNodePorts(topology),
-      runBy: pid === this.#processes.pid ? null : pid,
+      runBy,
+      ...(runBy !== null &&
+        topology !== null &&
+        topology.secured?.isOnlyWay !== true && { runningAt: plaintextBootstrapServers(topology) }),
     };
   }
 
-  /**
-   * Saves an external connection. Secrets are optional, since an imported file may have none. Throws before writing
-   * anything if the address is invalid.
-   */
-  #writeConnection(id: string, file: WorkspaceFile & { readonly settings: ExternalWorkspace }): void {
+  #readFile(directory: ClusterDirectory): WorkspaceFile | null {
     const { disk } = this.#runtime;
-    const directory = this.directoryOf(id);
-    const secrets = file.secrets ?? noSecrets;
-    const bootstrap = formatBootstrapServers(parseBootstrap(file.settings.bootstrap));
-    disk.makeDirectory(`${directory.path}/highwater`);
-    writeSecrets(disk, directory, secrets);
-    this.#writeFile(id, { ...file, settings: { ...file.settings, bootstrap } });
+    const path = directory.file(fileName);
+    try {
+      return disk.exists(path) ? parseWorkspaceFile(Buffer.from(disk.readFile(path)).toString('utf8'), path) : null;
+    } catch (error) {
+      if (!(error instanceof ClusterError) || error.code !== 'WORKSPACE_DAMAGED') throw error;
+      const advice = disk.exists(directory.file('cluster.json'))
+        ? 'correct that file, or delete it: only the cluster’s name is lost'
+        : 'correct that file, or delete the connection and create it again';
+      throw new ClusterError(error.code, error.message, advice, error);
+    }
   }
 
   #nameOf(path: string): string {
@@ -382,30 +423,13 @@ export class WorkspaceStore {
     throw new ClusterError('NAME_TAKEN', `a cluster named ${name} already exists`, 'choose another name');
   }
 
-  #writeFile(id: string, file: WorkspaceFile): void {
-    const path = this.directoryOf(id).file(fileName);
-    this.#runtime.disk.writeFileAtomic(
-      path,
-      Buffer.from(serializeWorkspaceFile({ name: file.name, settings: file.settings })),
-    );
-  }
-
   directoryOf(id: string): ClusterDirectory {
     return new ClusterDirectory(this.pathOf(id), this.#runtime.disk);
   }
 
   #ids(): string[] {
-    const { disk } = this.#runtime;
-    const isWorkspace = (path: string) =>
-      [fileName, 'cluster.json'].some((name) => disk.exists(`${path}/highwater/${name}`));
-    const below = this.#names().filter((name) => isWorkspace(`${this.root}/${name}`));
-    return this.#adopted === null ? below : [this.#adopted.id, ...below];
-  }
-
-  #names(): string[] {
-    const { disk } = this.#runtime;
-    const names = disk.exists(this.root) ? disk.list(this.root) : [];
-    return names.filter((name) => /^[\w.-]{1,64}$/.test(name) && name !== preferencesFileName);
+    const ids = this.#folders.listIds().filter((id) => this.isAdopted(id) || this.#folders.holdsWorkspace(id));
+    return this.listsMissingHome && this.homeId !== null && !ids.includes(this.homeId) ? [this.homeId, ...ids] : ids;
   }
 }
 
@@ -417,11 +441,4 @@ function listPlannedPorts(settings: WorkspaceSettings | undefined): number[] {
   return settings?.kind === 'local' && settings.port !== null
     ? listLocalClusterPorts(settings.port, settings.brokers, settings.controllers)
     : [];
-}
-
-/** Normalizes slashes, because Windows accepts either kind. */
-const normalizeSlashes = (path: string): string => path.replaceAll('\\', '/');
-
-function baseName(path: string): string {
-  return path.split(/[\\/]/).filter(Boolean).at(-1) ?? path;
 }

@@ -1,6 +1,6 @@
 // Tests the lock on a file system without hard links. node-disk.test.ts covers the case with hard links.
 
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { linkSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -42,4 +42,18 @@ test('takes over a lock file that stays empty', () => {
   const lock = acquireLockFile(path, noLinks);
   expect(readLockHolderPid(path)).toBe(process.pid);
   lock.release();
+});
+
+test('on a full disk, the lock is exclusive and replaces that of a dead process', () => {
+  const write = (file: string, content: string) => {
+    writeFileSync(file, '');
+    if (content !== '') throw Object.assign(new Error('no space left'), { code: 'ENOSPC' });
+  };
+  writeFileSync(path, '');
+  linkSync(path, `${path}.holder.2147483646%201%0A`);
+  const lock = acquireLockFile(path, { write });
+  for (const replaced of [{ write }, {}]) expect(() => acquireLockFile(path, replaced)).toThrow('locked by process');
+  expect(readLockHolderPid(path)).toBe(process.pid);
+  lock.release();
+  expect(readdirSync(directory)).toEqual([]);
 });

@@ -1,8 +1,11 @@
 // An exclusive lock, implemented as a file that identifies the process holding the lock. A stale lock is taken over
 // (lock-holder.ts decides which locks are stale). This file is not Kafka's `.lock` file, which stays empty.
+//
+// A full disk has no room for that content. The lock is then an empty file with a second hard link, whose name holds it.
 
-import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { DiskError } from '../runtime.ts';
+import { linkSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { DiskError, LockHeldError } from '../runtime.ts';
 import { blockProcess } from './block.ts';
 import { systemErrorCode, toDiskError } from './disk-errors.ts';
 import { retryWhileInUse } from './files-in-use.ts';
@@ -23,9 +26,22 @@ const takeOverTriesMax = 5;
  */
 const emptyLockWaitMs = 300;
 
+const holderInfix = '.holder.';
+
+const holderPathOf = (path: string, content: string): string => `${path}${holderInfix}${encodeURIComponent(content)}`;
+
+/** Returns the content in the name of an empty lock file's second link, or an empty string if there is no such link. */
+function readFromHolderLink(path: string): string {
+  const { ino } = statSync(path, { bigint: true });
+  const isLink = (name: string) =>
+    statSync(join(dirname(path), name), { bigint: true, throwIfNoEntry: false })?.ino === ino;
+  const link = readdirSync(dirname(path)).find((name) => name.includes(holderInfix) && isLink(name));
+  return decodeURIComponent(link?.split(holderInfix)[1] ?? '');
+}
+
 function readIfPresent(path: string): string | null {
   try {
-    return retryWhileInUse(() => readFileSync(path, 'utf8'));
+    return retryWhileInUse(() => readFileSync(path, 'utf8')) || readFromHolderLink(path);
   } catch (error) {
     if (systemErrorCode(error) === 'ENOENT') return null;
     throw toDiskError(error, path, 'read lock');
@@ -43,11 +59,13 @@ export function readLockHolderPid(path: string): number | null {
 /** The system operations that tests replace. */
 export type LockFileDependencies = ProcessLivenessChecks & {
   readonly link: (from: string, to: string) => void;
+  readonly write: (path: string, content: string) => void;
   readonly wait: (ms: number) => void;
 };
 
 const systemOperations: LockFileDependencies = {
   link: linkSync,
+  write: (path, content) => writeFileSync(path, content, { mode: 0o600 }),
   wait: blockProcess,
   guards: nativeGuardFileOperations,
   startedMs: getProcessStartTimeMs,
@@ -58,6 +76,7 @@ export function acquireLockFile(path: string, replaced: Partial<LockFileDependen
   const temporaryPath = `${path}.${process.pid}`;
   const guardId = Math.random().toString(16).slice(2);
   let guard: { release(): void } | null = null;
+  let holderPath: string | null = null;
   try {
     // On Windows and macOS, an OS-level lock on a second file (the "guard file") proves that this process is alive.
     // Acquire it first, because the lock file's content refers to it. See lock-guard.ts.
@@ -69,13 +88,23 @@ export function acquireLockFile(path: string, replaced: Partial<LockFileDependen
     remove(temporaryPath);
     // Write the content to a temporary file and then hard-link it to the lock path, so that other processes never see a
     // partly written lock file. Without hard links, it is copied instead.
-    writeFileSync(temporaryPath, content, { mode: 0o600 });
+    try {
+      operations.write(temporaryPath, content);
+    } catch (error) {
+      if (toDiskError(error, path, 'lock').code !== 'no-space') throw error;
+      // If this process holds the lock already, the link below exists and must not be replaced.
+      removeIfStale(path, operations);
+      operations.write(temporaryPath, '');
+      holderPath = holderPathOf(path, content);
+      operations.link(temporaryPath, holderPath);
+    }
     for (let tries = 0; tries < takeOverTriesMax; tries++) {
-      if (linkIfFree(temporaryPath, path, operations)) return createLockHandle(path, content, guard);
+      if (linkIfFree(temporaryPath, path, operations)) return createLockHandle(path, content, guard, holderPath);
       removeIfStale(path, operations);
     }
     throw new DiskError('busy', path, `${path}: several processes are competing for this lock; try again`);
   } catch (error) {
+    if (holderPath !== null) remove(holderPath);
     guard?.release();
     throw toDiskError(error, path, 'lock');
   } finally {
@@ -123,7 +152,7 @@ function removeIfStale(path: string, operations: LockFileDependencies): void {
   const content = readOnceFilled(path, operations);
   if (content === null) return;
   const pid = liveLockHolderPid(content, path, operations);
-  if (pid !== null) throw new DiskError('busy', path, `${path}: locked by process ${pid}, which is running`);
+  if (pid !== null) throw new LockHeldError(path, pid);
   // Another process may have replaced the stale lock with its own since the check above. Move the lock file aside
   // instead of deleting it, and put it back if its content has changed.
   const stalePath = `${path}.stale.${process.pid}`;
@@ -134,15 +163,22 @@ function removeIfStale(path: string, operations: LockFileDependencies): void {
     throw error;
   }
   if (readIfPresent(stalePath) !== content) linkIfFree(stalePath, path, operations);
+  else if (statSync(stalePath).size === 0) remove(holderPathOf(path, content));
   remove(stalePath);
   const guard = parseGuardFilePath(content, path);
   if (guard !== null) remove(guard);
 }
 
-function createLockHandle(path: string, content: string, guard: { release(): void } | null): { release(): void } {
+function createLockHandle(
+  path: string,
+  content: string,
+  guard: { release(): void } | null,
+  holderPath: string | null,
+): { release(): void } {
   const release = (): void => {
     process.removeListener('exit', release);
     if (readIfPresent(path) === content) remove(path);
+    if (holderPath !== null) remove(holderPath);
     guard?.release();
   };
   process.once('exit', release);

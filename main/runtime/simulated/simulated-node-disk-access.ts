@@ -191,7 +191,11 @@ export class SimulatedNodeDiskAccess implements Disk {
     if (this.#disk.locks.get(path)?.isAlive === true) throw new DiskError('busy', path, `${path} is locked already`);
     this.open(path, 'create').close();
     this.#disk.locks.set(path, this.#owner);
-    return { release: () => void this.#disk.locks.delete(path) };
+    const release = (): void => {
+      this.#disk.locks.delete(path);
+      if (this.#disk.find(path) !== null) this.#unlink(path);
+    };
+    return { release };
   }
 
   #fileHandle(path: string, file: SimulatedFile, isWritable: boolean): File {

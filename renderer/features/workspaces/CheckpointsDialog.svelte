@@ -1,6 +1,10 @@
-<!-- Lists the checkpoints of a running local cluster, and saves a new one. -->
+<!-- Lists the checkpoints of a local cluster. Saving and restoring one need the cluster to be running. -->
 <script lang="ts">
-  import { checkpointNameLengthMax, type CheckpointList } from '../../../main/contract/checkpoint-views.ts';
+  import {
+    checkpointNameLengthMax,
+    describeDamagedCheckpoint,
+    type CheckpointList,
+  } from '../../../main/contract/checkpoint-views.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
@@ -18,6 +22,7 @@
   const fetchList = () => workspaceActions.request('checkpoints.list', {}, workspace.id);
   $effect(() => void list.load(fetchList()));
 
+  const isStopped = $derived(workspace.state !== 'running');
   let typedName = $state('');
   /** The checkpoint whose deletion awaits confirmation. */
   let deleting = $state<string | null>(null);
@@ -43,7 +48,7 @@
     submit={exists ? 'Replace checkpoint' : 'Save checkpoint'}
     close="Close"
     danger={exists}
-    disabled={name === ''}
+    disabled={name === '' || isStopped}
   >
     <Field label="New checkpoint">
       {#snippet control(props)}
@@ -59,9 +64,12 @@
       {/snippet}
     </Field>
     <p class="note">
-      Saving restarts the brokers at the same addresses, and clears all faults.
+      {isStopped
+        ? 'Start the cluster to save or restore a checkpoint.'
+        : 'Saving restarts the brokers at the same addresses, and clears all faults.'}
       {#if workspace.ephemeral}This cluster’s checkpoints are deleted when it stops.{/if}
     </p>
+    {#each list.value?.damaged ?? [] as path (path)}<p role="alert">{describeDamagedCheckpoint(path)}</p>{/each}
     {#if list.refusal}<RefusalBox refusal={list.refusal} onretry={() => list.load(fetchList())} />{/if}
     {#if list.value && (list.value.checkpoints.length > 0 || list.value.undo)}
       <ul aria-label="Saved checkpoints">
@@ -69,7 +77,7 @@
           <li>
             <span class="name truncate">Before “{list.value.undo.name}” was restored</span>
             <span class="detail">{formatDateTimeWithoutMillis(list.value.undo.savedWallMs)}</span>
-            <Button size="small" onclick={() => restore(null)}>Undo restore…</Button>
+            <Button size="small" disabled={isStopped} onclick={() => restore(null)}>Undo restore…</Button>
           </li>
         {/if}
         {#each list.value.checkpoints as checkpoint (checkpoint.name)}
@@ -88,8 +96,11 @@
                 aria-label="Delete {checkpoint.name}"
                 onclick={() => (deleting = checkpoint.name)}>Delete…</Button
               >
-              <Button size="small" aria-label="Restore {checkpoint.name}" onclick={() => restore(checkpoint.name)}
-                >Restore…</Button
+              <Button
+                size="small"
+                aria-label="Restore {checkpoint.name}"
+                disabled={isStopped}
+                onclick={() => restore(checkpoint.name)}>Restore…</Button
               >
             {/if}
           </li>

@@ -28,6 +28,7 @@
   import Menu from '../../ui/Menu.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import WayOut from './WayOut.svelte';
   import { buildWorkspaceMenu } from './workspace-menu.ts';
 
   const { workspace }: { workspace: WorkspaceView } = $props();
@@ -36,7 +37,7 @@
   const environment = $derived(environmentBadge(workspace));
   const figures = $derived(workspace.figures);
   const report = $derived(workspace.report);
-  const bootstrap = $derived(figures?.bootstrap ?? '');
+  const bootstrap = $derived(figures?.bootstrap ?? workspace.runningAt ?? '');
 
   const isExternal = $derived(workspace.settings.kind === 'external');
 
@@ -89,6 +90,7 @@
   });
   const settingRows = $derived.by<KeyValue[]>(() => {
     const { settings, dataDir, brokerIds } = workspace;
+    if (workspace.isUnreadable === true) return [{ key: 'Directory', value: dataDir ?? '', mono: true }];
     if (settings.kind === 'external') return connectionFacts(settings);
     const racks = settings.racks.some((rack) => rack !== null)
       ? [
@@ -153,7 +155,7 @@
           onclick={() => void workspaceActions.stop(workspace)}
           ><Square size={14} /> {isExternal ? 'Disconnect' : 'Stop'}</Button
         >
-      {:else}
+      {:else if workspace.runBy === null}
         <Button
           look="primary"
           disabled={workspaceActionDisabledReason('start', workspace) !== null}
@@ -163,6 +165,7 @@
         >
         <Button onclick={() => router.enter(workspace.id)}>Open <ArrowRight size={14} /></Button>
       {/if}
+      <WayOut {workspace} />
     </div>
     {#if bootstrap !== ''}
       <div class="address">
@@ -235,6 +238,7 @@
     outline-offset: -2px;
   }
   .state {
+    overflow-wrap: anywhere;
     line-height: 18px;
     color: var(--text-2);
   }
@@ -252,6 +256,7 @@
     color: var(--lost-text);
   }
   .buttons {
+    flex-wrap: wrap;
     display: flex;
     gap: 8px;
   }

@@ -235,7 +235,9 @@
       <NumberField
         label="First port"
         hint="empty: a free range"
-        error={refusal?.code === 'PORT_TAKEN' || refusal?.code === 'BAD_OPTION' ? refusal.message : null}
+        error={refusal?.code === 'PORT_TAKEN' || refusal?.code === 'BAD_OPTION'
+          ? [refusal.message, refusal.advice].filter(Boolean).join('; ')
+          : null}
         min={1}
         max={65535}
         placeholder="automatic"

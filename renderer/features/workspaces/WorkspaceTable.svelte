@@ -81,9 +81,11 @@
   function countOwnTopics({ figures }: WorkspaceView): number | null {
     return figures === null ? null : figures.topicCount - (figures.drillTopicCount ?? 0);
   }
-  function brokersText({ figures, settings }: WorkspaceView): string {
+  function brokersText({ figures, settings, runBy, isUnreadable }: WorkspaceView): string {
     if (figures !== null) return `${figures.brokersUp} of ${figures.brokerCount}`;
-    return settings.kind === 'local' ? `0 of ${settings.brokers}` : unknownValueText;
+    return settings.kind === 'local' && runBy === null && isUnreadable !== true
+      ? `0 of ${settings.brokers}`
+      : unknownValueText;
   }
   function portText({ figures, settings }: WorkspaceView): string {
     if (settings.kind === 'external') return unknownValueText;

@@ -72,7 +72,7 @@ export function buildWorkspaceMenu(workspace: WorkspaceView, actions: WorkspaceA
             kind: 'action' as const,
             label: 'Checkpoints…',
             icon: History,
-            blocked: blocked('read'),
+            blocked: blocked('checkpoints'),
             run: () => actions.open({ kind: 'checkpoints', workspace }),
           },
         ]),

@@ -6,7 +6,7 @@ import { errorMessage } from '../../../core/error-message.ts';
 import type { ClusterEndpointOutputs, ReplicationPlan } from '../../../contract/endpoints/cluster.ts';
 import type { EndpointHandlers } from '../../../contract/host.ts';
 import type { ClusterResizeProgress } from '../../../contract/views.ts';
-import type { BrokerWithRack } from '../../../core/replica-spread.ts';
+import type { BrokerWithRack, PartitionPlacement } from '../../../core/replica-spread.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { describeClusterApi } from '../../../wire/protocol/messages/describe-cluster.ts';
 import { unregisterBrokerApi } from '../../../wire/protocol/messages/unregister-broker.ts';
@@ -14,9 +14,15 @@ import type { Runtime } from '../../../runtime/runtime.ts';
 import { ClusterClient } from '../../client/cluster-client.ts';
 import { pollUntil } from '../../client/poll-until.ts';
 import { ClusterError, requireOk } from '../../cluster-error.ts';
+import { estimateCopyBytes, requireFreeSpace } from '../../operations/free-space.ts';
+import { onAbort } from '../../operations/job-runner.ts';
+import { operationKinds, UnfinishedOperationError, type Operation } from '../../operations/operation-kinds.ts';
+import type { OperationRunner } from '../../operations/operation-runner.ts';
+import type { LockedDirectory } from '../locked-directory.ts';
+import { partitionName } from '../../../core/ids.ts';
 import { describeQuorum } from '../../quorum/quorum-admin.ts';
 import type { Supervisor } from '../supervisor.ts';
-import { BrokerCordonManager, type SavedCordonSettingsStore } from './leaving-cordon.ts';
+import { BrokerCordonManager } from './leaving-cordon.ts';
 import {
   brokerNotEmptyError,
   BrokerReplicaMover,
@@ -44,7 +50,8 @@ type Move = Pick<ClusterResizeProgress, 'brokerId' | 'isLeaving' | 'replicationS
 export type BrokerFleetOptions = {
   readonly runtime: Runtime;
   readonly supervisor: Supervisor;
-  readonly cordons: SavedCordonSettingsStore;
+  readonly directory: LockedDirectory;
+  readonly jobs: OperationRunner;
   /** Called when a broker process was started or removed. */
   readonly onProcessChange: () => void;
   readonly onChange: (change: ClusterResizeProgress | null) => void;
@@ -56,10 +63,8 @@ export class BrokerFleet {
   readonly #client: ClusterClient;
   readonly #cordon: BrokerCordonManager;
   readonly #replicaMover: BrokerReplicaMover;
+  /** The move that `broker.cancelMoves` cancels. */
   #move: Move | null = null;
-  /** Resolves when the latest replica move has finished, successfully or not. */
-  #lastMoveSettled: Promise<void> = Promise.resolve();
-  #isJoining = false;
 
   constructor(options: BrokerFleetOptions) {
     this.#options = options;
@@ -71,17 +76,15 @@ export class BrokerFleet {
       bootstrap: brokers.map(({ port }) => ({ host, port })),
       clientId: 'highwater-ui-fleet',
     });
-    this.#cordon = new BrokerCordonManager(this.#client, runtime.clock, options.cordons);
+    this.#cordon = new BrokerCordonManager(this.#client, runtime.clock, {
+      read: () => options.directory.readCordons(),
+      write: (record) => options.directory.writeCordons(record),
+    });
     this.#replicaMover = new BrokerReplicaMover(this.#client, runtime.clock);
   }
 
-  /**
-   * Cancels the replica moves in progress and waits for their cleanup. If a broker was being removed, the cleanup
-   * restores its `cordoned.log.dirs`.
-   */
-  async close(): Promise<void> {
-    this.cancel();
-    await this.#lastMoveSettled;
+  /** Must be called after the cluster's jobs have been stopped, because their cleanup sends requests. */
+  close(): void {
     this.#client.close();
   }
 
@@ -90,26 +93,36 @@ export class BrokerFleet {
       // By default, respond before the replicas have moved, because moving may take minutes. Progress and errors appear
       // in the cluster view.
       'broker.add': async ({ rack = null, takesShare = true, waitsForMoves = false }) => {
-        const brokerId = await this.#addBroker(rack);
-        if (takesShare && waitsForMoves) await this.#rebalanceOnto(brokerId);
-        else if (takesShare) this.#rebalanceOnto(brokerId).catch(() => undefined);
+        const brokerId = await new Promise<number>((respond, reject) => {
+          const operation = { kind: 'addBroker', argument: this.#supervisor.topology.brokers.length } as const;
+          this.#operate(operation, async (signal) => {
+            const id = await this.#addBroker(rack, signal);
+            if (takesShare && !waitsForMoves) respond(id);
+            if (takesShare) await this.#rebalanceOnto(id, signal);
+            return id;
+          }).then(respond, reject);
+        });
         if (!waitsForMoves) return { brokerId };
         return { brokerId, replicaCount: await this.#replicaMover.countReplicas(brokerId) };
       },
       'broker.remove': async ({ brokerId, waitsForMoves = false }) => {
-        if (waitsForMoves) return this.#remove(brokerId).then(() => null);
-        this.#requireRemovable(brokerId);
+        this.#options.jobs.requireFree('removeBroker');
+        this.#supervisor.requireRemovable(brokerId);
         await this.#requireNonVoter(brokerId);
-        this.#remove(brokerId).catch(() => undefined);
+        const removed = this.#operate({ kind: 'removeBroker', argument: brokerId }, (signal) =>
+          this.#remove(brokerId, signal),
+        );
+        if (waitsForMoves) await removed;
+        else removed.catch(() => undefined);
         return null;
       },
       'broker.replicationPlan': () => readReplicationPlan(this.#client, this.#supervisor.topology),
       'broker.replicate': async ({ topicIds, waitsForMoves = false }) => {
         const plan = await requireConfirmedPlan(this.#client, this.#supervisor, topicIds);
         if (plan === null) return null;
-        this.#requireIdle();
-        if (waitsForMoves) await this.#replicate(plan);
-        else this.#replicate(plan).catch(() => undefined);
+        const replicated = this.#operate({ kind: 'replicate' }, (signal) => this.#replicate(plan, signal));
+        if (waitsForMoves) await replicated;
+        else replicated.catch(() => undefined);
         return null;
       },
       'broker.cancelMoves': () => {
@@ -121,27 +134,29 @@ export class BrokerFleet {
   }
 
   /** Starts a new broker, and removes it again if it fails to start. */
-  async #addBroker(rack: string | null): Promise<number> {
-    this.#requireIdle();
-    this.#isJoining = true;
+  async #addBroker(rack: string | null, signal: AbortSignal): Promise<number> {
+    const countBefore = this.#supervisor.topology.brokers.length;
+    const stopped = new Promise<void>((resolve) => onAbort(signal, resolve));
     try {
       const { brokerId, serving } = await this.#supervisor.addBroker(rack);
-      this.#options.onProcessChange();
       const ready = serving.then(() => this.#cordon.clearInherited(brokerId));
-      await ready.catch(async (error: unknown) => {
-        // Report the original error rather than a cleanup failure.
-        await this.#drop(brokerId).catch(() => undefined);
-        throw error;
-      });
+      ready.catch(() => undefined);
+      this.#options.onProcessChange();
+      await Promise.race([ready, stopped]);
+      if (signal.aborted) throw new ClusterError('CLUSTER_STOPPED', 'the cluster was stopped');
       return brokerId;
-    } finally {
-      this.#isJoining = false;
+    } catch (error) {
+      const added = this.#supervisor.topology.brokers[countBefore];
+      // Report the original error rather than a cleanup failure.
+      if (added !== undefined && !signal.aborted) await this.#drop(added.id).catch(() => undefined);
+      throw error;
     }
   }
 
-  #replicate(plan: ReplicationPlan): Promise<void> {
+  #replicate(plan: ReplicationPlan, signal: AbortSignal): Promise<void> {
     const { runtime, supervisor, onProcessChange } = this.#options;
-    return this.#runExclusively(
+    return this.#runWithProgress(
+      signal,
       { brokerId: -1, isLeaving: false, replicationStage: 'replicas', isCancelled: false },
       (move) =>
         replicateCluster(plan, {
@@ -149,7 +164,7 @@ export class BrokerFleet {
           clock: runtime.clock,
           supervisor,
           mover: this.#replicaMover,
-          isCancelled: () => move.isCancelled,
+          ...this.#replicaMoveCallbacks(move),
           onProgress: (progress) => this.#reportProgress(move, { done: 0, of: 0, ...progress }),
           onProcessChange,
         }),
@@ -167,8 +182,8 @@ export class BrokerFleet {
     if (response.errorCode !== ErrorCode.BROKER_ID_NOT_REGISTERED) requireOk(response.errorCode, response.errorMessage);
   }
 
-  async #rebalanceOnto(brokerId: number): Promise<void> {
-    await this.#runExclusively({ brokerId, isLeaving: false, isCancelled: false }, async (move) => {
+  async #rebalanceOnto(brokerId: number, signal: AbortSignal): Promise<void> {
+    await this.#runWithProgress(signal, { brokerId, isLeaving: false, isCancelled: false }, async (move) => {
       const [joining, others] = this.#splitBrokers(brokerId);
       await this.#replicaMover.rebalanceOnto(joining, others, this.#replicaMoveCallbacks(move));
     });
@@ -178,10 +193,8 @@ export class BrokerFleet {
    * Moves all replicas off a broker, and then deletes the broker with its files. If the broker cannot be emptied,
    * throws ClusterError and leaves the broker in the cluster.
    */
-  async #remove(brokerId: number): Promise<void> {
-    this.#requireRemovable(brokerId);
-    await this.#runExclusively({ brokerId, isLeaving: true, isCancelled: false }, async (move) => {
-      await this.#requireNonVoter(brokerId);
+  async #remove(brokerId: number, signal: AbortSignal): Promise<void> {
+    await this.#runWithProgress(signal, { brokerId, isLeaving: true, isCancelled: false }, async (move) => {
       try {
         // Cordon the broker so that new topics are not placed on it.
         if (this.#isRunning(brokerId)) await this.#cordon.cordon(brokerId);
@@ -194,7 +207,6 @@ export class BrokerFleet {
       }
       await this.#supervisor.dropBroker(brokerId);
       this.#options.onProcessChange();
-      this.#cordon.discardSavedSetting(brokerId);
       // A client may have assigned new replicas to this broker explicitly before the broker was unregistered. Wait
       // until the unregistration is visible, then reassign those replicas. They hold no data, because the broker was
       // already stopped.
@@ -265,11 +277,6 @@ export class BrokerFleet {
     return pollUntil(this.#options.runtime.clock, isUnlisted, fencingTimeoutMs);
   }
 
-  #requireRemovable(brokerId: number): void {
-    this.#requireIdle();
-    this.#supervisor.requireRemovable(brokerId);
-  }
-
   /**
    * Refuses to remove a broker that is a quorum voter, because the quorum would be left with a member that never
    * returns. A broker that joined as an observer may since have been promoted to a voter (KIP-853).
@@ -295,7 +302,29 @@ export class BrokerFleet {
   }
 
   #replicaMoveCallbacks(move: Move): ReplicaMoveCallbacks {
-    return { isCancelled: () => move.isCancelled, onProgress: (progress) => this.#reportProgress(move, progress) };
+    return {
+      isCancelled: () => move.isCancelled,
+      onProgress: (progress) => this.#reportProgress(move, progress),
+      requireSpace: (moves) => this.#requireSpace(moves),
+      isAlive: (brokerId) => this.#supervisor.isAlive(brokerId),
+    };
+  }
+
+  /** All brokers share one disk, and a replica is deleted only after its copy is complete. */
+  #requireSpace(moves: readonly PartitionPlacement[]): void {
+    const { runtime, directory } = this.#options;
+    const logDirs = this.#supervisor.topology.brokers.map(({ id }) => ({ id, paths: directory.existingLogDirs(id) }));
+    let bytes = 0;
+    for (const { topic, partition, replicas } of moves) {
+      const measure = (paths: readonly string[]) =>
+        estimateCopyBytes(
+          runtime.disk,
+          paths.map((path) => `${path}/${partitionName(topic, partition)}`),
+        );
+      const sizes = new Map(logDirs.map(({ id, paths }) => [id, measure(paths)]));
+      for (const id of replicas) bytes += Math.max(...sizes.values()) - (sizes.get(id) ?? 0);
+    }
+    requireFreeSpace(runtime.disk, directory.path, bytes);
   }
 
   #splitBrokers(brokerId: number): readonly [BrokerWithRack, readonly BrokerWithRack[]] {
@@ -304,26 +333,20 @@ export class BrokerFleet {
     return [one, brokers.filter((each) => each !== one)];
   }
 
-  #requireIdle(): void {
-    if (this.#isJoining)
-      throw new ClusterError('BROKER_JOINING', 'a broker is being added', 'wait until it has joined');
-    if (this.#move === null) return;
-    const { brokerId, replicationStage } = this.#move;
-    if (replicationStage !== undefined)
-      throw new ClusterError('REPLICAS_MOVING', 'the cluster is being replicated', 'wait until that has finished');
-    const advice = 'wait until the replicas have moved, or cancel the moves';
-    throw new ClusterError('REPLICAS_MOVING', `replicas are still moving because of broker ${brokerId}`, advice);
+  /** Runs an operation. If the cluster stops meanwhile, the next start reports how far it got. */
+  #operate<Result>(operation: Operation, work: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
+    return this.#options.jobs.operate(operation, (signal) =>
+      work(signal).catch((error: unknown) => {
+        if (!signal.aborted) throw error;
+        const message = `${operationKinds[operation.kind].subject} was interrupted, because the cluster was stopped`;
+        throw new UnfinishedOperationError('CLUSTER_STOPPED', message, 'the next start reports its outcome', error);
+      }),
+    );
   }
 
-  async #runExclusively(move: Move, action: (move: Move) => Promise<void>): Promise<void> {
-    this.#requireIdle();
+  async #runWithProgress(signal: AbortSignal, move: Move, action: (move: Move) => Promise<void>): Promise<void> {
     this.#move = move;
-    const work = this.#runWithProgress(move, action);
-    this.#lastMoveSettled = work.catch(() => undefined);
-    return work;
-  }
-
-  async #runWithProgress(move: Move, action: (move: Move) => Promise<void>): Promise<void> {
+    onAbort(signal, () => (move.isCancelled = true));
     this.#reportProgress(move, { done: 0, of: 0 });
     try {
       await action(move);

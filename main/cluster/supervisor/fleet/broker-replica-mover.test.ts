@@ -31,7 +31,12 @@ async function startCluster(...placed: number[][]) {
     settle,
     user,
     handover: new BrokerReplicaMover(client, runtime.clock),
-    watch: { isCancelled: () => user.hasCancelled, onProgress: () => undefined },
+    watch: {
+      isCancelled: () => user.hasCancelled,
+      onProgress: () => undefined,
+      requireSpace: () => undefined,
+      isAlive: () => true,
+    },
     async move(replicas: number[], partition = 0) {
       await settle(alterReassignments(client, [{ topic: 'orders', partition, replicas }]));
       await cluster.world.runFor(1000);
@@ -111,4 +116,11 @@ test('a joining broker receives no replicas of partitions that are being reassig
   await cluster.start(5);
   await settle(filled);
   expect(await replicas()).toEqual(Array.from({ length: 4 }, () => [1, 5]));
+});
+
+test('a move to a broker that is not running fails, and its reassignment is cancelled', async () => {
+  const { handover, watch, settle, replicas } = await startCluster([1, 4]);
+  const emptied = handover.drain(4, brokers(1, 5), { ...watch, isAlive: (id) => id !== 5 });
+  await expect(settle(emptied)).rejects.toThrow('broker 5 is not running');
+  expect(await replicas()).toEqual([[1, 4]]);
 });

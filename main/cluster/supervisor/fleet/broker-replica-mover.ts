@@ -39,14 +39,20 @@ const stalePlanErrors: readonly number[] = [
 ];
 
 export type ReplicaMoveCallbacks = {
-  isCancelled(): boolean;
+  readonly isCancelled: () => boolean;
+  /** Throws ClusterError if the new replicas do not fit on the disk. */
+  requireSpace(moves: readonly PartitionPlacement[]): void;
+  isAlive(brokerId: number): boolean;
   onProgress(progress: Pick<ClusterResizeProgress, 'done' | 'of'>): void;
 };
 
 /**
  * A partition that is being reassigned. `replicas` is the target assignment, which excludes the replicas in `removing`.
  */
-type MovingPartition = PartitionPlacement & { readonly removing: readonly number[] };
+type MovingPartition = PartitionPlacement & {
+  readonly adding: readonly number[];
+  readonly removing: readonly number[];
+};
 
 export class BrokerReplicaMover {
   readonly #client: ClusterClient;
@@ -127,13 +133,17 @@ export class BrokerReplicaMover {
     callbacks: ReplicaMoveCallbacks,
     options = { allowReplicationFactorChange: false },
   ): Promise<void> {
+    if (moves.length > 0) callbacks.requireSpace(moves);
     for (let start = 0; start < moves.length; start += concurrentMovesMax) {
       const chunk = moves.slice(start, start + concurrentMovesMax);
       const started = await this.#reassign(chunk, options);
       try {
         await this.#waitForMoves(started, callbacks, (done) => ({ done: start + done, of: moves.length }));
-      } finally {
-        if (callbacks.isCancelled()) await this.#reassign(started.map(toCancellation));
+      } catch (error) {
+        const cancelled = this.#reassign(started.map(toCancellation));
+        // After a failure, the original error matters more than a failed cleanup.
+        await (callbacks.isCancelled() ? cancelled : cancelled.catch(() => undefined));
+        throw error;
       }
     }
   }
@@ -181,6 +191,13 @@ export class BrokerReplicaMover {
       if (callbacks.isCancelled())
         throw new ClusterError('CANCELLED', 'cancelled: the remaining replicas were not moved');
       if (done === moves.length) break;
+      const deadId = moves
+        .flatMap((each) => moving.get(nameOf(each))?.adding ?? [])
+        .find((id) => !callbacks.isAlive(id));
+      if (deadId !== undefined) {
+        const message = `broker ${deadId} is not running, so the remaining replicas were not moved`;
+        throw new ClusterError('BROKER_NOT_AVAILABLE', message, 'start it first');
+      }
       await pause(this.#clock, pollIntervalMs);
     }
     // Also wait until the brokers' metadata shows the target replicas. Brokers learn later than the controller that a
@@ -194,8 +211,8 @@ export class BrokerReplicaMover {
   /** Returns the reassignments in progress, keyed by `topic-partition`. */
   async #listActiveReassignments(): Promise<ReadonlyMap<string, MovingPartition>> {
     const partitions = (await listReassignments(this.#client, null)).flatMap(({ name: topic, partitions }) =>
-      partitions.map(({ partitionIndex: partition, replicas, removingReplicas: removing }) => {
-        return { topic, partition, replicas: replicas.filter((id) => !removing.includes(id)), removing };
+      partitions.map(({ partitionIndex: partition, replicas, addingReplicas: adding, removingReplicas: removing }) => {
+        return { topic, partition, replicas: replicas.filter((id) => !removing.includes(id)), adding, removing };
       }),
     );
     return new Map(partitions.map((each) => [nameOf(each), each]));

@@ -16,15 +16,14 @@ import type { ClusterClient } from '../../client/cluster-client.ts';
 import { ClusterError, requireOkResult } from '../../cluster-error.ts';
 import { addController, describeQuorum, isDynamicQuorum, upgradeToDynamicQuorum } from '../../quorum/quorum-admin.ts';
 import type { Supervisor } from '../supervisor.ts';
-import type { BrokerReplicaMover } from './broker-replica-mover.ts';
+import type { BrokerReplicaMover, ReplicaMoveCallbacks } from './broker-replica-mover.ts';
 import { listShortTopics, readReplicationPlan, resilientCount } from './replication-plan.ts';
 
-export type ReplicationContext = {
+export type ReplicationContext = Omit<ReplicaMoveCallbacks, 'onProgress'> & {
   readonly client: ClusterClient;
   readonly clock: Clock;
   readonly supervisor: Supervisor;
   readonly mover: BrokerReplicaMover;
-  readonly isCancelled: () => boolean;
   readonly onProgress: (progress: Partial<ClusterResizeProgress>) => void;
   readonly onProcessChange: () => void;
 };
@@ -81,10 +80,10 @@ export async function replicateCluster(plan: ReplicationPlan, context: Replicati
 
 function addReplicas(
   topics: ReplicationPlan['topics'],
-  { mover, supervisor, isCancelled, onProgress }: ReplicationContext,
+  { mover, supervisor, ...callbacks }: ReplicationContext,
 ): Promise<void> {
   const names = topics.map(({ name }) => name);
-  return mover.addReplicas(names, resilientCount, supervisor.topology.brokers, { isCancelled, onProgress });
+  return mover.addReplicas(names, resilientCount, supervisor.topology.brokers, callbacks);
 }
 
 /** Gives a replicated cluster its voters back after a reset, which deletes them together with the metadata log. */

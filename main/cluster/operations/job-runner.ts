@@ -1,27 +1,36 @@
 // Runs the long jobs of one cluster, and refuses a job that would disturb another or be disturbed by it.
 
-import { ClusterError } from './cluster-error.ts';
+import { ClusterError } from '../cluster-error.ts';
+import { describeActivity, isOperationKind, operationKinds, type OperationKind } from './operation-kinds.ts';
 
 /**
- * `changes` jobs inject faults or measure under load, so only one of them runs at a time. A `restarts` job ends every
- * connection and replaces the data, so it runs alone. `apart` jobs work on a temporary cluster or only observe this one.
+ * `changes` jobs inject faults or measure under load, and `moves` jobs move replicas. One of each can run at a time. A
+ * job that needs stopped brokers runs `alone`. `apart` jobs work on a temporary cluster or only observe this one.
  */
-type ClusterUse = 'changes' | 'restarts' | 'apart';
+type ClusterUse = 'changes' | 'moves' | 'alone' | 'apart';
+type JobRule = readonly [use: ClusterUse, code: string, message: string];
 
 /** For each kind of job: its use of the cluster, and the code and message of the error while it is in the way. */
 const jobKinds = {
   drill: ['changes', 'DRILL_RUNNING', 'a drill is already running'],
   keyLab: ['changes', 'LAB_RUNNING', 'the key lab is already running'],
   measurement: ['changes', 'MEASUREMENT_RUNNING', 'a measurement of producer presets is running'],
-  checkpoint: ['restarts', 'CLUSTER_BUSY', 'a checkpoint is being saved or restored'],
   probe: ['apart', 'PROBE_RUNNING', 'a probe is running'],
   rehearsal: ['apart', 'REHEARSAL_RUNNING', 'a rehearsal is already running'],
   watch: ['apart', 'WATCH_RUNNING', 'a watch is already running'],
   clone: ['apart', 'WORKSPACE_BUSY', 'the cluster is being cloned'],
-} as const satisfies Record<string, readonly [ClusterUse, string, string]>;
+} as const satisfies Record<string, JobRule>;
 
-export type JobKind = keyof typeof jobKinds;
+export type JobKind = keyof typeof jobKinds | OperationKind;
 type Job = { readonly kind: JobKind; readonly use: ClusterUse; stop(): Promise<unknown> };
+
+function ruleOf(kind: JobKind): JobRule {
+  if (!isOperationKind(kind)) return jobKinds[kind];
+  return [operationKinds[kind].use, operationKinds[kind].code, describeActivity(kind)];
+}
+
+const overlaps = (a: ClusterUse, b: ClusterUse): boolean =>
+  a === 'alone' || b === 'alone' || (a === b && a !== 'apart');
 
 export class JobRunner {
   readonly #jobs = new Set<Job>();
@@ -31,13 +40,13 @@ export class JobRunner {
   }
 
   /** Throws ClusterError, which names the job in the way, if a job of this kind cannot start now. */
-  requireFree(kind: JobKind, use: ClusterUse = jobKinds[kind][0]): void {
+  requireFree(kind: JobKind, use: ClusterUse = ruleOf(kind)[0]): void {
     for (const job of this.#jobs) {
       // Each screen shows one job of its kind, but every clone has its own entry in the list of clusters.
       const isDuplicate = job.kind === kind && kind !== 'clone';
-      if (!isDuplicate && ![use, job.use].includes('restarts') && [use, job.use].includes('apart')) continue;
-      const [, code, message] = jobKinds[job.kind];
-      throw new ClusterError(code, message, `wait until it ends${job.use === 'restarts' ? '' : ', or stop it'}`);
+      if (!isDuplicate && !overlaps(use, job.use)) continue;
+      const [, code, message] = ruleOf(job.kind);
+      throw new ClusterError(code, message, `wait until it ends${job.use === 'alone' ? '' : ', or stop it'}`);
     }
   }
 
@@ -48,7 +57,7 @@ export class JobRunner {
   run<Result>(
     kind: JobKind,
     work: (signal: AbortSignal) => Promise<Result>,
-    use: ClusterUse = jobKinds[kind][0],
+    use: ClusterUse = ruleOf(kind)[0],
   ): Promise<Result> {
     this.requireFree(kind, use);
     const controller = new AbortController();

@@ -1,0 +1,96 @@
+// The operations on a local cluster, and the sentences that report them. An operation is a job that changes the data
+// directory in several steps, so that a crash can leave it half done.
+
+import { ClusterError } from '../cluster-error.ts';
+
+/** What has become of an operation that did not run to its end. */
+export type Outcome = 'finished' | 'undone' | 'unfinished';
+
+type OperationRule = {
+  /** An operation that `moves` replicas leaves the cluster running. Every other one runs `alone`. */
+  readonly use: 'alone' | 'moves';
+  /** The code of the error while the operation is in the way. */
+  readonly code: string;
+  readonly subject: string;
+} & { readonly [Each in Outcome]?: string };
+
+const onDirectory = { use: 'alone', code: 'WORKSPACE_BUSY' } as const;
+const onCheckpoint = { use: 'alone', code: 'CLUSTER_BUSY' } as const;
+
+/** The text under an outcome tells the user what that outcome means. */
+export const operationKinds = {
+  create: { ...onDirectory, subject: 'creating the cluster', undone: 'the incomplete cluster was removed' },
+  /** Holds the original. The copy has a `create` operation of its own. */
+  duplicate: { ...onDirectory, subject: 'copying the cluster' },
+  edit: { ...onDirectory, subject: 'saving the settings', undone: 'the earlier settings are kept' },
+  reset: { ...onDirectory, subject: 'resetting the cluster', finished: 'its data was removed' },
+  delete: { ...onDirectory, subject: 'deleting the cluster', finished: 'its data and settings were removed' },
+  start: { ...onDirectory, subject: 'a start with new settings', undone: 'those settings were not kept' },
+  saveCheckpoint: {
+    ...onCheckpoint,
+    subject: 'saving a checkpoint',
+    finished: 'the checkpoint was saved',
+    undone: 'no checkpoint was saved or replaced',
+  },
+  restore: {
+    ...onCheckpoint,
+    subject: 'restoring a checkpoint',
+    finished: 'the checkpoint was restored, and undoing the restore brings back the earlier data',
+    undone: 'the checkpoint was not restored',
+  },
+  undoRestore: {
+    ...onCheckpoint,
+    subject: 'returning to the state before a restore',
+    finished: 'the cluster has its data from before the restore',
+    undone: 'the restore is still in effect',
+  },
+  deleteCheckpoint: {
+    ...onCheckpoint,
+    subject: 'deleting a checkpoint',
+    finished: 'the checkpoint was deleted',
+    undone: 'the checkpoint still exists',
+  },
+  addBroker: {
+    use: 'moves',
+    code: 'BROKER_JOINING',
+    subject: 'adding a broker',
+    finished: 'the broker belongs to the cluster, but it may not have received its share of the replicas',
+    undone: 'no broker was added',
+  },
+  removeBroker: {
+    use: 'moves',
+    code: 'REPLICAS_MOVING',
+    subject: 'removing a broker',
+    finished: 'the broker was removed',
+    unfinished: 'the broker still belongs to the cluster, possibly with fewer replicas; remove it again to continue',
+  },
+  replicate: {
+    use: 'moves',
+    code: 'REPLICAS_MOVING',
+    subject: 'replicating the cluster',
+    unfinished: 'Replicate… in the app or "highwater broker replicate" does whatever is left',
+  },
+} as const satisfies Record<string, OperationRule>;
+
+export type OperationKind = keyof typeof operationKinds;
+
+/** `argument` is the one number that the recovery needs, such as a broker's id (see recover-directory.ts). */
+export type Operation = { readonly kind: OperationKind; readonly argument?: number };
+
+export const isOperationKind = (name: string): name is OperationKind => Object.hasOwn(operationKinds, name);
+
+export const describeActivity = (kind: OperationKind): string => `${operationKinds[kind].subject} is in progress`;
+
+/** Returns what an outcome means for the user, or undefined if there is nothing to report. */
+export function describeOutcome(kind: OperationKind, outcome: Outcome): string | undefined {
+  const rule: OperationRule = operationKinds[kind];
+  return rule[outcome];
+}
+
+export function describeInterruption(kind: OperationKind, outcome: Outcome): string {
+  const state = outcome === 'unfinished' ? 'is unfinished' : `has been ${outcome}`;
+  return `${operationKinds[kind].subject} was interrupted, and ${state}: ${describeOutcome(kind, outcome)}`;
+}
+
+/** Ends an operation but keeps it in the journal, so that the next open of the directory recovers and reports it. */
+export class UnfinishedOperationError extends ClusterError {}

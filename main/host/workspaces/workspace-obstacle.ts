@@ -1,0 +1,71 @@
+// Decides what stands in the way of a workspace that is not running, for its row in the list of clusters.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { isDiskFull } from '../../cluster/operations/free-space.ts';
+import { describeActivity, operationKinds } from '../../cluster/operations/operation-kinds.ts';
+import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import type { Machine } from '../../cluster/supervisor/recover-directory.ts';
+import type { WorkspaceObstacle } from '../../contract/workspace-views.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import { DiskError } from '../../runtime/runtime.ts';
+
+const kindsByErrorCode: Readonly<Record<string, WorkspaceObstacle['kind']>> = {
+  DIRECTORY_DAMAGED: 'damaged',
+  PORT_TAKEN: 'port-taken',
+  OPERATION_UNFINISHED: 'interrupted',
+};
+
+/** Replaces an error's advice about command-line options with advice that applies in the UI. */
+export function withUiAdvice(error: unknown): unknown {
+  if (!(error instanceof ClusterError)) return error;
+  const advice: Readonly<Record<string, string>> = {
+    PORT_TAKEN: 'stop the program that uses this port, or change the cluster’s first port',
+    DIRECTORY_IN_USE: 'wait for that process, or stop it',
+  };
+  return new ClusterError(error.code, error.message, advice[error.code] ?? error.advice, error);
+}
+
+export function problemText(error: unknown): string {
+  const shown = withUiAdvice(error);
+  if (!(shown instanceof ClusterError)) return errorMessage(shown);
+  return shown.advice === null ? shown.message : `${shown.message}. ${toSentence(shown.advice)}`;
+}
+
+const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+
+/** Returns the operation for which a live process holds the directory, in words, or null if there is none. */
+export function readActivity({ runtime, processes }: Machine, directory: ClusterDirectory): string | null {
+  const [operation] = directory.journal.listOperations();
+  if (operation === undefined || runtime.disk.exists(directory.file('running.json'))) return null;
+  const pid = processes.lockHolder(directory.file('lock'));
+  if (pid === null) return null;
+  return `${describeActivity(operation.kind)}${pid === processes.pid ? '' : ` in the Highwater process with pid ${pid}`}`;
+}
+
+/** `failure` is the error of the last start or of reading the settings, if there was one. */
+export function findObstacle(
+  machine: Machine,
+  directory: ClusterDirectory,
+  failure: unknown,
+): WorkspaceObstacle | undefined {
+  const { disk } = machine.runtime;
+  try {
+    const activity = readActivity(machine, directory);
+    if (activity !== null) return { kind: 'busy', text: `${toSentence(activity)} Wait until it ends.` };
+    const kind = failure instanceof ClusterError ? kindsByErrorCode[failure.code] : undefined;
+    if (kind !== undefined) return { kind, text: problemText(failure) };
+    if (disk.exists(directory.file('cluster.json')) && isDiskFull(disk, directory.path)) {
+      const advice = 'Free some space, for example by deleting a checkpoint, or by resetting or deleting a cluster.';
+      return { kind: 'no-space', text: `The disk that holds this cluster is full. ${advice}` };
+    }
+    if (failure !== undefined) return undefined;
+    const pending = directory.journal
+      .listOperations()
+      .map((each) => `${operationKinds[each.kind].subject} was interrupted, and the next start finishes or undoes it`);
+    const notes = [...directory.journal.listNotes(), ...pending];
+    return notes.length === 0 ? undefined : { kind: 'interrupted', text: notes.map(toSentence).join(' ') };
+  } catch (error) {
+    if (error instanceof DiskError) return { kind: 'damaged', text: error.message };
+    throw error;
+  }
+}
