@@ -60,6 +60,7 @@
   import { isDrillResource } from '../main/core/own-clients.ts';
   import { buildWorkspaceMenu } from './features/workspaces/workspace-menu.ts';
   import { countBrokerReplicas, findHiddenResources } from './state/hidden-topics.ts';
+  import { restrictSelectAll } from './ui/select-content.ts';
 
   type Props = {
     owners: AppState;
@@ -186,6 +187,7 @@
       screen.paletteOpen = !screen.paletteOpen;
       return;
     }
+    restrictSelectAll(event);
     if (
       event.ctrlKey ||
       event.metaKey ||
@@ -203,8 +205,9 @@
       router.go(target.name);
       return;
     }
-    // When no element has focus, ArrowDown moves focus into the screen's list.
-    if (event.key === 'ArrowDown' && event.target === document.body && focusNextList(null)) {
+    // When no control has focus, ArrowDown moves focus into the screen's list.
+    const isOnPage = event.target instanceof Element && event.target.matches('body, main');
+    if (event.key === 'ArrowDown' && isOnPage && focusNextList(null)) {
       event.preventDefault();
       return;
     }
@@ -303,7 +306,6 @@
     display: grid;
     grid-template: 'rail page' minmax(0, 1fr) / var(--rail-width) minmax(0, 1fr);
     height: 100%;
-    min-width: 960px;
   }
   .page {
     grid-area: page;

@@ -20,6 +20,7 @@ import { confirmProjectStart, ProjectStartDeclined } from './project-prompt.ts';
 import { DesktopIntegration } from './shell.ts';
 import { commandRefusal, isMeantForCommand, parseStartOptions } from './start-options.ts';
 import { loadUserEnvironment, withUserEnvironment } from './user-environment.ts';
+import { followTheme } from './native-theme.ts';
 
 const distDir = join(__dirname, '..');
 /** In a packaged app, the broker script is outside the asar archive (see `asarUnpack` in electron-builder.yml). */
@@ -84,7 +85,7 @@ async function start(): Promise<void> {
   // directories depend on timing.
   const waitForEnvironment = loadUserEnvironment();
   const api = withUserEnvironment(workspaces, waitForEnvironment);
-  serveApiOverIpc(api, isAppUrl);
+  serveApiOverIpc(followTheme(api, (name) => workspaces.appPreference(name)), isAppUrl);
   const home = { dataDir: options.engine.dataDir, bootstrap: engine?.view().bootstrap ?? null };
   shell = new DesktopIntegration({ home, workspaces, api, waitForEnvironment, distDir, localDataDir: localData });
   for (const open of pendingOpens) open(shell);

@@ -60,8 +60,8 @@ test("leaving a cluster's page removes its undo notices, and later notices from 
   all.hold(true);
   shop.leave();
   expect(titles(all)).toEqual(['Topic a could not be deleted (POLICY_VIOLATION)', 'Billing has stopped.']);
-  shop.done('5 of 5 messages written to b.', undoAction);
-  expect(all.list.at(-1)).toMatchObject({ title: 'Shop: 5 of 5 messages written to b.', action: null });
+  shop.done('5 of 5 records written to b.', undoAction);
+  expect(all.list.at(-1)).toMatchObject({ title: 'Shop: 5 of 5 records written to b.', action: null });
   // `shop.leave()` cancelled the earlier `hold(true)`, so the success notices expire.
   vi.runAllTimers();
   expect(titles(all)).toHaveLength(1);

@@ -1,16 +1,24 @@
 // Keeps the current route in sync with the URL, so that every view has a link and Back and Forward work.
 
+import { untrack } from 'svelte';
 import { type RouteQuery, type Route, parseRouteHash, type ScreenName, formatRouteHash } from './route.ts';
 
 export class Router {
   route = $state.raw<Route>(parseRouteHash(location.hash));
+  /** The route of the latest navigation that changed the history entry. Null until the user has left the first page. */
+  destination = $state.raw<Route | null>(null);
+  /** The URL's hash when this router last read or wrote it. */
+  #knownHash = location.hash;
   /** The latest value of each query parameter that was set on this page through `setQuery`. */
   #chosen = $state.raw<RouteQuery>({});
 
   /** Listens for URL changes. Returns an unsubscribe function. */
   follow(): () => void {
     const read = (): void => {
-      if (formatRouteHash(this.route) !== location.hash) this.route = parseRouteHash(location.hash);
+      this.#knownHash = location.hash;
+      if (formatRouteHash(this.route) === location.hash) return;
+      this.route = parseRouteHash(location.hash);
+      this.destination = this.route;
     };
     addEventListener('hashchange', read);
     return () => removeEventListener('hashchange', read);
@@ -23,19 +31,19 @@ export class Router {
   /** Navigates to a screen of another workspace, with an empty path and query. */
   enter(workspace: string, screen: ScreenName = 'cluster'): void {
     this.route = { workspace, screen, path: [], query: {} };
-    history.pushState(null, '', formatRouteHash(this.route));
+    this.#writeAddress('pushState');
   }
 
   /** Navigates within the current workspace and adds a history entry. */
   go(screen: ScreenName, path: readonly (string | number)[] = [], query: RouteQuery = {}): void {
     this.route = { ...this.route, screen, path: path.map(String), query };
-    history.pushState(null, '', formatRouteHash(this.route));
+    this.#writeAddress('pushState');
   }
 
   /** Replaces the screen and path, keeping the query, without adding a history entry. */
   replace(screen: ScreenName, path: readonly string[]): void {
     this.route = { ...this.route, screen, path };
-    history.replaceState(null, '', formatRouteHash(this.route));
+    this.#writeAddress('replaceState');
   }
 
   /**
@@ -44,7 +52,7 @@ export class Router {
    */
   reopen(route: Route): void {
     this.route = route;
-    history.replaceState(null, '', formatRouteHash(route));
+    this.#writeAddress('replaceState');
   }
 
   /** Updates query parameters without adding a history entry. A null or empty value removes the parameter. */
@@ -61,7 +69,7 @@ export class Router {
       ...this.#chosen,
       ...Object.fromEntries(Object.entries(changes).map(([name, to]) => [name, to ?? ''])),
     };
-    history.replaceState(null, '', formatRouteHash(this.route));
+    this.#writeAddress('replaceState');
   }
 
   /**
@@ -75,5 +83,15 @@ export class Router {
 
   query(name: string): string {
     return this.route.query[name] ?? '';
+  }
+
+  #writeAddress(method: 'pushState' | 'replaceState'): void {
+    // A click on a link changes the URL at once, but `hashchange` arrives later. If the old screen replaced the URL in
+    // between, the click would be lost.
+    if (method === 'replaceState' && location.hash !== this.#knownHash) return;
+    const route = untrack(() => this.route);
+    history[method](null, '', formatRouteHash(route));
+    this.#knownHash = location.hash;
+    if (method === 'pushState') this.destination = route;
   }
 }

@@ -52,15 +52,15 @@ const screenList = [
   {
     name: 'topics',
     label: 'Topics',
-    hint: 'Messages, partitions, configs and segments',
+    hint: 'Records, partitions, configs and segments',
     words: 'retention compaction config replication factor offsets log end segment index',
     key: 't',
   },
   {
     name: 'messages',
-    label: 'Messages',
+    label: 'Records',
     hint: 'Browse, follow, search, produce and export',
-    words: 'records events find message consume tail read write send',
+    words: 'messages events find message consume tail read write send',
     key: 'm',
     parts: [
       {

@@ -151,8 +151,8 @@ export const clusterStatusStyles: Readonly<Record<ClusterStatus, StatusStyle>> =
 
 export const timingProfileDescriptions: Readonly<Record<NonNullable<ClusterView['profile']>, string>> = {
   laptop:
-    'Timing profile “laptop”: shorter session, fetch and election timeouts than Kafka’s defaults, so that a drill takes a second instead of ten.',
-  kafka: 'Timing profile “kafka”: Kafka’s own timeouts.',
+    'Shorter session, fetch and election timeouts than Kafka’s defaults, so that a drill takes a second instead of ten.',
+  kafka: 'This cluster uses Kafka’s default timeouts.',
 };
 
 export function quorumRoleStyle(role: string): StatusStyle {

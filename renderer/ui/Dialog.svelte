@@ -117,7 +117,7 @@
     background: var(--surface-1);
   }
   .dialog :global(.dialog-title) {
-    font-size: var(--size-heading);
+    font-size: var(--size-headline);
     line-height: 20px;
     font-weight: 600;
     padding: 2px 0;

@@ -2,10 +2,18 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  const { children }: { children: Snippet } = $props();
+  type Props = {
+    children: Snippet;
+    /** A line of facts about the page's subject, for a page whose head is filled by its tabs. */
+    facts?: Snippet;
+  };
+  const { children, facts }: Props = $props();
 </script>
 
-<div class="page-body panel-surface">{@render children()}</div>
+<div class="page-body panel-surface">
+  {#if facts}<div class="facts">{@render facts()}</div>{/if}
+  {@render children()}
+</div>
 
 <style>
   .page-body {
@@ -15,5 +23,16 @@
     min-width: 0;
     min-height: 0;
     overflow: auto;
+  }
+  .facts {
+    display: flex;
+    flex: none;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 2px 16px;
+    min-height: 28px;
+    padding: 8px 12px 2px;
+    font-size: var(--size-table);
+    color: var(--text-2);
   }
 </style>

@@ -12,11 +12,13 @@
     facts?: Snippet | undefined;
     actions?: Snippet | undefined;
     mono?: boolean;
+    /** Small buttons that belong to the title, such as one that copies it. */
+    titleButtons?: Snippet;
     tabs?: Snippet | undefined;
     /** The name that several screens share. It is shown instead of the title, which remains for screen readers. */
     section?: string | undefined;
   };
-  const { title, crumbs = [], facts, actions, mono = false, tabs, section }: Props = $props();
+  const { title, crumbs = [], facts, actions, mono = false, titleButtons, tabs, section }: Props = $props();
   /** Titles with at least this many characters may be truncated. */
   const longTextLengthMin = 40;
   const isCrumbShrinkable = $derived((crumbs.at(-1)?.label.length ?? 0) >= longTextLengthMin / 2);
@@ -31,6 +33,7 @@
   {#if section !== undefined && section !== title}<h1 class="visually-hidden">{title}</h1>
     <span class="title" aria-hidden="true">{section}</span>{:else}
     <h1 class="title truncate" class:mono class:long={title.length >= longTextLengthMin}>{title}</h1>{/if}
+  {#if titleButtons}<div class="title-buttons">{@render titleButtons()}</div>{/if}
   {#if tabs}<div class="tabs">{@render tabs()}</div>{/if}
   <div class="facts">{@render facts?.()}</div>
   <span class="space"></span>
@@ -86,8 +89,13 @@
   nav + .title {
     font-size: var(--size-headline);
   }
-  .title:has(+ .tabs) {
+  .title:has(~ .tabs) {
     flex: 0 1 auto;
+  }
+  .title-buttons {
+    display: flex;
+    flex: none;
+    align-items: center;
   }
   .tabs {
     flex: none;
@@ -97,7 +105,7 @@
   /* When space is short, truncate a long title first. The values in the summary line are useless when cut off. */
   .long {
     flex: 0 10000 auto;
-    min-width: 240px;
+    min-width: 140px;
   }
   .facts {
     display: flex;

@@ -1,65 +1,24 @@
-<!-- A tab bar and its panel. The caller keeps track of the current tab, usually in the URL. Arrow keys switch tabs. -->
-<script lang="ts" module>
-  export type Tab = { readonly id: string; readonly label: string; readonly count?: string | number | undefined };
-</script>
-
+<!-- A tab bar and its content, inside a panel. The tabs of a whole page are a `TabList` in its `PageHead` instead. -->
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import type { ComponentProps, Snippet } from 'svelte';
+  import TabList from './TabList.svelte';
+  import TabPanel from './TabPanel.svelte';
 
-  type Props = {
-    tabs: readonly Tab[];
-    current: string;
-    label: string;
-    onchange: (id: string) => void;
+  type Props = Omit<ComponentProps<typeof TabList>, 'id'> & {
     /** Rendered at the right end of the tab bar. */
     actions?: Snippet;
-    /** Replaces the tab bar. It receives the tabs, so that a page can show them in its head. */
-    head?: Snippet<[Snippet]>;
-    /** Content of the selected tab. */
     children: Snippet;
   };
-  const { tabs, current, label, onchange, actions, head, children }: Props = $props();
-  const uid = $props.id();
-
-  function onkeydown(event: KeyboardEvent, index: number): void {
-    const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-    const next = tabs[(index + step + tabs.length) % tabs.length];
-    if (step === 0 || !next) return;
-    event.preventDefault();
-    onchange(next.id);
-    document.getElementById(`${uid}-${next.id}`)?.focus();
-  }
+  const { actions, children, ...list }: Props = $props();
+  const id = $props.id();
 </script>
 
-{#snippet list()}
-  <div class="tabs" role="tablist" aria-label={label}>
-    {#each tabs as tab, index (tab.id)}
-      <button
-        type="button"
-        role="tab"
-        class="page-tab"
-        id="{uid}-{tab.id}"
-        aria-selected={tab.id === current}
-        aria-controls="{uid}-panel"
-        tabindex={tab.id === current ? 0 : -1}
-        onclick={() => onchange(tab.id)}
-        onkeydown={(event) => onkeydown(event, index)}
-      >
-        {tab.label}{#if tab.count !== undefined}<span class="count">{tab.count}</span>{/if}
-      </button>
-    {/each}
-  </div>
-{/snippet}
-
-{#if head}{@render head(list)}{:else}
-  <div class="bar">
-    {@render list()}
-    <span class="space"></span>
-    {@render actions?.()}
-  </div>{/if}
-<div class="panel" role="tabpanel" id="{uid}-panel" aria-labelledby="{uid}-{current}" tabindex="-1">
-  {@render children()}
+<div class="bar">
+  <TabList {id} {...list} />
+  <span class="space"></span>
+  {@render actions?.()}
 </div>
+<TabPanel {id} current={list.current} {children} />
 
 <style>
   .bar {
@@ -72,28 +31,7 @@
     background: var(--surface-1);
     border-bottom: 1px solid var(--line);
   }
-  .tabs {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 2px;
-    min-width: 0;
-  }
-  .count {
-    font-size: var(--size-table);
-    font-weight: 400;
-    color: var(--text-3);
-  }
   .space {
     flex: 1;
-  }
-  .panel {
-    display: flex;
-    flex-direction: column;
-    flex: 1;
-    min-height: 0;
-    min-width: 0;
-  }
-  .panel:focus-visible {
-    outline: none;
   }
 </style>

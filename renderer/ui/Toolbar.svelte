@@ -2,10 +2,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  const { children, label }: { children: Snippet; label: string } = $props();
+  const { children, label, edge = true }: { children: Snippet; label: string; edge?: boolean } = $props();
 </script>
 
-<div class="toolbar" data-actions role="group" aria-label={label}>{@render children()}</div>
+<div class="toolbar" class:edge data-actions role="group" aria-label={label}>{@render children()}</div>
 
 <style>
   .toolbar {
@@ -17,6 +17,8 @@
     flex: none;
     padding: 6px 8px;
     background: var(--surface-1);
+  }
+  .edge {
     border-bottom: 1px solid var(--line);
   }
 </style>

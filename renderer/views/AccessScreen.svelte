@@ -4,27 +4,37 @@
   import QuotasTab from '../features/access/QuotasTab.svelte';
   import UsersTab from '../features/access/UsersTab.svelte';
   import { getPage } from '../state/context.ts';
+  import PageBody from '../ui/PageBody.svelte';
+  import TabList from '../ui/TabList.svelte';
+  import TabPanel from '../ui/TabPanel.svelte';
   import PageHead from '../ui/PageHead.svelte';
-  import Tabs from '../ui/Tabs.svelte';
 
   const { router } = getPage();
+  const uid = $props.id();
   const tab = $derived(router.query('tab') || 'quotas');
 </script>
 
 <main>
   <PageHead title="Access">
+    {#snippet tabs()}
+      <TabList
+        id={uid}
+        label="Access views"
+        current={tab}
+        onchange={(id) => router.setQuery({ tab: id === 'quotas' ? null : id, q: null })}
+        tabs={[
+          { id: 'quotas', label: 'Quotas' },
+          { id: 'users', label: 'Users' },
+          { id: 'acls', label: 'Access control lists' },
+        ]}
+      />
+    {/snippet}
     {#snippet facts()}<span>client quotas, SCRAM users and ACLs</span>{/snippet}
   </PageHead>
-  <Tabs
-    label="Access views"
-    current={tab}
-    onchange={(id) => router.setQuery({ tab: id === 'quotas' ? null : id, q: null })}
-    tabs={[
-      { id: 'quotas', label: 'Quotas' },
-      { id: 'users', label: 'Users' },
-      { id: 'acls', label: 'Access control lists' },
-    ]}
-  >
-    {#if tab === 'users'}<UsersTab />{:else if tab === 'acls'}<AclsTab />{:else}<QuotasTab />{/if}
-  </Tabs>
+
+  <PageBody>
+    <TabPanel id={uid} current={tab}>
+      {#if tab === 'users'}<UsersTab />{:else if tab === 'acls'}<AclsTab />{:else}<QuotasTab />{/if}
+    </TabPanel>
+  </PageBody>
 </main>

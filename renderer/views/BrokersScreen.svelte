@@ -5,6 +5,7 @@
   import { getModel, getPage } from '../state/context.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
+  import PageBody from '../ui/PageBody.svelte';
   import PageHead from '../ui/PageHead.svelte';
 
   const { router } = getPage();
@@ -20,8 +21,11 @@
     {#key broker.id}<BrokerDetailView {broker} />{/key}
   {:else}
     <PageHead title="Broker {id}" crumbs={[{ label: 'Brokers', href: router.href('brokers') }]} />
-    <EmptyState title="There is no broker {id}">
-      {#snippet actions()}<Button onclick={() => router.go('brokers')}>All brokers</Button>{/snippet}
-    </EmptyState>
+
+    <PageBody>
+      <EmptyState title="There is no broker {id}">
+        {#snippet actions()}<Button onclick={() => router.go('brokers')}>All brokers</Button>{/snippet}
+      </EmptyState>
+    </PageBody>
   {/if}
 </main>

@@ -20,10 +20,12 @@
   import { formatDateTimeWithoutMillis } from '../text/date-time.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
+  import PageBody from '../ui/PageBody.svelte';
+  import TabList from '../ui/TabList.svelte';
+  import TabPanel from '../ui/TabPanel.svelte';
   import PageHead from '../ui/PageHead.svelte';
   import RefusalBox from '../ui/RefusalBox.svelte';
   import { saveFile } from '../ui/save-file.ts';
-  import Tabs from '../ui/Tabs.svelte';
   import type { OutageRehearsalView } from '../../main/contract/rehearsal-views.ts';
 
   const { cluster, clusterPreferences, router } = getPage();
@@ -36,6 +38,7 @@
 
   const fingerprint = $derived(replicationFingerprint(model.current));
   const check = new CheckState(cluster.bridge, () => fingerprint);
+  const uid = $props.id();
   const tab = $derived(
     ['what-if', 'not-checked'].find((id) => id === router.query('tab')) ??
       (router.query('without') === '' ? 'findings' : 'what-if'),
@@ -93,6 +96,19 @@
 {:else}
   <main aria-busy={activeRequest.value === null && activeRequest.refusal === null}>
     <PageHead title="Check">
+      {#snippet tabs()}
+        <TabList
+          id={uid}
+          label="Check views"
+          current={tab}
+          onchange={(id) => router.setQuery({ tab: id === 'findings' ? null : id, without: null, list: null, q: null })}
+          tabs={[
+            { id: 'findings', label: 'Findings', count: report?.findings.length },
+            { id: 'what-if', label: 'Outage impact' },
+            { id: 'not-checked', label: 'Not checked', count: report?.notChecked.length },
+          ]}
+        />
+      {/snippet}
       {#snippet facts()}
         {#if report !== null}<span
             >{check.isOutdated(check.report) ? 'findings out of date' : formatFindingCounts(report.findings)}</span
@@ -115,40 +131,32 @@
         </Button>
       {/snippet}
     </PageHead>
-    {#if saving.refusal !== null}<RefusalBox refusal={saving.refusal} />{/if}
-    <Tabs
-      label="Check views"
-      current={tab}
-      onchange={(id) => router.setQuery({ tab: id === 'findings' ? null : id, without: null, list: null, q: null })}
-      tabs={[
-        { id: 'findings', label: 'Findings', count: report?.findings.length },
-        { id: 'what-if', label: 'What if' },
-        { id: 'not-checked', label: 'Not checked', count: report?.notChecked.length },
-      ]}
-    >
-      {#snippet actions()}
-        <span class="outdated truncate" role="status">
+
+    <PageBody>
+      {#if saving.refusal !== null}<RefusalBox refusal={saving.refusal} />{/if}
+      <TabPanel id={uid} current={tab}>
+        <p class="outdated" class:shown={isOutdated} role="status">
           {#if isOutdated}
             The cluster has changed since it was read. {tab === 'what-if'
               ? 'Reading it again…'
               : 'Check again to update the findings.'}
           {/if}
-        </span>
-      {/snippet}
-      {#if activeRequest.refusal !== null}
-        <div class="refusal"><RefusalBox refusal={activeRequest.refusal} onretry={checkAgain} /></div>
-      {:else if tab === 'what-if' && shape !== null}
-        <ControllerRacks {shape} />
-        <WhatIfTab shape={withControllerRacks(shape, controllerRacks)} />
-      {:else if tab === 'what-if' || report === null}
-        <EmptyState title="Reading the cluster…">The check is read-only and does not change the cluster.</EmptyState>
-      {:else if tab === 'not-checked'}
-        <ControllerRacks shape={report.shape} />
-        <NotCheckedTab {report} />
-      {:else}
-        <FindingsTab {report} {isOutdated} onrecheck={check.report.loading ? null : checkAgain} />
-      {/if}
-    </Tabs>
+        </p>
+        {#if activeRequest.refusal !== null}
+          <div class="refusal"><RefusalBox refusal={activeRequest.refusal} onretry={checkAgain} /></div>
+        {:else if tab === 'what-if' && shape !== null}
+          <ControllerRacks {shape} />
+          <WhatIfTab shape={withControllerRacks(shape, controllerRacks)} />
+        {:else if tab === 'what-if' || report === null}
+          <EmptyState title="Reading the cluster…">The check is read-only and does not change the cluster.</EmptyState>
+        {:else if tab === 'not-checked'}
+          <ControllerRacks shape={report.shape} />
+          <NotCheckedTab {report} />
+        {:else}
+          <FindingsTab {report} {isOutdated} onrecheck={check.report.loading ? null : checkAgain} />
+        {/if}
+      </TabPanel>
+    </PageBody>
   </main>
 {/if}
 
@@ -161,5 +169,9 @@
     flex: 1;
     padding: 16px;
     background: var(--surface-1);
+  }
+  .shown {
+    padding: 6px 12px;
+    background: var(--degraded-soft);
   }
 </style>

@@ -44,18 +44,18 @@
   <Headline />
   <FleetProgress />
   <div class="columns {view}" class:network={isNetworkShown}>
-    <section class="matrix" aria-label="Brokers and partitions">
+    <section class="matrix panel-surface" aria-label="Brokers and partitions">
       {#if view === 'stage'}<ClusterStage topic={shown.topic} />{:else}<MatrixToolbar /><Matrix />{/if}
     </section>
     <div class="side">
-      <div class="first">
+      <div class="first panel-surface">
         {#if isNetworkShown}<NetworkPanel />{:else}
           {#if external === null}<TrafficPanel topic={shown.topic} />{/if}
           <div class="groups"><GroupsPanel /></div>
           {#if external}<ConnectionPanel {external} />{/if}
         {/if}
       </div>
-      <div class="events"><EventsPanel /></div>
+      <div class="events panel-surface"><EventsPanel /></div>
     </div>
   </div>
 </main>
@@ -67,19 +67,25 @@
      * Keep the side column narrow, so that the partition matrix of three brokers fits in a 1280 px window. Horizontal
      * overflow would slow down scrolling.
      */
-    grid-template-columns: minmax(0, 1fr) clamp(316px, 25vw - 4px, 348px);
+    grid-template-columns: minmax(0, 1fr) clamp(280px, 25vw - 40px, 348px);
     flex: 1;
     min-height: 0;
   }
+  .columns,
+  .side {
+    gap: var(--panel-gap);
+  }
+  .panel-surface {
+    overflow: hidden;
+  }
   .stage {
-    grid-template-columns: minmax(0, 1fr) clamp(316px, 28vw, 420px);
+    grid-template-columns: minmax(0, 1fr) clamp(316px, 25vw, 420px);
   }
   .matrix {
     display: flex;
     flex-direction: column;
     min-width: 0;
     min-height: 0;
-    border-right: 1px solid var(--line-strong);
     container-type: inline-size;
   }
   .side {
@@ -117,7 +123,6 @@
     flex-direction: column;
     flex: 1;
     min-height: 0;
-    border-top: 1px solid var(--line-strong);
   }
   .groups > :global(.panel),
   .events > :global(.panel) {
@@ -151,13 +156,29 @@
       width: 384px;
       flex: none;
       max-height: none;
-      border-right: 1px solid var(--line);
     }
     .groups {
       flex: 1;
     }
-    .events {
-      border-top: 0;
+  }
+  /* At a high zoom level, the stage needs the whole width, so the side panels move below it. */
+  @media (max-width: 1079px) {
+    .columns.stage,
+    .columns.network {
+      flex: none;
+      grid-template: 500px 480px / minmax(0, 1fr);
+      padding-bottom: var(--panel-gap);
+    }
+    .side {
+      flex-direction: row;
+    }
+    .first {
+      flex: 1;
+      min-width: 0;
+      max-height: none;
+    }
+    .network .side {
+      order: -1;
     }
   }
 </style>

@@ -5,6 +5,7 @@
   import { getPage } from '../state/context.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
+  import PageBody from '../ui/PageBody.svelte';
   import PageHead from '../ui/PageHead.svelte';
 
   const { router, workspaces, workspaceActions } = getPage();
@@ -20,12 +21,15 @@
 <main>
   {#if url === undefined}
     <PageHead title="Connectors" />
-    {#if workspace !== null}
-      <EmptyState title="This cluster has no Kafka Connect address">
-        Highwater manages the connectors of workers that you run.
-        {#snippet actions()}<Button look="primary" onclick={openSettings}>Add workers…</Button>{/snippet}
-      </EmptyState>
-    {/if}
+
+    <PageBody>
+      {#if workspace !== null}
+        <EmptyState title="This cluster has no Kafka Connect address">
+          Highwater manages the connectors of workers that you run.
+          {#snippet actions()}<Button look="primary" onclick={openSettings}>Add workers…</Button>{/snippet}
+        </EmptyState>
+      {/if}
+    </PageBody>
   {:else}
     {#key `${url} ${name}`}
       {#if name === undefined}<ConnectorList onsettings={openSettings} />{:else}<ConnectorPage {name} />{/if}

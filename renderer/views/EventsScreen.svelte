@@ -34,6 +34,7 @@
   import DataTable, { type Column, type TableSortOrder } from '../ui/DataTable.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
   import Menu from '../ui/Menu.svelte';
+  import PageBody from '../ui/PageBody.svelte';
   import ScreenHead from '../features/shell/ScreenHead.svelte';
   import { saveFile } from '../ui/save-file.ts';
   import SearchBox from '../ui/SearchBox.svelte';
@@ -144,109 +145,114 @@
       </Menu>
     {/snippet}
   </ScreenHead>
-  <Toolbar label="Filter events">
-    <SearchBox
-      value={text}
-      label="Search by text, partition, kind or id"
-      width={280}
-      oninput={(value) => router.setQuery({ q: value })}
-    />
-    <Menu items={filterItems} align="start">
-      {#snippet trigger({ props })}
-        <Button {...props} size="small"
-          ><ListFilter size={14} />
-          {hiddenFamilies.size === 0 ? 'All kinds' : `${shownFamilies.size} of ${eventFamilies.length} kinds`}</Button
-        >
-      {/snippet}
-    </Menu>
-    <label class="source">
-      <span class="visually-hidden">Source</span>
-      <select value={source} onchange={(event) => router.setQuery({ source: event.currentTarget.value })}>
-        <option value="">All sources</option>
-        {#each sources as each (each)}<option value={each}>{each}</option>{/each}
-      </select>
-    </label>
-    <Switch
-      label="Internal"
-      checked={preferences.showInternal}
-      tip="Include events of __consumer_offsets and other internal topics (I)"
-      onchange={(on) => (preferences.showInternal = on)}
-    />
-  </Toolbar>
-  {#snippet inspector()}
-    {#if selected}<EventInspector
-        event={selected}
-        {events}
-        grouped={selectedBurst?.events ?? []}
-        onjump={jump}
-        onclose={() => router.setQuery({ event: null })}
-      />{/if}
-  {/snippet}
-  <SplitPane label="Event panel width" bind:size least={300} second={selected ? inspector : undefined}>
-    {#snippet first()}
-      <DataTable
-        label="Events, newest first"
-        {rows}
-        bind:sort
-        keyOf={(row) => row.event.id}
-        selectedKey={selectedBurst?.key ?? null}
-        onselect={(row) => router.setQuery({ event: row.event.id })}
-        columns={[
-          { id: 'time', label: 'Time', width: 118, text: (row) => formatTimestamp(row.event.wallMs) },
-          {
-            id: 'since',
-            label: 'After fault',
-            width: 84,
-            align: 'end',
-            cell: sinceCell,
-            tip: 'Time since the previous kill, freeze or stop; exact',
-          },
-          { id: 'kind', label: 'Kind', width: 180, cell: kindCell },
-          {
-            id: 'sentence',
-            label: 'Description',
-            width: 320,
-            grow: true,
-            text: (row) => describeEventBurst(row.burst, model.hidden.hasTopic),
-          },
-          {
-            id: 'source',
-            label: 'Recorded by',
-            width: 100,
-            quiet: true,
-            hideable: true,
-            text: (row) => row.event.source,
-          },
-          {
-            id: 'cause',
-            label: 'Cause',
-            width: 128,
-            quiet: true,
-            hideable: true,
-            text: (row) => row.event.cause ?? '',
-          },
-        ] satisfies Column<Row>[]}
-      >
-        {#snippet empty()}
-          {#if events.length === 0}
-            <EmptyState title="Nothing has happened yet">Every change to the cluster appears here.</EmptyState>
-          {:else if text === '' && source === '' && hiddenFamilies.size === 0}
-            <EmptyState title="Only internal topics have events">
-              {#snippet actions()}
-                <Button onclick={() => (preferences.showInternal = true)}>Show them</Button>
-              {/snippet}
-            </EmptyState>
-          {:else}
-            <EmptyState title="No event matches">
-              {#snippet actions()}
-                <Button onclick={() => router.setQuery({ q: null, source: null, without: null })}>Clear filters</Button>
-              {/snippet}
-            </EmptyState>
-          {/if}
+
+  <PageBody>
+    <Toolbar label="Filter events">
+      <SearchBox
+        value={text}
+        label="Search by text, partition, kind or id"
+        width={280}
+        oninput={(value) => router.setQuery({ q: value })}
+      />
+      <Menu items={filterItems} align="start">
+        {#snippet trigger({ props })}
+          <Button {...props} size="small"
+            ><ListFilter size={14} />
+            {hiddenFamilies.size === 0 ? 'All kinds' : `${shownFamilies.size} of ${eventFamilies.length} kinds`}</Button
+          >
         {/snippet}
-      </DataTable>
+      </Menu>
+      <label class="source">
+        <span class="visually-hidden">Source</span>
+        <select value={source} onchange={(event) => router.setQuery({ source: event.currentTarget.value })}>
+          <option value="">All sources</option>
+          {#each sources as each (each)}<option value={each}>{each}</option>{/each}
+        </select>
+      </label>
+      <Switch
+        label="Internal"
+        checked={preferences.showInternal}
+        tip="Include events of __consumer_offsets and other internal topics (I)"
+        onchange={(on) => (preferences.showInternal = on)}
+      />
+    </Toolbar>
+    {#snippet inspector()}
+      {#if selected}<EventInspector
+          event={selected}
+          {events}
+          grouped={selectedBurst?.events ?? []}
+          onjump={jump}
+          onclose={() => router.setQuery({ event: null })}
+        />{/if}
     {/snippet}
-  </SplitPane>
+    <SplitPane label="Event panel width" bind:size least={300} second={selected ? inspector : undefined}>
+      {#snippet first()}
+        <DataTable
+          label="Events, newest first"
+          {rows}
+          bind:sort
+          keyOf={(row) => row.event.id}
+          selectedKey={selectedBurst?.key ?? null}
+          onselect={(row) => router.setQuery({ event: row.event.id })}
+          columns={[
+            { id: 'time', label: 'Time', width: 118, text: (row) => formatTimestamp(row.event.wallMs) },
+            {
+              id: 'since',
+              label: 'After fault',
+              width: 84,
+              align: 'end',
+              cell: sinceCell,
+              tip: 'Time since the previous kill, freeze or stop; exact',
+            },
+            { id: 'kind', label: 'Kind', width: 180, cell: kindCell },
+            {
+              id: 'sentence',
+              label: 'Description',
+              width: 320,
+              grow: true,
+              text: (row) => describeEventBurst(row.burst, model.hidden.hasTopic),
+            },
+            {
+              id: 'source',
+              label: 'Recorded by',
+              width: 100,
+              quiet: true,
+              hideable: true,
+              text: (row) => row.event.source,
+            },
+            {
+              id: 'cause',
+              label: 'Cause',
+              width: 128,
+              quiet: true,
+              hideable: true,
+              text: (row) => row.event.cause ?? '',
+            },
+          ] satisfies Column<Row>[]}
+        >
+          {#snippet empty()}
+            {#if events.length === 0}
+              <EmptyState title="Nothing has happened yet">Every change to the cluster appears here.</EmptyState>
+            {:else if text === '' && source === '' && hiddenFamilies.size === 0}
+              <EmptyState title="Only internal topics have events">
+                {#snippet actions()}
+                  <Button onclick={() => (preferences.showInternal = true)}>Show them</Button>
+                {/snippet}
+              </EmptyState>
+            {:else}
+              <EmptyState title="No event matches">
+                {#snippet actions()}
+                  <Button onclick={() => router.setQuery({ q: null, source: null, without: null })}
+                    >Clear filters</Button
+                  >
+                {/snippet}
+              </EmptyState>
+            {/if}
+          {/snippet}
+        </DataTable>
+      {/snippet}
+    </SplitPane>
+  </PageBody>
 </main>
 
 <style>

@@ -7,6 +7,7 @@
   import { FlowServices } from '../features/flow/flow-services.ts';
   import FlowMap from '../features/flow/FlowMap.svelte';
   import { ProducerFeed } from '../features/producers/producer-feed.svelte.ts';
+  import PageBody from '../ui/PageBody.svelte';
   import ScreenHead from '../features/shell/ScreenHead.svelte';
   import { getModel, getPage } from '../state/context.ts';
   import { formatCount, formatList, plural } from '../text/format.ts';
@@ -56,66 +57,73 @@
 
 <main>
   <ScreenHead title="Flow" />
-  <Headline />
-  <Toolbar label="Flow options">
-    <SearchBox value={search} label="Filter topics and clients" oninput={(q) => router.setQuery({ q, topic: null })} />
-    <Switch
-      label="Internal topics"
-      checked={preferences.showInternal}
-      onchange={(checked) => (preferences.showInternal = checked)}
-    />
-    <Segmented
-      label="Clients to show"
-      value={filter.isAffectedOnly ? 'affected' : 'all'}
-      choices={[
-        { value: 'all', label: 'All' },
-        {
-          value: 'affected',
-          label: 'Affected',
-          count: formatCount(affectedNames.length),
-          alarm: flow.affected.length > 0 ? 'degraded' : null,
-          tip: 'Producers and groups with a current or recent problem',
-        },
-      ]}
-      onchange={(show) => router.setQuery({ show: show === 'all' ? null : show })}
-    />
-    <span class="affected truncate">{affectedNames.length > 0 ? formatList(affectedNames) : ''}</span>
-  </Toolbar>
-  {#if feed.refusal}<RefusalBox refusal={feed.refusal} />{/if}
-  {#if flow.topics.length + flow.clients.length > 0}
-    <!-- The first layout waits for the producers, which would otherwise move the cards a moment later. -->
-    {#if feed.isLoaded || feed.refusal || !feed.isAvailable}
-      {#key JSON.stringify(filter)}
-        <FlowMap {flow} {producersNote} isStill={cluster.freshness !== 'live'} />
-      {/key}
-      <footer>
-        <span class:cut={isCut}>
-          {formatShare(flow.topics.length, flow.matching.topics, 'topic')},
-          {formatShare(flow.clients.length, flow.matching.clients, 'client')}{isCut
-            ? '. Filter by name to see the others.'
-            : ''}
-        </span>
-        <span class="truncate">
-          {feed.isAvailable ? `Producers are ${feed.scopeText}.` : ''} Group rates are estimated from commits.
-        </span>
-      </footer>
+
+  <PageBody>
+    <Headline />
+    <Toolbar label="Flow options">
+      <SearchBox
+        value={search}
+        label="Filter topics and clients"
+        oninput={(q) => router.setQuery({ q, topic: null })}
+      />
+      <Switch
+        label="Internal topics"
+        checked={preferences.showInternal}
+        onchange={(checked) => (preferences.showInternal = checked)}
+      />
+      <Segmented
+        label="Clients to show"
+        value={filter.isAffectedOnly ? 'affected' : 'all'}
+        choices={[
+          { value: 'all', label: 'All' },
+          {
+            value: 'affected',
+            label: 'Affected',
+            count: formatCount(affectedNames.length),
+            alarm: flow.affected.length > 0 ? 'degraded' : null,
+            tip: 'Producers and groups with a current or recent problem',
+          },
+        ]}
+        onchange={(show) => router.setQuery({ show: show === 'all' ? null : show })}
+      />
+      <span class="affected truncate">{affectedNames.length > 0 ? formatList(affectedNames) : ''}</span>
+    </Toolbar>
+    {#if feed.refusal}<RefusalBox refusal={feed.refusal} />{/if}
+    {#if flow.topics.length + flow.clients.length > 0}
+      <!-- The first layout waits for the producers, which would otherwise move the cards a moment later. -->
+      {#if feed.isLoaded || feed.refusal || !feed.isAvailable}
+        {#key JSON.stringify(filter)}
+          <FlowMap {flow} {producersNote} isStill={cluster.freshness !== 'live'} />
+        {/key}
+        <footer>
+          <span class:cut={isCut}>
+            {formatShare(flow.topics.length, flow.matching.topics, 'topic')},
+            {formatShare(flow.clients.length, flow.matching.clients, 'client')}{isCut
+              ? '. Filter by name to see the others.'
+              : ''}
+          </span>
+          <span class="truncate">
+            {feed.isAvailable ? `Producers are ${feed.scopeText}.` : ''} Group rates are estimated from commits.
+          </span>
+        </footer>
+      {/if}
+    {:else if search !== '' || filter.isAffectedOnly}
+      <EmptyState title={filter.isAffectedOnly ? 'No affected client was found' : `Nothing matches “${search}”`}>
+        {filter.isAffectedOnly
+          ? 'Clients are listed here while they are paused, get errors or fall behind.'
+          : 'The filter searches topic names, client ids and group ids.'}
+        {#if !feed.isAvailable}{feed.unavailableReason}{/if}
+        {#snippet actions()}<Button look="primary" onclick={clearFilter}>Show everything</Button>{/snippet}
+      </EmptyState>
+    {:else}
+      <EmptyState title="No topics yet">
+        Producers, topics and groups appear here as soon as your services use the cluster.
+        {#snippet actions()}<Button look="primary" onclick={() => (screen.connectClientOpen = true)}
+            >Connect a client</Button
+          >{/snippet}
+      </EmptyState>
     {/if}
-  {:else if search !== '' || filter.isAffectedOnly}
-    <EmptyState title={filter.isAffectedOnly ? 'No affected client was found' : `Nothing matches “${search}”`}>
-      {filter.isAffectedOnly
-        ? 'Clients are listed here while they are paused, get errors or fall behind.'
-        : 'The filter searches topic names, client ids and group ids.'}
-      {#if !feed.isAvailable}{feed.unavailableReason}{/if}
-      {#snippet actions()}<Button look="primary" onclick={clearFilter}>Show everything</Button>{/snippet}
-    </EmptyState>
-  {:else}
-    <EmptyState title="No topics yet">
-      Producers, topics and groups appear here as soon as your services use the cluster.
-      {#snippet actions()}<Button look="primary" onclick={() => (screen.connectClientOpen = true)}
-          >Connect a client</Button
-        >{/snippet}
-    </EmptyState>
-  {/if}
+  </PageBody>
 </main>
 
 <style>

@@ -9,6 +9,7 @@
   import { getModel, getPage } from '../state/context.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
+  import PageBody from '../ui/PageBody.svelte';
   import PageHead from '../ui/PageHead.svelte';
 
   const { router } = getPage();
@@ -30,21 +31,27 @@
     {#key groupId}<GroupDetailView {group} />{/key}
   {:else if absent || findReader(model.current.facts, groupId)}
     <PageHead title={groupId} crumbs={[{ label: 'Consumer groups', href: router.href('groups') }]} />
-    <GroupReaders {groupId} />
-    {#if absent}<GroupDiagnosis diagnosis={absent.diagnosis} />{/if}
-    <EmptyState title="No consumer has joined {groupId}">
-      A client looked for this group, but Kafka creates a group only when a consumer joins or commits.
-    </EmptyState>
+
+    <PageBody>
+      <GroupReaders {groupId} />
+      {#if absent}<GroupDiagnosis diagnosis={absent.diagnosis} />{/if}
+      <EmptyState title="No consumer has joined {groupId}">
+        A client looked for this group, but Kafka creates a group only when a consumer joins or commits.
+      </EmptyState>
+    </PageBody>
   {:else}
     <PageHead title={groupId} crumbs={[{ label: 'Consumer groups', href: router.href('groups') }]} />
-    <EmptyState title={gap ? `Group ${groupId} could not be loaded` : `There is no group ${groupId}`}>
-      {#if gap}The cluster did not list the {gap.what}: {gap.reason}.
-      {:else if model.current.facts.external === null}It was deleted, or its coordinator is moving.
-      {:else}It was deleted, its coordinator is moving, or this user may not describe it.{/if}
-      {#snippet actions()}
-        <UndoOffsets {groupId} />
-        <Button onclick={() => router.go('groups')}>All groups</Button>
-      {/snippet}
-    </EmptyState>
+
+    <PageBody>
+      <EmptyState title={gap ? `Group ${groupId} could not be loaded` : `There is no group ${groupId}`}>
+        {#if gap}The cluster did not list the {gap.what}: {gap.reason}.
+        {:else if model.current.facts.external === null}It was deleted, or its coordinator is moving.
+        {:else}It was deleted, its coordinator is moving, or this user may not describe it.{/if}
+        {#snippet actions()}
+          <UndoOffsets {groupId} />
+          <Button onclick={() => router.go('groups')}>All groups</Button>
+        {/snippet}
+      </EmptyState>
+    </PageBody>
   {/if}
 </main>

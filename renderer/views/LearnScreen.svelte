@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import CoursePage from '../features/learn/CoursePage.svelte';
   import GlossaryPage from '../features/learn/GlossaryPage.svelte';
+  import PageBody from '../ui/PageBody.svelte';
   import ScreenHead from '../features/shell/ScreenHead.svelte';
   import { getModel, getPage } from '../state/context.ts';
   import { RequestState } from '../state/loaded.svelte.ts';
@@ -21,9 +22,12 @@
 
 <main>
   <ScreenHead title="Learn" />
-  {#if tab === 'glossary'}<GlossaryPage />
-  {:else}
-    {#if library.refusal}<RefusalBox refusal={library.refusal} />{/if}
-    <CoursePage drills={library.value ?? []} />
-  {/if}
+
+  <PageBody>
+    {#if tab === 'glossary'}<GlossaryPage />
+    {:else}
+      {#if library.refusal}<RefusalBox refusal={library.refusal} />{/if}
+      <CoursePage drills={library.value ?? []} />
+    {/if}
+  </PageBody>
 </main>

@@ -8,6 +8,7 @@
   import { getModel, getPage } from '../state/context.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
+  import PageBody from '../ui/PageBody.svelte';
   import PageHead from '../ui/PageHead.svelte';
   import StartWorkload from '../features/workload/StartWorkload.svelte';
 
@@ -40,13 +41,17 @@
 {#if isCrossTopic}
   <CrossTopicView />
 {:else}
-  <PageHead title="Messages" />
-  {#if clusterPreferences.isLoaded}
-    <EmptyState title="No topics yet">
-      Its messages appear here once it exists.
-      {#snippet actions()}
-        <Button look="primary" onclick={() => (screen.createTopicOpen = true)}>Create a topic</Button><StartWorkload />
-      {/snippet}
-    </EmptyState>
-  {/if}
+  <PageHead title="Records" />
+
+  <PageBody>
+    {#if clusterPreferences.isLoaded}
+      <EmptyState title="No topics yet">
+        Its records appear here once it exists.
+        {#snippet actions()}
+          <Button look="primary" onclick={() => (screen.createTopicOpen = true)}>Create a topic</Button><StartWorkload
+          />
+        {/snippet}
+      </EmptyState>
+    {/if}
+  </PageBody>
 {/if}

@@ -3,6 +3,7 @@
   import type { ClientView } from '../../main/contract/request-views.ts';
   import ActiveProducers from '../features/producers/ActiveProducers.svelte';
   import Presets from '../features/producers/Presets.svelte';
+  import PageBody from '../ui/PageBody.svelte';
   import ScreenHead from '../features/shell/ScreenHead.svelte';
   import TransactionsView from '../features/transactions/TransactionsView.svelte';
   import { getPage } from '../state/context.ts';
@@ -24,14 +25,20 @@
 <main>
   {#if router.query('tab') === 'transactions'}
     <ScreenHead title="Transactions" {actions} />
-    <TransactionsView />
+
+    <PageBody>
+      <TransactionsView />
+    </PageBody>
   {:else}
     <PageHead title="Presets" {actions} />
-    <div class="scroll">
-      {#if isOneClient}{@render producers()}{/if}
-      <Presets {clients} onmeasuring={(isRunning) => (isMeasuring = isRunning)} />
-      {#if !isOneClient}{@render producers()}{/if}
-    </div>
+
+    <PageBody>
+      <div class="scroll">
+        {#if isOneClient}{@render producers()}{/if}
+        <Presets {clients} onmeasuring={(isRunning) => (isMeasuring = isRunning)} />
+        {#if !isOneClient}{@render producers()}{/if}
+      </div>
+    </PageBody>
   {/if}
 </main>
 

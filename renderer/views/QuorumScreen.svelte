@@ -7,8 +7,10 @@
   import { getModel, getPage } from '../state/context.ts';
   import { formatCount } from '../text/format.ts';
   import { describeQuorum } from '../text/quorum-words.ts';
+  import PageBody from '../ui/PageBody.svelte';
+  import TabList from '../ui/TabList.svelte';
+  import TabPanel from '../ui/TabPanel.svelte';
   import PageHead from '../ui/PageHead.svelte';
-  import Tabs from '../ui/Tabs.svelte';
 
   const { router } = getPage();
   const model = getModel();
@@ -19,38 +21,46 @@
     model.current.facts.external?.gaps.find(({ what }) => what === 'the metadata quorum')?.reason ??
       'Without KRaft, ZooKeeper stores the metadata and one of the brokers is the controller.',
   );
+  const uid = $props.id();
   const tab = $derived(router.query('tab') || 'elections');
 </script>
 
 <main>
   <PageHead title="KRaft quorum">
+    {#snippet tabs()}
+      {#if !external || quorum.nodes.length > 0}<TabList
+          id={uid}
+          label="Quorum views"
+          current={tab}
+          onchange={(id) => router.setQuery({ tab: id === 'elections' ? null : id, q: null, offset: null })}
+          tabs={[
+            { id: 'elections', label: 'Elections' },
+            { id: 'log', label: 'Metadata log' },
+          ]}
+        />{/if}
+    {/snippet}
     {#snippet facts()}
       <span>{quorumText.leader}{quorumText.epoch}</span>
       <span>metadata log committed up to {formatCount(quorum.highWatermark)}</span>
     {/snippet}
   </PageHead>
-  {#if external && quorum.nodes.length === 0}
-    <NeedsLocal title="KRaft quorum unavailable">{unavailableReason}</NeedsLocal>
-  {:else}
-    <QuorumNodes />
-    <Tabs
-      label="Quorum views"
-      current={tab}
-      onchange={(id) => router.setQuery({ tab: id === 'elections' ? null : id, q: null, offset: null })}
-      tabs={[
-        { id: 'elections', label: 'Elections' },
-        { id: 'log', label: 'Metadata log' },
-      ]}
-    >
-      {#if external && tab === 'log'}
-        <NeedsLocal title="The metadata log is not readable">
-          It is read from the controller listener, which clients of external clusters can’t reach.
-        </NeedsLocal>
-      {:else if external}
-        <NeedsLocal title="Votes come from the controllers’ journals">
-          For external clusters you see the leader and the log end of each node. A new leader appears as an event.
-        </NeedsLocal>
-      {:else if tab === 'log'}<MetadataLog />{:else}<Elections />{/if}
-    </Tabs>
-  {/if}
+
+  <PageBody>
+    {#if external && quorum.nodes.length === 0}
+      <NeedsLocal title="KRaft quorum unavailable">{unavailableReason}</NeedsLocal>
+    {:else}
+      <QuorumNodes />
+      <TabPanel id={uid} current={tab}>
+        {#if external && tab === 'log'}
+          <NeedsLocal title="The metadata log is not readable">
+            It is read from the controller listener, which clients of external clusters can’t reach.
+          </NeedsLocal>
+        {:else if external}
+          <NeedsLocal title="Votes come from the controllers’ journals">
+            For external clusters you see the leader and the log end of each node. A new leader appears as an event.
+          </NeedsLocal>
+        {:else if tab === 'log'}<MetadataLog />{:else}<Elections />{/if}
+      </TabPanel>
+    {/if}
+  </PageBody>
 </main>

@@ -30,6 +30,7 @@
   import Button from '../ui/Button.svelte';
   import DataTable, { type Column } from '../ui/DataTable.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
+  import PageBody from '../ui/PageBody.svelte';
   import ScreenHead from '../features/shell/ScreenHead.svelte';
   import { saveFile } from '../ui/save-file.ts';
   import SearchBox from '../ui/SearchBox.svelte';
@@ -326,37 +327,40 @@
       >
     {/snippet}
   </ScreenHead>
-  <HeldMessages requests={feed.requests} />
-  {#if router.query('hold') !== ''}
-    <HoldDialog
-      clients={feed.clients}
-      requests={feed.requests}
-      link={router.query('hold')}
-      onclose={() => router.setQuery({ hold: null })}
-    />
-  {/if}
-  <SplitPane direction="below" label="Request list height" bind:size={requestsHeight} least={200} leastFirst={90}>
-    {#snippet first()}
-      <ClientTable
-        {clients}
-        chosen={filter.client}
-        bootstrap={model.current.facts.bootstrap}
-        onchoose={(key) => router.setQuery({ client: key })}
+
+  <PageBody>
+    <HeldMessages requests={feed.requests} />
+    {#if router.query('hold') !== ''}
+      <HoldDialog
+        clients={feed.clients}
+        requests={feed.requests}
+        link={router.query('hold')}
+        onclose={() => router.setQuery({ hold: null })}
       />
-      {#if feed.clientCount > feed.clients.length}<p class="caption capped">
-          The {formatCount(feed.clients.length)} busiest clients of {formatCount(feed.clientCount)}.
-        </p>{/if}
-    {/snippet}
-    {#snippet second()}{#if comparedWith === ''}{@render list()}{:else}
-        <ClientComparison
+    {/if}
+    <SplitPane direction="below" label="Request list height" bind:size={requestsHeight} least={200} leastFirst={90}>
+      {#snippet first()}
+        <ClientTable
           {clients}
-          requests={feed.continuousRequests}
-          chosen={[filter.client, comparedWith]}
-          onchoose={([client, other]) => router.setQuery({ client, with: other })}
-          onclose={() => router.setQuery({ with: null })}
+          chosen={filter.client}
+          bootstrap={model.current.facts.bootstrap}
+          onchoose={(key) => router.setQuery({ client: key })}
         />
-      {/if}{/snippet}
-  </SplitPane>
+        {#if feed.clientCount > feed.clients.length}<p class="caption capped">
+            The {formatCount(feed.clients.length)} busiest clients of {formatCount(feed.clientCount)}.
+          </p>{/if}
+      {/snippet}
+      {#snippet second()}{#if comparedWith === ''}{@render list()}{:else}
+          <ClientComparison
+            {clients}
+            requests={feed.continuousRequests}
+            chosen={[filter.client, comparedWith]}
+            onchoose={([client, other]) => router.setQuery({ client, with: other })}
+            onclose={() => router.setQuery({ with: null })}
+          />
+        {/if}{/snippet}
+    </SplitPane>
+  </PageBody>
 </main>
 
 <style>

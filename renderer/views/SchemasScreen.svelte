@@ -5,6 +5,7 @@
   import { getModel, getPage } from '../state/context.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
+  import PageBody from '../ui/PageBody.svelte';
   import PageHead from '../ui/PageHead.svelte';
 
   const { actions: clusterActions, router } = getPage();
@@ -23,19 +24,22 @@
 <main>
   {#if !model.current.facts.schemaRegistryUrl}
     <PageHead title="Schemas" />
-    <EmptyState
-      title={isExternal ? 'No schema registry is known for this cluster' : 'This cluster has no schema registry'}
-    >
-      {#if isExternal}Disconnect, add the registry in the connection settings, and reconnect.
-      {:else}A registry stores Avro, Protobuf and JSON schemas for your clients. It starts without restarting the
-        brokers.{/if}
-      {#snippet actions()}
-        {#if isExternal}<Button onclick={() => router.go('workspaces')}>All clusters</Button>
-        {:else}<Button look="primary" disabled={isEnabling} onclick={() => void enable()}
-            >{isEnabling ? 'Enabling…' : 'Enable schema registry'}</Button
-          >{/if}
-      {/snippet}
-    </EmptyState>
+
+    <PageBody>
+      <EmptyState
+        title={isExternal ? 'No schema registry is known for this cluster' : 'This cluster has no schema registry'}
+      >
+        {#if isExternal}Disconnect, add the registry in the connection settings, and reconnect.
+        {:else}A registry stores Avro, Protobuf and JSON schemas for your clients. It starts without restarting the
+          brokers.{/if}
+        {#snippet actions()}
+          {#if isExternal}<Button onclick={() => router.go('workspaces')}>All clusters</Button>
+          {:else}<Button look="primary" disabled={isEnabling} onclick={() => void enable()}
+              >{isEnabling ? 'Enabling…' : 'Enable schema registry'}</Button
+            >{/if}
+        {/snippet}
+      </EmptyState>
+    </PageBody>
   {:else if subject === undefined}
     <SubjectList />
   {:else}

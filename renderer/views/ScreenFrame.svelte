@@ -10,6 +10,9 @@
   import { screenByName, screenEntries } from './screens.ts';
   import WhatIfScreen from './WhatIfScreen.svelte';
   import ErrorBoundary from '../ui/ErrorBoundary.svelte';
+  import PageBody from '../ui/PageBody.svelte';
+  import { focusContentAfterNavigation } from '../ui/focus-content.ts';
+  import PageHead from '../ui/PageHead.svelte';
 
   const { cluster, router, workspaces } = getPage();
   let loaded = $state.raw<ReadonlyMap<string, Component>>(new Map());
@@ -65,12 +68,10 @@
     const idleCallbackId = requestIdleCallback(fetchAll, { timeout: 2_000 });
     return () => cancelIdleCallback(idleCallbackId);
   });
-  // In a window narrower than the app's minimum width, scroll back to the left when the screen changes.
+  // This depends on the view too, because a screen that loads late replaces the placeholder that has the focus.
   $effect(() => {
-    void entry;
-    // Only narrow windows scroll horizontally. Avoid `scrollTo` otherwise, because it forces a layout while the new
-    // screen is still rendering.
-    if (matchMedia('(max-width: 959px)').matches) document.getElementById('app')?.scrollTo({ left: 0 });
+    void View;
+    if (router.destination !== null) return focusContentAfterNavigation();
   });
   $effect(() => {
     const { route } = router;
@@ -83,7 +84,7 @@
 
 {#snippet heading()}
   {#if findCurrentTab(router.route)}<ScreenHead title={entry.label} />
-  {:else}<h1 class="visually-hidden">{entry.label}</h1>{/if}
+  {:else}<PageHead title={entry.label} />{/if}
 {/snippet}
 
 <div class="frame" class:old={isOutdated}>
@@ -98,7 +99,7 @@
     {:else if needsLocal}
       <main>
         {@render heading()}
-        <NeedsLocal title="{entry.label} need a local cluster">{needsLocal}</NeedsLocal>
+        <PageBody><NeedsLocal title="{entry.label} need a local cluster">{needsLocal}</NeedsLocal></PageBody>
       </main>
     {:else if View}<View />{:else}
       <main aria-busy="true">
@@ -146,5 +147,18 @@
   h1 {
     font-size: var(--size-heading);
     font-weight: 600;
+  }
+  .frame > :global(main:focus-visible) {
+    outline: none;
+  }
+  /* At a high zoom level, a screen keeps a usable height and scrolls. */
+  @media (max-width: 1079px), (max-height: 599px) {
+    .frame {
+      position: relative;
+      overflow: auto;
+    }
+    .frame > :global(main) {
+      min-height: 560px;
+    }
   }
 </style>

@@ -10,6 +10,7 @@
   import { timingProfileDescriptions } from '../state/status-styles.ts';
   import Button from '../ui/Button.svelte';
   import CopyButton from '../ui/CopyButton.svelte';
+  import PageBody from '../ui/PageBody.svelte';
   import PageHead from '../ui/PageHead.svelte';
   import Segmented from '../ui/Segmented.svelte';
   import Switch from '../ui/Switch.svelte';
@@ -73,78 +74,85 @@
 
 <main>
   <PageHead title="Settings" />
-  <!-- A scrollable region must be focusable by keyboard. -->
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="scroll" tabindex="0" role="region" aria-label="Settings">
-    <section aria-labelledby="settings-look">
-      <h2 id="settings-look">Appearance</h2>
-      <div class="grid">
-        <span>Theme <kbd>t</kbd></span>
-        <Segmented
-          label="Theme"
-          choices={themes}
-          value={preferences.theme}
-          onchange={(theme) => (preferences.theme = theme)}
-        />
-        <span>Rows</span>
-        <Segmented
-          label="Rows"
-          choices={densities}
-          value={preferences.density}
-          onchange={(density) => (preferences.density = density)}
-        />
-        <span>Times</span>
-        <Segmented
-          label="Times"
-          choices={zones}
-          value={preferences.timeZone}
-          onchange={(zone) => (preferences.timeZone = zone)}
-        />
-        <span>Motion</span>
-        <div class="with-words">
-          <Switch
-            label="Reduce motion"
-            checked={preferences.reduceMotion || systemReducesMotion}
-            onchange={(on) => (preferences.reduceMotion = on)}
+
+  <PageBody>
+    <!-- A scrollable region must be focusable by keyboard. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div class="scroll" tabindex="0" role="region" aria-label="Settings">
+      <section aria-labelledby="settings-look">
+        <h2 id="settings-look">Appearance</h2>
+        <div class="grid">
+          <span>Theme <kbd>t</kbd></span>
+          <Segmented
+            label="Theme"
+            choices={themes}
+            value={preferences.theme}
+            onchange={(theme) => (preferences.theme = theme)}
           />
-          <span class="caption"
-            >{systemReducesMotion
-              ? 'Your system settings request reduced motion, so it is always on.'
-              : 'Changes are marked without animation.'}</span
-          >
+          <span>Rows</span>
+          <Segmented
+            label="Rows"
+            choices={densities}
+            value={preferences.density}
+            onchange={(density) => (preferences.density = density)}
+          />
+          <span>Times</span>
+          <Segmented
+            label="Times"
+            choices={zones}
+            value={preferences.timeZone}
+            onchange={(zone) => (preferences.timeZone = zone)}
+          />
+          <span>Motion</span>
+          <div class="with-words">
+            <Switch
+              label="Reduce motion"
+              checked={preferences.reduceMotion || systemReducesMotion}
+              onchange={(on) => (preferences.reduceMotion = on)}
+            />
+            <span class="caption"
+              >{systemReducesMotion
+                ? 'Your system settings request reduced motion, so it is always on.'
+                : 'Changes are marked without animation.'}</span
+            >
+          </div>
+          <span>Internal topics <kbd>i</kbd></span>
+          <div class="with-words">
+            <Switch
+              label="Show"
+              checked={preferences.showInternal}
+              onchange={(on) => (preferences.showInternal = on)}
+            />
+            <span class="caption mono">__consumer_offsets, __transaction_state, _schemas</span>
+          </div>
+          <span>Keyboard <kbd>?</kbd></span>
+          <Button size="small" onclick={() => (screen.keysOpen = true)}>Keyboard shortcuts</Button>
         </div>
-        <span>Internal topics <kbd>i</kbd></span>
-        <div class="with-words">
-          <Switch label="Show" checked={preferences.showInternal} onchange={(on) => (preferences.showInternal = on)} />
-          <span class="caption mono">__consumer_offsets, __transaction_state, _schemas</span>
-        </div>
-        <span>Keyboard <kbd>?</kbd></span>
-        <Button size="small" onclick={() => (screen.keysOpen = true)}>Keyboard shortcuts</Button>
-      </div>
-    </section>
-    <section aria-labelledby="settings-cluster">
-      <h2 id="settings-cluster">This cluster</h2>
-      <dl>
-        {#each rows as row (row.name)}
-          <dt>{row.name}</dt>
-          <dd>
-            <span class="truncate" class:mono={row.copy}>{row.value}</span>
-            {#if row.copy}<CopyButton text={row.value} label="Copy: {row.name}" />{/if}
-          </dd>
-        {/each}
-        {#if facts.engine !== undefined}
-          <dt>Engine</dt>
-          <dd>{formatBrokerEngine(facts.engine)}</dd>
-        {/if}
-        {#if facts.profile !== null}
-          <dt>Timing profile</dt>
-          <dd class="profile">
-            <b>{facts.profile}</b><span>{timingProfileDescriptions[facts.profile].replace(/^[^:]*: /, '')}</span>
-          </dd>
-        {/if}
-      </dl>
-    </section>
-  </div>
+      </section>
+      <section aria-labelledby="settings-cluster">
+        <h2 id="settings-cluster">This cluster</h2>
+        <dl>
+          {#each rows as row (row.name)}
+            <dt>{row.name}</dt>
+            <dd>
+              <span class="truncate" class:mono={row.copy}>{row.value}</span>
+              {#if row.copy}<CopyButton text={row.value} label="Copy: {row.name}" />{/if}
+            </dd>
+          {/each}
+          {#if facts.engine !== undefined}
+            <dt>Engine</dt>
+            <dd>{formatBrokerEngine(facts.engine)}</dd>
+          {/if}
+          {#if facts.profile !== null}
+            <dt>Timing profile</dt>
+            <dd class="profile">
+              <b>{facts.profile}</b><span>{timingProfileDescriptions[facts.profile].replace(/^[^:]*: /, '')}</span>
+            </dd>
+          {/if}
+        </dl>
+      </section>
+    </div>
+  </PageBody>
 </main>
 
 <style>

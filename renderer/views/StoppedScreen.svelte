@@ -9,6 +9,7 @@
   import { workspaceActionDisabledReason, workspaceStatusStyle } from '../state/workspace-words.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
+  import PageBody from '../ui/PageBody.svelte';
   import PageHead from '../ui/PageHead.svelte';
   import WhatIfScreen from './WhatIfScreen.svelte';
 
@@ -28,7 +29,9 @@
     <WhatIfScreen hasCluster={false} />
   {:else}
     <PageHead title={workspace.name} crumbs={[{ label: 'Clusters', href: router.href('workspaces') }]} />
-    <EmptyState title="{workspace.name}: {statusStyle.word.toLowerCase()}">
+   
+<PageBody>
+<EmptyState title="{workspace.name}: {statusStyle.word.toLowerCase()}">
       {workspace.obstacle?.text ?? workspace.problem ?? statusStyle.meaning}
       {#snippet actions()}
         {#if workspace.runBy === null}
@@ -43,6 +46,7 @@
         <Button onclick={() => router.go('workspaces')}>All clusters</Button>
       {/snippet}
     </EmptyState>
+</PageBody>
   {/if}
 </main>
 

@@ -10,6 +10,7 @@
   import { RequestState } from '../state/loaded.svelte.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
+  import PageBody from '../ui/PageBody.svelte';
   import PageHead from '../ui/PageHead.svelte';
   import RefusalBox from '../ui/RefusalBox.svelte';
 
@@ -46,10 +47,13 @@
 <main>
   {#if !isExternal}
     <PageHead title="Watch" />
-    <EmptyState title="A watch needs a connected cluster">
-      It measures a restart that you perform with your own tools. On a local cluster, run a
-      <a href={router.href('drills')}>drill</a> instead.
-    </EmptyState>
+
+    <PageBody>
+      <EmptyState title="A watch needs a connected cluster">
+        It measures a restart that you perform with your own tools. On a local cluster, run a
+        <a href={router.href('drills')}>drill</a> instead.
+      </EmptyState>
+    </PageBody>
   {:else if runId !== undefined}
     {#key runId}<FinishedWatch {runId} />{/key}
   {:else if current !== null}
@@ -58,8 +62,11 @@
     <PageHead title="Watch">
       {#snippet actions()}<Button look="primary" onclick={() => (isStarting = true)}>Start a watch…</Button>{/snippet}
     </PageHead>
-    {#if list.refusal}<RefusalBox refusal={list.refusal} onretry={load} />
-    {:else if list.value}<WatchList runs={list.value.runs} />{/if}
+
+    <PageBody>
+      {#if list.refusal}<RefusalBox refusal={list.refusal} onretry={load} />
+      {:else if list.value}<WatchList runs={list.value.runs} />{/if}
+    </PageBody>
   {/if}
 </main>
 {#if isStarting}<StartWatchDialog onclose={() => (isStarting = false)} onstarted={load} />{/if}

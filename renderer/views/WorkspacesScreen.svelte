@@ -9,6 +9,7 @@
   import { formatBytes, plural } from '../text/format.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
+  import PageBody from '../ui/PageBody.svelte';
   import PageHead from '../ui/PageHead.svelte';
   import RefusalBox from '../ui/RefusalBox.svelte';
   import SearchBox from '../ui/SearchBox.svelte';
@@ -56,7 +57,9 @@
       >
     {/snippet}
   </PageHead>
-  {#each notices as notice, index (index)}
+ 
+<PageBody>
+{#each notices as notice, index (index)}
     <div class="recovered" role="status"><StateGlyph shape="triangle" tone="degraded" />{notice}</div>
   {/each}
   {#if workspaces.list === null}
@@ -79,6 +82,7 @@
       {/snippet}
     </SplitPane>
   {/if}
+</PageBody>
 </main>
 
 {#snippet details()}

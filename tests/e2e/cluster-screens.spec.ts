@@ -312,7 +312,7 @@ test('the Producers screen lists a client that writes, and a group’s page trac
     app.getByText('parcels-2 holds all of the lag, and the key acme is 80 % of its unread records.'),
   ).toBeVisible();
   await app.getByRole('row', { name: /parcels-2/ }).click();
-  await expect(app.getByRole('complementary', { name: 'Selected message' })).toContainText('@ 10');
+  await expect(app.getByRole('complementary', { name: 'Selected record' })).toContainText('@ 10');
 
   await openScreen(app, 'Presets');
   const row = app.getByRole('grid', { name: 'Producers' }).getByRole('row', { name: /parcel-service/ });

@@ -101,7 +101,7 @@ test('Send to does not write to a target that was recreated after it was chosen'
   await produce(1);
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/orders`);
   await page
-    .getByRole('grid', { name: /Messages of/ })
+    .getByRole('grid', { name: /Records of/ })
     .getByRole('checkbox')
     .first()
     .check();

@@ -110,7 +110,7 @@ test('deleting a topic needs confirmation on a production connection, and is ref
   // read-only.
   await page.goto(`${url}#/@shop/messages/invoices`);
   await chooseTopicAction(page, 'Generate');
-  const generate = page.getByRole('dialog', { name: 'Generate messages into invoices' });
+  const generate = page.getByRole('dialog', { name: 'Generate records into invoices' });
   await expect(generate).toContainText(/This writes to the external cluster Shop at .*:\d+\./);
   await generate.getByRole('button', { name: 'Start' }).click();
   await expect(generate).toContainText('this connection is read-only: this request changed nothing');

@@ -1,4 +1,4 @@
-// Tests the search across topics, saved messages and Send back on a real broker.
+// Tests the search across topics, saved records and Send back on a real broker.
 
 import { expect, type Page, test } from '@playwright/test';
 import { expectAccessibleInBothThemes } from '../support/accessible.ts';
@@ -68,7 +68,7 @@ test('a search survives a change of topic, and extends to all or chosen topics',
   await expect(page.getByRole('region', { name: 'Text of the value' })).toHaveText('for order-1');
 });
 
-test('a saved message is sent from the palette, and the records of its trace appear as they follow', async ({
+test('a saved record is sent from the palette, and the records of its trace appear as they follow', async ({
   page,
 }) => {
   const trace = '00-4bf92f3577b34da6a3ce929d0e0e4736';
@@ -77,7 +77,7 @@ test('a saved message is sent from the palette, and the records of its trace app
   await page.getByRole('row', { name: 'order-2' }).click();
   await page.getByRole('button', { name: 'Save by name…' }).click();
   await page.getByRole('dialog').getByLabel('Name').fill('Big order');
-  await page.getByRole('button', { name: 'Save message' }).click();
+  await page.getByRole('button', { name: 'Save record' }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
 
   await runInPalette(page, 'send big', 'Send “Big order”');
@@ -87,8 +87,8 @@ test('a saved message is sent from the palette, and the records of its trace app
   await page.getByRole('main').getByRole('button', { name: 'Stop', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Continue search' })).toBeVisible();
 
-  await runInPalette(page, 'delete big', 'Delete saved message “Big order”');
-  await expect(page.getByText('Deleted the saved message')).toBeVisible();
+  await runInPalette(page, 'delete big', 'Delete saved record “Big order”');
+  await expect(page.getByText('Deleted the saved record')).toBeVisible();
   await page.keyboard.press('Control+k');
   await page.getByPlaceholder('What do you want to do?').fill('send big');
   await expect(page.getByRole('dialog').getByRole('option').first()).toContainText('Search all topics for “send big”');
@@ -103,15 +103,15 @@ test('Send back previews dead letters, and returns their bytes to the original p
   await open(page, 'messages/payments-dlt');
   await page.getByRole('row', { name: 'plain' }).getByRole('checkbox').check();
   await page.getByRole('button', { name: 'Select all shown' }).click();
-  const sendBack = page.getByRole('group', { name: 'Selected messages' }).getByRole('button', { name: 'Send back…' });
+  const sendBack = page.getByRole('group', { name: 'Selected records' }).getByRole('button', { name: 'Send back…' });
   await sendBack.click();
-  const dialog = page.getByRole('dialog', { name: 'Send 2 messages back to payments' });
+  const dialog = page.getByRole('dialog', { name: 'Send 2 records back to payments' });
   await expect(dialog.getByRole('row', { name: 'spring' })).toContainText('payments, partition 2');
-  await expect(dialog.getByText('1 message will not be sent: no header names an original topic.')).toBeVisible();
+  await expect(dialog.getByText('1 record will not be sent: no header names an original topic.')).toBeVisible();
   await expectAccessibleInBothThemes(page, 'send back', '[role="dialog"]');
   const submit = dialog.getByRole('button', { name: 'Send back' });
   await submit.click();
-  await expect(dialog.getByText('2 of 2 messages sent back')).toBeVisible();
+  await expect(dialog.getByText('2 of 2 records sent back')).toBeVisible();
   await expect(submit).toBeDisabled();
   const read = (partition: number, offset: number) =>
     client.request('messages.one', { topic: 'payments', partition, offset });
@@ -126,13 +126,11 @@ test('Send back previews dead letters, and returns their bytes to the original p
   await repeated.getByRole('switch', { name: 'Send again' }).click();
   await dialog.getByRole('switch', { name: 'Remove the dead-letter headers' }).click();
   await submit.click();
-  await expect(dialog.getByText('2 of 2 messages sent back')).toBeVisible();
+  await expect(dialog.getByText('2 of 2 records sent back')).toBeVisible();
   expect(await read(1, 1)).toMatchObject({ ...fromConnect, headers: [{ key: 'own', value: btoa('\xff') }] });
 });
 
-test('a saved message needs consent on a production connection, and is refused on a read-only one', async ({
-  page,
-}) => {
+test('a saved record needs consent on a production connection, and is refused on a read-only one', async ({ page }) => {
   await produce('orders', 'order-4', 'guarded');
   for (const readOnly of [true, false]) {
     const login = { protocol: 'PLAINTEXT', mechanism: 'PLAIN', user: '', authority: null, certificate: null } as const;
@@ -147,7 +145,7 @@ test('a saved message needs consent on a production connection, and is refused o
     await matches(page).click();
     await page.getByRole('button', { name: 'Save by name…' }).click();
     await page.getByRole('dialog').getByLabel('Name').fill('Guarded');
-    await page.getByRole('button', { name: 'Save message' }).click();
+    await page.getByRole('button', { name: 'Save record' }).click();
     await expect(page.getByRole('dialog')).toBeHidden();
     await runInPalette(page, 'send guarded', 'Send “Guarded”');
     if (readOnly) await expect(page.getByText('“Guarded” was not sent (READ_ONLY)')).toBeVisible();
@@ -161,7 +159,7 @@ test('a saved message needs consent on a production connection, and is refused o
   await expect(matches(page)).toHaveText([/guarded/]);
 });
 
-test('a saved message is not sent after a restore has removed its schema', async ({ page }) => {
+test('a saved record is not sent after a restore has removed its schema', async ({ page }) => {
   test.setTimeout(150_000);
   const own = await TestCluster.up(
     '--ui',
@@ -194,7 +192,7 @@ test('a saved message is not sent after a restore has removed its schema', async
     await page.getByRole('row', { name: 'order-1' }).click();
     await page.getByRole('button', { name: 'Save by name…' }).click();
     await page.getByRole('dialog').getByLabel('Name').fill('Lamp');
-    await page.getByRole('button', { name: 'Save message' }).click();
+    await page.getByRole('button', { name: 'Save record' }).click();
     await expect(page.getByRole('dialog')).toBeHidden();
 
     await request('checkpoints.restore', { name: 'empty' });

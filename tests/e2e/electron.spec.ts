@@ -49,6 +49,13 @@ async function stubMessageBoxResponse(response: number): Promise<void> {
   }, response);
 }
 
+test('the menu bar follows the theme that the user chooses', async () => {
+  for (const theme of ['dark', 'light', 'system']) {
+    await page.getByRole('button', { name: /^Theme: / }).click();
+    await expect.poll(() => app.evaluate(({ nativeTheme }) => nativeTheme.themeSource, undefined)).toBe(theme);
+  }
+});
+
 test('the window shows the live cluster, and kills and restarts a broker over IPC', async () => {
   const cluster = new ClusterPage(page);
   await expect(cluster.header()).toContainText('Ready');

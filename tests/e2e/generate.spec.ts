@@ -29,32 +29,32 @@ test('generates messages from a schema and from a template at the requested rate
 
   await page.goto(`${ui}#/messages/orders`);
   await chooseTopicAction(page, 'Generate');
-  const dialog = page.getByRole('dialog', { name: 'Generate messages into orders' });
+  const dialog = page.getByRole('dialog', { name: 'Generate records into orders' });
   await expect(dialog.getByLabel('Example')).toContainText('@example');
   await expect(dialog.getByLabel('Key', { exact: true })).toHaveValue('field:customerId');
   await expectAccessible(page, '', '[role="dialog"]');
   await dialog.getByRole('button', { name: 'One hot key' }).click();
   await dialog.getByLabel('Records per second').fill('200');
   await dialog.getByRole('button', { name: 'Start' }).click();
-  const bar = page.getByRole('region', { name: 'Messages generated into orders' });
+  const bar = page.getByRole('region', { name: 'Records generated into orders' });
   // The achieved rate must be within about 10 % of the requested 200/s.
   await expect(bar.getByText(/\b(?:1[89]\d|20\d|21\d)\/s of 200\/s wanted, [\d,]+ written/)).toBeVisible();
   await page.getByRole('button', { name: 'Refresh' }).first().click();
   await expect(page.getByRole('row', { name: /customer-\d+.*"email":"[a-z.]+@example/ }).first()).toBeVisible();
   await expectAccessible(page);
   await bar.getByRole('button', { name: 'Stop' }).click();
-  await expect(bar.getByText(/orders received [\d,]+ generated messages/)).toBeVisible();
+  await expect(bar.getByText(/orders received [\d,]+ generated records/)).toBeVisible();
   await bar.getByRole('button', { name: 'Dismiss' }).click();
   await expect(bar).toBeHidden();
 
   await page.goto(`${ui}#/topics/notes`);
   await page.getByRole('button', { name: 'Actions for topic notes' }).click();
-  await page.getByRole('menuitem', { name: 'Generate messages…' }).click();
-  const notes = page.getByRole('dialog', { name: 'Generate messages into notes' });
+  await page.getByRole('menuitem', { name: 'Generate records…' }).click();
+  const notes = page.getByRole('dialog', { name: 'Generate records into notes' });
   await notes.getByRole('textbox', { name: 'Template' }).fill('{"at": "{{city}}", "n": {{5..5}}, "of": "{{key}}"}');
   await expect(notes.getByLabel('Example')).toContainText('"n": 5');
   await notes.getByLabel('Duration in seconds').fill('1');
   await notes.getByLabel('Records per second').fill('50');
   await notes.getByRole('button', { name: 'Start' }).click();
-  await expect(page.getByText('notes received 50 generated messages')).toBeVisible();
+  await expect(page.getByText('notes received 50 generated records')).toBeVisible();
 });

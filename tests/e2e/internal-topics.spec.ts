@@ -23,7 +23,7 @@ test('the _schemas topic is not selected by default, and writes to the topic req
     await expect(page.getByRole('row', { name: /invoices/ })).toBeVisible();
     await expect(page.getByRole('row', { name: /_schemas/ })).toBeHidden();
     await navigateToHash(page, '#/messages');
-    await expect(page.getByRole('grid', { name: 'Messages of invoices' })).toBeVisible();
+    await expect(page.getByRole('grid', { name: 'Records of invoices' })).toBeVisible();
     await navigateToHash(page, '#/settings?section=snippets');
     await expect(page.getByLabel(/^Code for/)).toContainText('"invoices"');
     await expect(page.getByLabel(/^Code for/)).not.toContainText('_schemas');

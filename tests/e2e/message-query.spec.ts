@@ -1,4 +1,4 @@
-// Tests that cluster updates and row selection do not restart the Messages screen's query, even on a cluster with a
+// Tests that cluster updates and row selection do not restart the Records screen's query, even on a cluster with a
 // schema registry.
 
 import { expect } from '@playwright/test';

@@ -21,7 +21,7 @@ async function downloadFile(page: Page, button: Locator): Promise<string> {
 /** Exports the topic through the UI and returns the hashes of all values in offset order. */
 async function exportedHashes(page: Page): Promise<string[]> {
   await chooseTopicAction(page, 'Export');
-  const dialog = page.getByRole('dialog', { name: 'Export messages' });
+  const dialog = page.getByRole('dialog', { name: 'Export records' });
   await dialog.getByLabel(/All, from/).check();
   const path = await downloadFile(page, dialog.getByRole('button', { name: 'Save' }));
   await dialog.getByRole('button', { name: 'Close' }).first().click();
@@ -43,7 +43,7 @@ test('messages of 10 bytes, 1 MB and 15 MB stay intact when produced, read, expo
   await admin.disconnect();
 
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/large`);
-  const grid = page.getByRole('grid', { name: 'Messages of large' });
+  const grid = page.getByRole('grid', { name: 'Records of large' });
   const produce = page.getByRole('dialog', { name: 'Produce to' });
   await page.getByRole('button', { name: 'Produce', exact: true }).click();
   for (const [offset, buffer] of values.entries()) {
@@ -57,7 +57,7 @@ test('messages of 10 bytes, 1 MB and 15 MB stay intact when produced, read, expo
   }
   await produce.getByRole('button', { name: 'Close' }).first().click();
 
-  const details = page.getByRole('complementary', { name: 'Selected message' });
+  const details = page.getByRole('complementary', { name: 'Selected record' });
   for (const [offset, hash] of hashes.entries()) {
     await grid.getByRole('row', { name: new RegExp(`key-${offset}`) }).click();
     await expect(details.getByText(`@ ${offset}`)).toBeVisible();
@@ -77,16 +77,16 @@ test('messages of 10 bytes, 1 MB and 15 MB stay intact when produced, read, expo
 
   await expect(grid.getByRole('row', { name: /key-\d/ })).toHaveCount(4);
   for (const row of await grid.getByRole('checkbox').all()) await row.check();
-  const send = page.getByRole('dialog', { name: 'Send 4 messages' });
+  const send = page.getByRole('dialog', { name: 'Send 4 records' });
   await page.getByRole('button', { name: 'Send to…' }).click();
   await send.getByLabel('Topic', { exact: true }).selectOption('small');
   await send.getByRole('button', { name: 'Send', exact: true }).click();
   await expect(send.getByRole('alert')).toContainText('MESSAGE_TOO_LARGE');
   await send.getByLabel('Topic', { exact: true }).selectOption('target');
   await send.getByRole('button', { name: 'Send', exact: true }).click();
-  await expect(send.getByText('4 messages written to target')).toBeVisible();
+  await expect(send.getByText('4 records written to target')).toBeVisible();
   await send.getByRole('button', { name: 'Show them' }).click();
-  await expect(page.getByRole('grid', { name: 'Messages of target' }).getByRole('row')).toHaveCount(5);
+  await expect(page.getByRole('grid', { name: 'Records of target' }).getByRole('row')).toHaveCount(5);
   expect((await exportedHashes(page)).toSorted()).toEqual([...hashes, hashes[2]].toSorted());
 });
 
@@ -100,7 +100,7 @@ test('exports a hundred messages of 90 KB without truncation', async ({ cluster,
   await producer.disconnect();
 
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/reports`);
-  await expect(page.getByRole('grid', { name: 'Messages of reports' }).getByRole('row').nth(1)).toBeVisible();
+  await expect(page.getByRole('grid', { name: 'Records of reports' }).getByRole('row').nth(1)).toBeVisible();
   expect((await exportedHashes(page)).toSorted()).toEqual(messages.map(({ value }) => hashOf(value)).toSorted());
 });
 
@@ -112,7 +112,7 @@ test('reports the missing offsets when records are deleted before they can be pa
   const [admin, producer] = [kafka.admin(), kafka.producer()];
   await Promise.all([admin.connect(), producer.connect()]);
   await admin.createTopics({ waitForLeaders: true, topics: [{ topic: 'trimmed', numPartitions: 1 }] });
-  // Each batch fills exactly one page of the list (200 messages). The second page then needs a new fetch, because
+  // Each batch fills exactly one page of the list (200 records). The second page then needs a new fetch, because
   // nothing is left over from the first.
   const messages = Array.from({ length: 200 }, () => ({ value: 'x'.repeat(2000) }));
   for (let batch = 0; batch < 8; batch++) await producer.send({ topic: 'trimmed', messages });
@@ -125,10 +125,10 @@ test('reports the missing offsets when records are deleted before they can be pa
   await Promise.all([admin.disconnect(), producer.disconnect()]);
 
   await chooseTopicAction(page, 'Export');
-  const dialog = page.getByRole('dialog', { name: 'Export messages' });
+  const dialog = page.getByRole('dialog', { name: 'Export records' });
   await dialog.getByLabel(/All, from/).check();
   await downloadFile(page, dialog.getByRole('button', { name: 'Save' }));
-  await expect(dialog).toContainText('100 messages of 100 read saved');
+  await expect(dialog).toContainText('100 records of 100 read saved');
   await expect(dialog).toContainText('Deleted before they could be read: offsets 0 to 1499 of partition 0.');
   await dialog.getByRole('button', { name: 'Close' }).first().click();
 

@@ -105,20 +105,20 @@ test('the page stays usable after a topic is recreated under an open dialog', as
 test('the import dialog keeps its text when the topic is recreated, until it is imported', async ({ page }) => {
   await createTopic('imported');
   await page.goto(`${cluster.uiUrl}#/messages/imported`);
-  await openTopicDialog(page, 'imported', 'Import messages…');
+  await openTopicDialog(page, 'imported', 'Import records…');
   const field = page.getByRole('dialog').getByRole('textbox', { name: 'Records', exact: true });
   await field.fill('first\nsecond');
   await admin.deleteTopics({ topics: ['imported'] });
   await createTopic('imported');
-  await expect(page.getByText('Import messages still has your text.')).toBeVisible();
-  await openTopicDialog(page, 'imported', 'Import messages…');
+  await expect(page.getByText('Import records still has your text.')).toBeVisible();
+  await openTopicDialog(page, 'imported', 'Import records…');
   await expect(field).toHaveValue('first\nsecond');
   await page.getByRole('button', { name: 'Import 2' }).click();
   await expect(rows(page, '0 @ 1')).toBeVisible();
   expect(await admin.fetchTopicOffsets('imported')).toMatchObject([{ high: '2' }]);
   await page.keyboard.press('Escape');
-  for (const name of ['Configs', 'Messages']) await page.getByRole('tab', { name }).click();
-  await openTopicDialog(page, 'imported', 'Import messages…');
+  for (const name of ['Configs', 'Records']) await page.getByRole('tab', { name }).click();
+  await openTopicDialog(page, 'imported', 'Import records…');
   await expect(field).toHaveValue('');
 });
 

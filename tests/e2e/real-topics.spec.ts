@@ -97,7 +97,7 @@ test('a topic, config and record created in the UI are visible to clients, and t
   });
   expect(described.resources[0]?.configEntries[0]?.configValue).toBe('7200000');
 
-  await page.getByRole('tab', { name: 'Messages' }).click();
+  await page.getByRole('tab', { name: 'Records' }).click();
   await page.getByRole('button', { name: 'Produce' }).click();
   await dialog.getByLabel('Key', { exact: true }).fill('box-7');
   const choice = dialog.getByLabel('Partition', { exact: true }).locator('option').first();
@@ -127,7 +127,7 @@ test('a topic, config and record created in the UI are visible to clients, and t
   const filterInput = page.getByRole('combobox', { name: 'Filter expression' });
   await filterInput.fill('value.weight >= 12 and key == "box-7"');
   await filterInput.press('Enter');
-  await page.getByRole('grid', { name: 'Messages of shipments' }).getByRole('row', { name: /box-7/ }).click();
+  await page.getByRole('grid', { name: 'Records of shipments' }).getByRole('row', { name: /box-7/ }).click();
   await page.getByRole('button', { name: 'In segment' }).click();
   const fields = page.getByRole('list', { name: 'Fields of the header' });
   await expect(fields.getByRole('listitem').filter({ hasText: 'crc' })).toContainText('bytes; valid');

@@ -59,7 +59,7 @@ async function expectReadable(page: Page, expression: string, kept: string, othe
   await expect(page.getByRole('row', { name: other })).toBeHidden();
   await expect(page.getByRole('row', { name: kept })).toBeVisible();
   await chooseTopicAction(page, 'Export');
-  const dialog = page.getByRole('dialog', { name: 'Export messages' });
+  const dialog = page.getByRole('dialog', { name: 'Export records' });
   const download = page.waitForEvent('download');
   await dialog.getByRole('button', { name: 'Save' }).click();
   const lines = readFileSync(await (await download).path(), 'utf8')

@@ -62,7 +62,7 @@ test('a record sent to another cluster decodes correctly even if the same schema
     await expect(dialog.getByText('which the target’s registry does not have')).toBeInViewport();
     await dialog.getByRole('switch', { name: 'Register schemas' }).click();
     await send.click();
-    await expect(dialog.getByText('1 message written to users on Sandbox')).toBeVisible();
+    await expect(dialog.getByText('1 record written to users on Sandbox')).toBeVisible();
     await dialog.getByRole('button', { name: 'Show them' }).click();
     await expect(page.getByRole('row', { name: 'u1' })).toContainText(/"email":"(?!ada@)\w{3}@.*"plan":"gold"/);
 

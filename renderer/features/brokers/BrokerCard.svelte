@@ -121,7 +121,7 @@
     <Button size="small" onclick={() => void actions.broker('resume', broker.id)}>Resume broker {broker.id}</Button>
   {:else}
     <dl class:quiet={!running}>
-      <div data-tip="Produced to this broker: {formatRate(broker.messagesInPerSecond)} messages/s (sampled)">
+      <div data-tip="Produced to this broker: {formatRate(broker.messagesInPerSecond)} records/s (sampled)">
         <dt>in</dt>
         <dd>{formatByteRate(broker.bytesInPerSecond)}</dd>
       </div>

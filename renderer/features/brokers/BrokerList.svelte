@@ -17,6 +17,7 @@
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
   import ScreenHead from '../shell/ScreenHead.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import { buildBrokerMenu } from './broker-menu.ts';
@@ -173,19 +174,21 @@
       >{/if}
   {/snippet}
 </ScreenHead>
-<FleetProgress />
-<DataTable
-  label="Brokers"
-  {rows}
-  bind:sort
-  keyOf={(broker) => broker.id}
-  menu={(broker) => buildBrokerMenu(broker, clusterActions, screen)}
-  onopen={(broker) => router.go('brokers', [broker.id])}
-  tone={(broker) => (['killed', 'crashed', 'absent', 'unreachable'].includes(brokerStatus(broker)) ? 'lost' : null)}
-  columns={columns.filter(({ id }) => !external || !localOnlyColumns.has(id))}
->
-  {#snippet empty()}<EmptyState title="No brokers" />{/snippet}
-</DataTable>
+<PageBody>
+  <FleetProgress />
+  <DataTable
+    label="Brokers"
+    {rows}
+    bind:sort
+    keyOf={(broker) => broker.id}
+    menu={(broker) => buildBrokerMenu(broker, clusterActions, screen)}
+    onopen={(broker) => router.go('brokers', [broker.id])}
+    tone={(broker) => (['killed', 'crashed', 'absent', 'unreachable'].includes(brokerStatus(broker)) ? 'lost' : null)}
+    columns={columns.filter(({ id }) => !external || !localOnlyColumns.has(id))}
+  >
+    {#snippet empty()}<EmptyState title="No brokers" />{/snippet}
+  </DataTable>
+</PageBody>
 
 <style>
   .controller {

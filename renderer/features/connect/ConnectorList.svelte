@@ -6,6 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import DataTable, { type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -93,81 +94,84 @@
   {/snippet}
   {#snippet actions()}<Button size="small" look="quiet" onclick={onsettings}>Connect settings…</Button>{/snippet}
 </PageHead>
-<Toolbar label="Connectors">
-  <SearchBox value={router.query('q')} label="Filter connectors" oninput={(value) => router.setQuery({ q: value })} />
-  <span class="space"></span>
-  {@render createButton('plain', 'small')}
-</Toolbar>
-<WorkerNotices connect={list.value} polled={list} />
-<DataTable
-  label="Connectors"
-  {rows}
-  bind:sort
-  keyOf={(row) => row.name}
-  onopen={(row) => router.go('connectors', [row.name])}
-  tone={(row) => (hasConnectorFailure(row) ? 'lost' : null)}
-  columns={[
-    { id: 'name', label: 'Connector', width: 170, cell: nameCell, sortBy: (row) => row.name },
-    { id: 'state', label: 'State', width: 110, cell: stateCell, sortBy: (row) => connectorStateSortRank(row.state) },
-    { id: 'reason', label: 'Cause', width: 260, grow: true, text: (row) => row.reason ?? '' },
-    { id: 'tasks', label: 'Tasks', width: 70, align: 'end', tip: 'Running tasks', text: runningTasksText },
-    {
-      id: 'lag',
-      label: 'Lag',
-      width: 80,
-      align: 'end',
-      tip: 'The lag of a sink’s consumer group',
-      cell: lagCell,
-      sortBy: (row) => findSinkConsumerGroup(model, row)?.lag ?? null,
-    },
-    {
-      id: 'dead',
-      label: 'Dead letters',
-      width: 100,
-      align: 'end',
-      tip: 'Records in the dead letter topic, estimated from its offsets',
-      cell: deadLettersCell,
-      sortBy: (row) => summarizeDeadLetterTopic(model, row)?.records ?? null,
-    },
-    {
-      id: 'type',
-      label: 'Type',
-      width: 70,
-      quiet: true,
-      hideable: true,
-      text: (row) => row.type,
-      sortBy: (row) => row.type,
-    },
-    {
-      id: 'plugin',
-      label: 'Plugin',
-      width: 200,
-      quiet: true,
-      hideable: true,
-      text: (row) => shortClassName(row.className ?? ''),
-      sortBy: (row) => shortClassName(row.className ?? ''),
-    },
-  ]}
->
-  {#snippet empty()}
-    {#if list.refusal}
-      <!--
+<PageBody>
+  <Toolbar label="Connectors">
+    <SearchBox value={router.query('q')} label="Filter connectors" oninput={(value) => router.setQuery({ q: value })} />
+    <span class="space"></span>
+    {@render createButton('plain', 'small')}
+  </Toolbar>
+  <WorkerNotices connect={list.value} polled={list} />
+  <DataTable
+    label="Connectors"
+    {rows}
+    bind:sort
+    keyOf={(row) => row.name}
+    onopen={(row) => router.go('connectors', [row.name])}
+    tone={(row) => (hasConnectorFailure(row) ? 'lost' : null)}
+    columns={[
+      { id: 'name', label: 'Connector', width: 170, cell: nameCell, sortBy: (row) => row.name },
+      { id: 'state', label: 'State', width: 110, cell: stateCell, sortBy: (row) => connectorStateSortRank(row.state) },
+      { id: 'reason', label: 'Cause', width: 260, grow: true, text: (row) => row.reason ?? '' },
+      { id: 'tasks', label: 'Tasks', width: 70, align: 'end', tip: 'Running tasks', text: runningTasksText },
+      {
+        id: 'lag',
+        label: 'Lag',
+        width: 80,
+        align: 'end',
+        tip: 'The lag of a sink’s consumer group',
+        cell: lagCell,
+        sortBy: (row) => findSinkConsumerGroup(model, row)?.lag ?? null,
+      },
+      {
+        id: 'dead',
+        label: 'Dead letters',
+        width: 100,
+        align: 'end',
+        tip: 'Records in the dead letter topic, estimated from its offsets',
+        cell: deadLettersCell,
+        sortBy: (row) => summarizeDeadLetterTopic(model, row)?.records ?? null,
+      },
+      {
+        id: 'type',
+        label: 'Type',
+        width: 70,
+        quiet: true,
+        hideable: true,
+        text: (row) => row.type,
+        sortBy: (row) => row.type,
+      },
+      {
+        id: 'plugin',
+        label: 'Plugin',
+        width: 200,
+        quiet: true,
+        hideable: true,
+        text: (row) => shortClassName(row.className ?? ''),
+        sortBy: (row) => shortClassName(row.className ?? ''),
+      },
+    ]}
+  >
+    {#snippet empty()}
+      {#if list.refusal}
+        <!--
         Show nothing here, because the error message above already explains why the connector list could not be loaded.
       -->
-    {:else if list.value === null}
-      <EmptyState title="Waiting for the workers…" low />
-    {:else if connectors.length === 0}
-      <EmptyState title="No connectors">
-        A source connector writes records to Kafka, and a sink connector reads them.
-        {#snippet actions()}{@render createButton('primary', 'normal')}{/snippet}
-      </EmptyState>
-    {:else}
-      <EmptyState title="No connector matches “{router.query('q')}”" low>
-        {#snippet actions()}<Button onclick={() => router.setQuery({ q: null })}>Show all connectors</Button>{/snippet}
-      </EmptyState>
-    {/if}
-  {/snippet}
-</DataTable>
+      {:else if list.value === null}
+        <EmptyState title="Waiting for the workers…" low />
+      {:else if connectors.length === 0}
+        <EmptyState title="No connectors">
+          A source connector writes records to Kafka, and a sink connector reads them.
+          {#snippet actions()}{@render createButton('primary', 'normal')}{/snippet}
+        </EmptyState>
+      {:else}
+        <EmptyState title="No connector matches “{router.query('q')}”" low>
+          {#snippet actions()}<Button onclick={() => router.setQuery({ q: null })}>Show all connectors</Button
+            >{/snippet}
+        </EmptyState>
+      {/if}
+    {/snippet}
+  </DataTable>
+</PageBody>
 {#if isCreating}
   <ConnectorEditor
     existing={null}

@@ -10,8 +10,10 @@
   import FormWarning from '../../ui/FormWarning.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
+  import TabList from '../../ui/TabList.svelte';
+  import TabPanel from '../../ui/TabPanel.svelte';
   import PageHead from '../../ui/PageHead.svelte';
-  import Tabs from '../../ui/Tabs.svelte';
   import { ConnectorActions, hasConnectorFailure, connectorsReadOnlyReason } from './connector-actions.ts';
   import { markConnectorStateOutdated } from './connector-styles.ts';
   import ConnectorEditor from './ConnectorEditor.svelte';
@@ -44,12 +46,13 @@
       (validateConnectorName(name) === null ? null : 'Connect’s REST API cannot address this name'),
   );
 
-  const tabs = [
+  const connectorTabs = [
     { id: 'overview', label: 'Overview' },
     { id: 'config', label: 'Config' },
     { id: 'offsets', label: 'Offsets' },
   ];
-  const tab = $derived(tabs.find(({ id }) => id === router.query('tab'))?.id ?? 'overview');
+  const uid = $props.id();
+  const tab = $derived(connectorTabs.find(({ id }) => id === router.query('tab'))?.id ?? 'overview');
   /**
    * The connector's config at the time the editor was opened, or null while the editor is closed. Later polls do not
    * affect the edit.
@@ -101,6 +104,15 @@
 {/snippet}
 
 <PageHead title={name} crumbs={[{ label: 'Connectors', href: router.href('connectors') }]} actions={headActions}>
+  {#snippet tabs()}
+    {#if details}<TabList
+        id={uid}
+        tabs={connectorTabs}
+        current={tab}
+        label="Connector"
+        onchange={(id) => router.setQuery({ tab: id })}
+      />{/if}
+  {/snippet}
   {#snippet facts()}
     {#if details}
       {@const { state: connectorState, className, type } = details.connector}
@@ -109,33 +121,35 @@
     {/if}
   {/snippet}
 </PageHead>
-{#if isMissing}
-  <EmptyState title="There is no connector {name}">
-    {#snippet actions()}<Button onclick={() => router.go('connectors')}>All connectors</Button>{/snippet}
-  </EmptyState>
-{:else}
-  <WorkerNotices connect={details} {polled} />
-{/if}
-{#if details}
-  <Tabs {tabs} current={tab} label="Connector" onchange={(id) => router.setQuery({ tab: id })}>
-    {#if tab === 'overview'}
-      <ConnectorOverview {details} blocked={blockedReason} onrestart={(task) => void actions.restart(name, task)} />
-    {:else if tab === 'offsets'}
-      <ConnectorOffsets {details} blocked={blockedReason} onstop={() => void actions.setState(name, 'stop')} />
-    {:else if config}
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <section aria-label="Config" tabindex="0">
-        {#if details.maskingNote}<FormWarning>{details.maskingNote}</FormWarning>{/if}
-        <p>Passwords are hidden. <CopyButton text={configText} label="Copy the config" /></p>
-        <pre class="mono">{configText}</pre>
-      </section>
-    {:else}
-      <EmptyState title="The config appears when the connector has started" low />
-    {/if}
-  </Tabs>
-{:else if !polled.refusal}
-  <EmptyState title="Waiting for the workers…" low />
-{/if}
+<PageBody>
+  {#if isMissing}
+    <EmptyState title="There is no connector {name}">
+      {#snippet actions()}<Button onclick={() => router.go('connectors')}>All connectors</Button>{/snippet}
+    </EmptyState>
+  {:else}
+    <WorkerNotices connect={details} {polled} />
+  {/if}
+  {#if details}
+    <TabPanel id={uid} current={tab}>
+      {#if tab === 'overview'}
+        <ConnectorOverview {details} blocked={blockedReason} onrestart={(task) => void actions.restart(name, task)} />
+      {:else if tab === 'offsets'}
+        <ConnectorOffsets {details} blocked={blockedReason} onstop={() => void actions.setState(name, 'stop')} />
+      {:else if config}
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+        <section aria-label="Config" tabindex="0">
+          {#if details.maskingNote}<FormWarning>{details.maskingNote}</FormWarning>{/if}
+          <p>Passwords are hidden. <CopyButton text={configText} label="Copy the config" /></p>
+          <pre class="mono">{configText}</pre>
+        </section>
+      {:else}
+        <EmptyState title="The config appears when the connector has started" low />
+      {/if}
+    </TabPanel>
+  {:else if !polled.refusal}
+    <EmptyState title="Waiting for the workers…" low />
+  {/if}
+</PageBody>
 {#if editedConfig}
   <ConnectorEditor
     existing={{ name, config: editedConfig }}

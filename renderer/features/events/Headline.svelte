@@ -71,6 +71,14 @@
     return result && hasProblem && status.tone === 'good' ? 'warn' : status.tone;
   });
 
+  const sentence = $derived(
+    result
+      ? joinResultSentence(result.title, brokers?.ongoing || (status.unfelt ?? ''), brokers?.isUneventful)
+      : status.sentence,
+  );
+  /** A longer sentence gets smaller type, so that it fits in the reserved lines. */
+  const largeSentenceLengthMax = 130;
+
   // A user who has caused a failure no longer needs the invitation to do so.
   $effect(() => {
     if (brokers && page.appPreferences.isLoaded && !page.preferences.welcomed) page.preferences.welcomed = true;
@@ -111,14 +119,10 @@
   }
 </script>
 
-<section class="headline {tone}" class:result class:faded={result?.isFaded} aria-label="Headline">
+<section class="headline panel-surface {tone}" class:result class:faded={result?.isFaded} aria-label="Headline">
   <StateGlyph {...eventToneStyles[tone]} size={14} />
-  <p>
-    <span aria-hidden="true"
-      >{result
-        ? joinResultSentence(result.title, brokers?.ongoing || (status.unfelt ?? ''), brokers?.isUneventful)
-        : status.sentence}</span
-    >
+  <p class:long={sentence.length > largeSentenceLengthMax}>
+    <span aria-hidden="true">{sentence}</span>
     <!-- The visible sentence can contain a running duration, which a screen reader would announce at every change. -->
     <span class="visually-hidden" role="status"
       >{result?.title} <span class="state">{status.screenReaderText ?? status.sentence}</span></span
@@ -173,17 +177,16 @@
     align-items: center;
     gap: 8px;
     /* Reserve room for two lines, so that a failure does not move the stage. */
-    min-height: 48px;
+    min-height: 54px;
     padding: 4px 8px 4px 16px;
-    background: var(--surface-1);
-    border-bottom: 1px solid var(--line);
-    box-shadow: inset 3px 0 var(--tone);
+    margin-bottom: var(--panel-gap);
     transition: background 600ms var(--ease);
   }
   .headline > :global(:not(p)) {
     flex: none;
   }
   .result:not(.faded) {
+    border-color: color-mix(in srgb, var(--tone) 45%, var(--line));
     background: color-mix(in srgb, var(--tone) 7%, var(--surface-1));
   }
   .bad {
@@ -199,17 +202,21 @@
     flex: 1;
     min-width: 0;
     margin-left: 2px;
+    font-size: var(--size-headline);
+    line-height: 22px;
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+  .long {
     font-size: var(--size-heading);
     line-height: 19px;
-    font-weight: 550;
-    overflow-wrap: anywhere;
   }
   /* A narrow window reserves a third, smaller line. */
   @media (max-width: 1180px) {
     .headline {
-      min-height: 57px;
+      min-height: 58px;
     }
-    .result p {
+    .long {
       font-size: var(--size-body);
       line-height: 16px;
     }

@@ -55,9 +55,9 @@ test('collapses the creation of internal topics and the initial configs of a top
   expect(rowsOf(entries)).toEqual(['5', 'fold-2', '1', '0']);
 });
 
-test('collapses a voter’s repeated pre-votes until the next failure', () => {
+test('collapses a voter’s pre-votes', () => {
   const preVote: JournalEntry = { kind: 'quorum.prospective', epoch: 2, reason: 'no leader was found' };
-  expect(rowsOf([preVote, preVote, preVote, frozen, preVote])).toEqual(['4', '3', 'fold-1', '0']);
+  expect(rowsOf([preVote, preVote, preVote, frozen, preVote])).toEqual(['4', '3', 'fold-0']);
 });
 
 test('a collapsible group of events stays expanded when a newer event is added to it', () => {

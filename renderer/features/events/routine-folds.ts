@@ -58,6 +58,8 @@ function isRoutine(event: JournalEvent, isStartup: EventTest): boolean {
   const { kind } = event.entry;
   const { tone, weight } = eventStyleOf(event.entry);
   if (findExpiredSessionMs(event) !== null) return false;
+  // A pre-vote changes nothing, and an isolated voter repeats it every second. The winner of an election is shown.
+  if (kind === 'quorum.prospective') return true;
   return isStartup(event) || (weight < 2 && tone !== 'bad' && kind !== 'cluster.ready' && !alwaysShown.has(kind));
 }
 
@@ -91,15 +93,6 @@ export function collapseRoutineEvents(
   const rows: EventListRow[] = [];
   const add = (burst: EventBurst, isInFold: boolean) => rows.push({ kind: 'burst', key: burst.key, burst, isInFold });
   let run: EventBurst[] = [];
-  // An isolated voter requests pre-votes every second. Only its first attempt is shown, so that the failure stays in view.
-  const retries = new Set<EventBurst>();
-  const waiting = new Set<string>();
-  for (const burst of bursts.toReversed()) {
-    const [{ entry, source }] = burst.events;
-    if (entry.kind === 'quorum.prospective' && waiting.has(source)) retries.add(burst);
-    else if (entry.kind === 'quorum.prospective') waiting.add(source);
-    else if (/^(fault\.|process\.|quorum\.leaderElected)/.test(entry.kind)) waiting.clear();
-  }
   const recoveries = findRepeatedRecoveries(bursts.toReversed());
   const stormOf = describeRebalanceStorms(bursts.toReversed().flatMap(({ events }) => events));
   const endRun = (): void => {
@@ -111,8 +104,7 @@ export function collapseRoutineEvents(
     run = [];
   };
   for (const burst of bursts) {
-    if (isRoutine(burst.events[0], isStartup) || isSlowWrite(burst) || retries.has(burst) || recoveries.has(burst))
-      run.push(burst);
+    if (isRoutine(burst.events[0], isStartup) || isSlowWrite(burst) || recoveries.has(burst)) run.push(burst);
     else {
       endRun();
       add(burst, false);

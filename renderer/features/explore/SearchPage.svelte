@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { getPage } from '../../state/context.ts';
+  import PageBody from '../../ui/PageBody.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import SearchAnswer from './SearchAnswer.svelte';
   import { findSearchRun, SearchRun, startSearchRun } from './searches.svelte.ts';
@@ -25,6 +26,8 @@
 <PageHead title={result?.title ?? 'Find what breaks it'} crumbs={[crumb]}>
   {#snippet facts()}{#if result}<span>Find what breaks it</span>{/if}{/snippet}
 </PageHead>
-<SearchFrame {run} endedWallMs={run?.endedWallMs ?? null}>
-  {#if result}<SearchAnswer {result} kind="design" isRunning={run?.state === 'running'} />{/if}
-</SearchFrame>
+<PageBody>
+  <SearchFrame {run} endedWallMs={run?.endedWallMs ?? null}>
+    {#if result}<SearchAnswer {result} kind="design" isRunning={run?.state === 'running'} />{/if}
+  </SearchFrame>
+</PageBody>

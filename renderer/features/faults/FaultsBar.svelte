@@ -18,8 +18,8 @@
   import Menu from '../../ui/Menu.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
-  /** The width of the sidebar, the tabs and the Heal button, and the estimated widths of a letter and of a chip's frame. */
-  const widths = { taken: 640, letter: 6.4, frame: 50 };
+  /** The width of the sidebar, the title, the tabs and the Heal button, and the estimated widths of a letter and of a chip's frame. */
+  const widths = { taken: 760, letter: 6.4, frame: 50 };
 
   const { actions } = getPage();
   const model = getModel();

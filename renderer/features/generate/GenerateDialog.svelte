@@ -66,7 +66,7 @@
   }
 </script>
 
-<Dialog bind:open={() => true, close} title="Generate messages into {topic}" width={760}>
+<Dialog bind:open={() => true, close} title="Generate records into {topic}" width={760}>
   <DialogForm
     onsubmit={start}
     onclose={() => {
@@ -121,7 +121,7 @@
         <CodeEditor bind:text={form.template} language="text" label="Template" height={170} />
         <span class="quiet"
           >A name in braces is replaced with a matching sample value: {'{{email}}'}, {'{{city}}'}. Also
-          {'{{1..100}}'}, {'{{red|green}}'}, and {'{{key}}'} for the message’s key.</span
+          {'{{1..100}}'}, {'{{red|green}}'}, and {'{{key}}'} for the record’s key.</span
         >
       </div>
     {/if}
@@ -169,7 +169,7 @@
     </div>
     <NumberField label="Records per second" min={1} max={20_000} required bind:value={perSecond} />
     <NumberField label="Duration in seconds" min={1} max={86_400} placeholder="until stopped" bind:value={seconds} />
-    <Field label="Seed" hint="the same seed generates the same messages">
+    <Field label="Seed" hint="the same seed generates the same records">
       {#snippet control(props)}<input {...props} type="text" maxlength="100" bind:value={seed} />{/snippet}
     </Field>
     {#snippet before()}<span class="quiet">Stops when this page is closed.</span>{/snippet}

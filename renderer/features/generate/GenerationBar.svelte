@@ -13,11 +13,11 @@
 
 {#each generations.runs as run (run)}
   {@const { topic, perSecond } = run.choices}
-  <section class="bar" aria-label="Messages generated into {topic}">
+  <section class="bar" aria-label="Records generated into {topic}">
     <Factory size={14} />
     {#if run.isRunning}
       <p class="truncate">
-        Generating messages into <b>{topic}</b>:
+        Generating records into <b>{topic}</b>:
         <span data-tip="Acknowledged by the brokers, over the last 5 s"
           >{run.perSecond === null ? unknownValueText : formatRate(run.perSecond)}/s</span
         >
@@ -25,7 +25,7 @@
       </p>
     {:else}
       <p class="truncate">
-        <b>{topic}</b> received {plural(run.written, 'generated message')} in {formatDuration(run.tookMs)}
+        <b>{topic}</b> received {plural(run.written, 'generated record')} in {formatDuration(run.tookMs)}
       </p>
     {/if}
     {#if run.failed > 0}
@@ -33,7 +33,7 @@
         >{formatCount(run.failed)} failed{run.problem === null ? '' : `: ${run.problem}`}</span
       >
     {/if}
-    <Button size="small" onclick={() => router.go('messages', [topic])}>Show messages</Button>
+    <Button size="small" onclick={() => router.go('messages', [topic])}>Show records</Button>
     {#if run.isRunning}<Button size="small" look="primary" onclick={() => run.stop()}>Stop</Button>
     {:else}<Button size="small" look="quiet" onclick={() => generations.remove(run)}>Dismiss</Button>{/if}
   </section>

@@ -12,6 +12,6 @@ const share = `${hotKeyTrafficShare * 100} %`;
 
 export const keySkewDescriptions: Readonly<Record<KeySkew, string>> = {
   even: 'All keys are equally frequent.',
-  some: `${hotKeyCounts.some} keys get ${share} of the messages.`,
-  one: `One key gets ${share} of the messages, and so does its partition.`,
+  some: `${hotKeyCounts.some} keys get ${share} of the records.`,
+  one: `One key gets ${share} of the records, and so does its partition.`,
 };

@@ -13,9 +13,11 @@
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Menu from '../../ui/Menu.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
+  import TabList from '../../ui/TabList.svelte';
+  import TabPanel from '../../ui/TabPanel.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import Tabs from '../../ui/Tabs.svelte';
   import GroupDiagnosis from './GroupDiagnosis.svelte';
   import GroupLag from './GroupLag.svelte';
   import GroupMembers from './GroupMembers.svelte';
@@ -35,6 +37,7 @@
   const lagStyle = $derived(notableLagStyle(group.status));
   const typeBadge = $derived(groupTypeBadge(group.protocolType));
   const isShareGroup = $derived(group.protocolType === 'share');
+  const uid = $props.id();
   const tab = $derived(router.query('tab') || 'lag');
   const topics = $derived([...new Set(group.partitions.map((each) => each.topic))]);
   const activeMembersText = $derived(
@@ -154,6 +157,35 @@
 </script>
 
 <PageHead title={group.groupId} crumbs={[{ label: 'Consumer groups', href: router.href('groups') }]}>
+  {#snippet tabs()}
+    <TabList
+      id={uid}
+      label="Group views"
+      current={tab}
+      onchange={(id) => router.setQuery({ tab: id === 'lag' ? null : id })}
+      tabs={[
+        { id: 'lag', label: 'Lag' },
+        { id: 'members', label: 'Members', count: group.members.length },
+        { id: 'rebalances', label: 'Rebalances', count: history.rebalances.length },
+      ]}
+    />
+  {/snippet}
+
+  {#snippet actions()}
+    <WatchGroup {group} />
+    <UndoOffsets {groupId} version={offsetsVersion} size="small" />
+    <Button
+      size="small"
+      disabled={isShareGroup}
+      tip={isShareGroup ? 'Use kafka-share-groups.sh --reset-offsets for share groups' : undefined}
+      onclick={() => openReset(true)}>Reset offsets…</Button
+    >
+    <Menu {items}>
+      {#snippet trigger({ props })}<Button {...props} size="small">Delete…</Button>{/snippet}
+    </Menu>
+  {/snippet}
+</PageHead>
+<PageBody>
   {#snippet facts()}
     <span class="state" data-tip={statusStyle.meaning}
       ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{statusStyle.word}</span
@@ -172,36 +204,14 @@
     <span>generation {formatCount(group.generation)}</span>
     <span>coordinator broker {group.coordinator}</span>
   {/snippet}
-  {#snippet actions()}
-    <WatchGroup {group} />
-    <UndoOffsets {groupId} version={offsetsVersion} size="small" />
-    <Button
-      size="small"
-      disabled={isShareGroup}
-      tip={isShareGroup ? 'Use kafka-share-groups.sh --reset-offsets for share groups' : undefined}
-      onclick={() => openReset(true)}>Reset offsets…</Button
-    >
-    <Menu {items}>
-      {#snippet trigger({ props })}<Button {...props} size="small">Delete…</Button>{/snippet}
-    </Menu>
-  {/snippet}
-</PageHead>
-<GroupReaders {groupId} />
-{#if group.diagnosis}<GroupDiagnosis diagnosis={group.diagnosis} awaitedMembers={group.awaitedMembers} />{/if}
-<Tabs
-  label="Group views"
-  current={tab}
-  onchange={(id) => router.setQuery({ tab: id === 'lag' ? null : id })}
-  tabs={[
-    { id: 'lag', label: 'Lag' },
-    { id: 'members', label: 'Members', count: group.members.length },
-    { id: 'rebalances', label: 'Rebalances', count: history.rebalances.length },
-  ]}
->
-  {#if tab === 'members'}<GroupMembers {group} />
-  {:else if tab === 'rebalances'}<GroupRebalances {history} />
-  {:else}<GroupLag {group} />{/if}
-</Tabs>
+  <GroupReaders {groupId} />
+  {#if group.diagnosis}<GroupDiagnosis diagnosis={group.diagnosis} awaitedMembers={group.awaitedMembers} />{/if}
+  <TabPanel id={uid} current={tab}>
+    {#if tab === 'members'}<GroupMembers {group} />
+    {:else if tab === 'rebalances'}<GroupRebalances {history} />
+    {:else}<GroupLag {group} />{/if}
+  </TabPanel>
+</PageBody>
 
 {#if resetOpen}<ResetOffsetsDialog bind:open={() => resetOpen, openReset} {group} />{/if}
 <Dialog

@@ -144,7 +144,7 @@
       label: 'Partition',
       width: 160,
       grow: true,
-      tip: 'Each row opens the partition’s first unread message',
+      tip: 'Each row opens the partition’s first unread record',
       text: (row) => row.key,
       cell: partitionCell,
       sortBy: (row) => row.key,

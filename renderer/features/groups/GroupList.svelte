@@ -17,6 +17,7 @@
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -124,136 +125,138 @@
     {/if}
   {/snippet}
 </PageHead>
-<Toolbar label="Filter groups">
-  <SearchBox value={router.query('q')} label="Filter groups" oninput={(value) => router.setQuery({ q: value })} />
-</Toolbar>
-<GroupProblems filter={text} />
-<GroupReaders filter={text} />
-<DataTable
-  label="Consumer groups"
-  {rows}
-  bind:sort
-  keyOf={(group) => group.groupId}
-  menu={({ groupId }) => [
-    { kind: 'action', label: 'Reset offsets…', run: () => router.go('groups', [groupId], { reset: 'open' }) },
-  ]}
-  onopen={(group) => router.go('groups', [group.groupId])}
-  columns={[
-    { id: 'name', label: 'Group', width: 170, grow: true, cell: nameCell, sortBy: (group) => group.groupId },
-    {
-      id: 'topics',
-      label: 'Topics',
-      width: 130,
-      grow: true,
-      cell: topicsCell,
-      sortBy: (group) => listGroupTopics(group).join(),
-    },
-    {
-      id: 'status',
-      label: 'Progress',
-      width: 128,
-      cell: statusCell,
-      sortBy: (group) => lagStatusSortRank(group.status),
-    },
-    { id: 'state', label: 'Membership', width: 112, cell: stateCell, sortBy: (group) => group.state },
-    {
-      id: 'members',
-      label: 'Members',
-      width: 84,
-      align: 'end',
-      text: (group) => formatCount(group.members.length),
-      sortBy: (group) => group.members.length,
-    },
-    {
-      id: 'partitions',
-      label: 'Partitions',
-      width: 90,
-      align: 'end',
-      hideable: true,
-      text: (group) => formatCount(group.partitions.length),
-      sortBy: (group) => group.partitions.length,
-    },
-    {
-      id: 'lag',
-      label: 'Lag',
-      width: 100,
-      align: 'end',
-      tip: 'Records between the committed offsets and the log ends; exact, from coordinator and leaders',
-      cell: lagCell,
-      sortBy: sumKnownLag,
-    },
-    {
-      id: 'behind',
-      label: 'Time behind',
-      width: 104,
-      align: 'end',
-      tip: `${timeLagTooltip}; measured for the ${maxGroupsPerLagRequest} listed groups with the most lag`,
-      text: (group) => (group.totalLag === 0 ? '0 s' : formatTimeBehind(lagTimes.get(group.groupId))),
-      sortBy: (group) => (group.totalLag === 0 ? 0 : (lagTimes.get(group.groupId)?.timeBehindMs ?? null)),
-    },
-    {
-      id: 'consumed',
-      label: 'Consumed /s',
-      hideable: true,
-      width: 100,
-      align: 'end',
-      tip: 'Rate at which the committed offsets advance; sampled',
-      text: (group) => perSecond(sampleOf(group)?.consumedPerSecond),
-      sortBy: (group) => sampleOf(group)?.consumedPerSecond ?? null,
-    },
-    {
-      id: 'produced',
-      label: 'Produced /s',
-      hideable: true,
-      width: 100,
-      align: 'end',
-      tip: 'Write rate of the partitions that the group reads, over 5 s; sampled',
-      text: (group) => perSecond(sampleOf(group)?.producedPerSecond),
-      sortBy: (group) => sampleOf(group)?.producedPerSecond ?? null,
-    },
-    {
-      id: 'drain',
-      label: 'Time to drain',
-      width: 120,
-      align: 'end',
-      tip: 'Lag right after a commit, divided by (consume rate − produce rate); estimated',
-      text: (group) => formatTimeToDrain(sampleOf(group), group.members.length),
-      sortBy: (group) => sampleOf(group)?.timeToDrainMs ?? null,
-    },
-    {
-      id: 'generation',
-      label: 'Generation',
-      width: 90,
-      align: 'end',
-      hideable: true,
-      text: (group) => formatCount(group.generation),
-      sortBy: (group) => group.generation,
-    },
-    {
-      id: 'coordinator',
-      label: 'Coordinator',
-      width: 100,
-      quiet: true,
-      hideable: true,
-      text: (group) => `broker ${group.coordinator}`,
-    },
-  ] satisfies Column<GroupView>[]}
->
-  {#snippet empty()}
-    {#if model.listed.groups.length === 0 && text === ''}
-      <EmptyState title="No consumer groups yet">
-        Groups appear when a consumer with a <span class="mono">group.id</span> joins or commits{model.current.facts
-          .external === null
-          ? ''
-          : ', unless this user may not describe them'}.
-        {#snippet actions()}
-          <StartWorkload look="primary" />
-        {/snippet}
-      </EmptyState>
-    {:else}
-      <EmptyState title="No group matches “{router.query('q')}”">
-        {#snippet actions()}<Button onclick={() => router.setQuery({ q: null })}>Clear filter</Button>{/snippet}
-      </EmptyState>
-    {/if}
-  {/snippet}
-</DataTable>
+<PageBody>
+  <Toolbar label="Filter groups">
+    <SearchBox value={router.query('q')} label="Filter groups" oninput={(value) => router.setQuery({ q: value })} />
+  </Toolbar>
+  <GroupProblems filter={text} />
+  <GroupReaders filter={text} />
+  <DataTable
+    label="Consumer groups"
+    {rows}
+    bind:sort
+    keyOf={(group) => group.groupId}
+    menu={({ groupId }) => [
+      { kind: 'action', label: 'Reset offsets…', run: () => router.go('groups', [groupId], { reset: 'open' }) },
+    ]}
+    onopen={(group) => router.go('groups', [group.groupId])}
+    columns={[
+      { id: 'name', label: 'Group', width: 170, grow: true, cell: nameCell, sortBy: (group) => group.groupId },
+      {
+        id: 'topics',
+        label: 'Topics',
+        width: 130,
+        grow: true,
+        cell: topicsCell,
+        sortBy: (group) => listGroupTopics(group).join(),
+      },
+      {
+        id: 'status',
+        label: 'Progress',
+        width: 128,
+        cell: statusCell,
+        sortBy: (group) => lagStatusSortRank(group.status),
+      },
+      { id: 'state', label: 'Membership', width: 112, cell: stateCell, sortBy: (group) => group.state },
+      {
+        id: 'members',
+        label: 'Members',
+        width: 84,
+        align: 'end',
+        text: (group) => formatCount(group.members.length),
+        sortBy: (group) => group.members.length,
+      },
+      {
+        id: 'partitions',
+        label: 'Partitions',
+        width: 90,
+        align: 'end',
+        hideable: true,
+        text: (group) => formatCount(group.partitions.length),
+        sortBy: (group) => group.partitions.length,
+      },
+      {
+        id: 'lag',
+        label: 'Lag',
+        width: 100,
+        align: 'end',
+        tip: 'Records between the committed offsets and the log ends; exact, from coordinator and leaders',
+        cell: lagCell,
+        sortBy: sumKnownLag,
+      },
+      {
+        id: 'behind',
+        label: 'Time behind',
+        width: 104,
+        align: 'end',
+        tip: `${timeLagTooltip}; measured for the ${maxGroupsPerLagRequest} listed groups with the most lag`,
+        text: (group) => (group.totalLag === 0 ? '0 s' : formatTimeBehind(lagTimes.get(group.groupId))),
+        sortBy: (group) => (group.totalLag === 0 ? 0 : (lagTimes.get(group.groupId)?.timeBehindMs ?? null)),
+      },
+      {
+        id: 'consumed',
+        label: 'Consumed /s',
+        hideable: true,
+        width: 100,
+        align: 'end',
+        tip: 'Rate at which the committed offsets advance; sampled',
+        text: (group) => perSecond(sampleOf(group)?.consumedPerSecond),
+        sortBy: (group) => sampleOf(group)?.consumedPerSecond ?? null,
+      },
+      {
+        id: 'produced',
+        label: 'Produced /s',
+        hideable: true,
+        width: 100,
+        align: 'end',
+        tip: 'Write rate of the partitions that the group reads, over 5 s; sampled',
+        text: (group) => perSecond(sampleOf(group)?.producedPerSecond),
+        sortBy: (group) => sampleOf(group)?.producedPerSecond ?? null,
+      },
+      {
+        id: 'drain',
+        label: 'Time to drain',
+        width: 120,
+        align: 'end',
+        tip: 'Lag right after a commit, divided by (consume rate − produce rate); estimated',
+        text: (group) => formatTimeToDrain(sampleOf(group), group.members.length),
+        sortBy: (group) => sampleOf(group)?.timeToDrainMs ?? null,
+      },
+      {
+        id: 'generation',
+        label: 'Generation',
+        width: 90,
+        align: 'end',
+        hideable: true,
+        text: (group) => formatCount(group.generation),
+        sortBy: (group) => group.generation,
+      },
+      {
+        id: 'coordinator',
+        label: 'Coordinator',
+        width: 100,
+        quiet: true,
+        hideable: true,
+        text: (group) => `broker ${group.coordinator}`,
+      },
+    ] satisfies Column<GroupView>[]}
+  >
+    {#snippet empty()}
+      {#if model.listed.groups.length === 0 && text === ''}
+        <EmptyState title="No consumer groups yet">
+          Groups appear when a consumer with a <span class="mono">group.id</span> joins or commits{model.current.facts
+            .external === null
+            ? ''
+            : ', unless this user may not describe them'}.
+          {#snippet actions()}
+            <StartWorkload look="primary" />
+          {/snippet}
+        </EmptyState>
+      {:else}
+        <EmptyState title="No group matches “{router.query('q')}”">
+          {#snippet actions()}<Button onclick={() => router.setQuery({ q: null })}>Clear filter</Button>{/snippet}
+        </EmptyState>
+      {/if}
+    {/snippet}
+  </DataTable>
+</PageBody>

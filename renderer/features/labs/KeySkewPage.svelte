@@ -10,6 +10,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { KeySkewRunTracker } from './key-skew-run-tracker.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
@@ -106,12 +107,15 @@
   >
     {#snippet facts()}<span>uses its own topic and group, which are removed afterwards</span>{/snippet}
   </PageHead>
-  {#if refusal}<RefusalBox {refusal} />{/if}
-  {#if feed.run.userImpact}<UserImpactNote impact={feed.run.userImpact} />{/if}
-  <KeySkewRun
-    run={feed.run}
-    onchange={async (layout) => void (await awaitRequest(cluster.bridge.request('labs.changeKeys', layout)))}
-  />
+
+  <PageBody>
+    {#if refusal}<RefusalBox {refusal} />{/if}
+    {#if feed.run.userImpact}<UserImpactNote impact={feed.run.userImpact} />{/if}
+    <KeySkewRun
+      run={feed.run}
+      onchange={async (layout) => void (await awaitRequest(cluster.bridge.request('labs.changeKeys', layout)))}
+    />
+  </PageBody>
 {:else}
   <LabFrame current="keys" about="one key, one partition, one {setup.brokers ? 'leader' : 'consumer'}" {actions}>
     {#if refusal}<RefusalBox {refusal} />{/if}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { getPage } from '../../state/context.ts';
+  import PageBody from '../../ui/PageBody.svelte';
   import ScreenHead from '../shell/ScreenHead.svelte';
   import Tabs from '../../ui/Tabs.svelte';
 
@@ -16,16 +17,18 @@
 </script>
 
 <ScreenHead title="Labs" {...actions ? { actions } : {}}>{#snippet facts()}<span>{about}</span>{/snippet}</ScreenHead>
-<Tabs
-  label="Labs"
-  {current}
-  tabs={[
-    { id: 'keys', label: 'Key skew' },
-    { id: 'delivery', label: 'Delivery semantics' },
-    { id: 'rebalances', label: 'Rebalances' },
-    { id: 'log', label: 'Retention and compaction' },
-  ]}
-  onchange={(id) => router.go('labs', [id])}
->
-  {@render children()}
-</Tabs>
+<PageBody>
+  <Tabs
+    label="Labs"
+    {current}
+    tabs={[
+      { id: 'keys', label: 'Key skew' },
+      { id: 'delivery', label: 'Delivery semantics' },
+      { id: 'rebalances', label: 'Rebalances' },
+      { id: 'log', label: 'Retention and compaction' },
+    ]}
+    onchange={(id) => router.go('labs', [id])}
+  >
+    {@render children()}
+  </Tabs>
+</PageBody>

@@ -23,15 +23,14 @@
     tip="Cut links, or add delay or packet loss to them"
     aria-pressed={isNetworkShown}
     onclick={() => router.setQuery({ network: isNetworkShown ? null : 'shown', view })}
-    ><Network size={14} /> <span class:word={view === 'table'}>Network</span></Button
+    ><Network size={14} /> <span class="word">Network</span></Button
   >
 {/if}
 <Button
   size="small"
   disabled={isReadOnly}
   tip={isReadOnly ? 'This connection is read-only' : 'Create a topic (C)'}
-  onclick={() => (screen.createTopicOpen = true)}
-  ><Plus size={14} /> <span class:word={view === 'table'}>Create topic</span></Button
+  onclick={() => (screen.createTopicOpen = true)}><Plus size={14} /> <span class="word">Create topic</span></Button
 >
 
 <style>
@@ -39,10 +38,10 @@
     flex: 1;
   }
   /*
-   * In a narrow table view, hide these buttons' labels. Otherwise the toolbar could wrap when the partition counts in
+   * In a narrow view, hide these buttons' labels. Otherwise the toolbar could wrap when the partition counts in
    * it get longer.
    */
-  @container (max-width: 900px) {
+  @container (max-width: 880px) {
     .word {
       position: absolute;
       width: 1px;

@@ -1,5 +1,6 @@
 <!-- Shows the live cluster on the stage (the animated cluster diagram), with menus for its brokers, racks and links. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { listClusterNodes } from '../../state/cluster-model.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
@@ -54,18 +55,26 @@
   });
 </script>
 
-<Toolbar label="Stage options">
-  {#if topic !== ''}<span class="caption">Topic</span>{/if}
-  {#if topics.length === 1}<span class="truncate" style:max-width="50%">{topic}</span>{/if}
-  <StageFocus {topics} {topic} onchange={chooseTopic} />
-  <ClusterButtons view="stage" />
-</Toolbar>
-{#if topic === '' || model.current.facts.state === 'failed'}<MatrixEmpty isOnStage />{/if}
+{#snippet toolbar(partitionSummary: Snippet)}
+  <Toolbar label="Stage options" edge={false}>
+    <span class="topic">
+      {#if topic !== ''}<span class="caption">Topic</span>{/if}
+      {#if topics.length === 1}<b class="truncate">{topic}</b>{/if}
+      <StageFocus {topics} {topic} onchange={chooseTopic} />
+    </span>
+    {@render partitionSummary()}
+    <ClusterButtons view="stage" />
+  </Toolbar>
+  {#if topic === '' || model.current.facts.state === 'failed'}<MatrixEmpty isOnStage />{/if}
+{/snippet}
+
 <Stage
   {stage}
   hidesCaption
   isStill={cluster.freshness !== 'live'}
   onpartition={(partition) => router.setQuery({ topic, partition: partition === null ? null : String(partition) })}
+  {toolbar}
+  onkill={model.current.facts.external === null ? (id) => void actions.broker('kill', id) : undefined}
   onbroker={openMenu}
   onrack={model.current.facts.external === null ? openMenu : undefined}
   onlink={model.current.facts.external === null ? openMenu : undefined}
@@ -83,3 +92,20 @@
     onclosed={() => anchor.focus()}
   />
 {/if}
+
+<style>
+  .topic {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    max-width: 30%;
+    padding-left: 4px;
+  }
+  .topic > :global(:not(.caption)) {
+    min-width: 0;
+  }
+  b {
+    font-size: var(--size-heading);
+    font-weight: 600;
+  }
+</style>

@@ -45,7 +45,7 @@
   const signs = { both: ' ', left: '−', right: '+' } as const;
 </script>
 
-<Dialog bind:open title="Message comparison" width={760}>
+<Dialog bind:open title="Record comparison" width={760}>
   <div class="body">
     <table class="plain-table">
       <thead><tr><td></td><th>First</th><th>Second</th></tr></thead>

@@ -25,6 +25,7 @@
     exportRange,
   } from './export-run.ts';
   import { describeFilterFailures, describeUndecodedRecords } from './undecoded-text.ts';
+  import ChoiceField from '../../ui/ChoiceField.svelte';
 
   type Props = {
     open: boolean;
@@ -93,7 +94,7 @@
         : await exportRange(cluster.bridge, { ...query, ...rangeOf(scope) }, exportOptions);
       saveBlob(fileName(), result.blob);
       resultText =
-        `${plural(result.messages, 'message')}${isList ? '' : ` of ${formatCount(result.scanned)} read`} saved` +
+        `${plural(result.messages, 'record')}${isList ? '' : ` of ${formatCount(result.scanned)} read`} saved` +
         {
           whole: '.',
           'by hand': ', then cancelled.',
@@ -108,37 +109,28 @@
   }
 </script>
 
-<Dialog bind:open title="Export messages" width={480}>
+<Dialog bind:open title="Export records" width={480}>
   <DialogForm onsubmit={save} onclose={() => (open = false)} submit="Save" close="Close">
-    <fieldset>
-      <legend>Messages</legend>
-      <label
-        ><input
-          type="radio"
-          name="what"
-          checked={scope === 'chosen'}
-          disabled={chosen.length === 0}
-          onchange={() => (selectedScope = 'chosen')}
-        />
-        Selected messages ({formatCount(chosen.length)})</label
-      >
-      <label
-        ><input type="radio" name="what" checked={scope === 'shown'} onchange={() => (selectedScope = 'shown')} />
-        Visible messages ({formatCount(shown.length)})</label
-      >
-      <label
-        ><input type="radio" name="what" checked={scope === 'all'} onchange={() => (selectedScope = 'all')} />
-        {query?.from.kind === 'latest'
-          ? `All${searching ? ' that match' : ''}, including older values of each key`
-          : searching
-            ? 'All that match, from the first offset to the last'
-            : 'All, from the first offset to the last'}</label
-      >
-      <label
-        ><input type="radio" name="what" checked={scope === 'range'} onchange={() => (selectedScope = 'range')} /> A range
-        of offsets, unfiltered</label
-      >
-    </fieldset>
+    <ChoiceField
+      label="Records"
+      value={scope}
+      onchange={(value) => (selectedScope = value)}
+      choices={[
+        { value: 'chosen', label: 'Selected', count: formatCount(chosen.length), disabled: chosen.length === 0 },
+        { value: 'shown', label: 'Visible', count: formatCount(shown.length) },
+        { value: 'all', label: searching ? 'All that match' : 'All' },
+        { value: 'range', label: 'A range of offsets' },
+      ]}
+      meaning={{
+        chosen: 'The rows that you selected.',
+        shown: 'The rows that the list has loaded.',
+        all:
+          query?.from.kind === 'latest'
+            ? 'This includes the older values of each key.'
+            : 'From the first offset to the last.',
+        range: 'The filters do not apply.',
+      }[scope]}
+    />
     {#if scope === 'range'}
       <div class="line">
         <NumberField label="From offset" min={0} required bind:value={from} />
@@ -155,7 +147,7 @@
     <p class="note">
       {format === 'raw'
         ? 'Keys and headers are omitted, and nulls and line breaks in values can’t be recovered. To import the file again, choose JSON or CSV.'
-        : 'Whole messages, byte for byte: the file can be imported again.'}
+        : 'Whole records, byte for byte: the file can be imported again.'}
     </p>
     {#if progress && progress.undecoded.length + progress.guessed > 0}
       <p class="note undecoded" role="status">
@@ -170,7 +162,7 @@
     {#snippet before()}
       {#if abortController && progress}
         <ProgressBar
-          label="Messages read"
+          label="Records read"
           done={progress.scanned}
           of={progress.of}
           text="{formatCount(progress.messages)} of {formatCount(progress.scanned)}, {formatBytes(progress.bytes)}"
@@ -182,23 +174,6 @@
 </Dialog>
 
 <style>
-  fieldset {
-    display: grid;
-    gap: 4px;
-    margin: 0;
-    padding: 0;
-    border: 0;
-  }
-  legend {
-    padding: 0;
-    margin-bottom: 4px;
-    font-weight: 500;
-  }
-  fieldset label {
-    display: flex;
-    align-items: center;
-    gap: 8px;
-  }
   .line {
     display: grid;
     grid-template-columns: 1fr 1fr;

@@ -31,7 +31,7 @@
     tip="Searches all topics for the same key, trace id or correlation id"
     onclick={() => void showRelatedRecords(page, { ...message, topic }, 'all')}>Related records</Button
   >
-  <Button size="small" tip="Keeps the message, to send it again from the palette" onclick={() => (isSaving = true)}
+  <Button size="small" tip="Keeps the record, to send it again from the palette" onclick={() => (isSaving = true)}
     >Save by name…</Button
   >
   {#if origin !== null && origin.topic !== topic}

@@ -231,8 +231,8 @@
   let columnsDialog = $state<{ show(): void }>();
   export const menuActions = [
     { label: 'Columns…', run: () => columnsDialog?.show() },
-    { label: 'Export messages…', run: () => (exportOpen = true) },
-    { label: 'Import messages…', run: () => (importOpen = true) },
+    { label: 'Export records…', run: () => (exportOpen = true) },
+    { label: 'Import records…', run: () => (importOpen = true) },
   ];
 
   // Remember the topic and query for the next visit, unless the `where` filter came from a link and the user has not
@@ -259,7 +259,7 @@
         messages.map((message) => loadFullMessage(cluster.bridge, { topic, decoders }, message)),
       );
     } catch (error) {
-      notices.refused('The message can’t be read', toDisplayableError(error));
+      notices.refused('The record can’t be read', toDisplayableError(error));
       return [];
     }
   }
@@ -299,8 +299,8 @@
 {/snippet}
 
 {#if markedMessages.length > 0}
-  <Toolbar label="Selected messages">
-    <span class="selected" role="status">{plural(markedMessages.length, 'message')} selected</span>
+  <Toolbar label="Selected records">
+    <span class="selected" role="status">{plural(markedMessages.length, 'record')} selected</span>
     <Button size="small" onclick={() => (sendOpen = true)}>Send to…</Button>
     {#if markedMessages.some((message) => (readOrigin(message)?.topic ?? topic) !== topic)}
       <Button size="small" tip="Returns dead letters to their original topics" onclick={() => (sendBackOpen = true)}
@@ -310,7 +310,7 @@
     <Button
       size="small"
       disabled={markedMessages.length !== 2}
-      tip={markedMessages.length === 2 ? undefined : 'Select exactly two messages'}
+      tip={markedMessages.length === 2 ? undefined : 'Select exactly two records'}
       onclick={() => void compare()}>Compare</Button
     >
     <Button size="small" onclick={() => (exportOpen = true)}>Export…</Button>
@@ -344,7 +344,7 @@
 {#if startKind === 'latest'}<LatestNotice {feed} newer={feed.behind(partitions)} />{/if}
 <ReadNotices {feed} {searching} onagain={() => (reloadCount += 1)} />
 <SplitPane
-  label="Message panel size"
+  label="Record panel size"
   bind:size
   least={340}
   leastFirst={420}

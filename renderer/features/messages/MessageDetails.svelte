@@ -122,14 +122,14 @@
   ]);
 </script>
 
-<aside class="details" aria-label="Selected message">
+<aside class="details" aria-label="Selected record">
   <PanelHead title="{topic}-{message.partition}" edge={false}>
     {#snippet facts()}<span class="offset">@ {formatCount(message.offset)}</span>{/snippet}
     {#snippet actions()}
       {#if onopen}<Button size="small" onclick={onopen}>Open in topic</Button>{/if}
       {#if onagain}<Button
           size="small"
-          tip="Opens the Produce dialog with a copy of this message"
+          tip="Opens the Produce dialog with a copy of this record"
           onclick={() => onagain(message)}>Produce again…</Button
         >{/if}
       <Button
@@ -139,13 +139,13 @@
         onclick={() => router.go('topics', [topic, message.partition], { find: `${message.offset}` })}
         >In segment</Button
       >
-      <CloseButton label="Close the message" onclick={onclose} />
+      <CloseButton label="Close the record" onclick={onclose} />
     {/snippet}
   </PanelHead>
   {#if message.isLost}<FormWarning>This record was truncated from the log, and no longer exists.</FormWarning>
   {:else if message.control === null}<MessageActions {topic} {message} />{/if}
   <Tabs
-    label="Message parts"
+    label="Record parts"
     current={tab}
     tabs={[
       { id: 'value', label: 'Value' },
@@ -158,7 +158,7 @@
     {#if tab === 'facts'}
       <!-- A region that scrolls must be reachable by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <div class="facts" tabindex="0" role="region" aria-label="Message details">
+      <div class="facts" tabindex="0" role="region" aria-label="Record details">
         <KeyValueList entries={facts} />
       </div>
     {:else if tab === 'headers'}
@@ -169,7 +169,7 @@
         </div>
       {/if}
       <div class="facts">
-        {#if message.headers.length === 0}<p class="none">This message has no headers.</p>{/if}
+        {#if message.headers.length === 0}<p class="none">This record has no headers.</p>{/if}
         <KeyValueList
           entries={shownMessage.headers.map((header, index) => ({
             key: `${index + 1}. ${formatHeaderName(header.key)}`,

@@ -62,11 +62,11 @@
         ? 'Reading…'
         : hasReadFailed
           ? 'Not read'
-          : plural(feed.messages.length, isPerKey ? 'key' : 'message')}</span
+          : plural(feed.messages.length, isPerKey ? 'key' : 'record')}</span
     >
     {#if lostCount > 0}<span class="lost">{formatCount(lostCount)} lost</span>{/if}
     {#if deletedCount > 0}<span class="degraded">{formatCount(deletedCount)} since deleted</span>{/if}
-    {#if feed.dropped > 0}<span class="degraded">{formatCount(feed.dropped)} older messages dropped</span>{/if}
+    {#if feed.dropped > 0}<span class="degraded">{formatCount(feed.dropped)} older records dropped</span>{/if}
     {#if feed.bounds.length > 0 && !isAwaitingFirstResponse && !hasReadFailed}
       <span
         class="truncate"

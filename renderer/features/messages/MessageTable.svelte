@@ -48,7 +48,7 @@
       label: 'Select',
       width: 60,
       cell: markCell,
-      tip: 'x selects the message, to send, compare or export several',
+      tip: 'x selects the record, to send, compare or export several',
     },
     {
       id: 'timestamp',
@@ -104,7 +104,7 @@
   rowHeight={26}
   {keyOf}
   tone={(row: ListedMessage) => (row.isLost ? 'lost' : null)}
-  label="Messages of {topic}"
+  label="Records of {topic}"
   keepPlace={newestFirst}
   selectedKey={router.query('message') || null}
   {onview}

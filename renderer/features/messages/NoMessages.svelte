@@ -43,8 +43,8 @@
     ].slice(0, partitionErrorsShownMax),
   );
   const noMatchTitle = $derived.by(() => {
-    if (feed.failed > 0) return 'No match among the evaluated messages';
-    return feed.undecoded.length > 0 ? 'No match among the decoded messages' : 'No message matches';
+    if (feed.failed > 0) return 'No match among the evaluated records';
+    return feed.undecoded.length > 0 ? 'No match among the decoded records' : 'No record matches';
   });
 </script>
 
@@ -67,22 +67,22 @@
     {#snippet actions()}{#if searching}<Button onclick={onclear}>Clear the search</Button>{/if}{/snippet}
   </EmptyState>
 {:else if begin === 'live'}
-  <EmptyState title={feed.paused ? 'Paused' : 'Waiting for new messages'}>
+  <EmptyState title={feed.paused ? 'Paused' : 'Waiting for new records'}>
     {feed.paused ? '' : `Following the end of ${topic}${searching ? '; only matches are shown' : ''}.`}
   </EmptyState>
 {:else if !feed.loading && feed.query !== null}
-  <EmptyState title={searching ? noMatchTitle : 'No messages here'}>
+  <EmptyState title={searching ? noMatchTitle : 'No records here'}>
     {searching
       ? `Searched ${plural(feed.scanned, 'record')} (${formatBytes(feed.scannedBytes)})${unsearchedText}.`
       : total > 0
-        ? 'There are no messages after this position.'
+        ? 'There are no records after this position.'
         : 'Nothing has been written yet, or retention has deleted it.'}
     {#snippet actions()}
       {#if leftOut > 0}<Button look="primary" onclick={onfurther}>Search further back</Button>{/if}
       {#if searching}<Button onclick={onclear}>Clear the search</Button>{/if}
       {#if total === 0 && !searching && model.current.facts.external?.isReadOnly !== true}<Button
           look="primary"
-          onclick={onproduce}>Write the first message</Button
+          onclick={onproduce}>Write the first record</Button
         >{/if}
       {#if hasOlder}<Button onclick={onoldest}>Show oldest</Button>{/if}
     {/snippet}

@@ -47,7 +47,7 @@
   }
 </script>
 
-<FilterBar bind:this={filterBar} label="Message filters">
+<FilterBar bind:this={filterBar} label="Record filters">
   {#snippet before()}
     <select
       aria-label="Start position"

@@ -62,7 +62,7 @@
 <Dialog
   bind:open
   title="Manage saved schemas"
-  description="Saved schemas let you read and produce messages without a registry. They are stored with your preferences. Confluent’s wire format is recognized."
+  description="Saved schemas let you read and produce records without a registry. They are stored with your preferences. Confluent’s wire format is recognized."
   width={680}
 >
   <DialogForm

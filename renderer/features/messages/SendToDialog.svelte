@@ -146,7 +146,7 @@
       }
       if (!open)
         notices.done(
-          `${formatCount(countWritten(results))} of ${plural(all.length, 'message')} written to ${sentName}.`,
+          `${formatCount(countWritten(results))} of ${plural(all.length, 'record')} written to ${sentName}.`,
           {
             label: 'Show them',
             run: showSent,
@@ -187,7 +187,7 @@
 
 <Dialog
   bind:open
-  title="Send {plural(sendable.length, 'message')} to another topic"
+  title="Send {plural(sendable.length, 'record')} to another topic"
   width={masking === null ? 480 : 760}
 >
   <DialogForm
@@ -233,7 +233,7 @@
       {#if otherCluster?.hasRegistry === true && hasSchemaIds}
         <Switch
           label="Register schemas that the target lacks"
-          tip="Schema ids are changed to those of the target’s registry. A message whose schema is missing there is skipped."
+          tip="Schema ids are changed to those of the target’s registry. A record whose schema is missing there is skipped."
           checked={registersSchemas}
           onchange={(on) => (registersSchemas = on)}
         />
@@ -281,7 +281,7 @@
     {#snippet before()}
       {#if abortController}
         <ProgressBar
-          label="Messages sent"
+          label="Records sent"
           done={results.length}
           of={sendTotal}
           text="{formatCount(results.length)} of {formatCount(sendTotal)}"
@@ -289,7 +289,7 @@
         />
       {:else if results.length > 0}
         <span class={writtenCount === results.length ? 'ok' : 'lost'} role="status"
-          >{plural(writtenCount, 'message')} written to {sentName}</span
+          >{plural(writtenCount, 'record')} written to {sentName}</span
         >
         <Button size="small" onclick={showSent}>Show them</Button>
       {/if}

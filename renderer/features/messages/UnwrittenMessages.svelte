@@ -14,7 +14,7 @@
 
 {#each unwrittenByReason as [reason, { length }] (reason)}
   <p role="alert" {@attach (node) => node.scrollIntoView({ block: 'center' })}>
-    {reason} ({plural(length, 'message')})
+    {reason} ({plural(length, 'record')})
   </p>
 {/each}
 

@@ -130,7 +130,7 @@ async function planMasks(
   }
   throw new RequestRefused({
     code: 'MASK_MATCHES_NOTHING',
-    message: `Nothing was sent, because no field of the selected messages matches ${unmatched.join(', ')}.`,
+    message: `Nothing was sent, because no field of the selected records matches ${unmatched.join(', ')}.`,
     advice: 'Check the spelling of each name, or remove the path.',
   });
 }

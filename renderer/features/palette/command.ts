@@ -4,7 +4,7 @@ import type { Component } from 'svelte';
 
 export const commandGroups = [
   'This screen',
-  'Saved messages',
+  'Saved records',
   'Screens',
   'Failures',
   'Brokers',

@@ -35,7 +35,7 @@ import { groupStatusStyle } from '../groups/group-rows.ts';
 import { buildRackMenu } from '../brokers/rack-menu.ts';
 import type { PaletteCommand } from './command.ts';
 import { buildSavedMessageCommands } from './saved-message-commands.ts';
-import { buildCommandsForScreenButtons, buildFailureCommands } from './screen-buttons.ts';
+import { addScreenButtons, buildFailureCommands } from './screen-buttons.ts';
 import { buildWorkspaceCommands } from './workspace-commands.ts';
 
 /** The palette lists a command such as "Open topic" for at most this many topics, partitions or groups. */
@@ -51,14 +51,9 @@ export function buildPaletteCommands(
   model: ClusterModel | null,
   filteredModel = model,
 ): readonly PaletteCommand[] {
-  const everywhere = [
-    ...buildCommandsForScreenButtons(page),
-    ...screenCommands(page),
-    ...buildWorkspaceCommands(page),
-    keysCommand(page),
-  ];
-  if (model === null || filteredModel === null) return everywhere;
-  return [
+  const everywhere = [...screenCommands(page), ...buildWorkspaceCommands(page), keysCommand(page)];
+  if (model === null || filteredModel === null) return addScreenButtons(page, everywhere);
+  return addScreenButtons(page, [
     ...everywhere,
     ...screenSectionCommands(page),
     ...buildSavedMessageCommands(page, model),
@@ -70,7 +65,7 @@ export function buildPaletteCommands(
     ...leaderCommands(page, filteredModel),
     ...drillCommands(page),
     ...groupAndBrokerCommands(page, filteredModel),
-  ];
+  ]);
 }
 
 function screenCommands({ router }: ClusterPageState): PaletteCommand[] {
@@ -420,8 +415,8 @@ function topicCommands({ actions, screen, router }: ClusterPageState, model: Clu
   const read = model.topics.slice(0, topicCommandsMax).map((topic): PaletteCommand => ({
     id: `messages-${topic.topic}`,
     group: 'Topics',
-    label: `Messages of ${topic.topic}`,
-    words: 'find message search records browse consume',
+    label: `Records of ${topic.topic}`,
+    words: 'find messages search browse consume',
     icon: Mail,
     run: () => router.go('messages', [topic.topic]),
   }));

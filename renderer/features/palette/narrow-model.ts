@@ -4,7 +4,7 @@ import type { ClusterModel } from '../../state/cluster-model.ts';
 
 /** Words from command labels. They are ignored when matching names, unless the user typed nothing else. */
 const labelWords = new Set(
-  'open topic messages of delete kill elect preferred leader reset offsets group move generate'.split(' '),
+  'open topic records messages of delete kill elect preferred leader reset offsets group move generate'.split(' '),
 );
 
 /**

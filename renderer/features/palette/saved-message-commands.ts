@@ -18,7 +18,7 @@ export function buildSavedMessageCommands(page: ClusterPageState, model: Cluster
     return [
       {
         id: `send-saved-${name}`,
-        group: 'Saved messages',
+        group: 'Saved records',
         label: `Send “${name}”${needsConfirmation ? '…' : ''}`,
         hint: isReadOnly ? 'this connection is read-only' : `to ${content.topic}`,
         words: 'saved message again',
@@ -30,8 +30,8 @@ export function buildSavedMessageCommands(page: ClusterPageState, model: Cluster
       },
       {
         id: `delete-saved-${name}`,
-        group: 'Saved messages',
-        label: `Delete saved message “${name}”`,
+        group: 'Saved records',
+        label: `Delete saved record “${name}”`,
         icon: Trash,
         run: () => deleteSavedMessage(page, saved),
       },

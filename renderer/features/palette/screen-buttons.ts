@@ -7,10 +7,25 @@ import type { ClusterPageState } from '../../state/context.ts';
 import type { PaletteCommand } from './command.ts';
 
 /**
+ * Puts the screen's buttons before `commands`. A command that has the same label as a button takes that button's place,
+ * so that it is listed once and keeps its shortcut and search words.
+ */
+export function addScreenButtons(page: ClusterPageState, commands: readonly PaletteCommand[]): PaletteCommand[] {
+  const keyOf = ({ label }: PaletteCommand): string => label.replaceAll(/ (an?|the)(?= )|…/g, '');
+  const byKey = new Map(commands.map((command) => [keyOf(command), command]));
+  const buttons = new Map(buildCommandsForScreenButtons(page).map((button) => [keyOf(button), button]));
+  const first = [...buttons].map(([key, button]) => {
+    const command = byKey.get(key);
+    return command ? { ...command, group: button.group, run: button.run } : button;
+  });
+  return [...first, ...commands.filter((command) => !buttons.has(keyOf(command)))];
+}
+
+/**
  * Returns commands for the visible, enabled buttons in the header and toolbars, excluding switches and segmented
  * controls.
  */
-export function buildCommandsForScreenButtons({ screen }: ClusterPageState): PaletteCommand[] {
+function buildCommandsForScreenButtons({ screen }: ClusterPageState): PaletteCommand[] {
   const buttons = document.querySelectorAll<HTMLButtonElement>(
     'main [data-actions] button:not(:disabled, [role], .segments *)',
   );

@@ -11,9 +11,11 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
+  import TabList from '../../ui/TabList.svelte';
+  import TabPanel from '../../ui/TabPanel.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import Tabs from '../../ui/Tabs.svelte';
   import NeedsLocal from '../shell/NeedsLocal.svelte';
   import EpochMark from '../quorum/EpochMark.svelte';
   import DeleteRecordsDialog from '../topics/DeleteRecordsDialog.svelte';
@@ -31,6 +33,7 @@
   const response = new RequestState<SegmentEndpointOutputs['partition.replicas']>();
   const external = $derived(model.current.facts.external !== null);
   const firstTab = $derived(external ? 'producers' : 'segments');
+  const uid = $props.id();
   const tab = $derived(router.query('tab') || firstTab);
   const load = (): Promise<void> => response.load(cluster.bridge.request('partition.replicas', { topic, partition }));
   // Reload the replica data when the leader, epoch, ISR or a replica's state changes, but not when only the offsets
@@ -75,6 +78,34 @@
     { label: topic, href: router.href('topics', [topic], { tab: 'partitions' }) },
   ]}
 >
+  {#snippet tabs()}
+    {#if view}<TabList
+        id={uid}
+        label="About {topic}-{partition}"
+        current={tab}
+        tabs={[
+          { id: 'segments', label: 'Segments' },
+          { id: 'replicas', label: 'Replicas', count: view.replicas.length },
+          { id: 'producers', label: 'Producers', count: response.value?.producers.length },
+          { id: 'forecast', label: 'Retention and compaction' },
+        ]}
+        onchange={(id) => router.setQuery({ tab: id === firstTab ? null : id })}
+      />{/if}
+  {/snippet}
+
+  {#snippet actions()}
+    {#if view}
+      <Button size="small" onclick={() => router.go('messages', [topic], { partition: `${partition}` })}>Records</Button
+      >
+      <Menu items={menu} heading="{topic}-{partition}">
+        {#snippet trigger({ props })}
+          <IconButton {...props} label="Actions for {topic}-{partition}"><Ellipsis size={16} /></IconButton>
+        {/snippet}
+      </Menu>
+    {/if}
+  {/snippet}
+</PageHead>
+<PageBody>
   {#snippet facts()}
     {#if view}
       {#if view.leader < 0}<span class="fact lost"><StateGlyph shape="ring" tone="lost" />no leader</span>
@@ -92,55 +123,33 @@
       <span class="fact">{formatRate(view.messagesInPerSecond)} records/s</span>
     {/if}
   {/snippet}
-  {#snippet actions()}
-    {#if view}
-      <Button size="small" onclick={() => router.go('messages', [topic], { partition: `${partition}` })}
-        >Messages</Button
-      >
-      <Menu items={menu} heading="{topic}-{partition}">
-        {#snippet trigger({ props })}
-          <IconButton {...props} label="Actions for {topic}-{partition}"><Ellipsis size={16} /></IconButton>
-        {/snippet}
-      </Menu>
-    {/if}
-  {/snippet}
-</PageHead>
-{#if view}
-  <Tabs
-    label="About {topic}-{partition}"
-    current={tab}
-    tabs={[
-      { id: 'segments', label: 'Segments' },
-      { id: 'replicas', label: 'Replicas', count: view.replicas.length },
-      { id: 'producers', label: 'Producers', count: response.value?.producers.length },
-      { id: 'forecast', label: 'Retention and compaction' },
-    ]}
-    onchange={(id) => router.setQuery({ tab: id === firstTab ? null : id })}
-  >
-    {#if external && tab !== 'producers'}
-      <NeedsLocal title="Files are on other machines">
-        Segments, indexes and epochs are read from the brokers’ directories. Kafka does not send them to clients.
-      </NeedsLocal>
-    {:else if tab === 'replicas'}<ReplicasTab
-        {view}
-        answer={response.value}
-        refusal={response.refusal}
-        onreload={() => void load()}
-      />
-    {:else if tab === 'producers'}<ProducersTab {view} answer={response.value} onreload={() => void load()} />
-    {:else if tab === 'forecast'}<ForecastTab {view} />
-    {:else}<SegmentsTab {view} />{/if}
-  </Tabs>
-  <DeleteRecordsDialog bind:open={truncateOpen} {topic} partitions={[view]} only={partition} />
-  <UncleanElectionDialog bind:open={uncleanOpen} {topic} only={partition} />
-{:else}
-  <EmptyState title="There is no partition {partition} of {topic}">
-    The topic was deleted, or it has fewer partitions.
-    {#snippet actions()}<Button look="primary" onclick={() => router.go('topics', [topic], { tab: 'partitions' })}
-        >Show {topic}</Button
-      >{/snippet}
-  </EmptyState>
-{/if}
+  {#if view}
+    <TabPanel id={uid} current={tab}>
+      {#if external && tab !== 'producers'}
+        <NeedsLocal title="Files are on other machines">
+          Segments, indexes and epochs are read from the brokers’ directories. Kafka does not send them to clients.
+        </NeedsLocal>
+      {:else if tab === 'replicas'}<ReplicasTab
+          {view}
+          answer={response.value}
+          refusal={response.refusal}
+          onreload={() => void load()}
+        />
+      {:else if tab === 'producers'}<ProducersTab {view} answer={response.value} onreload={() => void load()} />
+      {:else if tab === 'forecast'}<ForecastTab {view} />
+      {:else}<SegmentsTab {view} />{/if}
+    </TabPanel>
+    <DeleteRecordsDialog bind:open={truncateOpen} {topic} partitions={[view]} only={partition} />
+    <UncleanElectionDialog bind:open={uncleanOpen} {topic} only={partition} />
+  {:else}
+    <EmptyState title="There is no partition {partition} of {topic}">
+      The topic was deleted, or it has fewer partitions.
+      {#snippet actions()}<Button look="primary" onclick={() => router.go('topics', [topic], { tab: 'partitions' })}
+          >Show {topic}</Button
+        >{/snippet}
+    </EmptyState>
+  {/if}
+</PageBody>
 
 <style>
   .fact {

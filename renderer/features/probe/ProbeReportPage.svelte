@@ -18,6 +18,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTimeWithoutMillis } from '../../text/date-time.ts';
   import Button from '../../ui/Button.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { saveFile } from '../../ui/save-file.ts';
@@ -87,38 +88,40 @@
   {/snippet}
 </PageHead>
 
-<div class="body">
-  {#if reportRequest.refusal}<RefusalBox refusal={reportRequest.refusal} />{/if}
-  {#if report}
-    <p class="command">
-      <code>{report.command.join(' ')}</code>
-      {describeProgramTopics(report)} · {formatBrokerEngine(report.engine)}
-    </p>
-    {#if report.failure !== null}<pre class="finding failure">{report.failure}</pre>{/if}
-    {#each [...report.findings, ...warnings, ...(report.notes ?? [])] as finding (finding)}
-      {@const isWarning = !report.findings.includes(finding)}
-      {@const trace = findRequestTrace(finding, report)}
-      {@const example = report.moments[finding.moments[0] ?? 0]?.examples[0]}
-      <section class="finding" class:warning={isWarning}>
-        <h2>{warnings.includes(finding) ? 'Warning: ' : isWarning ? 'Note: ' : ''}{finding.title}</h2>
-        <p>{finding.why}</p>
-        {#if trace}<ProbeRequestTrace {trace} />{/if}
-        <p><strong>Fix:</strong> {finding.advice}</p>
-        {#if example && !isWarning}
-          <p class="example">
-            For example {describeInputRecord(example, report)}: {describeOutputRecordCount(example)}
-          </p>
-        {/if}
-      </section>
-    {/each}
-    {#if report.moments.length > 0}
-      <p class="verdict">
-        <StateGlyph {...chooseProbeGlyph(probeOutcome(report), warnings.length > 0)} />{formatProbeVerdict(report)}
+<PageBody>
+  <div class="body">
+    {#if reportRequest.refusal}<RefusalBox refusal={reportRequest.refusal} />{/if}
+    {#if report}
+      <p class="command">
+        <code>{report.command.join(' ')}</code>
+        {describeProgramTopics(report)} · {formatBrokerEngine(report.engine)}
       </p>
-      <ProbeMoments {probeId} conversation={report.conversation} moments={report.moments} />
+      {#if report.failure !== null}<pre class="finding failure">{report.failure}</pre>{/if}
+      {#each [...report.findings, ...warnings, ...(report.notes ?? [])] as finding (finding)}
+        {@const isWarning = !report.findings.includes(finding)}
+        {@const trace = findRequestTrace(finding, report)}
+        {@const example = report.moments[finding.moments[0] ?? 0]?.examples[0]}
+        <section class="finding" class:warning={isWarning}>
+          <h2>{warnings.includes(finding) ? 'Warning: ' : isWarning ? 'Note: ' : ''}{finding.title}</h2>
+          <p>{finding.why}</p>
+          {#if trace}<ProbeRequestTrace {trace} />{/if}
+          <p><strong>Fix:</strong> {finding.advice}</p>
+          {#if example && !isWarning}
+            <p class="example">
+              For example {describeInputRecord(example, report)}: {describeOutputRecordCount(example)}
+            </p>
+          {/if}
+        </section>
+      {/each}
+      {#if report.moments.length > 0}
+        <p class="verdict">
+          <StateGlyph {...chooseProbeGlyph(probeOutcome(report), warnings.length > 0)} />{formatProbeVerdict(report)}
+        </p>
+        <ProbeMoments {probeId} conversation={report.conversation} moments={report.moments} />
+      {/if}
     {/if}
-  {/if}
-</div>
+  </div>
+</PageBody>
 
 <style>
   .body {

@@ -12,6 +12,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
@@ -122,32 +123,34 @@
   {/snippet}
 </PageHead>
 
-{#if rehearsalRequest.refusal}<RefusalBox refusal={rehearsalRequest.refusal} onretry={load} />{/if}
-{#if action.refusal}<RefusalBox refusal={action.refusal} />{/if}
-{#if liveProgress === null && view?.problem && view.problem.code !== 'CANCELLED'}<RefusalBox
-    refusal={view.problem}
-  />{/if}
-{#if liveProgress?.drill?.ownCluster}
-  <div class="live">
-    <div class="steps"><StepList steps={liveProgress.drill.steps} /></div>
-    <!-- A scrollable region must be focusable by keyboard. -->
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="stage" tabindex="0" role="region" aria-label="The clone">
-      <p>This runs on a temporary clone, which is removed afterwards. Your cluster is not changed.</p>
-      <DrillStage run={liveProgress.drill} cluster={buildClusterModel(liveProgress.drill.ownCluster)} ageMs={0} />
+<PageBody>
+  {#if rehearsalRequest.refusal}<RefusalBox refusal={rehearsalRequest.refusal} onretry={load} />{/if}
+  {#if action.refusal}<RefusalBox refusal={action.refusal} />{/if}
+  {#if liveProgress === null && view?.problem && view.problem.code !== 'CANCELLED'}<RefusalBox
+      refusal={view.problem}
+    />{/if}
+  {#if liveProgress?.drill?.ownCluster}
+    <div class="live">
+      <div class="steps"><StepList steps={liveProgress.drill.steps} /></div>
+      <!-- A scrollable region must be focusable by keyboard. -->
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <div class="stage" tabindex="0" role="region" aria-label="The clone">
+        <p>This runs on a temporary clone, which is removed afterwards. Your cluster is not changed.</p>
+        <DrillStage run={liveProgress.drill} cluster={buildClusterModel(liveProgress.drill.ownCluster)} ageMs={0} />
+      </div>
     </div>
-  </div>
-{:else if liveProgress}
-  <EmptyState title={liveProgress.activity}>The clone is temporary. Your cluster is not modified.</EmptyState>
-{:else if run}
-  {#key run.runId}<FinishedRehearsal {run} />{/key}
-{:else if view?.problem?.code === 'CANCELLED'}
-  <EmptyState title="The rehearsal was cancelled">Its clone has been removed.</EmptyState>
-{:else if view === null && !rehearsalRequest.loading && rehearsalRequest.refusal === null}
-  <EmptyState title="No rehearsal yet">
-    Choose Rehearse on a finding or a what-if of the <a href={router.href('check')}>Check screen</a>.
-  </EmptyState>
-{/if}
+  {:else if liveProgress}
+    <EmptyState title={liveProgress.activity}>The clone is temporary. Your cluster is not modified.</EmptyState>
+  {:else if run}
+    {#key run.runId}<FinishedRehearsal {run} />{/key}
+  {:else if view?.problem?.code === 'CANCELLED'}
+    <EmptyState title="The rehearsal was cancelled">Its clone has been removed.</EmptyState>
+  {:else if view === null && !rehearsalRequest.loading && rehearsalRequest.refusal === null}
+    <EmptyState title="No rehearsal yet">
+      Choose Rehearse on a finding or a what-if of the <a href={router.href('check')}>Check screen</a>.
+    </EmptyState>
+  {/if}
+</PageBody>
 
 <style>
   .live {

@@ -12,6 +12,7 @@
   import CopyButton from '../../ui/CopyButton.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import PollNotice from '../../ui/PollNotice.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
@@ -83,7 +84,7 @@
       if (toDisplayableError(error).code === 'PREVIEW_OUTDATED') await reload().then(previewDeletion);
       throw error;
     }
-    notices.done(`${subject} was deleted. Messages that use its schemas can still be read.`);
+    notices.done(`${subject} was deleted. Records that use its schemas can still be read.`);
     router.go('schemas');
   }
 </script>
@@ -97,72 +98,77 @@
     >
   {/snippet}
 </PageHead>
-{#if subjectRequest.value}
-  <Toolbar label="Settings of this subject">
-    <LevelSelect
-      {subject}
-      level={subjectRequest.value.level}
-      own={rowRequest.value?.[0]}
-      onchanged={() => void reload()}
-    />
-    {#if isRemote && subjectRequest.readWallMs !== null}
-      <span class="caption"
-        >Older versions, references and the default level as of {formatTime(subjectRequest.readWallMs)}</span
-      >
-      <Button size="small" look="quiet" onclick={reload}>Refresh</Button>
-    {/if}
-  </Toolbar>
-{/if}
-<PollNotice polled={rowRequest.isOutdated ? rowRequest : subjectRequest} />
-{#if selectedNumber !== undefined}
-  <div class="both">
-    <nav aria-label="Versions">
-      {#each versionNumbers as number (number)}
-        {@const version = versions.find((each) => each.version === number)}
-        <a
-          href={router.href('schemas', [subject], { version: `${number}` })}
-          aria-current={number === selectedNumber ? 'true' : undefined}
+<PageBody>
+  {#if subjectRequest.value}
+    <Toolbar label="Settings of this subject">
+      <LevelSelect
+        {subject}
+        level={subjectRequest.value.level}
+        own={rowRequest.value?.[0]}
+        onchanged={() => void reload()}
+      />
+      {#if isRemote && subjectRequest.readWallMs !== null}
+        <span class="caption"
+          >Older versions, references and the default level as of {formatTime(subjectRequest.readWallMs)}</span
         >
-          <b>Version {number}</b>
-          {#if version}
-            <span class="caption"
-              >id {version.id}{version.registeredMs === null
-                ? ''
-                : ` · ${formatDateTimeWithoutMillis(version.registeredMs)}`}</span
-            >
+        <Button size="small" look="quiet" onclick={reload}>Refresh</Button>
+      {/if}
+    </Toolbar>
+  {/if}
+  <PollNotice polled={rowRequest.isOutdated ? rowRequest : subjectRequest} />
+  {#if selectedNumber !== undefined}
+    <div class="both">
+      <nav aria-label="Versions">
+        {#each versionNumbers as number (number)}
+          {@const version = versions.find((each) => each.version === number)}
+          <a
+            href={router.href('schemas', [subject], { version: `${number}` })}
+            aria-current={number === selectedNumber ? 'true' : undefined}
+          >
+            <b>Version {number}</b>
+            {#if version}
+              <span class="caption"
+                >id {version.id}{version.registeredMs === null
+                  ? ''
+                  : ` · ${formatDateTimeWithoutMillis(version.registeredMs)}`}</span
+              >
+            {/if}
+          </a>
+        {/each}
+      </nav>
+      <section
+        aria-label="Version {selectedNumber}"
+        aria-busy={selectedVersion === undefined && !subjectRequest.refusal}
+      >
+        {#if selectedVersion}
+          {#if selectedVersion.changes.length > 0}
+            <h2>Changes from the previous version</h2>
+            <SchemaChanges changes={selectedVersion.changes} />
           {/if}
-        </a>
-      {/each}
-    </nav>
-    <section aria-label="Version {selectedNumber}" aria-busy={selectedVersion === undefined && !subjectRequest.refusal}>
-      {#if selectedVersion}
-        {#if selectedVersion.changes.length > 0}
-          <h2>Changes from the previous version</h2>
-          <SchemaChanges changes={selectedVersion.changes} />
-        {/if}
-        {#if selectedVersion.references.length > 0}
-          <h2>References</h2>
-          <ul>
-            {#each selectedVersion.references as reference (reference.name)}
-              <li>
-                <a href={router.href('schemas', [reference.subject], { version: `${reference.version}` })}
-                  >{reference.subject}</a
-                >
-                version {reference.version}, as <span class="mono">{reference.name}</span>
-              </li>
-            {/each}
-          </ul>
-        {/if}
-        {#if selectedVersion.usedBy === null}<h2>Used by</h2>
-          <p>Unknown: the registry did not report it.</p>
-        {:else if selectedVersion.usedBy.length > 0}<h2>Used by</h2>
-          <p>{selectedVersion.usedBy.join(', ')}</p>{/if}
-        <h2>Schema <CopyButton text={textOf(selectedVersion)} label="Copy the schema" /></h2>
-        <pre class="mono">{textOf(selectedVersion)}</pre>
-      {:else if !subjectRequest.refusal}<p class="caption">Loading…</p>{/if}
-    </section>
-  </div>
-{/if}
+          {#if selectedVersion.references.length > 0}
+            <h2>References</h2>
+            <ul>
+              {#each selectedVersion.references as reference (reference.name)}
+                <li>
+                  <a href={router.href('schemas', [reference.subject], { version: `${reference.version}` })}
+                    >{reference.subject}</a
+                  >
+                  version {reference.version}, as <span class="mono">{reference.name}</span>
+                </li>
+              {/each}
+            </ul>
+          {/if}
+          {#if selectedVersion.usedBy === null}<h2>Used by</h2>
+            <p>Unknown: the registry did not report it.</p>
+          {:else if selectedVersion.usedBy.length > 0}<h2>Used by</h2>
+            <p>{selectedVersion.usedBy.join(', ')}</p>{/if}
+          <h2>Schema <CopyButton text={textOf(selectedVersion)} label="Copy the schema" /></h2>
+          <pre class="mono">{textOf(selectedVersion)}</pre>
+        {:else if !subjectRequest.refusal}<p class="caption">Loading…</p>{/if}
+      </section>
+    </div>
+  {/if}
+</PageBody>
 {#if isRegistering}
   <RegisterDialog
     {subject}
@@ -176,7 +182,7 @@
 {/if}
 <Dialog bind:open={isDeleting} title="Delete {subject}?" width={440}>
   <DialogForm onsubmit={remove} onclose={() => (isDeleting = false)} submit="Delete subject" close="Keep it" danger>
-    <p>It disappears from the list. Its schema ids stay valid, so existing messages can still be read.</p>
+    <p>It disappears from the list. Its schema ids stay valid, so existing records can still be read.</p>
   </DialogForm>
 </Dialog>
 

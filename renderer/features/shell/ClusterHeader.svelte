@@ -10,6 +10,8 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import ClusterName from './ClusterName.svelte';
   import type { MenuItem } from '../../ui/Menu.svelte';
+  import Chip from '../../ui/Chip.svelte';
+  import Button from '../../ui/Button.svelte';
 
   const { menu }: { menu: readonly MenuItem[] } = $props();
   const { screen, cluster } = getPage();
@@ -43,37 +45,29 @@
       data-tip="Time from the start command until every broker was unfenced and visible to clients (exact)"
       >ready in {formatDuration(facts.readyMs)}</span
     >{/if}
-  {#if facts.engine !== undefined && facts.engine.name !== 'highwater'}<span
-      class="profile"
-      data-tip="The program that this cluster’s brokers run">{formatBrokerEngine(facts.engine)}</span
+  {#if facts.engine !== undefined && facts.engine.name !== 'highwater'}<Chip
+      tip="The program that this cluster’s brokers run">{formatBrokerEngine(facts.engine)}</Chip
     >{/if}
-  {#if facts.profile !== null}<span class="profile" data-tip={timingProfileDescriptions[facts.profile]}
-      >{facts.profile === 'laptop' ? 'short timeouts' : 'Kafka’s timeouts'}</span
+  {#if facts.profile !== null}<Chip tip={timingProfileDescriptions[facts.profile]}
+      >{facts.profile === 'laptop' ? 'short timeouts' : 'Kafka’s timeouts'}</Chip
     >{/if}
-  {#if facts.external?.isReadOnly}<span class="profile" data-tip="Highwater refuses all changes here">read-only</span
-    >{/if}
+  {#if facts.external?.isReadOnly}<Chip tip="Highwater refuses all changes here">read-only</Chip>{/if}
   <span class="space"></span>
   <div class="bootstrap">
     <span class="caption spare">bootstrap</span>
     <span class="mono truncate address">{facts.bootstrap}</span>
     <CopyButton text={facts.bootstrap} label="Copy bootstrap address" />
     {#if facts.secured !== null && facts.external !== null}
-      <span class="profile" data-tip="See “Connect a client” for sample code">{facts.secured.protocol}</span>
+      <Chip tip="See “Connect a client” for sample code">{facts.secured.protocol}</Chip>
     {:else if facts.secured !== null}
-      <span
-        class="profile"
-        data-tip="Clients connect to&#10;{facts.secured.bootstrap}&#10;See “Connect a client” for sample code"
-        >{facts.secured.protocol}</span
+      <Chip tip="Clients connect to&#10;{facts.secured.bootstrap}&#10;See “Connect a client” for sample code"
+        >{facts.secured.protocol}</Chip
       >
       <CopyButton text={facts.secured.bootstrap} label="Copy {facts.secured.protocol} address" />
     {/if}
   </div>
-  <button type="button" class="palette connect" onclick={() => (screen.connectClientOpen = true)}
-    >Connect a client</button
-  >
-  <button type="button" class="palette" onclick={() => (screen.paletteOpen = true)}
-    >Actions <kbd>{mac ? '⌘' : 'Ctrl'} K</kbd></button
-  >
+  <Button onclick={() => (screen.connectClientOpen = true)}>Connect a client</Button>
+  <Button look="quiet" onclick={() => (screen.paletteOpen = true)}>Actions <kbd>{mac ? '⌘' : 'Ctrl'} K</kbd></Button>
 </header>
 {#if facts.problem}
   <div class="problem" role="alert"><StateGlyph shape="triangle" tone="lost" />{facts.problem}</div>
@@ -83,10 +77,10 @@
   .header {
     display: flex;
     align-items: center;
-    gap: 12px;
+    gap: 8px;
     height: 44px;
     flex: none;
-    padding: 0 8px 0 16px;
+    padding: 0 var(--page-gutter);
     background: var(--surface-1);
     border-bottom: 1px solid var(--line);
   }
@@ -116,15 +110,6 @@
   .caption {
     white-space: nowrap;
   }
-  .profile {
-    padding: 0 7px;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-control);
-    font-size: var(--size-caption);
-    line-height: 18px;
-    color: var(--text-2);
-    white-space: nowrap;
-  }
   .space {
     flex: 1;
   }
@@ -143,25 +128,6 @@
     font-size: var(--size-table);
     user-select: all;
   }
-  .palette {
-    display: flex;
-    align-items: center;
-    gap: 8px;
-    height: 28px;
-    padding: 0 6px 0 10px;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-control);
-    font-size: var(--size-table);
-    color: var(--text-2);
-    white-space: nowrap;
-  }
-  .connect {
-    margin-left: -6px;
-    padding-right: 10px;
-  }
-  .palette:hover {
-    background: var(--surface-3);
-  }
   /* In a small window, hide the captions to leave room for the bootstrap address. */
   @media (max-width: 1400px) {
     .spare {
@@ -179,5 +145,24 @@
     background: var(--lost-soft);
     color: var(--lost-text);
     font-weight: 500;
+  }
+  @media (max-width: 959px) {
+    .header {
+      flex-wrap: wrap;
+      gap: 4px 6px;
+      height: auto;
+      padding-block: 6px;
+    }
+    .space {
+      display: none;
+    }
+    .bootstrap {
+      flex: 1 1 0;
+      min-width: min-content;
+    }
+    .address {
+      flex: 1;
+      width: 40px;
+    }
   }
 </style>

@@ -27,7 +27,7 @@
   h1 {
     flex: none;
     margin-left: -8px;
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 600;
     letter-spacing: -0.01em;

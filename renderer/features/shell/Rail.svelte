@@ -12,6 +12,7 @@
   import Menu from '../../ui/Menu.svelte';
   import RailClusters from './RailClusters.svelte';
   import { screens } from './screens.ts';
+  import { focusContent } from '../../ui/focus-content.ts';
 
   const { drills, preferences, screen, router, workspaces, workspaceActions } = getPage();
   const themeNames = { system: 'system', dark: 'dark', light: 'light' } as const;
@@ -25,15 +26,26 @@
     router.route.screen === 'drills' && router.route.path[0] === 'run' && drills.run?.onCall,
   );
   const current = $derived(showsOnCall ? 'learn' : findSidebarEntry(router.route).screen);
+  let moreButton = $state<HTMLElement>();
+  let hasChosenScreen = false;
   const moreItems = $derived(
     entries.more.flatMap(withDefinition).map(({ name, label, key, icon }) => ({
       kind: 'action' as const,
       label,
       icon,
       hint: `G ${key.toUpperCase()}`,
-      run: () => router.go(name),
+      run() {
+        hasChosenScreen = true;
+        router.go(name);
+      },
     })),
   );
+
+  function focusAfterMenu(): void {
+    if (hasChosenScreen) focusContent();
+    else moreButton?.focus();
+    hasChosenScreen = false;
+  }
 
   function addCluster(kind: 'create' | 'connect'): void {
     router.go('workspaces');
@@ -42,6 +54,7 @@
 </script>
 
 <nav class="rail" aria-label="Sidebar">
+  <button type="button" class="skip" onclick={focusContent}>Go to the content</button>
   <div class="brand">
     <svg class="logo" viewBox="0 0 32 32" width="22" height="22" role="img" aria-label="Highwater">
       <path d="M4 13h6v15H4zM13 13h6v15h-6zM22 13h6v15h-6z" fill="var(--accent)" />
@@ -60,10 +73,11 @@
         data-tip="{hint} (G {key.toUpperCase()})"><Icon size={16} />{label}</a
       >
     {/each}
-    <Menu items={moreItems} align="start">
+    <Menu items={moreItems} align="start" onclosed={focusAfterMenu}>
       {#snippet trigger({ props })}
         <button
           {...props}
+          bind:this={moreButton}
           type="button"
           class="item"
           class:current={entries.more.some((each) => each.screen === current)}><Ellipsis size={16} />More</button
@@ -122,6 +136,24 @@
     overflow: hidden auto;
     background: var(--surface-1);
     border-right: 1px solid var(--line);
+  }
+  .skip {
+    position: fixed;
+    z-index: 40;
+    top: 8px;
+    left: 8px;
+    padding: 5px 10px;
+    border-radius: var(--radius-control);
+    background: var(--accent);
+    color: var(--on-accent);
+    font-weight: 600;
+  }
+  .skip:not(:focus) {
+    width: 1px;
+    height: 1px;
+    padding: 0;
+    overflow: hidden;
+    clip-path: inset(50%);
   }
   .brand {
     display: flex;
@@ -197,10 +229,10 @@
     }
     .item {
       flex-direction: column;
-      gap: 2px;
+      gap: 1px;
       height: auto;
       min-height: 24px;
-      padding: 3px 2px;
+      padding: 6px 0;
       font-size: var(--size-caption);
       line-height: 13px;
       text-align: center;
@@ -210,12 +242,20 @@
       justify-content: center;
       padding-bottom: 8px;
     }
+    .list .item {
+      padding-block: 4px;
+    }
     /* Without their icons, the buttons would look like the names of clusters. */
     .list button {
       color: var(--accent-text);
     }
     .tools {
       gap: 0;
+    }
+  }
+  @media (max-height: 679px) {
+    .list {
+      flex: none;
     }
   }
 </style>

@@ -167,4 +167,12 @@
     background: var(--lost-soft);
     color: var(--lost-text);
   }
+  @media (max-width: 959px) {
+    .bar {
+      flex-wrap: wrap;
+      gap: 0 12px;
+      height: auto;
+      min-height: 26px;
+    }
+  }
 </style>

@@ -66,4 +66,9 @@
     font-weight: 600;
     color: var(--text-1);
   }
+  @media (max-width: 1079px), (1181px <= width <= 1220px) {
+    p {
+      display: none;
+    }
+  }
 </style>

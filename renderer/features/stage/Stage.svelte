@@ -37,13 +37,17 @@
     /** Called with the partition that the user chose, or with null to follow the most affected one again. */
     onpartition: (partition: number | null) => void;
     onbroker?: ((brokerId: number, anchor: HTMLElement) => void) | undefined;
+    /** Adds a Kill button to the card of each running broker. */
+    onkill?: ((brokerId: number) => void) | undefined;
+    /** The controls above the stage. The snippet receives the summary of the partitions. */
+    toolbar?: Snippet<[Snippet]>;
     onrack?: ((rack: string, anchor: HTMLElement) => void) | undefined;
     onlink?: ((link: StageLink, anchor: HTMLElement) => void) | undefined;
   };
   const props: Props = $props();
 
   /** Below this width the picture scrolls horizontally. */
-  const widthMin = 660;
+  const widthMin = 630;
   let size = $state.raw<{ width: number; height: number } | null>(null);
   let isText = $state(false);
   let isInView = $state(true);
@@ -103,7 +107,7 @@
       {@render props.children?.()}
     </div>
   {/if}
-  {#if stage.partitions.length > 1}<StageTiles {stage} onchoose={props.onpartition} />{/if}
+  <StageTiles {stage} onchoose={props.onpartition} toolbar={props.toolbar} />
   {#if stage.controllers.length > 0 && size !== null && !isText}
     <StageControllers {stage} width={size.width} inset={layout.columns.producers.x} onopen={props.onbroker} />
   {/if}
@@ -134,7 +138,15 @@
         {/each}
         {#each stage.brokers as broker (broker.id)}
           {@const box = layout.brokers.get(broker.id)}
-          {#if box}<StageBroker {stage} {broker} {box} {scale} growth={layout.growth} onopen={props.onbroker} />{/if}
+          {#if box}<StageBroker
+              {stage}
+              {broker}
+              {box}
+              {scale}
+              growth={layout.growth}
+              onkill={props.onkill}
+              onopen={props.onbroker}
+            />{/if}
         {/each}
         <!-- The badge is keyed by partition, so that the same element moves to the new leader after an election. -->
         {#key `${stage.topic}-${stage.focus?.partition}`}

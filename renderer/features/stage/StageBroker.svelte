@@ -19,15 +19,17 @@
     scale: StripScale | null;
     growth?: number;
     onopen: ((brokerId: number, anchor: HTMLElement) => void) | undefined;
+    onkill?: ((brokerId: number) => void) | undefined;
   };
-  const { stage, broker, box, scale, growth = 0, onopen }: Props = $props();
+  const { stage, broker, box, scale, growth = 0, onopen, onkill }: Props = $props();
 
   /** A broker that uses this share of its bandwidth limit is marked as saturated. */
   const saturatedShare = 0.9;
   const replica = $derived(stage.focus?.replicas.find(({ brokerId }) => brokerId === broker.id));
   const isSaturated = $derived((broker.bandwidthShare ?? 0) >= saturatedShare);
+  const canKill = $derived(onkill !== undefined && !isDown(broker));
   const labels = $derived.by(() => {
-    const nameAndButtonWidth = broker.isDedicatedController ? 144 : 122;
+    const nameAndButtonWidth = (broker.isDedicatedController ? 144 : 122) + (canKill ? 36 : 0);
     const crownWidth = !broker.isController ? 0 : box.width < 400 ? 32 : 92;
     const saturated = isSaturated ? [{ text: 'Saturated', tone: 'degraded' } as const] : [];
     return fitLabels([...brokerLabels(broker), ...saturated], box.width - nameAndButtonWidth - crownWidth);
@@ -41,6 +43,13 @@
   /** A single partition puts the whole load on its leader, and the producers already show that rate. */
   const isLoadComparable = $derived(stage.partitionCount > 1 || broker.bandwidthShare !== null);
   let button = $state<HTMLElement>();
+
+  function kill(event: MouseEvent): void {
+    event.stopPropagation();
+    // The Kill button disappears, so the focus moves to the menu, which can start the broker again.
+    button?.focus();
+    onkill?.(broker.id);
+  }
 </script>
 
 <!-- Clicking anywhere on the card is a shortcut for its button. Keyboard users use the button itself. -->
@@ -53,6 +62,7 @@
   class:dead={isDown(broker)}
   class:paused={broker.process === 'paused'}
   class:isolated={broker.isIsolated}
+  class:killable={canKill}
   class:clickable={onopen !== undefined}
   style:--heading={replica === undefined ? `${box.height}px` : undefined}
   style:left="{box.x}px"
@@ -107,6 +117,15 @@
         {growth}
       />
     </div>
+  {/if}
+  {#if canKill}
+    <button
+      type="button"
+      class="kill"
+      aria-label="Kill broker {broker.id}"
+      data-tip="Ends the process at once, as in a crash"
+      onclick={kill}>Kill</button
+    >
   {/if}
   {#if onopen}
     <button
@@ -180,6 +199,9 @@
   .clickable .heading {
     margin-right: 32px;
     padding-right: 2px;
+  }
+  .killable .heading {
+    margin-right: 68px;
   }
   .name {
     display: flex;
@@ -303,5 +325,19 @@
     border-radius: var(--radius-control);
     color: var(--text-2);
     cursor: inherit;
+  }
+  .kill {
+    right: 31px;
+    width: 34px;
+    border-block: 2px solid transparent;
+    border-radius: 6px / 8px;
+    background: var(--fill) padding-box;
+    font-size: var(--size-caption);
+    font-weight: 600;
+    color: var(--text-1);
+  }
+  .kill:is(:hover, :focus-visible) {
+    background-color: var(--lost-soft);
+    color: var(--lost-text);
   }
 </style>

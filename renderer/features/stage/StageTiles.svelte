@@ -1,16 +1,24 @@
 <!-- A tile for each partition of the topic, colored by its state. Choosing a tile draws that partition large. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { formatCount, formatRate } from '../../text/format.ts';
   import type { StagePartition, StageState } from './stage-state.ts';
   import { countByHealth, healthLabels } from './stage-text.ts';
 
-  const { stage, onchoose }: { stage: StageState; onchoose: (partition: number | null) => void } = $props();
+  type Props = {
+    stage: StageState;
+    onchoose: (partition: number | null) => void;
+    /** Renders the summary of the partitions within the screen's own controls, instead of in a row of its own. */
+    toolbar?: Snippet<[Snippet]> | undefined;
+  };
+  const { stage, onchoose, toolbar }: Props = $props();
   const uid = $props.id();
 
   /** Up to this many tiles show their partition, leader and load as well as their state. */
   const labeledMax = 14;
   /** In a topic with more partitions, healthy partitions are the first to go without a tile. */
   const tilesMax = 1000;
+  const hasTiles = $derived(stage.partitions.length > 1);
   const isLabeled = $derived(stage.partitions.length <= labeledMax);
   const tiles = $derived.by(() => {
     if (stage.partitions.length <= tilesMax) return stage.partitions;
@@ -28,66 +36,76 @@
     `${stage.topic}-${partition}: ${healthLabels[health]}, ${leader < 0 ? 'no leader' : `led by broker ${leader}`}`;
 </script>
 
-<div class="partitions">
-  <div class="summary">
-    <span class="title">{isLabeled ? 'Partitions and their leaders' : 'Partitions'}</span>
-    {#each countByHealth(stage.partitions) as { health, text } (health)}
-      <span class="count"><i class="tile {health}"></i>{text}</span>
-    {/each}
-    {#if tiles.length < stage.partitions.length}<span>{formatCount(tiles.length)} shown</span>{/if}
-    <label class="follow">
-      <input
-        type="checkbox"
-        checked={!stage.isFocusChosen}
-        onchange={(event) => onchoose(event.currentTarget.checked ? null : (stage.focus?.partition ?? null))}
-      />Follow the affected partition
-    </label>
-    {#if !isLabeled}
-      <input
-        type="number"
-        aria-label="Partition on the stage"
-        min="0"
-        max={stage.partitions.length - 1}
-        value={stage.focus?.partition}
-        onchange={({ currentTarget: input }) =>
-          input.value !== '' && input.reportValidity() && onchoose(input.valueAsNumber)}
-      />
-    {/if}
-  </div>
-  <div
-    class="tiles"
-    class:labeled={isLabeled}
-    class:tiny={tiles.length > 150}
-    role="radiogroup"
-    aria-label="Partitions"
-  >
-    {#each tiles as tile (tile.partition)}
-      <label
-        class="tile {tile.health}"
-        data-tip="{describe(tile)}{isLabeled ? `, ${formatRate(tile.perSecond)} records/s` : ''}"
-      >
+{#snippet summary()}
+  {#if hasTiles}<div class="summary" class:inline={toolbar}>
+      {#if !toolbar}<span class="title">{isLabeled ? 'Partitions and their leaders' : 'Partitions'}</span>{/if}
+      <span class="counts">
+        {#each countByHealth(stage.partitions) as { health, text } (health)}
+          <span class="count"><i class="tile {health}"></i>{text}</span>
+        {/each}
+        {#if tiles.length < stage.partitions.length}<span>{formatCount(tiles.length)} shown</span>{/if}
+      </span>
+      <label class="follow">
         <input
-          type="radio"
-          name={uid}
-          aria-label={describe(tile)}
-          checked={tile.partition === stage.focus?.partition}
-          onclick={() => onchoose(tile.partition)}
-        />
-        {#if isLabeled}
-          <b>P{tile.partition}</b><span
-            >{tile.leader < 0 || tile.health === 'offline' ? 'offline' : `broker ${tile.leader}`}</span
-          >
-          <u style:scale="{(tile.perSecond ?? 0) / fullRate} 1"></u>
-        {/if}
+          type="checkbox"
+          checked={!stage.isFocusChosen}
+          onchange={(event) => onchoose(event.currentTarget.checked ? null : (stage.focus?.partition ?? null))}
+        />Follow the affected partition
       </label>
-    {/each}
-  </div>
-</div>
+      {#if !isLabeled}
+        <input
+          type="number"
+          aria-label="Partition on the stage"
+          min="0"
+          max={stage.partitions.length - 1}
+          value={stage.focus?.partition}
+          onchange={({ currentTarget: input }) =>
+            input.value !== '' && input.reportValidity() && onchoose(input.valueAsNumber)}
+        />
+      {/if}
+    </div>{/if}
+{/snippet}
+
+{@render toolbar?.(summary)}
+{#if hasTiles}<div class="partitions">
+    {#if !toolbar}{@render summary()}{/if}
+    <div
+      class="tiles"
+      class:labeled={isLabeled}
+      class:tiny={tiles.length > 150}
+      role="radiogroup"
+      aria-label="Partitions"
+    >
+      {#each tiles as tile (tile.partition)}
+        <label
+          class="tile {tile.health}"
+          data-tip="{describe(tile)}{isLabeled ? `, ${formatRate(tile.perSecond)} records/s` : ''}"
+        >
+          <input
+            type="radio"
+            name={uid}
+            aria-label={describe(tile)}
+            checked={tile.partition === stage.focus?.partition}
+            onclick={() => onchoose(tile.partition)}
+          />
+          {#if isLabeled}
+            <b>P{tile.partition}</b><span
+              >{tile.leader < 0 || tile.health === 'offline' ? 'offline' : `broker ${tile.leader}`}</span
+            >
+            <u style:scale="{(tile.perSecond ?? 0) / fullRate} 1"></u>
+          {/if}
+        </label>
+      {/each}
+    </div>
+  </div>{/if}
 
 <style>
   .partitions {
     flex: none;
-    padding: 4px 12px 6px;
+    padding: 0 12px 6px;
+  }
+  .partitions,
+  .summary {
     font-size: var(--size-caption);
     line-height: 16px;
     color: var(--text-2);
@@ -104,6 +122,24 @@
   .summary {
     flex-wrap: wrap;
     gap: 0 14px;
+  }
+  .counts {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 14px;
+  }
+  .inline {
+    flex: 1000 1 0;
+    flex-wrap: nowrap;
+    margin-left: 6px;
+  }
+  /* Counts that do not fit wrap out of view, so that a failure does not move the stage. The worst state is first. */
+  .inline .counts {
+    flex: 1;
+    width: 130px;
+    height: 26px;
+    overflow: hidden;
   }
   .title {
     font-weight: 500;

@@ -11,7 +11,7 @@
   import { getPage } from '../../state/context.ts';
   import { promptForMinInSyncChange, promptForSettingChange } from '../../state/data-loss-prompts.ts';
   import { sendDebouncedRequest } from '../../state/debounced-request.ts';
-  import { type ConfigEdit, readableConfigValue, topicConfigHints } from './topic-configs.ts';
+  import { type ConfigEdit, readableConfigValue, topicConfigHints, toRawConfigValue } from './topic-configs.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -49,8 +49,9 @@
   const note = $derived(topicConfigHints[config.name]);
   const options = $derived(note?.options ?? (config.kind === 'boolean' ? ['true', 'false'] : null));
   const inherited = $derived(findInheritedConfig(config));
-  const changed = $derived(text !== (config.value ?? ''));
-  const readable = $derived(readableConfigValue(config.name, text));
+  const raw = $derived(toRawConfigValue(config.name, text));
+  const changed = $derived(raw !== (config.value ?? ''));
+  const readable = $derived(raw === text ? readableConfigValue(config.name, text) : `${raw} ${note?.unit ?? ''}`);
   const request = (
     validateOnly: boolean,
     set: Record<string, string>,
@@ -59,7 +60,7 @@
   ): Promise<null> => cluster.bridge.request('topic.alterConfigs', { topic, set, unset, validateOnly, previewed });
 
   $effect(() => {
-    const value = text;
+    const value = raw;
     saveError = null;
     if (!changed) {
       validationError = null;
@@ -115,10 +116,10 @@
 
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    const value = text;
+    const value = raw;
     if (!changed || saving) return;
     const isSaved = await send({ [config.name]: value }, [], () => (value === '' ? 'empty' : value));
-    if (isSaved && text === value) edit = null;
+    if (isSaved && raw === value) edit = null;
   }
 
   async function reset(): Promise<void> {
@@ -160,6 +161,9 @@
         {/if}
       {/snippet}
     </Field>
+    {#if note?.unit && !config.readOnly}<p class="caption">
+        You can add a unit, as in {note.unit === 'ms' ? '30s, 12h or 3d' : '500MB or 1GiB'}.
+      </p>{/if}
     <div class="buttons">
       <Button
         look="quiet"

@@ -4,7 +4,7 @@
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import { pollWhileVisible } from '../../state/polled.svelte.ts';
-  import { type ConfigEdit, readableConfigValue } from './topic-configs.ts';
+  import { type ConfigEdit, readableConfigValue, sortCommonConfigsFirst } from './topic-configs.ts';
   import Badge from '../../ui/Badge.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -26,9 +26,9 @@
 
   let filter = $state('');
   let size = $state(380);
-  let sort = $state<TableSortOrder | null>({ column: 'name', descending: false });
+  let sort = $state<TableSortOrder | null>(null);
   const configFilter = $derived(router.query('configs') === 'overridden' ? 'overridden' : 'all');
-  const allConfigs = $derived(response.value?.configs ?? []);
+  const allConfigs = $derived(sortCommonConfigsFirst(response.value?.configs ?? []));
   const overridden = $derived(allConfigs.filter((config) => config.source === 'topic'));
   const shown = $derived(
     (configFilter === 'overridden' ? overridden : allConfigs).filter((config) =>

@@ -14,7 +14,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { plural } from '../../text/format.ts';
   import { parseConfigLines } from '../../text/config-lines.ts';
-  import { describeOtherDefaults, readableConfigValue } from './topic-configs.ts';
+  import { describeOtherDefaults, readableConfigValue, toRawConfigValue } from './topic-configs.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
@@ -82,10 +82,14 @@
     configsField?.focus();
   }
 
+  const rawConfigs = $derived(
+    Object.fromEntries(Object.entries(configs.values).map(([name, text]) => [name, toRawConfigValue(name, text)])),
+  );
+
   // The pause in typing after which the broker validates the form.
   const checkDebounceMs = 300;
   $effect(() => {
-    const requested = { topic, partitions, replicationFactor, configs: configs.values };
+    const requested = { topic, partitions, replicationFactor, configs: rawConfigs };
     if (!screen.createTopicOpen || topic.trim() === '' || configs.problem !== null) return;
     // Skip validation while a number field is empty.
     if (!Number.isInteger(partitions) || !Number.isInteger(replicationFactor)) return;
@@ -114,7 +118,7 @@
       topic,
       partitions,
       replicationFactor,
-      ...(configs.count > 0 ? { configs: configs.values } : {}),
+      ...(configs.count > 0 ? { configs: rawConfigs } : {}),
     });
     close();
   }

@@ -166,7 +166,7 @@
   menu={(row) => [
     {
       kind: 'action',
-      label: 'Browse messages',
+      label: 'Browse records',
       run: () => router.go('messages', [topic], { partition: `${row.partition}` }),
     },
     {

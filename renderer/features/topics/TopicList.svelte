@@ -15,6 +15,7 @@
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import Segmented, { type SegmentedControlOption } from '../../ui/Segmented.svelte';
@@ -213,80 +214,82 @@
     >
   {/snippet}
 </PageHead>
-{#if markedTopics.length > 0}
-  <Toolbar label="Selected topics">
-    <span class="selected" role="status">{plural(markedTopics.length, 'topic')} selected</span>
-    <Button size="small" onclick={() => (screen.move = { topics: markedTopics })}>Move replicas…</Button>
-    <Button
-      size="small"
-      look="danger"
-      disabled={deletable.length === 0 || deletable.length > topicsPerDeleteRequestMax}
-      tip={deletable.length > topicsPerDeleteRequestMax
-        ? `At most ${formatCount(topicsPerDeleteRequestMax)} at once`
-        : undefined}
-      onclick={() => (screen.topicsToDelete = deletable)}>Delete…</Button
-    >
-    <Button size="small" onclick={() => (marked = new Set(shown.map((row) => row.topic)))}>Select all shown</Button>
-    <Button size="small" look="quiet" onclick={() => (marked = new Set())}>Select none</Button>
+<PageBody>
+  {#if markedTopics.length > 0}
+    <Toolbar label="Selected topics">
+      <span class="selected" role="status">{plural(markedTopics.length, 'topic')} selected</span>
+      <Button size="small" onclick={() => (screen.move = { topics: markedTopics })}>Move replicas…</Button>
+      <Button
+        size="small"
+        look="danger"
+        disabled={deletable.length === 0 || deletable.length > topicsPerDeleteRequestMax}
+        tip={deletable.length > topicsPerDeleteRequestMax
+          ? `At most ${formatCount(topicsPerDeleteRequestMax)} at once`
+          : undefined}
+        onclick={() => (screen.topicsToDelete = deletable)}>Delete…</Button
+      >
+      <Button size="small" onclick={() => (marked = new Set(shown.map((row) => row.topic)))}>Select all shown</Button>
+      <Button size="small" look="quiet" onclick={() => (marked = new Set())}>Select none</Button>
+    </Toolbar>
+  {/if}
+  <Toolbar label="Topic filters">
+    <SearchBox label="Filter topics" value={filter} oninput={(value) => router.setQuery({ filter: value })} />
+    <Segmented
+      {choices}
+      value={condition}
+      label="Topics shown"
+      onchange={(value) => router.setQuery({ show: value === 'all' ? null : value })}
+    />
+    <Switch
+      label="Internal"
+      checked={preferences.showInternal}
+      tip="Show __consumer_offsets and other internal topics (I)"
+      onchange={(checked) => (preferences.showInternal = checked)}
+    />
   </Toolbar>
-{/if}
-<Toolbar label="Topic filters">
-  <SearchBox label="Filter topics" value={filter} oninput={(value) => router.setQuery({ filter: value })} />
-  <Segmented
-    {choices}
-    value={condition}
-    label="Topics shown"
-    onchange={(value) => router.setQuery({ show: value === 'all' ? null : value })}
-  />
-  <Switch
-    label="Internal"
-    checked={preferences.showInternal}
-    tip="Show __consumer_offsets and other internal topics (I)"
-    onchange={(checked) => (preferences.showInternal = checked)}
-  />
-</Toolbar>
-<DataTable
-  rows={shown}
-  {columns}
-  bind:sort
-  keyOf={(row) => row.topic}
-  label="Topics"
-  onmark={toggleMark}
-  menu={({ topic, internal }) => [
-    { kind: 'action', label: 'Show partitions', run: () => router.go('topics', [topic], { tab: 'partitions' }) },
-    { kind: 'action', label: 'Edit configs', run: () => router.go('topics', [topic], { tab: 'configs' }) },
-    { kind: 'action', label: 'Generate messages…', run: () => (screen.generateInto = topic) },
-    { kind: 'action', label: 'Move replicas…', run: () => (screen.move = { topics: [topic] }) },
-    {
-      kind: 'action',
-      label: 'Delete topic…',
-      danger: true,
-      blocked: internal ? 'internal' : null,
-      run: () => (screen.topicsToDelete = [topic]),
-    },
-  ]}
-  tone={(row) => (row.offline > 0 ? 'lost' : row.underReplicated > 0 ? 'degraded' : null)}
-  onopen={(row) => router.go('topics', [row.topic])}
->
-  {#snippet empty()}
-    {#if total > 0}
-      <EmptyState title={emptyListTitle('topic', filter, condition)}>
-        Searched {plural(rows.length, 'topic')}.
-        {#snippet actions()}
-          <Button onclick={() => router.setQuery({ filter: null, show: null })}>Show all topics</Button>
-        {/snippet}
-      </EmptyState>
-    {:else}
-      <EmptyState title="No topics yet">
-        A topic is a log split into partitions. Each partition has a leader and followers on other brokers.
-        {#snippet actions()}
-          <Button look="primary" onclick={() => (screen.createTopicOpen = true)}>Create a topic</Button>
-          <StartWorkload />
-        {/snippet}
-      </EmptyState>
-    {/if}
-  {/snippet}
-</DataTable>
+  <DataTable
+    rows={shown}
+    {columns}
+    bind:sort
+    keyOf={(row) => row.topic}
+    label="Topics"
+    onmark={toggleMark}
+    menu={({ topic, internal }) => [
+      { kind: 'action', label: 'Show partitions', run: () => router.go('topics', [topic], { tab: 'partitions' }) },
+      { kind: 'action', label: 'Edit configs', run: () => router.go('topics', [topic], { tab: 'configs' }) },
+      { kind: 'action', label: 'Generate records…', run: () => (screen.generateInto = topic) },
+      { kind: 'action', label: 'Move replicas…', run: () => (screen.move = { topics: [topic] }) },
+      {
+        kind: 'action',
+        label: 'Delete topic…',
+        danger: true,
+        blocked: internal ? 'internal' : null,
+        run: () => (screen.topicsToDelete = [topic]),
+      },
+    ]}
+    tone={(row) => (row.offline > 0 ? 'lost' : row.underReplicated > 0 ? 'degraded' : null)}
+    onopen={(row) => router.go('topics', [row.topic])}
+  >
+    {#snippet empty()}
+      {#if total > 0}
+        <EmptyState title={emptyListTitle('topic', filter, condition)}>
+          Searched {plural(rows.length, 'topic')}.
+          {#snippet actions()}
+            <Button onclick={() => router.setQuery({ filter: null, show: null })}>Show all topics</Button>
+          {/snippet}
+        </EmptyState>
+      {:else}
+        <EmptyState title="No topics yet">
+          A topic is a log split into partitions. Each partition has a leader and followers on other brokers.
+          {#snippet actions()}
+            <Button look="primary" onclick={() => (screen.createTopicOpen = true)}>Create a topic</Button>
+            <StartWorkload />
+          {/snippet}
+        </EmptyState>
+      {/if}
+    {/snippet}
+  </DataTable>
+</PageBody>
 
 <style>
   .mark {

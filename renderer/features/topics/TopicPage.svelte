@@ -2,7 +2,7 @@
 <script lang="ts">
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import Send from '@lucide/svelte/icons/send';
-  import { untrack, type Snippet } from 'svelte';
+  import { tick, untrack, type Snippet } from 'svelte';
   import { getModel, getPage } from '../../state/context.ts';
   import { hasNoLeaderInMetadata } from '../../state/matrix-rows.ts';
   import { formatRateSum } from '../../state/rate-sum.ts';
@@ -16,9 +16,11 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
+  import TabList from '../../ui/TabList.svelte';
+  import TabPanel from '../../ui/TabPanel.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
-  import Tabs from '../../ui/Tabs.svelte';
   import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
   import { BrowsingPreferences } from '../messages/browsing/browser-memory.ts';
   import TopicFields from '../messages/browsing/TopicFields.svelte';
@@ -50,6 +52,7 @@
   const groups = $derived(
     model.current.groups.filter((group) => group.partitions.some((partition) => partition.topic === topic)),
   );
+  const uid = $props.id();
   const tab = $derived.by(() => {
     const named = router.route.screen === 'topics' ? router.query('tab') : '';
     // Producers and groups used to have a tab each, and links still name them.
@@ -72,10 +75,16 @@
     router.setQuery(query);
   }
   let browser = $state<ReturnType<typeof MessageBrowser>>();
+  /** Opens the Produce dialog over the records, where the new record will appear. */
+  async function produce(): Promise<void> {
+    showTab('messages');
+    await tick();
+    browser?.produceNew();
+  }
   $effect(() => {
     screen.menuActions = [
       ...(browser?.menuActions ?? []),
-      { label: 'Generate messages…', run: () => (screen.generateInto = topic) },
+      { label: 'Generate records…', run: () => (screen.generateInto = topic) },
       { label: 'Show in Flow', run: () => router.go('flow', [], { topic }) },
     ];
     return () => (screen.menuActions = []);
@@ -203,28 +212,36 @@
 </script>
 
 <PageHead title={topic} crumbs={[{ label: 'Topics', href: router.href('topics') }]}>
-  {#snippet facts()}
-    {#if view}
-      <TopicFields {topic} />
-      {#if tab !== 'messages'}<CopyButton text={topic} label="Copy the topic's name" />{/if}
-      <span>{plural(view.partitionCount, 'partition')}</span>
-      <span>RF {view.replicationFactor}</span>
-      {#if row}<span data-tip={tiles[0]?.tip}>Records: {formatTopicRecordsOrSize(row, 'records')}</span>{/if}
-      {#if view.internal}<Badge>internal</Badge>{/if}
-      {#if tab !== 'messages'}<span class="id mono" data-tip="Topic id">{view.topicId}</span>{/if}
-    {/if}
+  {#snippet titleButtons()}
+    {#if view}<TopicFields {topic} /><CopyButton text={topic} label="Copy the topic's name" />{/if}
   {/snippet}
+  {#snippet tabs()}
+    {#if view}<TabList
+        id={uid}
+        label="About {topic}"
+        current={tab}
+        tabs={[
+          { id: 'messages', label: 'Records' },
+          { id: 'partitions', label: 'Partitions', count: view.partitionCount },
+          { id: 'configs', label: 'Configs' },
+          { id: 'clients', label: 'Groups and producers' },
+          ...(view.internal
+            ? []
+            : [{ id: searchTabId, label: 'Find what breaks it', count: isSearching ? 'running' : undefined }]),
+        ]}
+        onchange={showTab}
+      />{/if}
+  {/snippet}
+
   {#snippet actions()}
     {#if view}
-      {#if tab === 'messages'}
-        <Button
-          size="small"
-          look="primary"
-          disabled={isReadOnly}
-          tip={isReadOnly ? 'This connection is read-only' : undefined}
-          onclick={() => browser?.produceNew()}><Send size={13} /> Produce</Button
-        >
-      {/if}
+      <Button
+        size="small"
+        look="primary"
+        disabled={isReadOnly}
+        tip={isReadOnly ? 'This connection is read-only' : undefined}
+        onclick={() => void produce()}><Send size={13} /> Produce</Button
+      >
       <Menu items={menu} heading={topic}>
         {#snippet trigger({ props })}
           <IconButton {...props} label="Actions for topic {topic}" size={24}><Ellipsis size={16} /></IconButton>
@@ -233,52 +250,50 @@
     {/if}
   {/snippet}
 </PageHead>
-{#if view}
-  {#key topicId}
-    {#if wasRecreated}
-      <FormWarning>
-        This topic has a new id, so it was deleted and created again. The page shows the new topic.
-        {#if getTopicUiState(screen, topic).draft !== null}Produce still has your unsent message.{/if}
-        {#if getTopicUiState(screen, topic).importText !== ''}Import messages still has your text.{/if}
-      </FormWarning>
+<PageBody>
+  {#snippet facts()}
+    {#if view}
+      <span>{plural(view.partitionCount, 'partition')}</span>
+      <span>RF {view.replicationFactor}</span>
+      {#if row}<span data-tip={tiles[0]?.tip}>Records: {formatTopicRecordsOrSize(row, 'records')}</span>{/if}
+      {#if view.internal}<Badge>internal</Badge>{/if}
+      <span class="id mono" data-tip="Topic id">{view.topicId}</span>
     {/if}
-    <Tabs
-      label="About {topic}"
-      current={tab}
-      tabs={[
-        { id: 'messages', label: 'Messages' },
-        { id: 'partitions', label: 'Partitions', count: view.partitionCount },
-        { id: 'configs', label: 'Configs' },
-        { id: 'clients', label: 'Groups and producers' },
-        ...(view.internal
-          ? []
-          : [{ id: searchTabId, label: 'Find what breaks it', count: isSearching ? 'running' : undefined }]),
-      ]}
-      onchange={showTab}
-    >
-      {#if tab === 'messages'}<MessageBrowser bind:this={browser} {topic} {isNewTopic} />
-      {:else if tab === 'configs'}<ConfigsTab {topic} bind:edit={configEdit} />
-      {:else if tab === searchTabId}{@render search(view.topicId)}
-      {:else if tab === 'clients'}
-        <PanelHead title="Groups" />
-        <TopicGroupsTab {topic} {groups} />
-        <PanelHead title="Producers" edge />
-        <TopicProducersTab {topic} />
-      {:else}
-        <Tiles {tiles} label="Statistics for {topic}" />
-        <PartitionsTab {topic} {partitions} {groups} />
+  {/snippet}
+  {#if view}
+    {#key topicId}
+      {#if wasRecreated}
+        <FormWarning>
+          This topic has a new id, so it was deleted and created again. The page shows the new topic.
+          {#if getTopicUiState(screen, topic).draft !== null}Produce still has your unsent record.{/if}
+          {#if getTopicUiState(screen, topic).importText !== ''}Import records still has your text.{/if}
+        </FormWarning>
       {/if}
-    </Tabs>
-    <AddPartitionsDialog bind:open={addOpen} {topic} count={view.partitionCount} />
-    <DeleteRecordsDialog bind:open={truncateOpen} {topic} {partitions} />
-    <UncleanElectionDialog bind:open={uncleanOpen} {topic} />
-  {/key}
-{:else}
-  <EmptyState title="There is no topic {topic}">
-    {missingTopicText(model.current.facts)}
-    {#snippet actions()}<Button look="primary" onclick={() => router.go('topics')}>Show all topics</Button>{/snippet}
-  </EmptyState>
-{/if}
+      <TabPanel id={uid} current={tab}>
+        {#if tab === 'messages'}<MessageBrowser bind:this={browser} {topic} {isNewTopic} />
+        {:else if tab === 'configs'}<ConfigsTab {topic} bind:edit={configEdit} />
+        {:else if tab === searchTabId}{@render search(view.topicId)}
+        {:else if tab === 'clients'}
+          <PanelHead title="Groups" />
+          <TopicGroupsTab {topic} {groups} />
+          <PanelHead title="Producers" edge />
+          <TopicProducersTab {topic} />
+        {:else}
+          <Tiles {tiles} label="Statistics for {topic}" />
+          <PartitionsTab {topic} {partitions} {groups} />
+        {/if}
+      </TabPanel>
+      <AddPartitionsDialog bind:open={addOpen} {topic} count={view.partitionCount} />
+      <DeleteRecordsDialog bind:open={truncateOpen} {topic} {partitions} />
+      <UncleanElectionDialog bind:open={uncleanOpen} {topic} />
+    {/key}
+  {:else}
+    <EmptyState title="There is no topic {topic}">
+      {missingTopicText(model.current.facts)}
+      {#snippet actions()}<Button look="primary" onclick={() => router.go('topics')}>Show all topics</Button>{/snippet}
+    </EmptyState>
+  {/if}
+</PageBody>
 
 <style>
   .id {

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import type { ConfigSource } from '../../../main/contract/endpoints/topics.ts';
-import { describeOtherDefaults, readableConfigValue } from './topic-configs.ts';
+import {
+  describeOtherDefaults,
+  readableConfigValue,
+  sortCommonConfigsFirst,
+  toRawConfigValue,
+} from './topic-configs.ts';
 
 test('formats durations, sizes and special values, and returns null for plain numbers', () => {
   expect(readableConfigValue('retention.ms', '604800000')).toBe('7 d');
@@ -18,4 +23,33 @@ test('describeOtherDefaults mentions Kafka’s defaults only if every config use
   expect(describe('default', 'default')).toBe('2 more have Kafka’s defaults');
   expect(describe('default', 'static', 'cluster')).toBe('3 more, 2 of them set in the broker config');
   expect(describe('default', 'unknown')).toBe('2 more');
+});
+
+test.each([
+  ['retention.ms', '3d', '259200000'],
+  ['retention.ms', ' 7 d ', '604800000'],
+  ['retention.ms', '1 h 30 min', '5400000'],
+  ['retention.ms', '1,000 d', '86400000000'],
+  ['segment.ms', '1.1s', '1100'],
+  ['segment.bytes', '1.5 GB', '1500000000'],
+  ['segment.bytes', '1MiB', '1048576'],
+])('converts the value of %s from "%s" to %s', (name, text, raw) => {
+  expect(toRawConfigValue(name, text)).toBe(raw);
+});
+
+test.each(['', '-1', '-3d', '3M', '3 GB', '1,5d', '0.5ms', '1h30', '9223372036854775807'])(
+  'leaves the duration "%s" for the broker to validate',
+  (text) => {
+    expect(toRawConfigValue('retention.ms', text)).toBe(text);
+  },
+);
+
+test('lists the common configs before the others', () => {
+  const configs = ['preallocate', 'cleanup.policy', 'flush.ms', 'retention.ms'].map((name) => ({ name }));
+  expect(sortCommonConfigsFirst(configs).map(({ name }) => name)).toEqual([
+    'retention.ms',
+    'cleanup.policy',
+    'flush.ms',
+    'preallocate',
+  ]);
 });

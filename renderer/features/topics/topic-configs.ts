@@ -56,6 +56,64 @@ export function readableConfigValue(name: string, value: string | null): string 
   return number === 0 ? null : formatPeriod(number);
 }
 
+const unitFactors: Readonly<Record<'ms' | 'bytes', ReadonlyMap<string, number>>> = {
+  ms: new Map(Object.entries({ ms: 1, s: 1000, m: 60_000, min: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 })),
+  bytes: new Map(
+    Object.entries({
+      b: 1,
+      kb: 1e3,
+      mb: 1e6,
+      gb: 1e9,
+      tb: 1e12,
+      kib: 2 ** 10,
+      mib: 2 ** 20,
+      gib: 2 ** 30,
+      tib: 2 ** 40,
+    }),
+  ),
+};
+
+/**
+ * Converts a duration or a size with units, such as `3d`, `1 h 30 min` or `1.5 GB`, to the number that Kafka expects.
+ * Any other text is returned unchanged, so that the broker validates it.
+ */
+export function toRawConfigValue(name: string, text: string): string {
+  const unit = topicConfigHints[name]?.unit;
+  // A capital M may mean months. Reading it as minutes would delete records far too early.
+  if (unit === undefined || /M(?![a-zA-Z])/.test(text)) return text;
+  const term = /([1-9]\d{0,2}(?:,\d{3})+|\d+)(?:\.(\d+))? *([a-z]+)/gi;
+  if (text.trim() === '' || text.replaceAll(term, '').trim() !== '') return text;
+  let total = 0n;
+  for (const [, whole = '', fraction = '', suffix = ''] of text.matchAll(term)) {
+    const factor = unitFactors[unit].get(suffix.toLowerCase());
+    if (factor === undefined) return text;
+    const scaled = BigInt(whole.replaceAll(',', '') + fraction) * BigInt(factor);
+    const divisor = 10n ** BigInt(fraction.length);
+    if (scaled % divisor !== 0n) return text;
+    total += scaled / divisor;
+  }
+  return String(total);
+}
+
+const commonConfigNames = [
+  'retention.ms',
+  'retention.bytes',
+  'cleanup.policy',
+  'min.insync.replicas',
+  'unclean.leader.election.enable',
+  'max.message.bytes',
+  'compression.type',
+  'segment.bytes',
+  'segment.ms',
+];
+
+/** Puts the commonly changed configs first, and the others in alphabetical order. */
+export function sortCommonConfigsFirst<Config extends Pick<ConfigView, 'name'>>(configs: readonly Config[]): Config[] {
+  const rankOf = ({ name }: Config): number =>
+    commonConfigNames.includes(name) ? commonConfigNames.indexOf(name) : commonConfigNames.length;
+  return configs.toSorted((one, other) => rankOf(one) - rankOf(other) || one.name.localeCompare(other.name));
+}
+
 /** Summarizes the default topic configs that the Create topic dialog does not list by name. */
 export function describeOtherDefaults(configs: readonly Pick<ConfigView, 'source'>[]): string {
   const more = `${configs.length} more`;

@@ -11,6 +11,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -47,26 +48,32 @@
     </Button>
   {/snippet}
 </PageHead>
-{#if stopping.refusal}<RefusalBox refusal={stopping.refusal} />{/if}
-<!-- A scrollable region must be focusable by keyboard. -->
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="watch" tabindex="0" role="region" aria-label="Current watch">
-  <section aria-label="Next restart">
-    <p class="answer" role="status">
-      <StateGlyph shape={isSafe ? 'disc' : 'triangle'} tone={isSafe ? 'ok' : 'degraded'} />
-      {describeRestartSafety(watch.restarts)}
-    </p>
-    <p class="reasons">
-      {#each obstacles.slice(0, reasonsMax) as row}
-        <span>Without {describeOutageTarget(row.target)}: {describePredictedEffect(row)}</span>
-      {:else}
-        {isSafe ? 'Restart a broker with your own tools. The watch continues if you leave this screen.' : ''}
-      {/each}
-    </p>
-  </section>
-  {#if watch.topics.length > 0}<DrillStage run={stageRun} cluster={model.current} ageMs={cluster.extrapolatedMs} />{/if}
-  <WatchFindings findings={watch} />
-</div>
+<PageBody>
+  {#if stopping.refusal}<RefusalBox refusal={stopping.refusal} />{/if}
+  <!-- A scrollable region must be focusable by keyboard. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div class="watch" tabindex="0" role="region" aria-label="Current watch">
+    <section aria-label="Next restart">
+      <p class="answer" role="status">
+        <StateGlyph shape={isSafe ? 'disc' : 'triangle'} tone={isSafe ? 'ok' : 'degraded'} />
+        {describeRestartSafety(watch.restarts)}
+      </p>
+      <p class="reasons">
+        {#each obstacles.slice(0, reasonsMax) as row}
+          <span>Without {describeOutageTarget(row.target)}: {describePredictedEffect(row)}</span>
+        {:else}
+          {isSafe ? 'Restart a broker with your own tools. The watch continues if you leave this screen.' : ''}
+        {/each}
+      </p>
+    </section>
+    {#if watch.topics.length > 0}<DrillStage
+        run={stageRun}
+        cluster={model.current}
+        ageMs={cluster.extrapolatedMs}
+      />{/if}
+    <WatchFindings findings={watch} />
+  </div>
+</PageBody>
 
 <style>
   .watch {

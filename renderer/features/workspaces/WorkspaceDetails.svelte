@@ -123,7 +123,7 @@
   );
 </script>
 
-<section aria-label="Workspace {workspace.name}">
+<section aria-label="Cluster {workspace.name}">
   <PanelHead title={workspace.name}>
     {#snippet facts()}<Badge tone={environment.tone} tip={environment.meaning}>{environment.word}</Badge>{/snippet}
     {#snippet actions()}

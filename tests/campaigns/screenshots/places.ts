@@ -125,7 +125,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await navigateToHash(page, '#/messages/transfers');
       await row(page, /debit/);
       await page.locator('main').getByRole('row', { name: /debit/ }).first().click();
-      await page.getByRole('complementary', { name: 'Selected message' }).waitFor();
+      await page.getByRole('complementary', { name: 'Selected record' }).waitFor();
     },
   },
   targetAt('messages-live', '#/messages/orders?from=live', (page) => row(page, /\{/)),

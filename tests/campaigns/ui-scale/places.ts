@@ -20,9 +20,9 @@ export const measuredScreens: readonly { readonly name: string; readonly hash: s
   },
   { name: 'A partition', hash: `#/topics/${highVolumeTopicName}/0`, ready: '[aria-label^="Batches"] .body .row' },
   {
-    name: 'Messages of ten million',
+    name: 'Records of ten million',
     hash: `#/messages/${highVolumeTopicName}`,
-    ready: rowSelector(`Messages of ${highVolumeTopicName}`),
+    ready: rowSelector(`Records of ${highVolumeTopicName}`),
   },
   { name: 'Groups', hash: '#/groups', ready: rowSelector('Consumer groups') },
   { name: 'A group of 50 members', hash: `#/groups/${groupId}`, ready: rowSelector('Partitions of the group') },
@@ -64,7 +64,7 @@ export const scrollableLists: readonly { readonly name: string; readonly hash: s
   {
     name: 'messages',
     hash: `#/messages/${highVolumeTopicName}`,
-    scroller: tableOf(`Messages of ${highVolumeTopicName}`),
+    scroller: tableOf(`Records of ${highVolumeTopicName}`),
   },
   { name: 'the partitions of a group', hash: `#/groups/${groupId}`, scroller: tableOf('Partitions of the group') },
   { name: 'requests', hash: '#/requests', scroller: tableOf('Requests, newest first') },

@@ -127,7 +127,7 @@ for (const [kind, prefix] of [
       await expect(page.getByRole('dialog').getByRole('checkbox', { checked: true })).toHaveCount(3);
       await page.keyboard.press('Escape');
 
-      await page.getByRole('tab', { name: 'What if' }).click();
+      await page.getByRole('tab', { name: 'Outage impact' }).click();
       const restarts = page.getByRole('grid', { name: 'Safe to restart now' });
       await expect.poll(() => column(restarts, 'Restart')).toEqual(['Safe', 'Not safe', 'Safe']);
       await page.getByRole('button', { name: 'Broker 2' }).click();

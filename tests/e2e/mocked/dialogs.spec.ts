@@ -192,19 +192,19 @@ test('copying messages continues after the dialog is closed, and a notice report
   };
   await open('#/messages/orders?partition=0');
   await page
-    .getByRole('grid', { name: /Messages of/ })
+    .getByRole('grid', { name: /Records of/ })
     .getByRole('checkbox')
     .first()
     .check();
   await page.getByRole('button', { name: 'Send to…' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Send 1 message to another topic' });
+  const dialog = page.getByRole('dialog', { name: 'Send 1 record to another topic' });
   await expect(dialog.getByRole('button', { name: 'Send', exact: true })).toBeDisabled();
   await dialog.getByLabel('Topic', { exact: true }).selectOption('payments');
   await dialog.getByRole('button', { name: 'Send', exact: true }).click();
   await page.keyboard.press('Escape');
   await expect(dialog).toHaveCount(0);
   release();
-  await expect(page.getByRole('region', { name: 'Notices' })).toContainText('1 of 1 message written to payments.');
+  await expect(page.getByRole('region', { name: 'Notices' })).toContainText('1 of 1 record written to payments.');
   expect(from).toEqual(['orders']);
 });
 

@@ -1,4 +1,4 @@
-// Tests the Messages screen's browsing aids against a mock backend: the topic picker, saved queries, restoring the last
+// Tests the Records screen's browsing aids against a mock backend: the topic picker, saved queries, restoring the last
 // visit, and highlighting of matches.
 
 import { expect, test as base, type Page } from '@playwright/test';
@@ -53,7 +53,7 @@ test('the topic picker can be searched by keyboard, virtualizes a long list, and
   await expect(page).toHaveURL(/messages\/orders\?from=oldest$/);
 });
 
-test('returning to the Messages screen restores the user’s last query, but not a filter that came from a link', async ({
+test('returning to the Records screen restores the user’s last query, but not a filter that came from a link', async ({
   page,
   server,
 }) => {
@@ -68,7 +68,7 @@ test('returning to the Messages screen restores the user’s last query, but not
   await screenLink(page, 'Topics').click();
   await page.keyboard.type('gm');
   await expect(page).toHaveURL(address);
-  await expect(page.getByRole('complementary', { name: 'Selected message' })).toBeVisible();
+  await expect(page.getByRole('complementary', { name: 'Selected record' })).toBeVisible();
 
   await page.goto(`${server.url}#/messages/payments?where=size+>+1`);
   await expect(page.getByText('This link has a filter expression')).toBeVisible();
@@ -128,10 +128,7 @@ test('a JSON value gets syntax and search highlighting, and embedded HTML is sho
   await expectAccessibleInBothThemes(page, 'colored JSON', 'main');
 });
 
-test('returning to the Messages screen restores the scroll position and an unsent message', async ({
-  page,
-  server,
-}) => {
+test('returning to the Records screen restores the scroll position and an unsent record', async ({ page, server }) => {
   for (let index = 0; index < 150; index++) produce(server, `payment-${index}.`);
   await page.goto(`${server.url}#/messages/payments?from=oldest`);
   const list = page.getByRole('grid').locator('..');
@@ -161,7 +158,7 @@ test('the Columns dialog lists the fields of messages that arrive after it was o
   });
   await page.goto(`${server.url}#/messages/payments`);
   await chooseTopicAction(page, 'Columns');
-  await expect(page.getByText('The loaded messages have no fields or headers.')).toBeVisible();
+  await expect(page.getByText('The loaded records have no fields or headers.')).toBeVisible();
   release();
   await expect(page.getByRole('checkbox', { name: 'value.amount' })).toBeVisible();
 });

@@ -1,4 +1,4 @@
-// Tests the Messages screen against a mock backend: importing, selecting, copying, comparing, exporting, and
+// Tests the Records screen against a mock backend: importing, selecting, copying, comparing, exporting, and
 // user-defined schemas.
 
 import { expect, test as base, type Page } from '@playwright/test';
@@ -19,7 +19,7 @@ const test = base.extend<{ server: FixtureServer }>({
   },
 });
 
-const messages = (page: Page) => page.getByRole('grid', { name: /Messages of/ });
+const messages = (page: Page) => page.getByRole('grid', { name: /Records of/ });
 
 test('an import previews its lines, skips an invalid one, and shows the offset of each written record', async ({
   page,
@@ -108,24 +108,24 @@ test('compares selected messages and copies them to another topic', async ({ pag
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('x');
-  await expect(page.getByText('2 messages selected')).toBeVisible();
+  await expect(page.getByText('2 records selected')).toBeVisible();
   await page.getByRole('button', { name: 'Compare' }).click();
   await expect(page.getByRole('row', { name: /Offset differs/ })).toBeVisible();
   await expectAccessible(page, '', '[role="dialog"]');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Send to…' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Send 2 messages to another topic' });
+  const dialog = page.getByRole('dialog', { name: 'Send 2 records to another topic' });
   await dialog.getByLabel('Topic', { exact: true }).selectOption('payments');
   await expectAccessible(page, '', '[role="dialog"]');
   await dialog.getByRole('button', { name: 'Send', exact: true }).click();
-  await expect(dialog.getByText('2 messages written to payments')).toBeVisible();
+  await expect(dialog.getByText('2 records written to payments')).toBeVisible();
 });
 
 test('exports all matching messages and shows the searched offset range', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/orders?partition=1&text=customer-1`);
   await expect(page.getByText(/searched offsets [\d,]+ to [\d,]+ of [\d,]+ to [\d,]+/)).toBeVisible();
   await chooseTopicAction(page, 'Export');
-  const dialog = page.getByRole('dialog', { name: 'Export messages' });
+  const dialog = page.getByRole('dialog', { name: 'Export records' });
   await dialog.getByLabel(/All that match/).check();
   await dialog.getByLabel('Format').selectOption('csv');
   await expectAccessible(page, '', '[role="dialog"]');

@@ -54,9 +54,9 @@ test('every screen opens with its shortcut, and an address that names a topic’
   for (const [address, tab] of [
     ['topics/orders?tab=partitions', 'Partitions'],
     ['topics/orders?tab=groups', 'Groups and producers'],
-    ['topics/orders', 'Messages'],
+    ['topics/orders', 'Records'],
     ['topics/orders?tab=producers', 'Groups and producers'],
-    ['messages/orders?from=oldest', 'Messages'],
+    ['messages/orders?from=oldest', 'Records'],
     ['topics/orders?tab=configs', 'Configs'],
   ] as const) {
     await page.goto(`${url}#/${address}`);
@@ -74,7 +74,7 @@ test('the palette replays a failure from another screen, and lists the actions o
   await expect(cluster.headline().getByRole('button', { name: 'Replay' })).toBeEnabled();
   await page.getByRole('link', { name: 'Topics', exact: true }).click();
   await page.getByRole('link', { name: 'orders', exact: true }).click();
-  await expect(page.getByRole('grid', { name: /Messages of/ })).toBeVisible();
+  await expect(page.getByRole('grid', { name: /Records of/ })).toBeVisible();
   await cluster.run('columns');
   await page.getByRole('dialog', { name: 'Columns' }).getByRole('button', { name: 'Cancel' }).click();
   await expect(page.getByRole('dialog')).toHaveCount(0);

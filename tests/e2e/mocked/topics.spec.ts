@@ -33,7 +33,7 @@ test('screens can be opened by URL, keyboard shortcut, browser history, command 
   await expect(topics.getByRole('row', { name: /orders/ })).toHaveCount(0);
   await page.keyboard.press('g');
   await page.keyboard.press('m');
-  await expect(page.getByRole('grid', { name: /Messages of/ })).toBeVisible();
+  await expect(page.getByRole('grid', { name: /Records of/ })).toBeVisible();
   await page.goBack();
   await expect(page.getByRole('textbox', { name: 'Filter topics' })).toHaveValue('pay');
   await page.keyboard.press('Control+k');
@@ -59,8 +59,8 @@ test('the topic list sorts, opens a topic by keyboard, and marks under-replicate
   await grid.focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('grid', { name: /Messages of/ })).toBeVisible();
-  await page.getByRole('tab', { name: 'Messages' }).press('ArrowRight');
+  await expect(page.getByRole('grid', { name: /Records of/ })).toBeVisible();
+  await page.getByRole('tab', { name: 'Records' }).press('ArrowRight');
   await expect(page.getByRole('tab', { name: /Partitions/, selected: true })).toBeFocused();
   await expect(
     page
@@ -253,9 +253,9 @@ test('a partition’s Forecast tab predicts what retention and compaction will r
 
 test('opens a message’s details, filters messages by expression, and exports them', async ({ page, open }) => {
   await open('#/messages/orders');
-  const grid = page.getByRole('grid', { name: 'Messages of orders' });
+  const grid = page.getByRole('grid', { name: 'Records of orders' });
   await grid.getByRole('row').filter({ hasText: 'customer' }).first().click();
-  const details = page.getByRole('complementary', { name: 'Selected message' });
+  const details = page.getByRole('complementary', { name: 'Selected record' });
   await expect(details.getByRole('region', { name: 'Text of the value' })).toContainText('"customer"');
   await details.getByRole('tab', { name: 'Details' }).click();
   await expect(details).toContainText('Leader epoch');
@@ -284,7 +284,7 @@ test('opens a message’s details, filters messages by expression, and exports t
 
 test('the live message list grows, can be paused, and shows a message produced in the UI', async ({ page, open }) => {
   await open('#/messages/inventory.changes?from=live');
-  const grid = page.getByRole('grid', { name: 'Messages of inventory.changes' });
+  const grid = page.getByRole('grid', { name: 'Records of inventory.changes' });
   await expect(grid.getByRole('row').nth(3)).toBeVisible();
   await page.getByRole('button', { name: 'Pause' }).first().click();
   await expect(page.getByText(/paused, [1-9][\d,]* new/)).toBeVisible();
@@ -312,7 +312,7 @@ test('a message produced in the UI is listed at once, and the Refresh button sho
 }) => {
   await server.cluster.request('topic.create', { topic: 'fresh', partitions: 1, replicationFactor: 3 });
   await open('#/messages/fresh');
-  await page.getByRole('button', { name: 'Write the first message' }).click();
+  await page.getByRole('button', { name: 'Write the first record' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Count').fill('0');
   await expect(dialog.getByRole('alert')).toContainText('From 1 to 10,000');
@@ -324,7 +324,7 @@ test('a message produced in the UI is listed at once, and the Refresh button sho
   await dialog.getByRole('button', { name: 'Produce' }).click();
   await expect(dialog.getByRole('status')).toContainText('offset 0');
   await dialog.getByRole('button', { name: 'Close' }).first().click();
-  await expect(page.getByRole('grid', { name: 'Messages of fresh' }).getByRole('row', { name: /first/ })).toBeVisible();
+  await expect(page.getByRole('grid', { name: 'Records of fresh' }).getByRole('row', { name: /first/ })).toBeVisible();
 
   await open('#/messages/orders');
   await expect(page.getByRole('button', { name: /^Refresh \([\d,]+ new\)$/ })).toBeVisible();
@@ -367,8 +367,8 @@ test('the “comfortable rows” setting makes table rows 8 pixels taller', asyn
 
 test('Escape closes the dialog first, then the details panel', async ({ page, open }) => {
   await open('#/messages/orders');
-  await page.getByRole('grid', { name: 'Messages of orders' }).getByRole('row').nth(2).click();
-  const details = page.getByRole('complementary', { name: 'Selected message' });
+  await page.getByRole('grid', { name: 'Records of orders' }).getByRole('row').nth(2).click();
+  const details = page.getByRole('complementary', { name: 'Selected record' });
   await details.getByRole('button', { name: 'Produce again…' }).click();
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
@@ -383,7 +383,7 @@ test('the live message list keeps its scroll position while hundreds of messages
   open,
 }) => {
   await open('#/messages/orders?from=live');
-  const grid = page.getByRole('grid', { name: 'Messages of orders' });
+  const grid = page.getByRole('grid', { name: 'Records of orders' });
   const rowCount = async () => Number(await grid.getAttribute('aria-rowcount'));
   await expect.poll(rowCount).toBeGreaterThan(200);
   await grid.evaluate((list) => list.parentElement?.scrollTo({ top: 2_000 }));
@@ -403,7 +403,7 @@ test('in the live view, a selected message stays visible until “Jump to newest
   // The live list drops its oldest rows when it grows too long. Use a filter, so that the selected row stays in the
   // list.
   await open('#/messages/orders?from=live&text=customer-11');
-  const grid = page.getByRole('grid', { name: 'Messages of orders' });
+  const grid = page.getByRole('grid', { name: 'Records of orders' });
   const rowCount = async () => Number(await grid.getAttribute('aria-rowcount'));
   await expect.poll(rowCount).toBeGreaterThan(30);
   await page.keyboard.press('ArrowDown');

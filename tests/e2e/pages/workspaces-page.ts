@@ -39,7 +39,7 @@ export class WorkspacesPage {
   }
 
   details(name: string): Locator {
-    return this.page.getByRole('region', { name: `Workspace ${name}` });
+    return this.page.getByRole('region', { name: `Cluster ${name}` });
   }
 
   dialog(): Locator {

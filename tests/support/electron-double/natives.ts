@@ -86,6 +86,7 @@ export function createNativeUiDoubles() {
     clipboard: { writeText: (text: string) => void (clipboardText = text), readText: () => clipboardText },
     nativeImage: { createFromPath: (path: string): Image => ({ path, isEmpty: () => !existsSync(path) }) },
     screen: { getAllDisplays: () => [{ workArea: screenBounds }] },
+    nativeTheme: { themeSource: 'system' },
     powerMonitor: new EventEmitter(),
     powerSaveBlocker: { start: () => 1, stop: () => true },
     /** A stub of Electron's built-in updater, to which electron-updater subscribes on macOS. */

@@ -54,7 +54,7 @@
     onclose={() => (open = false)}
   >
     {#if suggestedFields.length > 0}
-      <div class="fields" role="group" aria-label="Fields of the loaded messages">
+      <div class="fields" role="group" aria-label="Fields of the loaded records">
         {#each suggestedFields as field (field)}
           <label
             ><input type="checkbox" value={field} bind:group={checked} /><span class="mono truncate">{field}</span
@@ -62,7 +62,7 @@
           >
         {/each}
       </div>
-    {:else}<p class="note">The loaded messages have no fields or headers.</p>{/if}
+    {:else}<p class="note">The loaded records have no fields or headers.</p>{/if}
     <Field label="Another field" hint="for example value.items[0].sku" {error}>
       {#snippet control(props)}
         <input

@@ -12,8 +12,7 @@
 </script>
 
 {#if value?.kind === 'text'}<span class="mono truncate"><ColoredText text={value.text} {search} /></span
-  >{:else if value?.kind === 'unknown'}<i data-tip="Too large for the list, or not decoded. Open the message."
-    >unknown</i
+  >{:else if value?.kind === 'unknown'}<i data-tip="Too large for the list, or not decoded. Open the record.">unknown</i
   >{/if}
 
 <style>

@@ -83,7 +83,7 @@
   }
 
   const describeOutcome = (count: number, total: number): string =>
-    `${formatCount(count)} of ${plural(total, 'message')} sent back`;
+    `${formatCount(count)} of ${plural(total, 'record')} sent back`;
 
   function close(): void {
     isClosed = true;
@@ -93,7 +93,7 @@
 
 <Dialog
   bind:open={() => true, close}
-  title={returns.length === 0 ? 'Send back' : `Send ${plural(returns.length, 'message')} back to ${targets}`}
+  title={returns.length === 0 ? 'Send back' : `Send ${plural(returns.length, 'record')} back to ${targets}`}
   description="Each copy has the same key and value, byte for byte, and the current time. Every group that reads its topic receives it. The dead letters stay in {topic}."
   width={880}
 >
@@ -135,7 +135,7 @@
           </tbody>
         </table>
       </div>
-      {#if planned.length > previewRowsMax}<p class="note">The first {previewRowsMax} messages are listed.</p>{/if}
+      {#if planned.length > previewRowsMax}<p class="note">The first {previewRowsMax} records are listed.</p>{/if}
       {#if mergedCount > 0}
         <p class="note">
           {plural(planned.length + mergedCount, 'dead letter')} stem from {plural(planned.length, 'record')}. Each
@@ -164,14 +164,14 @@
       <ProductionConsent />
     {/if}
     {#each groupBy(plan?.skipped ?? [], ({ reason }) => reason) as [reason, { length }] (reason)}
-      <FormWarning><p>{plural(length, 'message')} will not be sent: {reason}.</p></FormWarning>
+      <FormWarning><p>{plural(length, 'record')} will not be sent: {reason}.</p></FormWarning>
     {/each}
     {#if isReadOnly}<FormWarning><p>This connection is read-only, so nothing can be sent.</p></FormWarning>{/if}
     <UnwrittenMessages {results} />
     {#snippet before()}
       {#if isSending}
         <ProgressBar
-          label="Messages sent"
+          label="Records sent"
           done={results.length}
           of={returns.length}
           text="{formatCount(results.length)} of {formatCount(returns.length)}"

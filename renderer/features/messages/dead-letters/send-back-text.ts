@@ -33,7 +33,7 @@ const riskTexts: Readonly<Record<SendBackRisk, { status: string; warning: string
 export function describeRisk(risk: SendBackRisk, count: number): { warning: string; consent: string } {
   const { warning, consent } = riskTexts[risk];
   const verb = risk === 'sent' || risk === 'unchecked' ? ['was', 'were'] : ['is', 'are'];
-  return { warning: `${plural(count, 'message')} ${verb[count === 1 ? 0 : 1]} ${warning}`, consent };
+  return { warning: `${plural(count, 'record')} ${verb[count === 1 ? 0 : 1]} ${warning}`, consent };
 }
 
 export function describeDestination({ target, targetPartition, originalOffset }: PlannedReturn): string {

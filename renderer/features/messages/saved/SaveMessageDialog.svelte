@@ -21,7 +21,7 @@
     // Base64 takes four characters for three bytes.
     const bytes = Math.round(JSON.stringify(content).length * 0.75);
     if (bytes > savedMessageBytesMax) {
-      const message = `The message has about ${formatBytes(bytes)}, and a saved message may have ${formatBytes(savedMessageBytesMax)}.`;
+      const message = `The record has about ${formatBytes(bytes)}, and a saved record may have ${formatBytes(savedMessageBytesMax)}.`;
       throw new RequestRefused({ code: 'MESSAGE_TOO_LARGE', message, advice: 'Export it to a file instead.' });
     }
     // If the registry is unavailable, the message is still saved. It then gets a weaker check when it is sent.
@@ -37,11 +37,11 @@
 
 <Dialog
   bind:open
-  title="Save message"
+  title="Save record"
   description="Stores the topic, key, value and headers, unencrypted, in this cluster’s preferences."
 >
   <DialogForm
-    submit={isTaken ? 'Replace message' : 'Save message'}
+    submit={isTaken ? 'Replace record' : 'Save record'}
     disabled={name === ''}
     onclose={() => (open = false)}
     onsubmit={save}

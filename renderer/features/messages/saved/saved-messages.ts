@@ -43,7 +43,7 @@ export function saveMessage(store: PreferenceStore, { name, content }: SavedMess
 export function deleteSavedMessage({ clusterPreferences, notices }: ClusterPageState, saved: SavedMessage): void {
   clusterPreferences.set(entryPrefix + saved.name, null);
   const undo = { label: 'Undo', run: () => saveMessage(clusterPreferences, saved) };
-  notices.done(`Deleted the saved message “${saved.name}”`, undo);
+  notices.done(`Deleted the saved record “${saved.name}”`, undo);
 }
 
 /** Sends the message with the current time, and then shows the records that follow it. Errors appear as notices. */
@@ -54,7 +54,7 @@ export async function sendSavedMessage(page: ClusterPageState, { name, content }
   const notSent = `“${name}” was not sent`;
   try {
     const problem = await findSchemaProblem((endpoint, input) => bridge.request(endpoint, input), message, schemas);
-    const advice = 'Produce the message with a current schema, and save it again.';
+    const advice = 'Produce the record with a current schema, and save it again.';
     if (problem !== null) return page.notices.refused(notSent, { code: 'SCHEMA_CHANGED', message: problem, advice });
   } catch (error) {
     return page.notices.refused(notSent, toDisplayableError(error));

@@ -9,6 +9,7 @@
   import { selectedTimeZoneName } from '../../../text/time-zone.ts';
   import Button from '../../../ui/Button.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
+  import PageBody from '../../../ui/PageBody.svelte';
   import PageHead from '../../../ui/PageHead.svelte';
   import ProgressBar from '../../../ui/ProgressBar.svelte';
   import SplitPane from '../../../ui/SplitPane.svelte';
@@ -95,7 +96,7 @@
   {/if}
 {/snippet}
 
-<PageHead title="Search across topics" crumbs={[{ label: 'Messages', href: router.href('messages') }]}>
+<PageHead title="Search across topics" crumbs={[{ label: 'Records', href: router.href('messages') }]}>
   {#snippet facts()}
     <TopicsChoice chosen={topics} onchange={(names) => router.setQuery({ topics: names.join(',') || allTopics })} />
     <select
@@ -109,63 +110,65 @@
     </select>
   {/snippet}
 </PageHead>
-<FilterBar label="Search" focusesText={text === '' && router.query('where') === ''} />
-{#if warnings.length > 0}
-  <!-- A region that scrolls must be reachable by keyboard. -->
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="warnings" role="status" aria-label="Not searched" tabindex="0">
-    {#each warnings as warning (warning)}<p>{warning}</p>{/each}
-  </div>
-{/if}
-<SplitPane label="Message panel size" bind:size least={340} leastFirst={420} second={selected && details}>
-  {#snippet first()}
-    <HitTable
-      {hits}
-      {selectedKey}
-      areGroupsIncomplete={unknownReaders !== null}
-      onselect={(hit) => (selectedKey = keyOfHit(hit))}
-      onopen={openInTopic}
-    >
-      {#snippet empty()}
-        {#if run === null}
-          <EmptyState title="Find a record in any topic"
-            >Type an id or other text, or a filter expression. Matches are listed in time order.</EmptyState
-          >
-        {:else if run.phase === 'searching'}<EmptyState title="Searching…" />
-        {:else}<EmptyState title={warnings.length > 0 ? 'No match in the part that was searched' : 'No match'} />{/if}
-      {/snippet}
-    </HitTable>
-    {#if run !== null}
-      {@const current = run}
-      {@const { report, phase } = current}
-      {#if notes.length > 0}<p class="notes caption">{notes.join(' ')}</p>{/if}
-      <div class="foot">
-        {#if phase === 'searching'}
-          <ProgressBar
-            label="Offsets searched"
-            done={report.fraction}
-            of={1}
-            text="{plural(hits.length, 'match', 'matches')} in {plural(report.scanned, 'record')} so far"
-            oncancel={() => current.stop()}
-          />
-        {:else}
-          <span class="summary truncate" role="status">{summarizeSearch(report)}</span>
-          {#if phase === 'following'}
-            <span class="following" data-tip="The search repeats for {formatDuration(followMs)}"
-              >Waiting for new records</span
+<PageBody>
+  <FilterBar label="Search" focusesText={text === '' && router.query('where') === ''} />
+  {#if warnings.length > 0}
+    <!-- A region that scrolls must be reachable by keyboard. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div class="warnings" role="status" aria-label="Not searched" tabindex="0">
+      {#each warnings as warning (warning)}<p>{warning}</p>{/each}
+    </div>
+  {/if}
+  <SplitPane label="Record panel size" bind:size least={340} leastFirst={420} second={selected && details}>
+    {#snippet first()}
+      <HitTable
+        {hits}
+        {selectedKey}
+        areGroupsIncomplete={unknownReaders !== null}
+        onselect={(hit) => (selectedKey = keyOfHit(hit))}
+        onopen={openInTopic}
+      >
+        {#snippet empty()}
+          {#if run === null}
+            <EmptyState title="Find a record in any topic"
+              >Type an id or other text, or a filter expression. Matches are listed in time order.</EmptyState
             >
-            <Button size="small" onclick={() => current.stop()}>Stop</Button>
+          {:else if run.phase === 'searching'}<EmptyState title="Searching…" />
+          {:else}<EmptyState title={warnings.length > 0 ? 'No match in the part that was searched' : 'No match'} />{/if}
+        {/snippet}
+      </HitTable>
+      {#if run !== null}
+        {@const current = run}
+        {@const { report, phase } = current}
+        {#if notes.length > 0}<p class="notes caption">{notes.join(' ')}</p>{/if}
+        <div class="foot">
+          {#if phase === 'searching'}
+            <ProgressBar
+              label="Offsets searched"
+              done={report.fraction}
+              of={1}
+              text="{plural(hits.length, 'match', 'matches')} in {plural(report.scanned, 'record')} so far"
+              oncancel={() => current.stop()}
+            />
           {:else}
-            {#if current.canContinue && (follows || report.omissions.length > 0)}
-              <Button size="small" onclick={() => void current.start()}>Continue search</Button>
+            <span class="summary truncate" role="status">{summarizeSearch(report)}</span>
+            {#if phase === 'following'}
+              <span class="following" data-tip="The search repeats for {formatDuration(followMs)}"
+                >Waiting for new records</span
+              >
+              <Button size="small" onclick={() => current.stop()}>Stop</Button>
+            {:else}
+              {#if current.canContinue && (follows || report.omissions.length > 0)}
+                <Button size="small" onclick={() => void current.start()}>Continue search</Button>
+              {/if}
+              <Button size="small" look="quiet" onclick={() => (restartCount += 1)}>Search again</Button>
             {/if}
-            <Button size="small" look="quiet" onclick={() => (restartCount += 1)}>Search again</Button>
           {/if}
-        {/if}
-      </div>
-    {/if}
-  {/snippet}
-</SplitPane>
+        </div>
+      {/if}
+    {/snippet}
+  </SplitPane>
+</PageBody>
 
 <style>
   .warnings {

@@ -27,7 +27,7 @@ export async function showRelatedRecords(
   const where = buildRelatedFilter(message);
   if (where === null) {
     if (scope === 'following-if-possible') return;
-    const detail = 'The message has no key, trace header or correlation id that could be searched for.';
+    const detail = 'The record has no key, trace header or correlation id that could be searched for.';
     return notices.warn('Related records can’t be searched', detail, null, 'related records');
   }
   const since = formatUtcTimestamp(message.timestamp);
