@@ -1,6 +1,7 @@
 // Types for drills (scripted failure scenarios) and their saved runs, shared by the engine and the renderer. Every
 // `atMs` is measured from the start of the run on the machine's monotonic clock.
 
+import type { DrillDiagram } from './drill-diagram.ts';
 import type { JournalEvent } from '../core/journal.ts';
 import type { ClientActivity, ElectionRecord, Episode, UserImpact } from './episode-views.ts';
 import type { IncidentReport, OnCallView } from './incident-views.ts';
@@ -14,6 +15,9 @@ export type { ElectionRecord } from './episode-views.ts';
 export type DrillSummary = {
   readonly name: string;
   readonly title: string;
+  /** The question that the drill answers. */
+  readonly question: string;
+  readonly diagram: DrillDiagram;
   readonly teaches: string;
   /** Describes the failure scenario without revealing the answers to `questions`. Null if the file has no such text. */
   readonly situation: string | null;

@@ -34,7 +34,17 @@ type Schedule = {
 };
 
 /** These keys describe the original run, and may be false for a branch. */
-const narrativeKeys = ['teaches', 'situation', 'story', 'outage', 'remedy', 'predict', 'expect', 'original'];
+const narrativeKeys = [
+  'question',
+  'teaches',
+  'situation',
+  'story',
+  'outage',
+  'remedy',
+  'predict',
+  'expect',
+  'original',
+];
 /** The steps last at least this long after a new or delayed action, so that it can take effect before the clean-up. */
 const futureMsMin = 3000;
 

@@ -523,6 +523,8 @@ export const drillFileSchema = v.pipe(
   v.strictObject({
     name: field('Name', drillIdentifierSchema),
     title: field('Title', v.string()),
+    /** The question on the drill's card. By default, it is the first question of `predict`. */
+    question: v.optional(v.string()),
     teaches: v.optional(v.string(), ''),
     /** An introduction to the drill. It must not reveal the answers to the `predict` questions. */
     situation: v.optional(v.string()),

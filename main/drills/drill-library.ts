@@ -12,6 +12,7 @@ import { planDrill } from './plan-drill.ts';
 import { listEnginePaths } from './drill-engine.ts';
 import { formatCommand, listProgramCommands, placeProgramsOfFile } from './program-directory.ts';
 import { findStepConflicts } from './step-conflicts.ts';
+import { drawDrill } from './diagram/draw-drill.ts';
 
 /** The difficulty levels in display order, starting with the drills for newcomers. */
 export const difficultyLevels: readonly string[] = ['first', 'basic', 'advanced'];
@@ -110,6 +111,8 @@ export function summarizeDrillPlan(plan: DrillPlan): DrillSummary {
   return {
     name,
     title,
+    question: plan.question ?? questions[0]?.ask ?? 'Are records lost, and how long do the clients pause?',
+    diagram: drawDrill(plan),
     teaches,
     situation,
     story,

@@ -194,6 +194,7 @@ export type ExpectedValueOrRange = number | { readonly atLeast?: number; readonl
 export type DrillPlan = {
   readonly name: string;
   readonly title: string;
+  readonly question?: string | undefined;
   /** Empty if the file has none, as is `story`. */
   readonly teaches: string;
   readonly situation: string | null;

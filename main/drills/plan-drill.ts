@@ -33,6 +33,7 @@ export function planDrill(text: string, sourceName: string): DrillPlan {
     name,
     title,
     teaches,
+    question: file.question,
     situation: file.situation ?? null,
     story: story.trim(),
     outage: file.outage,

@@ -14,13 +14,9 @@ import type { UnsavedInput } from './unsaved-input.svelte.ts';
 const onCallSamplesMax = 3000;
 const onCallMarksMax = 500;
 
-export type DrillPlace = 'current' | 'temporary' | 'simulation';
-
 export class DrillProgressTracker {
   /** The progress of the current or most recent drill. Null until this tracker has received any progress. */
   run = $state.raw<DrillProgress | null>(null);
-  /** Where the user chose to run drills. A drill that the current cluster does not suit runs on a temporary one instead. */
-  place = $state<DrillPlace>('current');
   readonly drafts: DrillDrafts;
   readonly #link: EngineLink;
 

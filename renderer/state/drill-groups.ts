@@ -1,4 +1,4 @@
-// Arranges the drill library: five drills to start with, then the others by subject.
+// Arranges the drill library: a few drills to start with, then the others by subject.
 
 import type { DrillSummary } from '../../main/contract/drill-views.ts';
 
@@ -21,19 +21,22 @@ const subjects: readonly { readonly title: string; readonly tags: readonly strin
   { title: 'Published outages', tags: ['outage'] },
 ];
 
+type Named = Pick<DrillSummary, 'name' | 'tags'>;
+type DrillGroup<Drill> = { readonly title: string; readonly drills: readonly Drill[] };
+
+/** The library starts with one row of cards. */
+const startingNames = leadingNames.slice(0, 4);
+
 /** Returns the groups that are not empty. Each drill is in exactly one. */
-export function groupDrills<Drill extends Pick<DrillSummary, 'name' | 'tags'>>(
-  drills: readonly Drill[],
-): readonly { readonly title: string; readonly isLeading: boolean; readonly drills: readonly Drill[] }[] {
-  const leading = leadingNames.flatMap((name) => drills.filter((drill) => drill.name === name));
-  const others = drills.filter((drill) => !leading.includes(drill));
+export function groupDrills<Drill extends Named>(drills: readonly Drill[]): readonly DrillGroup<Drill>[] {
+  const starting = startingNames.flatMap((name) => drills.filter((drill) => drill.name === name));
+  const others = groupDrillsBySubject(drills.filter((drill) => !starting.includes(drill)));
+  return starting.length === 0 ? others : [{ title: 'Start here', drills: starting }, ...others];
+}
+
+export function groupDrillsBySubject<Drill extends Named>(drills: readonly Drill[]): readonly DrillGroup<Drill>[] {
   const subjectOf = (drill: Drill) => subjects.find(({ tags }) => tags.includes(drill.tags[0] ?? '')) ?? subjects[0];
-  return [
-    { title: 'Start here', isLeading: true, drills: leading },
-    ...subjects.map((subject) => ({
-      title: subject.title,
-      isLeading: false,
-      drills: others.filter((drill) => subjectOf(drill) === subject),
-    })),
-  ].filter((group) => group.drills.length > 0);
+  return subjects
+    .map((subject) => ({ title: subject.title, drills: drills.filter((drill) => subjectOf(drill) === subject) }))
+    .filter((group) => group.drills.length > 0);
 }

@@ -5,7 +5,7 @@
   type Props = {
     label: string;
     choices: readonly SegmentedControlOption<Value>[];
-    value: Value;
+    value: Value | null;
     onchange: (value: Value) => void;
     meaning?: string | undefined;
   };

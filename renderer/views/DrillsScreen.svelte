@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import DrillLibrary from '../features/drills/DrillLibrary.svelte';
+  import DrillLibrary from '../features/drills/library/DrillLibrary.svelte';
   import { setDraftFolder } from '../features/drills/draft-folders.ts';
   import DrillPage from '../features/drills/DrillPage.svelte';
   import LiveRun from '../features/drills/LiveRun.svelte';
@@ -19,9 +19,13 @@
   import { RequestState } from '../state/loaded.svelte.ts';
   import { listBranches } from '../state/saved-branches.ts';
   import RefusalBox from '../ui/RefusalBox.svelte';
-  import Tabs from '../ui/Tabs.svelte';
   import WhatIfScreen from './WhatIfScreen.svelte';
   import ScreenHead from '../features/shell/ScreenHead.svelte';
+  import PageBody from '../ui/PageBody.svelte';
+  import PageHead from '../ui/PageHead.svelte';
+  import TabList from '../ui/TabList.svelte';
+  import TabPanel from '../ui/TabPanel.svelte';
+  import LibraryActions from '../renderer/features/drills/library/LibraryActions.svelte';
 
   const { cluster, drills: feed, router, appPreferences } = getPage();
   const library = new RequestState(cluster.responses.last('drill.list', {}));
@@ -29,6 +33,7 @@
 
   const firstSegment = $derived(router.route.path[0] ?? '');
   const secondSegment = $derived(router.route.path[1] ?? '');
+  const uid = $props.id();
   const tab = $derived(firstSegment === 'runs' || firstSegment === 'probe' ? firstSegment : 'library');
   const bundled = $derived(library.value?.find(({ name }) => name === firstSegment));
   const running = $derived(feed.isRunning);
@@ -63,12 +68,11 @@
 </script>
 
 <main>
-  {#if firstSegment !== 'on-call'}<h1 class="visually-hidden">Drills</h1>{/if}
   {#if firstSegment === 'run' && feed.run !== null}
     {#if feed.run.onCall}<OnCallRun run={feed.run} onCall={feed.run.onCall} />{:else}<LiveRun run={feed.run} />{/if}
   {:else if firstSegment === 'on-call'}
     <ScreenHead title="Learn" />
-    <OnCallStart busy={running} />
+    <PageBody><OnCallStart busy={running} /></PageBody>
   {:else if bundled || feed.drafts.all.has(firstSegment)}
     {#key firstSegment}<DrillPage name={firstSegment} original={bundled} runs={runs.value ?? []} />{/key}
   {:else if firstSegment === 'what-if'}
@@ -78,29 +82,32 @@
   {:else if firstSegment === 'probe' && secondSegment !== ''}
     <ProbeReportPage probeId={secondSegment} />
   {:else}
-    <Tabs
-      label="Drills"
-      tabs={[
-        { id: 'library', label: 'Library', count: library.value?.length },
-        { id: 'probe', label: 'Your program' },
-        {
-          id: 'runs',
-          label: 'Runs',
-          count: runs.value ? runs.value.length + listBranches(appPreferences).length : undefined,
-        },
-      ]}
-      current={tab}
-      onchange={(id) => router.go('drills', id === 'library' ? [] : [id])}
-    >
+    <PageHead title="Drills">
+      {#snippet tabs()}<TabList
+          id={uid}
+          label="Drills"
+          tabs={[
+            { id: 'library', label: 'Library', count: library.value?.length },
+            { id: 'probe', label: 'Your program' },
+            {
+              id: 'runs',
+              label: 'Runs',
+              count: runs.value ? runs.value.length + listBranches(appPreferences).length : undefined,
+            },
+          ]}
+          current={tab}
+          onchange={(id) => router.go('drills', id === 'library' ? [] : [id])}
+        />{/snippet}
+      {#snippet actions()}{#if tab === 'library'}<LibraryActions />{/if}{/snippet}
+    </PageHead>
+    <TabPanel id={uid} current={tab}>
       {#if library.refusal}<RefusalBox refusal={library.refusal} />{/if}
-      {#if tab === 'probe'}<ProbeTab />
-      {:else if tab === 'runs'}<RunList runs={runs.value ?? []} />
-      {:else if library.value}<DrillLibrary
-          drills={library.value}
-          runs={runs.value ?? []}
-          chosen={firstSegment}
-          busy={running}
-        />{/if}
-    </Tabs>
+      {#if runs.refusal}<RefusalBox refusal={runs.refusal} />{/if}
+      {#if tab === 'probe'}<PageBody><ProbeTab /></PageBody>
+      {:else if tab === 'runs'}<PageBody
+          >{#if runs.value}<RunList runs={runs.value} />{/if}</PageBody
+        >
+      {:else if library.value}<DrillLibrary drills={library.value} runs={runs.value ?? []} />{/if}
+    </TabPanel>
   {/if}
 </main>

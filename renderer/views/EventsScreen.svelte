@@ -120,6 +120,16 @@
   {#if row.sinceMs !== null}<span class="since">+{formatDuration(row.sinceMs)}</span>{/if}
 {/snippet}
 
+{#snippet inspector()}
+  {#if selected}<EventInspector
+      event={selected}
+      {events}
+      grouped={selectedBurst?.events ?? []}
+      onjump={jump}
+      onclose={() => router.setQuery({ event: null })}
+    />{/if}
+{/snippet}
+
 <main>
   <ScreenHead title="Events">
     {#snippet facts()}
@@ -176,15 +186,6 @@
         onchange={(on) => (preferences.showInternal = on)}
       />
     </Toolbar>
-    {#snippet inspector()}
-      {#if selected}<EventInspector
-          event={selected}
-          {events}
-          grouped={selectedBurst?.events ?? []}
-          onjump={jump}
-          onclose={() => router.setQuery({ event: null })}
-        />{/if}
-    {/snippet}
     <SplitPane label="Event panel width" bind:size least={300} second={selected ? inspector : undefined}>
       {#snippet first()}
         <DataTable

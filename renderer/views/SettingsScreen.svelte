@@ -59,7 +59,7 @@
       { name: protocol, value: bootstrap, copy: true },
       ...(isBetweenNodes === null
         ? []
-        : [{ name: 'Inter-node protocol', value: isBetweenNodes ? protocol : 'PLAINTEXT', copy: false }]),
+        : [{ name: 'Inter-broker protocol', value: isBetweenNodes ? protocol : 'PLAINTEXT', copy: false }]),
       ...(tls?.files ? [{ name: 'CA certificate', value: tls.files.authority, copy: true }] : []),
       ...(tls?.certificateEndsMs
         ? [{ name: 'Certificate expires', value: formatDateTime(tls.certificateEndsMs), copy: false }]
@@ -144,7 +144,7 @@
             <dd>{formatBrokerEngine(facts.engine)}</dd>
           {/if}
           {#if facts.profile !== null}
-            <dt>Timing profile</dt>
+            <dt>Timeouts</dt>
             <dd class="profile">
               <b>{facts.profile}</b><span>{timingProfileDescriptions[facts.profile].replace(/^[^:]*: /, '')}</span>
             </dd>

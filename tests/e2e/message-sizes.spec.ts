@@ -22,7 +22,7 @@ async function downloadFile(page: Page, button: Locator): Promise<string> {
 async function exportedHashes(page: Page): Promise<string[]> {
   await chooseTopicAction(page, 'Export');
   const dialog = page.getByRole('dialog', { name: 'Export records' });
-  await dialog.getByLabel(/All, from/).check();
+  await dialog.getByRole('button', { name: 'All', exact: true }).click();
   const path = await downloadFile(page, dialog.getByRole('button', { name: 'Save' }));
   await dialog.getByRole('button', { name: 'Close' }).first().click();
   const records = readFileSync(path, 'utf8').trimEnd().split('\n').map(parseJsonRecord);
@@ -126,7 +126,7 @@ test('reports the missing offsets when records are deleted before they can be pa
 
   await chooseTopicAction(page, 'Export');
   const dialog = page.getByRole('dialog', { name: 'Export records' });
-  await dialog.getByLabel(/All, from/).check();
+  await dialog.getByRole('button', { name: 'All', exact: true }).click();
   await downloadFile(page, dialog.getByRole('button', { name: 'Save' }));
   await expect(dialog).toContainText('100 records of 100 read saved');
   await expect(dialog).toContainText('Deleted before they could be read: offsets 0 to 1499 of partition 0.');

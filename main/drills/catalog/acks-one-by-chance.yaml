@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: acks-one-by-chance
 title: acks=1 under a plain crash
+question: Does acks=1 lose records in every crash?
 teaches: With acks=1, a crash loses the records that no follower has fetched yet. In many runs there are none.
 situation: The leader is killed under load, while one producer writes with acks=1 and one with acks=all.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: acks-one-loses
 title: acks=1 and acks=all, side by side
+question: Which producer keeps its records through the same failure?
 teaches: With acks=1, the producer gets its acknowledgement while only the leader has the record.
 situation: Two producers keep writing while both followers are frozen. Then the leader dies.
 story: >

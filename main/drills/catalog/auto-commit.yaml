@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: auto-commit
 title: Auto-commit and work in another thread
+question: Can auto-commit skip records that were never processed?
 teaches: Auto-commit commits the records that poll returned, processed or not. If another thread processes them, a crash loses the ones it had not started.
 situation: Two consumers use auto-commit. billing processes records between polls, and mailer in another thread. Both crash.
 story: >

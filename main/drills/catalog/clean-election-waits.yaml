@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: clean-election-waits
 title: Only a stale replica is left
+question: Does a replica that missed records become the leader?
 teaches: Without unclean elections, a partition stays offline until a replica with all acknowledged records is back.
 situation: A follower misses records while it is down. It returns after the leader has shut down.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: composite-key
 title: A switch to a composite key
+question: What does spreading a hot key do to its order?
 teaches: A composite key spreads one hot key over several consumers. During the switch, new records are processed before the backlog.
 situation: One shop’s orders overload a consumer. The producer adds a small number to the key while a backlog remains.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: consumer-crash-cooperative
 title: A consumer crashes, cooperative
+question: Do the healthy members keep their partitions?
 teaches: With a cooperative assignor, only the partitions of the crashed member pause.
 situation: One of three members crashes in a group with the cooperative-sticky assignor.
 story: >

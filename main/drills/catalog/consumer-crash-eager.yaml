@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: consumer-crash-eager
 title: A consumer crashes, eager
+question: Do the healthy members pause too?
 teaches: A crashed member’s partitions wait for its session to expire. An eager assignor then takes all other partitions from their members too, for a moment.
 situation: One of three members crashes in a group with the range assignor.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: consumer-crash-kip848
 title: A consumer crashes, KIP-848
+question: Which partitions pause when the coordinator assigns them?
 teaches: With KIP-848 the coordinator assigns partitions. Only the partitions of the crashed member pause.
 situation: One of three members crashes in a group with the new consumer protocol.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: controllers-down
 title: All controllers are down
+question: What still works without a controller?
 teaches: Brokers keep serving clients without a controller. If a leader then fails, there is no controller to elect a new one.
 situation: All three dedicated controllers die. Later, the leader of a partition dies too.
 story: >

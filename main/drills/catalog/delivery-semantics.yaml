@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: delivery-semantics
 title: At most once, at least once, exactly once
+question: Which guarantee loses records in a crash, and which repeats them?
 teaches: A copier reads a record, writes a copy and commits its offset. The order of the last two decides whether a crash loses or repeats records. Inside Kafka, doing both in one transaction prevents loss and duplicates.
 situation: Three programs copy payments. One commits first, one writes first, and one uses a transaction. Each crashes halfway.
 story: >

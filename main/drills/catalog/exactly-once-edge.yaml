@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: exactly-once-edge
 title: Exactly once, with a card payment
+question: Does exactly once hold outside Kafka?
 teaches: A copier reads one topic and writes another. Exactly once holds only inside Kafka, so after a crash it repeats whatever it did elsewhere.
 situation: A program charges a card, then commits a receipt and its offset in one transaction. It crashes before the commit.
 story: >

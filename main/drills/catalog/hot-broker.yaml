@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: hot-broker
 title: 'Black Friday: three keys, one hot broker'
+question: Can three keys saturate one broker while the others idle?
 teaches: Clients write to a partition's leader and, by default, read from it. Hot partitions with the same leader saturate that broker while the others idle, and a composite key spreads the load.
 situation: Three of twelve partitions have the same leader and hot keys with 60 % of the orders. Each broker can send 1.5 times an even share.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: hot-partition
 title: 'Black Friday: three keys, one hot consumer'
+question: Do more consumers help when three keys are hot?
 teaches: Three hot keys overload the consumer that gets all of them. More consumers spread the partitions, and each key keeps its order.
 situation: Three products get 60 % of the orders on twelve partitions. The group grows from three consumers to six.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: late-request
 title: A request arrives after its timeout
+question: Is a request still written after its sender gave up?
 teaches: A request that arrives after its sender gave up is still processed. Only an idempotent producer avoids a duplicate from the retry.
 situation: A Produce request is delayed until the producer has retried it, once without idempotence and once with it.
 story: >

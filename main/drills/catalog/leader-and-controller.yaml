@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: leader-and-controller
 title: The leader was also the controller
+question: How long do writes pause when two elections are needed?
 teaches: 'The partition waits twice: until there is a new controller, and until that controller elects a new leader.'
 situation: One broker leads the partition and is the active controller. It is killed.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: leader-crash
 title: A leader dies
+question: Is a record lost, and how long do writes pause?
 teaches: With acks=all, no acknowledged record is lost. Writes pause until a follower takes over and the producer retries.
 situation: The leader of a partition with three replicas is killed while a producer writes with acks=all.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: lost-answers
 title: The leader’s responses are lost
+question: When does a retry write a record twice?
 teaches: A retry after a lost response writes the record twice, unless the producer is idempotent.
 situation: The leader writes records, but its responses do not arrive. Two producers retry, and only one is idempotent.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: minority-partition
 title: The leader is cut off from the others
+question: What happens to the records that only the old leader has?
 teaches: The majority continues without the isolated leader. Records that it could not replicate were never acknowledged.
 situation: The network separates the leader from the other brokers, but clients still reach it.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: offset-reset
 title: Two new groups start reading
+question: Where does a group without committed offsets start?
 teaches: A group without a committed offset starts at the position set by auto.offset.reset. The default, latest, skips all earlier records.
 situation: Neither group has a committed offset. mailer has auto.offset.reset=latest, and audit has earliest.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: outage-destroyed-brokers
 title: A runbook destroys brokers in every zone
+question: Do three zones protect records when every disk is replaced?
 teaches: Records survive the loss of a disk only if another in-sync replica still has them. Replace the brokers of one zone at a time.
 situation: At Honeycomb in 2025, a runbook destroyed brokers. Here it replaces the disks in all three zones at once, while a producer writes with acks=all.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: outage-no-headroom
 title: The surviving brokers run out of bandwidth
+question: Do the consumers keep up with one broker fewer?
 teaches: A cluster has enough capacity only if it still has enough without one broker.
 situation: At Parse.ly in 2015, the brokers ran close to their network limits. Here, each of three uses about 80 % of its link, and one goes down.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: outage-reassignment
 title: A reassignment holds up ingestion
+question: What does an unthrottled move do to live writes?
 teaches: A reassignment shares its links with replication. Without a throttle, the live topics fall behind, and their writes wait.
 situation: An operator moves partitions and expects no effect. An archive is copied without a throttle over the link that replicates a live topic.
 story: >

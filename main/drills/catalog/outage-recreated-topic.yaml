@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: outage-recreated-topic
 title: A topic is recreated, and its consumer skips records
+question: Where does the consumer resume in the new topic?
 teaches: A recreated topic keeps its name and loses its records and its committed offsets. A restarted consumer then follows auto.offset.reset, and the default skips records. A consumer that keeps running can skip records whatever that setting is.
 situation: A topic is deleted and created again. The producer resumes before the consumer, which has the default auto.offset.reset.
 story: >

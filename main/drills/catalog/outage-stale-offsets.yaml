@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: outage-stale-offsets
 title: A group's offsets go back, and it mails everyone again
+question: What is repeated when committed offsets go back?
 teaches: A committed offset is a consumer's only memory. If it goes back, every side effect since then is repeated.
 situation: In 2016, LinkedIn described a consumer that resumed from an old offset. Here, the offsets of a mailer that has handled every request are set to the start of its topic.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: poison-record
 title: A record that can’t be parsed
+question: Can one record hold up a whole partition?
 teaches: A record that a program can't process blocks its whole partition, whichever consumer reads it. A dead letter topic solves this.
 situation: A consumer crashes on one record and is restarted. Later the program gets a dead letter topic.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: poll-interval
 title: Slow work between two polls
+question: Does a group of slow consumers stay stable?
 teaches: A consumer leaves its group if it works on one poll for longer than max.poll.interval.ms. The next consumer starts the same work again.
 situation: After a release, each record takes 40 ms instead of 1. max.poll.interval.ms is three seconds.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: power-loss-replicated
 title: Power loss with replicas
+question: Do records survive without a flush?
 teaches: Kafka does not flush each record, so a machine that loses power loses records. Its replicas still have them, unless they lose power at the same time.
 situation: The leader’s machine loses power before it has flushed its log. Its followers keep running.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: power-loss
 title: Power loss with and without flush
+question: Is an acknowledged record already on disk?
 teaches: Kafka acknowledges records before they are flushed to disk. With a single replica, a power loss loses them. flush.messages=1 prevents that and makes writes slower.
 situation: A broker loses power. It holds the only replica of ledger, which flushes every batch, and of clicks, which does not.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: quorum-lost
 title: The quorum is lost
+question: Can the last of three brokers accept writes?
 teaches: Without a majority of the voters, the controller can neither elect a leader nor shrink an ISR, so writes with acks=all wait.
 situation: Two of the three voters die. The remaining broker leads the partition.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: rack-power-loss
 title: All replicas lose power together
+question: Is acks=all enough in a single rack?
 teaches: Replicas protect unflushed records only while one of them has power. Replicas in the same rack lose power together.
 situation: Both replicas of a partition are in the same rack, and the rack loses power.
 story: >

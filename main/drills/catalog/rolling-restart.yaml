@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: rolling-restart
 title: A rolling restart
+question: How long do writes pause during a planned restart?
 teaches: A controlled shutdown moves leadership first, so restarting every broker costs little time and no records.
 situation: Each broker in turn is shut down cleanly and started again, under load.
 story: >

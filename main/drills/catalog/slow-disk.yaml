@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: slow-disk
 title: A disk with slow fsync
+question: Do producers wait for the disk?
 teaches: Producers do not wait for fsync, because replicas keep the records. The metadata quorum does wait for it.
 situation: Every fsync on the partition’s leader takes 300 ms longer.
 story: >

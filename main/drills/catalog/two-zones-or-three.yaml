@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: two-zones-or-three
 title: Two zones or three, side by side
+question: Which topic stays writable when a zone fails?
 teaches: With only two zones, one of them holds two of the three replicas. If that zone fails, min.insync.replicas=2 stops all writes.
 situation: One topic has its three replicas in two zones, and another in three. Then zone a fails.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: unclean-election-loses
 title: An unclean election
+question: What does it cost to elect a replica that is behind?
 teaches: An unclean election restores availability and loses acknowledged records.
 situation: The only live replica has missed records, and an operator forces it to become the leader.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: upgrade-to-kafka-4
 title: An upgrade from Kafka 3.9 to 4.3
+question: Do the clients keep working through a rolling upgrade?
 teaches: A rolling upgrade loses no records. New features stay off until the feature versions are raised, which cannot be undone.
 situation: Three brokers of Apache Kafka 3.9 are restarted one at a time as 4.3, under load. This drill needs Java 17.
 story: >

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: zombie-fenced
 title: A zombie process resumes
+question: Can a process still write after it was replaced?
 teaches: A copier reads one topic and writes another. With transactions, a process that was replaced can no longer write, because its producer epoch is outdated.
 situation: A program freezes in the middle of its work and is replaced. Then it resumes, once with transactions and once without.
 story: >

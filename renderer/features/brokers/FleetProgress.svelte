@@ -9,6 +9,7 @@
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import ReplicateNotice from './ReplicateNotice.svelte';
+  import { controllerIdsOf, nameControllers } from '../../../main/core/nodes.ts';
 
   const { actions } = getPage();
   const model = getModel();
@@ -17,7 +18,11 @@
     if (change === null) return '';
     const { brokerId, isLeaving, replicationStage, done, of } = change;
     if (replicationStage === 'voters') return `Making broker ${brokerId} a voter`;
-    if (replicationStage === 'restart') return `Restarting node ${brokerId} with the new defaults`;
+    if (replicationStage === 'restart')
+      return nameControllers(
+        `Restarting broker ${brokerId} with the new defaults`,
+        controllerIdsOf(model.current.facts),
+      );
     const move = isLeaving ? `Moving replicas off broker ${brokerId}` : `Moving replicas to broker ${brokerId}`;
     const label = replicationStage === 'replicas' ? 'Adding replicas' : move;
     return of === 0 ? label : `${label}: ${formatCount(done)} of ${plural(of, 'partition')}`;

@@ -22,5 +22,5 @@
 </script>
 
 <Menu {items} heading="Start from a scenario">
-  {#snippet trigger({ props })}<Button size="small" {...props}>New drill</Button>{/snippet}
+  {#snippet trigger({ props })}<Button {...props}>New drill</Button>{/snippet}
 </Menu>

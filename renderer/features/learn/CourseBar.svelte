@@ -44,7 +44,7 @@
   }
 </script>
 
-{#if current && router.route.screen !== 'learn'}
+{#if current && (router.route.screen !== 'learn' || router.route.path[0] === 'drill')}
   {@const { step, lesson, lessonNumber } = current}
   {@const { title, task } = describeCourseStep(step, library.value ?? [])}
   {@const isDone = preferences.isCourseStepDone(step.id)}

@@ -51,7 +51,9 @@
     <h3>More drills</h3>
     <ul class="links">
       {#each lesson.furtherDrills as id (id)}
-        <li><a href={router.href('drills', [id])}>{describeCourseStep({ kind: 'drill', id }, drills).title}</a></li>
+        <li>
+          <a href={router.href('learn', ['drill', id])}>{describeCourseStep({ kind: 'drill', id }, drills).title}</a>
+        </li>
       {/each}
     </ul>
   {/if}

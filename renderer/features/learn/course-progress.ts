@@ -28,7 +28,7 @@ export function nextUnfinishedStep(
 }
 
 export function routeForCourseStep(step: CourseStep): ScreenRoute {
-  return step.kind === 'drill' ? { screen: 'drills', path: [step.id] } : step.route;
+  return step.kind === 'drill' ? { screen: 'learn', path: ['drill', step.id] } : step.route;
 }
 
 /**

@@ -239,7 +239,7 @@
         {#each brokers as broker, index (broker.id)}
           {@const node = quorum.nodes.find((other) => other.id === broker.id)}
           <div role="gridcell" aria-colindex={index + 3} class="node">
-            <span class="visually-hidden">Node {broker.id}</span>
+            <span class="visually-hidden">Broker {broker.id}</span>
             {#if node}<QuorumCell {node} />{:else}<span class="silent">no report</span>{/if}
           </div>
         {/each}

@@ -126,7 +126,7 @@ test('exports all matching messages and shows the searched offset range', async 
   await expect(page.getByText(/searched offsets [\d,]+ to [\d,]+ of [\d,]+ to [\d,]+/)).toBeVisible();
   await chooseTopicAction(page, 'Export');
   const dialog = page.getByRole('dialog', { name: 'Export records' });
-  await dialog.getByLabel(/All that match/).check();
+  await dialog.getByRole('button', { name: 'All that match' }).click();
   await dialog.getByLabel('Format').selectOption('csv');
   await expectAccessible(page, '', '[role="dialog"]');
   const download = page.waitForEvent('download');

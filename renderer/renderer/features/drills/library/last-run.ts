@@ -1,0 +1,14 @@
+// The few words about a drill's last run that fit on its card.
+
+import type { DrillRunSummary } from '../../../../main/contract/drill-views.ts';
+import { formatCount } from '../../../text/format.ts';
+import { findShownRunState, runStateLabels } from '../drill-words.ts';
+
+/** It never says that nothing was lost, because the ledgers do not count the records that a consumer skipped. */
+export function describeLastRun(run: Pick<DrillRunSummary, 'state' | 'status' | 'isDisturbed' | 'ledgers'>): string {
+  const state = findShownRunState(run);
+  const status = (run.status ?? runStateLabels[state]).toLowerCase();
+  const lost = run.ledgers.reduce((sum, ledger) => sum + ledger.lostAcknowledged, 0);
+  if (lost === 0 || (state !== 'passed' && state !== 'failed')) return status;
+  return `${formatCount(lost)} lost${status === 'as expected' || status === 'failed' ? `, ${status}` : ''}`;
+}
