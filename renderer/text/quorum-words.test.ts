@@ -34,7 +34,7 @@ test.each([
     'an external cluster with a quorum leader',
     external,
     { ...emptyQuorum, leaderId: 3, epoch: 7, nodes: [node] },
-    'node 3 leads',
+    'controller 3 leads',
     false,
     ', epoch 7',
   ],

@@ -16,7 +16,7 @@ export type QuorumSummary = {
 export function describeQuorum({ quorum, external }: Pick<ClusterView, 'quorum' | 'external'>): QuorumSummary {
   const { leaderId, nodes } = quorum;
   if (external === null || nodes.length > 0) {
-    const leader = leaderId === null ? 'no leader' : `node ${leaderId} leads`;
+    const leader = leaderId === null ? 'no leader' : `controller ${leaderId} leads`;
     return { leader, isLeaderless: leaderId === null, epoch: `, epoch ${quorum.epoch}` };
   }
   if (external.isControllerSilent === true) return { leader: 'no controller', isLeaderless: true, epoch: '' };

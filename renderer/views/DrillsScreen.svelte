@@ -25,7 +25,7 @@
   import PageHead from '../ui/PageHead.svelte';
   import TabList from '../ui/TabList.svelte';
   import TabPanel from '../ui/TabPanel.svelte';
-  import LibraryActions from '../renderer/features/drills/library/LibraryActions.svelte';
+  import LibraryActions from '../features/drills/library/LibraryActions.svelte';
 
   const { cluster, drills: feed, router, appPreferences } = getPage();
   const library = new RequestState(cluster.responses.last('drill.list', {}));

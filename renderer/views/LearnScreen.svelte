@@ -8,7 +8,7 @@
   import { getModel, getPage } from '../state/context.ts';
   import { RequestState } from '../state/loaded.svelte.ts';
   import RefusalBox from '../ui/RefusalBox.svelte';
-  import DrillPrediction from '../renderer/features/drills/library/DrillPrediction.svelte';
+  import DrillPrediction from '../features/drills/library/DrillPrediction.svelte';
   import NeedsLocal from '../features/shell/NeedsLocal.svelte';
 
   const { cluster, router } = getPage();

@@ -146,7 +146,9 @@
           {#if facts.profile !== null}
             <dt>Timeouts</dt>
             <dd class="profile">
-              <b>{facts.profile}</b><span>{timingProfileDescriptions[facts.profile].replace(/^[^:]*: /, '')}</span>
+              <b>{facts.profile === 'laptop' ? 'Short' : 'Kafka’s'}</b><span
+                >{timingProfileDescriptions[facts.profile]}</span
+              >
             </dd>
           {/if}
         </dl>

@@ -216,13 +216,13 @@ test('the Quorum and Events screens show the elections that follow killing the a
   await app.keyboard.press('Enter');
   const row = nodes
     .getByRole('row')
-    .filter({ has: app.getByRole('rowheader', { name: `Node ${leader}`, exact: true }) });
+    .filter({ has: app.getByRole('rowheader', { name: `Broker ${leader}`, exact: true }) });
   await expect(row).toContainText('unreachable');
   await expect(leading).toHaveCount(1);
   const winner = /Node (\d)/.exec((await leading.textContent()) ?? '')?.[1] ?? '';
   await expect(
     app.getByRole('navigation', { name: 'Elections, newest first' }).getByRole('button').first(),
-  ).toContainText(`Node ${winner} won`);
+  ).toContainText(`Broker ${winner} won`);
   const ladder = app.getByRole('region', { name: /Messages of the election/ });
   await expect(ladder.getByText('vote granted').first()).toBeVisible();
   await expectAccessible(app);

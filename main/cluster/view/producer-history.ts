@@ -19,6 +19,9 @@ export class ProducerHistory {
     const { clientId, topic, acks, outcomes } = report;
     const count = (kind: WriteOutcome['kind']): number =>
       outcomes.reduce((sum, each) => sum + (each.kind === kind ? each.records : 0), 0);
+    // A client that exits right after its write closes the connection before the broker can tell that it has read the
+    // acknowledgement. Its records are in the log all the same.
+    const stored = outcomes.reduce((sum, each) => sum + (each.isStored ? each.records : 0), 0);
     const { error = null, atMs = nowMs } = outcomes.findLast((each) => each.error !== null) ?? {};
     const key = `${topic} ${clientId}`;
     const known = this.#totals.get(key);
@@ -27,7 +30,7 @@ export class ProducerHistory {
       clientId,
       topic,
       acks,
-      records: (known?.records ?? 0) + count('accepted'),
+      records: (known?.records ?? 0) + count('accepted') + stored,
       rejectedRecords: (known?.rejectedRecords ?? 0) + count('rejected'),
       failedRequests: (known?.failedRequests ?? 0) + report.failedRequests,
       lastSentMs: Math.max(nowMs, known?.lastSentMs ?? nowMs),

@@ -6,6 +6,8 @@
   import { formatDuration } from '../../text/format.ts';
   import type { Election, ElectionStep } from './election-ladder.ts';
   import { observeSize } from '../../ui/observe-size.ts';
+  import { nameNode } from './name-node.ts';
+  import { getModel } from '../../state/context.ts';
 
   type Props = {
     election: Election;
@@ -14,6 +16,7 @@
     onpick: (eventId: string) => void;
   };
   const { election, nodes, selected, onpick }: Props = $props();
+  const model = getModel();
 
   const rowHeight = 34;
   const headHeight = 30;
@@ -70,7 +73,7 @@
       {/each}
     </svg>
     {#each nodes as node (node)}
-      <span class="head" style:left="{xOf(node)}px">Node {node}</span>
+      <span class="head" style:left="{xOf(node)}px">{nameNode(model.current, node)}</span>
     {/each}
     {#each election.steps as step, index (step.id)}
       {@const top = headHeight + index * rowHeight}

@@ -16,6 +16,7 @@
   import EpochMark from './EpochMark.svelte';
   import { type Election, groupEventsIntoElections } from './election-ladder.ts';
   import ElectionLadder from './ElectionLadder.svelte';
+  import { nameNode } from './name-node.ts';
 
   const { cluster, router, actions: clusterActions } = getPage();
   const model = getModel();
@@ -40,8 +41,8 @@
   const leaderId = $derived(model.current.facts.quorum.leaderId);
 
   function outcomeOf({ winner, kept }: Election): string {
-    if (winner !== null) return `Node ${winner} won`;
-    return kept === null ? 'No winner' : `Node ${kept} still leads`;
+    if (winner !== null) return `${nameNode(model.current, winner)} won`;
+    return kept === null ? 'No winner' : `${nameNode(model.current, kept)} still leads`;
   }
   function tookText({ tookMs, kept, winner }: Election): string {
     if (tookMs !== null) return formatDuration(tookMs);

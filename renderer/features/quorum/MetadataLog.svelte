@@ -17,6 +17,7 @@
   import SplitPane from '../../ui/SplitPane.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import EpochMark from './EpochMark.svelte';
+  import { nameNode } from './name-node.ts';
 
   const { cluster, router } = getPage();
   const model = getModel();
@@ -74,9 +75,10 @@
     const { quorum } = model.current.facts;
     const parts = listClusterNodes(model.current).flatMap(({ id, process }) => {
       const node = quorum.nodes.find((each) => each.id === id);
-      if (process !== 'running' || node === undefined) return `node ${id} is not responding`;
+      if (process !== 'running' || node === undefined)
+        return `${nameNode(model.current, id).toLowerCase()} is not responding`;
       const missing = (logInfo?.highWatermark ?? 0) - node.logEndOffset;
-      return missing > 0 ? `node ${id} is ${formatCount(missing)} behind` : [];
+      return missing > 0 ? `${nameNode(model.current, id).toLowerCase()} is ${formatCount(missing)} behind` : [];
     });
     return parts.length === 0 ? 'all nodes are up to date' : parts.join(', ');
   });

@@ -12,6 +12,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from './EpochMark.svelte';
   import { observeSize } from '../../ui/observe-size.ts';
+  import { nameNode } from './name-node.ts';
 
   const { node }: { node: QuorumView['nodes'][number] } = $props();
   const { cluster } = getPage();
@@ -38,10 +39,14 @@
   const isWide = $derived(width > 172);
   const tip = $derived(
     [
-      `Node ${node.id}: ${roleStyle.word} in quorum epoch ${node.epoch}`,
+      `${nameNode(model.current, node.id)}: ${roleStyle.word} in quorum epoch ${node.epoch}`,
       roleStyle.meaning,
       // External clusters do not report votes to clients.
-      external ? '' : node.votedFor === null ? 'No vote in this epoch' : `Voted for node ${node.votedFor}`,
+      external
+        ? ''
+        : node.votedFor === null
+          ? 'No vote in this epoch'
+          : `Voted for ${nameNode(model.current, node.votedFor).toLowerCase()}`,
       `Metadata log end ${formatCount(node.logEndOffset)}`,
       deadlineMs === null
         ? ''

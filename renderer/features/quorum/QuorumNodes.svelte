@@ -8,6 +8,7 @@
   import { quorumRoleStyle } from '../../state/status-styles.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from './EpochMark.svelte';
+  import { nameNode } from './name-node.ts';
 
   const { cluster } = getPage();
   const model = getModel();
@@ -31,8 +32,6 @@
         })),
   );
   const controllerIds = $derived(controllerIdsOf(model.current.facts));
-  const nounOf = (id: number): string =>
-    controllerIds.length === 0 ? 'Node' : controllerIds.includes(id) ? 'Controller' : 'Broker';
   const rows = $derived(
     nodes.map(({ id, runs }) => {
       const node: Node | undefined = quorum.nodes.find((each) => each.id === id);
@@ -79,7 +78,7 @@
     <tbody>
       {#each rows as row (row.id)}
         <tr class:silent={row.silent} class:last-controller={row.id === controllerIds.at(-1)}>
-          <th scope="row">{nounOf(row.id)} {row.id}</th>
+          <th scope="row">{nameNode(model.current, row.id)}</th>
           <td>
             <span class="role" data-tip={row.look.meaning}
               ><StateGlyph shape={row.look.shape} tone={row.look.tone} size={10} />{row.look.word}</span
@@ -93,7 +92,7 @@
               ? unknownValueText
               : row.node.votedFor === null
                 ? 'none'
-                : `node ${row.node.votedFor}`}</td
+                : nameNode(model.current, row.node.votedFor).toLowerCase()}</td
           >
           <td class="end">{formatCount(row.node?.logEndOffset ?? null)}</td>
           <td class="end">{formatCount(row.committed)}</td>

@@ -11,6 +11,7 @@
   import { formatDuration } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { saveFile } from '../../ui/save-file.ts';
@@ -57,21 +58,23 @@
     {/if}
   {/snippet}
 </PageHead>
-{#if saving.refusal}<RefusalBox refusal={saving.refusal} />{/if}
-{#if request.refusal}
-  <RefusalBox refusal={request.refusal} />
-{:else if run?.verdict && result}
-  <div class="run" data-testid="watch-result">
-    <ResultCard card={buildDrillCard(run.verdict)} isBare />
-    <Tiles label="Figures" tiles={buildWatchStatistics(run.verdict)} />
-    <WatchFindings findings={result} {onseek} />
-    <p class="notes">{result.notes.join(' ')}</p>
-    {#if opening && run.topics.length > 0}<Replay {run} {atMs} {opening} {onseek} />{/if}
-    <RunCharts samples={run.samples} gaps={run.verdict.gaps} toMs={axisLengthMs(run.elapsedMs)} {atMs} {onseek} />
-  </div>
-{:else}
-  <EmptyState title="Loading the verdict…" />
-{/if}
+<PageBody>
+  {#if saving.refusal}<RefusalBox refusal={saving.refusal} />{/if}
+  {#if request.refusal}
+    <RefusalBox refusal={request.refusal} />
+  {:else if run?.verdict && result}
+    <div class="run" data-testid="watch-result">
+      <ResultCard card={buildDrillCard(run.verdict)} isBare />
+      <Tiles label="Figures" tiles={buildWatchStatistics(run.verdict)} />
+      <WatchFindings findings={result} {onseek} />
+      <p class="notes">{result.notes.join(' ')}</p>
+      {#if opening && run.topics.length > 0}<Replay {run} {atMs} {opening} {onseek} />{/if}
+      <RunCharts samples={run.samples} gaps={run.verdict.gaps} toMs={axisLengthMs(run.elapsedMs)} {atMs} {onseek} />
+    </div>
+  {:else}
+    <EmptyState title="Loading the verdict…" />
+  {/if}
+</PageBody>
 
 <style>
   .run {

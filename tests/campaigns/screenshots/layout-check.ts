@@ -21,6 +21,7 @@ export const addresses = [
   'groups/billing',
   'groups/shipping?tab=rebalances',
   'brokers/1',
+  'learn/drill/leader-crash',
 ];
 /**
  * A page script that waits until the number of elements has not grown for 20 frames. It waits for at most 60 frames,

@@ -169,7 +169,9 @@ for (const [kind, prefix] of [
         await page.getByLabel('Search drills').fill('split brain');
         await expect(page.getByRole('navigation', { name: 'Drills' }).getByRole('link')).toHaveCount(2);
         await page.getByRole('link', { name: /^The leader is cut off/ }).click();
-        await expect(page.getByText('What do you expect?')).toBeVisible();
+        await expect(page.getByRole('button', { name: 'Run it' })).toBeVisible();
+        await open(page, journey, 'learn/drill/minority-partition');
+        await expect(page.getByText('Your prediction')).toBeVisible();
         await expect(page.getByText(/never acknowledged|acknowledges no/).filter({ visible: true })).toHaveCount(0);
       });
     }

@@ -4,6 +4,7 @@ import { expect, test as base } from '@playwright/test';
 import { startFixtureServer } from '../../../renderer/dev/fixture-server.ts';
 import { screenDefinitions } from '../../../renderer/state/screen-list.ts';
 import { ClusterPage } from '../pages/cluster-page.ts';
+import { openFromMore } from '../pages/navigation.ts';
 
 const test = base.extend<{ url: string }>({
   url: async ({}, use) => {
@@ -62,6 +63,12 @@ test('every screen opens with its shortcut, and an address that names a topic’
     await page.goto(`${url}#/${address}`);
     await expect(page.getByRole('tab', { selected: true })).toContainText(tab);
   }
+  await page.getByRole('row', { name: /^retention\.ms/ }).click();
+  await page.getByRole('textbox', { name: 'Value' }).fill('30d');
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await expect(page.getByRole('row', { name: /^retention\.ms/ })).toContainText('2592000000');
+  await page.getByRole('button', { name: 'Produce', exact: true }).click();
+  await expect(page.getByRole('dialog', { name: /^Produce/ })).toBeVisible();
 });
 
 test('the palette replays a failure from another screen, and lists the actions of a topic’s menu', async ({
@@ -70,8 +77,13 @@ test('the palette replays a failure from another screen, and lists the actions o
 }) => {
   const cluster = new ClusterPage(page);
   await cluster.open(url);
-  await cluster.run('kill 3');
+  await page.getByRole('link', { name: 'Overview' }).click();
+  await page.getByRole('button', { name: 'Kill broker 3' }).click();
   await expect(cluster.headline().getByRole('button', { name: 'Replay' })).toBeEnabled();
+  await page.keyboard.press('Control+k');
+  for (const name of [/^Start broker 3/, /^Create (a )?topic/])
+    await expect(page.getByRole('option', { name })).toHaveCount(1);
+  await page.keyboard.press('Escape');
   await page.getByRole('link', { name: 'Topics', exact: true }).click();
   await page.getByRole('link', { name: 'orders', exact: true }).click();
   await expect(page.getByRole('grid', { name: /Records of/ })).toBeVisible();
@@ -80,4 +92,43 @@ test('the palette replays a failure from another screen, and lists the actions o
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await cluster.run('replay');
   await expect(page.getByRole('dialog', { name: /broker 3/ })).toBeVisible();
+});
+
+test('a sidebar click survives a change of the old screen’s query, and navigation focuses the content', async ({
+  page,
+  url,
+}) => {
+  await page.goto(`${url}#/topics`);
+  await expect(page.getByRole('grid', { name: 'Topics' })).toBeVisible();
+  // Like a playing replay, the filter writes the address between the click and its `hashchange` event.
+  await page.evaluate(`{
+    document.querySelector('nav[aria-label=Screens] a[href$=groups]').click();
+    const filter = document.querySelector('[data-search]');
+    filter.value = 'ord';
+    filter.dispatchEvent(new Event('input', { bubbles: true }));
+  }`);
+  await expect(page).toHaveURL(/#\/groups$/);
+  const content = page.getByRole('main');
+  await expect(content).toBeFocused();
+  await new ClusterPage(page).run('partitions and');
+  await expect(page.getByRole('grid', { name: 'Partitions by broker' })).toBeVisible();
+  await expect(content).toBeFocused();
+  await openFromMore(page, 'Settings');
+  await expect(content).toBeFocused();
+  await page.keyboard.press('ControlOrMeta+a');
+  expect(await page.evaluate('getSelection().toString()')).toBe('');
+});
+
+test('the whole width of the Overview is visible at a zoom level of 150 %', async ({ page, url }) => {
+  await page.goto(`${url}#/cluster?view=stage`);
+  const diagram = page.getByRole('group', { name: 'Cluster diagram' });
+  for (const size of [
+    { width: 960, height: 600 },
+    { width: 733, height: 467 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect.poll(() => diagram.evaluate((view) => view.scrollWidth - view.clientWidth)).toBe(0);
+    for (const name of ['Connect a client', 'Create topic', 'Live'])
+      await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 1 });
+  }
 });

@@ -124,7 +124,7 @@ export class ClusterPage {
   quorumNode(brokerId: number): Locator {
     return this.grid()
       .getByRole('row', { name: 'Metadata quorum' })
-      .getByRole('gridcell', { name: new RegExp(`^Node ${brokerId}\\b`) });
+      .getByRole('gridcell', { name: new RegExp(`^Broker ${brokerId}\\b`) });
   }
 
   async brokerAction(brokerId: number, action: string): Promise<void> {
