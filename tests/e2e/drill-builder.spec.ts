@@ -5,6 +5,7 @@ import { expect } from '@playwright/test';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { expectAccessible } from '../support/accessible.ts';
 import { test } from '../support/ui-cluster.ts';
+import { runFromMenu } from './pages/drill-page.ts';
 import { enterEndlessDrill } from './pages/endless-drill.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
 
@@ -18,7 +19,6 @@ test('a drill that cuts off a zone under acks=1 takes at most 12 clicks, and los
   await click('link', 'Drills');
   await click('button', 'New drill');
   await click('menuitem', /^A zone is cut off/);
-  await expect(page.getByText(/It cannot use this cluster, because .*racks/)).toBeVisible();
   await click('button', /^Producer checkout/);
   // Choosing an option takes two clicks.
   clicks += 2;
@@ -49,11 +49,13 @@ test('the forms start with working values, write units, and show errors at their
   await page.getByRole('link', { name: 'Drills' }).click();
   await click('New drill');
   await page.getByRole('menuitem', { name: /^Untitled drill/ }).click();
-  await expect(page.getByRole('radio', { name: 'This cluster' })).toBeChecked();
   await click(/^Cluster Brokers: 3/);
   for (let rack = 0; rack < 3; rack++) await click('Add rack');
   await submit('Apply');
-  await expect(page.getByRole('radio', { name: 'This cluster' })).toBeDisabled();
+  await expect(page.getByRole('region', { name: 'Stage' })).toContainText(/rack c/i);
+  await click('Choose a cluster');
+  await expect(page.getByRole('menuitem', { name: /^Run on this cluster.*racks/ })).toBeDisabled();
+  await page.keyboard.press('Escape');
 
   await click('Remove all');
   await addStep('Cut off', () => click('Rack a'));
@@ -88,7 +90,7 @@ test('the forms start with working values, write units, and show errors at their
   expect(planDrill(saved, 'the saved file').steps).toHaveLength(4);
 });
 
-test('the editor completes names and keeps invalid YAML, and a run can use a temporary cluster', async ({
+test('the editor completes names and keeps invalid YAML, and a run uses a temporary cluster', async ({
   app,
   page,
 }) => {
@@ -112,14 +114,13 @@ test('the editor completes names and keeps invalid YAML, and a run can use a tem
   await page.keyboard.press('Escape');
 
   await enterEndlessDrill(page);
-  await page.getByRole('radio', { name: 'A temporary cluster' }).check();
   await page.getByRole('button', { name: 'Run it' }).click();
-  await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Kill the leader', { timeout: 60_000 });
+  await expect(page.getByRole('list', { name: 'Course of the run' })).toContainText('Kill broker', { timeout: 60_000 });
   await page.getByRole('button', { name: 'Stop and heal' }).click();
-  // A repeated run keeps the choice, so it creates no topics on this cluster either.
+  // A repeated run creates no topics on this cluster either.
   await page.getByRole('button', { name: 'Run again', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Stop and heal' })).toBeVisible({ timeout: 60_000 });
-  await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Kill the leader');
+  await expect(page.getByRole('list', { name: 'Course of the run' })).toContainText('Kill broker');
   await page.getByRole('link', { name: 'Topics', exact: true }).click();
   await expect(page.getByText('No topics yet')).toBeVisible();
 });
@@ -146,15 +147,17 @@ expect: { lost: 0 }
   await page.goto(app.uiUrl);
   await navigateToHash(page, `#/drills?source=${encodeURIComponent(source)}`);
   await page.getByRole('button', { name: 'Run it' }).click();
-  await page.getByRole('button', { name: 'Change one thing…' }).click({ timeout: 90_000 });
+  await page.getByRole('button', { name: 'something else changed…' }).click({ timeout: 90_000 });
   await page.getByLabel('New value').selectOption('durable');
+  await page.getByRole('button', { name: 'On real brokers' }).click();
   await page.getByRole('button', { name: 'Run and compare' }).click();
-  const comparison = page.getByRole('region', { name: 'Comparison' });
+  const comparison = page.getByRole('region', { name: 'Verdict' });
   await expect(comparison).toContainText(
     /With the preset of checkout at durable instead of leader-only, lost records fell from \d+ to 0/,
     { timeout: 90_000 },
   );
-  await expect(comparison.getByRole('row', { name: /^Outcome/ }).getByRole('cell')).toHaveText(['Failed', 'Passed']);
+  await page.getByRole('button', { name: 'All figures' }).click();
+  await expect(page.getByRole('row', { name: /^Outcome/ }).getByRole('cell')).toHaveText(['Failed', 'Passed']);
   await expectAccessible(page, 'comparison');
 });
 
@@ -162,9 +165,10 @@ test('a library drill with another preset continues past a wait that can no long
   await page.goto(app.uiUrl);
   await navigateToHash(page, '#/drills/acks-one-loses');
   await page.getByRole('button', { name: 'Run it' }).click();
-  await page.getByRole('button', { name: 'Change one thing…' }).click({ timeout: 90_000 });
+  await page.getByRole('button', { name: 'something else changed…' }).click({ timeout: 90_000 });
+  await page.getByRole('button', { name: 'On real brokers' }).click();
   await page.getByRole('button', { name: 'Run and compare' }).click();
-  const comparison = page.getByRole('region', { name: 'Comparison' });
+  const comparison = page.getByRole('region', { name: 'Verdict' });
   await expect(comparison).toContainText(/lost records fell from \d+ to 0/, { timeout: 90_000 });
   await expect(page.getByRole('list', { name: 'Course of the run' })).toContainText(/Kill broker \d/);
   await page.setViewportSize({ width: 1100, height: 760 });
@@ -191,7 +195,7 @@ test('a freeze drill with the default steps passes at once, and leaves nothing i
   for (const action of ['Freeze', 'Wait', 'Resume']) await addStep(action);
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Resume the frozen broker');
   await expect(warning).toBeHidden();
-  await page.getByRole('button', { name: 'Run it' }).click();
+  await runFromMenu(page, 'Run on this cluster');
   await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('Passed', { timeout: 120_000 });
 
   await navigateToHash(page, '#/topics');

@@ -6,54 +6,63 @@ import { expect, type Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { test } from '../support/ui-cluster.ts';
 import { createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { navigateToHash } from '../support/go-in-page.ts';
+import { figuresOf, runFromMenu } from './pages/drill-page.ts';
 import { enterEndlessDrill } from './pages/endless-drill.ts';
 
-async function run(page: Page, title: string, answers: readonly string[] = []): Promise<void> {
+async function openDrill(page: Page, title: string): Promise<void> {
   await page.getByLabel('Search drills').fill(title);
-  await page.getByRole('link', { name: new RegExp(`^${title}`) }).click();
-  for (const answer of answers) await page.getByRole('radio', { name: answer, exact: true }).first().check();
-  await page.getByRole('button', { name: 'Run it' }).click();
-  // A short drill can end before a busy browser has shown its live view.
-  await expect(page.getByRole('button', { name: 'Stop and heal' }).or(page.getByTestId('verdict'))).toBeVisible();
+  await page.getByRole('link', { name: title, exact: true }).click();
 }
 
 test('runs, replays, compares and stops failure drills, and downloads a report', async ({ app, page }) => {
   await page.goto(app.uiUrl);
   await page.getByRole('link', { name: 'Drills' }).click();
-  await expect(page.getByRole('heading', { name: 'A leader dies' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'A leader dies', exact: true })).toBeVisible();
   await expectAccessible(page, 'library');
 
+  await openDrill(page, 'A leader dies');
+  await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Kill the leader of payments-0');
+  await expect(page.getByRole('region', { name: 'Stage' })).toContainText('checkout');
+  await expectAccessible(page, 'preview');
+
   // First drill: the result shows the user's prediction next to the actual outcome.
-  await run(page, 'A leader dies', ['No']);
-  const steps = page.getByRole('list', { name: 'Steps' });
-  await expect(steps).toContainText('Kill the leader of payments-0');
-  await expect(page.getByRole('region', { name: 'Stage' })).toContainText('drill-payments-0');
+  await navigateToHash(page, '#/learn/drill/leader-crash');
+  await page.getByRole('button', { name: 'No', exact: true }).first().click();
+  await page.getByRole('button', { name: 'Run it' }).click();
+  const steps = page.getByRole('list', { name: 'Course of the run' });
+  const kill = /Kill broker \d\s*the leader of payments-0/;
+  await expect(steps).toContainText(kill, { timeout: 60_000 });
+  await expect(page.getByRole('region', { name: 'Stage' })).toContainText('payments-0');
   await expectAccessible(page, 'live');
   const verdict = page.getByTestId('verdict');
   await expect(verdict).toContainText('Passed', { timeout: 60_000 });
   await expect(verdict).toContainText('Correct: No');
-  await expect(verdict).toContainText('drill-payments-0');
-  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(/no acknowledged record was lost/i);
+  await expect(figuresOf(page, 'checkout').nth(1)).toHaveText('0');
+  await figuresOf(page, 'checkout').last().getByRole('button').click();
+  await expect(verdict.getByRole('cell', { name: /^Producer “checkout” was/ })).toBeVisible();
+  await expect(page.getByRole('list', { name: 'Lanes' })).toContainText('killed');
+  const evidence = page.getByRole('region', { name: 'Evidence' });
+  await expect(evidence).toBeHidden();
+  await page.getByRole('button', { name: 'All figures' }).click();
   // On a busy machine, working off the backlog takes longer than the election, so most of the outage is slow writes.
   // The chart follows the headline, which is about the group if that paused much longer than the producer.
   await expect(page.getByRole('region', { name: 'Main chart' })).toContainText(/(writes|reads) (paused|slow) \d/);
   await expect(page.getByRole('list', { name: 'Legend' })).toContainText('broker down');
   await expect(page.getByRole('region', { name: 'Next' })).toContainText('Replication and the ISR');
-  const evidence = page.getByRole('region', { name: 'Evidence' });
-  await expect(evidence).toBeHidden();
-  await verdict.locator('summary', { hasText: 'Details' }).click();
   await expectAccessible(page, 'run');
 
   // Move the replay to before the fault, when the ISR is complete. Then move it to after the leader election.
-  await steps.getByRole('button', { name: 'Kill the leader of payments-0' }).click();
+  await steps.getByRole('button', { name: /^Kill broker/ }).click();
   await page.getByRole('button', { name: 'Previous event' }).click();
   const stage = page.getByRole('list', { name: 'The stage as text' });
   await expect(stage).not.toContainText(/Killed|Out of ISR/);
-  await steps.getByRole('button', { name: 'Start “victim”' }).click();
+  await steps.getByRole('button', { name: /^Start broker/ }).click();
   await expect(page).toHaveURL(/at=\d+/);
   await expect(stage).toContainText('Out of ISR');
   await expect(stage).toContainText('Leader, epoch 1');
-  await page.getByRole('button', { name: '1×', exact: true }).click();
+  await page.getByRole('button', { name: /^Speed/ }).click();
+  await page.getByRole('menuitem', { name: '1×', exact: true }).click();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.getByRole('region', { name: 'Stage' })).toContainText('The run is over');
   await expect(stage).not.toContainText('Out of ISR');
@@ -70,18 +79,20 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await page.mouse.move(x + 500, y + 60, { steps: 3 });
   await page.mouse.up();
   await expect.poll(() => Number(new URL(page.url().replace('#', '')).searchParams.get('from'))).toBeGreaterThan(from);
+  // An address with a time range opens the timeline, which is otherwise closed.
+  await page.reload();
+  await expect(timeline).toBeVisible();
   await page.keyboard.press('0');
   await expect(page).not.toHaveURL(/from=/);
 
   // Second drill: the record counts in the drill's result match what kafkajs reads.
   await page.getByRole('link', { name: 'Drills' }).first().click();
-  await run(page, 'acks=1 and acks=all, side by side');
+  await openDrill(page, 'acks=1 and acks=all, side by side');
+  await runFromMenu(page, 'Run on this cluster');
   await expect(verdict).toContainText('As expected', { timeout: 60_000 });
-  await verdict.locator('summary', { hasText: 'Details' }).click();
-  const quick = evidence.getByRole('row', { name: /^quick/ }).getByRole('cell');
-  const [acknowledged, , lost] = (await quick.allTextContents())
-    .slice(1)
-    .map((cell) => Number(cell.replace(/\D/g, '')));
+  await page.getByRole('button', { name: 'All figures' }).click();
+  const cells = await figuresOf(page, 'quick').allTextContents();
+  const [acknowledged, lost] = cells.map((cell) => Number(cell.replace(/\D/g, '')));
   const records = await readAllRecords(createKafkaJsClient(app.ready.bootstrap), 'drill-payments');
   const names = records
     .map(({ value }) => value.slice(0, value.indexOf(';')))
@@ -101,9 +112,19 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   // The downloaded report must replay the run by itself: without the app, and under its own content security policy.
   const reader = await page.context().newPage();
   await reader.setContent(report);
+  await expect(figuresOf(reader, 'quick').nth(1)).toHaveText(String(cells[1]));
   await reader.getByRole('slider', { name: 'Moment of the run' }).press('End');
   await expect(reader.getByRole('region', { name: 'Stage' })).toContainText(/Producer “quick” \(acks=1\) lost \d+/);
   await reader.close();
+
+  // A what-if kills the same broker as the real run did, and needs no start without the kill.
+  const killed = await steps.getByRole('button', { name: /^Kill broker/ }).innerText();
+  await page.getByRole('button', { name: /was not killed$/ }).click();
+  await expect(steps.getByRole('deletion')).toHaveText([killed, killed.replace('Kill', 'Start')], { timeout: 60_000 });
+  await expect(figuresOf(page, 'quick').nth(1)).toHaveText(/^\s*\d+ →\s*0$/);
+  await expect(verdict).toContainText('A simulation has its own timing');
+  await steps.getByRole('button', { name: /^Restore/ }).click();
+  await expect(steps.getByRole('deletion')).toHaveCount(0);
 
   // Third drill: stopping the drill manually undoes its faults, and the run is still saved.
   await page.getByRole('link', { name: 'Drills' }).first().click();
@@ -111,14 +132,14 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await page.getByRole('menuitem', { name: /^Untitled drill/ }).click();
   await page.getByRole('button', { name: 'Show YAML' }).click();
   await enterEndlessDrill(page);
-  await page.getByRole('button', { name: 'Run it' }).click();
-  await expect(steps).toContainText('Kill the leader of payments-0');
+  await runFromMenu(page, 'Run on this cluster');
+  await expect(steps).toContainText(kill);
   await expect(page.getByText('2 of 3 brokers up')).toBeVisible();
   await page.getByRole('button', { name: 'Stop and heal' }).click();
   await expect(page.getByText('Stopped', { exact: true })).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText('3 of 3 brokers up')).toBeVisible();
   await page.getByRole('link', { name: 'Runs' }).click();
-  await expect(page.getByRole('grid', { name: 'Runs' }).getByRole('row')).toHaveCount(4);
+  await expect(page.getByRole('grid', { name: 'Runs' }).getByRole('row')).toHaveCount(5);
   await expectAccessible(page, 'runs');
 });
 
@@ -128,7 +149,8 @@ test('the drill editor reports mistakes, keeps edits across screens, and opens a
 }) => {
   await page.goto(app.uiUrl);
   await page.getByRole('link', { name: 'Drills' }).click();
-  await page.getByRole('button', { name: 'Edit the file' }).click();
+  await openDrill(page, 'A leader dies');
+  await page.getByRole('button', { name: 'Edit', exact: true }).click();
   await page.getByRole('button', { name: 'Show YAML' }).click();
   const editor = page.getByRole('textbox', { name: 'Drill file' });
   await editor.click();
@@ -141,13 +163,14 @@ test('the drill editor reports mistakes, keeps edits across screens, and opens a
   await expectAccessible(page, 'editor');
   await page.getByRole('link', { name: 'Topics', exact: true }).click();
   await page.getByRole('link', { name: 'Drills' }).click();
-  await expect(page.getByRole('link', { name: /^changed A leader dies/ })).toBeVisible();
-  await page.getByRole('button', { name: 'Edit the file' }).click();
+  await expect(page.getByRole('navigation', { name: 'Drills' })).toContainText(/changed/i);
+  await openDrill(page, 'A leader dies');
+  await page.getByRole('button', { name: 'Edit', exact: true }).click();
   // The editor renders only the lines near the visible ones.
   await editor.press('ControlOrMeta+End');
   await expect(editor).toContainText('losst: 0');
   await page.getByRole('button', { name: 'Undo all changes' }).click();
-  await expect(page.getByText('What do you expect?')).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Drill', exact: true })).toBeVisible();
 
   // The script is a string because the tests are compiled without DOM types.
   const files = await page.evaluateHandle(`(() => {
@@ -175,7 +198,6 @@ test('a new drill runs its program in the chosen folder, and can be edited and r
   await page.getByRole('button', { name: 'Show YAML' }).click();
   const editor = page.getByRole('textbox', { name: 'Drill file' });
   await expect(page.getByRole('heading', { name: 'Untitled drill' })).toBeVisible();
-  await expect(page.getByText('The drill runs on this cluster')).toBeInViewport();
   await editor.click();
   await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.insertText(
@@ -207,12 +229,14 @@ test('the drill timeline shows that a zombie producer’s transaction is aborted
 }) => {
   await page.goto(app.uiUrl);
   await page.getByRole('link', { name: 'Drills' }).click();
-  await run(page, 'A zombie process resumes');
+  await openDrill(page, 'A zombie process resumes');
+  await page.getByRole('button', { name: 'Run it' }).click();
   await expect(page.getByTestId('verdict')).toContainText('As expected', { timeout: 90_000 });
+  await page.getByRole('button', { name: 'All figures' }).click();
   const timeline = page.getByRole('img', { name: 'Timeline' });
   await expect(timeline).toContainText('txn exact');
   const timelineList = page.getByRole('list', { name: 'Timeline as a list' });
   await expect(timelineList).toContainText('aborted because a new producer took over');
-  await expect(timelineList).toContainText('A new producer took over drill-exact');
+  await expect(timelineList).toContainText('A new producer took over exact');
   await expectAccessible(page, 'transactions');
 });

@@ -121,7 +121,7 @@ test('a YAML file dropped on the window opens in the failure drill editor instea
   const file = join(temporary.path, 'my drill.yaml');
   writeFileSync(file, 'name: mine\ntitle: Half a drill\n');
   expect(await drop(pathToFileURL(file).href)).toBe(true);
-  const editor = page.getByRole('region', { name: 'Drill' });
+  const editor = page.getByRole('main');
   await expect(editor.getByRole('heading', { name: 'my drill.yaml' })).toBeVisible();
   await expect(editor.getByRole('textbox', { name: 'Drill file' })).toContainText('title: Half a drill');
   await expect(editor.getByRole('alert')).toContainText('steps');

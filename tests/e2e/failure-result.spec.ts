@@ -73,7 +73,7 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
   await results.getByRole('button', { name: 'Save as drill' }).click();
   await page.getByRole('button', { name: 'Run it' }).click();
   await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('Passed', { timeout: 120_000 });
-  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('No acknowledged record was lost');
+  await expect(page.getByRole('table', { name: 'Producer results' }).getByRole('cell').nth(1)).toHaveText('0');
 
   await page.getByRole('link', { name: 'Cluster', exact: true }).click();
   await headline.getByRole('button', { name: 'Replay' }).click();

@@ -71,6 +71,7 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
   const report = page.getByRole('region', { name: 'Incident summary' });
   await expect(report.getByRole('listitem').first()).toContainText('max.message.bytes was changed');
   await expect(report.locator('dl')).not.toContainText('never');
+  await page.getByRole('button', { name: 'All figures' }).click();
   await expect(page.getByRole('list', { name: 'Timeline as a list' })).toContainText('closed the incident');
   await expectAccessible(page, 'told');
   await expect(temporary).toHaveCount(0);

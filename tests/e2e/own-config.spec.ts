@@ -31,8 +31,9 @@ test('a Spring file with acks=1 loses records, its fix does not, and no secret i
 
   await click('Prove it');
   await expect(own.getByRole('link', { name: 'Watch the replay' })).toBeVisible({ timeout: 150_000 });
-  const lost = own.getByRole('row', { name: /^Acknowledged and lost/ }).getByRole('cell');
-  await expect(lost).toHaveText([/^\s*[1-9]/, '0']);
+  const lostBy = (name: RegExp) => own.getByRole('row', { name }).getByRole('cell').nth(1);
+  await expect(lostBy(/^Yours/)).toHaveText(/^\s*[1-9]/);
+  await expect(lostBy(/^Recommended/)).toHaveText('0');
   await expectAccessible(page, 'proof');
   await own.getByRole('link', { name: 'Watch the replay' }).click();
   await expect(page.getByRole('button', { name: 'Run again' })).toBeVisible();

@@ -58,7 +58,7 @@ test('injecting faults into a buggy program finds a delivery violation, which ca
     .first()
     .click();
   await expect(page.getByRole('region', { name: 'Stage' })).toContainText('orders-0');
-  await expect(page.getByRole('list', { name: 'Steps', includeHidden: true })).toContainText('Killed after it');
+  await expect(page.getByRole('list', { name: 'Course of the run' })).toContainText('Killed after it');
   await expectAccessible(page, 'replay');
 
   // The saved drill runs the user's program. The UI must show the command and ask for confirmation first.

@@ -9,6 +9,7 @@ import { expectAccessible } from '../support/accessible.ts';
 import { runHighwaterCli } from '../support/cluster.ts';
 import { test } from '../support/ui-cluster.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
+import { runFromMenu } from './pages/drill-page.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
 const outcomesOf = (page: Page) => page.getByTestId('verdict');
@@ -39,8 +40,7 @@ test('waits instead of electing uncleanly, confirms that on real brokers, and sh
   await page.getByRole('link', { name: 'Drills' }).click();
   await page.getByLabel('Search drills').fill('An unclean election');
   await page.getByRole('link', { name: /^An unclean election/ }).click();
-  await page.getByRole('radio', { name: 'Simulated' }).check();
-  await page.getByRole('button', { name: 'Run it' }).click();
+  await runFromMenu(page, 'Simulate');
   const outcomes = outcomesOf(page);
   await expect(outcomes).toContainText(/lost \d+ acknowledged records/);
 
@@ -49,9 +49,9 @@ test('waits instead of electing uncleanly, confirms that on real brokers, and sh
   await expectAccessible(page, 'branch');
   const steps = page.getByRole('list', { name: 'Course of the run' });
   await expect(steps.getByRole('deletion')).toContainText('Force an unclean');
-  await page.getByRole('radio', { name: /^Original/ }).check();
+  await page.getByRole('button', { name: /^Original/ }).click();
   await expect(steps.getByRole('button', { name: /^Skip: Force an unclean/ })).toBeVisible();
-  await page.getByRole('radio', { name: /^Changed/ }).check();
+  await page.getByRole('button', { name: /^Changed/ }).click();
 
   await page.getByRole('button', { name: 'Run on real brokers' }).click();
   await expectRealRunToAgree(page);
@@ -62,7 +62,7 @@ test('waits instead of electing uncleanly, confirms that on real brokers, and sh
 
   // The real run offers its simulated counterpart.
   await page.getByRole('link', { name: 'Open that run' }).click();
-  await page.getByRole('button', { name: 'What if…' }).click();
+  await runFromMenu(page, 'Simulate');
   await expectRealRunToAgree(page);
   await expect(page.getByRole('button', { name: 'Undo the what-if' })).toBeHidden();
 
@@ -80,22 +80,22 @@ test('waits instead of electing uncleanly, confirms that on real brokers, and sh
 test('an outage offers its remedy on both engines, and Runs keeps the branch after a reload', async ({ app, page }) => {
   await page.setViewportSize({ width: 1100, height: 700 });
   await page.goto(app.uiUrl);
-  const outcomes = page.getByRole('row', { name: /^Outcome/ }).getByRole('cell');
-  for (const engine of ['This cluster', 'Simulated']) {
+  const card = page.getByRole('region', { name: 'Verdict' });
+  const fixed = /failed writes fell from \d+ to 0.*Fixed/s;
+  for (const item of ['Run on this cluster', 'Simulate'] as const) {
     await navigateToHash(page, '#/drills/outage-size-limits');
-    await page.getByRole('radio', { name: engine }).check();
-    await page.getByRole('button', { name: 'Run it' }).click();
-    await expect(outcomesOf(page)).toContainText(/^\s*Reproduced\s*Producer “mirror” gave up/, { timeout: 90_000 });
-    await page.getByRole('button', { name: 'Try the fix' }).click();
-    await expect(outcomes).toHaveText(['Reproduced', 'Fixed'], { timeout: 90_000 });
+    await runFromMenu(page, item);
+    await expect(card).toContainText(/^\s*Producer “mirror” gave up.*Reproduced/s, { timeout: 90_000 });
+    await page.getByRole('button', { name: /^the fix was applied/ }).click();
+    await expect(card).toContainText(fixed, { timeout: 90_000 });
     await expect(page.getByRole('button', { name: 'Export' })).toBeInViewport({ ratio: 1 });
   }
   await navigateToHash(page, '#/drills/runs');
   const rows = page.getByRole('grid', { name: 'Runs' }).getByRole('row');
-  await expect(rows).toHaveText([/Outcome/, /Fixed.*Simulated/, /Fixed/, /Reproduced/]);
+  await expect(rows).toHaveText([/Outcome/, /Fixed.*Simulated/, /Fixed.*Simulated/, /Reproduced/]);
   await page.reload();
-  await rows.filter({ hasText: 'Simulated' }).click();
-  await expect(outcomes).toHaveText(['Reproduced', 'Fixed']);
+  await rows.filter({ hasText: 'Simulated' }).first().click();
+  await expect(card).toContainText(fixed);
 });
 
 test('the released page breaks a broker and a link, branches again, and changes a preset', async ({ page }) => {
@@ -112,15 +112,15 @@ test('the released page breaks a broker and a link, branches again, and changes 
   await page.getByRole('menuitem', { name: /^Freeze/ }).click();
   await expect(outcomes).toContainText(/With the step “Freeze [^”]+” at \d\.\d\d s/);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await page
+  await page.getByRole('region', { name: 'Stage' })
     .getByRole('button', { name: /checkout/ })
     .first()
     .click();
   await page.getByRole('menuitem', { name: /^Slow down/ }).click();
-  await expect(page.getByRole('radio', { name: /^Previous change/ })).toBeVisible();
-  await expect(page.getByRole('radio', { name: 'Original' })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Previous change/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Original' })).toBeVisible();
 
-  await page.getByRole('button', { name: 'Change one thing…' }).click();
+  await page.getByRole('button', { name: 'something else changed…' }).click();
   await page.getByLabel('New value').selectOption('fire-and-forget');
   await page.getByRole('button', { name: 'Run and compare' }).click();
   await expect(outcomes).toContainText(

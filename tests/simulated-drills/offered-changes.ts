@@ -1,4 +1,4 @@
-// Applies every change that "Change one thing" offers for a drill, with the planner as the witness.
+// Applies every change of a setting that a what-if offers for a drill, with the planner as the witness.
 
 import { expect } from 'vitest';
 import type { DrillPlan } from '../../main/drills/drill-plan.ts';

@@ -89,10 +89,10 @@ async function tourApp(browser: BrowserSession, url: string): Promise<void> {
   await expectNoErrors('a failover');
 
   await navigate('drills/unclean-election-loses');
-  await browser.click('//*[self::label or @role="radio"][normalize-space()="Simulated"]');
-  await browser.click('//button[contains(., "Run it")]');
+  await browser.click('//button[@aria-label="Choose a cluster"]');
+  await browser.click('//*[@role="menuitem"][starts-with(normalize-space(), "Simulate")]');
   await browser.click('//button[starts-with(@aria-label, "Skip: Force an unclean election") and not(@disabled)]');
-  await browser.waitFor('//*[@aria-label="Comparison"][contains(., "lost records fell from")]');
+  await browser.waitFor('//*[@aria-label="Verdict"][contains(., "lost records fell from")]');
   await expectNoErrors('a simulated drill');
 }
 

@@ -189,7 +189,6 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     cluster: 'fresh',
     show: async (page) => {
       await navigateToHash(page, '#/drills/leader-crash');
-      await page.getByRole('radio', { name: 'No', exact: true }).check();
       await page.getByRole('button', { name: 'Run it' }).click();
       await page.getByTestId('verdict').waitFor({ timeout: 90_000 });
       await page.getByRole('slider', { name: 'Moment of the run' }).waitFor();
@@ -199,6 +198,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     name: 'drill-clients',
     cluster: 'fresh',
     show: async (page) => {
+      await page.getByRole('button', { name: 'All figures' }).click();
       await page.getByRole('heading', { name: 'Client recovery' }).evaluate((head) => head.scrollIntoView());
     },
   },
@@ -207,14 +207,10 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     cluster: 'fresh',
     show: async (page) => {
       await navigateToHash(page, '#/drills/unclean-election-loses');
-      await page.getByRole('radio', { name: 'Simulated' }).check();
-      await page.getByRole('button', { name: 'Run it' }).click();
+      await page.getByRole('button', { name: 'Choose a cluster' }).click();
+ await page.getByRole('menuitem', { name: 'Simulate' }).click();
       await page.getByRole('button', { name: /^Skip: Force an unclean election/ }).click();
-      await page.getByRole('radio', { name: /^Changed/ }).waitFor();
-    },
-    after: async (page) => {
-      await navigateToHash(page, '#/drills/leader-crash');
-      await page.getByRole('radio', { name: 'This cluster' }).check();
+      await page.getByRole('button', { name: /^Changed/ }).waitFor();
     },
   },
   {

@@ -14,7 +14,7 @@ test('“Start the first drill” starts it, and its result links a client’s e
   await expect(page.getByRole('heading', { name: 'A leader dies' })).toBeVisible();
   const verdict = page.getByTestId('verdict');
   await expect(verdict).toContainText('Passed', { timeout: 60_000 });
-  await verdict.locator('summary', { hasText: 'Details' }).click();
+  await page.getByRole('button', { name: 'All figures' }).click();
   await expect(page.getByRole('region', { name: 'Main chart' })).toContainText(/writes paused \d/);
   const evidence = page.getByRole('region', { name: 'Evidence' });
 
