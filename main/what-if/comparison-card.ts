@@ -16,6 +16,7 @@ export type RunComparison = {
 export function buildComparisonCard({ sentence, sideEffects, sides }: RunComparison): ResultCard {
   const { verdict } = assertDefined(sides.at(-1), 'the changed run').run;
   const card = buildDrillCard(verdict, { before: sides.at(-2)?.run.verdict });
-  // The sentence states only the difference, so the outcome of the changed run follows it.
-  return { ...card, headline: sentence, cause: [card.headline, sideEffects ?? []].flat().join(' ') };
+  // The figures show the outcome of the changed run. Its cause needs the sentence that it explains.
+  const outcome = card.tone === 'ok' ? [] : [card.headline, card.cause ?? []].flat();
+  return { ...card, headline: sentence, cause: [...outcome, sideEffects ?? []].flat().join(' ') || null };
 }

@@ -58,7 +58,7 @@ function suggestFixes(
   });
 }
 
-/** If a durable producer only had to wait, the instructive question is what a weaker one would have lost. */
+/** If a durable producer only had to wait, a weaker one shows the benefit of that wait. */
 function suggestRisks(
   settings: readonly DrillSetting[],
   { producers }: DrillVerdict,
@@ -78,7 +78,10 @@ function suggestStepChanges({ source, steps }: DrillRunRecord, { harm }: ResultS
     return state === 'done' && step !== undefined ? { ...step, text } : [];
   });
   const worst = [...absenceWords.keys()].flatMap((verb) => done.findLast((step) => verbOf(step) === verb) ?? []);
-  const ranked = [...new Set([...worst, ...done.filter(({ kind }) => kind === 'fault'), ...done])];
+  const faults = done.filter(({ kind }) => kind === 'fault');
+  // A drill that compares clients does the same to each of them, and the result is about one.
+  const ofClient = faults.filter(({ text }) => text.split(/[\s“”]/).some((word) => word === harm?.client));
+  const ranked = [...new Set([...ofClient.slice(-1), ...worst, ...ofClient, ...faults, ...done])];
   const changes = ranked.map((step): SuggestedChange => {
     const { index, text, roles = [] } = step;
     const node = roles.length === 1 ? roles[0]?.[1] : undefined;

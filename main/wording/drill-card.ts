@@ -53,7 +53,7 @@ function shortenHeadline(verdict: DrillVerdict): Statement | null {
   const { harm, others } = chooseResultSubject(verdict);
   if (harm === null) return null;
 
-  // If a drill passed and its clients only had to wait, the answer to its question is that the records are safe.
+  // If a drill passed and its clients only had to wait, the main news is that the records are safe.
   const [safety] = describeSafeRecords(verdict, [harm, ...others]);
   const hasOnlyPauses = [harm, ...others].every(({ kind }) => kind === 'pause');
   if (

@@ -90,10 +90,7 @@ test('the forms start with working values, write units, and show errors at their
   expect(planDrill(saved, 'the saved file').steps).toHaveLength(4);
 });
 
-test('the editor completes names and keeps invalid YAML, and a run uses a temporary cluster', async ({
-  app,
-  page,
-}) => {
+test('the editor completes names and keeps invalid YAML, and a run uses a temporary cluster', async ({ app, page }) => {
   await page.goto(app.uiUrl);
   await page.getByRole('link', { name: 'Drills' }).click();
   await page.getByRole('button', { name: 'New drill' }).click();

@@ -112,7 +112,8 @@ test('the released page breaks a broker and a link, branches again, and changes 
   await page.getByRole('menuitem', { name: /^Freeze/ }).click();
   await expect(outcomes).toContainText(/With the step “Freeze [^”]+” at \d\.\d\d s/);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await page.getByRole('region', { name: 'Stage' })
+  await page
+    .getByRole('region', { name: 'Stage' })
     .getByRole('button', { name: /checkout/ })
     .first()
     .click();

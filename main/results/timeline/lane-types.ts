@@ -18,6 +18,8 @@ export type TimelineSpan = {
   readonly text: string;
   /** The text inside the bar. It is shortened or omitted if the bar is too narrow. */
   readonly label: string;
+  /** Set if the label must be shown even where it covers another bar. */
+  readonly isKey?: true;
 };
 
 export type TimelineMarker = {

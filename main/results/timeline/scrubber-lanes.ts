@@ -95,7 +95,7 @@ function listLossSpans(producer: ProducerVerdict | undefined): TimelineSpan[] {
   }
   return periods.map(({ fromMs, toMs, count }) => {
     const label = `${formatCount(count)} lost`;
-    return { fromMs, toMs, tone: 'lost', label, text: `${label} after an acknowledgement in this period` };
+    return { fromMs, toMs, tone: 'lost', label, isKey: true, text: `${label} after an acknowledgement in this period` };
   });
 }
 

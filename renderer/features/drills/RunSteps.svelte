@@ -36,7 +36,10 @@
       return { step, text, detail, state: action?.state ?? (step.outcome === 'failed' ? 'impossible' : 'done') };
     });
   });
-  const current = $derived(rows.findLast(({ step }) => Math.floor(step.startMs) <= atMs)?.step);
+  const current = $derived(
+    rows.findLast(({ step, state }) => state !== 'skipped' && state !== 'unneeded' && Math.floor(step.startMs) <= atMs)
+      ?.step,
+  );
 
   function listChanges(step: DrillStepRecord): MenuItem[] {
     const { index } = step;
@@ -60,7 +63,10 @@
     {@const isLeftOut = state === 'skipped' || state === 'unneeded'}
     {@const note = isLeftOut ? '' : state === 'done' ? findRole(step) : detail}
     <li aria-current={step === current ? 'step' : undefined} class:changed={isChanged}>
-      {#if isLeftOut}<StateGlyph shape="ring" tone="muted" />{:else}<StateGlyph {...glyphs[step.kind]} />{/if}
+      {#if isLeftOut}<StateGlyph shape="ring" tone="muted" />{:else if text.startsWith('Freeze ')}<StateGlyph
+          shape="snow"
+          tone="frozen"
+        />{:else}<StateGlyph {...glyphs[step.kind]} />{/if}
       <span class="what">
         {#if onseek}
           <button

@@ -77,10 +77,11 @@
     const first = sides.find((side) => side.run.drill === run.drill)?.run;
     if (first === undefined || openMeasure !== null) return own;
     // A comparison keeps the partition of its first run, so that it shows the effect that a change removed.
-    const { topic, partition } = findReplayOpening(first, measure);
+    const { topic, partition, effectMs } = findReplayOpening(first, measure);
     if (!fork?.atMs) return { ...own, topic, partition };
     const before = openBefore({ topic, partition }, fork.atMs, 'the change that the what-if makes');
-    return { ...before, effectMs: own.effectMs > fork.atMs ? own.effectMs : Math.floor(run.elapsedMs) };
+    // If nothing happens after the change, the stage rests where the original run showed its effect.
+    return { ...before, effectMs: [own.effectMs, effectMs].find((each) => each > fork.atMs) ?? before.effectMs };
   });
   const atMs = $derived(Math.min(Number(place.query('at') || opening.effectMs) || 0, fork?.lengthMs ?? run.elapsedMs));
   /** An address with a zoomed time range refers to the timeline, which is among the details. */

@@ -77,7 +77,7 @@
     color: var(--text-3);
   }
   tbody tr {
-    min-height: 32px;
+    min-height: 34px;
   }
   tbody th {
     min-width: min(130px, 16cqw);
@@ -127,6 +127,7 @@
   }
   @container (min-width: 900px) {
     td.figure {
+      padding-left: 16px;
       white-space: nowrap;
     }
   }

@@ -4,7 +4,7 @@
   import type { DrillProgress } from '../../../main/contract/drill-views.ts';
   import type { ClusterModel } from '../../state/cluster-model.ts';
   import { LiveStageBuilder } from './live-stage.ts';
-  import { preferredStageHeight } from './stage-state.ts';
+  import { hasOnlyProducers, preferredStageHeight } from './stage-state.ts';
   import Stage from './Stage.svelte';
   import StageFocus from './StageFocus.svelte';
 
@@ -30,6 +30,7 @@
 
 <Stage
   {stage}
+  hidesEmptyGroups={hasOnlyProducers(run.samples.at(-1))}
   {...lanes ? { grows: true } : { height: preferredStageHeight(cluster.brokers.length) }}
   onpartition={(partition) => (chosen = { topic, partition })}
 >

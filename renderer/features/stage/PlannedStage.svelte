@@ -21,6 +21,7 @@
   <Stage
     stage={buildPlannedStage(file, topic, chosen.partition)}
     grows
+    hidesEmptyGroups
     isStill
     onpartition={(partition) => (chosen = { topic, partition })}
   >

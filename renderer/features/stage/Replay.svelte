@@ -21,7 +21,7 @@
   import Menu from '../../ui/Menu.svelte';
   import { ReplayStageBuilder } from './replay-stage.ts';
   import ScrubberLanes from './ScrubberLanes.svelte';
-  import { preferredStageHeight, type StageLink } from './stage-state.ts';
+  import { hasOnlyProducers, preferredStageHeight, type StageLink } from './stage-state.ts';
   import Stage from './Stage.svelte';
   import StageFocus from './StageFocus.svelte';
 
@@ -174,6 +174,7 @@
   <Stage
     {stage}
     {...grows ? { grows } : { height }}
+    hidesEmptyGroups={hasOnlyProducers(run.samples.at(-1))}
     clockMs={nowMs}
     onbroker={ontarget && openTarget}
     onlink={ontarget && openTarget}

@@ -43,6 +43,8 @@
   function placeLabel(span: TimelineSpan, previous?: TimelineSpan, next?: TimelineSpan): string {
     const needed = span.label.length * letterWidth + 10;
     if (widthOf(span) >= needed) return 'inside';
+    if (span.isKey) return x(span.fromMs) >= needed ? 'before key' : 'after key';
+    if (next?.isKey && x(next.fromMs) - x(span.toMs) < needed) return 'visually-hidden';
     // A gap between two bars may have to hold both of their labels.
     if (x(span.fromMs) - (previous ? x(previous.toMs) : 0) >= needed * (previous ? 2 : 1)) return 'before';
     if (x(next?.fromMs ?? null) - x(span.toMs) >= needed * (next ? 2 : 1)) return 'after';
@@ -127,7 +129,7 @@
     background: var(--surface-2);
   }
   .compared .track {
-    height: 24px;
+    height: 23px;
   }
   .bar,
   i {
@@ -159,6 +161,15 @@
   .after {
     position: absolute;
     left: calc(100% + 6px);
+  }
+  .key {
+    z-index: 1;
+    margin: 0 -4px;
+    padding: 0 4px;
+    border-radius: 4px;
+    background: var(--surface-2);
+    font-weight: 600;
+    pointer-events: none;
   }
   .accent {
     --tone: var(--accent);

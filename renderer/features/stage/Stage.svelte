@@ -26,6 +26,8 @@
     height?: number;
     /** Fills the container too, but makes it taller instead of scrolling if the brokers do not fit. */
     grows?: boolean;
+    /** Leaves out the column of the consumer groups while it is empty, for a run in which none is expected. */
+    hidesEmptyGroups?: boolean;
     /** Controls that are shown beside the caption. */
     children?: Snippet;
     /** The playback time of a replay. If undefined, the diagram shows a live cluster. */
@@ -61,7 +63,10 @@
     () => (lastStage = isVisible || props.clockMs !== undefined || lastStage === null ? props.stage : lastStage),
   );
   const width = $derived(Math.max(widthMin, size?.width ?? 0));
-  const layout = $derived(computeStageLayout(stage, width, props.height ?? Math.floor(size?.height ?? 0)));
+  const hasGroupColumn = $derived(!props.hidesEmptyGroups || stage.groups.length > 0);
+  const layout = $derived(
+    computeStageLayout(stage, width, props.height ?? Math.floor(size?.height ?? 0), hasGroupColumn),
+  );
   const compactHeight = 276;
   const heightMin = $derived.by(() => {
     if (props.height !== undefined) return layout.height;
@@ -163,7 +168,7 @@
             >
           {/if}
         {/key}
-        {#each sides as { title, none, column, boxes, clients } (title)}
+        {#each hasGroupColumn ? sides : sides.slice(0, 1) as { title, none, column, boxes, clients } (title)}
           <span class="title" aria-hidden="true" style:left="{column.x}px">{title}</span>
           {#each clients as client (client.name)}
             {@const box = boxes.get(client.name)}
@@ -193,7 +198,7 @@
       </div>
     {/if}
   </div>
-  <StageLegend {stage} recordsPerCell={scale?.recordsPerCell ?? null} bind:isText />
+  <StageLegend isExternal={stage.isExternal} recordsPerCell={scale?.recordsPerCell ?? null} bind:isText />
 </section>
 
 <style>

@@ -1,22 +1,15 @@
 <!-- The legend for the cells that have no label of their own, and a switch between the diagram and its text version. -->
 <script lang="ts">
   import { plural } from '../../text/format.ts';
-  import type { StageState } from './stage-state.ts';
 
-  type Props = { stage: StageState; recordsPerCell: number | null; isText: boolean };
-  let { stage, recordsPerCell, isText = $bindable() }: Props = $props();
-  const replicas = $derived(stage.focus?.replicas ?? []);
+  type Props = { isExternal: boolean; recordsPerCell: number | null; isText: boolean };
+  let { isExternal, recordsPerCell, isText = $bindable() }: Props = $props();
 </script>
 
 <div class="legend">
   <span><i class="committed"></i><i class="committed follower"></i>committed</span>
-  {#if replicas.some(({ divergesAt }) => divergesAt !== null)}
-    <span><i class="diverged" aria-hidden="true">✕</i>diverged</span>
-  {/if}
   {#if recordsPerCell !== null}<span class="scale">1 cell ≈ {plural(recordsPerCell, 'record')}</span>{/if}
-  {#if stage.isExternal}<p class="scale truncate">
-      Producers’ names, sessions and votes are not visible from outside.
-    </p>{/if}
+  {#if isExternal}<p class="scale truncate">Producers’ names, sessions and votes are not visible from outside.</p>{/if}
   <button type="button" aria-pressed={isText} onclick={() => (isText = !isText)}>Show as text</button>
 </div>
 
@@ -48,14 +41,6 @@
   .follower {
     margin-left: -3px;
     background: var(--ok);
-  }
-  .diverged {
-    background: var(--lost);
-    color: var(--surface-1);
-    font-size: 9px;
-    font-style: normal;
-    line-height: 12px;
-    text-align: center;
   }
   .scale {
     min-width: 0;

@@ -64,14 +64,23 @@ const middleOf = ({ y, height }: Box): number => y + height / 2;
 export const extraHeightOf = (client: StageProducer | StageConsumerGroup): number =>
   clientHeights.warning * Math.max(0, listCardWarnings(client).length - 1);
 
-/** Computes the positions in the diagram. The layout exceeds `availableHeight` only if the brokers do not fit. */
-export function computeStageLayout(stage: StageState, width: number, availableHeight: number): StageLayout {
+/**
+ * Computes the positions in the diagram. The layout exceeds `availableHeight` only if the brokers do not fit. Without
+ * `hasGroupColumn`, the brokers take the room of the consumer groups.
+ */
+export function computeStageLayout(
+  stage: StageState,
+  width: number,
+  availableHeight: number,
+  hasGroupColumn = true,
+): StageLayout {
   const side = clamp(width * 0.18, 120, 184);
   const left = clamp(width * 0.07, 44, 110);
   const replicationLane = clamp(width * 0.075, 66, 88);
-  const right = replicationLane + clamp(width * 0.05, 36, 72);
-  const brokerWidth = clamp(width - 2 * (margin + side) - left - right, 240, 720);
-  const x = Math.max(margin, Math.round((width - brokerWidth - left - right) / 2) - side);
+  const right = replicationLane + (hasGroupColumn ? clamp(width * 0.05, 36, 72) : 3 * linkPitch);
+  const sides = hasGroupColumn ? 2 * side : side;
+  const brokerWidth = clamp(width - 2 * margin - sides - left - right, 240, 720);
+  const x = Math.max(margin, Math.round((width - brokerWidth - left - right - sides) / 2));
   const column = (from: number, wide: number): Box => ({ x: from, y: 0, width: wide, height: top });
   const columns = {
     producers: column(x, side),

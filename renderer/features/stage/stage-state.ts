@@ -3,7 +3,7 @@
 // same data.
 
 import type { Interval } from '../../../main/core/interval.ts';
-import type { ClientTimelineEvent } from '../../../main/contract/drill-views.ts';
+import type { ClientTimelineEvent, DrillSample } from '../../../main/contract/drill-views.ts';
 import type { BrokerView, JournalEvent, ProducerView } from '../../../main/contract/views.ts';
 import type { LinkEnd } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
@@ -224,6 +224,11 @@ export type StageState = {
 /** Whether a producer's card counts lost records. Other counts of those records would differ a little, and are left out. */
 export function showsLossCount({ producers }: Pick<StageState, 'producers'>): boolean {
   return producers.some(({ lost }) => (lost?.least ?? 0) > 0);
+}
+
+/** Whether a sample shows that none of a drill's clients reads. */
+export function hasOnlyProducers(sample: DrillSample | undefined): boolean {
+  return sample !== undefined && Object.keys({ ...sample.groups, ...sample.copiers, ...sample.programs }).length === 0;
 }
 
 export function isServing({ process }: Pick<StageBrokerState, 'process'>): boolean {

@@ -90,7 +90,12 @@ test('killing a leader from the broker menu shows the failure, the election and 
   await expect(clusterPage.event('Broker 2 left the ISR')).toBeVisible();
   await expect(clusterPage.headline()).toContainText('broker 2 was killed');
   await clusterPage.headline().getByRole('button', { name: 'Details' }).click();
-  await expect(clusterPage.dialog().getByRole('row', { name: /^Demo/ }).getByRole('cell')).toHaveText(['0', '0', '0', /\d m?s$/]);
+  await expect(clusterPage.dialog().getByRole('row', { name: /^Demo/ }).getByRole('cell')).toHaveText([
+    '0',
+    '0',
+    '0',
+    /\d m?s$/,
+  ]);
   await clusterPage.dialog().getByRole('button', { name: 'Close' }).click();
 
   await clusterPage.page.getByRole('button', { name: 'Start broker 2' }).first().click();

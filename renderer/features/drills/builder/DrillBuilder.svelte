@@ -235,7 +235,7 @@
   onkeydown?: (event: KeyboardEvent) => void,
 )}
   <button type="button" class="entry" {onclick} {onkeydown}>
-    <span class:name={!path.startsWith('steps')}>{title}</span> <span class="detail">{detail}</span>
+    <span>{title}</span> <span class="detail">{detail}</span>
     {#each problemsAt(problems, path) as problem, index (index)}<span class="problem">{problem}</span>{/each}
   </button>
 {/snippet}
@@ -432,9 +432,13 @@
     text-align: left;
     overflow-wrap: anywhere;
   }
-  .name {
-    display: inline-block;
-    min-width: 148px;
+  ul .entry {
+    display: grid;
+    grid-template-columns: 148px minmax(0, 1fr);
+    column-gap: 12px;
+  }
+  [aria-label='Expectations'] .entry {
+    grid-template-columns: minmax(0, 1fr) auto;
   }
   .number {
     width: 20px;
@@ -447,6 +451,7 @@
     color: var(--text-2);
   }
   .problem {
+    grid-column: 1 / -1;
     display: block;
     color: var(--lost-text);
   }
