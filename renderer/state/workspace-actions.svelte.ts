@@ -76,7 +76,7 @@ export class WorkspaceActions {
       user: '',
       authority: null,
       certificate: null,
-      environment: 'development',
+      environment: 'local',
       readOnly: false,
     } as const;
     const input = { name: `${name.slice(0, 35)} at ${runningAt.split(',')[0]}`, settings };
