@@ -14,7 +14,7 @@ import { PushDispatcher } from '../../contract/pushes.ts';
 import type { WorkspaceList, WorkspaceSettings, WorkspaceView } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
-import { hideSecretValues, replaceSecretPlaceholders } from '../../core/secret-settings.ts';
+import { replaceSecretPlaceholders } from '../../core/secret-settings.ts';
 import { requireValidRoute, resolveConnectionSettings } from '../../cluster/external/connection-settings.ts';
 import { ConnectionTestRunner } from '../../cluster/external/connection-tests.ts';
 import { findLocalKafka } from '../../cluster/external/find-local-kafka.ts';
@@ -34,8 +34,8 @@ import { saveStop, StopMarks } from './stop-marks.ts';
 import { parseWorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore, type FillWorkspace, type StoredWorkspace } from './workspace-store.ts';
 import { exportWorkspace, importWorkspace } from './workspace-export.ts';
-import { baseName } from './workspace-folders.ts';
-import { findObstacle, readActivity } from './workspace-obstacle.ts';
+import { listWorkspaceRows } from './workspace-rows.ts';
+import { readActivity } from './workspace-obstacle.ts';
 import { createStoppedCheckpointHandlers } from '../checkpoint-service.ts';
 import { JobRunner } from '../../cluster/operations/job-runner.ts';
 import { SavedConnectionGuard } from '../saved-connection.ts';
@@ -84,16 +84,6 @@ const coalesceMs = 50;
  * next launch can start the workspace again.
  */
 const runningPreferenceName = (id: string): string => `running:${id}`;
-/** The status of a saved cluster that has not been started since the app was launched. */
-const neverStartedView = { state: 'stopped', problem: null, run: 0, drilling: false, figures: null } as const;
-
-/** Represents the settings of a workspace that cannot be read. */
-const placeholder = {
-  settings: { kind: 'local', brokers: 0, racks: [], profile: 'laptop', port: null, configs: {} },
-  secrets: [],
-  ports: [],
-  runBy: null,
-} as const;
 
 export class WorkspaceManager implements AppApi {
   readonly handlers: AppHandlers;
@@ -279,17 +269,16 @@ export class WorkspaceManager implements AppApi {
   }
 
   list(): WorkspaceList {
-    const { workspaces, damaged } = this.#store.list();
-    const damageOf = (id: string) => damaged.find((each) => each.id === id)?.problem;
-    const unreadable = damaged.filter(({ id }) => !workspaces.some((each) => each.id === id));
-    const rows = [
-      ...workspaces.map((each) => this.#view(each, damageOf(each.id))),
-      ...unreadable.map(({ id, path, problem }) => ({
-        ...this.#view({ ...placeholder, id, path, name: baseName(path) }, problem),
-        isUnreadable: true,
-      })),
-    ];
-    return { workspaces: rows, damaged, notices: this.#notices, root: this.#store.root };
+    const { isRootEphemeral, home } = this.#options;
+    const rows = listWorkspaceRows({
+      machine: this.#options,
+      store: this.#store,
+      connect: this.#connect,
+      clones: this.#clones,
+      lifecycles: this.#lifecycles,
+      isEphemeral: (id) => isRootEphemeral || (id === this.homeId && home.ephemeral),
+    });
+    return { ...rows, notices: this.#notices };
   }
 
   #handlers(): AppHandlers {
@@ -314,7 +303,7 @@ export class WorkspaceManager implements AppApi {
       'workspaces.update': async ({ id, secrets: given = {}, withoutTls = false, opened, ...edited }) => {
         this.#requireStopped(id, 'change it');
         this.#requireComplete(id);
-        if (id === this.homeId && this.#options.home.ephemeral)
+        if (id === this.homeId && this.#options.home.ephemeral && store.get(id).brokerIds === undefined)
           throw new ClusterError(
             'NO_CLUSTER',
             'an ephemeral cluster keeps no settings while it is stopped',
@@ -527,34 +516,6 @@ export class WorkspaceManager implements AppApi {
     if (id === this.homeId || this.#store.list().workspaces.some((each) => each.id === id))
       this.#lifecycles.set(id, hosted);
     return hosted;
-  }
-
-  #view(workspace: StoredWorkspace, damage: string | undefined): WorkspaceView {
-    const { id, name, settings, secrets, path, runBy, runningAt } = workspace;
-    const hosted = this.#lifecycles.get(id);
-    const isIdle = runBy === null && ['stopped', 'failed'].includes(hosted?.state ?? 'stopped');
-    const failure = damage === undefined ? hosted?.failure : new ClusterError('DIRECTORY_DAMAGED', damage);
-    const obstacle =
-      isIdle || damage !== undefined ? findObstacle(this.#options, this.#store.directoryOf(id), failure) : undefined;
-    const isHome = id === this.homeId;
-    const clone = this.#clones.stateOf(id);
-    return {
-      id,
-      name,
-      settings: settings.kind === 'external' ? settings : { ...settings, configs: hideSecretValues(settings.configs) },
-      secrets,
-      brokerIds: workspace.brokerIds,
-      connect: this.#connect.view(workspace),
-      ...(hosted?.view ?? neverStartedView),
-      isHome,
-      isAdopted: this.#store.isAdopted(id),
-      ephemeral: this.#options.isRootEphemeral || (isHome && this.#options.home.ephemeral),
-      dataDir: settings.kind === 'local' ? path : null,
-      runBy,
-      runningAt,
-      obstacle,
-      ...(clone === undefined ? {} : { clone }),
-    };
   }
 
   #requireValid(settings: WorkspaceSettings): void {

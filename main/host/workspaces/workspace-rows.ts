@@ -1,0 +1,74 @@
+// Builds the list of clusters from their directories and from the state of those that this app has started.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { Machine } from '../../cluster/supervisor/recover-directory.ts';
+import type { WorkspaceList, WorkspaceView } from '../../contract/workspace-views.ts';
+import { hideSecretValues } from '../../core/secret-settings.ts';
+import type { CloneJobManager } from './clone-job-manager.ts';
+import type { ConnectSettingsStore } from './connect-settings.ts';
+import { baseName } from './workspace-folders.ts';
+import type { WorkspaceLifecycle } from './workspace-lifecycle.ts';
+import { findObstacle } from './workspace-obstacle.ts';
+import type { StoredWorkspace, WorkspaceStore } from './workspace-store.ts';
+
+type RowSources = {
+  readonly machine: Machine;
+  readonly store: WorkspaceStore;
+  readonly connect: ConnectSettingsStore;
+  readonly clones: CloneJobManager;
+  readonly lifecycles: ReadonlyMap<string, WorkspaceLifecycle>;
+  isEphemeral(id: string): boolean;
+};
+
+/** The status of a saved cluster that has not been started since the app was launched. */
+const neverStartedView = { state: 'stopped', problem: null, run: 0, drilling: false, figures: null } as const;
+
+/** Represents the settings of a workspace that cannot be read. */
+const placeholder = {
+  settings: { kind: 'local', brokers: 0, racks: [], profile: 'laptop', port: null, configs: {} },
+  secrets: [],
+  ports: [],
+  runBy: null,
+} as const;
+
+export function listWorkspaceRows(sources: RowSources): WorkspaceList {
+  const { workspaces, damaged } = sources.store.list();
+  const damageOf = (id: string) => damaged.find((each) => each.id === id)?.problem;
+  const unreadable = damaged.filter(({ id }) => !workspaces.some((each) => each.id === id));
+  const rows = [
+    ...workspaces.map((each) => buildRow(sources, each, damageOf(each.id))),
+    ...unreadable.map(({ id, path, problem }) => ({
+      ...buildRow(sources, { ...placeholder, id, path, name: baseName(path) }, problem),
+      isUnreadable: true,
+    })),
+  ];
+  return { workspaces: rows, damaged, root: sources.store.root };
+}
+
+function buildRow(sources: RowSources, workspace: StoredWorkspace, damage: string | undefined): WorkspaceView {
+  const { id, name, settings, secrets, path, runBy, runningAt } = workspace;
+  const hosted = sources.lifecycles.get(id);
+  const isIdle = runBy === null && ['stopped', 'failed'].includes(hosted?.state ?? 'stopped');
+  const failure = damage === undefined ? hosted?.failure : new ClusterError('DIRECTORY_DAMAGED', damage);
+  const obstacle =
+    isIdle || damage !== undefined ? findObstacle(sources.machine, sources.store.directoryOf(id), failure) : undefined;
+  const isHome = id === sources.store.homeId;
+  const clone = sources.clones.stateOf(id);
+  return {
+    id,
+    name,
+    settings: settings.kind === 'external' ? settings : { ...settings, configs: hideSecretValues(settings.configs) },
+    secrets,
+    brokerIds: workspace.brokerIds,
+    connect: sources.connect.view(workspace),
+    ...(hosted?.view ?? neverStartedView),
+    isHome,
+    isAdopted: sources.store.isAdopted(id),
+    ephemeral: sources.isEphemeral(id),
+    dataDir: settings.kind === 'local' ? path : null,
+    runBy,
+    runningAt,
+    obstacle,
+    ...(clone === undefined ? {} : { clone }),
+  };
+}
