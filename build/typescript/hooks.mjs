@@ -16,7 +16,7 @@ let folders = null;
 export function registerTypeScript(/** @type {readonly string[] | null} */ folderUrls = null) {
   // Node 26 deprecates `register`. Its replacement is missing from Node 20 and from its type declarations.
   const registerHooks = Reflect.get(nodeModule, 'registerHooks');
-  if (registerHooks === undefined) return nodeModule.register(import.meta.url, { data: folderUrls });
+  if (Number.parseInt(process.versions.node) < 26) return nodeModule.register(import.meta.url, { data: folderUrls });
   initialize(folderUrls);
   registerHooks({ resolve, load });
 }
