@@ -43,7 +43,7 @@ export type StartReport = {
   readonly warnings: readonly string[];
 };
 
-/** What stands in the way of a cluster that is not running. The text explains it and names the way out. */
+/** A condition of a cluster that needs the user's attention. The text explains it and names the way out. */
 export type WorkspaceObstacle = {
   readonly kind: 'busy' | 'interrupted' | 'damaged' | 'no-space' | 'port-taken';
   readonly text: string;

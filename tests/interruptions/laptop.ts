@@ -130,7 +130,10 @@ export class Laptop {
     let text = list(root)
       .filter((line) => !/^\S+\/(recovered\.\S+|lock|issued-ids\.json):/.test(line))
       .join('\n');
-    const ids = new Set([this.#originalId, ...[...text.matchAll(/"clusterId": "(.+?)"/g)].map((match) => match[1]!)]);
+    const ids = new Set([
+      this.#originalId,
+      ...[...text.matchAll(/"clusterId": "(.+?)"/g)].map((match) => match[1] ?? ''),
+    ]);
     for (const [index, id] of [...ids].entries()) text = text.replaceAll(id, `cluster-${index}`);
     return text.replaceAll(/\d{13}/g, 'time');
   }

@@ -20,7 +20,7 @@ async function runInOrder(examples: readonly Example[]): Promise<string> {
     for (const { run } of examples) results.push(await laptop.settle(succeeds(run(laptop.launch().api))));
     serialStates.set(key, results.includes(false) ? 'refused' : laptop.snapshot());
   }
-  return serialStates.get(key)!;
+  return serialStates.get(key) ?? '';
 }
 
 async function countWrites({ run }: Example): Promise<number> {

@@ -52,7 +52,7 @@ async function startCluster() {
     connect().sendToAny(produceApi, {
       acks: -1,
       timeoutMs: 5000,
-      topicData: topicData.map((each) => ({ ...each, topicId: cluster.supervisor.view.topicIdOf(topic)! })),
+      topicData: topicData.map((each) => ({ ...each, topicId: cluster.supervisor.view.topicIdOf(topic) ?? '' })),
     }),
   );
   const countRecords = async () => {
@@ -82,7 +82,7 @@ const examples = {
   replicate: {
     prepare: (setup: Setup) => add(setup).then(() => add(setup)),
     run: async ({ fleet, cluster }: Setup) =>
-      fleet()['broker.replicate']({ topicIds: [cluster.supervisor.view.topicIdOf(topic)!], waitsForMoves: true }),
+      fleet()['broker.replicate']({ topicIds: [cluster.supervisor.view.topicIdOf(topic) ?? ''], waitsForMoves: true }),
     isDone: async ({ fleet }: Setup) => (await fleet()['broker.replicationPlan']({})) === null,
   },
 };

@@ -3,7 +3,7 @@
 
 import { ClusterError } from '../cluster-error.ts';
 
-/** What has become of an operation that did not run to its end. */
+/** The state of an operation that did not run to its end. */
 export type Outcome = 'finished' | 'undone' | 'unfinished';
 
 type OperationRule = {
@@ -17,7 +17,7 @@ type OperationRule = {
 const onDirectory = { use: 'alone', code: 'WORKSPACE_BUSY' } as const;
 const onCheckpoint = { use: 'alone', code: 'CLUSTER_BUSY' } as const;
 
-/** The text under an outcome tells the user what that outcome means. */
+/** The text under an outcome explains its consequence to the user. */
 export const operationKinds = {
   create: { ...onDirectory, subject: 'creating the cluster', undone: 'the incomplete cluster was removed' },
   /** Holds the original. The copy has a `create` operation of its own. */
@@ -81,7 +81,7 @@ export const isOperationKind = (name: string): name is OperationKind => Object.h
 
 export const describeActivity = (kind: OperationKind): string => `${operationKinds[kind].subject} is in progress`;
 
-/** Returns what an outcome means for the user, or undefined if there is nothing to report. */
+/** Returns the consequence of an outcome, or undefined if there is nothing to report. */
 export function describeOutcome(kind: OperationKind, outcome: Outcome): string | undefined {
   const rule: OperationRule = operationKinds[kind];
   return rule[outcome];

@@ -1,4 +1,4 @@
-// Decides what stands in the way of a workspace that is not running, for its row in the list of clusters.
+// Finds the condition that keeps a workspace from running, for its row in the list of clusters.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { isDiskFull } from '../../cluster/operations/free-space.ts';

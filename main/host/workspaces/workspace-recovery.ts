@@ -8,7 +8,7 @@ import { DiskError } from '../../runtime/runtime.ts';
 import { baseName } from './workspace-folders.ts';
 
 /**
- * A local cluster keeps its notes for its next start. Those of a connection or of a cluster that no longer exists are
+ * A local cluster keeps its notes for its next start. The notes of a connection or of a removed cluster are
  * returned. If the recovery fails, the operation stays in the journal, and the workspace's row shows it.
  */
 export async function recoverWorkspace(machine: Machine, directory: ClusterDirectory): Promise<string[]> {
