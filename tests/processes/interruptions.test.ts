@@ -90,14 +90,17 @@ test('the start after a kill removes what a key lab or a trial left, and reports
   };
   const common = { recordBytes: 120, onTemporaryCluster: false };
   const layout = { partitions: 1, members: 1, keying: { kind: 'plain' } } as const;
-  await app.request('labs.runKeys', {
-    ...common,
-    stream: { kind: 'uniform', keys: 9 },
-    layout,
-    perSecond: 9,
-    workMs: 0,
-  });
-  await eventually('the lab runs', async () => (await app.request('labs.keys', {}))?.state === 'running');
+  const lab = { stream: { kind: 'uniform', keys: 9 }, layout, perSecond: 9, workMs: 0, recordBytes: 120 } as const;
+  const waitForLab = (state: string) =>
+    eventually(`the lab is ${state}`, async () => (await app.request('labs.keys', {}))?.state === state);
+  // By default, the lab creates nothing on this cluster.
+  await app.request('labs.runKeys', { ...lab, brokers: { ids: [7], bytesPerSecond: 100_000 } });
+  await waitForLab('running');
+  expect(await listLeftovers()).toEqual([]);
+  await app.request('labs.endKeys', {});
+  await waitForLab('ended');
+  await app.request('labs.runKeys', { ...lab, ...common });
+  await waitForLab('running');
   await killAndRelaunch('--config', 'offsets.topic.num.partitions=7');
   expect(app.report?.warnings).toContainEqual(expect.stringContaining('the seed of clicks is incomplete'));
   expect(app.report?.warnings).toContainEqual(expect.stringContaining('__consumer_offsets already exists and keeps'));

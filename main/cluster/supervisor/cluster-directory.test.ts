@@ -35,6 +35,19 @@ test('a topology round-trips through cluster.json', () => {
   expect(directory.readTopology()).toEqual(topology);
 });
 
+test('a replicated broker still counts for the defaults after 0.7.0 has rewritten cluster.json', () => {
+  const { disk } = runtimeWith('running.json', '{}');
+  const directory = LockedDirectory.lock(disk, '/d');
+  const added = { id: 2, port: 19093, controllerPort: 19193, rack: null, isObserver: true };
+  const grown = { ...topology, brokers: [...topology.brokers, added] };
+  const replicated = { ...topology, brokers: [...topology.brokers, { ...added, countsForDefaults: true }] };
+  directory.writeTopology(replicated);
+  disk.writeFileAtomic(directory.file('cluster.json'), Buffer.from(JSON.stringify(grown)));
+  expect(directory.readTopology()).toEqual(replicated);
+  directory.writeTopology(grown);
+  expect(directory.readTopology()).toEqual(grown);
+});
+
 test.each([
   ['brokers', null],
   ['brokers', [null]],

@@ -62,6 +62,7 @@ type DocumentName =
   | 'last-start.json'
   | 'origin.json'
   | 'restored.json'
+  | 'replicated.json'
   | 'issued-ids.json'
   | 'results.json'
   | 'known-cluster.json'
@@ -166,7 +167,17 @@ export class ClusterDirectory {
       );
     }
     const topology = stored === undefined ? this.#readBackup() : this.#validate('cluster.json', topologySchema, stored);
-    return topology && this.#withSavedAddress(topology);
+    return topology && this.#withReplicatedBrokers(this.#withSavedAddress(topology));
+  }
+
+  /** A start in 0.7.0 drops `countsForDefaults` from cluster.json, so replicated.json lists those brokers again. */
+  #withReplicatedBrokers(topology: Topology): Topology {
+    if (!topology.brokers.some(({ isObserver }) => isObserver)) return topology;
+    const ids = this.readOrIgnore(() => this.readDocument('replicated.json', v.array(v.number()))) ?? [];
+    const brokers = topology.brokers.map((each) =>
+      each.isObserver && ids.includes(each.id) ? { ...each, countsForDefaults: true } : each,
+    );
+    return { ...topology, brokers };
   }
 
   /** Up to 0.7.0, only workspace.json shows whether the address came from the form or from --advertise. */

@@ -30,7 +30,7 @@ const killedWithinMs = 2000;
 /** cluster.json is written last, so that it is unchanged if either write fails. */
 const topologyFiles = [backupName, 'cluster.json'];
 /** The files that an edit of the settings changes together. */
-const settingsFiles = [...topologyFiles, 'last-start.json', 'workspace.json', 'secrets.json'];
+const settingsFiles = [...topologyFiles, 'replicated.json', 'last-start.json', 'workspace.json', 'secrets.json'];
 
 export class LockedDirectory extends ClusterDirectory {
   readonly #disk: Disk;
@@ -200,6 +200,9 @@ export class LockedDirectory extends ClusterDirectory {
   writeTopology(topology: Topology): void {
     this.requireInPlace();
     for (const name of topologyFiles) this.writeJson(name, topology);
+    const replicatedIds = topology.brokers.filter(({ countsForDefaults }) => countsForDefaults).map(({ id }) => id);
+    if (replicatedIds.length > 0) this.writeDocument('replicated.json', replicatedIds);
+    else if (this.#disk.exists(this.file('replicated.json'))) this.removeDocument('replicated.json');
   }
 
   writeRunningFile(running: RunningSupervisor): void {
