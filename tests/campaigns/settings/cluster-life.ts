@@ -187,6 +187,10 @@ class ClusterLife {
         return model.brokers.push({ id: brokerId, rack: step.rack, isAdded: true });
       }
       case 'removeBroker':
+        if (model.data.schemaReplicas === model.brokers.length) {
+          const brokerId = model.brokers.at(-1)?.id ?? -1;
+          return rejects(request('broker.remove', { brokerId, waitsForMoves: true }), /REPLICAS_NEED_BROKER/);
+        }
         // A checkpoint needs all the brokers that it was saved with.
         this.#checkpoint = null;
         return request('broker.remove', { brokerId: model.brokers.pop()?.id ?? -1, waitsForMoves: true });

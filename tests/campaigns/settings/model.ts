@@ -13,6 +13,8 @@ export type Data = {
   retention: Values;
   records: string[];
   voters: number;
+  /** The replication factor of `_schemas`, once the registry has created it. */
+  schemaReplicas?: number;
 };
 
 /** The outcome that the app must show for a start. */
@@ -58,6 +60,11 @@ export class Model {
 
   restore(data: Data): void {
     this.data = structuredClone({ ...data, passwords: { ...this.savedPasswords, ...data.passwords } });
+    this.#startRegistry();
+  }
+
+  #startRegistry(): void {
+    if (this.switches.schemaRegistry) this.data.schemaReplicas ??= Math.min(3, this.brokers.length);
   }
 
   start(source: Source, retention: ProjectFile['retention']): ExpectedStart {
@@ -69,6 +76,7 @@ export class Model {
     const { profile, quickRejoin, schemaRegistry } = { ...this.switches, ...source };
     this.switches = { profile, quickRejoin, schemaRegistry };
     if (this.#isEmpty) this.data.voters = this.controllers || Math.max(this.initialBrokers, this.#defaultReplicas);
+    this.#startRegistry();
     if (source.racks !== undefined) this.#assignRacks(source.racks);
     Object.assign(this.savedPasswords, source.users);
     Object.assign(this.data.passwords, this.#isEmpty ? this.savedPasswords : source.users);
