@@ -85,7 +85,8 @@ async function start(): Promise<void> {
   // directories depend on timing.
   const waitForEnvironment = loadUserEnvironment();
   const api = withUserEnvironment(workspaces, waitForEnvironment);
-  serveApiOverIpc(followTheme(api, (name) => workspaces.appPreference(name)), isAppUrl);
+  const pageApi = followTheme(api, (name) => workspaces.appPreference(name));
+  serveApiOverIpc(pageApi, isAppUrl);
   const home = { dataDir: options.engine.dataDir, bootstrap: engine?.view().bootstrap ?? null };
   shell = new DesktopIntegration({ home, workspaces, api, waitForEnvironment, distDir, localDataDir: localData });
   for (const open of pendingOpens) open(shell);

@@ -29,24 +29,24 @@
     <WhatIfScreen hasCluster={false} />
   {:else}
     <PageHead title={workspace.name} crumbs={[{ label: 'Clusters', href: router.href('workspaces') }]} />
-   
-<PageBody>
-<EmptyState title="{workspace.name}: {statusStyle.word.toLowerCase()}">
-      {workspace.obstacle?.text ?? workspace.problem ?? statusStyle.meaning}
-      {#snippet actions()}
-        {#if workspace.runBy === null}
-          <Button
-            look="primary"
-            disabled={starting || workspaceActionDisabledReason('start', workspace) !== null}
-            onclick={() => void workspaceActions.start(workspace)}>{labels[starting ? 'doing' : 'begin']}</Button
-          >
-        {/if}
-        <WayOut {workspace} />
-        <Button onclick={() => router.go('drills', ['what-if'])}>Simulate a drill</Button>
-        <Button onclick={() => router.go('workspaces')}>All clusters</Button>
-      {/snippet}
-    </EmptyState>
-</PageBody>
+
+    <PageBody>
+      <EmptyState title="{workspace.name}: {statusStyle.word.toLowerCase()}">
+        {workspace.obstacle?.text ?? workspace.problem ?? statusStyle.meaning}
+        {#snippet actions()}
+          {#if workspace.runBy === null}
+            <Button
+              look="primary"
+              disabled={starting || workspaceActionDisabledReason('start', workspace) !== null}
+              onclick={() => void workspaceActions.start(workspace)}>{labels[starting ? 'doing' : 'begin']}</Button
+            >
+          {/if}
+          <WayOut {workspace} />
+          <Button onclick={() => router.go('drills', ['what-if'])}>Simulate a drill</Button>
+          <Button onclick={() => router.go('workspaces')}>All clusters</Button>
+        {/snippet}
+      </EmptyState>
+    </PageBody>
   {/if}
 </main>
 
@@ -56,6 +56,7 @@
     flex-direction: column;
     flex: 1;
     min-height: 0;
-    background: var(--surface-1);
+    padding: 0 var(--page-gutter) var(--panel-gap);
+    overflow: auto;
   }
 </style>

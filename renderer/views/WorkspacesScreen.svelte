@@ -57,32 +57,37 @@
       >
     {/snippet}
   </PageHead>
- 
-<PageBody>
-{#each notices as notice, index (index)}
-    <div class="recovered" role="status"><StateGlyph shape="triangle" tone="degraded" />{notice}</div>
-  {/each}
-  {#if workspaces.list === null}
-    {#if workspaces.refusal}<div class="refused"><RefusalBox refusal={workspaces.refusal} /></div>{/if}
-  {:else if list.length === 0}
-    <EmptyState title="No clusters yet">
-      A cluster is a few real brokers on this machine, with its own data directory.
-      {#snippet actions()}
-        <Button look="primary" onclick={() => workspaceActions.open({ kind: 'create' })}>Create a cluster</Button>
-      {/snippet}
-    </EmptyState>
-  {:else}
-    <Toolbar label="Cluster filters">
-      <SearchBox label="Filter clusters" value={filter} oninput={(value) => router.setQuery({ filter: value })} />
-      <span class="caption truncate">in <span class="mono">{workspaces.list.root}</span></span>
-    </Toolbar>
-    <SplitPane label="Details panel width" bind:size={detailWidth} least={300} second={selected ? details : undefined}>
-      {#snippet first()}
-        <WorkspaceTable workspaces={shown} total={list.length} selected={selected?.id ?? null} />
-      {/snippet}
-    </SplitPane>
-  {/if}
-</PageBody>
+
+  <PageBody>
+    {#each notices as notice, index (index)}
+      <div class="recovered" role="status"><StateGlyph shape="triangle" tone="degraded" />{notice}</div>
+    {/each}
+    {#if workspaces.list === null}
+      {#if workspaces.refusal}<div class="refused"><RefusalBox refusal={workspaces.refusal} /></div>{/if}
+    {:else if list.length === 0}
+      <EmptyState title="No clusters yet">
+        A cluster is a few real brokers on this machine, with its own data directory.
+        {#snippet actions()}
+          <Button look="primary" onclick={() => workspaceActions.open({ kind: 'create' })}>Create a cluster</Button>
+        {/snippet}
+      </EmptyState>
+    {:else}
+      <Toolbar label="Cluster filters">
+        <SearchBox label="Filter clusters" value={filter} oninput={(value) => router.setQuery({ filter: value })} />
+        <span class="caption truncate">in <span class="mono">{workspaces.list.root}</span></span>
+      </Toolbar>
+      <SplitPane
+        label="Details panel width"
+        bind:size={detailWidth}
+        least={300}
+        second={selected ? details : undefined}
+      >
+        {#snippet first()}
+          <WorkspaceTable workspaces={shown} total={list.length} selected={selected?.id ?? null} />
+        {/snippet}
+      </SplitPane>
+    {/if}
+  </PageBody>
 </main>
 
 {#snippet details()}
@@ -90,9 +95,6 @@
 {/snippet}
 
 <style>
-  main {
-    background: var(--surface-1);
-  }
   .recovered {
     display: flex;
     align-items: center;

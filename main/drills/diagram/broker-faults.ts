@@ -75,10 +75,11 @@ function describeAction(action: DrillAction): readonly Omit<BrokerFault, 'writes
   if (mark !== 'cut') return [{ target, mark, words, isOnClientLink }];
   const [peer] = from;
   let side = isOnClientLink ? ' from clients' : '';
-  let isPartial = direction !== 'both';
+  // A cut in one direction stops replication too, because a fetch needs both its request and its response.
+  let isPartial = false;
   if (typeof peer === 'object' && !from.includes('brokers')) {
     side = peer.kind === 'leader' ? ' from the leader' : ' from some brokers';
-    isPartial ||= peer.kind !== 'leader';
+    isPartial = peer.kind !== 'leader';
   }
   return [
     {

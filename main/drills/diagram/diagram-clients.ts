@@ -21,7 +21,9 @@ export function listWriters(plan: DrillPlan, rowsOf: RowsOfTopic): readonly Diag
     ...[...plan.copiers, ...plan.programs]
       .filter(({ from }) => rowsOf(from).length === 0)
       .map(({ name, to }) => ({ label: name, rows: rowsOf(to ?? '') })),
-  ].filter(isConnected);
+  ]
+    .filter(isConnected)
+    .toSorted((one, other) => (one.rows[0] ?? 0) - (other.rows[0] ?? 0));
 }
 
 /** Returns one client for each group, copier and program, labeled with its name. */

@@ -12,7 +12,6 @@ import { drawReplicas } from './replica-diagram.ts';
 const operations: Readonly<Partial<Record<DrillAction['kind'], string>>> = {
   reassign: 'a reassignment',
   quota: 'a quota',
-  keys: 'other keys',
 };
 
 export function drawDrill(plan: DrillPlan): DrillDiagram {

@@ -68,10 +68,10 @@ export function drawPartitions(plan: DrillPlan, changes: readonly Change[]): Dri
   if (first === undefined) return null;
   const partitions = topics.flatMap((topic) => {
     const hot = locateHotKeys(plan, topic);
-    const shown = [...new Set([...hot, ...Array(Math.min(topic.partitions, partitionsMax)).keys()])].slice(
-      0,
-      partitionsMax,
-    );
+    // The partitions of a large topic are sampled evenly, so that the picture reaches the ranges of many members.
+    const length = Math.min(topic.partitions, partitionsMax);
+    const sample = Array.from({ length }, (_, index) => Math.floor((index * topic.partitions) / length));
+    const shown = [...new Set([...hot, ...sample])].slice(0, partitionsMax);
     return shown.toSorted((one, other) => one - other).map((partition) => ({ topic: topic.name, partition, hot }));
   });
   const rowsOf = (name: string) => partitions.flatMap(({ topic }, index) => (topic === name ? index : []));
@@ -104,7 +104,9 @@ export function drawPartitions(plan: DrillPlan, changes: readonly Change[]): Dri
     caption: [...listPhrases(plan, first, changes), ...shownNote].join(', '),
     producers: listWriters(plan, rowsOf),
     rows,
-    consumers,
+    consumers: consumers.map((each) =>
+      each.rows.some((index) => rows[index]?.mark === 'hot') ? { ...each, mark: each.mark ?? 'hot' } : each,
+    ),
   };
 }
 
@@ -158,7 +160,7 @@ function listPhrases(plan: DrillPlan, topic: TopicPlan, changes: readonly Change
   )
     phrases.push(group.protocol === 'consumer' ? 'KIP-848 protocol' : `${group.assignor} assignor`);
   const hotCount = locateHotKeys(plan, topic).length;
-  if (hotCount > 0) phrases.unshift(hotCount === 1 ? 'one hot key' : `${hotCount} hot keys`);
+  if (hotCount > 0) phrases.unshift(`${hotCount} hot ${hotCount === 1 ? 'key' : 'keys'}`);
   const starts = new Set(groups.map(({ offsetReset }) => offsetReset));
   if (phrases.length === 0 && starts.size > 1) phrases.push(`groups starting at ${[...starts].join(' and at ')}`);
   return phrases;

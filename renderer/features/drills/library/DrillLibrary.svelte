@@ -49,7 +49,7 @@
   />
   <p role="status">
     {#if feed.isRunning}A drill is running. <a href={router.href('drills', ['run'])}>Watch it</a
-      >{:else}{starter.progress}{/if}
+      >{:else}{starter.progress ?? 'Runs on a temporary cluster'}{/if}
   </p>
 </div>
 <nav aria-label="Drills">
@@ -86,7 +86,9 @@
     align-items: center;
     justify-content: space-between;
     padding: 2px 0 8px;
+    gap: 6px 12px;
     font-size: var(--size-table);
+    color: var(--text-3);
   }
   a {
     color: var(--accent-text);

@@ -11,7 +11,7 @@
     type DiagramRow,
     type DrillDiagram,
   } from '../../../../main/contract/drill-diagram.ts';
-  import { curve, diagramBox, placeRows, shorten, spread } from './diagram-layout.ts';
+  import { curve, diagramBox, elbow, placeRows, shorten, spread } from './diagram-layout.ts';
   import { markStyles } from './mark-styles.ts';
 
   const { diagram }: { diagram: DrillDiagram } = $props();
@@ -19,8 +19,8 @@
   const cell = { left: 23, pitch: 9 };
   const tailCells = 3;
   const placed = $derived(placeRows(diagram.rows));
-  /** Thin rows have no room for a frame or a label. */
-  const isThin = $derived(placed.height < 12);
+  /** Thin rows are plain bars, because they have no room for a frame or a label. */
+  const isThin = $derived(diagram.rows.length > 7 && diagram.rows[0]?.kind === 'partition');
   /** The picture stays centered if one side has no clients. */
   const shift = $derived(28 * (Math.sign(diagram.consumers.length) - Math.sign(diagram.producers.length)));
 </script>
@@ -35,7 +35,7 @@
     <path
       class="cells {look}"
       d="M{cell.left + from * cell.pitch} 0h{(to - from) * cell.pitch - 1}"
-      stroke-width={isThin ? placed.height - 1 : placed.height / 2}
+      stroke-width={placed.height / 2}
     />
   {/if}
 {/snippet}
@@ -49,20 +49,13 @@
     class:gone={style?.isGone}
     transform="translate({rowLeft} {placed.ys[index]})"
   >
-    <rect
-      class="body"
-      class:thin={isThin}
-      y={-placed.height / 2}
-      width={rowWidth}
-      height={placed.height}
-      rx={placed.height / 4}
-    />
+    <rect class="body" y={-placed.height / 2} width={rowWidth} height={placed.height} rx={placed.height / 4} />
     {#if row.isController}{@render icon(Crown, 12, 12)}
     {:else if row.kind === 'broker'}{@render icon(Server, 12, 11)}
-    {:else if row.label && !isThin}<text x="12" y="3.3">{row.label}</text>
+    {:else if row.label}<text x="12" y="3.3">{row.label}</text>
     {:else if row.kind === 'leader'}<path class="role" d="M12 -4.500l4.500 4.500l-4.500 4.500l-4.500 -4.500z" />
     {:else if row.kind === 'follower'}<circle class="role" cx="12" r="2.5" />{/if}
-    {#if row.kind === 'broker'}<text class="name" x={cell.left} y="3.5">{shorten(row.label ?? '', 17)}</text>
+    {#if row.kind === 'broker'}<text class="name" x={cell.left} y="3.5">{shorten(row.label ?? '', 16)}</text>
     {:else}
       {@render cells(0, tailStart, '')}
       {@render cells(tailStart, row.cells, row.tail ?? '')}
@@ -80,6 +73,15 @@
   </g>
 {/snippet}
 
+{#snippet bar(row: DiagramRow, index: number)}
+  {@const unit = rowWidth / diagramCellsMax}
+  <g class="bar {row.mark ?? ''}" transform="translate({rowLeft} {placed.ys[index]})">
+    <rect class="empty" width={rowWidth} />
+    {#if row.tail}<rect class={row.tail} width={row.cells * unit} />{/if}
+    <rect width={Math.max(0, row.cells - (row.tail ? tailCells : 0)) * unit} />
+  </g>
+{/snippet}
+
 {#snippet clients(list: readonly DiagramClient[], side: 'producer' | 'consumer')}
   {@const { pitch, yOf } = spread(list.length, list.length === 2 ? 50 : 38)}
   {@const isLabeled = list.some(({ label }) => label !== '')}
@@ -90,12 +92,13 @@
       : [consumerX, consumerX - radius, rowLeft + rowWidth]}
   {#each list as { label, rows, mark }, index (index)}
     {@const style = mark && markStyles[mark]}
+    {@const isBus = list.length > 1 && rows.length > 2 && rows.length === diagram.rows.length}
     {@const y = yOf(index) - (isLabeled && list.length > 2 ? 4 : 0)}
     <g class="{side} {style?.tone ?? ''}" class:gone={style?.isGone}>
       <path
         class="link"
-        class:many={rows.length > 3}
-        d={rows.map((row) => curve(edge, y, rowEdge, placed.ys[row] ?? y)).join('')}
+        class:many={rows.length > 3 && !isBus}
+        d={rows.map((row) => (isBus ? elbow : curve)(edge, y, rowEdge, placed.ys[row] ?? y)).join('')}
       />
       <g transform="translate({x} {y})">
         <rect
@@ -117,9 +120,9 @@
   <svg viewBox="{shift} 0 {diagramBox.width} {diagramBox.height}" aria-hidden="true">
     {@render clients(diagram.producers, 'producer')}
     {@render clients(diagram.consumers, 'consumer')}
-    {#each diagram.rows as row, index (index)}{@render log(row, index)}{/each}
+    {#each diagram.rows as row, index (index)}{@render (isThin ? bar : log)(row, index)}{/each}
   </svg>
-  <p class="caption truncate">{diagram.caption}</p>
+  <p class="caption">{diagram.caption}</p>
 </div>
 
 <style>
@@ -137,6 +140,7 @@
     aspect-ratio: 290 / 124;
   }
   p {
+    padding: 0 6px;
     text-align: center;
   }
   text {
@@ -152,8 +156,11 @@
     fill: var(--inside);
     stroke: var(--edge);
   }
-  .thin {
-    stroke-opacity: 0.35;
+  .bar rect {
+    y: -3px;
+    height: 6px;
+    rx: 3px;
+    fill: var(--log);
   }
   .link {
     fill: none;

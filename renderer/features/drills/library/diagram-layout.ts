@@ -3,7 +3,7 @@
 import type { DiagramRow } from '../../../../main/contract/drill-diagram.ts';
 
 export const diagramBox = { width: 290, height: 124, rowLeft: 76, rowWidth: 138, producerX: 31, consumerX: 259 };
-const usableHeight = 114;
+const usableHeight = 112;
 
 /** Centers `count` items in a column. Returns their distance and a function that gives the middle of each. */
 export function spread(
@@ -26,6 +26,11 @@ export function placeRows(rows: readonly DiagramRow[]): { pitch: number; height:
 export function curve(fromX: number, fromY: number, toX: number, toY: number): string {
   const middle = (fromX + toX) / 2;
   return `M${fromX} ${fromY}C${middle} ${fromY} ${middle} ${toY} ${toX} ${toY}`;
+}
+
+/** Joins a client to a vertical line beside the rows. Many such links overlap into one bus, where curves would tangle. */
+export function elbow(fromX: number, fromY: number, toX: number, toY: number): string {
+  return `M${fromX} ${fromY}H${toX + 10 * Math.sign(fromX - toX)}V${toY}H${toX}`;
 }
 
 /** SVG text has no ellipsis of its own. */

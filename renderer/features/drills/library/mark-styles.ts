@@ -14,7 +14,7 @@ import RotateCw from '@lucide/svelte/icons/rotate-cw';
 import Scissors from '@lucide/svelte/icons/scissors';
 import SlidersHorizontal from '@lucide/svelte/icons/sliders-horizontal';
 import Snowflake from '@lucide/svelte/icons/snowflake';
-import Square from '@lucide/svelte/icons/square';
+import Stop from '@lucide/svelte/icons/circle-stop';
 import Trash from '@lucide/svelte/icons/trash';
 import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
 import Unlink from '@lucide/svelte/icons/unlink';
@@ -32,7 +32,7 @@ type MarkStyle = {
 
 export const markStyles: Readonly<Record<DiagramMark, MarkStyle>> = {
   killed: { icon: X, tone: 'lost', isGone: true },
-  stopped: { icon: Square, tone: 'muted', isGone: true },
+  stopped: { icon: Stop, tone: 'muted', isGone: true },
   restarted: { icon: RotateCw, tone: 'accent' },
   upgraded: { icon: ArrowBigUp, tone: 'accent' },
   frozen: { icon: Snowflake, tone: 'frozen' },
