@@ -7,7 +7,7 @@
     tone?: 'degraded' | 'lost' | undefined;
   };
   const { value, bound, tone }: Props = $props();
-  const isQuiet = $derived(/^(0( \S+)?|—|unknown)$/.test(value));
+  const isQuiet = $derived(/^(0( (of )?\S+)?|—|unknown)$/.test(value));
 </script>
 
 <span class="figure {tone ?? ''}" class:quiet={isQuiet}

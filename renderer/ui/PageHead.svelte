@@ -112,10 +112,10 @@
     align-items: center;
     /* A fact that does not fit wraps out of view, instead of being cut within a word. */
     flex-wrap: wrap;
-    gap: 0 12px;
+    gap: 8px 12px;
     min-width: 0;
-    height: 24px;
-    line-height: 24px;
+    height: 26px;
+    line-height: 26px;
     overflow: hidden;
     margin-left: 4px;
     font-size: var(--size-table);
@@ -142,6 +142,14 @@
     .head,
     .actions {
       flex-wrap: wrap;
+    }
+    .head .facts {
+      flex: 0 1 auto;
+      height: auto;
+    }
+    .space,
+    .facts:empty {
+      display: none;
     }
     .actions {
       max-width: 100%;

@@ -47,7 +47,7 @@
   }
   /* When space is short, the caption shrinks first, so that the title stays readable. */
   .caption {
-    flex: 0 1000 auto;
+    flex: 1000 1 0;
     min-width: 0;
   }
   .space {

@@ -85,4 +85,9 @@
     color: var(--lost-text);
     font-weight: 600;
   }
+  /* A line keeps two neighboring choices from looking like one. */
+  :global(.segments) + .segments {
+    padding-left: 8px;
+    border-left: 1px solid var(--line-strong);
+  }
 </style>

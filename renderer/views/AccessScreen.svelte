@@ -29,7 +29,6 @@
         ]}
       />
     {/snippet}
-    {#snippet facts()}<span>client quotas, SCRAM users and ACLs</span>{/snippet}
   </PageHead>
 
   <PageBody>

@@ -79,7 +79,10 @@
     overflow: hidden;
   }
   .stage {
-    grid-template-columns: minmax(0, 1fr) clamp(316px, 25vw, 420px);
+    grid-template-columns: minmax(0, 1fr) clamp(296px, 25vw, 420px);
+  }
+  .network {
+    grid-template-columns: minmax(0, 1fr) clamp(320px, 25vw, 420px);
   }
   .matrix {
     display: flex;

@@ -58,8 +58,8 @@
 <main>
   <ScreenHead title="Flow" />
 
+  <Headline />
   <PageBody>
-    <Headline />
     <Toolbar label="Flow options">
       <SearchBox
         value={search}

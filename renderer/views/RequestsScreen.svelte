@@ -205,7 +205,7 @@
 
 {#snippet list()}
   <Toolbar label="Filter requests">
-    <SearchBox value={filter.text} label="Search requests" width={180} oninput={(q) => router.setQuery({ q })} />
+    <SearchBox value={filter.text} label="Search requests" width={180} minWidth={160} oninput={(q) => router.setQuery({ q })} />
     <label>
       <span class="visually-hidden">API</span>
       <select value={filter.api} onchange={(event) => router.setQuery({ api: event.currentTarget.value })}>
@@ -284,25 +284,7 @@
 
 <main>
   <ScreenHead title="Requests">
-    {#snippet facts()}
-      <span
-        >{matchingRequests.length === feed.requests.length
-          ? plural(matchingRequests.length, 'request')
-          : `${formatCount(matchingRequests.length)} of ${plural(feed.requests.length, 'request')}`}</span
-      >
-      {#if feed.dropped > 0}<span>{formatCount(feed.dropped)} older ones dropped</span>{/if}
-      {#if unlisted > 0}<span
-          class="paused"
-          data-tip="Counted in the table of clients. Those with errors are listed first."
-          >{formatCount(unlisted)} not listed: too many at once, or undecodable</span
-        >{/if}
-      {#if matchingRequests.length > listed.length}<span role="status"
-          >{formatCount(matchingRequests.length - listed.length)} newer {isHovered
-            ? 'pending while you hover over the list'
-            : 'at the top of the list'}</span
-        >{/if}
-      {#if cluster.paused}<span class="paused">Paused: nothing is recorded</span>{/if}
-    {/snippet}
+    
     {#snippet actions()}
       <Button
         size="small"
@@ -329,6 +311,25 @@
   </ScreenHead>
 
   <PageBody>
+{#snippet facts()}
+      <span
+        >{matchingRequests.length === feed.requests.length
+          ? plural(matchingRequests.length, 'request')
+          : `${formatCount(matchingRequests.length)} of ${plural(feed.requests.length, 'request')}`}</span
+      >
+      {#if feed.dropped > 0}<span>{formatCount(feed.dropped)} older ones dropped</span>{/if}
+      {#if unlisted > 0}<span
+          class="paused"
+          data-tip="Counted in the table of clients. Those with errors are listed first."
+          >{formatCount(unlisted)} not listed: too many at once, or undecodable</span
+        >{/if}
+      {#if matchingRequests.length > listed.length}<span role="status"
+          >{formatCount(matchingRequests.length - listed.length)} newer {isHovered
+            ? 'pending while you hover over the list'
+            : 'at the top of the list'}</span
+        >{/if}
+      {#if cluster.paused}<span class="paused">Paused: nothing is recorded</span>{/if}
+    {/snippet}
     <HeldMessages requests={feed.requests} />
     {#if router.query('hold') !== ''}
       <HoldDialog

@@ -18,7 +18,7 @@
   import Toolbar from '../ui/Toolbar.svelte';
 
   const { router, workspaces, workspaceActions } = getPage();
-  let detailWidth = $state(360);
+  let detailWidth = $state(332);
 
   const list = $derived(workspaces.list?.workspaces ?? []);
   const filter = $derived(router.query('filter'));

@@ -215,7 +215,7 @@
   }
   table {
     width: 100%;
-    min-width: 900px;
+    min-width: 990px;
     table-layout: fixed;
   }
   th,
@@ -233,7 +233,6 @@
     height: 36px;
     padding: 0 4px 0 10px;
     background: var(--surface-1);
-    white-space: nowrap;
   }
   thead td {
     width: clamp(172px, 17vw, 210px);

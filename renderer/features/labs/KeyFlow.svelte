@@ -329,7 +329,7 @@
     color: var(--text-2);
   }
   strong {
-    font-size: var(--size-headline);
+    font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 600;
   }

@@ -41,7 +41,7 @@
    * In a narrow view, hide these buttons' labels. Otherwise the toolbar could wrap when the partition counts in
    * it get longer.
    */
-  @container (max-width: 820px) {
+  @container (max-width: 850px) {
     .word {
       position: absolute;
       width: 1px;

@@ -56,6 +56,7 @@
     label="Text in key, value, headers"
     value={router.query('text')}
     width={210}
+    minWidth={210}
     oninput={(value) => router.setQuery({ text: value })}
   />
   <form

@@ -19,7 +19,7 @@
     {
       id: 'name',
       label: 'Client',
-      width: 170,
+      width: 156,
       grow: true,
       text: (row) => row.clientId ?? unknownValueText,
       sortBy: (row) => row.clientId,
@@ -28,7 +28,7 @@
     {
       id: 'software',
       label: 'Software',
-      width: 180,
+      width: 166,
       text: (row) => row.software ?? unknownValueText,
       quiet: true,
       sortBy: (row) => row.software,

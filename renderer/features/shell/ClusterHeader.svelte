@@ -153,6 +153,8 @@
       height: auto;
       padding-block: 6px;
     }
+    /* The sidebar has a button for the actions too. */
+    .header > :global(button:last-child),
     .space {
       display: none;
     }
@@ -162,7 +164,7 @@
     }
     .address {
       flex: 1;
-      width: 40px;
+      width: 0;
     }
   }
 </style>

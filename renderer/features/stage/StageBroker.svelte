@@ -27,7 +27,9 @@
   const saturatedShare = 0.9;
   const replica = $derived(stage.focus?.replicas.find(({ brokerId }) => brokerId === broker.id));
   const isSaturated = $derived((broker.bandwidthShare ?? 0) >= saturatedShare);
-  const canKill = $derived(onkill !== undefined && !isDown(broker));
+  /** On a narrow card, the status labels need the button's space. Kill is then only in the menu. */
+  const isCrowded = $derived(box.width < 340 && (isSaturated || brokerLabels(broker).length > 0));
+  const canKill = $derived(onkill !== undefined && !isDown(broker) && !isCrowded);
   const labels = $derived.by(() => {
     const nameAndButtonWidth = (broker.isDedicatedController ? 144 : 122) + (canKill ? 36 : 0);
     const crownWidth = !broker.isController ? 0 : box.width < 400 ? 32 : 92;

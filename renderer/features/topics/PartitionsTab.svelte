@@ -65,7 +65,7 @@
     {
       id: 'log',
       label: 'Log',
-      width: 140,
+      width: 116,
       grow: true,
       cell: stripCell,
       tip: 'Log start, high watermark, log end; ▲ groups',

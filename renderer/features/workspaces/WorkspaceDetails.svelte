@@ -105,7 +105,11 @@
     return [
       { key: 'Brokers', value: describeNodeCounts(settings.brokers, settings.controllers) },
       { key: 'Engine', value: settings.engine ?? 'highwater' },
-      { key: 'Timing', value: settings.profile, tip: timingProfileDescriptions[settings.profile] },
+      {
+        key: 'Timeouts',
+        value: settings.profile === 'laptop' ? 'short' : 'Kafka’s',
+        tip: timingProfileDescriptions[settings.profile],
+      },
       { key: 'Quick rejoin', value: settings.quickRejoin === true ? 'on' : 'off', tip: quickRejoinDescription },
       {
         key: 'First port',

@@ -281,10 +281,10 @@
       {/if}
       <div class="wide">
         <ChoiceField
-          label="Timing"
+          label="Timeouts"
           choices={[
-            { value: 'laptop', label: 'laptop' },
-            { value: 'kafka', label: 'kafka' },
+            { value: 'laptop', label: 'Short' },
+            { value: 'kafka', label: 'Kafka’s' },
           ]}
           value={profile}
           onchange={(value) => (profile = value)}

@@ -49,7 +49,8 @@
   />
   <p role="status">
     {#if feed.isRunning}A drill is running. <a href={router.href('drills', ['run'])}>Watch it</a
-      >{:else}{starter.progress ?? 'Runs on a temporary cluster'}{/if}
+      >{:else if starter.progress}{starter.progress}{:else}<span class="place">Drills run on a temporary cluster.</span
+      >{/if}
   </p>
 </div>
 <nav aria-label="Drills">
@@ -86,7 +87,7 @@
     align-items: center;
     justify-content: space-between;
     padding: 2px 0 8px;
-    gap: 6px 12px;
+    gap: 0 12px;
     font-size: var(--size-table);
     color: var(--text-3);
   }
@@ -108,8 +109,13 @@
   }
   ul {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(264px, 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(clamp(236px, 19vw, 280px), 1fr));
     gap: var(--panel-gap);
     margin-bottom: 20px;
+  }
+  @media (max-width: 1399px) {
+    .place {
+      display: none;
+    }
   }
 </style>
