@@ -65,7 +65,7 @@
   }
   .button:disabled {
     color: var(--text-3);
-    background: var(--surface-2);
+    background: color-mix(in srgb, var(--fill) 55%, transparent);
   }
   .button:is(.quiet, .link):disabled {
     background: transparent;

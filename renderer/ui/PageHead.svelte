@@ -92,6 +92,9 @@
   .title:has(~ .tabs) {
     flex: 0 1 auto;
   }
+  .gives + .title:not(.long) {
+    flex: none;
+  }
   .title-buttons {
     display: flex;
     flex: none;

@@ -117,8 +117,11 @@
   .handle::after {
     content: '';
     position: absolute;
-    inset: -3px;
+    inset: 0 -3px;
     z-index: 4;
+  }
+  .below > .handle::after {
+    inset: -3px 0;
   }
   .handle:hover,
   .handle:focus-visible {

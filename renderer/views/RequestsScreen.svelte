@@ -205,7 +205,13 @@
 
 {#snippet list()}
   <Toolbar label="Filter requests">
-    <SearchBox value={filter.text} label="Search requests" width={180} minWidth={160} oninput={(q) => router.setQuery({ q })} />
+    <SearchBox
+      value={filter.text}
+      label="Search requests"
+      width={180}
+      minWidth={160}
+      oninput={(q) => router.setQuery({ q })}
+    />
     <label>
       <span class="visually-hidden">API</span>
       <select value={filter.api} onchange={(event) => router.setQuery({ api: event.currentTarget.value })}>
@@ -284,7 +290,6 @@
 
 <main>
   <ScreenHead title="Requests">
-    
     {#snippet actions()}
       <Button
         size="small"
@@ -311,7 +316,7 @@
   </ScreenHead>
 
   <PageBody>
-{#snippet facts()}
+    {#snippet facts()}
       <span
         >{matchingRequests.length === feed.requests.length
           ? plural(matchingRequests.length, 'request')

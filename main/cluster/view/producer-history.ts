@@ -19,7 +19,7 @@ export class ProducerHistory {
     const { clientId, topic, acks, outcomes } = report;
     const count = (kind: WriteOutcome['kind']): number =>
       outcomes.reduce((sum, each) => sum + (each.kind === kind ? each.records : 0), 0);
-    // A client that exits right after its write closes the connection before the broker can tell that it has read the
+    // A client that exits right after its write closes the connection before the broker can confirm that it has read the
     // acknowledgement. Its records are in the log all the same.
     const stored = outcomes.reduce((sum, each) => sum + (each.isStored ? each.records : 0), 0);
     const { error = null, atMs = nowMs } = outcomes.findLast((each) => each.error !== null) ?? {};

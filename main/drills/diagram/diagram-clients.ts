@@ -8,7 +8,7 @@ type RowsOfTopic = (topic: string) => readonly number[];
 
 const isConnected = ({ rows }: DiagramClient): boolean => rows.length > 0;
 
-/** Labels the producers with their acks if that tells them apart, and otherwise with their names. */
+/** Labels the producers with their acks if that distinguishes them, and otherwise with their names. */
 export function listWriters(plan: DrillPlan, rowsOf: RowsOfTopic): readonly DiagramClient[] {
   const producers = plan.producers.filter(({ topic }) => rowsOf(topic).length > 0);
   const showsAcks = new Set(producers.map(({ settings }) => settings.acks)).size === producers.length;

@@ -352,4 +352,13 @@
     font-size: var(--size-caption);
     color: var(--text-3);
   }
+  @media (max-width: 1180px) {
+    .lists {
+      grid-auto-flow: row;
+      grid-auto-rows: minmax(0, 1fr);
+    }
+    section {
+      border-right: 0;
+    }
+  }
 </style>

@@ -95,7 +95,8 @@
 
   {#snippet actions()}
     {#if view}
-      <Button size="small" onclick={() => router.go('messages', [topic], { partition: `${partition}` })}>Records</Button
+      <Button size="small" onclick={() => router.go('messages', [topic], { partition: `${partition}` })}
+        >Browse records</Button
       >
       <Menu items={menu} heading="{topic}-{partition}">
         {#snippet trigger({ props })}

@@ -266,7 +266,7 @@
     stroke-width: 2;
   }
   figcaption {
-    height: 22px;
+    min-height: 22px;
     padding: 0 16px;
     font-size: var(--size-caption);
     line-height: 16px;

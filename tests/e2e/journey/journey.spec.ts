@@ -178,7 +178,7 @@ for (const [kind, prefix] of [
 
     test('live updates do not restart a screen’s queries or subscriptions', async ({ page, journey, watch }) => {
       const screens: Record<string, Locator> = {
-        cluster: page.getByRole('region', { name: 'Stage' }).getByText('orders').first(),
+        cluster: page.getByRole('group', { name: 'Cluster diagram' }).getByText('orders').first(),
         'cluster?view=table': page.getByRole('grid').getByText('orders').first(),
         'groups/billing': page.getByRole('row', { name: 'orders' }).first(),
         ...(kind === 'local' ? { requests: page.getByRole('row', { name: 'Produce' }).first() } : {}),

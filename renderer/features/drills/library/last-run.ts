@@ -4,7 +4,7 @@ import type { DrillRunSummary } from '../../../../main/contract/drill-views.ts';
 import { formatCount } from '../../../text/format.ts';
 import { findShownRunState, runStateLabels } from '../drill-words.ts';
 
-/** It never says that nothing was lost, because the ledgers do not count the records that a consumer skipped. */
+/** The text never claims that nothing was lost, because the ledgers do not count the records that a consumer skipped. */
 export function describeLastRun(run: Pick<DrillRunSummary, 'state' | 'status' | 'isDisturbed' | 'ledgers'>): string {
   const state = findShownRunState(run);
   const status = (run.status ?? runStateLabels[state]).toLowerCase();
