@@ -151,7 +151,7 @@ export type FlowDiagramLayout = {
 };
 
 /** Row heights are computed as if at least this many pixels were available, even if the pane is smaller. */
-const diagramHeightMin = 216;
+const diagramHeightMin = 180;
 const rowHeightMin = 14;
 const rowHeightMax = 48;
 const keyGap = 6;
