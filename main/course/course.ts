@@ -2,7 +2,7 @@
 
 /** A location in the app's user interface: a screen, with an optional path and query parameters. */
 export type ScreenRoute = {
-  readonly screen: 'cluster' | 'topics' | 'messages' | 'groups' | 'drills' | 'labs' | 'quorum' | 'producers';
+  readonly screen: 'cluster' | 'topics' | 'messages' | 'groups' | 'drills' | 'labs' | 'learn' | 'quorum' | 'producers';
   readonly path?: readonly string[];
   readonly query?: Readonly<Record<string, string>>;
 };

@@ -82,10 +82,6 @@
     configsField?.focus();
   }
 
-  const rawConfigs = $derived(
-    Object.fromEntries(Object.entries(configs.values).map(([name, text]) => [name, toRawConfigValue(name, text)])),
-  );
-
   // The pause in typing after which the broker validates the form.
   const checkDebounceMs = 300;
   $effect(() => {
@@ -102,6 +98,9 @@
   });
 
   const configs = $derived(parseConfigLines(configText));
+  const rawConfigs = $derived(
+    Object.fromEntries(Object.entries(configs.values).map(([name, text]) => [name, toRawConfigValue(name, text)])),
+  );
   /** Maps Kafka error codes to the form field beside which the error is shown. */
   const fields: Readonly<Record<string, 'topic' | 'partitions' | 'replicationFactor' | 'configs'>> = {
     INVALID_TOPIC_EXCEPTION: 'topic',
