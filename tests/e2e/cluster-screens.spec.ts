@@ -210,7 +210,7 @@ test('the Quorum and Events screens show the elections that follow killing the a
   const nodes = app.getByRole('table');
   const leading = nodes.getByRole('row').filter({ hasText: 'leader' });
   await expect(leading).toHaveCount(1);
-  const leader = Number(/Node (\d)/.exec((await leading.textContent()) ?? '')?.[1]);
+  const leader = Number(/Broker (\d)/.exec((await leading.textContent()) ?? '')?.[1]);
   await app.keyboard.press('Control+k');
   await app.keyboard.type(`kill broker ${leader}`);
   await app.keyboard.press('Enter');
@@ -219,7 +219,7 @@ test('the Quorum and Events screens show the elections that follow killing the a
     .filter({ has: app.getByRole('rowheader', { name: `Broker ${leader}`, exact: true }) });
   await expect(row).toContainText('unreachable');
   await expect(leading).toHaveCount(1);
-  const winner = /Node (\d)/.exec((await leading.textContent()) ?? '')?.[1] ?? '';
+  const winner = /Broker (\d)/.exec((await leading.textContent()) ?? '')?.[1] ?? '';
   await expect(
     app.getByRole('navigation', { name: 'Elections, newest first' }).getByRole('button').first(),
   ).toContainText(`Broker ${winner} won`);

@@ -95,13 +95,13 @@ test('three clicks fix an unsafe topic, and the result survives a relaunch until
     await expect(verdictOf(page)).toContainText('Sound');
 
     await alterPayments(app, { 'unclean.leader.election.enable': 'true' });
-    await expect(page.getByRole('note')).toContainText('This result is out of date');
+    await expect(page.getByRole('main').getByRole('note')).toContainText('This result is out of date');
     await expect(verdictOf(page)).not.toContainText('Sound');
     await click(page, 'Run again');
     const apply = page.getByRole('button', { name: 'Apply to payments…' });
     await expect(apply).toBeVisible({ timeout });
     await alterPayments(app, { 'min.insync.replicas': '3' });
-    await expect(page.getByRole('note')).toContainText('This result is out of date');
+    await expect(page.getByRole('main').getByRole('note')).toContainText('This result is out of date');
     await expect(apply).toBeHidden();
   } finally {
     await app.down();
