@@ -85,7 +85,7 @@ export function buildCardBar({ total, lost, repeated, isReader = false }: BarCou
     {
       count: rest,
       tone: lost === null ? 'muted' : 'ok',
-      words: lost === null ? 'not verified' : isReader ? 'different records' : 'kept',
+      words: lost === null ? 'not verified' : isReader ? 'regular' : 'kept',
     },
     { count: repeated, tone: 'degraded', words: 'repeated' },
     { count: lost ?? 0, tone: 'lost', words: isReader ? 'missed' : 'lost' },

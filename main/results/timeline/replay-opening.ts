@@ -67,7 +67,7 @@ function findEffectMs(run: DrillRunRecord, { harm, client, pause, failure }: Res
   if (harm === null) return failure === null ? elapsedMs : middleOf(failure.atMs, failure.repairedAtMs);
   const producer = verdict?.producers.find((each) => each.producer === client);
   if (harm.measure === 'lost' && client !== null)
-    return Math.max(findLossMs(run, client), producer?.lostByTime?.at(-1)?.[0] ?? 0) + 1;
+    return Math.max(findLossMs(run, client), producer?.lostByTime?.at(-1)?.[0] ?? 0);
   if (harm.measure === 'duplicated') return producer?.duplicatedByTime?.at(-1)?.[0] ?? elapsedMs;
   if (harm.measure === 'maxLag') return verdict?.groups.find(({ group }) => group === client)?.maxLagAtMs ?? elapsedMs;
   return harm.kind === 'records' || pause === null ? elapsedMs : middleOf(pause.fromMs, pause.toMs);

@@ -50,13 +50,13 @@
     gap: var(--panel-gap);
   }
   .middle {
-    min-height: 340px;
+    min-height: 400px;
     overflow: clip;
   }
   /* A long list of steps scrolls, instead of stretching the stage beside it. */
   .side {
     contain: size;
-    overflow: auto;
+    overflow: clip;
   }
   @media (max-width: 959px) {
     .columns {

@@ -8,15 +8,16 @@
   import StepsPanel from './StepsPanel.svelte';
 
   const { drill, onedit }: { drill: DrillSummary; onedit: () => void } = $props();
-  const headline = $derived(drill.situation ?? drill.teaches);
+  const headline = $derived(drill.question);
+  const story = $derived(drill.story || (drill.situation ?? drill.teaches));
 </script>
 
 <DrillLayout>
   {#snippet top()}
-    {#if headline !== '' || drill.story !== '' || drill.outage}
+    {#if headline !== '' || story !== '' || drill.outage}
       <Card label="Drill">
         {#if headline !== ''}<p class="headline">{headline}</p>{/if}
-        {#if drill.story !== ''}<p>{drill.story}</p>{/if}
+        {#if story !== ''}<p>{story}</p>{/if}
         {#if drill.outage}
           <p>
             <b>Differences from the report:</b>

@@ -1,4 +1,4 @@
-<!-- The steps that a run has performed, without its finished waits. Skipping or changing a step starts a what-if. -->
+<!-- The steps that a run has performed, without finished waits unless it has nothing else. Skipping or changing a step starts a what-if. -->
 <script lang="ts">
   import Pencil from '@lucide/svelte/icons/pencil';
   import { isWaitStep, type DrillStepRecord } from '../../../main/contract/drill-views.ts';
@@ -31,7 +31,7 @@
     const actions = new Map(listActions(steps).map((action) => [action.index, action]));
     return steps.flatMap((step) => {
       const action = actions.get(step.index);
-      if (action === undefined && step.outcome === 'done') return [];
+      if (action === undefined && step.outcome === 'done' && actions.size > 0) return [];
       const { text, detail } = action ?? step;
       return { step, text, detail, state: action?.state ?? (step.outcome === 'failed' ? 'impossible' : 'done') };
     });

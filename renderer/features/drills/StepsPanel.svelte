@@ -35,4 +35,10 @@
     overflow: auto;
     outline-offset: -2px;
   }
+  /* In a short window, the what-ifs follow the steps directly, because the panel's end is out of view. */
+  @media (max-height: 799px) {
+    div {
+      flex-grow: 0;
+    }
+  }
 </style>

@@ -50,6 +50,13 @@
     gap: 6px;
     padding: 8px 16px 12px;
   }
+  @media (min-height: 800px) {
+    section {
+      position: sticky;
+      bottom: 0;
+      background: var(--surface-1);
+    }
+  }
   h2 {
     margin-bottom: 2px;
     font-size: var(--size-heading);

@@ -128,6 +128,8 @@
   @container (min-width: 900px) {
     td.figure {
       padding-left: 16px;
+    }
+    .figure {
       white-space: nowrap;
     }
   }

@@ -211,13 +211,17 @@
     flex: 1 0 auto;
     flex-direction: column;
   }
+  /* The controls stay in view below a stage that is taller than the window. */
   .controls {
+    position: sticky;
+    bottom: 0;
+    background: var(--surface-1);
     display: flex;
     flex: none;
     flex-wrap: wrap;
     align-items: center;
     gap: 4px;
-    padding: 2px 12px 2px 16px;
+    padding: 4px 12px 4px 16px;
   }
   .verb {
     width: 42px;

@@ -19,7 +19,7 @@
   };
   const { lanes, otherLanes = [], lengthMs, forkMs, playhead }: Props = $props();
 
-  /** With more lanes than this, those in which nothing happened are left out. */
+  /** A replay leaves out the empty lanes. A live run keeps up to this many, so that they do not move as it proceeds. */
   const quietLanesMax = 6;
   const letterWidth = 6;
   const tickGapMin = 90;
@@ -29,7 +29,7 @@
   const rows = $derived(
     lanes
       .map((lane) => ({ ...lane, others: otherLanes.find(({ id }) => id === lane.id)?.spans ?? [] }))
-      .filter(({ spans, others }) => lanes.length <= quietLanesMax || spans.length + others.length > 0),
+      .filter(({ spans, others }) => (!playhead && lanes.length <= quietLanesMax) || spans.length + others.length > 0),
   );
   const x = (atMs: number | null): number =>
     Math.min(1, Math.max(0, (atMs ?? lengthMs) / Math.max(1, lengthMs))) * width;
@@ -102,7 +102,7 @@
 
 <style>
   .lanes {
-    --name-width: 88px;
+    --name-width: 98px;
     position: relative;
     flex: none;
     margin: 8px 16px;
