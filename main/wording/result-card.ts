@@ -32,7 +32,7 @@ export type CardRow = {
   readonly isUnaffected: boolean;
 };
 
-export type CardColumn = { readonly label: string; readonly tip?: string | undefined };
+type CardColumn = { readonly label: string; readonly tip?: string | undefined };
 
 export type CardTable = {
   /** The kind of client, such as `Producer`. */

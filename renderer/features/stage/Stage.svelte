@@ -67,10 +67,12 @@
   const layout = $derived(
     computeStageLayout(stage, width, props.height ?? Math.floor(size?.height ?? 0), hasGroupColumn),
   );
-  const compactHeight = 276;
+  const compactHeight = 270;
+  /** The frame of a rack extends below its last broker. */
+  const bottomMargin = 6;
   const heightMin = $derived.by(() => {
     if (props.height !== undefined) return layout.height;
-    return props.grows ? computeStageLayout(stage, width, compactHeight).height : null;
+    return props.grows ? computeStageLayout(stage, width, compactHeight).height + bottomMargin : null;
   });
   const scale = $derived(stage.focus && createStripScale(stage.focus, layout.cellCount));
   const leaderCard = $derived(layout.brokers.get(stage.focus?.leader ?? -1));

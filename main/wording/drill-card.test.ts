@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import type { DrillVerdict } from '../contract/drill-views.ts';
+import { exactly, none, unknown, type Interval } from '../core/interval.ts';
+import { buildDrillCard } from './drill-card.ts';
+import { formatFigure, listFoldedRows } from './result-card.ts';
+
+const verdictOf = (changes: Partial<DrillVerdict>): DrillVerdict => ({
+  passed: true,
+  summary: '',
+  failure: null,
+  measures: { lost: 0 },
+  expectations: [],
+  producers: [],
+  groups: [],
+  elections: [],
+  gaps: [],
+  lostRecords: [],
+  violations: [],
+  questions: [],
+  ...changes,
+});
+
+function cardWithUserLoss(lost: Interval) {
+  const client = {
+    name: 'shop',
+    role: 'producer',
+    pauseMs: exactly(1200),
+    failed: 0,
+    rejected: none,
+    retried: 0,
+    lost,
+    duplicated: none,
+  } as const;
+  return buildDrillCard(verdictOf({ userImpact: { summary: 'The summary.', lost, topics: [], clients: [client] } }));
+}
+
+test('the user’s own clients get rows, and the card is green only if none of their records can be lost', () => {
+  const { tables, tone } = cardWithUserLoss(exactly(7));
+  expect(tables.map(({ title, rows }) => [title, rows[0]?.figures.map(formatFigure)])).toEqual([
+    ['Your producer', ['7', '0', '0', '1.2 s']],
+  ]);
+  expect(tone).toBe('lost');
+  expect(cardWithUserLoss(unknown).tone).not.toBe('ok');
+  expect(cardWithUserLoss(none).remarks).toEqual([{ sentence: 'The summary.', tone: 'ok' }]);
+});
+
+test('a client whose losses are unknown has a gray bar, and is not folded with the unaffected ones', () => {
+  const entries = ['a', 'b', 'c', 'd', 'e'].flatMap((client) =>
+    ['lost', 'duplicated', 'reordered', 'writesUnavailableMs'].map((measure) => [`${measure}.${client}`, 0] as const),
+  );
+  const { tables } = buildDrillCard(
+    verdictOf({ measures: { ...Object.fromEntries(entries), 'acknowledged.a': 9, 'lost.a': null } }),
+  );
+  const row = tables[0]?.rows[0];
+  expect([row?.figures[0]?.text, row?.bar?.parts.map(({ tone }) => tone)]).toEqual(['unknown', ['muted']]);
+  expect(listFoldedRows(tables).map(({ client }) => client)).toEqual(['b', 'c', 'd', 'e']);
+});
