@@ -30,6 +30,7 @@ export function trackWindowPresence(app: AppApi): WindowPresence {
         return app.handlers;
       },
       cluster: (workspace) => app.cluster(workspace),
+      stoppedHandlers: (workspace) => app.stoppedHandlers(workspace),
       subscribe(channel, workspace, receive) {
         const unsubscribe = app.subscribe(channel, workspace, receive);
         if (channel !== 'cluster.delta') return unsubscribe;

@@ -26,6 +26,7 @@ const app = {
     listeners.add(receive);
     return () => void listeners.delete(receive);
   },
+  stoppedHandlers: () => ({}),
 } as unknown as AppApi;
 let server: UiServer;
 let url: URL;

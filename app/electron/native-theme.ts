@@ -12,6 +12,7 @@ export function followTheme(api: AppApi, readPreference: (name: string) => unkno
   apply();
   return {
     cluster: (workspace) => api.cluster(workspace),
+    stoppedHandlers: (workspace) => api.stoppedHandlers(workspace),
     subscribe: (channel, workspace, receive) => api.subscribe(channel, workspace, receive),
     handlers: {
       ...api.handlers,

@@ -50,7 +50,7 @@ export function withUserEnvironment(api: AppApi, waitForEnvironment: () => Promi
       'workspaces.start': delayed(handlers['workspaces.start']),
       'workspaces.testConnection': delayed(handlers['workspaces.testConnection']),
     },
-    stoppedHandlers: (workspace) => api.stoppedHandlers?.(workspace) ?? {},
+    stoppedHandlers: (workspace) => api.stoppedHandlers(workspace),
     cluster(workspace) {
       const cluster = api.cluster(workspace);
       return {

@@ -61,7 +61,7 @@ export type AppApi = {
    */
   cluster(workspace: string | null): ClusterApi;
   /** Returns the few handlers that serve a workspace while it is stopped, and none while it runs. */
-  stoppedHandlers?(workspace: string | null): Partial<EndpointHandlers>;
+  stoppedHandlers(workspace: string | null): Partial<EndpointHandlers>;
   /**
    * Subscribes to a channel and returns a function that unsubscribes. The subscription survives restarts of the
    * cluster.
@@ -87,6 +87,7 @@ export function wrapClusterAsAppApi(api: ClusterApi): AppApi {
     get handlers() {
       return refuse();
     },
+    stoppedHandlers: () => ({}),
     cluster: (workspace) => (workspace === null ? api : refuse()),
     subscribe: (channel, workspace, receive) =>
       channel === 'workspaces.changed' || workspace !== null
@@ -221,7 +222,7 @@ function findClusterHandlers(
   workspace: string | null,
   endpoint: ClusterEndpoint,
 ): Partial<EndpointHandlers> {
-  const stopped = app.stoppedHandlers?.(workspace) ?? {};
+  const stopped = app.stoppedHandlers(workspace);
   return endpoint in stopped ? stopped : findCluster(app, workspace).handlers;
 }
 

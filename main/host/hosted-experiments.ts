@@ -3,7 +3,7 @@
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { PushDispatcher } from '../contract/pushes.ts';
 import type { JobRunner } from '../cluster/operations/job-runner.ts';
-import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import type { LockedDirectory } from '../cluster/supervisor/locked-directory.ts';
 import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { DrillService } from '../drills/drill-service.ts';
@@ -33,7 +33,7 @@ type ExperimentOptions = {
   readonly runtime: Runtime;
   readonly jobs: JobRunner;
   readonly supervisor: Supervisor;
-  readonly directory: ClusterDirectory;
+  readonly directory: LockedDirectory;
   readonly brokerScript: string;
   readonly pushes: PushDispatcher;
   readonly prepare: PrepareEngine;
@@ -56,7 +56,7 @@ export function createExperiments(options: ExperimentOptions) {
     jobs,
     catalogDirectory: catalogDirectoryOf(brokerScript),
     runsDirectory: directory.file('drills'),
-    world: () => drillEnvironment(sharedDrillPrefix),
+    world: () => withJournalEntry(drillEnvironment(sharedDrillPrefix), directory),
     probesDirectory: directory.file('probes'),
     openCluster,
     push: (progress) => pushes.push('drill.progress', progress),
@@ -79,7 +79,7 @@ export function createExperiments(options: ExperimentOptions) {
   const site = new ExperimentSite({
     runtime,
     directory: directory.file('drills'),
-    world: () => drillEnvironment(''),
+    world: () => withJournalEntry(drillEnvironment(''), directory),
     openCluster,
   });
   const measurements = new ProducerBenchmarkService({
@@ -105,6 +105,21 @@ export function createExperiments(options: ExperimentOptions) {
       ...rehearsals.handlers(),
       ...localWatchHandlers,
       ...keyLab.handlers(),
+    },
+  };
+}
+
+/** Keeps an experiment in the journal until its effect on the user's topics is known, so that a kill cannot hide it. */
+function withJournalEntry(world: DrillEnvironment, { journal }: LockedDirectory): DrillEnvironment {
+  return {
+    ...world,
+    observeUserImpact() {
+      journal.begin({ kind: 'experiment' });
+      const readImpact = world.observeUserImpact();
+      return () => {
+        journal.end({ kind: 'experiment' });
+        return readImpact();
+      };
     },
   };
 }

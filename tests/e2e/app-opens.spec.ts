@@ -6,7 +6,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { cliPath, createTemporaryDirectory, longTimeouts, TestCluster } from '../support/cluster.ts';
+import { cliPath, createTemporaryDirectory, longTimeouts, runHighwaterCli, TestCluster } from '../support/cluster.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
 test('the row of the first cluster shows that it is in use, without its port, interrupted or damaged', async ({
@@ -33,6 +33,15 @@ test('the row of the first cluster shows that it is in use, without its port, in
 
     await terminal.down();
     await expect(row).toContainText('Stopped');
+    expect((await runHighwaterCli('checkpoint', 'save', 'old', '--data', data)).code).toBe(0);
+    await expect(row).toContainText('Stopped');
+    await clusters.choose('shop', 'Checkpoints…');
+    await clusters.dialog().getByRole('button', { name: 'Delete old' }).click();
+    await clusters.dialog().getByRole('button', { name: 'Delete permanently' }).click();
+    await expect(clusters.dialog().getByRole('listitem')).toHaveCount(0);
+    expect(existsSync(join(data, 'highwater/checkpoints/1.hwcheckpoint'))).toBe(false);
+    await page.keyboard.press('Escape');
+
     writeFileSync(join(data, 'highwater/operation.reset.0'), '');
     await expect(row).toContainText('Interrupted');
 
@@ -45,7 +54,7 @@ test('the row of the first cluster shows that it is in use, without its port, in
     writeFileSync(join(data, 'highwater/cluster.json'), '');
     await expect(row).toContainText('Damaged');
     await expect(details).toContainText('cluster-backup.json');
-    await details.getByRole('button', { name: 'Delete…' }).click();
+    await details.getByRole('button', { name: 'Delete the whole cluster…' }).click();
     await clusters.dialog().getByRole('button', { name: 'Delete cluster' }).click();
     await expect(row).toHaveCount(0);
     expect(existsSync(data)).toBe(false);

@@ -44,7 +44,8 @@ async function recordStates(example: Example) {
 }
 
 test('every kind of operation has an example', () => {
-  const covered = [...stoppedClusterExamples.map(({ kind }) => kind), ...runningClusterKinds];
+  // An experiment writes nothing but its entry. tests/processes/interruptions.test.ts kills one.
+  const covered = ['experiment', ...stoppedClusterExamples.map(({ kind }) => kind), ...runningClusterKinds];
   expect(new Set(covered)).toEqual(new Set(Object.keys(operationKinds)));
 });
 

@@ -87,6 +87,7 @@ test('the start after a kill removes what a key lab or a trial left, and reports
     await app.quit('SIGKILL');
     app = await launch(...args);
     await expect.poll(listLeftovers, { timeout: 30_000 }).toEqual([]);
+    expect(app.report?.warnings).toContainEqual(expect.stringContaining('experiment on this cluster was interrupted'));
   };
   const common = { recordBytes: 120, onTemporaryCluster: false };
   const layout = { partitions: 1, members: 1, keying: { kind: 'plain' } } as const;

@@ -63,7 +63,7 @@ export async function run(args: string[]): Promise<number> {
     if (saved.warning !== undefined) console.error(`highwater: ${saved.warning}`);
   } else if (verb === 'delete') {
     const checkpoint = store.get(name);
-    const text = `The checkpoint "${name}" of ${formatTime(checkpoint.savedWallMs)} is deleted. The cluster does not change.`;
+    const text = `The checkpoint "${name}" of ${formatTime(checkpoint.savedWallMs)} will be deleted. The cluster will not change.`;
     if (!(await confirmChange(io, parsed, target, { text, json: { checkpoint }, question: 'Delete it?' }))) return 0;
     await request(directory, 'checkpoints.delete', { name });
     printResult(io, parsed, { deleted: name }, `Deleted the checkpoint "${name}".`);

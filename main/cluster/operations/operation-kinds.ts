@@ -7,8 +7,8 @@ import { ClusterError } from '../cluster-error.ts';
 export type Outcome = 'finished' | 'undone' | 'unfinished';
 
 type OperationRule = {
-  /** An operation that `moves` replicas leaves the cluster running. Every other one runs `alone`. */
-  readonly use: 'alone' | 'moves';
+  /** Decides which other jobs may run at the same time (see job-runner.ts). */
+  readonly use: 'alone' | 'moves' | 'changes';
   /** The code of the error while the operation is in the way. */
   readonly code: string;
   readonly subject: string;
@@ -69,6 +69,13 @@ export const operationKinds = {
     code: 'REPLICAS_MOVING',
     subject: 'replicating the cluster',
     unfinished: 'Replicate… in the app or "highwater broker replicate" does whatever is left',
+  },
+  /** The part of a drill, lab or trial that disturbs the user's own cluster. It runs inside that experiment's job. */
+  experiment: {
+    use: 'changes',
+    code: 'DRILL_RUNNING',
+    subject: 'a drill or other experiment on this cluster',
+    unfinished: 'its faults have ended, but any records that they destroyed were not counted',
   },
 } as const satisfies Record<string, OperationRule>;
 

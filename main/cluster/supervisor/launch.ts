@@ -3,7 +3,8 @@
 
 import { brokerEngineNameOf } from '../../core/broker-engine.ts';
 import type { Processes } from '../../runtime/processes.ts';
-import type { Disk, Runtime } from '../../runtime/runtime.ts';
+import { DiskError, type Disk, type Runtime } from '../../runtime/runtime.ts';
+import { freeSpaceAdvice } from '../operations/free-space.ts';
 import { CheckpointStore } from './checkpoint-store.ts';
 import { ClusterDirectory } from './cluster-directory.ts';
 import { listDefinitionChanges } from './definition-changes.ts';
@@ -113,6 +114,8 @@ export async function abandonLaunch(
   if (options.reservations !== undefined) throw error;
   await freePorts.close();
   directory.abandon();
+  if (error instanceof DiskError && error.code === 'no-space')
+    throw new ClusterError('NO_SPACE', error.message, freeSpaceAdvice, error);
   throw error;
 }
 

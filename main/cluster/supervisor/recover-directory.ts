@@ -51,6 +51,7 @@ function recover(runtime: Runtime, directory: LockedDirectory, operation: Operat
       directory.removeBroker(argument);
       return 'finished';
     case 'replicate':
+    case 'experiment':
       return 'unfinished';
   }
 }

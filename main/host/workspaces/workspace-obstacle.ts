@@ -42,18 +42,20 @@ export function readActivity({ runtime, processes }: Machine, directory: Cluster
   return `${describeActivity(operation.kind)}${pid === processes.pid ? '' : ` in the Highwater process with pid ${pid}`}`;
 }
 
-/** `failure` is the error of the last start or of reading the settings, if there was one. */
+/** `failure` is the error of the last start, if it failed. `damage` explains why a file cannot be read now. */
 export function findObstacle(
   machine: Machine,
   directory: ClusterDirectory,
   failure: unknown,
+  damage: string | undefined,
 ): WorkspaceObstacle | undefined {
   const { disk } = machine.runtime;
   try {
     const activity = readActivity(machine, directory);
     if (activity !== null) return { kind: 'busy', text: `${toSentence(activity)} Wait until it ends.` };
+    if (damage !== undefined) return { kind: 'damaged', text: damage };
     const kind = failure instanceof ClusterError ? kindsByErrorCode[failure.code] : undefined;
-    if (kind !== undefined) return { kind, text: problemText(failure) };
+    if (kind !== undefined) return { kind, text: `The last start failed: ${problemText(failure)}` };
     if (disk.exists(directory.file('cluster.json')) && isDiskFull(disk, directory.path)) {
       const advice = 'Free some space, for example by deleting a checkpoint, or by resetting or deleting a cluster.';
       return { kind: 'no-space', text: `The disk that holds this cluster is full. ${advice}` };

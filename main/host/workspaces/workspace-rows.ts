@@ -1,6 +1,5 @@
 // Builds the list of clusters from their directories and from the state of those that this app has started.
 
-import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { Machine } from '../../cluster/supervisor/recover-directory.ts';
 import type { WorkspaceList, WorkspaceView } from '../../contract/workspace-views.ts';
 import { hideSecretValues } from '../../core/secret-settings.ts';
@@ -49,9 +48,10 @@ function buildRow(sources: RowSources, workspace: StoredWorkspace, damage: strin
   const { id, name, settings, secrets, path, runBy, runningAt } = workspace;
   const hosted = sources.lifecycles.get(id);
   const isIdle = runBy === null && ['stopped', 'failed'].includes(hosted?.state ?? 'stopped');
-  const failure = damage === undefined ? hosted?.failure : new ClusterError('DIRECTORY_DAMAGED', damage);
   const obstacle =
-    isIdle || damage !== undefined ? findObstacle(sources.machine, sources.store.directoryOf(id), failure) : undefined;
+    isIdle || damage !== undefined
+      ? findObstacle(sources.machine, sources.store.directoryOf(id), hosted?.failure, damage)
+      : undefined;
   const isHome = id === sources.store.homeId;
   const clone = sources.clones.stateOf(id);
   return {

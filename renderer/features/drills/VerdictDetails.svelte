@@ -21,6 +21,9 @@
 </script>
 
 <section aria-label="Results">
+  {#if verdict.userImpact !== undefined}
+    <p class="timeouts">These figures cover only the drill’s own topics and clients. {verdict.userImpact.summary}</p>
+  {/if}
   <Tiles label="Client results compared with the logs" tiles={buildDrillSummaryStatistics(verdict)} />
   {#if episodes.length > 0}
     <ol aria-label="Episodes">

@@ -34,5 +34,5 @@
   {@render action('checkpoints', 'Checkpoints…')}
   {@render action('reset', 'Reset…')}
 {:else if kind === 'damaged'}
-  {@render action('delete', 'Delete…')}
+  {@render action('delete', 'Delete the whole cluster…')}
 {/if}
