@@ -3,11 +3,9 @@
   there is none, a troubleshooting exercise.
 -->
 <script lang="ts">
-  import ArrowRight from '@lucide/svelte/icons/arrow-right';
   import type { DrillRunRecord, DrillSummary } from '../../../main/contract/drill-views.ts';
   import { suggestNextDrill } from '../../../main/course/next-step.ts';
   import { getPage } from '../../state/context.ts';
-  import Button from '../../ui/Button.svelte';
 
   const { run, library }: { run: DrillRunRecord; library: readonly DrillSummary[] } = $props();
   const { router } = getPage();
@@ -15,40 +13,31 @@
   const next = $derived(suggestNextDrill(run));
 </script>
 
-<section class="panel-surface" aria-label="Next">
-  <h2>Next</h2>
+<section aria-label="Next">
   {#if next.kind === 'drill'}
     {@const { name, lesson } = next}
-    <p><b>{library.find((each) => each.name === name)?.title ?? name}</b> <span>{lesson}</span></p>
-    <Button onclick={() => router.go('drills', [name])}>Open the next drill <ArrowRight size={14} /></Button>
+    <p>Next · {lesson}</p>
+    <a href={router.href('drills', [name])}>{library.find((each) => each.name === name)?.title ?? name}</a>
   {:else}
-    <p><b>{next.text}</b></p>
-    <Button onclick={() => router.go('drills', ['on-call'])}>Choose an incident <ArrowRight size={14} /></Button>
+    <p>{next.text}</p>
+    <a href={router.href('drills', ['on-call'])}>Choose an incident</a>
   {/if}
 </section>
 
 <style>
   section {
-    display: flex;
-    align-items: center;
-    gap: 12px;
-    padding: 12px 16px;
-  }
-  h2 {
-    font-size: var(--size-body);
-    font-weight: 400;
-    color: var(--text-2);
+    flex: none;
+    padding: 10px 16px 8px;
+    border-top: 1px solid var(--line);
   }
   p {
-    flex: 1;
-    min-width: 0;
-  }
-  b {
-    font-size: var(--size-heading);
-    font-weight: 600;
-  }
-  span {
-    margin-left: 8px;
+    font-size: var(--size-table);
     color: var(--text-2);
+  }
+  a {
+    display: block;
+    padding-block: 4px;
+    font-weight: 550;
+    color: var(--accent-text);
   }
 </style>

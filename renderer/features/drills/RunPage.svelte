@@ -127,7 +127,7 @@
       </select>
     {/snippet}
     {#snippet tools(recording)}<SaveRecording {...recording} />{/snippet}
-    {#if probeId === undefined}<NextDrill {run} {library} />{/if}
+    {#snippet next()}{#if probeId === undefined}<NextDrill {run} {library} />{/if}{/snippet}
   </RunView>
 {:else if runRequest.refusal === null}
   <EmptyState title="Loading the verdict…" />

@@ -39,6 +39,8 @@
       tools?: Snippet<[{ replay: Replay | undefined; title: string; name: string }]> | undefined;
       compare?: Snippet;
       children?: Snippet;
+      /** A suggestion of what to do next, shown below the what-ifs. */
+      next?: Snippet;
     };
   const {
     run,
@@ -55,6 +57,7 @@
     tools,
     compare,
     children,
+    next,
   }: Props = $props();
 
   let replay = $state<Replay>();
@@ -177,6 +180,7 @@
       />
     </StepsPanel>
     {#if whatIf}<WhatIfList source={run.source} offer={whatIf} />{/if}
+    {@render next?.()}
   {/snippet}
   {#if run.verdict?.incident}<div class="panel-surface">
       <IncidentReport report={run.verdict.incident} onseek={seek} />

@@ -37,7 +37,7 @@
           </td>
         {/if}
         {#each figures as figure, column (column)}
-          <td class="figure">
+          <td class="figure" class:changed-loss={figure.before !== undefined && columns[column]?.label === 'Lost'}>
             {#if figure.cause === undefined}{@render value(figure)}{:else}
               <button
                 type="button"
@@ -154,6 +154,16 @@
   .muted {
     font-weight: 400;
     color: var(--text-3);
+  }
+  /* A change in lost records is the outcome of a comparison, so it outweighs the other changes. */
+  .changed-loss .before {
+    font-size: var(--size-figure);
+    line-height: 28px;
+    margin-right: 3px;
+    color: var(--text-1);
+  }
+  table:has(.changed-loss) td:not(.changed-loss) .value:not(.wordy, .lost, .degraded) {
+    font-size: var(--size-heading);
   }
   .wordy {
     font-size: var(--size-body);

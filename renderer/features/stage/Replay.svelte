@@ -200,7 +200,7 @@
   <span class="time"
     ><output aria-live="off">{(nowMs / 1000).toFixed(2)} s</output> of {(lengthMs / 1000).toFixed(2)} s</span
   >
-  {#if other}<span class="key">Thin lines: {other.name.toLowerCase()}</span>{/if}
+  {#if other}<span class="key">Dashed: {other.name.toLowerCase()}</span>{/if}
   {@render children?.()}
 </div>
 <ScrubberLanes {lanes} {otherLanes} {lengthMs} forkMs={fork?.atMs} playhead={{ atMs: nowMs, seek, step }} />

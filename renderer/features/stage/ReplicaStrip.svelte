@@ -15,13 +15,22 @@
     scale: StripScale;
     /** The card's additional height, which the log and the space around it share. */
     growth: number;
+    /** Shares the line of the broker's name, which leaves more height for the log. */
+    hasOneHeader: boolean;
   };
-  const { topic, isExternal, isLossCounted, partition, replica, scale, growth }: Props = $props();
+  const { topic, isExternal, isLossCounted, partition, replica, scale, growth, hasOneHeader }: Props = $props();
 
-  const height = $derived(growth < 0 ? 11 : 16 + Math.round(growth / 2));
+  const height = $derived((growth < 0 ? 11 : 16 + Math.round(growth / 2)) + (hasOneHeader ? 10 : 0));
   const count = $derived(scale.cellCount);
   const cells = $derived(mapOffsetsToStripCells(partition, replica, scale));
   const note = $derived(replicaLogStatusLabel(partition, replica, isLossCounted));
+  const explainsDivergence = $derived(
+    hasOneHeader &&
+      replica.divergesAt !== null &&
+      replica.logEndOffset !== null &&
+      partition.leader >= 0 &&
+      replica.role !== 'leader',
+  );
   const showsTruncatedCells = $derived(cells.truncated.to > cells.truncated.from && replica.divergesAt === null);
 
   /** Returns one SVG path for all cells of a range, which keeps the number of elements small. */
@@ -49,12 +58,13 @@
   const showsWatermark = $derived(replica.role === 'leader' && cells.watermark !== null && !showsTruncatedCells);
 </script>
 
-<div class="strip {replica.role}" class:compact={growth < 0}>
+<div class="strip {replica.role}" class:compact={growth < 0} class:one-header={hasOneHeader}>
   <div class="line">
     <span class="role">{replica.role === 'leader' ? '' : roleLabels[replica.role]}</span>
-    <span class="name truncate"
-      ><span class="topic">{topic}-</span><span class="short">P</span>{partition.partition}</span
-    >
+    {#if !hasOneHeader}<span class="name truncate"
+        ><span class="topic">{topic}-</span><span class="short">P</span>{partition.partition}</span
+      >
+    {/if}
     {#if !isExternal || replica.role === 'leader'}
       {#key replica.leaderEpoch}
         <span class="epoch" class:raised={replica.role === 'leader' && replica.leaderEpoch > 0}
@@ -89,17 +99,19 @@
     >
       {#if showsWatermark}high watermark <b>{formatCount(partition.highWatermark)}</b>{/if}
     </span>
-    {#if note}<span class="note {note.tone}">{note.text}</span>{/if}
+    {#if note}<span class="note {note.tone}">{note.text}{explainsDivergence ? ' from the new leader’s log' : ''}</span
+      >{/if}
   </div>
 </div>
 
 <style>
   .strip {
     --log: var(--ok);
+    /* The strip can overlap the broker's labels, whose tooltips must stay reachable. */
+    pointer-events: none;
     position: absolute;
     inset: 29px 5px 4px;
     padding: 3px 6px 0;
-    border-radius: var(--radius-control);
     font-size: var(--size-caption);
     line-height: 16px;
     color: var(--text-2);
@@ -111,7 +123,6 @@
   }
   .leader {
     --log: var(--accent);
-    background: var(--leader-tint, var(--accent-soft));
   }
   .out-of-sync,
   .stale-leader {
@@ -128,6 +139,26 @@
     flex: none;
     width: 64px;
     font-weight: 500;
+  }
+  .one-header {
+    top: 0;
+    padding-top: 0;
+  }
+  .one-header .line {
+    height: var(--heading);
+    margin: 0 var(--menu-width, 0) 2px 89px;
+  }
+  .one-header .role {
+    margin-right: auto;
+  }
+  .one-header .end {
+    margin-left: 0;
+  }
+  .one-header .degraded {
+    color: var(--text-2);
+  }
+  .one-header .notes {
+    margin-top: 4px;
   }
   .short {
     display: none;

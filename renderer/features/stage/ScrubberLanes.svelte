@@ -9,7 +9,7 @@
 
   type Props = {
     lanes: readonly ScrubberLane[];
-    /** The lanes of a compared run, which are drawn faintly below the bars. */
+    /** The lanes of a compared run, which are drawn as outlines behind the bars. */
     otherLanes?: readonly ScrubberLane[];
     lengthMs: number;
     /** The time at which the compared runs part. */
@@ -34,6 +34,7 @@
   const x = (atMs: number | null): number =>
     Math.min(1, Math.max(0, (atMs ?? lengthMs) / Math.max(1, lengthMs))) * width;
   const widthOf = ({ fromMs, toMs }: TimelineSpan): number => x(toMs) - x(fromMs);
+  const labelWidthOf = ({ label }: TimelineSpan): number => label.length * letterWidth + 10;
   const ticks = $derived.by(() => {
     const step = tickStepsSeconds.find((seconds) => x(seconds * 1000) >= tickGapMin) ?? Math.ceil(lengthMs / 4000);
     return Array.from({ length: Math.floor(lengthMs / 1000 / Math.max(step, 0.5)) + 1 }, (_, index) => index * step);
@@ -41,7 +42,7 @@
 
   /** A label that does not fit into its bar goes beside it, if the lane is free there. */
   function placeLabel(span: TimelineSpan, previous?: TimelineSpan, next?: TimelineSpan): string {
-    const needed = span.label.length * letterWidth + 10;
+    const needed = labelWidthOf(span);
     if (widthOf(span) >= needed) return 'inside';
     if (span.isKey) return x(span.fromMs) >= needed ? 'before key' : 'after key';
     if (next?.isKey && x(next.fromMs) - x(span.toMs) < needed) return 'visually-hidden';
@@ -49,6 +50,13 @@
     if (x(span.fromMs) - (previous ? x(previous.toMs) : 0) >= needed * (previous ? 2 : 1)) return 'before';
     if (x(next?.fromMs ?? null) - x(span.toMs) >= needed * (next ? 2 : 1)) return 'after';
     return widthOf(span) >= 8 * letterWidth ? 'inside' : 'visually-hidden';
+  }
+
+  /** An outline is labeled only if it is clear of the shown run's bars and of any labels beside them. */
+  function hasRoomForLabel(outline: TimelineSpan, bars: readonly TimelineSpan[]): boolean {
+    const distanceTo = (bar: TimelineSpan): number =>
+      Math.max(x(bar.fromMs) - x(outline.toMs), x(outline.fromMs) - x(bar.toMs));
+    return widthOf(outline) >= labelWidthOf(outline) && bars.every((bar) => distanceTo(bar) >= labelWidthOf(bar));
   }
 
   function onkeydown(event: KeyboardEvent): void {
@@ -64,8 +72,11 @@
       <li>
         <span class="name truncate" data-tip={label}>{label}</span>
         <span class="track">
+          {#if forkMs}<span class="fork" style:left="{x(forkMs)}px"></span>{/if}
           {#each others as span, index (index)}<i
               class={span.tone}
+              aria-hidden="true"
+              data-label={hasRoomForLabel(span, spans) ? span.label : undefined}
               style:left="{x(span.fromMs)}px"
               style:width="{widthOf(span)}px"
             ></i>{/each}
@@ -82,7 +93,6 @@
     {#each ticks as seconds, index (index)}<span class="tick" aria-hidden="true" style:left="{x(seconds * 1000)}px"
         >{seconds} s</span
       >{/each}
-    {#if forkMs}<span class="fork" style:left="{x(forkMs)}px"></span>{/if}
     {#if playhead}
       <span class="playhead" style:translate="{x(playhead.atMs)}px"></span>
       <input
@@ -129,7 +139,15 @@
     background: var(--surface-2);
   }
   .compared .track {
-    height: 23px;
+    height: 22px;
+  }
+  .compared li {
+    margin-bottom: 3px;
+  }
+  .compared .bar {
+    top: 2px;
+    height: 18px;
+    line-height: 16px;
   }
   .bar,
   i {
@@ -143,10 +161,16 @@
     background: var(--soft, var(--surface-3));
   }
   i {
-    bottom: 0;
-    height: 3px;
-    background: var(--tone, var(--text-3));
-    opacity: 0.5;
+    inset-block: 0;
+    border: 1px dashed color-mix(in srgb, var(--tone, var(--text-3)) 55%, transparent);
+  }
+  i[data-label]::after {
+    content: attr(data-label);
+    margin-left: 6px;
+    background: var(--surface-2);
+    font-style: normal;
+    line-height: 20px;
+    color: var(--text-3);
   }
   .inside {
     display: block;
@@ -161,6 +185,9 @@
   .after {
     position: absolute;
     left: calc(100% + 6px);
+  }
+  .compared :is(.before, .after) {
+    background: var(--surface-2);
   }
   .key {
     z-index: 1;
@@ -209,8 +236,9 @@
     translate: -50%;
   }
   .fork {
-    inset-block: 0 18px;
-    border-left: 1px dashed var(--text-2);
+    position: absolute;
+    inset-block: 0;
+    border-left: 1px solid var(--text-3);
   }
   .playhead {
     inset: -3px auto 16px -1px;

@@ -76,6 +76,14 @@
   });
   const scale = $derived(stage.focus && createStripScale(stage.focus, layout.cellCount));
   const leaderCard = $derived(layout.brokers.get(stage.focus?.leader ?? -1));
+  /** A drill's wide cards have a single header line, unless they need the room to compare the brokers' load. */
+  const hasOneHeader = $derived(
+    props.grows === true &&
+      stage.partitionCount === 1 &&
+      [...layout.brokers].every(([id, box]) => id < 100 && box.width >= 560),
+  );
+  /** The sentences of the caption that lead up to its last one, which is emphasized. */
+  const captionLeadIn = $derived(/^.*\. (?=[A-Z])/.exec(stage.caption.text)?.[0] ?? '');
   const sides = $derived([
     {
       title: 'Producers',
@@ -110,7 +118,9 @@
 >
   {#if !props.hidesCaption}
     <div class="top">
-      <p class="stage-caption {stage.caption.tone}" aria-live="polite">{stage.caption.text}</p>
+      <p class="stage-caption {stage.caption.tone}" aria-live="polite">
+        <span><span class="lead-in">{captionLeadIn}</span>{stage.caption.text.slice(captionLeadIn.length)}</span>
+      </p>
       {@render props.children?.()}
     </div>
   {/if}
@@ -136,7 +146,9 @@
     {#if size !== null && !isText}
       <div class="picture" style:width="{width}px" style:height="{layout.height}px">
         <span class="title" aria-hidden="true" style:left="{layout.columns.brokers.x}px">
-          Brokers{#if stage.controllerId === null && !stage.isExternal && stage.controllers.length === 0}<b
+          {hasOneHeader && stage.focus
+            ? `Brokers · ${stage.topic}-${stage.focus.partition}`
+            : 'Brokers'}{#if stage.controllerId === null && !stage.isExternal && stage.controllers.length === 0}<b
               >No active controller</b
             >{/if}
         </span>
@@ -150,6 +162,7 @@
               {broker}
               {box}
               {scale}
+              {hasOneHeader}
               growth={layout.growth}
               onkill={props.onkill}
               onopen={props.onbroker}
@@ -162,6 +175,7 @@
             <span
               class="leader"
               class:offline={isOffline}
+              class:in-header={hasOneHeader}
               class:compact={layout.growth < 0}
               aria-hidden="true"
               style:left="{leaderCard.x}px"
@@ -252,6 +266,10 @@
     line-height: 18px;
     font-weight: 600;
   }
+  .lead-in {
+    font-weight: 400;
+    color: var(--text-2);
+  }
   .stage-caption::before {
     content: '';
     flex: none;
@@ -336,6 +354,13 @@
   }
   .compact {
     top: 24px;
+  }
+  .in-header {
+    top: 9px;
+    margin-left: 100px;
+  }
+  .in-header.compact {
+    top: 7px;
   }
   .offline {
     background: var(--lost-soft);

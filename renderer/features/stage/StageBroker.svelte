@@ -18,10 +18,12 @@
     box: Box;
     scale: StripScale | null;
     growth?: number;
+    /** Puts the replica's role and offsets on the line of the broker's name. */
+    hasOneHeader?: boolean;
     onopen: ((brokerId: number, anchor: HTMLElement) => void) | undefined;
     onkill?: ((brokerId: number) => void) | undefined;
   };
-  const { stage, broker, box, scale, growth = 0, onopen, onkill }: Props = $props();
+  const { stage, broker, box, scale, growth = 0, hasOneHeader = false, onopen, onkill }: Props = $props();
 
   /** A broker that uses this share of its bandwidth limit is marked as saturated. */
   const saturatedShare = 0.9;
@@ -33,8 +35,15 @@
   const labels = $derived.by(() => {
     const nameAndButtonWidth = (broker.isDedicatedController ? 144 : 122) + (canKill ? 36 : 0);
     const crownWidth = !broker.isController ? 0 : box.width < 400 ? 32 : 92;
+    const replicaWidth = hasOneHeader && replica ? 220 : 0;
     const saturated = isSaturated ? [{ text: 'Saturated', tone: 'degraded' } as const] : [];
-    return fitLabels([...brokerLabels(broker), ...saturated], box.width - nameAndButtonWidth - crownWidth);
+    // A vote could be mistaken for a vote for the partition's leader, so a wide card states its purpose.
+    const vote =
+      box.width >= 400 && broker.vote?.startsWith('Voted for broker') ? `${broker.vote} as controller` : broker.vote;
+    return fitLabels(
+      [...brokerLabels({ ...broker, vote }), ...saturated],
+      box.width - nameAndButtonWidth - crownWidth - replicaWidth,
+    );
   });
   // Without a bandwidth limit, the bars compare the brokers. An even load fills half of each bar.
   const load = $derived.by(() => {
@@ -59,6 +68,8 @@
 <div
   class="broker"
   class:slim={replica === undefined}
+  class:one-header={hasOneHeader && replica !== undefined}
+  class:leads={replica?.role === 'leader'}
   class:compact={growth < 0}
   class:down={isDown(broker) || broker.process === 'starting'}
   class:dead={isDown(broker)}
@@ -117,6 +128,7 @@
         {replica}
         {scale}
         {growth}
+        {hasOneHeader}
       />
     </div>
   {/if}
@@ -156,11 +168,21 @@
   .compact {
     --heading: 24px;
   }
+  .one-header {
+    --heading: 34px;
+  }
+  .one-header.compact {
+    --heading: 30px;
+  }
+  .leads {
+    --card: var(--accent-soft);
+  }
   .slim {
     --edge: var(--line);
     border-radius: 6px;
   }
   .clickable {
+    --menu-width: 26px;
     cursor: pointer;
   }
   .clickable:hover {
@@ -168,7 +190,6 @@
   }
   .down {
     --silent-log: var(--line-strong);
-    --leader-tint: transparent;
     --card: var(--surface-0);
     outline-style: dashed;
   }
@@ -183,7 +204,6 @@
   .paused {
     --edge: var(--frozen);
     --silent-log: var(--frozen);
-    --leader-tint: transparent;
     --card: var(--frozen-soft);
     outline-width: 2px;
   }
@@ -212,6 +232,18 @@
     margin-right: 2px;
     font-size: var(--size-body);
     font-weight: 600;
+  }
+  /* The replica's strip draws its role after the name, and its epoch and log end at the right. */
+  .one-header .heading {
+    margin-right: calc(160px + var(--menu-width, 0px));
+    padding-right: 0;
+  }
+  .one-header .name {
+    flex: none;
+    width: 152px;
+  }
+  .one-header.dead {
+    outline-width: 1px;
   }
   .slim .name {
     font-size: var(--size-table);
@@ -258,6 +290,11 @@
     color: var(--accent-text);
     background: var(--accent-soft);
   }
+  .label.plain {
+    padding-inline: 0;
+    font-weight: 400;
+    color: var(--text-2);
+  }
   /* Figures that do not fit beside the labels wrap to a second line, which is hidden. */
   .figures {
     display: flex;
@@ -268,6 +305,9 @@
     height: 16px;
     overflow: hidden;
     color: var(--text-3);
+  }
+  .leads .figures {
+    color: var(--text-2);
   }
   .figures::before {
     content: '';

@@ -55,6 +55,7 @@
 <div
   class="client"
   class:stalled={isStalled || warnings.length > 0}
+  class:paused={isStalled && client.perSecond === 0}
   class:misdirected={isMisdirected}
   class:loser={lost !== null && lost.most !== 0}
   aria-hidden="true"
@@ -191,14 +192,12 @@
     background: var(--text-3);
     transform-origin: left;
   }
-  .stalled {
-    outline: 2px solid var(--degraded);
+  /* A card that states its pause needs no outline, which would compete with the color of lost records. */
+  .stalled:not(.paused, .misdirected) {
+    outline-color: var(--degraded);
   }
-  .stalled :is(.rate, .queue, b) {
+  .stalled .rate {
     color: var(--degraded-text);
-  }
-  .stalled i {
-    background: var(--degraded);
   }
   .members {
     margin-top: 6px;

@@ -86,7 +86,7 @@ export function brokerLabels({
     processLabels[process],
     isIsolated ? { text: 'Cut off', tone: 'lost' } : null,
     isFenced ? { text: 'Fenced', tone: 'degraded' } : null,
-    vote === null ? null : { text: vote, tone: 'accent' },
+    vote === null ? null : { text: vote, tone: 'plain' },
     ...faults,
   ];
   return labels.filter((label) => label !== null);

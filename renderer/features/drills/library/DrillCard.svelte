@@ -100,7 +100,11 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 6px;
-    padding: 8px 14px 12px;
+    padding: 14px;
+  }
+  .caption {
+    font-size: var(--size-table);
+    color: var(--text-2);
   }
   .last {
     position: relative;

@@ -152,6 +152,10 @@
     font-size: 10.5px;
     text-anchor: start;
   }
+  .caption {
+    font-size: var(--size-table);
+    color: var(--text-2);
+  }
   .body {
     fill: var(--inside);
     stroke: var(--edge);
