@@ -39,7 +39,7 @@
       tools?: Snippet<[{ replay: Replay | undefined; title: string; name: string }]> | undefined;
       compare?: Snippet;
       children?: Snippet;
-      /** A suggestion of what to do next, shown below the what-ifs. */
+      /** The suggested next drill, shown below the what-ifs. */
       next?: Snippet;
     };
   const {
