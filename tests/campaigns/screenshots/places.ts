@@ -208,7 +208,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     show: async (page) => {
       await navigateToHash(page, '#/drills/unclean-election-loses');
       await page.getByRole('button', { name: 'Choose a cluster' }).click();
- await page.getByRole('menuitem', { name: 'Simulate' }).click();
+      await page.getByRole('menuitem', { name: 'Simulate' }).click();
       await page.getByRole('button', { name: /^Skip: Force an unclean election/ }).click();
       await page.getByRole('button', { name: /^Changed/ }).waitFor();
     },
