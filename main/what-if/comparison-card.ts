@@ -2,8 +2,9 @@
 
 import { assertDefined } from '../core/assert.ts';
 import { buildDrillCard } from '../wording/drill-card.ts';
-import type { ResultCard } from '../wording/result-card.ts';
+import type { CardRemark, ResultCard } from '../wording/result-card.ts';
 import type { Future } from './branches.ts';
+import { readEditedDrill } from './edited-drill.ts';
 
 export type RunComparison = {
   readonly sentence: string;
@@ -14,9 +15,23 @@ export type RunComparison = {
 };
 
 export function buildComparisonCard({ sentence, sideEffects, sides }: RunComparison): ResultCard {
-  const { verdict } = assertDefined(sides.at(-1), 'the changed run').run;
+  const { verdict, source } = assertDefined(sides.at(-1), 'the changed run').run;
   const card = buildDrillCard(verdict, { before: sides.at(-2)?.run.verdict });
   // The figures show the outcome of the changed run. Its cause needs the sentence that it explains.
   const outcome = card.tone === 'ok' ? [] : [card.headline, card.cause ?? []].flat();
-  return { ...card, headline: sentence, cause: [...outcome, sideEffects ?? []].flat().join(' ') || null };
+  const remarks = [...listTimeoutChanges(sides.at(-2)?.run.source ?? source, source), ...(card.remarks ?? [])];
+  return { ...card, remarks, headline: sentence, cause: [...outcome, sideEffects ?? []].flat().join(' ') || null };
+}
+
+/** A changed preset brings its own timeouts. Without this remark, a longer pause would seem to be the price of acks. */
+function listTimeoutChanges(sourceBefore: string, source: string): CardRemark[] {
+  const before = readEditedDrill(sourceBefore);
+  if (before === null || before.cluster?.profile === 'kafka') return [];
+  return Object.entries(readEditedDrill(source)?.producers ?? {}).flatMap(([name, { timeouts = 'short' }]) => {
+    const old = before.producers?.[name];
+    if (old === undefined || timeouts === 'short') return [];
+    const wasShortened = (old.timeouts ?? 'short') === 'short' && before.presets?.[old.preset ?? ''] === undefined;
+    const sentence = `“${name}” now uses the whole preset, with its own timeouts instead of the drill’s short ones. That alone can lengthen a pause.`;
+    return wasShortened ? [{ sentence, tone: 'muted' as const }] : [];
+  });
 }

@@ -6,6 +6,7 @@ import { isWaitStep, type DrillRunRecord } from '../contract/drill-views.ts';
 import type { ClusterDelta } from '../contract/views.ts';
 import { formatCount, plural } from '../core/format.ts';
 import { asYamlMap, updateYaml } from '../serde/yaml/edit-yaml.ts';
+import { formatPauseLength } from '../wording/pause-lengths.ts';
 import { listActions, quoteStep } from './branches.ts';
 import { omit } from './drill-variants.ts';
 import { readEditedDrill, type EditedDrill, type EditedTopic } from './edited-drill.ts';
@@ -80,6 +81,13 @@ export function explainSimulatedCounts(simulated: DrillRunRecord, real: DrillRun
     here === null || there === null || here === there
       ? 'A simulation has its own timing, so its figures can differ from those on real brokers.'
       : `A simulation has its own timing, so the original lost ${plural(here, 'record')} here, and ${formatCount(there)} on real brokers.`;
+  const [waitHere, waitThere] = [simulated, real].map(({ verdict }) =>
+    verdict?.measures['writesUnavailableMs'] ? formatPauseLength(verdict, 'writesUnavailableMs') : undefined,
+  );
+  const waits =
+    waitHere === undefined || waitThere === undefined || waitHere === waitThere
+      ? undefined
+      : `The original’s longest wait for a write was ${waitHere} here, and ${waitThere} on real brokers.`;
   const realActions = listActions(real.steps);
   const [drift] = listActions(simulated.steps).flatMap(({ index, text, state }) => {
     const before = realActions.find((each) => each.index === index && each.state === state);
@@ -87,5 +95,5 @@ export function explainSimulatedCounts(simulated: DrillRunRecord, real: DrillRun
       ? []
       : `The ${quoteStep(before.text)} became the ${quoteStep(text)}.`;
   });
-  return drift === undefined ? counts : `${counts} ${drift}`;
+  return [counts, waits, drift].filter((sentence) => sentence !== undefined).join(' ');
 }

@@ -3,7 +3,7 @@
 
 import type { DrillVerdict } from '../contract/drill-views.ts';
 import { isKeyOf, pauseMeasures } from '../contract/measures.ts';
-import { capitalize, formatDuration, plural } from '../core/format.ts';
+import { capitalize, formatCount, formatDuration, plural } from '../core/format.ts';
 import { classifyWriteOutage } from '../results/timeline/client-gaps.ts';
 import { chooseResultSubject } from '../results/timeline/result-subject.ts';
 import { buildDrillTables } from './drill-card-tables.ts';
@@ -37,7 +37,7 @@ export function buildDrillCard(verdict: DrillVerdict, { lead = null, before }: C
   return {
     ...head,
     tables: [...tables, ...ofUser.map((table) => ({ ...table, title: `Your ${table.title.toLowerCase()}` }))],
-    remarks: listRemarks(verdict, tables, sentence),
+    remarks: [...(tables.length > 0 ? explainCounts(verdict) : []), ...listRemarks(verdict, tables, sentence)],
     caveats: [
       ...listTimeoutCaveats(verdict),
       ...toCaveats([...listKeyNotes(verdict, []), ...(verdict.original?.leftOut ?? [])]),
@@ -73,6 +73,17 @@ function describePause(verdict: DrillVerdict, harm: Harm): string {
   if (producer === undefined || harm.shorterPause !== undefined) return toStatement(harm).sentence;
   const state = classifyWriteOutage(producer) === 'slow' ? 'was slowed down' : 'paused';
   return `${capitalize(harm.subject)} ${state} for ${formatDuration(findStatedValue(verdict, harm.name) ?? harm.value)}.`;
+}
+
+/** Explains a total that no single row shows, and the meaning of "acknowledged" for a producer with acks=0. */
+function explainCounts({ producers }: DrillVerdict): CardRemark[] {
+  const losses = producers.map(({ lost }) => lost).filter((lost) => lost > 0);
+  const total = losses.reduce((sum, lost) => sum + lost, 0);
+  const sentences: string[] = [];
+  if (losses.length > 1) sentences.push(`Together, ${losses.length} producers lost ${formatCount(total)} records.`);
+  if (producers.some(({ acks }) => String(acks) === '0'))
+    sentences.push('With acks=0, no broker responds, so a record counts as acknowledged once it is sent.');
+  return sentences.length === 0 ? [] : [{ sentence: sentences.join(' '), tone: 'muted' }];
 }
 
 /** Lists the outcomes that neither a figure nor the headline shows, such as an offline partition. */

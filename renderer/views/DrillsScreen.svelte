@@ -18,6 +18,7 @@
   import { isDrillFile } from '../../main/contract/drill-source.ts';
   import { RequestState } from '../state/loaded.svelte.ts';
   import { listBranches } from '../state/saved-branches.ts';
+  import EmptyState from '../ui/EmptyState.svelte';
   import RefusalBox from '../ui/RefusalBox.svelte';
   import WhatIfScreen from './WhatIfScreen.svelte';
   import ScreenHead from '../features/shell/ScreenHead.svelte';
@@ -107,7 +108,8 @@
       {:else if tab === 'runs'}<PageBody
           >{#if runs.value}<RunList runs={runs.value} />{/if}</PageBody
         >
-      {:else if library.value}<DrillLibrary drills={library.value} runs={runs.value ?? []} />{/if}
+      {:else if library.value}<DrillLibrary drills={library.value} runs={runs.value ?? []} />
+      {:else if !library.refusal}<EmptyState title="Loading the library…" />{/if}
     </TabPanel>
   {/if}
 </main>

@@ -110,11 +110,11 @@ test.each(drills)(
   },
 );
 
-test('a report opens before the loss, and never marks the losing producer as having lost nothing', () => {
+test('a report’s replay starts before the loss, and never marks the losing producer as having lost nothing', () => {
   const run = load('acks-one-loses');
   const replay = new ReplayStageBuilder(run);
   const lostAt = (atMs: number) => replay.at(atMs, 'payments').producers[0]?.lost?.most ?? null;
-  const startMs = Number(/"atMs":(\d+),"caption"/.exec(renderHtmlReport(run, { script: '', sha256: '' }))?.[1]);
+  const startMs = Number(/"atMs":(\d+),"effectMs"/.exec(renderHtmlReport(run, { script: '', sha256: '' }))?.[1]);
   const lossMs = findLossMs(run, 'quick');
   expect(startMs).toBeLessThan(lossMs);
   expect([startMs, lossMs - 1, lossMs].map(lostAt)).toEqual([null, null, 59]);

@@ -15,6 +15,9 @@ import {
 import { compareWithLiveFailure, compareWithReality } from '../../main/what-if/agreement.ts';
 import { buildComparisonCard } from '../../main/what-if/comparison-card.ts';
 import { keepRecordedRoles } from '../../main/what-if/recorded-roles.ts';
+import { findReplayOpening } from '../../main/results/timeline/replay-opening.ts';
+import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
+import { changeDrillSetting, listDrillSettings } from '../../main/what-if/drill-variants.ts';
 import { suggestChanges } from '../../main/what-if/suggest-changes.ts';
 import { library } from './library.ts';
 
@@ -107,6 +110,19 @@ test('a what-if keeps the brokers of another cluster in their roles, and a skipp
     tone: 'ok',
   });
   expect(quick?.figures.at(-1)).toMatchObject({ bound: 'under', text: '250 ms' });
+
+  const setting = listDrillSettings(source).find(({ kind, of }) => kind === 'preset' && of === 'quick');
+  const changed = changeDrillSetting(source, setting ?? expect.fail('no preset'), 'durable', undefined);
+  const ofPreset = [real, { ...real, source: changed }].map((run) => ({ name: '', run, isShown: false }));
+  expect(buildComparisonCard({ sentence: '', sideEffects: null, sides: ofPreset }).remarks?.[0]?.sentence).toContain(
+    '“quick” now uses the whole preset',
+  );
+});
+
+test('the stage rests on a frame that has the high watermark of an uncleanly elected leader', async () => {
+  const { run } = await unclean;
+  const { focus } = new ReplayStageBuilder(run).at(findReplayOpening(run).effectMs, 'payments');
+  expect(focus?.highWatermark).toBeGreaterThan(0);
 });
 
 test('the file of a branch hits the same leader on a cluster that another seed has started', async () => {

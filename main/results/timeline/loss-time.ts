@@ -2,6 +2,9 @@
 
 import type { DrillReplayData, DrillVerdict } from '../../contract/drill-views.ts';
 
+/** The longest time by which a sampled log end offset is expected to trail the log. */
+export const sampleAgeMsMax = 250;
+
 /**
  * Estimates when a producer's records were lost, based on its first lost record. Returns the time at which a replica
  * that lacked the record became leader. Falls back to the end of the run.

@@ -5,7 +5,7 @@ import { type DrillRunRecord, isWaitStep } from '../../contract/drill-views.ts';
 import type { Episode } from '../../contract/episode-views.ts';
 import { controllerIdsOf, nameControllers } from '../../core/nodes.ts';
 import { failureVerbs, formatBrokers } from '../episodes/episode-words.ts';
-import { findLossMs } from './loss-time.ts';
+import { findLossMs, sampleAgeMsMax } from './loss-time.ts';
 import { findClientTopic } from './replayed-harms.ts';
 import { chooseResultSubject, type ResultSubject } from './result-subject.ts';
 import { nameStepBrokers } from './step-brokers.ts';
@@ -66,11 +66,36 @@ function findEffectMs(run: DrillRunRecord, { harm, client, pause, failure }: Res
   const middleOf = (fromMs: number, toMs: number | null): number => (fromMs + (toMs ?? elapsedMs)) / 2;
   if (harm === null) return failure === null ? elapsedMs : middleOf(failure.atMs, failure.repairedAtMs);
   const producer = verdict?.producers.find((each) => each.producer === client);
-  if (harm.measure === 'lost' && client !== null)
-    return Math.max(findLossMs(run, client), producer?.lostByTime?.at(-1)?.[0] ?? 0);
+  if (harm.measure === 'lost' && client !== null) {
+    const [takeoverMs, lastLostMs] = [findLossMs(run, client), producer?.lostByTime?.at(-1)?.[0] ?? 0];
+    // While a replaced leader still acknowledges records, the stage's count trails with the samples of its log.
+    return lastLostMs > takeoverMs ? lastLostMs + sampleAgeMsMax : findLeaderSampleMs(run, client, takeoverMs);
+  }
   if (harm.measure === 'duplicated') return producer?.duplicatedByTime?.at(-1)?.[0] ?? elapsedMs;
   if (harm.measure === 'maxLag') return verdict?.groups.find(({ group }) => group === client)?.maxLagAtMs ?? elapsedMs;
   return harm.kind === 'records' || pause === null ? elapsedMs : middleOf(pause.fromMs, pause.toMs);
+}
+
+/**
+ * Returns the time of a takeover or, after an unclean election, of the first sample of the new high watermark.
+ * Until then, the stage has only the outdated one with which the new leader restarted.
+ */
+function findLeaderSampleMs(
+  { verdict, deltas, originMs }: DrillRunRecord,
+  producer: string,
+  takeoverMs: number,
+): number {
+  const record = verdict?.lostRecords.find((each) => each.producer === producer);
+  const samples = deltas.flatMap(({ atMs, delta }) => {
+    const view = delta.partitions?.find(
+      ({ topic, partition }) => topic === record?.topic && partition === record.partition,
+    );
+    const sampledMs = (delta.cluster?.monotonicMs ?? originMs + atMs) - originMs;
+    return view === undefined ? [] : { sampledMs, isKnown: view.highWatermark !== null };
+  });
+  const isUnclean = (verdict?.measures['uncleanElections'] ?? 0) > 0;
+  const next = samples.find(({ sampledMs, isKnown }) => sampledMs >= takeoverMs && isKnown);
+  return isUnclean && next !== undefined ? next.sampledMs : takeoverMs;
 }
 
 /** Returns the partition of a topic that a failure of a live cluster affected most. */

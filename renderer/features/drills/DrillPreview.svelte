@@ -1,6 +1,8 @@
 <!-- A drill before its run: its story, its cluster and its steps. -->
 <script lang="ts">
   import type { DrillSummary } from '../../../main/contract/drill-views.ts';
+  import { asYamlMap } from '../../../main/serde/yaml/edit-yaml.ts';
+  import { readEditedDrill } from '../../../main/what-if/edited-drill.ts';
   import Button from '../../ui/Button.svelte';
   import Card from '../../ui/Card.svelte';
   import PlannedStage from '../stage/PlannedStage.svelte';
@@ -10,6 +12,17 @@
   const { drill, onedit }: { drill: DrillSummary; onedit: () => void } = $props();
   const headline = $derived(drill.question);
   const story = $derived(drill.story || (drill.situation ?? drill.teaches));
+  /** A step that names its broker introduces that name, if a later step uses it. */
+  const steps = $derived.by(() => {
+    const fileSteps = readEditedDrill(drill.source)?.steps ?? [];
+    if (fileSteps.length !== drill.steps.length) return drill.steps;
+    return drill.steps.map((text, index) => {
+      const name = asYamlMap(fileSteps[index])?.['as'];
+      const isUsed =
+        typeof name === 'string' && drill.steps.slice(index + 1).some((later) => later.includes(`“${name}”`));
+      return isUsed ? `${text}, and call it “${name}”` : text;
+    });
+  });
 </script>
 
 <DrillLayout>
@@ -35,7 +48,7 @@
     <StepsPanel>
       {#snippet actions()}<Button id="edit-drill" look="link" size="small" onclick={onedit}>Edit</Button>{/snippet}
       <ol aria-label="Steps">
-        {#each drill.steps as step, index (index)}<li><span>{index + 1}</span>{step}</li>{/each}
+        {#each steps as step, index (index)}<li><span>{index + 1}</span>{step}</li>{/each}
       </ol>
     </StepsPanel>
   {/snippet}

@@ -11,6 +11,9 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   const { runs }: { runs: readonly DrillRunSummary[] } = $props();
+  /** The stored summary words a stop as a failure. */
+  const summaryOf = ({ summary }: DrillRunSummary): string =>
+    summary.replace(/^The run failed: the run was stopped/, 'The run was stopped');
   const { router, appPreferences } = getPage();
   const rows = $derived([...runs, ...listBranches(appPreferences)].sort((a, b) => b.startedWallMs - a.startedWallMs));
   type Row = (typeof rows)[number];
@@ -33,7 +36,7 @@
       text: (run) => `${(run.elapsedMs / 1000).toFixed(1)} s`,
       sortBy: (run) => run.elapsedMs,
     },
-    { id: 'summary', label: 'Verdict', width: 300, grow: true, quiet: true, cell: wrapped, text: (run) => run.summary },
+    { id: 'summary', label: 'Verdict', width: 300, grow: true, quiet: true, cell: wrapped, text: summaryOf },
   ];
 </script>
 
@@ -49,7 +52,7 @@
   />{run.status ?? runStateLabels[shown]}
 {/snippet}
 {#snippet wrapped(run: Row, columnId: string)}
-  {@const text = columnId === 'title' ? run.title : run.summary}
+  {@const text = columnId === 'title' ? run.title : summaryOf(run)}
   <span class="wrapped" data-tip={text}>{text}</span>
 {/snippet}
 {#snippet empty()}

@@ -84,7 +84,11 @@
     if (!fork?.atMs) return { ...own, topic, partition };
     const before = openBefore({ topic, partition }, fork.atMs, 'the change that the what-if makes');
     // If nothing happens after the change, the stage rests where the original run showed its effect.
-    return { ...before, effectMs: [own.effectMs, effectMs].find((each) => each > fork.atMs) ?? before.effectMs };
+    // It rests at the end instead if a step had no effect, because the caption would announce that step.
+    const fallbackMs = run.steps.some(({ detail }) => detail.startsWith('no effect'))
+      ? Math.floor(run.elapsedMs)
+      : effectMs;
+    return { ...before, effectMs: [own.effectMs, fallbackMs].find((each) => each > fork.atMs) ?? before.effectMs };
   });
   const atMs = $derived(Math.min(Number(place.query('at') || opening.effectMs) || 0, fork?.lengthMs ?? run.elapsedMs));
   /** An address with a zoomed time range refers to the timeline, which is among the details. */

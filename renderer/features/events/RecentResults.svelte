@@ -29,7 +29,11 @@
   const toCard = (result: StoredResult) => ({
     headline: result.summary,
     tone: cardTones[findResultTone(result)],
-    cause: null,
+    // The outage and the takeover are the parts of the full account that explain the headline.
+    cause:
+      [/ offline for /, / took over /]
+        .flatMap((words) => result.sentences.find((each) => words.test(each)) ?? [])
+        .join(' ') || null,
     tables: buildFailureTables(result.clients, result.isFinal),
     caveats: result.caveat === '' ? [] : [{ label: 'caveats', text: result.caveat }],
   });

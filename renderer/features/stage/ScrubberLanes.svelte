@@ -44,7 +44,13 @@
   function placeLabel(span: TimelineSpan, previous?: TimelineSpan, next?: TimelineSpan): string {
     const needed = labelWidthOf(span);
     if (widthOf(span) >= needed) return 'inside';
-    if (span.isKey) return x(span.fromMs) >= needed ? 'before key' : 'after key';
+    if (span.isKey) {
+      if (x(span.fromMs) - (previous ? x(previous.toMs) : 0) >= needed) return 'before key';
+      if (x(next?.fromMs ?? null) - x(span.toMs) >= needed) return 'after key';
+      // Between two bars, a shortened label is better than one that seems to name a neighbor.
+      if (widthOf(span) >= needed * 0.7) return 'inside tight';
+      return x(span.fromMs) >= needed ? 'before key' : 'after key';
+    }
     if (next?.isKey && x(next.fromMs) - x(span.toMs) < needed) return 'visually-hidden';
     // A gap between two bars may have to hold both of their labels.
     if (x(span.fromMs) - (previous ? x(previous.toMs) : 0) >= needed * (previous ? 2 : 1)) return 'before';
@@ -177,6 +183,10 @@
     padding-left: 6px;
     overflow: hidden;
     text-overflow: ellipsis;
+  }
+  .tight {
+    padding-left: 1px;
+    letter-spacing: -0.03em;
   }
   .before {
     position: absolute;

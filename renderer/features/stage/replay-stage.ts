@@ -2,7 +2,7 @@
 
 import type { DrillReplayData, ProducerVerdict } from '../../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../../main/contract/views.ts';
-import { findLossMs } from '../../../main/results/timeline/loss-time.ts';
+import { findLossMs, sampleAgeMsMax } from '../../../main/results/timeline/loss-time.ts';
 import { applyDelta, buildClusterModel, type ClusterModel } from '../../state/cluster-model.ts';
 import { buildStageState } from './build-stage.ts';
 import { groupNotableEvents } from './moments.ts';
@@ -65,6 +65,13 @@ export class ReplayStageBuilder {
       this.#samples.push({ atMs, cluster: toRunTime(each, atMs, run.originMs, leftoverIds) });
     for (const { producer, lost } of run.verdict?.producers ?? [])
       if (lost > 0) this.#lostAtMs.set(producer, findLossMs(run, producer));
+    // The verdict lists only the first lost records. A producer without any takes the next loss of another one.
+    const lossesMs = [...this.#lostAtMs.values()];
+    for (const { producer, lostByTime } of run.verdict?.producers ?? []) {
+      const firstMs = lostByTime?.[0]?.[0];
+      if (firstMs === undefined || run.verdict?.lostRecords.some((each) => each.producer === producer)) continue;
+      this.#lostAtMs.set(producer, Math.min(Math.floor(run.elapsedMs), ...lossesMs.filter((atMs) => atMs >= firstMs)));
+    }
   }
 
   at(atMs: number, topic: string, chosenPartition: number | null = null): StageState {
@@ -142,9 +149,6 @@ export class ReplayStageBuilder {
     return this.#samples.findLast((sample) => sample.atMs <= atMs)?.cluster ?? this.#first;
   }
 }
-
-/** The longest time by which a sampled log end offset is expected to trail the log. */
-const sampleAgeMsMax = 250;
 
 /**
  * Losses have exact times, but the log of a replaced leader that still acknowledges records is drawn from a sample.

@@ -44,6 +44,7 @@
   import SaveRecording from '../drills/SaveRecording.svelte';
   import { loadLeadingDrills } from './leading-drills.ts';
   import RealityCheck from './RealityCheck.svelte';
+  import { readReloadedChanges, storeChangesForReload } from './reloaded-changes.ts';
   import SimulatedDrills from './SimulatedDrills.svelte';
 
   const { hasCluster }: { hasCluster: boolean } = $props();
@@ -73,12 +74,13 @@
     if (branchId !== '') return saved && [saved.session];
     if (source === '') return leading.value;
     const title = readYamlMap(source)?.['title'];
+    const mayBeReload = router.query('change') === '' && untrack(() => futures.session) === undefined;
     return [
       {
         title: typeof title === 'string' ? title : 'What if',
         source,
         seed,
-        changes: parseChanges(router.query('change')),
+        changes: mayBeReload ? readReloadedChanges() : parseChanges(router.query('change')),
       },
     ];
   });
@@ -163,6 +165,8 @@
   const findRealRunId = ({ run, fork }: Future): string | undefined =>
     realRunIds.get(keyOf(run)) ?? ((fork === null && router.query('real')) || undefined);
 </script>
+
+<svelte:window onpagehide={() => storeChangesForReload(futures.session?.changes ?? [])} />
 
 {#if drills}
   <SimulatedDrills

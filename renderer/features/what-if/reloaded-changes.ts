@@ -1,0 +1,17 @@
+// Carries the changes of the open what-if across a reload. They are not in the address, because returning to an earlier
+// address must not undo the user's later changes.
+
+import type { BranchChange } from '../../../main/what-if/branches.ts';
+import { parseChanges } from '../../../main/what-if/saved-branch.ts';
+
+const storageKey = 'highwater.whatIfChanges';
+
+export function storeChangesForReload(changes: readonly BranchChange[]): void {
+  sessionStorage.setItem(storageKey, [location.hash, ...changes.map((change) => JSON.stringify(change))].join('\n'));
+}
+
+/** Returns no changes if they were stored for another address. */
+export function readReloadedChanges(): readonly BranchChange[] {
+  const [hash, ...changes] = (sessionStorage.getItem(storageKey) ?? '').split('\n');
+  return hash === location.hash ? changes.flatMap((json) => parseChanges(json)) : [];
+}
