@@ -17,7 +17,7 @@
     const fileSteps = readEditedDrill(drill.source)?.steps ?? [];
     if (fileSteps.length !== drill.steps.length) return drill.steps;
     return drill.steps.map((text, index) => {
-      const name = asYamlMap(fileSteps[index])?.['as'];
+      const name = asYamlMap(fileSteps[index])['as'];
       const isUsed =
         typeof name === 'string' && drill.steps.slice(index + 1).some((later) => later.includes(`“${name}”`));
       return isUsed ? `${text}, and call it “${name}”` : text;
