@@ -135,6 +135,7 @@ export class Engine implements LocalOrExternalCluster {
       directory,
       brokerScript,
       pushes: this.#pushes,
+      isStopping: () => this.#isStopping,
       prepare: (temporary) => Engine.prepare(temporary),
       drillEnvironment: (prefix) => this.drillEnvironment(prefix),
       handlers: () => this.api().handlers,

@@ -34,6 +34,7 @@ type ExperimentOptions = {
   readonly jobs: JobRunner;
   readonly supervisor: Supervisor;
   readonly directory: LockedDirectory;
+  readonly isStopping: () => boolean;
   readonly brokerScript: string;
   readonly pushes: PushDispatcher;
   readonly prepare: PrepareEngine;
@@ -56,7 +57,7 @@ export function createExperiments(options: ExperimentOptions) {
     jobs,
     catalogDirectory: catalogDirectoryOf(brokerScript),
     runsDirectory: directory.file('drills'),
-    world: () => withJournalEntry(drillEnvironment(sharedDrillPrefix), directory),
+    world: () => withJournalEntry(drillEnvironment(sharedDrillPrefix), options),
     probesDirectory: directory.file('probes'),
     openCluster,
     push: (progress) => pushes.push('drill.progress', progress),
@@ -79,7 +80,7 @@ export function createExperiments(options: ExperimentOptions) {
   const site = new ExperimentSite({
     runtime,
     directory: directory.file('drills'),
-    world: () => withJournalEntry(drillEnvironment(''), directory),
+    world: () => withJournalEntry(drillEnvironment(''), options),
     openCluster,
   });
   const measurements = new ProducerBenchmarkService({
@@ -109,15 +110,16 @@ export function createExperiments(options: ExperimentOptions) {
   };
 }
 
-/** Keeps an experiment in the journal until its effect on the user's topics is known, so that a kill cannot hide it. */
-function withJournalEntry(world: DrillEnvironment, { journal }: LockedDirectory): DrillEnvironment {
+/** Keeps an experiment in the journal until the user can see its result, so that neither a kill nor quitting hides it. */
+function withJournalEntry(world: DrillEnvironment, { directory, isStopping }: ExperimentOptions): DrillEnvironment {
+  const { journal } = directory;
   return {
     ...world,
     observeUserImpact() {
       journal.begin({ kind: 'experiment' });
       const readImpact = world.observeUserImpact();
       return () => {
-        journal.end({ kind: 'experiment' });
+        if (!isStopping()) journal.end({ kind: 'experiment' });
         return readImpact();
       };
     },

@@ -107,6 +107,11 @@ test('the start after a kill removes what a key lab or a trial left, and reports
   expect(app.report?.warnings).toContainEqual(expect.stringContaining('__consumer_offsets already exists and keeps'));
   await app.request('producers.measure', { ...common, presets: ['durable', 'leader-only'], withKill: false });
   await killAndRelaunch();
+  await app.request('labs.runKeys', { ...lab, ...common });
+  await waitForLab('running');
+  await app.quit();
+  app = await launch();
+  expect(app.report?.warnings).toContainEqual(expect.stringContaining('experiment on this cluster was interrupted'));
 });
 
 test('a suspension that outlasts the start timeout does not fail the start', async () => {

@@ -24,7 +24,11 @@ export const operationKinds = {
   duplicate: { ...onDirectory, subject: 'copying the cluster' },
   edit: { ...onDirectory, subject: 'saving the settings', undone: 'the earlier settings are kept' },
   reset: { ...onDirectory, subject: 'resetting the cluster', finished: 'its data was removed' },
-  delete: { ...onDirectory, subject: 'deleting the cluster', finished: 'its data and settings were removed' },
+  delete: {
+    ...onDirectory,
+    subject: 'deleting the cluster',
+    finished: 'its data and settings were removed, so any cluster in that directory is a new one',
+  },
   start: { ...onDirectory, subject: 'a start with new settings', undone: 'those settings were not kept' },
   saveCheckpoint: {
     ...onCheckpoint,
@@ -75,7 +79,8 @@ export const operationKinds = {
     use: 'changes',
     code: 'DRILL_RUNNING',
     subject: 'a drill or other experiment on this cluster',
-    unfinished: 'its faults have ended, but any records that they destroyed were not counted',
+    unfinished:
+      'its faults have ended, but they may have destroyed records; if its run is listed under Drills, that run counts them',
   },
 } as const satisfies Record<string, OperationRule>;
 

@@ -596,3 +596,13 @@ test.each([
   await handlers['workspaces.delete']({ id });
   expect(runtime.disk.exists(directory.path)).toBe(false);
 });
+
+test('the row of a running cluster is out of space for as long as its disk is full', async () => {
+  const { app, handlers, world } = createManager();
+  await handlers['workspaces.start'](await handlers['workspaces.create']({ name: 'orders', settings: local }));
+  const disk = world.disk(1);
+  disk.capacityBytes = disk.usedBytes;
+  expect(app.list().workspaces[0]?.obstacle?.kind).toBe('no-space');
+  disk.capacityBytes += 1e9;
+  expect(app.list().workspaces[0]?.obstacle).toBeUndefined();
+});

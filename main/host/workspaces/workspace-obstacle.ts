@@ -5,7 +5,7 @@ import { isDiskFull } from '../../cluster/operations/free-space.ts';
 import { describeActivity, operationKinds } from '../../cluster/operations/operation-kinds.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import type { Machine } from '../../cluster/supervisor/recover-directory.ts';
-import type { WorkspaceObstacle } from '../../contract/workspace-views.ts';
+import type { WorkspaceObstacle, WorkspaceState } from '../../contract/workspace-views.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 
@@ -46,12 +46,12 @@ export function readActivity({ runtime, processes }: Machine, directory: Cluster
 export function findObstacle(
   machine: Machine,
   directory: ClusterDirectory,
-  failure: unknown,
+  { state, failure }: { readonly state: WorkspaceState; readonly failure?: unknown },
   damage: string | undefined,
 ): WorkspaceObstacle | undefined {
   const { disk } = machine.runtime;
   try {
-    const activity = readActivity(machine, directory);
+    const activity = state === 'stopped' || state === 'failed' ? readActivity(machine, directory) : null;
     if (activity !== null) return { kind: 'busy', text: `${toSentence(activity)} Wait until it ends.` };
     if (damage !== undefined) return { kind: 'damaged', text: damage };
     const kind = failure instanceof ClusterError ? kindsByErrorCode[failure.code] : undefined;
@@ -60,7 +60,12 @@ export function findObstacle(
       const advice = 'Free some space, for example by deleting a checkpoint, or by resetting or deleting a cluster.';
       return { kind: 'no-space', text: `The disk that holds this cluster is full. ${advice}` };
     }
-    if (failure !== undefined) return undefined;
+    if (failure instanceof ClusterError && failure.code === 'NO_SPACE')
+      return {
+        kind: 'interrupted',
+        text: 'The last start failed on a full disk. It has space again, so start the cluster.',
+      };
+    if (state !== 'stopped') return undefined;
     const pending = directory.journal
       .listOperations()
       .map((each) => `${operationKinds[each.kind].subject} was interrupted, and the next start finishes or undoes it`);

@@ -47,10 +47,9 @@ export function listWorkspaceRows(sources: RowSources): WorkspaceList {
 function buildRow(sources: RowSources, workspace: StoredWorkspace, damage: string | undefined): WorkspaceView {
   const { id, name, settings, secrets, path, runBy, runningAt } = workspace;
   const hosted = sources.lifecycles.get(id);
-  const isIdle = runBy === null && ['stopped', 'failed'].includes(hosted?.state ?? 'stopped');
   const obstacle =
-    isIdle || damage !== undefined
-      ? findObstacle(sources.machine, sources.store.directoryOf(id), hosted?.failure, damage)
+    runBy === null
+      ? findObstacle(sources.machine, sources.store.directoryOf(id), hosted ?? neverStartedView, damage)
       : undefined;
   const isHome = id === sources.store.homeId;
   const clone = sources.clones.stateOf(id);

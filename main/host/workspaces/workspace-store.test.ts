@@ -86,6 +86,7 @@ test('duplicating a workspace assigns new ports, and resetting one deletes only 
   runtime.disk.makeDirectory(`${root}/${id}/node-1/orders-0`);
   write(`${root}/${id}/node-1/meta.properties`, 'version=1\ncluster.id=old\nnode.id=1\n');
   write(`${root}/${id}/node-1/orders-0/00000000000000000000.log`, 'records');
+  write(`${root}/${id}/node-1/orders-0/00000000000000000000.index`, '\0'.repeat(1000));
   const before = store.get(id);
 
   const copy = await store.duplicate(id, 'two', false);

@@ -21,7 +21,6 @@ import { workspacesMax } from '../../contract/workspace-views.ts';
 import { noSecrets, readSecrets, secretNames, writeSecrets } from './connection-secrets.ts';
 import { readIssuedIds } from '../../cluster/supervisor/issued-ids-file.ts';
 import { findNextProducerId } from '../restore/issued-ids.ts';
-import { directorySizeBytes } from '../../runtime/copy-tree.ts';
 import { listNodePorts, listLocalClusterPorts } from './port-ranges.ts';
 import { baseName, WorkspaceFolders } from './workspace-folders.ts';
 import { recoverWorkspace } from './workspace-recovery.ts';
@@ -321,12 +320,10 @@ export class WorkspaceStore {
     });
   }
 
-  /** Returns the number of bytes that a reset would free. */
+  /** Returns the number of bytes that a reset would free, without the indexes. */
   dataBytes(id: string): number {
     this.requireListed(id);
-    return this.directoryOf(id)
-      .dataPaths()
-      .reduce((sum, each) => sum + directorySizeBytes(this.#runtime.disk, each), 0);
+    return estimateCopyBytes(this.#runtime.disk, this.directoryOf(id).dataPaths());
   }
 
   /**

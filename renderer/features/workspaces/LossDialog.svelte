@@ -29,7 +29,7 @@
       return ['Only the connection and its login are deleted. The cluster itself is not changed.'];
     }
     const bytes = size.value === null ? 'All files' : `${formatBytes(size.value.bytes)} of files`;
-    const data = `${bytes} (topics, groups and logs of ${workspace.isUnreadable === true ? 'all brokers' : plural(settings.brokers, 'broker')}; indexes at their preallocated size) are removed from ${dataDir ?? ''}.`;
+    const data = `${bytes} (topics, groups and logs of ${workspace.isUnreadable === true ? 'all brokers' : plural(settings.brokers, 'broker')}, not counting indexes) are removed from ${dataDir ?? ''}.`;
     const { figures } = workspace;
     const topics =
       figures === null
