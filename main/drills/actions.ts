@@ -323,8 +323,11 @@ export async function createDrillTopics(
   onCreated: (topicId: string) => void,
 ): Promise<ReadonlyMap<string, string>> {
   const ids = new Map<string, string>();
+  // "other voter" is chosen at random, but it names the same broker for all topics.
+  let otherVoter: number | null = null;
   for (const topic of plan.topics.filter(({ exists }) => exists !== true)) {
-    const first = topic.leadBy === null ? null : resolveFirstLeader(topic.leadBy, { world, resolve });
+    const chosen = topic.leadBy === null ? null : resolveFirstLeader(topic.leadBy, { world, resolve });
+    const first: number | null = topic.leadBy?.kind === 'otherVoter' ? (otherVoter ??= chosen) : chosen;
     const excludedBroker = topic.without === null ? null : resolve(topic.without);
     const isPlaced = first !== null || excludedBroker !== null || topic.rotateLeaders === true;
     const rest = world.changeTracker.brokerIds.filter((id) => id !== first && id !== excludedBroker);

@@ -53,7 +53,7 @@ test('the row of the first cluster shows that it is in use, without its port, in
 
     writeFileSync(join(data, 'highwater/cluster.json'), '');
     await expect(row).toContainText('Damaged');
-    await expect(details).toContainText('cluster-backup.json');
+    await expect(details).toContainText('cluster.json is not JSON');
     await details.getByRole('button', { name: 'Delete the whole cluster…' }).click();
     await clusters.dialog().getByRole('button', { name: 'Delete cluster' }).click();
     await expect(row).toHaveCount(0);
