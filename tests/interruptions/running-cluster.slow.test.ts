@@ -146,3 +146,11 @@ test.each(cases)(
   },
   process.env['HIGHWATER_EVERY_WRITE'] === '1' ? 0 : undefined,
 );
+
+test('a broker that was removed and added again becomes a voter with its new directory', async () => {
+  const setup = await startCluster();
+  const { removeBroker, replicate } = examples;
+  for (const step of [add, removeBroker.run, replicate.prepare, replicate.run])
+    await setup.cluster.settle<unknown>(step(setup));
+  expect(await setup.cluster.settle(replicate.isDone(setup))).toBe(true);
+});

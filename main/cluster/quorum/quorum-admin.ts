@@ -86,7 +86,11 @@ export function isDynamicQuorum({ replicas }: QuorumDescription): boolean {
 /** Promotes an observer to a voter, and resolves when the change is committed. Throws ClusterError. */
 export async function addController(client: ClusterClient, id: number, address: NodeEndpoint): Promise<void> {
   const quorum = await requireDynamicQuorum(client);
-  const observer = quorum.replicas.find((each) => each.id === id && !each.isVoter);
+  // The leader keeps listing a node's earlier directory for some minutes. As a voter, that directory would never fetch,
+  // which can leave the quorum without a majority permanently.
+  const [observer] = quorum.replicas
+    .filter((each) => each.id === id && !each.isVoter)
+    .sort((a, b) => (b.lastFetchMs ?? 0) - (a.lastFetchMs ?? 0));
   if (observer === undefined || observer.directoryId === null) {
     if (quorum.replicas.some((each) => each.id === id && each.isVoter)) {
       throw new ClusterError('DUPLICATE_VOTER', `node ${id} is already a voter`);

@@ -110,13 +110,7 @@ async function addVoters(ids: readonly number[], context: VoterContext): Promise
         quorum.replicas.some((each) => each.id === id && each.logEndOffset >= quorum.highWatermark)
       );
     });
-    // As in Kafka, the leader responds with REQUEST_TIMED_OUT while the new voter lags or an earlier change is uncommitted.
-    await waitUntil(`broker ${id} did not become a voter`, context, async () => {
-      const { replicas } = await describeQuorum(client);
-      if (!replicas.some((each) => each.id === id && each.isVoter))
-        await addController(client, id, { host, port: controllerPort });
-      return true;
-    });
+    await addController(client, id, { host, port: controllerPort });
   }
 }
 
