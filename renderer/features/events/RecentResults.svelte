@@ -55,7 +55,7 @@
               {#if recorded}<Button size="small" onclick={() => onreplay(recorded)}><Play size={12} />Replay</Button
                 >{/if}
             {/snippet}
-            <details><summary>Full account</summary>{sentences.join(' ')}</details>
+            <details><summary>Full account</summary>{[...sentences, result.caveat].join(' ')}</details>
           </ResultCard>
         </li>
       {/each}

@@ -149,6 +149,8 @@ export class AppSession {
     const items = this.screen.dialog().getByRole('listitem');
     let texts: readonly string[] = [];
     await until(async () => {
+      const folds = items.getByRole('button', { name: /^Show \d+ unaffected client/ });
+      while ((await folds.count()) > 0) await folds.first().click();
       // A result loses its Replay button when the page drops the recording, which does not change the result.
       texts = (await items.allTextContents())
         .map((text) => text.replace(/Save as drill|Replay/g, '').replaceAll(/\s+/g, ' '))
