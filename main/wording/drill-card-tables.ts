@@ -108,6 +108,10 @@ const pauseThresholdsMs: Partial<Record<MeasureName, number>> = {
   resultsUnavailableMs: stallMsMin,
 };
 
+const readPauseNote =
+  'A group counts as paused only while records are waiting for it, or its fetches fail or are overdue.';
+const shortPauseNote = `A pause can be shorter than ${formatDuration(pauseMsMin)} if sends failed, or if the wait began before the first fault and counts only from there.`;
+
 type Side = { readonly verdict: DrillVerdict; readonly harms: readonly Harm[] };
 
 /** `before` is the verdict of the run that this one is compared with. */
@@ -159,7 +163,10 @@ const listColumns = ({ lost, repeated, other, pause }: TableLayout, optional: re
   [lost, repeated, other, ...optional, pause].filter((column) => column !== undefined);
 
 function toTable({ kind, total: [, barTitle] }: TableLayout, columns: readonly Column[], rows: CardRow[]): CardTable {
-  const heads = columns.map(([measure, label]) => ({ label, tip: measureTable.get(measure)?.label }));
+  const heads = columns.map(([measure, label]) => ({
+    label,
+    tip: measure === 'readsUnavailableMs' ? readPauseNote : measureTable.get(measure)?.label,
+  }));
   return { title: capitalize(kind), barTitle, columns: heads, rows };
 }
 
@@ -222,5 +229,13 @@ function readFigure(measure: MeasureName, client: string, { verdict, harms }: Si
     measure === 'writesUnavailableMs' ? verdict.producers.find((each) => each.producer === client) : undefined;
   const isSlow = producer !== undefined && classifyWriteOutage(producer) === 'slow';
   const bound = [...(isSlow ? ['slow for'] : []), ...(isUnresolved ? ['at least'] : [])].join(' ') || undefined;
-  return { text: formatDuration(value), bound, tone: isUnresolved ? 'degraded' : 'plain', cause };
+  const notes = cause === undefined ? [] : [cause];
+  if (measure === 'readsUnavailableMs') notes.push(readPauseNote);
+  if (measure === 'writesUnavailableMs' && value < pauseMsMin && !isUnresolved) notes.push(shortPauseNote);
+  return {
+    text: formatDuration(value),
+    bound,
+    tone: isUnresolved ? 'degraded' : 'plain',
+    cause: notes.join(' ') || undefined,
+  };
 }

@@ -55,3 +55,18 @@ test('a client whose losses are unknown has a gray bar, and is not folded with t
   expect([row?.figures[0]?.text, row?.bar?.parts.map(({ tone }) => tone)]).toEqual(['unknown', ['muted']]);
   expect(listFoldedRows(tables).map(({ client }) => client)).toEqual(['b', 'c', 'd', 'e']);
 });
+
+test('a stopped run is shown as neither passed nor failed', () => {
+  const { headline, tone, status } = buildDrillCard(verdictOf({ passed: false, failure: 'the run was stopped' }));
+  expect([headline, tone, status]).toEqual(['The run was stopped before it finished.', 'degraded', undefined]);
+  expect(buildDrillCard(verdictOf({ passed: false, failure: 'no leader within 30 s' })).status?.text).toBe('Failed');
+});
+
+test('a pause of a group, and a producer’s pause below the threshold, explain how they are counted', () => {
+  const measures = { 'writesUnavailableMs.a': 148, 'writesUnavailableMs.b': 250, 'readsUnavailableMs.g': 6000 };
+  const { tables } = buildDrillCard(verdictOf({ measures }));
+  const [short, long, group] = tables.flatMap(({ rows }) => rows.map(({ figures }) => figures.at(-1)?.cause ?? ''));
+  expect(short).toContain('began before the first fault');
+  expect(long).not.toContain('began before the first fault');
+  expect(group).toContain('only while records are waiting');
+});

@@ -21,12 +21,23 @@ type CardOptions = {
   readonly before?: DrillVerdict | undefined;
 };
 
+/** The verdict records a stop by the user as a failure, but such a run has neither passed nor failed. */
+const stoppedHead = {
+  headline: 'The run was stopped before it finished.',
+  tone: 'degraded',
+  cause: null,
+} as const;
+
 export function buildDrillCard(verdict: DrillVerdict, { lead = null, before }: CardOptions = {}): ResultCard {
   const full = buildDrillResultHeadline(verdict, lead);
   const { sentence, tone, cause } = (lead === null ? shortenHeadline(verdict) : null) ?? full;
   const hasStatus = !verdict.passed || (lead === null && full.status !== 'Finished');
   const status = hasStatus ? { text: full.status, hasFailed: !verdict.passed } : undefined;
-  const head = { headline: sentence, tone, cause, status, unmet: full.unmet, output: full.output };
+  const isStopped =
+    verdict.failure === 'the run was stopped' && verdict.disturbance === undefined && verdict.violations.length === 0;
+  const head = isStopped
+    ? stoppedHead
+    : { headline: sentence, tone, cause, status, unmet: full.unmet, output: full.output };
   // A watch and a rehearsal are about a cluster's partitions, and have their own tables for them.
   if (verdict.watch || verdict.rehearsal)
     return { ...head, tables: [], remarks: full.others, caveats: toCaveats(full.notes) };

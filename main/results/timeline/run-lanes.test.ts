@@ -4,6 +4,7 @@ import type { JournalEntry } from '../../contract/views.ts';
 import { buildTimelineLegend, placeBarLabel } from './lane-legend.ts';
 import type { TimedEvent } from './lane-types.ts';
 import { buildDrillTimelineLanes } from './run-lanes.ts';
+import { buildLiveLanes } from './scrubber-lanes.ts';
 
 const sample = (atMs: number, acknowledged: number, failed: number, unacknowledgedMs = 0): DrillSample => {
   const rates = { acknowledgedPerSecond: 0, latencyP50Ms: null, latencyP99Ms: null };
@@ -103,4 +104,21 @@ test("a broker's frozen bar ends when its shutdown starts", () => {
   const input = { samples: [], marks: [], steps: [], topics: [], controllerBefore: null, gaps: null };
   const spans = buildDrillTimelineLanes({ ...input, events, brokers: [1] }).flatMap((lane) => lane.spans);
   expect(spans.filter(({ text }) => text === 'frozen').map(({ fromMs, toMs }) => [fromMs, toMs])).toEqual([[0, 100]]);
+});
+
+test('a client gets a live lane only for a pause that was sampled after the first change', () => {
+  const samples = [sample(100, 10, 0), sample(600, 10, 0, 400), sample(700, 30, 0)].map((each) => ({
+    ...each,
+    groups: { billing: { consumed: each.atMs, consumedPerSecond: 1000, lag: 50, members: 2 } },
+  }));
+  const input = { samples, marks: [], events: [], topics: [], brokers: [1], controllerBefore: null, gaps: null };
+  const step = { index: 0, text: '', endMs: null, outcome: 'running', detail: '', brokerId: null } as const;
+  const lanesAfter = (kind: 'wait' | 'load', startMs: number) =>
+    buildLiveLanes({ ...input, steps: [{ ...step, kind, startMs }] }, 'orders-0').map(({ label, spans }) => [
+      label,
+      ...spans.map(({ fromMs, toMs }) => [fromMs, toMs]),
+    ]);
+  expect(lanesAfter('wait', 0)).toEqual([['Broker 1']]);
+  expect(lanesAfter('load', 700)).toEqual([['Broker 1']]);
+  expect(lanesAfter('load', 300)).toEqual([['Broker 1'], ['checkout', [300, 700]]]);
 });

@@ -1,7 +1,12 @@
 // Builds the lanes below the stage, with one for each broker and client. Every bar has its own label, so the lanes need
 // no legend. The bars of a lane never overlap.
 
-import type { ClientOutage, DrillReplayData, ProducerVerdict } from '../../contract/drill-views.ts';
+import {
+  isWaitStep,
+  type ClientOutage,
+  type DrillReplayData,
+  type ProducerVerdict,
+} from '../../contract/drill-views.ts';
 import { faultKindDefinition } from '../../core/fault-kinds.ts';
 import { formatCount, formatDuration } from '../../core/format.ts';
 import { listNodes } from '../../core/nodes.ts';
@@ -51,6 +56,22 @@ export function buildScrubberLanes(
     }),
   );
   return [...nodes, ...clients];
+}
+
+/**
+ * Returns the lanes of a run in progress. A client gets a lane only once the samples show a pause: they miss a reader
+ * that is paused on only some partitions, so an empty lane would prove nothing. Waits before the first step that changes
+ * anything are left out, because no fault caused them.
+ */
+export function buildLiveLanes(input: TimelineInput, partition: string): ScrubberLane[] {
+  const firstChangeMs = input.steps.find((step) => !isWaitStep(step))?.startMs ?? Infinity;
+  return buildScrubberLanes(input, partition, null).flatMap((lane) => {
+    if (!clientSections.some(([section]) => lane.id.startsWith(`${section}-`))) return [lane];
+    const spans = lane.spans
+      .filter(({ toMs }) => (toMs ?? Infinity) > firstChangeMs)
+      .map((span) => ({ ...span, fromMs: Math.max(span.fromMs, firstChangeMs) }));
+    return spans.length === 0 ? [] : [{ ...lane, spans }];
+  });
 }
 
 function listFaultSpans({ events }: TimelineInput, nodeId: number): TimelineSpan[] {

@@ -7,7 +7,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import type { TimedEvent } from '../../../main/results/timeline/lane-types.ts';
   import { quorumLeaderAndEpoch } from '../../../main/results/timeline/run-lanes.ts';
-  import { buildScrubberLanes } from '../../../main/results/timeline/scrubber-lanes.ts';
+  import { buildLiveLanes } from '../../../main/results/timeline/scrubber-lanes.ts';
   import { buildRunningTables } from '../../../main/wording/drill-card-tables.ts';
   import { runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
@@ -74,7 +74,7 @@
   {#snippet stage()}
     <DrillStage {run} cluster={runModel} ageMs={run.isOnOwnCluster ? 0 : cluster.extrapolatedMs}>
       {#snippet lanes(partition)}<ScrubberLanes
-          lanes={buildScrubberLanes(timeline, partition, null)}
+          lanes={buildLiveLanes(timeline, partition)}
           lengthMs={axisLengthMs(run.elapsedMs)}
         />{/snippet}
     </DrillStage>

@@ -28,6 +28,8 @@
       run: DrillRunRecord;
       lead?: ResultLead | null;
       comparison: RunComparison | null;
+      /** True while a what-if is being simulated. The card must not look like its result until then. */
+      isSimulating?: boolean;
       /** Puts another side of the comparison on the stage. */
       onshow: (run: RunComparison['sides'][number]['run']) => void;
       /** Holds the moment and the zoom. */
@@ -46,6 +48,7 @@
     run,
     lead = null,
     comparison,
+    isSimulating = false,
     onshow,
     place,
     whatIf,
@@ -69,6 +72,12 @@
   const card = $derived(
     comparison ? buildComparisonCard(comparison) : run.verdict && buildDrillCard(run.verdict, { lead }),
   );
+  const pendingCard = $derived({
+    headline: 'Simulating the change…',
+    tone: 'muted' as const,
+    cause: 'The figures and the replay below do not include it yet.',
+    tables: card?.tables ?? [],
+  });
   /** The measure whose cause the user has opened. The stage then shows its effect. */
   let openMeasure = $derived.by((): string | null => {
     void run;
@@ -142,7 +151,9 @@
 <DrillLayout testId="verdict">
   {#snippet top()}
     <ResultCard
-      card={card ?? { headline: 'This run has no result.', tone: 'muted', cause: null, tables: [] }}
+      card={isSimulating
+        ? pendingCard
+        : (card ?? { headline: 'This run has no result.', tone: 'muted', cause: null, tables: [] })}
       onfigure={showEffect}
     >
       {#snippet actions()}

@@ -123,7 +123,8 @@ export function findDrillClients({
     const view = cluster.groups.find(({ groupId }) => groupId === `drill-${name}`) ?? findGroup(cluster, name);
     if (view !== undefined && view.partitions.length > 0 && !consumesTopic(view, topic)) return [];
     const perSecond = average((each) => each.groups[name]?.consumedPerSecond);
-    const detail = describeGroup(members, view?.state ?? '');
+    const isOwnGroup = view?.groupId === `drill-${name}` && latest?.programs === undefined;
+    const detail = describeGroup(members, view?.state ?? '', isOwnGroup ? view?.members.length : members);
     return [
       {
         name,
@@ -288,8 +289,10 @@ function listMembers(group: GroupView, cluster: ClusterModel, topic: string): re
   return unassigned === undefined ? members : [{ name: null, partitions: unassigned }, ...members];
 }
 
-function describeGroup(members: number, state: string): string {
-  return /rebalanc|reconcil|assigning/i.test(state) ? 'rebalancing' : plural(members, 'member');
+/** `listed` is the coordinator's count, which includes a crashed member until its session expires. */
+export function describeGroup(members: number, state: string, listed = members): string {
+  if (/rebalanc|reconcil|assigning/i.test(state)) return 'rebalancing';
+  return members < listed ? `${members} of ${plural(listed, 'member')} up` : plural(members, 'member');
 }
 
 function describeObservedGroup(group: GroupView, { brokers }: ClusterModel): string {

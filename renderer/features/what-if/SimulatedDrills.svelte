@@ -165,6 +165,7 @@
     bind:this={view}
     run={shown.run}
     {comparison}
+    isSimulating={futures.isSimulating}
     lead={shown.fork ? null : lead}
     {fork}
     {tools}
