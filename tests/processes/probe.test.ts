@@ -58,7 +58,10 @@ test('`highwater probe` finds that committing offsets before writing loses recor
 
 test('`highwater probe` finds that a program that writes its output before committing offsets is at-least-once', async () => {
   const sound = await probe('writes-first', 'at-least-once', 'commits its offsets');
-  expect(sound).toMatchObject({ code: 0, passed: true, failure: null, findings: [] });
+  const notes = JSON.stringify(
+    sound.moments.map(({ moment, outcome, note, lastWords }) => [moment, outcome, note, lastWords]),
+  );
+  expect(sound, notes).toMatchObject({ code: 0, passed: true, failure: null, findings: [] });
 });
 
 test('`highwater probe` finds that the same program is not exactly-once', async () => {
