@@ -321,10 +321,10 @@ export class ClusterDirectory {
   }
 
   #adviceForDamage(name: string): string {
-    if (name !== 'cluster.json') return 'restore or delete that file: only its own contents are lost';
+    if (name !== 'cluster.json') return 'restore or delete the file: only its own contents are lost';
     return this.#readBackup() === null
       ? 'restore that file, or delete it and run "highwater up", which then names the options that match the data'
-      : `correct or delete that file: the cluster then starts with the settings in ${backupName}`;
+      : `correct or delete the file: the cluster then starts with the settings in ${backupName}`;
   }
 
   /** Returns undefined if the file is missing. */
