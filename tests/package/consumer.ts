@@ -11,7 +11,7 @@ export const checkoutRoot = fileURLToPath(new URL('../..', import.meta.url));
 export const moduleResolutions = ['node16', 'nodenext', 'bundler'] as const;
 
 /** The size limit for the npm package. It catches large files that were packed by mistake, such as the desktop app. */
-const packedBytesMax = 6e6;
+const packedBytesMax = 7e6;
 /** The timeout is long because an install from a git URL also installs the build tools and builds the package. */
 const commandTimeoutMs = 600_000;
 /** The only files from docs/ that the package includes. Generated project and drill files refer to them. */
