@@ -67,9 +67,10 @@ export class Laptop {
     const holders = this.#lockHolders;
     observeWrites(disk, beforeWrite);
     disk.lock = (path) => {
+      // Another process can run during this write, so the check for a holder must follow it.
+      disk.open(path, 'create').close();
       const holder = holders.get(path);
       if (holder !== undefined) throw new LockHeldError(path, holder);
-      disk.open(path, 'create').close();
       holders.set(path, pid);
       return {
         release() {

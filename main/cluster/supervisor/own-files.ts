@@ -104,5 +104,11 @@ function listManagedFiles(disk: Disk, path: string, { folder, names }: (typeof m
 }
 
 export function removeIfEmpty(disk: Disk, path: string): void {
-  if (disk.isDirectory(path) && disk.list(path).length === 0) disk.remove(path);
+  const isEmpty = (): boolean => disk.isDirectory(path) && disk.list(path).length === 0;
+  try {
+    if (isEmpty()) disk.remove(path);
+  } catch (error) {
+    // Another process may have created its lock in the directory since the check.
+    if (isEmpty()) throw error;
+  }
 }
