@@ -365,6 +365,9 @@ export type SecuredListenerView = {
   } | null;
 };
 
+/** Whether the login may list every topic and every group, or ACLs may hide some of them. */
+export type LoginScope = Readonly<Record<'topics' | 'groups', 'complete' | 'partial'>>;
+
 /** How an external cluster is polled, and which data it does not report. */
 export type ExternalClusterStatus = {
   readonly environment: Environment;
@@ -381,6 +384,12 @@ export type ExternalClusterStatus = {
   readonly isRouteDown?: boolean;
   /** True if brokers respond but none can reach a controller, so nothing can be created, changed or elected. */
   readonly isControllerSilent?: boolean;
+  /** True while the cluster cannot be polled, so the whole view shows its last known state. */
+  readonly isOld?: boolean;
+  /** Absent before the first poll. */
+  readonly loginScope?: LoginScope | undefined;
+  /** The brokers that reject the login. The offsets and groups that only they can report are old. */
+  readonly brokersRejectingLogin?: readonly number[];
   /** Data that the last successful poll could not fetch, with the reason. */
   readonly gaps: readonly { readonly what: string; readonly reason: string }[];
 };

@@ -96,6 +96,7 @@ export class ClusterClient {
   readonly #coordinators = new Map<string, number>();
   /** Ids of the brokers that are known to be unresponsive. See {@link setUnresponsive}. */
   readonly #unresponsive = new Set<number>();
+  readonly #rejectingLogin = new Set<number>();
   /** The monotonic time until which each broker has throttled this client's connection. */
   readonly #throttledUntilMs = new Map<number, number>();
   #clusterId: string | null = null;
@@ -241,6 +242,11 @@ export class ClusterClient {
     return this.#unresponsive.has(nodeId);
   }
 
+  /** Whether the latest request to a broker failed because the login was rejected. Open connections may still work. */
+  isLoginRejectedBy(nodeId: number): boolean {
+    return this.#rejectingLogin.has(nodeId);
+  }
+
   /** Replaces the cached broker addresses with addresses that another client of the same cluster has discovered. */
   replaceNodes(nodes: Iterable<NodeEndpoint & { readonly id: number }>): void {
     this.#nodes.clear();
@@ -285,8 +291,11 @@ export class ClusterClient {
       response = await this.#connections.send(nodeId, api, body, { ...options, timeoutMs });
     } catch (error) {
       if (error instanceof NetworkError) this.#recordFailure(nodeId);
+      if (error instanceof LoginError && error.code !== 'transient') this.#rejectingLogin.add(nodeId);
+      else this.#rejectingLogin.delete(nodeId);
       throw error;
     }
+    this.#rejectingLogin.delete(nodeId);
     this.#rotation.recordResponse(nodeId);
     const { throttleTimeMs = 0 } = response as { readonly throttleTimeMs?: number };
     if (throttleTimeMs > 0) {

@@ -331,13 +331,14 @@ export class ClusterWatcher {
     const { external } = this.view.facts;
     const routeProblem = this.#routeProblem;
     const isRouteDown = routeProblem !== null;
-    if (external !== null && (external.isRouteDown === true) !== isRouteDown) {
-      this.view.setFacts({ external: { ...external, isRouteDown } });
-    }
     const silence = `No broker is reachable ${route === undefined ? 'at its advertised address' : `through ${describeRoute(route)}`}.`;
     const problem = isRouteDown
       ? `${capitalize(routeProblem)}. The state of the cluster is unknown, and Highwater is reconnecting.`
       : (this.#failure ?? (this.isEveryBrokerUnreachable ? silence : null));
+    const isOld = problem !== null;
+    if (external !== null && ((external.isRouteDown === true) !== isRouteDown || (external.isOld === true) !== isOld)) {
+      this.view.setFacts({ external: { ...external, isRouteDown, isOld } });
+    }
     const state = problem === null ? 'ready' : 'degraded';
     if (this.view.facts.problem !== problem || this.view.facts.state !== state) this.view.setFacts({ state, problem });
   }
@@ -368,12 +369,21 @@ export class ClusterWatcher {
     );
   }
 
-  #publishFacts({ clusterId, gaps, isControllerSilent }: ClusterObservation): void {
+  #publishFacts({ clusterId, gaps, isControllerSilent, loginScope }: ClusterObservation): void {
     const { external } = this.view.facts;
     if (external === null) return;
     const current = [...gaps].map(([dataName, reason]) => ({ what: dataName, reason }));
     const polledWallMs = this.#options.clock.wallMs();
-    const changed = { ...external, lookedWallMs: polledWallMs, gaps: current, isControllerSilent };
+    const { client } = this.#options;
+    const brokersRejectingLogin = client.nodeIds.filter((id) => client.isLoginRejectedBy(id)).sort((a, b) => a - b);
+    const changed = {
+      ...external,
+      lookedWallMs: polledWallMs,
+      gaps: current,
+      isControllerSilent,
+      loginScope,
+      brokersRejectingLogin,
+    };
     // Publish after every successful poll, even if nothing changed, so that the UI can show how old its data is.
     this.view.setFacts({ clusterId, external: changed });
   }

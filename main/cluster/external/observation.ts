@@ -1,7 +1,7 @@
 // The result of one poll of an external cluster. It contains only what an ordinary Kafka client can observe.
 
 import type { ClusterShapeQuorum } from '../../contract/cluster-shape.ts';
-import type { QuorumView } from '../../contract/views.ts';
+import type { LoginScope, QuorumView } from '../../contract/views.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ObservedGroup } from '../view/cluster-report.ts';
 import type { MissingDataReasons } from './missing-data-reasons.ts';
@@ -27,6 +27,7 @@ export type ClusterObservation = {
    * `topics`.
    */
   readonly hiddenTopics: ReadonlySet<string>;
+  readonly loginScope?: LoginScope | undefined;
   /**
    * The offset range of each partition, keyed by `topic-partition`. A partition is omitted if its leader did not report
    * its offsets.

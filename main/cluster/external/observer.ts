@@ -1,9 +1,10 @@
 // Polls an external cluster as an ordinary client. Each poll starts with a Metadata request, which must succeed. If any
 // other request fails, the poll still returns the rest of its data.
 
+import { readLoginScope } from '../client/login-scope.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { errorMessage } from '../../core/error-message.ts';
-import type { QuorumView } from '../../contract/views.ts';
+import type { LoginScope, QuorumView } from '../../contract/views.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { groupPartitionsByTopic } from '../client/partition-leaders.ts';
@@ -38,6 +39,8 @@ const partitionsMax = 5000;
  */
 const pollsPerFullPoll = 10;
 const firstVersionWithFencedBrokers = 2;
+/** One denied topic proves that the login is narrow, and brokers log every denial, so only a few are requested. */
+const unlistedTopicsMax = 10;
 const timeoutMs = 30_000;
 /** Kafka does not report the partition epoch to clients. */
 const unknownEpoch = -1;
@@ -53,6 +56,9 @@ export class ExternalClusterPoller {
   #sizes: ClusterObservation['sizes'] = new Map();
   #missingSizesReason: string | null = null;
   #areSizesDenied = false;
+  #loginScope: LoginScope | undefined;
+  /** The topics in the log directories that Metadata omits. DescribeLogDirs also names those that ACLs hide. */
+  readonly #unlistedTopics = new Set<string>();
   /**
    * True if a DescribeLogDirs request threw, for example on a timeout, although the broker passes its health checks.
    * The next poll then requests the sizes again.
@@ -114,6 +120,10 @@ export class ExternalClusterPoller {
     const logEnds = await fetchReplicaLogEnds(this.#client, topics, gaps);
     for (const name of hiddenTopics)
       gaps.add(`topic ${name}`, 'this user is no longer authorized to describe it', true);
+    if (isFullPoll || (hiddenTopics.size > 0 && this.#loginScope?.topics === 'complete')) {
+      const unlisted = [...new Set([...hiddenTopics, ...this.#unlistedTopics])].slice(0, unlistedTopicsMax);
+      this.#loginScope = await readLoginScope(this.#client, unlisted, this.#loginScope);
+    }
     this.#cacheHighWatermarks(topics, ends);
     if (this.#missingSizesReason !== null) gaps.add(sizesOnDisk, this.#missingSizesReason, this.#areSizesDenied);
     return {
@@ -121,6 +131,7 @@ export class ExternalClusterPoller {
       brokers,
       topics: this.#reassignments.mergeIntoTopics(topics, moves),
       hiddenTopics,
+      loginScope: this.#loginScope,
       ends,
       logEnds,
       inSyncMinima: minima,
@@ -234,6 +245,7 @@ export class ExternalClusterPoller {
     this.#missingSizesReason = null;
     this.#areSizesDenied = false;
     this.#areSizesMissing = false;
+    this.#unlistedTopics.clear();
     const sizes = await Promise.all(
       this.#client.nodeIds.map(async (id) => {
         const brokerSizes = new Map<string, number>();
@@ -249,6 +261,7 @@ export class ExternalClusterPoller {
           if (response.errorCode !== ErrorCode.NONE) this.#missingSizesReason = errorName(response.errorCode);
           this.#areSizesDenied ||= response.errorCode === ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
           for (const { name, partitions } of response.results.flatMap(({ topics }) => topics)) {
+            if (!this.#topics.has(name)) this.#unlistedTopics.add(name);
             for (const { partitionIndex, partitionSize, isFutureKey } of partitions) {
               if (!isFutureKey) brokerSizes.set(partitionName(name, partitionIndex), partitionSize);
             }

@@ -1,14 +1,13 @@
 // Reads every group with its members and offsets. Each broker lists the groups that it coordinates, so FindCoordinator
 // is never sent: on a cluster that has no `__consumer_offsets` yet, that request would create the topic.
 
+import { mayHideGroups } from '../client/login-scope.ts';
 import { offsetsTopic } from '../../core/internal-topics.ts';
 import type { ClusterShapeGroup, ClusterShapeGroupOffset } from '../../contract/cluster-shape.ts';
 import type { GroupMemberDetail } from '../../contract/group-views.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { describeClusterApi } from '../../wire/protocol/messages/describe-cluster.ts';
-import { describeGroupsApi } from '../../wire/protocol/messages/describe-groups.ts';
 import { listGroupsApi, type ListGroupsResponse } from '../../wire/protocol/messages/list-groups.ts';
 import { coordinatorPartition } from '../../wire/protocol/partitioning.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
@@ -19,12 +18,6 @@ import { fetchShareOffsets } from '../groups/share-offsets.ts';
 import type { MissingClusterDataCollector } from './shape-gaps.ts';
 
 const groupsPerRequest = 500;
-/** The bit that represents the Describe operation in an `authorizedOperations` bit field. */
-const describeBit = 1 << 8;
-/**
- * A group id that no consumer uses. Describing it reveals whether the user is authorized to describe arbitrary groups.
- */
-const unusedGroup = 'highwater-check-unused-group';
 
 type ListedGroup = ListGroupsResponse['groups'][number];
 
@@ -128,21 +121,12 @@ async function readGroupOffsets(
   return byGroup;
 }
 
-/**
- * Adds an entry to `gaps` if ACLs may hide groups from the user. Without Describe permission on the cluster, ListGroups
- * returns only the groups that the user may describe, and reports no error.
- */
+/** Adds an entry to `gaps` if ACLs may hide groups from the user. */
 export async function detectGroupsHiddenByAcls(
   client: ClusterClient,
   gaps: MissingClusterDataCollector,
 ): Promise<void> {
-  // If DescribeCluster fails, fall back to probing the user's permissions with the DescribeGroups request below.
-  const cluster = await client
-    .sendToAny(describeClusterApi, { includeClusterAuthorizedOperations: true })
-    .catch(() => null);
-  if (((cluster?.clusterAuthorizedOperations ?? 0) & describeBit) !== 0) return;
-  const response = await gaps.attempt('groups', [], client.sendToAny(describeGroupsApi, { groups: [unusedGroup] }));
-  if (response?.groups[0]?.errorCode === ErrorCode.GROUP_AUTHORIZATION_FAILED) {
+  if ((await gaps.attempt('groups', [], mayHideGroups(client))) === true) {
     gaps.add('groups', 'this user is not authorized to describe every group');
   }
 }

@@ -1,5 +1,6 @@
 // Reads the topics of a cluster: replica placement, eligible leader replicas, reassignments and settings.
 
+import { findDeniedTopics } from '../client/login-scope.ts';
 import { isBooleanSettingTrue } from '../../core/boolean-setting.ts';
 import type { ClusterShapePartition, ClusterShapeTopic, ClusterShape } from '../../contract/cluster-shape.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
@@ -12,7 +13,7 @@ import {
   describeTopicPartitionsApi,
   type DescribeTopicPartitionsResponse,
 } from '../../wire/protocol/messages/describe-topic-partitions.ts';
-import { metadataApi, type MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
+import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import { configResourceType, toConfigView, toConfigValuesByName } from '../admin/config-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { replicasOf } from '../client/service-differences.ts';
@@ -32,11 +33,6 @@ const partitionsPerPage = 10_000;
  * partitions.
  */
 const pagesMax = 500;
-/**
- * A topic name that is not in use. Requesting its metadata reveals whether the user is authorized to describe arbitrary
- * topics.
- */
-const unusedTopic = 'highwater-check-unused-topic';
 
 type DescribedPartition = DescribeTopicPartitionsResponse['topics'][number]['partitions'][number];
 type TopicSettings = Pick<ClusterShapeTopic, 'explicitSettings' | 'effectiveSettings'>;
@@ -167,26 +163,17 @@ async function readSettings(
   return settings;
 }
 
-/**
- * Adds an entry to `gaps` if ACLs may hide topics from the user.
- *
- * Kafka silently omits unauthorized topics from a list of all topics. Requesting an unauthorized topic by name returns
- * an authorization error, even if the topic does not exist. This function therefore requests one made-up name, plus the
- * possibly hidden topics in `unlisted`.
- */
+/** Adds an entry to `gaps` if ACLs may hide topics from the user, such as those in `unlisted`. */
 export async function detectTopicsHiddenByAcls(
   client: ClusterClient,
   unlisted: readonly string[],
   gaps: MissingClusterDataCollector,
 ): Promise<void> {
-  const topics = [unusedTopic, ...unlisted.slice(0, topicsPerRequest)].map((name) => ({ name }));
-  const request = client.sendToAny(metadataApi, { topics, allowAutoTopicCreation: false });
-  const response = await gaps.attempt('topics', [], request);
-  const refused = (response?.topics ?? []).flatMap(({ name, errorCode }) =>
-    name !== null && errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED ? [name] : [],
-  );
-  if (refused.includes(unusedTopic)) gaps.add('topics', 'this user is not authorized to describe every topic');
-  else if (refused.length > 0) gaps.add('topics', 'this user is not authorized to describe these topics', refused);
+  const denied = await gaps.attempt('topics', [], findDeniedTopics(client, unlisted));
+  if (denied === null) return;
+  if (denied.isDeniedByDefault) gaps.add('topics', 'this user is not authorized to describe every topic');
+  else if (denied.names.length > 0)
+    gaps.add('topics', 'this user is not authorized to describe these topics', denied.names);
 }
 
 /**
