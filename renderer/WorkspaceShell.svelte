@@ -11,6 +11,7 @@
   import GenerationBar from './features/generate/GenerationBar.svelte';
   import GroupAlerts from './features/groups/GroupAlerts.svelte';
   import OnCallBar from './features/incidents/OnCallBar.svelte';
+  import UnfinishedJobs from './features/jobs/UnfinishedJobs.svelte';
   import CourseBar from './features/learn/CourseBar.svelte';
   import { termExplainer } from './features/learn/terms-on-page.ts';
   import TermsDialog from './features/learn/TermsDialog.svelte';
@@ -36,6 +37,7 @@
   import { type AppState, type ClusterPageState, setModel, setPage } from './state/context.ts';
   import { DrillProgressTracker } from './state/drill-feed.svelte.ts';
   import { MessageGeneratorManager } from './state/generation.svelte.ts';
+  import { JobTracker } from './state/job-feed.svelte.ts';
   import { PreferenceStore } from './state/preference-store.svelte.ts';
   import { ProbeProgressTracker } from './state/probe-feed.svelte.ts';
   import { ProductionClusterGuard } from './state/production-cluster-guard.svelte.ts';
@@ -108,6 +110,7 @@
       drills,
       probes,
       generations,
+      jobs: new JobTracker(link, notices),
       screen: ownScreen,
       actions: ownActions,
     };
@@ -153,6 +156,8 @@
     if (page.drills.run !== null) untrack(() => (preferences.welcomed = true));
   });
   const isStopped = $derived(thisWorkspace !== null && thisWorkspace.figures === null);
+  const hasCluster = $derived(cluster.model !== null && !isStopped);
+  $effect(() => (hasCluster ? untrack(() => page.jobs.follow()) : undefined));
 
   const allTopics = $derived(cluster.model?.topics ?? []);
   const allGroups = $derived(cluster.model?.groups ?? []);
@@ -259,6 +264,7 @@
         <CourseBar />
         <OnCallBar />
         <GenerationBar />
+        <UnfinishedJobs />
       {/if}
       <!--
         The list of all clusters and the screens of one cluster share this ScreenFrame, so that it keeps its cache of

@@ -20,6 +20,7 @@ import { faultEndpointInputs, type FaultEndpointOutputs } from './endpoints/faul
 import { groupEndpointInputs, type GroupEndpointOutputs } from './endpoints/groups.ts';
 import { checkEndpointInputs, type CheckEndpointOutputs } from './endpoints/check.ts';
 import { incidentEndpointInputs, type IncidentEndpointOutputs } from './endpoints/incidents.ts';
+import { jobEndpointInputs, type JobEndpointOutputs } from './endpoints/jobs.ts';
 import { labEndpointInputs, type LabEndpointOutputs } from './endpoints/labs.ts';
 import { messageEndpointInputs, type MessageEndpointOutputs } from './endpoints/messages.ts';
 import { preferenceEndpointInputs, type PreferenceEndpointOutputs } from './endpoints/preferences.ts';
@@ -37,6 +38,7 @@ import { transactionEndpointInputs, type TransactionEndpointOutputs } from './en
 import { watchEndpointInputs, type LiveWatch, type WatchEndpointOutputs } from './endpoints/watch.ts';
 import { workspaceEndpointInputs, type WorkspaceEndpointOutputs } from './endpoints/workspaces.ts';
 import type { DrillProgress } from './drill-views.ts';
+import type { JobView } from './job-views.ts';
 import type { KeySkewLabRunView } from './lab-views.ts';
 import type { ProbeView } from './probe-views.ts';
 import type { ProducerBenchmarkView } from './producer-views.ts';
@@ -61,6 +63,7 @@ export const endpointInputSchemas = {
   ...groupEndpointInputs,
   ...checkEndpointInputs,
   ...incidentEndpointInputs,
+  ...jobEndpointInputs,
   ...labEndpointInputs,
   ...preferenceEndpointInputs,
   ...probeEndpointInputs,
@@ -92,6 +95,7 @@ export type EndpointOutputs = AccessEndpointOutputs &
   GroupEndpointOutputs &
   CheckEndpointOutputs &
   IncidentEndpointOutputs &
+  JobEndpointOutputs &
   LabEndpointOutputs &
   PreferenceEndpointOutputs &
   ProbeEndpointOutputs &
@@ -132,6 +136,7 @@ export type PushChannelPayloads = {
   /** The current step of fetching and starting Apache Kafka for a temporary cluster. */
   readonly 'engine.progress': { readonly text: string };
   readonly 'groups.alert': GroupAlert;
+  readonly 'jobs.changed': readonly JobView[];
   readonly 'labs.keys': KeySkewLabRunView;
   readonly 'probe.progress': ProbeView;
   readonly 'producers.measurement': ProducerBenchmarkView;
@@ -154,6 +159,7 @@ export const allPushChannels = [
   'drill.progress',
   'engine.progress',
   'groups.alert',
+  'jobs.changed',
   'labs.keys',
   'probe.progress',
   'producers.measurement',

@@ -87,7 +87,7 @@ function createManager(options: AppOptions, engine: Engine | null): WorkspaceMan
         path,
         saved,
         expectedClusterId: saved.readClusterId(),
-        keepsLagHistory: true,
+        keepsHistory: true,
         rehearsals: Engine.rehearsalServices(brokerScript),
       });
     },

@@ -11,6 +11,7 @@ import type { ClusterView } from '../contract/views.ts';
 import type { StartReport, WorkspaceMetrics } from '../contract/workspace-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { OperationRunner } from '../cluster/operations/operation-runner.ts';
+import { SavedJobs } from '../cluster/operations/saved-jobs.ts';
 import { createOperationRunner } from '../cluster/supervisor/recover-directory.ts';
 import type { LockedDirectory } from '../cluster/supervisor/locked-directory.ts';
 import { BrokerFleet } from '../cluster/supervisor/fleet/broker-fleet.ts';
@@ -116,6 +117,14 @@ export class Engine implements LocalOrExternalCluster {
       runtime,
       supervisor: this.supervisor,
       directory: this.directory,
+      savedJobs: new SavedJobs({
+        runtime,
+        runner: jobs,
+        store: directory.jobs,
+        clusterId: () => supervisor.topology.clusterId,
+        push: (changed) => this.#pushes.push('jobs.changed', changed),
+      }),
+      handlers: () => this.api().handlers,
       registry: () => this.#registry.handlers,
       onSample: (sample) => this.#pushes.push('cluster.sample', sample),
       onViewChange: () => this.#publisher.scheduleDelta(),

@@ -3,6 +3,7 @@
 
 import { errorMessage } from '../core/error-message.ts';
 import { JobRunner } from '../cluster/operations/job-runner.ts';
+import { SavedJobs } from '../cluster/operations/saved-jobs.ts';
 import { isBrokerUp } from '../contract/broker-status.ts';
 import type { ConnectionSecrets, ExternalSettings } from '../contract/connection-views.ts';
 import type { ClusterPushChannel, PushChannelPayloads } from '../contract/contract.ts';
@@ -58,10 +59,10 @@ export type ExternalClusterOptions = ConnectionPermissions & {
   /** The workspace directory. If null, nothing is persisted. */
   readonly path: string | null;
   /**
-   * Whether the lag history is saved to disk. Only the app sets this, so that a CLI command does not overwrite the
-   * history of a running app.
+   * Whether the lag history and the jobs are saved to disk. Only the app sets this, so that a CLI command does not
+   * overwrite the history of a running app.
    */
-  readonly keepsLagHistory?: boolean;
+  readonly keepsHistory?: boolean;
   /**
    * If false, the initial poll of the cluster is skipped, so the view starts out empty. Call `refresh()` to fill it.
    */
@@ -95,6 +96,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
   readonly #controllerClient: ClusterClient;
   readonly #watcher: ClusterWatcher;
   readonly #samples = new ClusterSampler();
+  readonly #savedJobs: SavedJobs;
   readonly #topics: TopicAdmin;
   readonly #groups: GroupAdmin;
   readonly #sentLetters: SentLetterStore | null;
@@ -114,7 +116,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
   #isEndingWatch = false;
 
   private constructor(options: ExternalClusterOptions, schemas: SchemaHandlers | null, route: SocketRoute | undefined) {
-    const { runtime, settings, secrets, path, keepsLagHistory = false } = options;
+    const { runtime, settings, secrets, path, keepsHistory = false } = options;
     this.#runtime = runtime;
     this.#settings = settings;
     this.#ownRoute = route === options.route ? undefined : route;
@@ -181,13 +183,20 @@ export class ExternalCluster implements LocalOrExternalCluster {
       read: () => directory?.readOffsetChanges() ?? [],
       write: (changes) => directory?.writeOffsetChanges(changes),
     });
-    const lagDirectory = path !== null && keepsLagHistory ? new ClusterDirectory(path, runtime.disk) : null;
+    const historyDirectory = path !== null && keepsHistory ? new ClusterDirectory(path, runtime.disk) : null;
+    this.#savedJobs = new SavedJobs({
+      runtime,
+      runner: this.jobs,
+      store: historyDirectory?.jobs ?? null,
+      clusterId: () => this.clusterId,
+      push: (jobs) => this.#pushes.push('jobs.changed', jobs),
+    });
     this.#lag = new LagMonitor({
       clock: runtime.clock,
       view: this.#watcher.view,
       client: this.#client,
       readingClient: this.#readingClient,
-      files: lagDirectory === null ? null : { disk: runtime.disk, pathOf: (name) => lagDirectory.file(name) },
+      files: historyDirectory === null ? null : { disk: runtime.disk, pathOf: (name) => historyDirectory.file(name) },
       onViewChange: () => this.#flushDelta(),
       onAlert: (alert) => this.#pushes.push('groups.alert', alert),
     });
@@ -337,6 +346,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
       () => '',
     ).handlers();
     return {
+      ...this.#savedJobs.handlers(),
       ...new ClusterAdmin(client).handlers(),
       ...this.#topics.handlers(),
       ...messageHandlers,

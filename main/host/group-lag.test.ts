@@ -79,7 +79,7 @@ async function startCluster(...counts: number[]) {
         runtime,
         secrets: { password: null, privateKey: null },
         path: '/connection',
-        keepsLagHistory: true,
+        keepsHistory: true,
         settings: {
           bootstrap: 'node-1:19092',
           protocol: 'PLAINTEXT',

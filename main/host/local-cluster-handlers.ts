@@ -19,6 +19,7 @@ import { GroupAdmin } from '../cluster/groups/group-admin.ts';
 import { LagMonitor } from '../cluster/lag/lag-monitor.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { addController, upgradeToDynamicQuorum, removeController } from '../cluster/quorum/quorum-admin.ts';
+import type { SavedJobs } from '../cluster/operations/saved-jobs.ts';
 import { QuorumReader } from '../cluster/quorum/quorum-reader.ts';
 import { RequestMonitor, type RequestMonitorOptions } from '../cluster/requests/request-monitor.ts';
 import { SegmentInspector } from '../cluster/inspection/segment-inspector.ts';
@@ -40,6 +41,9 @@ export type LocalClusterHandlersOptions = {
   readonly runtime: Runtime;
   readonly supervisor: Supervisor;
   readonly directory: ClusterDirectory;
+  readonly savedJobs: SavedJobs;
+  /** Returns all of the cluster's handlers, through which a job makes its changes. */
+  readonly handlers: () => EndpointHandlers;
   readonly registry: SubjectRegistryProvider;
   onSample(sample: ClusterMetricsSample): void;
   onViewChange(): void;
@@ -135,6 +139,7 @@ export class LocalClusterHandlers {
 
   handlers() {
     return {
+      ...this.#options.savedJobs.handlers(),
       ...this.#admin.handlers(),
       ...this.#topics.handlers(),
       ...this.#messages.handlers(),

@@ -103,7 +103,7 @@ function describeUnreachableDefault({ brokers }: Cluster): readonly string[] {
   ];
 }
 
-const finalReplicasOf = ({ replicas, move }: ClusterShapePartition): readonly number[] =>
+export const finalReplicasOf = ({ replicas, move }: ClusterShapePartition): readonly number[] =>
   replicas.filter((id) => !move?.removing.includes(id));
 
 function planRemoval({ brokers, topics }: Cluster, brokerId: number): readonly PartitionPlacement[] {
@@ -194,7 +194,7 @@ function describeFindings(findings: readonly Finding[]): readonly string[] {
   });
 }
 
-function formatPartitions(names: readonly string[]): string {
+export function formatPartitions(names: readonly string[]): string {
   const example = names.find((name) => !name.startsWith('_')) ?? names[0];
   return names.length <= namesMax ? formatList(names) : `${example} and ${plural(names.length - 1, 'other partition')}`;
 }

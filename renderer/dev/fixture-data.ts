@@ -67,6 +67,8 @@ export class FixtureTopicEndpoints {
         return { results: [] } satisfies TopicEndpointOutputs['topic.electLeaders'];
       case 'topic.electionLosses':
         return { losses: this.#losses(topic) } satisfies TopicEndpointOutputs['topic.electionLosses'];
+      case 'jobs.list':
+        return [];
       case 'partitions.move':
         return this.#move(input);
       case 'topic.offsetsAt':

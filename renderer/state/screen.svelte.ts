@@ -2,6 +2,7 @@
 // instead.
 
 import { SvelteSet } from 'svelte/reactivity';
+import type { MoveRequest } from '../../main/contract/move-views.ts';
 import type { ReplicaMove } from '../../main/contract/findings.ts';
 import { eventFamilies, type EventFamily } from '../../main/results/timeline/journal-sentences.ts';
 import type { DataLossPrompt } from './data-loss-prompts.ts';
@@ -49,6 +50,8 @@ export class ClusterUiState {
   move = $state.raw<ReassignmentDialogTarget | null>(null);
   /** The topics to which a confirmed fix is being applied. */
   readonly topicsBeingFixed = new SvelteSet<string>();
+  /** The fix or the stopped move that awaits the user's confirmation. */
+  moveRequest = $state.raw<MoveRequest | null>(null);
   /** The open question about an action that can destroy records. */
   dataLoss = $state.raw<(DataLossPrompt & { answer(isConfirmed: boolean): void }) | null>(null);
 

@@ -15,6 +15,7 @@ const jobKinds = {
   drill: ['changes', 'DRILL_RUNNING', 'a drill is already running'],
   keyLab: ['changes', 'LAB_RUNNING', 'the key lab is already running'],
   measurement: ['changes', 'MEASUREMENT_RUNNING', 'a measurement of producer presets is running'],
+  move: ['moves', 'MOVE_RUNNING', 'replicas are being moved'],
   probe: ['apart', 'PROBE_RUNNING', 'a probe is running'],
   rehearsal: ['apart', 'REHEARSAL_RUNNING', 'a rehearsal is already running'],
   watch: ['apart', 'WATCH_RUNNING', 'a watch is already running'],
@@ -23,6 +24,9 @@ const jobKinds = {
 
 export type JobKind = keyof typeof jobKinds | OperationKind;
 type Job = { readonly kind: JobKind; readonly use: ClusterUse; stop(): Promise<unknown> };
+
+/** Most screens show one job of their kind. These kinds appear in a list, so several can run at once. */
+const listedKinds: ReadonlySet<JobKind> = new Set(['clone', 'move']);
 
 function ruleOf(kind: JobKind): JobRule {
   if (!isOperationKind(kind)) return jobKinds[kind];
@@ -42,9 +46,8 @@ export class JobRunner {
   /** Throws ClusterError, which names the job in the way, if a job of this kind cannot start now. */
   requireFree(kind: JobKind, use: ClusterUse = ruleOf(kind)[0]): void {
     for (const job of this.#jobs) {
-      // Each screen shows one job of its kind, but every clone has its own entry in the list of clusters.
-      const isDuplicate = job.kind === kind && kind !== 'clone';
-      if (!isDuplicate && !overlaps(use, job.use)) continue;
+      const isInTheWay = job.kind === kind ? !listedKinds.has(kind) : overlaps(use, job.use);
+      if (!isInTheWay) continue;
       const [, code, message] = ruleOf(job.kind);
       throw new ClusterError(code, message, `wait until it ends${job.use === 'alone' ? '' : ', or stop it'}`);
     }

@@ -41,6 +41,7 @@ const companionFiles = [
   'highwater/restored.json',
   'highwater/seeds.json',
   'highwater/offsets.json',
+  'highwater/jobs.json',
   'highwater/sent-letters.json',
   'highwater/throttles.json',
   'highwater/cordons.json',

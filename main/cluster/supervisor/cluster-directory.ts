@@ -15,6 +15,8 @@ import { listFormattedDirectories, opensAll } from './folder-shape.ts';
 import { listBrokerApplicationLogs, listLogDirectories } from './own-files.ts';
 import type { SavedCordonSettings } from './fleet/leaving-cordon.ts';
 import type { SavedReassignmentThrottles } from '../topics/move-throttle.ts';
+import { jobSchema } from '../../contract/job-views.ts';
+import type { JobStore } from '../operations/saved-jobs.ts';
 import { TlsDirectory } from '../security/tls-material.ts';
 import { logDirsMax, type Topology } from './topology.ts';
 import { nodeIdSchema as id, portSchema as port, topologySchema } from './topology-schema.ts';
@@ -66,6 +68,7 @@ type DocumentName =
   | 'issued-ids.json'
   | 'results.json'
   | 'known-cluster.json'
+  | 'jobs.json'
   | 'sent-letters.json'
   | 'presets.json'
   | 'unfinished-clone.json'
@@ -273,6 +276,13 @@ export class ClusterDirectory {
     return {
       read: () => this.readDocument('sent-letters.json', sentLettersSchema) ?? [],
       write: (letters) => this.writeDocument('sent-letters.json', letters),
+    };
+  }
+
+  get jobs(): JobStore {
+    return {
+      read: () => this.readDocument('jobs.json', v.array(jobSchema)) ?? [],
+      write: (jobs) => this.writeDocument('jobs.json', jobs),
     };
   }
 

@@ -13,6 +13,7 @@
   import { describeQuorum } from '../../text/quorum-words.ts';
   import { brokerStatusStyles } from '../../state/status-styles.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import RunningJobs from './RunningJobs.svelte';
 
   const { cluster, preferences, router } = getPage();
   const model = getModel();
@@ -46,6 +47,7 @@
   );
 </script>
 
+<RunningJobs />
 <footer class="bar" class:old={freshness === 'disconnected' || freshness === 'unreachable'}>
   <!-- A drill's replay shows another cluster, or an earlier state of this one. -->
   {#if router.route.screen === 'drills'}<span class="item">Your cluster now:</span>{/if}

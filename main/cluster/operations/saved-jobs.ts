@@ -1,0 +1,151 @@
+// Runs the jobs of one cluster whose records outlive the app. It never resumes a job by itself.
+
+import type { ErrorResponse } from '../../contract/contract.ts';
+import type { JobEndpointOutputs } from '../../contract/endpoints/jobs.ts';
+import { toErrorResponse, type EndpointHandlers } from '../../contract/host.ts';
+import type { JobDetails, JobOf, JobView } from '../../contract/job-views.ts';
+import { DiskError, type Runtime } from '../../runtime/runtime.ts';
+import { ClusterError, DifferentClusterError } from '../cluster-error.ts';
+import { onAbort, type JobRunner } from './job-runner.ts';
+
+type Kind = JobView['kind'];
+type Change<K extends Kind> = Partial<JobDetails<K>> & { readonly problem?: ErrorResponse | null };
+
+export type JobStore = { read(): readonly JobView[]; write(jobs: readonly JobView[]): void };
+
+export type RunningJob<K extends Kind> = {
+  readonly record: JobOf<K>;
+  /** Aborted when the user stops the job or its cluster closes. The work must then throw soon. */
+  readonly signal: AbortSignal;
+  /** Writes the change to disk, or throws and leaves the record as it was. Call it before each change of the cluster. */
+  save(change: Change<K>): void;
+  /** Shows the change at once, but leaves it to the next write. The saved record must remain true without it. */
+  report(change: Change<K>): void;
+};
+
+/** The job is done if its work resolves, and stopped if it rejects. */
+type Work<K extends Kind> = (job: RunningJob<K>) => Promise<void>;
+
+type SavedJobsOptions = {
+  readonly runtime: Pick<Runtime, 'random'>;
+  readonly runner: JobRunner;
+  /** If null, the records are kept only in memory. */
+  readonly store: JobStore | null;
+  readonly clusterId: () => string | null;
+  readonly push: (jobs: readonly JobView[]) => void;
+};
+
+const interruption: ErrorResponse = {
+  code: 'INTERRUPTED',
+  message: 'the app or the cluster’s connection was closed',
+  advice: null,
+};
+
+export class SavedJobs {
+  readonly #options: SavedJobsOptions;
+  readonly #stops = new Map<string, () => Promise<void>>();
+  #jobs: readonly JobView[] | null = null;
+
+  constructor(options: SavedJobsOptions) {
+    this.#options = options;
+  }
+
+  handlers(): Pick<EndpointHandlers, keyof JobEndpointOutputs> {
+    return {
+      'jobs.list': () => this.list(),
+      'jobs.stop': async ({ jobId }) => {
+        await this.#stops.get(jobId)?.();
+        return null;
+      },
+      'jobs.dismiss': ({ jobId }) => {
+        this.#save(this.list().filter(({ id, state }) => id !== jobId || state === 'running'));
+        return null;
+      },
+    };
+  }
+
+  /** The file is read on first use, so that a damaged one does not keep the cluster from opening. */
+  list(): readonly JobView[] {
+    this.#jobs ??= (this.#options.store?.read() ?? []).map((job) =>
+      job.state === 'running' ? { ...job, state: 'stopped', problem: interruption } : job,
+    );
+    return this.#jobs;
+  }
+
+  /** Throws ClusterError unless the job can be continued on this cluster. */
+  requireStopped<K extends Kind>(kind: K, jobId: string): JobOf<K> {
+    const job = this.list().find((each): each is JobOf<K> => each.id === jobId && each.kind === kind);
+    if (job?.state !== 'stopped') throw new ClusterError('UNKNOWN_JOB', 'this job was already continued or dismissed');
+    const clusterId = this.#options.clusterId();
+    if (job.clusterId !== null && clusterId !== null && job.clusterId !== clusterId)
+      throw new DifferentClusterError(job.clusterId, clusterId, 'the job cannot continue there');
+    return job;
+  }
+
+  /** Saves the record and starts the work. `jobId` names a stopped job to continue. Returns the job's id. */
+  start<K extends Kind>(kind: K, details: JobDetails<K>, work: Work<K>, jobId?: string): string {
+    const { runner, runtime, clusterId } = this.#options;
+    if (jobId !== undefined) this.requireStopped(kind, jobId);
+    runner.requireFree(kind);
+    const id = jobId ?? Buffer.from(runtime.random.bytes(8)).toString('hex');
+    const record = { ...details, kind, id, clusterId: clusterId(), state: 'running', problem: null } as JobOf<K>;
+    this.#save([...this.list().filter((each) => each.id !== id), record]);
+    const controller = new AbortController();
+    const job = this.#open<K>(id, controller.signal);
+    const ended = runner
+      .run(kind, (signal) => {
+        onAbort(signal, () => controller.abort(interruption));
+        return work(job);
+      })
+      .then(
+        () => this.#end(id, 'done', null),
+        (error: unknown) => {
+          const abortCause = controller.signal.reason === interruption ? interruption : null;
+          this.#end(id, 'stopped', controller.signal.aborted ? abortCause : toErrorResponse(error));
+        },
+      );
+    this.#stops.set(id, () => {
+      controller.abort();
+      return ended;
+    });
+    return id;
+  }
+
+  #open<K extends Kind>(id: string, signal: AbortSignal): RunningJob<K> {
+    const find = () => this.list().find((each) => each.id === id) as JobOf<K>;
+    return {
+      get record() {
+        return find();
+      },
+      signal,
+      save: (change) => this.#save(this.#withChange(id, change)),
+      report: (change) => this.#show(this.#withChange(id, change)),
+    };
+  }
+
+  #end(id: string, state: JobView['state'], problem: ErrorResponse | null): void {
+    this.#stops.delete(id);
+    const jobs = this.#withChange(id, { state, problem });
+    try {
+      this.#save(jobs);
+    } catch (error) {
+      if (!(error instanceof DiskError)) throw error;
+      // The earlier record stays on a full disk. It is still true, although it calls more of the work unknown.
+      this.#show(jobs);
+    }
+  }
+
+  #withChange(id: string, change: object): readonly JobView[] {
+    return this.list().map((job) => (job.id === id ? { ...job, ...change } : job));
+  }
+
+  #save(jobs: readonly JobView[]): void {
+    this.#options.store?.write(jobs);
+    this.#show(jobs);
+  }
+
+  #show(jobs: readonly JobView[]): void {
+    this.#jobs = jobs;
+    this.#options.push(jobs);
+  }
+}

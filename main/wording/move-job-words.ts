@@ -1,0 +1,99 @@
+// Describes a job that moves replicas or applies a fix.
+
+import type { JobOf } from '../contract/job-views.ts';
+import { isFinishedStep, type SettingStep, type StepStatus } from '../contract/move-views.ts';
+import { formatBytes, formatList, plural } from '../core/format.ts';
+import { groupBy } from '../core/group-by.ts';
+import { partitionName } from '../core/ids.ts';
+import { hasLastingSettings } from '../predictions/move-steps.ts';
+import { formatPartitions } from '../predictions/predict-change.ts';
+import type { JobSummary } from './job-summary.ts';
+
+type MoveJob = JobOf<'move'>;
+type Sentences = Readonly<Record<StepStatus, (partitions: string) => string>>;
+
+const moveSentences: Sentences = {
+  done: (partitions) => `The replicas of ${partitions} have moved.`,
+  accepted: (partitions) => `The move of ${partitions} was started, and Kafka finishes it by itself.`,
+  unknown: (partitions) => `It is unknown whether the move of ${partitions} was started.`,
+  left: (partitions) => `The move of ${partitions} was not started.`,
+  cancelled: (partitions) => `The move of ${partitions} was cancelled.`,
+};
+const cancellationSentences: Sentences = {
+  ...moveSentences,
+  accepted: (partitions) => `The move of ${partitions} was cancelled, unless it had just finished.`,
+  unknown: (partitions) => `It is unknown whether the move of ${partitions} was cancelled.`,
+  left: (partitions) => `The move of ${partitions} was not cancelled.`,
+};
+
+export function summarizeMoveJob(job: MoveJob): JobSummary {
+  const steps = [...job.lowered, ...job.moves, ...job.settings];
+  const moved = job.moves.filter(({ status }) => status === 'done').length;
+  const showsMoves = job.moves.length > 0 && !job.isRestoring;
+  return {
+    title: describeState(job),
+    account: [...describeSettings(job), ...describeMoves(job)],
+    progress: {
+      done: steps.filter(isFinishedStep).length,
+      of: steps.length,
+      text: showsMoves ? `${moved} of ${plural(job.moves.length, 'partition')} moved` : '',
+    },
+    isComplete: job.state === 'done',
+  };
+}
+
+function describeState(job: MoveJob): string {
+  const names = job.topics.map(({ topic }) => topic);
+  const topics = names.length <= 2 ? formatList(names) : plural(names.length, 'topic');
+  if (job.isRestoring) {
+    return {
+      running: `Restoring the settings of ${topics}`,
+      stopped: `Restoring the settings of ${topics} is not finished`,
+      done: `The earlier settings of ${topics} were restored`,
+    }[job.state];
+  }
+  if (hasLastingSettings(job)) {
+    return {
+      running: `Applying the fix to ${topics}`,
+      stopped: `The fix of ${topics} is not finished`,
+      done: `The fix was applied to ${topics}`,
+    }[job.state];
+  }
+  return {
+    running: `Moving replicas of ${topics}`,
+    stopped: `The move of ${topics} is not finished`,
+    done: `The move of ${topics} has ended`,
+  }[job.state];
+}
+
+/** A minimum ISR can change twice, so its sentence is about the first unfinished change, or else the last one. */
+function describeSettings({ lowered, settings }: MoveJob): string[] {
+  return [...groupBy([...lowered, ...settings], ({ topic, name }) => `${name} of ${topic}`)].flatMap(
+    ([setting, steps]) => {
+      const step = steps.find(({ status }) => status !== 'done') ?? steps.at(-1);
+      return step === undefined ? [] : `${setting} ${describeValue(step, steps)}.`;
+    },
+  );
+}
+
+function describeValue(step: SettingStep, steps: readonly SettingStep[]): string {
+  const [before, after, original, final] = [step.before, step.after, steps[0]?.before, steps.at(-1)?.after].map(
+    (value) => value ?? 'its default',
+  );
+  if (step.status === 'unknown') return `is ${before} or ${after}, because the outcome of that change is unknown`;
+  if (step.status === 'accepted') return `was set to ${after}, but has not been read back`;
+  if (step.status === 'done') return `is ${after}${after === original ? ' again' : ''}`;
+  if (step !== steps[0]) return `is ${before}: it was lowered from ${original}, and has yet to be set to ${after}`;
+  return before === final ? `is ${before}, as before` : `is ${before}, and has yet to be set to ${final}`;
+}
+
+function describeMoves({ moves, isRestoring, bytesPerSecond }: MoveJob): string[] {
+  const sentences = [...groupBy(moves, ({ status }) => status)].map(([status, each]) =>
+    (isRestoring ? cancellationSentences : moveSentences)[status](
+      formatPartitions(each.map(({ topic, partition }) => partitionName(topic, partition))),
+    ),
+  );
+  if (bytesPerSecond !== null && moves.some(({ status }) => status === 'accepted' || status === 'unknown'))
+    sentences.push(`Highwater removes the throttle of ${formatBytes(bytesPerSecond)}/s once nothing is moving.`);
+  return sentences;
+}
