@@ -14,7 +14,7 @@ import { resolveTargetConnection, type ClusterTarget, guardSavedConnection } fro
 import { escapeToOneLine } from './output/terminal.ts';
 
 export type CliClusterConnection = {
-  readonly cluster: Pick<ExternalCluster, 'checkGroup' | 'clusterId' | 'refresh' | 'stop'>;
+  readonly cluster: Pick<ExternalCluster, 'checkGroup' | 'clusterId' | 'confirmBrokers' | 'refresh' | 'stop'>;
   readonly client: EngineTransport;
   readonly target: ClusterTarget;
   readonly bootstrap: string;

@@ -19,7 +19,6 @@ const metrics = (state: WorkspaceMetrics['state'], brokersUp: number) =>
 
 test.each([
   ['degraded, 2 of 3 brokers up', 'running', metrics('degraded', 2)],
-  ['degraded, 2 of 3 brokers up', 'running', metrics('ready', 2)],
   ['ready, 3 of 3 brokers up', 'running', metrics('ready', 3)],
   ['starting, 0 of 3 brokers up', 'starting', metrics('starting', 0)],
   ['stopped', 'stopped', null],

@@ -4,7 +4,7 @@
 import { describeStrayLogs } from '../../main/core/stray-logs.ts';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { ClusterView, JournalEvent } from '../../main/contract/views.ts';
-import { displayedClusterState, type WorkspaceList, type WorkspaceView } from '../../main/contract/workspace-views.ts';
+import type { WorkspaceList, WorkspaceView } from '../../main/contract/workspace-views.ts';
 
 export type ClusterStatus = {
   readonly state: ClusterView['state'] | 'stopped';
@@ -21,7 +21,7 @@ export type DesktopAlert = { readonly title: string; readonly body: string; read
  */
 export function clusterStatusOf({ state, figures }: Pick<WorkspaceView, 'state' | 'figures'>): ClusterStatus {
   if (state === 'stopped' || figures === null) return { state: state === 'running' ? 'ready' : state, brokers: null };
-  return { state: displayedClusterState(figures), brokers: { up: figures.brokersUp, count: figures.brokerCount } };
+  return { state: figures.state, brokers: { up: figures.brokersUp, count: figures.brokerCount } };
 }
 
 /**

@@ -1,6 +1,7 @@
 // Reads all data that the checks need, with read-only requests. To bound the load on the cluster, expensive
 // requests cover only a limited number of partitions.
 
+import type { GroupPartitionView } from '../contract/views.ts';
 import type { ClusterShape, ClusterShapeTopic } from '../contract/cluster-shape.ts';
 import type { HangingTransaction } from '../contract/endpoints/transactions.ts';
 import { findHangingTransactionsInPartitions } from '../cluster/admin/hanging-transactions.ts';
@@ -74,14 +75,10 @@ export async function readCheckInput(client: ClusterClient, options: ReadCheckIn
   const nowMs = first.shape.readWallMs;
   const lagging = listGroupPositions(first.shape).filter(({ next, highWatermark }) => next < highWatermark);
   const maxTimestamps = await readMaxTimestamps(reading);
-  const expiringBelow = await readOffsetsByAge(reading, lagging, ({ topic }) => {
-    const retention = retentionOf(topic);
-    return retention?.deletes === true && retention.retentionMs >= 0
-      ? retention.retentionMs * retentionLagWarningFraction
-      : null;
-  });
+  const unread = new OldestUnreadRecordCache(client, clock);
+  const expiringBelow = await readExpiringOffsets(reading, unread, lagging);
   const waitingBelow = await readOffsetsByAge(reading, lagging, () => commitStallMsMin);
-  const nextRecords = await readNextRecords(new OldestUnreadRecordCache(client, clock), lagging);
+  const nextRecords = await readNextRecords(unread, lagging);
   const hangingTransactions = await readHangingTransactions(reading);
   const sampled = chooseProducerSample(reading, maxTimestamps);
   const firstCounts = await countProducers(reading, sampled);
@@ -165,6 +162,50 @@ async function readOffsetsByAge(
   );
 }
 
+function expiryWarningAgeMs({ topic }: GroupPosition<ClusterShapeTopic>): number | null {
+  const retention = retentionOf(topic);
+  return retention?.deletes === true && retention.retentionMs >= 0
+    ? retention.retentionMs * retentionLagWarningFraction
+    : null;
+}
+
+/**
+ * Returns, for each partition, the offset below which records are close to expiry. An old record is kept as long as the
+ * newest one in its batch, so the batches of up to `recordLookupsMax` positions are fetched to rule out false alarms.
+ */
+async function readExpiringOffsets(
+  reading: ReadContext,
+  unread: OldestUnreadRecordCache,
+  lagging: readonly GroupPosition<ClusterShapeTopic>[],
+): Promise<ReadonlyMap<string, number>> {
+  const below = new Map(await readOffsetsByAge(reading, lagging, expiryWarningAgeMs));
+  const suspects = lagging.filter(({ name, next }) => next < (below.get(name) ?? 0)).slice(0, recordLookupsMax);
+  await unread.lookUp(suspects.map(toPartitionView));
+  for (const position of suspects) {
+    const result = unread.get(toPartitionView(position));
+    const oldestSafeTimestamp = reading.shape.readWallMs - (expiryWarningAgeMs(position) ?? 0);
+    if (result?.kind === 'record' && result.batchMaxTimestamp >= oldestSafeTimestamp)
+      below.set(position.name, Math.min(position.next, below.get(position.name) ?? Infinity));
+  }
+  return below;
+}
+
+function toPartitionView({
+  topic,
+  partition,
+  next,
+  highWatermark,
+}: GroupPosition<ClusterShapeTopic>): GroupPartitionView {
+  return {
+    topic: topic.name,
+    partition: partition.partition,
+    committedOffset: next,
+    logEndOffset: highWatermark,
+    lag: highWatermark - next,
+    memberId: null,
+  };
+}
+
 /**
  * Fetches the offset of the next unread record for each group position whose lag is small. At most `recordLookupsMax`
  * positions are looked up. A failed fetch is ignored, because `hasUnreadRecordsBeforeOffset` can fall back to comparing
@@ -172,20 +213,12 @@ async function readOffsetsByAge(
  */
 async function readNextRecords(
   unread: OldestUnreadRecordCache,
-  lagging: readonly GroupPosition[],
+  lagging: readonly GroupPosition<ClusterShapeTopic>[],
 ): Promise<CheckInput['nextRecords']> {
   const small = lagging.filter(({ next, highWatermark }) => highWatermark - next <= markerLagMax);
   const views = [...new Map(small.map((position) => [groupPositionKey(position), position]))]
     .slice(0, recordLookupsMax)
-    .map(([key, { topic, partition, next, highWatermark }]) => ({
-      key,
-      topic: topic.name,
-      partition: partition.partition,
-      committedOffset: next,
-      logEndOffset: highWatermark,
-      lag: highWatermark - next,
-      memberId: null,
-    }));
+    .map(([key, position]) => ({ key, ...toPartitionView(position) }));
   await unread.lookUp(views);
   return new Map(
     views.flatMap((view) => {

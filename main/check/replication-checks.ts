@@ -2,6 +2,7 @@
 // factor, so a topic with one replica and `min.insync.replicas=2` accepts writes with acks=all. Older brokers refuse
 // them.
 
+import { judgePartition } from '../contract/partition-health.ts';
 import { isBooleanSettingTrue } from '../core/boolean-setting.ts';
 import type { CheckFinding, CheckFindingFix } from '../contract/findings.ts';
 import { mayPredateKafka37 } from '../predictions/partition-outcome.ts';
@@ -279,17 +280,23 @@ function checkCurrentState(
   const all = listPartitions(shape);
   const inSync = ({ partition }: PartitionWithReplicas) => partition.inSyncReplicas;
   const missing = (each: PartitionWithReplicas) => each.replicas.filter((id) => !inSync(each).includes(id));
-  // The ISR size minus the effective `min.insync.replicas`. Kafka caps that setting at the number of replicas,
-  // including those that a reassignment is adding.
-  const margin = ({ topic, partition }: PartitionWithReplicas): number =>
-    partition.inSyncReplicas.length - Math.min(topic.minInSyncReplicas ?? 1, partition.replicas.length);
+  // Kafka caps `min.insync.replicas` at the number of replicas, including those that a reassignment is adding.
+  const minimumOf = ({ topic, partition }: PartitionWithReplicas): number =>
+    Math.min(topic.minInSyncReplicas ?? 1, partition.replicas.length);
+  const judge = (each: PartitionWithReplicas) =>
+    judgePartition({
+      hasLiveLeader: each.partition.leader >= 0,
+      inSyncCount: inSync(each).length,
+      replicaCount: each.replicas.length,
+      inSyncMin: minimumOf(each),
+    });
   const stranded = listStrandedPartitions(shape);
   const strandedPartitions = new Set<unknown>(stranded.map(({ partition }) => partition));
-  const offline = all.filter(({ partition }) => partition.leader < 0 && !strandedPartitions.has(partition));
+  const offline = all.filter((each) => judge(each) === 'offline' && !strandedPartitions.has(each.partition));
   const led = all.filter(({ topic, partition }) => partition.leader >= 0 && isStoredOnReplicas(topic));
   const online = led.filter((each) => !hasUnreachableMinimum(each));
-  const below = online.filter((each) => margin(each) < 0);
-  const atMinimum = online.filter((each) => margin(each) === 0 && missing(each).length > 0);
+  const below = online.filter((each) => judge(each) === 'below-minimum');
+  const atMinimum = online.filter((each) => inSync(each).length === minimumOf(each) && missing(each).length > 0);
   const fenced = new Set(shape.brokers.filter(({ isFenced }) => isFenced).map(({ id }) => id));
   const recovery = (placed: readonly PartitionWithReplicas[]): string => {
     const absent = distinct(placed.flatMap(missing)).sort((a, b) => a - b);

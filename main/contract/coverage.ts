@@ -31,3 +31,16 @@ export function describeRejectedLogin(brokerIds: readonly number[]): string {
   const ids = formatList(brokerIds.map(String));
   return brokerIds.length === 1 ? `broker ${ids} rejects the login` : `brokers ${ids} reject the login`;
 }
+
+/** Returns a sentence that says why the view may lack a topic's groups, or null if it has all of them. */
+export function describeUnseenGroups({ external }: Pick<ClusterView, 'external'>): string | null {
+  if (external?.loginScope?.groups === 'partial') return 'This login may not see every group.';
+  const isIncomplete = external?.isOld === true || (external?.brokersRejectingLogin ?? []).length > 0;
+  return isIncomplete ? 'Some groups could not be read.' : null;
+}
+
+/** Deleting a group also deletes the offsets that Kafka hides from the login, and those cannot be saved first. */
+export function warnAboutUnseenOffsets({ external }: Pick<ClusterView, 'external'>): string | null {
+  if (external?.loginScope?.topics !== 'partial') return null;
+  return 'Any offsets in topics that this login is not authorized to see are deleted too, and cannot be restored.';
+}

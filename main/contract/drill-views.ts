@@ -442,6 +442,8 @@ export type DrillVerdict = {
   readonly chart?: DrillChartKind;
   /** Why the run could not finish, or null if it finished. */
   readonly failure: string | null;
+  /** Whether `failure` is only a stop by the user. Absent without a failure, and in runs saved by 0.8.0 or earlier. */
+  readonly isStopped?: boolean;
   /** Set if something other than the drill changed a node or a fault during the run, which then does not pass. */
   readonly disturbance?: string;
   /** Set if the user had topics on the drill's cluster. All other figures cover only the drill's own clients. */

@@ -3,6 +3,39 @@
 import { formatList } from '../core/format.ts';
 import type { BrokerView, PartitionView, ReplicaView } from './views.ts';
 
+export type PartitionCondition = 'offline' | 'below-minimum' | 'under-replicated' | 'healthy';
+
+type PartitionReading = {
+  readonly hasLiveLeader: boolean;
+  readonly inSyncCount: number;
+  /** Excludes the replicas that a reassignment is adding. */
+  readonly replicaCount: number;
+  /** The effective `min.insync.replicas`, or null if it is unknown. */
+  readonly inSyncMin: number | null;
+};
+
+/** Returns the worst condition that applies. A cluster's status, `check` and `watch` are all based on it. */
+export function judgePartition({
+  hasLiveLeader,
+  inSyncCount,
+  replicaCount,
+  inSyncMin,
+}: PartitionReading): PartitionCondition {
+  if (!hasLiveLeader) return 'offline';
+  if (inSyncCount < (inSyncMin ?? 0)) return 'below-minimum';
+  return inSyncCount < replicaCount ? 'under-replicated' : 'healthy';
+}
+
+/** A partition is offline as soon as its leader is, even while the metadata still names that leader. */
+export function conditionOf({ leader, replicas, inSyncReplicas, inSyncMin, move }: PartitionView): PartitionCondition {
+  return judgePartition({
+    hasLiveLeader: leader >= 0 && replicas.find(({ brokerId }) => brokerId === leader)?.state !== 'offline',
+    inSyncCount: inSyncReplicas.length,
+    replicaCount: replicas.length - (move?.adding.length ?? 0),
+    inSyncMin: inSyncMin ?? null,
+  });
+}
+
 /**
  * Whether the ISR is smaller than the replica set. As in Kafka, the size of the replica set excludes replicas that a
  * reassignment is adding.

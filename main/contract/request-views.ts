@@ -118,7 +118,11 @@ export type RequestMonitorUpdate = {
 export type CapturedFrame = { readonly size: number; readonly bytes: string; readonly gaps: readonly number[] };
 
 /** A field and its nested fields. `from` and `to` are byte positions in the frame. */
-export type MessageField = BinaryFieldView & { readonly fields: readonly MessageField[] };
+export type MessageField = BinaryFieldView & {
+  readonly fields: readonly MessageField[];
+  /** True for a record batch that has a producer id, which only idempotent producers send. */
+  readonly hasProducerId?: boolean;
+};
 
 export type DecodedProtocolMessage = {
   readonly fields: readonly MessageField[];

@@ -1,5 +1,6 @@
 // Types and limits for workspaces, which are the app's local clusters and its connections to external clusters.
 
+import type { ClusterStatus } from './cluster-status.ts';
 import type { ConnectSecrets, ConnectSettings } from './connect-views.ts';
 import type { ConnectionSecrets, ExternalSettings } from './connection-views.ts';
 import type { ClusterView } from './views.ts';
@@ -118,6 +119,8 @@ export type WorkspaceMetrics = {
   readonly bootstrap: string;
   /** Bootstrap servers for containers and other machines. Absent if the cluster accepts only local connections. */
   readonly externalBootstrap?: string;
+  readonly status: ClusterStatus;
+  /** The status, reduced by `reportedStates`. */
   readonly state: ClusterView['state'];
   /** True while an external connection's route is down. */
   readonly isRouteDown?: boolean;
@@ -134,14 +137,6 @@ export type WorkspaceMetrics = {
   readonly bytesInPerSecond: number | null;
   readonly residentBytes: number | null;
 };
-
-/**
- * Returns the state to show for a cluster's metrics. The reported state covers only the processes, so it stays `ready`
- * while a running broker is fenced, for example after a network cut.
- */
-export function displayedClusterState({ state, brokersUp, brokerCount }: WorkspaceMetrics): ClusterView['state'] {
-  return state === 'ready' && brokersUp < brokerCount ? 'degraded' : state;
-}
 
 /**
  * Whether stopping the cluster deletes its data. True only for an ephemeral cluster that the app was launched with.

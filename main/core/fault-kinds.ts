@@ -333,16 +333,19 @@ export function defaultPeerForFault(kind: FaultKind): FaultPeer {
   return faultKinds[kind].on === 'message' ? 'everyone' : 'brokers';
 }
 
-/** Returns an error message if a numeric parameter is invalid or a list parameter is empty, and null otherwise. */
-export function findFaultParameterError(fault: Fault): string | null {
+/** `parameter` is the invalid field of the fault. */
+export type FaultProblem = { readonly parameter: string; readonly message: string };
+
+/** Returns a problem if a numeric parameter is invalid or a list parameter is empty, and null otherwise. */
+export function findFaultParameterError(fault: Fault): FaultProblem | null {
   for (const [name, amount] of Object.entries(faultKindDefinition(fault.kind).amounts)) {
     const value = (fault as Readonly<Record<string, unknown>>)[name];
     if (amount.form === 'words' && (value as readonly string[]).length === 0)
-      return `a ${fault.kind} needs at least one of ${amount.words.join(', ')}`;
+      return { parameter: name, message: `a ${fault.kind} needs at least one of ${amount.words.join(', ')}` };
     if (amount.form !== 'number') continue;
     if (amount.otherwise === null && (value === null || value === undefined)) continue;
     if (amount.unit === 'count' && !Number.isInteger(value))
-      return `${amount.name} must be a whole number, not ${String(value)}`;
+      return { parameter: name, message: `${amount.name} must be a whole number, not ${String(value)}` };
     const { least, most } = amount;
     const format = (stored: unknown): string =>
       amount.unit === 'percent' && typeof stored === 'number'
@@ -350,7 +353,10 @@ export function findFaultParameterError(fault: Fault): string | null {
         : String(stored);
     // The range check is negated as a whole, so that it also rejects NaN and undefined.
     if (!((value as number) >= least && (value as number) <= most))
-      return `${amount.name} must be ${format(least)} to ${format(most)}, not ${format(value)}`;
+      return {
+        parameter: name,
+        message: `${amount.name} must be ${format(least)} to ${format(most)}, not ${format(value)}`,
+      };
   }
   return null;
 }

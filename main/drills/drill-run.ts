@@ -99,6 +99,8 @@ class Aborted extends Error {
   override readonly name = 'Aborted';
 }
 
+class StoppedByUser extends Aborted {}
+
 export class DrillRun {
   readonly onCall: OnCallSession | null;
   readonly #options: DrillRunOptions & { readonly world: DrillEnvironmentWithChangeTracker };
@@ -186,7 +188,7 @@ export class DrillRun {
   async run(): Promise<DrillRunRecord> {
     const { world, plan } = this.#options;
     const { snapshot, end } = world.follow((delta) => this.#onDelta(delta));
-    let failure: string | null = null;
+    let failure: unknown = null;
     let logs: FinalLog[] = [];
     try {
       this.#enterState('preparing', 'Creating topics and starting clients.');
@@ -208,7 +210,7 @@ export class DrillRun {
       if (plan.incident !== null && steps.length > 0) await this.#awaitIncidentEnd(plan.incident);
     } catch (error) {
       this.#isInterrupted ||= error instanceof VerifyInterruptedError;
-      failure = errorMessage(error);
+      failure = error;
     }
     this.#stepsEndMs = this.#clock.elapsedMs;
     try {
@@ -220,9 +222,9 @@ export class DrillRun {
     } catch (error) {
       if (error instanceof VerifyInterruptedError) {
         this.#isInterrupted = true;
-        failure = error.message;
+        failure = error;
       }
-      failure ??= errorMessage(error);
+      failure ??= error;
       this.#isEnding = true;
       let isOver = false;
       void this.#clients.end().then(() => (isOver = true));
@@ -233,7 +235,13 @@ export class DrillRun {
     end();
     this.#operator.close();
     this.#client.close();
-    const verdict = this.#computeVerdict(failure, logs, snapshot);
+    const verdict =
+      failure === null
+        ? this.#computeVerdict(null, logs, snapshot)
+        : {
+            ...this.#computeVerdict(errorMessage(failure), logs, snapshot),
+            isStopped: failure instanceof StoppedByUser,
+          };
     this.#enterState(this.#isInterrupted ? 'aborted' : verdict.passed ? 'passed' : 'failed', verdict.summary);
     return this.#buildRunRecord(snapshot, verdict);
   }
@@ -452,7 +460,7 @@ export class DrillRun {
     const mustSettle = this.#progress.state === 'settling' && this.#options.skipsSettlingOnAbort !== true;
     if (!this.#isAbortRequested || mustSettle || this.#isEnding) return;
     this.#isInterrupted = true;
-    throw new Aborted('the run was stopped');
+    throw new StoppedByUser('the run was stopped');
   }
 
   #computeVerdict(failure: string | null, logs: readonly FinalLog[], snapshot: ClusterView): DrillVerdict {

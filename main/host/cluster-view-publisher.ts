@@ -3,6 +3,7 @@
 // During an incident exercise the user must diagnose an injected fault, so the fault is filtered out of the published
 // state. Code that records a drill (a scripted failure scenario) still receives the unfiltered state.
 
+import { judgeCluster, reportedStates } from '../contract/cluster-status.ts';
 import { isBrokerUp } from '../contract/broker-status.ts';
 import type { PushDispatcher } from '../contract/pushes.ts';
 import type { ActiveFault, ClusterDelta, ClusterView, JournalEvent } from '../contract/views.ts';
@@ -71,16 +72,18 @@ export class ClusterViewPublisher {
   figures(): WorkspaceMetrics {
     const { view, topology } = this.#supervisor;
     const externalBootstrap = externalBootstrapServers(topology);
-    const brokers = view.brokerViews().map((broker) => this.#incidentFilter.filterBroker(broker));
+    const reading = view.reading();
+    const brokers = reading.brokers.map((broker) => this.#incidentFilter.filterBroker(broker));
     const sum = (name: 'bytesInPerSecond' | 'residentBytes') =>
       brokers.reduce((total, broker) => total + (broker[name] ?? 0), 0);
     const state = this.#incidentFilter.filterState(view.facts.state);
-    const isIsrShrunk = [...view.counts.values()].some(({ outOfSync }) => outOfSync > 0);
+    const status = judgeCluster({ ...reading, facts: { ...reading.facts, state }, brokers });
     return {
       clusterId: view.facts.clusterId,
       bootstrap: view.facts.bootstrap,
       ...(externalBootstrap === null ? {} : { externalBootstrap }),
-      state: state === 'ready' && isIsrShrunk ? 'degraded' : state,
+      status,
+      state: reportedStates[status],
       brokersUp: brokers.filter(isBrokerUp).length,
       brokerCount: brokers.length,
       ...view.userTopicMetrics(),

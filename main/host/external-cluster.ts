@@ -1,6 +1,7 @@
 // Serves the app's API for an external cluster, with the same endpoints as for a local cluster. Requests that need a
 // local broker's process, disk or network are rejected with the reason.
 
+import { judgeCluster, reportedStates } from '../contract/cluster-status.ts';
 import { errorMessage } from '../core/error-message.ts';
 import { JobRunner } from '../cluster/operations/job-runner.ts';
 import { SavedJobs } from '../cluster/operations/saved-jobs.ts';
@@ -277,6 +278,9 @@ export class ExternalCluster implements LocalOrExternalCluster {
     return this.#watcher.view.facts.problem === null;
   }
 
+  /** Call this before reporting the brokers' state from a single poll. */
+  readonly confirmBrokers = () => this.#watcher.confirmBrokers();
+
   readonly checkGroup = (goal: GroupGoal) => checkGroup(this.#client, this.#runtime.clock, goal);
 
   /** Closes the connections without affecting the cluster. A running watch is finished and saved first. */
@@ -309,12 +313,15 @@ export class ExternalCluster implements LocalOrExternalCluster {
 
   figures(): WorkspaceMetrics {
     const { view } = this.#watcher;
-    const brokers = view.brokerViews();
+    const reading = view.reading();
+    const { brokers } = reading;
+    const status = judgeCluster(reading);
     const users = view.userTopicMetrics();
     return {
       clusterId: view.facts.clusterId,
       bootstrap: this.#settings.bootstrap,
-      state: view.facts.state,
+      status,
+      state: reportedStates[status],
       ...(view.facts.external?.isRouteDown === true ? { isRouteDown: true } : {}),
       polledWallMs: view.facts.external?.lookedWallMs ?? null,
       brokersUp: brokers.filter(isBrokerUp).length,

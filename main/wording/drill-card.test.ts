@@ -59,6 +59,7 @@ test('a client whose losses are unknown has a gray bar, and is not folded with t
 test('a stopped run is shown as neither passed nor failed', () => {
   const { headline, tone, status } = buildDrillCard(verdictOf({ passed: false, failure: 'the run was stopped' }));
   expect([headline, tone, status]).toEqual(['The run was stopped before it finished.', 'degraded', undefined]);
+  expect(buildDrillCard(verdictOf({ passed: false, failure: 'any text', isStopped: true })).headline).toBe(headline);
   expect(buildDrillCard(verdictOf({ passed: false, failure: 'no leader within 30 s' })).status?.text).toBe('Failed');
 });
 
@@ -69,4 +70,12 @@ test('a pause of a group, and a producer’s pause below the threshold, explain 
   expect(short).toContain('began before the first fault');
   expect(long).not.toContain('began before the first fault');
   expect(group).toContain('only while records are waiting');
+});
+
+test('a result names the partitions that paused for less time than the longest', () => {
+  const gaps = [45_000, 22_000, 21_000].map(
+    (toMs, index) => ({ client: 'g', kind: 'reads', partition: `t-${index}`, fromMs: 0, toMs }) as const,
+  );
+  const { headline } = buildDrillCard(verdictOf({ measures: { lost: 0, 'readsUnavailableMs.g': 45_000 }, gaps }));
+  expect(headline).toMatch(/paused on t-0 for 45(\.0)? s, and also paused on t-1 and t-2 for up to 22(\.0)? s/);
 });

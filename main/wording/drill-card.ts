@@ -28,13 +28,15 @@ const stoppedHead = {
   cause: null,
 } as const;
 
+/** Runs saved by 0.8.0 or earlier record a stop only through this fixed text. */
+const wasStopped = ({ isStopped, failure }: DrillVerdict): boolean => isStopped ?? failure === 'the run was stopped';
+
 export function buildDrillCard(verdict: DrillVerdict, { lead = null, before }: CardOptions = {}): ResultCard {
   const full = buildDrillResultHeadline(verdict, lead);
   const { sentence, tone, cause } = (lead === null ? shortenHeadline(verdict) : null) ?? full;
   const hasStatus = !verdict.passed || (lead === null && full.status !== 'Finished');
   const status = hasStatus ? { text: full.status, hasFailed: !verdict.passed } : undefined;
-  const isStopped =
-    verdict.failure === 'the run was stopped' && verdict.disturbance === undefined && verdict.violations.length === 0;
+  const isStopped = wasStopped(verdict) && verdict.disturbance === undefined && verdict.violations.length === 0;
   const head = isStopped
     ? stoppedHead
     : { headline: sentence, tone, cause, status, unmet: full.unmet, output: full.output };

@@ -17,8 +17,8 @@ export const formatProblems = (problems: readonly string[]): string =>
   problems.map((each) => (/^is missing$|, not ""$/.test(each) ? 'Enter a value.' : capitalize(each))).join(' ');
 
 /**
- * Assigns the problems of a map to its fields, by key. The planner reports some problems for a whole step, and these go
- * to the field whose value they name. Problems that belong to no field have the key ''.
+ * Assigns the problems of a map to its fields, by key. A problem of the whole map goes to its only field, or to its
+ * action. Problems that belong to no field have the key ''.
  */
 export function assignProblems(
   fields: readonly DrillField[],
@@ -32,13 +32,8 @@ export function assignProblems(
     if (oneOf[0] && !oneOf.some(({ key }) => key in map))
       return { key: oneOf[0].key, text: `Fill in ${oneOf.map(({ label }) => `“${label}”`).join(' or ')}.` };
     const given = fields.filter(({ key }) => key in map);
-    const words = problem.split(/[\s",;:]+/);
-    const named = given.find(
-      ({ key }) => words.includes(String(map[key])) || problem.includes(`"${String(map[key])}"`),
-    );
-    const durations = given.filter(({ shape }) => shape.kind === 'duration' && problem.includes(' in ms '));
-    const [only, other] = durations.length > 0 ? durations : given;
-    return { key: (named ?? (other ? given.find(({ group }) => group) : only))?.key ?? '', text: problem };
+    const [only, other] = given;
+    return { key: (other ? given.find(({ group }) => group) : only)?.key ?? '', text: problem };
   });
   return (key: string): string[] => assigned.filter((each) => each.key === key).map(({ text }) => text);
 }

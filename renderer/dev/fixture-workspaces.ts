@@ -11,6 +11,7 @@ export function buildFixtureWorkspaceList(view: ClusterView): WorkspaceList {
     clusterId,
     bootstrap,
     state,
+    status: view.state,
     brokersUp: brokers.filter(({ process }) => process === 'running').length,
     brokerCount: brokers.length,
     topicCount: topics.length,

@@ -7,7 +7,7 @@ import type { EngineTransport } from '../../main/contract/contract.ts';
 import type { EngineLink, ConnectionState } from '../engine/engine-link.ts';
 import { SnapshotSync, type SnapshotSyncAction } from '../engine/snapshot-sync.ts';
 import { type ClusterModel, buildClusterModel, applyDelta } from './cluster-model.ts';
-import { isUnreachable } from './cluster-status.ts';
+import { isUnreachable } from '../../main/contract/cluster-status.ts';
 import { FailureRecorder } from './failure-recorder.ts';
 import { ResponseCache } from './response-cache.ts';
 import { TrafficHistory } from './traffic-history.ts';

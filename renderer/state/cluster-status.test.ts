@@ -42,3 +42,20 @@ test('reports a cluster that is still starting as `starting`, even if a partitio
     ),
   ).toBe('starting');
 });
+
+test.each([
+  ['ready', {}],
+  ['visiblyReady', { loginScope: { topics: 'partial', groups: 'complete' } }],
+  ['loginRejected', { brokersRejectingLogin: [2] }],
+  ['unknown', { isOld: true }],
+] as const)('a connected cluster that looks healthy is %s if its reading has %j', (status, reading) => {
+  const external = {
+    environment: 'test',
+    isReadOnly: false,
+    everyMs: 2000,
+    lookedWallMs: 0,
+    gaps: [],
+    ...reading,
+  } as const;
+  expect(clusterStatus(buildClusterModel(buildTestClusterView({ external })))).toBe(status);
+});

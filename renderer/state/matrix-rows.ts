@@ -1,7 +1,7 @@
 // Computes the rows of the partition matrix (the table of partitions by broker) and the health of partitions, topics
 // and brokers.
 
-import { isUnderReplicated } from '../../main/contract/partition-health.ts';
+import { conditionOf, isUnderReplicated } from '../../main/contract/partition-health.ts';
 import type { BrokerView, PartitionView, ReplicaView, TopicView } from '../../main/contract/views.ts';
 import { plural } from '../text/format.ts';
 import { sumKnownRates, type TotalRecordRate } from './rate-sum.ts';
@@ -114,16 +114,12 @@ export function hasNoLeaderInMetadata(partition: PartitionView): boolean {
 
 /** Whether the partition is unavailable because it has no leader, or the leader named in the metadata is offline. */
 export function isLeaderless(partition: PartitionView): boolean {
-  return hasNoLeaderInMetadata(partition) || replicaOnBroker(partition, partition.leader)?.state === 'offline';
+  return conditionOf(partition) === 'offline';
 }
 
 /** Whether the leader is up but rejects acks=all writes, because the ISR is smaller than min.insync.replicas. */
 export function isOnlineButUnderMinIsr(partition: PartitionView): boolean {
-  return !isLeaderless(partition) && lacksReplicas(partition);
-}
-
-function lacksReplicas({ inSyncReplicas, inSyncMin }: PartitionView): boolean {
-  return inSyncReplicas.length < (inSyncMin ?? 0);
+  return conditionOf(partition) === 'below-minimum';
 }
 
 export function replicaOnBroker(partition: PartitionView, brokerId: number): ReplicaView | null {
@@ -203,8 +199,9 @@ function summaryOf(partitions: readonly PartitionView[]): TopicHealthSummary {
   let refusing = 0;
   let moving = 0;
   for (const partition of partitions) {
-    if (isLeaderless(partition)) offline += 1;
-    else if (lacksReplicas(partition)) refusing += 1;
+    const condition = conditionOf(partition);
+    if (condition === 'offline') offline += 1;
+    else if (condition === 'below-minimum') refusing += 1;
     if (isUnderReplicated(partition)) underReplicated += 1;
     if (partition.move !== undefined) moving += 1;
   }

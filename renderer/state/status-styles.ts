@@ -1,7 +1,7 @@
 // Labels, glyphs and descriptions for the statuses of brokers, replicas, the cluster and quorum nodes.
 
 import type { ClusterView, GroupStatus, ReplicaView } from '../../main/contract/views.ts';
-import type { ClusterStatus } from './cluster-status.ts';
+import type { ClusterStatus } from '../../main/contract/cluster-status.ts';
 import type { BrokerStatus } from './matrix-rows.ts';
 import type { GlyphShape, GlyphTone } from '../ui/StateGlyph.svelte';
 
@@ -115,6 +115,24 @@ export const clusterStatusStyles: Readonly<Record<ClusterStatus, StatusStyle>> =
     shape: 'disc',
     tone: 'ok',
     meaning: 'Every broker is up, and every replica is in sync.',
+  },
+  visiblyReady: {
+    word: 'Ready',
+    shape: 'disc',
+    tone: 'ok',
+    meaning: 'Every broker is up, and every replica of the topics that this login can see is in sync.',
+  },
+  loginRejected: {
+    word: 'Login rejected',
+    shape: 'triangle',
+    tone: 'degraded',
+    meaning: 'A broker rejects the login, so some figures are old. Check the connection’s settings.',
+  },
+  unknown: {
+    word: 'Unknown',
+    shape: 'ring',
+    tone: 'degraded',
+    meaning: 'The last poll failed. The page shows the last known state.',
   },
   degraded: {
     word: 'Degraded',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { sidebarStatusStyle } from './workspace-words.ts';
 
-const figures = { state: 'ready', brokersUp: 3, brokerCount: 3 };
+const figures = { state: 'ready', status: 'ready', brokersUp: 3, brokerCount: 3 };
 const local = { state: 'running', runBy: null, settings: { kind: 'local' }, figures } as WorkspaceView;
 const external = { ...local, settings: { kind: 'external' } } as WorkspaceView;
 const elsewhere = { isConnected: true, openStatus: null };
@@ -24,6 +24,9 @@ test('an external cluster that is not open is shown as connected, and not as hea
 });
 
 test('an external cluster with a missing broker is degraded, even if it is not open', () => {
-  const degraded = { ...external, figures: { ...figures, brokersUp: 2 } } as WorkspaceView;
+  const degraded = {
+    ...external,
+    figures: { ...figures, state: 'degraded', status: 'degraded', brokersUp: 2 },
+  } as WorkspaceView;
   expect(sidebarStatusStyle(degraded, elsewhere).word).toBe('Degraded');
 });

@@ -1,7 +1,6 @@
 // Labels and glyphs for the state and kind of a workspace, and the actions that each state allows.
 
 import {
-  displayedClusterState,
   losesDataOnStop,
   type WorkspaceMetrics,
   type WorkspaceObstacle,
@@ -10,7 +9,7 @@ import {
 import { environmentStyles } from '../text/external-words.ts';
 import type { StatusStyle } from './status-styles.ts';
 import { clusterStatusStyles } from './status-styles.ts';
-import type { ClusterStatus } from './cluster-status.ts';
+import type { ClusterStatus } from '../../main/contract/cluster-status.ts';
 
 const cloneStatusStyles: Readonly<Record<NonNullable<WorkspaceView['clone']>, StatusStyle>> = {
   building: { word: 'Cloning', shape: 'clock', tone: 'degraded', meaning: 'The clone is being built.' },
@@ -68,7 +67,7 @@ export function workspaceStatusStyle(workspace: WorkspaceView): StatusStyle {
   if (workspace.settings.kind === 'external') return connectionStatusStyle(workspace);
   switch (state) {
     case 'running':
-      return figures === null ? unknownStatusStyle : clusterStatusStyles[displayedClusterState(figures)];
+      return figures === null ? unknownStatusStyle : clusterStatusStyles[figures.status];
     case 'starting':
       return { ...clusterStatusStyles.starting, meaning: workspace.progress ?? clusterStatusStyles.starting.meaning };
     case 'stopping':
@@ -90,11 +89,7 @@ export function workspaceStatusStyle(workspace: WorkspaceView): StatusStyle {
 function connectionStatusStyle({ state, figures, problem }: WorkspaceView): StatusStyle {
   switch (state) {
     case 'running':
-      if (figures?.isRouteDown === true) return clusterStatusStyles.routeDown;
-      if (figures?.state === 'degraded')
-        return { ...clusterStatusStyles.unreachable, meaning: 'No broker is responding. Highwater is retrying.' };
-      if (figures !== null && figures.brokersUp < figures.brokerCount)
-        return { ...clusterStatusStyles.degraded, meaning: 'Not all of its brokers responded to the last poll.' };
+      if (figures !== null && figures.state !== 'ready') return clusterStatusStyles[figures.status];
       return { word: 'Connected', shape: 'disc', tone: 'ok', meaning: 'Its brokers responded to the last poll.' };
     case 'starting':
       return { word: 'Connecting', shape: 'clock', tone: 'degraded', meaning: 'Connecting for the first time.' };

@@ -1,5 +1,6 @@
 // User-facing text for external clusters, such as the labels of environments, security protocols and login methods.
 
+import { describeRejectedLogin } from '../../main/contract/coverage.ts';
 import type {
   Environment,
   ExternalSettings,
@@ -14,6 +15,23 @@ export function missingTopicText({ external }: Pick<ClusterView, 'external'>): s
   return external === null
     ? 'It was deleted, or never existed in this cluster.'
     : 'It was deleted, never existed in this cluster, or this user may not describe it.';
+}
+
+/** Explains why partitions could not be read, if a leader of one of them rejects the login. Otherwise returns null. */
+export function describeRejectingLeaders(
+  { external }: Pick<ClusterView, 'external'>,
+  partitions: ClusterView['partitions'] | undefined,
+  unread: readonly number[],
+): string | null {
+  const rejecting = (external?.brokersRejectingLogin ?? []).filter((id) =>
+    partitions?.some(({ partition, leader }) => leader === id && unread.includes(partition)),
+  );
+  return rejecting.length === 0 ? null : describeRejectedLogin(rejecting);
+}
+
+/** Returns the heading of an empty list of topics. */
+export function noTopicsTitle(facts: Pick<ClusterView, 'external'>): string {
+  return facts.external?.loginScope?.topics === 'partial' ? 'No topics that this login can see' : 'No topics yet';
 }
 
 export type EnvironmentBadgeStyle = {

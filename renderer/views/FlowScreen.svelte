@@ -1,5 +1,6 @@
 <!-- The Flow screen: a live map of which clients write to each topic, and which groups read it. -->
 <script lang="ts">
+  import { noTopicsTitle } from '../text/external-words.ts';
   import Headline from '../features/events/Headline.svelte';
   import { CommitRates } from '../features/flow/commit-rates.ts';
   import { selectFlow } from '../features/flow/flow-filter.ts';
@@ -116,7 +117,7 @@
         {#snippet actions()}<Button look="primary" onclick={clearFilter}>Show everything</Button>{/snippet}
       </EmptyState>
     {:else}
-      <EmptyState title="No topics yet">
+      <EmptyState title={noTopicsTitle(model.current.facts)}>
         Producers, topics and groups appear here as soon as your services use the cluster.
         {#snippet actions()}<Button look="primary" onclick={() => (screen.connectClientOpen = true)}
             >Connect a client</Button

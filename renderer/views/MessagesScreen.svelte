@@ -2,6 +2,7 @@
   The Messages screen if the URL names no topic. It shows a search across topics, or else chooses a topic.
 -->
 <script lang="ts">
+  import { noTopicsTitle } from '../text/external-words.ts';
   import { BrowsingPreferences } from '../features/messages/browsing/browser-memory.ts';
   import CrossTopicView from '../features/messages/search/CrossTopicView.svelte';
   import { sortTopicsByTraffic } from '../features/messages/topics-by-traffic.ts';
@@ -45,7 +46,7 @@
 
   <PageBody>
     {#if clusterPreferences.isLoaded}
-      <EmptyState title="No topics yet">
+      <EmptyState title={noTopicsTitle(model.current.facts)}>
         Its records appear here once it exists.
         {#snippet actions()}
           <Button look="primary" onclick={() => (screen.createTopicOpen = true)}>Create a topic</Button><StartWorkload

@@ -273,7 +273,7 @@ test('status reflects a broker being stopped, started, paused and resumed', asyn
   expect((await status()).state).toBe('degraded');
   await broker('start', 2, 'started');
   expect(await process(2)).toBe('running');
-  expect((await status()).state).toBe('ready');
+  await expect.poll(async () => (await status()).state, { timeout: 30_000 }).toBe('ready');
   await broker('pause', 3, 'paused');
   expect(await process(3)).toBe('paused');
   await cluster.until('the frozen broker is fenced', ({ brokers }) => brokers[2]?.registration === 'fenced');

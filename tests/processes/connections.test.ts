@@ -213,6 +213,7 @@ test('data that the user is not authorized to see is reported as unavailable, wi
     const { view: seen } = await reading.api().handlers['cluster.snapshot']({});
     expect(seen.brokers).toHaveLength(1);
     expect(seen).toMatchObject({ state: 'ready', topics: [], quorum: { leaderId: null } });
+    expect(seen.external?.loginScope).toEqual({ topics: 'partial', groups: 'partial' });
     const gaps = (seen.external?.gaps ?? []).map(({ what, reason }) => [what, /authorization.failed/i.test(reason)]);
     expect(gaps.toSorted()).toEqual([
       ['partition reassignments', true],

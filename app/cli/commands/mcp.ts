@@ -70,6 +70,7 @@ function createOpener(select: () => ClusterTarget, readOnly: boolean): () => Pro
     return {
       bootstrap,
       request: client.request,
+      confirmBrokers: cluster.confirmBrokers,
       refresh: async () => (saved === undefined || isStillSelected(target, select)) && cluster.refresh(),
       recordToolCall: async (tool, subject) => {
         if (target.kind === 'local')

@@ -1,5 +1,6 @@
 // `highwater status`: shows the brokers, quorum and partitions of a running cluster.
 
+import { reportClusterStatus } from '../../../main/contract/cluster-status.ts';
 import { formatBrokerEngine } from '../../../main/core/broker-engine.ts';
 import { plural } from '../../../main/core/format.ts';
 import { isInternalTopic } from '../../../main/core/internal-topics.ts';
@@ -27,6 +28,7 @@ async function fetchView(target: ClusterTarget): Promise<ClusterView> {
   if (target.kind === 'local') return fetchRunningClusterView(target.dataDir);
   const { connectToCluster } = await import('../open-cluster.ts');
   const { cluster, client } = await connectToCluster(target, { readOnly: true });
+  await cluster.confirmBrokers();
   return (await client.request('cluster.snapshot', {}).finally(() => cluster.stop())).view;
 }
 
@@ -62,7 +64,7 @@ export function clusterStatusJson(view: ClusterView) {
     profile: view.profile,
     quickRejoin: view.quickRejoin?.isOn === true,
     engine: view.engine ?? null,
-    state: view.state,
+    ...reportClusterStatus(view),
     brokers: view.brokers.map(describeNode),
     controllers: view.controllers?.map((each) => ({
       ...describeNode(each),
@@ -110,6 +112,7 @@ export function statusText(view: ClusterView): string {
   const hasRacks = status.brokers.some(({ rack }) => rack !== null);
   return [
     `${status.state}  ${status.bootstrap}  profile ${status.profile ?? '–'}${status.quickRejoin ? '  quick rejoin' : ''}  cluster ${status.clusterId}${status.engine === null ? '' : `  ${formatBrokerEngine(status.engine)}`}`,
+    ...(status.notes.length === 0 ? [] : [status.notes.join('; ')]),
     ...formatSecuredListenerLines(view.secured),
     '',
     formatTable(

@@ -1,5 +1,6 @@
 // `highwater topic`: lists, describes, creates, alters and deletes topics.
 
+import { describeUnseenGroups } from '../../../main/contract/coverage.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { pollUntil } from '../../../main/cluster/client/poll-until.ts';
 import { findMoveObstacle, isUnderReplicated } from '../../../main/contract/partition-health.ts';
@@ -192,6 +193,8 @@ async function remove(opened: CliClusterConnection, parsed: ArgumentsOf<'topic'>
     const groups = readers.length === 0 ? '' : `, read by ${readers.map(({ groupId }) => groupId).join(', ')}`;
     return `  ${topic}: ${plural(partitions, 'partition')}, ${records}${groups}`;
   });
+  const unseenGroups = describeUnseenGroups(view);
+  if (unseenGroups !== null) lines.push(unseenGroups);
   const preview = {
     text: [`This permanently deletes from ${target.name}:`, ...lines].join('\n'),
     json: { cluster: target.name, topics: chosen },

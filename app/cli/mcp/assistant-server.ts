@@ -7,6 +7,8 @@
 import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
+import { coverageOf, visibleTopicsPhrase } from '../../../main/contract/coverage.ts';
+import { reportClusterStatus } from '../../../main/contract/cluster-status.ts';
 import { isUnderReplicated } from '../../../main/contract/partition-health.ts';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import { isGroupGap } from '../../../main/records/record-readers.ts';
@@ -37,6 +39,8 @@ export type McpClusterConnection = {
    * succeeded.
    */
   refresh(): Promise<boolean>;
+  /** Waits until the view shows which brokers respond. */
+  confirmBrokers?(): Promise<void>;
   /** Records a tool call in a local cluster's event journal. Does nothing for an external cluster. */
   recordToolCall(tool: string, subject: string): Promise<void>;
   stop(): Promise<void>;
@@ -139,6 +143,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
     },
     async ({ cluster: clusterName }) => {
       const cluster = await clusterFor(options, clusterName, 'describe_cluster', '');
+      await cluster.confirmBrokers?.();
       const view = await fetchView(cluster);
       const { clusterId, brokers, quorum, partitions, topics, groups } = view;
       const unknown = listMissingData(view, () => true);
@@ -147,6 +152,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
         clusterId,
         bootstrap: cluster.bootstrap,
         mayChange: options.mayChange,
+        ...reportClusterStatus(view),
         controller: quorum.leaderId,
         brokers: brokers.map(({ id, host, port, process, registration }) => ({
           id,
@@ -174,12 +180,13 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
       annotations: readOnlyAnnotations,
     },
     async ({ cluster: clusterName, contains = '' }) => {
-      const { topics } = await fetchView(await clusterFor(options, clusterName, 'list_topics', contains));
-      const found = topics.filter(({ topic }) => topic.includes(contains));
+      const view = await fetchView(await clusterFor(options, clusterName, 'list_topics', contains));
+      const found = view.topics.filter(({ topic }) => topic.includes(contains));
       const listed = found.slice(0, topicsMax).map(({ topic, partitionCount, replicationFactor, internal }) => {
         return { topic, partitions: partitionCount, replicationFactor, internal };
       });
-      return toolResult({ count: found.length, topics: listed });
+      const note = coverageOf(view, 'topics') === 'partial' ? `These are ${visibleTopicsPhrase}.` : undefined;
+      return toolResult({ count: found.length, topics: listed, note });
     },
   );
   server.registerTool(

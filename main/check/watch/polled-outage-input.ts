@@ -1,6 +1,7 @@
 // Converts a poll into the input of the what-if. The poll has the current leaders and ISRs, and an earlier snapshot of
 // the cluster supplies the settings, which are too expensive to read with every poll.
 
+import { judgePartition } from '../../contract/partition-health.ts';
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { ClusterBeforeOutage, TopicBeforeOutage } from '../../predictions/outage-cluster.ts';
 import type { ClusterObservation } from '../../cluster/external/observation.ts';
@@ -78,10 +79,15 @@ export function countImpairedPartitions({ topics }: ClusterBeforeOutage): Impair
   let [leaderless, belowMinimum, isMinimumKnown] = [0, 0, true];
   for (const { minInSyncReplicas, partitions } of topics) {
     for (const { leader, replicas, inSyncReplicas } of partitions) {
-      if (leader < 0) leaderless += 1;
-      else if (inSyncReplicas.length >= replicas.length) continue;
-      else if (minInSyncReplicas === null) isMinimumKnown = false;
-      else if (inSyncReplicas.length < minInSyncReplicas) belowMinimum += 1;
+      const condition = judgePartition({
+        hasLiveLeader: leader >= 0,
+        inSyncCount: inSyncReplicas.length,
+        replicaCount: replicas.length,
+        inSyncMin: minInSyncReplicas === null ? null : Math.min(minInSyncReplicas, replicas.length),
+      });
+      if (condition === 'offline') leaderless += 1;
+      else if (condition === 'below-minimum') belowMinimum += 1;
+      else if (condition === 'under-replicated' && minInSyncReplicas === null) isMinimumKnown = false;
     }
   }
   return { leaderless, belowMinimum: isMinimumKnown ? belowMinimum : null };

@@ -80,6 +80,21 @@ export class BrokerHealthCheck {
       if (health.timer !== null) this.#scheduleCheck(id, health, this.#options.intervalMs());
   }
 
+  /** Checks every broker now, unless its check is in progress. */
+  checkNow(): void {
+    for (const [id, health] of this.#healthByBroker) {
+      if (health.timer === null) continue;
+      health.timer.cancel();
+      this.#check(id, health);
+    }
+  }
+
+  /** Whether the broker's latest check has ended, either with a response or by marking it as unresponsive. */
+  isDecided(brokerId: number): boolean {
+    const health = this.#healthByBroker.get(brokerId);
+    return health === undefined || (health.timer !== null && (health.misses === 0 || this.isUnresponsive(brokerId)));
+  }
+
   isUnresponsive(brokerId: number): boolean {
     return (this.#healthByBroker.get(brokerId)?.misses ?? 0) >= missesMax;
   }

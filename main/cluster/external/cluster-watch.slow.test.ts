@@ -1,6 +1,7 @@
 // Runs a ClusterWatcher against a simulated cluster, and checks how often it polls and which changes it detects.
 
 import { expect, test, vi } from 'vitest';
+import { judgeCluster, reportClusterStatus } from '../../contract/cluster-status.ts';
 import type { ExternalSettings } from '../../contract/connection-views.ts';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -294,6 +295,21 @@ test('reports fencing when one broker dies, and keeps the last known topics when
   const before = page.polls;
   await cluster.world.runFor(120_000);
   expect(page.polls - before).toBeLessThanOrEqual(3);
+  watch.stop();
+});
+
+test('a report from a single poll shows a dead broker as unreachable, although Kafka still lists it', async () => {
+  const { cluster, watch, page } = await startWatchedCluster(2);
+  expect(reportClusterStatus(watch.view.view())).toEqual({ state: 'ready', coverage: 'complete', notes: [] });
+  page.isOpen = false;
+  await cluster.world.runFor(3000);
+  cluster.world.kill(3);
+  await cluster.world.runFor(8000);
+  await cluster.world.settle(watch.pollNow(20_000), 30_000);
+  await cluster.world.settle(watch.confirmBrokers(), 30_000);
+  expect(processesOf({ watch })).toEqual(['running', 'running', 'unreachable']);
+  const { state, notes } = reportClusterStatus(watch.view.view());
+  expect([state, judgeCluster(watch.view.reading()), notes[0]]).toEqual(['degraded', 'degraded', 'broker 3 is not up']);
   watch.stop();
 });
 

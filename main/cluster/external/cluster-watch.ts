@@ -69,6 +69,8 @@ const pauseFactor = 9;
  * slowest while a broker or the controller changes, and a long pause would then miss the very events to be recorded.
  */
 const recordedPauseMsMax = 5000;
+/** This exceeds the timeout of a broker's first health check. */
+const confirmationMsMax = 11_000;
 const retryMs = 2000;
 const retryMsMax = 60_000;
 
@@ -168,6 +170,24 @@ export class ClusterWatcher {
       () => Promise.resolve(this.#lastFinishedPoll > before || this.#isStopped),
       withinMs,
     );
+  }
+
+  /**
+   * Waits for a current health check of every broker, if the last poll gives a reason to doubt one. Kafka keeps listing
+   * a dead broker, so a poll alone cannot distinguish it from one that is running.
+   */
+  async confirmBrokers(): Promise<void> {
+    if (this.#lastObservation === null) return;
+    const { brokers, gaps } = this.#lastObservation;
+    const isAnyFenced = [...brokers.values()].some(({ fenced }) => fenced);
+    if (!isAnyFenced && !gaps.hasUnansweredRequest && this.listUnreachableBrokers().length === 0) return;
+    this.#healthCheck.checkNow();
+    const pending = new Set(brokers.keys());
+    const areAllDecided = (): Promise<boolean> => {
+      for (const id of pending) if (this.#healthCheck.isDecided(id)) pending.delete(id);
+      return Promise.resolve(pending.size === 0);
+    };
+    await pollUntil(this.#options.clock, areAllDecided, confirmationMsMax);
   }
 
   /** Starts or ends the recording of polls. Polling begins if it has not yet. */

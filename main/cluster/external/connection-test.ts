@@ -22,7 +22,7 @@ import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { metadataApi, type MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import type { SocketConnectOptions, Network, Runtime, Timer } from '../../runtime/runtime.ts';
-import type { SocketRoute } from '../../runtime/node/socket-route.ts';
+import { isRouteFailure, type SocketRoute } from '../../runtime/node/socket-route.ts';
 import {
   type AdvertisedAddressCheckResult,
   checkAdvertisedAddresses,
@@ -249,7 +249,7 @@ class ConnectionTest {
       return { value: client, message: brokerText(client.apiVersions) };
     } catch (error) {
       // A route has no TCP stage, so an address that it cannot reach fails here.
-      if (this.#isRouted(endpoint) && /could not connect|is mapped, but| is down: /.test(errorMessage(error))) {
+      if (this.#isRouted(endpoint) && isRouteFailure(error)) {
         return fail({ message: errorMessage(error), advice: 'check the address from the far end of the route' });
       }
       const isTls =

@@ -5,7 +5,7 @@ import { addressKeyOf, describeRoute, type RouteSettings } from '../../contract/
 import { errorMessage } from '../../core/error-message.ts';
 import { buildPerAddressTimeoutOptions } from '../../runtime/node/address-attempts.ts';
 import { connectError } from '../../runtime/node/node-network.ts';
-import type { RouteDestination, SocketRoute } from '../../runtime/node/socket-route.ts';
+import { RouteError, type RouteDestination, type SocketRoute } from '../../runtime/node/socket-route.ts';
 import { SshTunnel } from '../../runtime/node/ssh-tunnel.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -92,7 +92,7 @@ class SocksProxy implements SocketRoute {
       if (/initial|auth/i.test(reason)) throw this.#fail(`it needs a login or is not a SOCKS5 proxy (${reason})`);
       this.#setProblem(null);
       const address = formatHostAndPort({ host, port });
-      throw new NetworkError('unreachable', `${this.#description} could not connect to ${address}: ${reason}`, error);
+      throw new RouteError('unreachable', `${this.#description} could not connect to ${address}: ${reason}`, error);
     }
   }
 
@@ -107,7 +107,7 @@ class SocksProxy implements SocketRoute {
   #fail(reason: string): NetworkError {
     const problem = `${this.#description} is down: ${reason}`;
     this.#setProblem(problem);
-    return new NetworkError('unreachable', problem);
+    return new RouteError('unreachable', problem);
   }
 
   #setProblem(problem: string | null): void {
@@ -152,7 +152,7 @@ class AddressMap implements SocketRoute {
       this.#note(target, isRefused);
       if (isRefused) await this.#checkOthers(destination.timeoutMs);
       const message = `${formatHostAndPort(destination)} is mapped, but ${errorMessage(error)}`;
-      throw new NetworkError('unreachable', message, error);
+      throw new RouteError('unreachable', message, error);
     }
   }
 

@@ -105,5 +105,5 @@ function findFaultProblem(fault: Fault, brokerIds: readonly number[]): string | 
     if (fault.peer === fault.brokerId) return `broker ${fault.brokerId} has no link to itself`;
     if (!brokerIds.includes(fault.peer)) return `there is no broker ${fault.peer}: this cluster has ${known}`;
   }
-  return findFaultValidationError(fault);
+  return findFaultValidationError(fault)?.message ?? null;
 }

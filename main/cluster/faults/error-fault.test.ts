@@ -19,7 +19,7 @@ test.each<[Partial<ErrorResponseFault>, string]>([
   [{ count: 0 }, 'must be 1 to'],
   [{ count: 1.5 }, 'must be a whole number'],
 ])('refuses to inject an error response with %j', (change, problem) => {
-  expect(findFaultValidationError({ ...fault, ...change })).toContain(problem);
+  expect(findFaultValidationError({ ...fault, ...change })?.message).toContain(problem);
 });
 
 test('an error fault’s failure count survives a broker restart, and the fault is removed after the configured number of failures', async () => {

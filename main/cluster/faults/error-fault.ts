@@ -1,5 +1,6 @@
 // Validates an `error` fault, which makes a broker fail requests with a chosen error code. The module does no I/O.
 
+import type { FaultProblem } from '../../core/fault-kinds.ts';
 import { findClosestName } from '../../core/closest-name.ts';
 import { apisWithInjectableErrors, hasPerTopicErrorCodes } from '../../core/error-fault-apis.ts';
 import type { ErrorResponseFault } from '../../core/faults.ts';
@@ -14,22 +15,29 @@ export function findErrorCode(name: string): number | null {
   return codesByName.get(name) ?? null;
 }
 
-/** Returns a message that explains why the fault is invalid, or null if it is valid. */
+/** Returns why the fault is invalid, or null if it is valid. */
 export function validateErrorResponseFault({
   api,
   code,
   topic,
   clientId = null,
   fail,
-}: ErrorResponseFault): string | null {
-  const problem = findApiProblem(api) ?? findCodeProblem(code);
+}: ErrorResponseFault): FaultProblem | null {
+  const at = (parameter: keyof ErrorResponseFault, message: string | null): FaultProblem | null =>
+    message === null ? null : { parameter, message };
+  const problem = at('api', findApiProblem(api)) ?? at('code', findCodeProblem(code));
   if (problem !== null) return problem;
-  if (topic === '') return 'the topic must not be empty; leave it out to fail the whole request';
+  if (topic === '') return at('topic', 'the topic must not be empty; leave it out to fail the whole request');
   if (typeof topic === 'string' && !hasPerTopicErrorCodes(api))
-    return `an error fault for ${api} cannot be limited to one topic; leave the topic out to fail the whole request`;
-  if (isHighwaterClientId(clientId)) return `${clientId} is one of Highwater's own clients, whose requests never fail`;
+    return at(
+      'topic',
+      `an error fault for ${api} cannot be limited to one topic; leave the topic out to fail the whole request`,
+    );
+  if (isHighwaterClientId(clientId))
+    return at('clientId', `${clientId} is one of Highwater's own clients, whose requests never fail`);
   // Validate `fail` at run time, because `addFault` can be called from plain JavaScript, without type checking.
-  if (![undefined, 'request', 'response'].includes(fail)) return `fail must be request or response, not ${fail}`;
+  if (![undefined, 'request', 'response'].includes(fail))
+    return at('fail', `fail must be request or response, not ${fail}`);
   return null;
 }
 

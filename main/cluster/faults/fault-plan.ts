@@ -1,6 +1,6 @@
 // Validates injected faults, and works out which of them each broker must enforce. The module does no I/O.
 
-import { findFaultParameterError } from '../../core/fault-kinds.ts';
+import { findFaultParameterError, type FaultProblem } from '../../core/fault-kinds.ts';
 import type { ActiveFault, Fault } from '../../core/faults.ts';
 import {
   faultFreeLink,
@@ -41,12 +41,15 @@ export function listBrokersAffectedByFault(fault: Fault, brokerIds: readonly num
 }
 
 /** Validates a fault independently of any cluster. Returns the problem, or null if it is valid. */
-export function findFaultValidationError(fault: Fault): string | null {
+export function findFaultValidationError(fault: Fault): FaultProblem | null {
   if (fault.kind === 'error') return validateErrorResponseFault(fault) ?? findFaultParameterError(fault);
   if (fault.kind !== 'hold' || findApiByName(fault.api) !== null) return findFaultParameterError(fault);
   const names = apis.map(({ name }) => name);
   const near = findClosestName(fault.api, names);
-  return `Kafka has no request ${fault.api}${near === null ? '' : `; did you mean ${near}?`}`;
+  return {
+    parameter: 'api',
+    message: `Kafka has no request ${fault.api}${near === null ? '' : `; did you mean ${near}?`}`,
+  };
 }
 
 /** Returns null if Kafka has no API with this name. */

@@ -180,7 +180,10 @@ class TreeReader {
       if (batch === null) break;
       count += batch.recordCount ?? 0;
       this.#skipTo(start + batch.sizeInBytes);
-      this.#add(batches, `${batches.length}`, start, offsetsOf(batch), describeBatch(batch));
+      const index = batches.length;
+      this.#add(batches, `${index}`, start, offsetsOf(batch), describeBatch(batch));
+      const added = batches[index];
+      if (added !== undefined && batch.hasProducerId) batches[index] = { ...added, hasProducerId: true };
     }
     const countPrefix = this.#position === end ? '' : 'at least ';
     this.#skipTo(end);

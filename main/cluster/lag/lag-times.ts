@@ -50,6 +50,7 @@ function partitionTimes(
     return { ...found, timeBehindMs, problem: `the retention is unknown: ${retention.problem}` };
   }
   const { retentionMs, hasSizeLimit } = retention;
-  const expiresInMs = retentionMs === 'never' ? retentionMs : Math.max(0, retentionMs - timeBehindMs);
+  const batchAgeMs = Math.max(0, wallMs - unread.batchMaxTimestamp);
+  const expiresInMs = retentionMs === 'never' ? retentionMs : Math.max(0, retentionMs - batchAgeMs);
   return { ...found, timeBehindMs, expiresInMs, hasSizeLimit, problem: null };
 }

@@ -15,7 +15,8 @@ import { fetchWithAbortedTransactionList, type FetchOutcome } from '../messages/
 import { trackTransactions } from '../messages/transactions.ts';
 
 export type UnreadRecordLookupResult =
-  | { readonly kind: 'record'; readonly offset: number; readonly timestamp: number }
+  /** Retention deletes a segment by its newest timestamp, which is at least the `batchMaxTimestamp` of each batch. */
+  | { readonly kind: 'record'; readonly offset: number; readonly timestamp: number; readonly batchMaxTimestamp: number }
   /**
    * There is no unread record. Between the group's position and `untilOffset`, every offset is a transaction marker, is
    * aborted or was removed by compaction.
@@ -190,7 +191,9 @@ function firstRecord(fetched: FetchedRecords, fromOffset: number): UnreadRecordL
   for (const batch of iterateBatches(fetched.records)) {
     if (transactions.stateOf(batch, batch.lastOffset) === 'aborted' || batch.isControl) continue;
     const [record] = readBatchRecords(batch, { fromOffset });
-    if (record !== undefined) return { kind: 'record', offset: record.offset, timestamp: record.timestamp };
+    if (record === undefined) continue;
+    const { offset, timestamp } = record;
+    return { kind: 'record', offset, timestamp, batchMaxTimestamp: Math.max(timestamp, batch.maxTimestamp) };
   }
   return null;
 }

@@ -42,8 +42,7 @@ export function summarizeProduceRequest(fields: readonly MessageField[]): Produc
   const batches = topics
     .flatMap((topic) => childrenOf(topic.fields, 'partitionData'))
     .flatMap((partition) => childrenOf(partition.fields, 'records'));
-  // A batch's description names its producer id, which only idempotent producers have.
-  const isIdempotent = batches.some(({ meaning }) => meaning?.includes(', producer '));
+  const isIdempotent = batches.some(({ hasProducerId }) => hasProducerId === true);
   const nonTransactional = isIdempotent ? 'idempotent' : batches.length > 0 ? 'plain' : null;
   const acks = textOf(fields, ['acks']);
   return {

@@ -6,6 +6,7 @@
 // replicas, and the supervisor reports the state of the processes. For an external cluster, the reports are built by
 // polling.
 
+import type { ClusterReading } from '../../contract/cluster-status.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import type {
   BrokerView,
@@ -31,6 +32,7 @@ import { LatestDeliveries } from '../../core/deliveries.ts';
 import { KnownProducers } from './known-producers.ts';
 import { KnownBroker, type BrokerIdentity, type BrokerProcessStatus } from './known-broker.ts';
 import {
+  judgeKnownPartition,
   inferLeaderOffsetsFromFollowers,
   lastKnownHighWatermark,
   buildPartitionView,
@@ -153,6 +155,13 @@ export class ClusterViewBuilder {
       messagesInPerSecond,
       ...(this.#hasUnreachableLeader ? { isRatePartial: true } : {}),
     };
+  }
+
+  /** Returns the input of `judgeCluster`. */
+  reading(): ClusterReading {
+    const { state, external } = this.#facts;
+    const conditions = new Set([...this.#partitions.values()].map((each) => judgeKnownPartition(each, this.#brokers)));
+    return { facts: { state, external, quorum: this.#quorumView() }, brokers: this.brokerViews(), conditions };
   }
 
   get #hasUnreachableLeader(): boolean {

@@ -3,6 +3,7 @@
 // Brokers report at different times. To keep the offsets consistent, an in-sync follower's log end offset is clamped
 // between the leader's high watermark and the leader's log end offset.
 
+import { judgePartition, type PartitionCondition } from '../../contract/partition-health.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import { clampIsrOffsetsToLeader } from '../../contract/partition-metrics.ts';
 import type { PartitionView, ReplicaView } from '../../contract/views.ts';
@@ -89,6 +90,16 @@ export function inferLeaderOffsetsFromFollowers({ key, topic, report }: KnownPar
 function messagesIn(leader: KnownBroker | undefined, rate: CounterRates): number | null {
   if (leader?.isUnreachable === true) return null;
   return leader?.isWorking === true ? rate.perSecond('messages') : 0;
+}
+
+/** Equals `conditionOf` for the partition's view, which is too expensive to build for every partition each second. */
+export function judgeKnownPartition({ key, topic, report }: KnownPartition, brokers: Brokers): PartitionCondition {
+  return judgePartition({
+    hasLiveLeader: replicaState(report.leader, report, brokers) !== 'offline',
+    inSyncCount: report.inSyncReplicas.length,
+    replicaCount: report.replicas.length - (report.move?.adding.length ?? 0),
+    inSyncMin: brokers.get(report.leader)?.replica(key, topic.topicId)?.inSyncMin ?? null,
+  });
 }
 
 function replicaState(id: number, report: KnownPartition['report'], brokers: Brokers): ReplicaView['state'] {

@@ -2,19 +2,17 @@
 
 import type { TopicReport } from '../../broker/contract.ts';
 
-export type ReplicaCounts = { leaders: number; replicas: number; outOfSync: number };
+export type ReplicaCounts = { leaders: number; replicas: number };
 type Partition = { readonly report: TopicReport['partitions'][number] };
 
 export function countReplicas(partitions: Iterable<Partition>): ReadonlyMap<number, ReplicaCounts> {
   const counts = new Map<number, ReplicaCounts>();
   for (const { report } of partitions) {
     for (const id of report.replicas) {
-      const count = counts.get(id) ?? { leaders: 0, replicas: 0, outOfSync: 0 };
+      const count = counts.get(id) ?? { leaders: 0, replicas: 0 };
       counts.set(id, count);
       count.replicas += 1;
       if (report.leader === id) count.leaders += 1;
-      // A replica that a reassignment is adding is expected to be out of sync.
-      if (!report.inSyncReplicas.includes(id) && report.move?.adding.includes(id) !== true) count.outOfSync += 1;
     }
   }
   return counts;

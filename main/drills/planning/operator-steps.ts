@@ -9,15 +9,20 @@ export function planOperatorAction(
   path: DrillFileValuePath,
   { file, names, problem }: DrillPlanningContext,
 ): OperatorAction | null {
-  const checkOwnTopic = (topic: string): string => {
+  const checkOwnTopic = (topic: string, topicPath = [...path, 'of']): string => {
     if (!Object.hasOwn(file.topics, topic))
-      problem(path, `"${topic}" is not one of the drill's topics, which are ${Object.keys(file.topics).join(', ')}`);
+      problem(
+        topicPath,
+        `"${topic}" is not one of the drill's topics, which are ${Object.keys(file.topics).join(', ')}`,
+      );
     return topic;
   };
   if (reassign !== undefined) {
     const { of, bytesPerSecond = null } = reassign;
     const isPartition = !Object.hasOwn(file.topics, of) && Object.hasOwn(file.topics, of.replace(/-\d+$/, ''));
-    const target = isPartition ? names.parsePartition(of, path) : { topic: checkOwnTopic(of), partition: null };
+    const target = isPartition
+      ? names.parsePartition(of, [...path, 'of'])
+      : { topic: checkOwnTopic(of), partition: null };
     const to = reassign.to.flatMap((role) => names.parseRole(role, [...path, 'to']) ?? []);
     // A role that fits several brokers, such as a follower, picks another one each time.
     const fixed = to.flatMap((role) =>
@@ -31,7 +36,7 @@ export function planOperatorAction(
     const { of, to, shiftBy } = resetOffsets;
     if ((to === undefined) === (shiftBy === undefined))
       problem(path, 'a reset needs either `to` or `shiftBy`, and not both');
-    return { kind: 'resetOffsets', group: names.checkClient('group', of, path), to: to ?? shiftBy ?? 0 };
+    return { kind: 'resetOffsets', group: names.checkClient('group', of, [...path, 'of']), to: to ?? shiftBy ?? 0 };
   }
   const topic = addPartitions?.of ?? recreateTopic;
   if (topic === undefined) return null;
@@ -42,7 +47,7 @@ export function planOperatorAction(
   const change = addPartitions === undefined ? 'its deletion' : 'a change of its partition count';
   if (user !== undefined)
     problem(path, `${user} uses ${topic}, and only producers and groups can be checked across ${change}`);
-  if (addPartitions === undefined) return { kind: 'recreateTopic', topic: checkOwnTopic(topic) };
+  if (addPartitions === undefined) return { kind: 'recreateTopic', topic: checkOwnTopic(topic, [...path]) };
   const { partitions = 0 } = file.topics[checkOwnTopic(topic)] ?? {};
   if (addPartitions.to <= partitions)
     problem([...path, 'to'], `must be above the ${partitions} that ${topic} has at the start`);

@@ -146,7 +146,10 @@ function faultAction(
   const refusal = findFaultValidationError(
     makeFault(fault, { brokerId: 0, peer: 'brokers', direction }, action.amounts),
   );
-  if (refusal !== null) problem(path, refusal);
+  if (refusal !== null) {
+    const setting = faultKindDefinition(fault).amounts[refusal.parameter]?.setting;
+    problem(setting === undefined ? path : [...path, setting], refusal.message);
+  }
   return action;
 }
 
@@ -219,7 +222,14 @@ function loadAction(step: DrillFileStep, path: DrillFileValuePath, planning: Dri
     const { program, atStart: isAtStart, tries, until = null } = step.disturb;
     requireProgramInput(program, 'disturb');
     const moment = planProbeMoment(step.disturb, (message) => problem(path, message));
-    return { kind: 'disturb', program: names.checkClient('program', program, path), moment, isAtStart, tries, until };
+    return {
+      kind: 'disturb',
+      program: names.checkClient('program', program, [...path, 'program']),
+      moment,
+      isAtStart,
+      tries,
+      until,
+    };
   }
   for (const kind of ['killProgram', 'programWorks'] as const) {
     const program = step[kind];
@@ -228,21 +238,29 @@ function loadAction(step: DrillFileStep, path: DrillFileValuePath, planning: Dri
   }
   if (step.work !== undefined) {
     const { of, perRecord } = step.work;
-    return { kind: 'work', group: names.checkClient('group', of, path), perRecordMs: parseDurationMs(perRecord) };
+    return {
+      kind: 'work',
+      group: names.checkClient('group', of, [...path, 'of']),
+      perRecordMs: parseDurationMs(perRecord),
+    };
   }
   if (step.quota !== undefined) {
     const { of, bytesPerSecond } = step.quota;
-    return { kind: 'quota', producer: names.checkClient('producer', of, path), bytesPerSecond };
+    return { kind: 'quota', producer: names.checkClient('producer', of, [...path, 'of']), bytesPerSecond };
   }
   if (step.rate !== undefined) {
     return {
       kind: 'rate',
-      producer: names.checkClient('producer', step.rate.of, path),
+      producer: names.checkClient('producer', step.rate.of, [...path, 'of']),
       perSecond: step.rate.perSecond,
     };
   }
   if (step.keys !== undefined) {
-    return { kind: 'keys', producer: names.checkClient('producer', step.keys.of, path), keys: step.keys.keys };
+    return {
+      kind: 'keys',
+      producer: names.checkClient('producer', step.keys.of, [...path, 'of']),
+      keys: step.keys.keys,
+    };
   }
   if (step.config !== undefined) {
     names.checkTopic(step.config.topic, [...path, 'topic']);

@@ -36,18 +36,27 @@ function countWait(
   const { names, problem } = planning;
   for (const kind of ['acknowledged', 'failed'] as const) {
     const value = wait[kind];
-    if (value !== undefined) return { kind, by: names.checkClient('producer', value.by, path), more: value.more };
+    if (value !== undefined)
+      return { kind, by: names.checkClient('producer', value.by, [...path, kind, 'by']), more: value.more };
   }
   if (wait.consumed !== undefined) {
-    return { kind: 'consumed', by: names.checkClient('group', wait.consumed.by, path), more: wait.consumed.more };
+    return {
+      kind: 'consumed',
+      by: names.checkClient('group', wait.consumed.by, [...path, 'consumed', 'by']),
+      more: wait.consumed.more,
+    };
   }
   if (wait.copied !== undefined) {
-    return { kind: 'copied', by: names.checkClient('copier', wait.copied.by, path), more: wait.copied.more };
+    return {
+      kind: 'copied',
+      by: names.checkClient('copier', wait.copied.by, [...path, 'copied', 'by']),
+      more: wait.copied.more,
+    };
   }
   if (wait.registered !== undefined) {
     return {
       kind: 'registered',
-      by: names.checkClient('registrar', wait.registered.by, path),
+      by: names.checkClient('registrar', wait.registered.by, [...path, 'registered', 'by']),
       more: wait.registered.more,
     };
   }
@@ -56,11 +65,20 @@ function countWait(
   }
   if (wait.refused !== undefined) {
     const { by, error, more } = wait.refused;
-    return { kind: 'refused', by: names.checkClient('producer', by, path), error: error ?? null, more };
+    return {
+      kind: 'refused',
+      by: names.checkClient('producer', by, [...path, 'refused', 'by']),
+      error: error ?? null,
+      more,
+    };
   }
   if (wait.answered !== undefined) {
     const { by, within } = wait.answered;
-    return { kind: 'answered', by: names.checkClient('producer', by, path), withinMs: parseDurationMs(within) };
+    return {
+      kind: 'answered',
+      by: names.checkClient('producer', by, [...path, 'answered', 'by']),
+      withinMs: parseDurationMs(within),
+    };
   }
   if (wait.writesResume !== undefined) {
     return { kind: 'writesResume', by: names.checkClient('producer', wait.writesResume, path) };
@@ -68,16 +86,20 @@ function countWait(
   if (wait.clientsWork !== undefined) return { kind: 'clientsWork' };
   if (wait.writesStall !== undefined) {
     const { by, for: forTime } = wait.writesStall;
-    return { kind: 'writesStall', by: names.checkClient('producer', by, path), forMs: parseDurationMs(forTime) };
+    return {
+      kind: 'writesStall',
+      by: names.checkClient('producer', by, [...path, 'writesStall', 'by']),
+      forMs: parseDurationMs(forTime),
+    };
   }
   if (wait.lag !== undefined) {
     const { of, atLeast = null, atMost = null } = wait.lag;
     if (atLeast === null && atMost === null) problem(path, 'lag needs atLeast or atMost');
-    return { kind: 'lag', of: names.checkClient('group', of, path), atLeast, atMost };
+    return { kind: 'lag', of: names.checkClient('group', of, [...path, 'lag', 'of']), atLeast, atMost };
   }
   if (wait.groupStable !== undefined) {
     const { of, members } = wait.groupStable;
-    return { kind: 'groupStable', of: names.checkClient('group', of, path), members };
+    return { kind: 'groupStable', of: names.checkClient('group', of, [...path, 'groupStable', 'of']), members };
   }
   return null;
 }
@@ -93,14 +115,16 @@ function stateWait(
     if (value !== undefined) return { kind, of: names.parsePartition(value, path) };
   }
   if (wait.leader !== undefined) {
-    const role = names.parseTarget(wait.leader.is, path);
-    return role === null ? null : { kind: 'leader', of: names.parsePartition(wait.leader.of, path), is: role };
+    const role = names.parseTarget(wait.leader.is, [...path, 'leader', 'is']);
+    return role === null
+      ? null
+      : { kind: 'leader', of: names.parsePartition(wait.leader.of, [...path, 'leader', 'of']), is: role };
   }
   if (wait.newController !== undefined) return { kind: 'newController' };
   if (wait.inSync !== undefined) {
     const { of, size } = wait.inSync;
     if (of in file.topics) return { kind: 'inSync', topic: of, partition: null, size };
-    const { topic, partition } = names.parsePartition(of, path);
+    const { topic, partition } = names.parsePartition(of, [...path, 'inSync', 'of']);
     return { kind: 'inSync', topic, partition, size };
   }
   if (wait.reassigned !== undefined) {

@@ -264,7 +264,7 @@ export class RequestLog {
       const batches = findNestedFields(topic.fields, 'partitionData').flatMap((each) =>
         findNestedFields(each.fields, 'records'),
       );
-      const isIdempotent = batches.some(({ meaning }) => meaning.includes('producer '));
+      const isIdempotent = batches.some(({ hasProducerId }) => hasProducerId === true);
       this.writes.set(topicName(topic), { acks, isIdempotent });
     }
   }

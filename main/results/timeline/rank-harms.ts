@@ -2,7 +2,7 @@
 
 import type { ClientOutage, DrillVerdict } from '../../contract/drill-views.ts';
 import { type MeasureName, formatMeasureKey, listClientValues, measureTable } from '../../contract/measures.ts';
-import { formatDuration, plural } from '../../core/format.ts';
+import { formatDuration, formatList, plural } from '../../core/format.ts';
 import { pauseMsMin } from '../../core/pauses.ts';
 import {
   classifyWriteOutage,
@@ -159,18 +159,19 @@ function listOutages(evidence: HarmEvidence): Harm[] {
   for (const [measure, usualState] of outageMeasures) {
     for (const each of listMeasured(evidence, measure)) {
       const state = describeState(each, evidence) ?? usualState;
+      const others = describeOtherPauses(each, evidence);
       const lastedMs = unresolvedMs[each.name];
       if (lastedMs !== undefined) {
         // The cause, and the partitions in `state`, are those of the longest pause.
         const isLongest = !hadLongerOutage.includes(each.name);
         const { subject, verb } = nameSubject(each, 'unresolved', evidence);
-        const predicate = `${verb} ${isLongest ? state : usualState} for ${formatDuration(lastedMs)}, until ${end}`;
+        const predicate = `${verb} ${isLongest ? state : usualState} for ${formatDuration(lastedMs)}, until ${end}${isLongest ? others : ''}`;
         const cause = isLongest ? each.cause : null;
         harms.push({ ...each, subject, kind: 'unresolved', tone: 'degraded', lastedMs, predicate, cause });
       }
       if (lastedMs === undefined || hadLongerOutage.includes(each.name)) {
         const { subject, verb } = nameSubject(each, 'pause', evidence);
-        const predicate = `${lastedMs === undefined ? verb : 'had earlier been'} ${state} for ${describeLength(each, evidence)}`;
+        const predicate = `${lastedMs === undefined ? verb : 'had earlier been'} ${state} for ${describeLength(each, evidence)}${others}`;
         harms.push({ ...each, subject, kind: 'pause', tone: 'degraded', predicate });
       }
     }
@@ -215,11 +216,42 @@ function describeState({ measure, client }: Measured, { producers, gaps = [] }: 
   return place === undefined ? null : `paused on ${place}`;
 }
 
+const namedPartitionsMax = 3;
+
+/**
+ * Returns a clause for the partitions that paused too, but not together with the longest pause or not for as long. A
+ * reader would otherwise conclude that the client kept using them.
+ */
+function describeOtherPauses({ measure, client }: Measured, evidence: HarmEvidence): string {
+  if (measure !== 'writesUnavailableMs' && measure !== 'readsUnavailableMs') return '';
+  const { gaps = [], stepsEndMs = Infinity } = evidence;
+  const own = gaps.filter((gap) => gap.client === client);
+  const longest = findLongest(own);
+  // `listStatedHarms` states the pauses of a producer that was mainly slowed down.
+  if (longest === undefined || longest.isSlow === true) return '';
+  const named = new Set(['', ...listLongestAffected(own)]);
+  const others = (listReportedGaps(evidence) ?? [])
+    .filter((gap) => gap.client === client && gap.isSlow !== true && !named.has(gap.partition))
+    .filter(({ fromMs, toMs }) => fromMs < stepsEndMs && toMs - fromMs >= pauseMsMin);
+  const next = findLongest(others);
+  if (next === undefined) return '';
+  const partitions = [...new Set(others.map(({ partition }) => partition))].sort();
+  const names =
+    partitions.length > namedPartitionsMax ? plural(partitions.length, 'other partition') : formatList(partitions);
+  const length = `${others.length > 1 ? 'up to ' : ''}${formatDuration(next.toMs - next.fromMs)}`;
+  const areConcurrent = others.every(({ fromMs, toMs }) => fromMs <= longest.toMs && toMs >= longest.fromMs);
+  return `, and ${areConcurrent ? '' : 'during the run '}also paused on ${names} for ${length}`;
+}
+
+function findLongest<Period extends PartitionPeriod>(periods: readonly Period[]): Period | undefined {
+  return periods.toSorted((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs))[0];
+}
+
 type PartitionPeriod = Pick<ClientOutage, 'partition' | 'fromMs' | 'toMs'>;
 
 /** Returns the partitions of the longest period and of the concurrent ones that were about as long. */
 function listLongestAffected(periods: readonly PartitionPeriod[]): readonly string[] {
-  const [longest] = periods.toSorted((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs));
+  const longest = findLongest(periods);
   const concurrent = periods.filter((period) => longest !== undefined && coversMostOf(period, longest));
   return [...new Set(concurrent.map(({ partition }) => partition))];
 }

@@ -1,8 +1,16 @@
 // The interface for connecting through a tunnel, a proxy or other addresses, and the `Network` that uses it.
 
 import type { Socket } from 'node:net';
-import type { Network } from '../runtime.ts';
+import { NetworkError, type Network } from '../runtime.ts';
 import { NodeConnection } from './node-connection.ts';
+
+/** The route is down, or could not reach the address. The failure says nothing about a broker's protocol. */
+export class RouteError extends NetworkError {}
+
+/** Connections wrap the errors of their sockets, so the causes are searched too. */
+export function isRouteFailure(error: unknown): boolean {
+  return error instanceof RouteError || (error instanceof Error && isRouteFailure(error.cause));
+}
 
 export type RouteDestination = { readonly host: string; readonly port: number; readonly timeoutMs: number };
 

@@ -15,7 +15,7 @@ import { createInterface } from 'node:readline';
 import type { Duplex } from 'node:stream';
 import { setTimeout as pause } from 'node:timers/promises';
 import { NetworkError } from '../runtime.ts';
-import type { RouteDestination, SocketRoute } from './socket-route.ts';
+import { RouteError, type RouteDestination, type SocketRoute } from './socket-route.ts';
 import {
   endProcess,
   isSshRejection,
@@ -266,12 +266,12 @@ export class SshTunnel implements SocketRoute {
       const reason = login.kind === 'borrowed' ? 'the shared login (ControlMaster) has ended' : message;
       // Highwater's own master reports its exit itself, with a better reason.
       if (login.kind !== 'own' && this.#login === login) this.#onBroken(reason);
-      return new NetworkError('closed', `${description} is down: ${reason}`);
+      return new RouteError('closed', `${description} is down: ${reason}`);
     }
     // The master does not log the address, so connections that fail together cannot be distinguished.
     const logged = new Set(this.#refusalReasons.filter(({ atMs }) => atMs >= startedMs).map(({ reason }) => reason));
     const reason = parseForwardingFailure(message) ?? ([...logged].join(', or ') || message);
-    const error = new NetworkError('unreachable', `${destination} could not connect to ${address}: ${reason}`);
+    const error = new RouteError('unreachable', `${destination} could not connect to ${address}: ${reason}`);
     if (login.kind === 'separate') {
       const count = (this.#refusedAddresses.get(address)?.count ?? 0) + 1;
       if (this.#refusedAddresses.size >= refusalsMax) this.#refusedAddresses.clear();
@@ -291,7 +291,7 @@ export class SshTunnel implements SocketRoute {
   }
 
   #brokenError(): NetworkError {
-    return new NetworkError('unreachable', this.problem ?? `${this.#options.description} was closed`);
+    return new RouteError('unreachable', this.problem ?? `${this.#options.description} was closed`);
   }
 
   #setProblem(problem: string | null): void {

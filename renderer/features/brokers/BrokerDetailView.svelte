@@ -1,5 +1,6 @@
 <!-- The page of one broker: metrics, configs, log directories, log levels, log file and actions. -->
 <script lang="ts">
+  import { coverageOf, visibleTopicsPhrase } from '../../../main/contract/coverage.ts';
   import type { BrokerView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { isExternalBroker } from '../../state/actions.ts';
@@ -37,6 +38,7 @@
    */
   const brokerId = $derived(broker.id);
   const counts = $derived(model.replicaCountsOf(brokerId));
+  const scope = $derived(coverageOf(model.current.facts, 'topics') === 'partial' ? ` of ${visibleTopicsPhrase}` : '');
 </script>
 
 <PageHead title="Broker {broker.id}" crumbs={[{ label: 'Brokers', href: router.href('brokers') }]}>
@@ -74,7 +76,7 @@
     {#if broker.isController}<span>active controller</span>{/if}
     <span class="mono">{broker.host}:{broker.port}</span>
     {#if broker.pid !== null}<span>pid {broker.pid}</span>{/if}
-    <span>{plural(counts.leaders.shown, 'leader')}, {describeSplitCount(counts.replicas, 'replica')}</span>
+    <span>{plural(counts.leaders.shown, 'leader')}, {describeSplitCount(counts.replicas, 'replica')}{scope}</span>
     {#if isResponsive && !isExternal}<span>{formatBytes(broker.residentBytes)} resident</span>{/if}
   {/snippet}
   {#if broker.problem}<p class="problem" role="status">

@@ -1,6 +1,7 @@
 <!-- The table of all brokers, with their status, load and resource usage. -->
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
+  import { coverageOf, visibleTopicsPhrase } from '../../../main/contract/coverage.ts';
   import type { BrokerView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { diskUsageByBroker, findPreferredLeaderElectionCandidates, brokerStatus } from '../../state/matrix-rows.ts';
@@ -159,6 +160,7 @@
     <span data-tip="How far the highest leader count exceeds an even share, hidden partitions included; exact"
       >leader skew {formatPercent(skew)}</span
     >
+    {#if coverageOf(model.current.facts, 'topics') === 'partial'}<span>figures cover {visibleTopicsPhrase}</span>{/if}
   {/snippet}
   {#snippet actions()}
     <Button

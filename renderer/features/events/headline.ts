@@ -1,5 +1,7 @@
 // Summarizes the cluster's state in one headline, which leads with the most serious problem.
 
+import { describeRejectedLogin, visibleTopicsPhrase } from '../../../main/contract/coverage.ts';
+import { lacksController } from '../../../main/contract/cluster-status.ts';
 import { isBrokerUp } from '../../../main/contract/broker-status.ts';
 import type { BrokerView, PartitionView } from '../../../main/contract/views.ts';
 import { capitalize } from '../../../main/core/format.ts';
@@ -8,7 +10,7 @@ import { announcedPauseMsMin } from '../../../main/core/pauses.ts';
 import type { EventTone } from '../../../main/results/timeline/journal-sentences.ts';
 import { quorumLostText } from '../../../main/results/episodes/episode-words.ts';
 import { formatDuration, formatList, plural } from '../../text/format.ts';
-import { isUnreachable, lacksController } from '../../state/cluster-status.ts';
+import { clusterStatus } from '../../state/cluster-status.ts';
 import { listClusterNodes, type ClusterModel } from '../../state/cluster-model.ts';
 import { computeReassignmentProgress, describeReassignmentProgress } from '../topics/partition-moves.ts';
 import {
@@ -56,9 +58,15 @@ export function buildClusterStatusSummary(
   hidden = findHiddenResources(model.topics),
 ): ClusterStatusSummary {
   const { facts, brokers } = model;
-  if (model.facts.external?.isRouteDown === true)
+  const status = clusterStatus(model);
+  if (status === 'routeDown')
     return errorSummary('The tunnel is down, not necessarily the cluster. The page shows the last known state.');
-  if (isUnreachable(model)) return errorSummary('No broker is responding. The page shows the last known state.');
+  if (status === 'unreachable') return errorSummary('No broker is responding. The page shows the last known state.');
+  if (status === 'unknown') return warningSummary('The last poll failed. The page shows the last known state.');
+  if (status === 'loginRejected') {
+    const rejection = capitalize(describeRejectedLogin(facts.external?.brokersRejectingLogin ?? []));
+    return warningSummary(`${rejection}, so some figures are old. Check the connection’s settings.`);
+  }
   if (facts.state === 'starting') return { sentence: 'The cluster is starting.', tone: 'plain' };
   if (facts.state === 'stopping') return { sentence: 'The cluster is shutting down.', tone: 'plain' };
   if (facts.state === 'failed') return errorSummary('The cluster is not running.');
@@ -122,7 +130,8 @@ export function buildClusterStatusSummary(
     };
   }
   const all = brokers.length === 1 ? 'The broker is' : `All ${brokers.length} brokers are`;
-  return { sentence: `${all} up, and every replica is in sync.`, tone: 'good' };
+  const scope = status === 'visiblyReady' ? ` of ${visibleTopicsPhrase}` : '';
+  return { sentence: `${all} up, and every replica${scope} is in sync.`, tone: 'good' };
 }
 
 function isCut({ facts }: ClusterModel, one: LinkEnd, other: LinkEnd): boolean {

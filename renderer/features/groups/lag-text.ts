@@ -34,4 +34,4 @@ export function formatTimeUntilRecordDeletion(times: GroupLagTimes | PartitionLa
 
 export const timeLagTooltip = 'The age of the oldest unread record, by its timestamp';
 export const timeUntilDeletionTip =
-  'The time until retention.ms allows the broker to delete the oldest unread record. retention.bytes can delete it sooner. Transaction markers and aborted records count as lag, but not as unread';
+  'The time until retention.ms allows the broker to delete the oldest unread record, at the earliest: newer records in its segment keep it longer. retention.bytes can delete it sooner. Transaction markers and aborted records count as lag, but not as unread';

@@ -1,5 +1,6 @@
 <!-- The empty state of the partition table and the cluster diagram. It explains why no partitions are shown. -->
 <script lang="ts">
+  import { noTopicsTitle } from '../../text/external-words.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { describeMatrixSearch, parseHealthFilter, emptyListTitle } from '../../state/matrix-rows.ts';
   import { plural } from '../../text/format.ts';
@@ -30,7 +31,7 @@
     <h2>The cluster is starting</h2>
     <p>Brokers register with the controller, then topics appear here.</p>
   {:else}
-    <h2>No topics yet</h2>
+    <h2>{noTopicsTitle(model.current.facts)}</h2>
     <p>
       {#if isOnStage}
         A topic's replicas appear inside the brokers, with its producers and consumers beside them.

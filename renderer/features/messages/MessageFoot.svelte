@@ -2,6 +2,8 @@
   The footer of the message list. It shows message counts, the offset range that was read, errors and paging buttons.
 -->
 <script lang="ts">
+  import { getModel } from '../../state/context.ts';
+  import { describeRejectingLeaders } from '../../text/external-words.ts';
   import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatBytes, formatCount, formatList, plural } from '../../text/format.ts';
   import { describeSearchedRange } from './searched-range.ts';
@@ -50,6 +52,14 @@
   const hasReadFailed = $derived(feed.refusal !== null && feed.messages.length === 0);
   const isPerKey = $derived(feed.query?.from.kind === 'latest');
   const lostCount = $derived(feed.messages.filter(({ isLost }) => isLost).length);
+  const model = getModel();
+  const rejection = $derived(
+    describeRejectingLeaders(
+      model.current.facts,
+      model.current.partitions.get(feed.query?.topic ?? ''),
+      feed.unanswered,
+    ),
+  );
   const unreadCount = $derived(feed.problems.length + feed.unanswered.length);
   const hasNoReadablePartition = $derived(unreadCount > 0 && feed.problems.length >= feed.positions.length);
 </script>
@@ -82,7 +92,7 @@
     {#if feed.failed > 0}<span class="degraded">{formatCount(feed.failed)} could not be evaluated by the filter</span
       >{/if}
     {#if feed.unanswered.length > 0}<span class="lost"
-        >{formatPartitionList(feed.unanswered)} not read: no leader is responding</span
+        >{formatPartitionList(feed.unanswered)} not read: {rejection ?? 'no leader is responding'}</span
       >{/if}
     {#each feed.problems as problem (problem.partition)}<span class="lost"
         >partition {problem.partition}: {problem.message}</span

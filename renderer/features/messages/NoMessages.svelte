@@ -1,5 +1,7 @@
 <!-- The empty state of the message list: why it is empty, what was searched, and what to try next. -->
 <script lang="ts">
+  import { capitalize } from '../../../main/core/format.ts';
+  import { describeRejectingLeaders } from '../../text/external-words.ts';
   import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -35,11 +37,16 @@
     if (leftOut > 0) return `, the newest. ${formatCount(leftOut)} older records were not searched`;
     return feed.atEnd ? ', up to the end of the log' : '';
   });
+  const explain = (unread: readonly number[]): string | null =>
+    describeRejectingLeaders(model.current.facts, model.current.partitions.get(topic), unread);
+  const rejection = $derived(explain(feed.unanswered));
   const partitionErrorsShownMax = 3;
   const partitionErrors = $derived(
     [
       ...feed.problems.map(({ partition, message }) => `Partition ${partition}: ${message}.`),
-      ...feed.unanswered.map((partition) => `Partition ${partition}: its leader is not responding.`),
+      ...feed.unanswered.map(
+        (partition) => `Partition ${partition}: ${explain([partition]) ?? 'its leader is not responding'}.`,
+      ),
     ].slice(0, partitionErrorsShownMax),
   );
   const noMatchTitle = $derived.by(() => {
@@ -50,6 +57,8 @@
 
 {#if feed.refusal}
   <div class="refused"><RefusalBox refusal={feed.refusal} /></div>
+{:else if !feed.loading && rejection !== null && feed.bounds.length === 0}
+  <EmptyState title={capitalize(rejection)}>Check the user and the password in the connection’s settings.</EmptyState>
 {:else if !feed.loading && feed.unanswered.length > 0 && feed.bounds.length === 0}
   <EmptyState title="No leader is responding"
     >The records are still there. They can be read once the partition has a leader again.</EmptyState

@@ -92,6 +92,7 @@ export class ReplayedHarms {
       // Runs of earlier versions do not distinguish a pause from slow writes.
       pausedPartitions: ongoing.filter(({ isSlow }) => isSlow === false).map(({ partition }) => partition),
       harmLabels: this.#listLabels(producer, atMs),
+      labelsBesidePause: this.#listLabels(producer, atMs, isPaused ? 'writesUnavailableMs' : undefined),
     };
   }
 
@@ -133,8 +134,8 @@ export class ReplayedHarms {
     return counts?.findLast(([timeMs]) => timeMs <= atMs)?.[1] ?? 0;
   }
 
-  #listLabels(card: StageProducer | StageConsumerGroup, atMs: number): readonly string[] {
-    const own = this.#harms.filter(({ client }) => isCardOf(card, client));
+  #listLabels(card: StageProducer | StageConsumerGroup, atMs: number, omitted?: HarmMeasure): readonly string[] {
+    const own = this.#harms.filter(({ client, measure }) => measure !== omitted && isCardOf(card, client));
     const labels = own.flatMap((harm) => this.#label(harm, atMs) ?? []);
     // The totals replace the running count of the samples.
     const soFar = atMs >= this.#endMs || card.harm === undefined ? [] : [card.harm.label];
@@ -170,5 +171,5 @@ const isCardOf = ({ name }: { readonly name: string }, client: string | null): b
 export function listCardWarnings(card: StageProducer | StageConsumerGroup): readonly string[] {
   const labels = card.harmLabels ?? (card.harm === undefined ? [] : [card.harm.label]);
   if (!('stalledMs' in card) || card.perSecond !== 0) return labels;
-  return labels.filter((label) => label !== formatPauseLabel(card.stalledMs, card.isSlow));
+  return card.labelsBesidePause ?? labels;
 }

@@ -56,6 +56,8 @@ type ClientHarms = {
   readonly harm?: HarmSoFar | undefined;
   /** All warnings for the client's card. Only a replay knows these and `pausedPartitions`. */
   readonly harmLabels?: readonly string[];
+  /** A producer's `harmLabels` without the pause that its `stalledMs` already states. */
+  readonly labelsBesidePause?: readonly string[];
   /** The partitions on which the client is paused, such as `orders-0`. */
   readonly pausedPartitions?: readonly string[];
 };

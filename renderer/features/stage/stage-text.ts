@@ -177,7 +177,7 @@ export function describeStageAsText(stage: StageState): readonly string[] {
         target?.state === 'misdirected' && 'which is no longer the leader',
         observed !== undefined && plural(observed.failedRequests, 'error'),
         !!observed?.rejectedRecords && `${plural(observed.rejectedRecords, 'record')} rejected`,
-        ...listCardWarnings(producer).filter((label) => label !== formatPauseLabel(stalledMs, producer.isSlow)),
+        ...(producer.labelsBesidePause ?? listCardWarnings(producer)),
         observed?.lastError ?? false,
         !!observed?.lastBlockedMs &&
           `was paused for ${nameLastBlockBound(observed)}${formatDuration(observed.lastBlockedMs)}`,

@@ -1,5 +1,6 @@
 <!-- Confirms the deletion of topics, which cannot be undone, and lists its consequences. -->
 <script lang="ts">
+  import { describeUnseenGroups } from '../../../main/contract/coverage.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { totalBytesText, totalRecordsText } from './deletion-sums.ts';
   import { formatList, plural } from '../../text/format.ts';
@@ -21,6 +22,7 @@
       .filter((group) => group.partitions.some((partition) => topicsToDelete.has(partition.topic)))
       .map((group) => group.groupId);
   });
+  const unseenGroups = $derived(describeUnseenGroups(model.current.facts));
   const formatShortList = (names: readonly string[]): string =>
     names.length <= namesMax
       ? formatList(names)
@@ -66,8 +68,9 @@
         </li>
         <li>
           {groups.length === 0
-            ? `No group has offsets or assignments in ${topics.length === 1 ? 'it' : 'them'}.`
+            ? `No ${unseenGroups === null ? '' : 'visible '}group has offsets or assignments in ${topics.length === 1 ? 'it' : 'them'}.`
             : `Groups with offsets or assignments in ${topics.length === 1 ? 'it' : 'them'}: ${formatShortList(groups)}.`}
+          {unseenGroups}
         </li>
         <li>This can’t be undone.</li>
       </ul>

@@ -1,5 +1,6 @@
 <!-- Lists the groups that have offsets in a topic or are assigned any of its partitions. -->
 <script lang="ts">
+  import { describeUnseenGroups } from '../../../main/contract/coverage.ts';
   import { hasUnknownLag, getGroupPosition, sumKnownLag } from '../../../main/contract/lag-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -81,8 +82,9 @@
   onopen={(group) => router.go('groups', [group.groupId])}
 >
   {#snippet empty()}
-    <EmptyState title="No group has offsets in this topic"
-      >A consumer group appears here once it is assigned a partition of this topic or commits an offset.</EmptyState
+    {@const unseenGroups = describeUnseenGroups(model.current.facts)}
+    <EmptyState title="No {unseenGroups === null ? '' : 'visible '}group has offsets in this topic"
+      >A consumer group appears here once it is assigned a partition of this topic or commits an offset. {unseenGroups}</EmptyState
     >
   {/snippet}
 </DataTable>

@@ -1,6 +1,7 @@
 <!-- The searchable, sortable table of all topics. -->
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
+  import { noTopicsTitle } from '../../text/external-words.ts';
   import { topicsPerDeleteRequestMax } from '../../../main/contract/endpoints/cluster.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { nameSortKey } from '../../state/cluster-model.ts';
@@ -279,7 +280,7 @@
           {/snippet}
         </EmptyState>
       {:else}
-        <EmptyState title="No topics yet">
+        <EmptyState title={noTopicsTitle(model.current.facts)}>
           A topic is a log split into partitions. Each partition has a leader and followers on other brokers.
           {#snippet actions()}
             <Button look="primary" onclick={() => (screen.createTopicOpen = true)}>Create a topic</Button>
