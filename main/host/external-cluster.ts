@@ -180,10 +180,15 @@ export class ExternalCluster implements LocalOrExternalCluster {
       },
       lastEndOf: (topic, partition) => this.#watcher.lastHighWatermark(topic, partition),
     });
-    this.#groups = new GroupAdmin(this.#client, runtime.clock, {
-      read: () => directory?.readOffsetChanges() ?? [],
-      write: (changes) => directory?.writeOffsetChanges(changes),
-    });
+    this.#groups = new GroupAdmin(
+      this.#client,
+      runtime.clock,
+      {
+        read: () => directory?.readOffsetChanges() ?? [],
+        write: (changes) => directory?.writeOffsetChanges(changes),
+      },
+      () => this.#watcher.view.facts.external?.loginScope?.topics === 'partial',
+    );
     const historyDirectory = path !== null && keepsHistory ? new ClusterDirectory(path, runtime.disk) : null;
     this.#savedJobs = new SavedJobs({
       runtime,

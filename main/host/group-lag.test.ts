@@ -157,6 +157,18 @@ test('a group’s lag in time is the age of the record at its committed offset, 
   expect(Number(times?.expiresInMs) / hourMs).toBeCloseTo(2);
 });
 
+test('an old record expires no sooner than the newest record of its batch', async () => {
+  const { cluster, world, topic, commit, connect } = await startCluster(1);
+  const nowMs = Math.floor(world.runtimeFor(200).clock.wallMs());
+  const records = [nowMs - 30 * hourMs, nowMs].map((timestamp) => ({ key: null, value: null, timestamp }));
+  const partitionData = [{ index: 0, records: buildBatch({}, records) }];
+  await cluster.sendWithRetry(1, produceApi, { acks: -1, timeoutMs: 5000, topicData: [{ ...topic, partitionData }] });
+  await commit('billing', 1);
+  const times = await (await connect()).times('billing');
+  expect(Number(times?.timeBehindMs) / hourMs).toBeCloseTo(30);
+  expect(Number(times?.expiresInMs) / hourMs).toBeCloseTo(3);
+});
+
 test('after a topic is recreated, the lag in time no longer comes from a record of the deleted topic', async () => {
   const { cluster, world, topic, commit, connect } = await startCluster(10);
   await commit('billing', 0);

@@ -1,6 +1,7 @@
 // The actions that the user can perform on the displayed cluster. Most of them send a request to the engine and show a
 // notice if it fails.
 
+import { visibleTopicsPhrase } from '../../main/contract/coverage.ts';
 import type { EngineTransport, InputOf } from '../../main/contract/contract.ts';
 import type { BrokerAction } from '../../main/core/menu-faults.ts';
 import type { IncidentCauseKind, RepairKind } from '../../main/contract/incident-views.ts';
@@ -298,7 +299,8 @@ export class ClusterActions {
     const whatFailed = `The previous offsets of ${groupId} were not restored`;
     const response = await this.#requestOrNotify('groups.undoOffsetChange', { groupId, number }, whatFailed);
     if (response === undefined) return;
-    this.#notices.done(`The previous offsets of ${groupId} were restored.`, null, `offsets of ${groupId}`);
+    const scope = response.isPartial === true ? ` in ${visibleTopicsPhrase}. Any offsets in other topics are lost` : '';
+    this.#notices.done(`The previous offsets of ${groupId} were restored${scope}.`, null, `offsets of ${groupId}`);
   }
 
   async notice(): Promise<void> {

@@ -1,5 +1,6 @@
 // `highwater group`: lists, describes, waits for, resets and deletes groups.
 
+import { warnAboutUnseenOffsets } from '../../../main/contract/coverage.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { OffsetResetTarget } from '../../../main/contract/endpoints/groups.ts';
 import { describeReader, findReader, warnAboutReaders } from '../../../main/wording/reader-words.ts';
@@ -297,6 +298,8 @@ async function remove(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>
         : `offsets of ${plural(partitions.length, 'partition')}`;
     return `  ${escapeToOneLine(groupId)}: ${plural(members.length, 'member')}, ${offsets}`;
   });
+  const unseenOffsets = warnAboutUnseenOffsets(view);
+  if (unseenOffsets !== null) lines.push(unseenOffsets);
   const preview = {
     text: [`This deletes from ${target.name}:`, ...lines].join('\n'),
     json: { cluster: target.name, groups },

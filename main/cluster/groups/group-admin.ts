@@ -33,8 +33,11 @@ export class GroupAdmin {
   readonly #clock: Clock;
   readonly #coordinator: GroupCoordinatorClient;
   readonly #undo: OffsetUndoHistory;
+  readonly #mayHideTopics: () => boolean;
 
-  constructor(client: ClusterClient, clock: Clock, store: OffsetChangeStore) {
+  /** `mayHideTopics` returns whether ACLs may hide topics, and their offsets, from the login. */
+  constructor(client: ClusterClient, clock: Clock, store: OffsetChangeStore, mayHideTopics = () => false) {
+    this.#mayHideTopics = mayHideTopics;
     this.#client = client;
     this.#clock = clock;
     this.#coordinator = new GroupCoordinatorClient(client, clock);
@@ -94,6 +97,7 @@ export class GroupAdmin {
   async delete(groupId: string): Promise<void> {
     const committed = await this.#fetchCommittedOrEmpty(groupId);
     const change = this.#undo.recordChange(groupId, 'deletion', committed);
+    if (this.#mayHideTopics()) this.#undo.markAsPartial(change);
     const body = { groupsNames: [groupId] };
     const response = await this.#coordinator.send(groupId, deleteGroupsApi, body, (each) => each.results[0]);
     const errorCode = response.results[0]?.errorCode;

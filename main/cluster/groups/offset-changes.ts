@@ -25,6 +25,8 @@ const offsetChange = v.object({
   wallMs: count,
   kind: v.picklist(['reset', 'deletion']),
   offsets: v.array(changedOffset),
+  /** True if `offsets` covers only the topics that the login could see. */
+  isPartial: v.optional(v.boolean()),
 });
 
 /** Validates the saved undo history, which lists the resets and deletions of group offsets, oldest first. */

@@ -21,7 +21,7 @@ let admin: ReturnType<GroupAdmin['handlers']>;
 const settle = async <T>(work: T | Promise<T>): Promise<T> => cluster.world.settle(Promise.resolve(work), 60_000);
 
 /** Creates a fresh client and admin, as after an app restart. Only the stored changes survive. */
-function recreateAdmin(): void {
+function recreateAdmin(mayHideTopics = false): void {
   const runtime = cluster.world.runtimeFor(101);
   const bootstrap = cluster.ids.map((id) => ({ host: `node-${id}`, port: 19091 + id }));
   client = new ClusterClient({ runtime, bootstrap, clientId: 'admin' });
@@ -30,7 +30,7 @@ function recreateAdmin(): void {
     if (isDiskFull) throw new DiskError('no-space', 'offsets.json', 'no space left');
     stored = changes;
   };
-  admin = new GroupAdmin(client, runtime.clock, { read: () => stored, write }).handlers();
+  admin = new GroupAdmin(client, runtime.clock, { read: () => stored, write }, () => mayHideTopics).handlers();
 }
 
 async function createTopic(name: string): Promise<void> {
@@ -175,4 +175,11 @@ test('undo is not offered for a topic that was deleted and recreated', async () 
   await cluster.world.runFor(2000);
   await createTopic('orders');
   expect(await fetchLastChange()).toBeNull();
+});
+
+test('the undo of a deletion by a narrow login is reported as partial, even after a restart', async () => {
+  recreateAdmin(true);
+  await settle(admin['groups.delete']({ groupId }));
+  recreateAdmin();
+  expect(await undo()).toEqual({ partitions: 2, isPartial: true });
 });

@@ -87,6 +87,11 @@ export class OffsetUndoHistory {
     this.#write(changes.filter(({ offsets }) => offsets.length > 0));
   }
 
+  /** Notes that the change may also delete offsets that the login cannot read, which an undo cannot restore. */
+  markAsPartial(number: number): void {
+    this.#write(this.#read().map((each) => (each.number === number ? { ...each, isPartial: true } : each)));
+  }
+
   removeChange(number: number): void {
     this.#write(this.#read().filter((each) => each.number !== number));
   }
@@ -115,7 +120,7 @@ export class OffsetUndoHistory {
    * Restores the offsets that the given change replaced. Throws if that is not possible, for example because the group
    * has members or its offsets have changed again.
    */
-  async undo(groupId: string, number: number): Promise<{ readonly partitions: number }> {
+  async undo(groupId: string, number: number): Promise<{ readonly partitions: number; readonly isPartial?: boolean }> {
     const { coordinator } = this.#options;
     const committed = await coordinator.fetchCommittedOffsets(groupId);
     const members = await this.#countMembers(groupId);
@@ -135,7 +140,7 @@ export class OffsetUndoHistory {
     const toDelete = offsets.filter(({ before }) => before === null);
     if (toDelete.length > 0) requireRestored(groupId, await coordinator.deleteOffsets(groupId, toDelete));
     this.removeChange(number);
-    return { partitions: offsets.length };
+    return { partitions: offsets.length, ...(change.isPartial === true && { isPartial: true }) };
   }
 
   #planUndo(

@@ -95,5 +95,6 @@ export type GroupEndpointOutputs = {
   'groups.delete': null;
   'groups.deleteOffsets': null;
   'groups.lastOffsetChange': OffsetChangeView | null;
-  'groups.undoOffsetChange': { readonly partitions: number };
+  /** `isPartial` is true if the change may also have deleted offsets that the login could not see. */
+  'groups.undoOffsetChange': { readonly partitions: number; readonly isPartial?: boolean };
 };

@@ -9,6 +9,7 @@ import Power from '@lucide/svelte/icons/power';
 import RotateCw from '@lucide/svelte/icons/rotate-cw';
 import Skull from '@lucide/svelte/icons/skull';
 import Sun from '@lucide/svelte/icons/sun';
+import { coverageOf, visibleTopicsPhrase } from '../../../main/contract/coverage.ts';
 import type { BrokerView } from '../../../main/contract/views.ts';
 import LogOut from '@lucide/svelte/icons/log-out';
 import { brokerActions, type BrokerAction } from '../../../main/core/menu-faults.ts';
@@ -45,7 +46,8 @@ export function formatBrokerLossImpact(
   hidden: HiddenResources,
 ): readonly string[] {
   const radius = predictBrokerLossImpact(model, brokerId, hidden);
-  return radius === null ? [] : ['Impact if it goes down:', ...describeBrokerLossImpact(radius)];
+  const scope = coverageOf(model.facts, 'topics') === 'partial' ? ` on ${visibleTopicsPhrase}` : '';
+  return radius === null ? [] : [`Impact${scope} if it goes down:`, ...describeBrokerLossImpact(radius)];
 }
 
 /** Without a `screen`, the items that open a dialog are left out. */

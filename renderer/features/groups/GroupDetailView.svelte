@@ -1,5 +1,6 @@
 <!-- The page of one group: lag, members, rebalances, and actions on its offsets. -->
 <script lang="ts">
+  import { warnAboutUnseenOffsets } from '../../../main/contract/coverage.ts';
   import { findReader, warnAboutReaders } from '../../../main/wording/reader-words.ts';
   import type { GroupMetricsSample } from '../../../main/contract/sample-views.ts';
   import type { GroupView, JournalEvent } from '../../../main/contract/views.ts';
@@ -238,6 +239,8 @@
             ? 'it'
             : 'them'} as long as no consumer has joined.
         </li>
+        {@const unseenOffsets = deletion?.topic ? null : warnAboutUnseenOffsets(model.current.facts)}
+        {#if unseenOffsets !== null}<li>{unseenOffsets}</li>{/if}
         <li>
           A consumer that rejoins starts according to its <span class="mono">auto.offset.reset</span>: earliest reads
           {deletionImpact.again === null ? 'the whole log' : plural(deletionImpact.again, 'offset')} again, latest skips

@@ -96,7 +96,10 @@ async function checkTimes({ request }: EngineTransport, seeded: LagTestFixture):
         measuredAtMs > beforeMs - 1000 && measuredAtMs < Date.now() + 1000,
         `${groupId} is ${timeBehindMs} ms behind`,
       );
-      assert.equal(expiresInMs, topic === 'compacted' ? 'never' : retentionMs - (timeBehindMs ?? NaN), groupId);
+      // The newest record of the batch decides the expiry, and it can be newer than the oldest unread one.
+      const batchAgeMs = retentionMs - Number(expiresInMs);
+      if (topic === 'compacted') assert.equal(expiresInMs, 'never', groupId);
+      else assert.ok(batchAgeMs > 0 && batchAgeMs <= (timeBehindMs ?? NaN), groupId);
     }
   }
   assert.equal((await timesOf('g-truncated')).group.partitions[0]?.deletedUnread, 50);
