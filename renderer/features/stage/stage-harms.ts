@@ -157,7 +157,7 @@ export class ReplayedHarms {
   }
 }
 
-export const formatPauseLabel = (lengthMs: number, isSlow = false): string =>
+const formatPauseLabel = (lengthMs: number, isSlow = false): string =>
   `${isSlow ? 'slow' : 'paused'} ${formatDuration(lengthMs)}`;
 
 /** A wait is not a pause until it has lasted `pauseMsMin`. */

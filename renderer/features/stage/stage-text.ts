@@ -12,7 +12,7 @@ import {
   type StageStatusLabel,
 } from './stage-state.ts';
 import { nameLastBlockBound } from '../../../main/contract/waits.ts';
-import { listCardWarnings, formatPauseLabel } from './stage-harms.ts';
+import { listCardWarnings } from './stage-harms.ts';
 import { workloadClientId } from './stage-clients.ts';
 
 const processLabels: Readonly<Record<StageBrokerState['process'], StageStatusLabel | null>> = {
