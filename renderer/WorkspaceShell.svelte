@@ -11,6 +11,7 @@
   import GenerationBar from './features/generate/GenerationBar.svelte';
   import GroupAlerts from './features/groups/GroupAlerts.svelte';
   import OnCallBar from './features/incidents/OnCallBar.svelte';
+  import ConfirmMoveDialog from './features/jobs/ConfirmMoveDialog.svelte';
   import UnfinishedJobs from './features/jobs/UnfinishedJobs.svelte';
   import CourseBar from './features/learn/CourseBar.svelte';
   import { termExplainer } from './features/learn/terms-on-page.ts';
@@ -292,6 +293,7 @@
   {#if screen.messageToSend !== null}<ConfirmSendDialog />{/if}
   <DeleteTopicsDialog />
   <MoveDialog />
+  {#if screen.moveRequest !== null}<ConfirmMoveDialog request={screen.moveRequest} />{/if}
   <AddBrokerDialog />
   <RemoveBrokerDialog />
   <DataLossDialog />

@@ -11,8 +11,10 @@ import { showMessage } from './show-message.ts';
 
 export type QuitGuardOptions = {
   readonly settings: DesktopSettings;
-  /** Returns the number of local brokers that are up. If it is 0, the app quits without prompting. */
+  /** Returns the number of local brokers that are up. */
   brokersUp(): number;
+  /** Describes each running job. The app always asks before it interrupts one. */
+  describeJobs(): Promise<readonly string[]>;
   /** Shuts down the local clusters that this app runs, and closes its connections to external ones. Returns warnings. */
   stop(): Promise<readonly string[]>;
   /** Called when the user chooses to keep the app running in the tray. */
@@ -51,9 +53,10 @@ export class QuitGuard {
 
   async #decide(): Promise<void> {
     const { settings, brokersUp } = this.#options;
-    if (settings.quit === 'stop' || brokersUp() === 0) return this.#stop();
     this.#phase = 'asking';
-    const box = buildQuitDialog(brokersUp());
+    const jobs = await this.#options.describeJobs();
+    if (jobs.length === 0 && (settings.quit === 'stop' || brokersUp() === 0)) return this.#stop();
+    const box = jobs.length === 0 ? buildQuitDialog(brokersUp()) : buildJobsDialog(jobs);
     const { response, checkboxChecked } = await showMessage(box);
     // A signal may have started the shutdown while the dialog was open.
     if (this.#phase !== 'asking') return;
@@ -100,5 +103,17 @@ function buildQuitDialog(brokersUp: number): MessageBoxOptions {
     cancelId: 2,
     noLink: true,
     checkboxLabel: 'Do not ask again',
+  };
+}
+
+function buildJobsDialog(jobs: readonly string[]): MessageBoxOptions {
+  return {
+    type: 'warning',
+    message: `${jobs.length === 1 ? 'A job is' : `${jobs.length} jobs are`} still running`,
+    detail: [...jobs, 'If you quit, local brokers shut down, and the next launch shows what is left.'].join('\n\n'),
+    buttons: ['Interrupt and quit', ...choices.slice(1)],
+    defaultId: 2,
+    cancelId: 2,
+    noLink: true,
   };
 }

@@ -1,11 +1,11 @@
-// Keeps the computer awake while a watch, drill or probe runs. Idle sleep and macOS's App Nap delay timers, which would
+// Keeps the computer awake while a watch, drill, probe or job runs. Idle sleep and macOS's App Nap delay timers, which would
 // show up as a gap in a watch or as an outage in a drill.
 
 import type { PowerSaveBlocker } from 'electron';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import type { WorkspaceSource } from './workspace-alerts.ts';
 
-type RunKind = 'watch' | 'drill' | 'probe';
+type RunKind = 'watch' | 'drill' | 'probe' | 'job';
 type FollowedWorkspace = { readonly running: Set<RunKind>; readonly ends: readonly (() => void)[] };
 
 export class SleepBlocker {
@@ -47,6 +47,12 @@ export class SleepBlocker {
       this.#source.subscribe('watch.progress', id, ({ state }) => record('watch', state === 'over')),
       this.#source.subscribe('drill.progress', id, ({ isOver }) => record('drill', isOver)),
       this.#source.subscribe('probe.progress', id, ({ isOver }) => record('probe', isOver)),
+      this.#source.subscribe('jobs.changed', id, (jobs) =>
+        record(
+          'job',
+          jobs.every(({ state }) => state !== 'running'),
+        ),
+      ),
     ];
     return { running, ends };
   }

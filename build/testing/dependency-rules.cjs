@@ -34,7 +34,7 @@ const layers = {
   'main/broker/coordinators': 'runtime share transaction group',
   'main/serde': 'json yaml client-config records schemas decoders generator masking import',
   'main/cluster':
-    'operations client inspection security losses view admin groups messages copy lag quorum requests faults topics external shape supervisor',
+    'operations client inspection security losses view admin groups messages copy lag quorum requests faults topics external shape moves supervisor',
   'main/registry': 'formats client server',
   'main/registry/server': 'state log operations http',
   'main/results': 'episodes timeline',

@@ -6,6 +6,7 @@ import type { ClusterShapeBroker, ClusterShapePartition, ClusterShapeTopic } fro
 import type { CheckFindingFix, ReplicaMove } from '../contract/findings.ts';
 import { BrokerReplicaCounts } from '../core/replica-spread.ts';
 import { formatList } from '../core/format.ts';
+import { isCordoned, listFreeBytes } from '../predictions/move-targets.ts';
 import {
   formatCountWithPlural,
   distinct,
@@ -14,9 +15,10 @@ import {
   type ReassignmentOrConfigAction,
 } from './finding.ts';
 
-type Broker = Pick<ClusterShapeBroker, 'id' | 'rack' | 'isFenced'>;
+type Broker = Pick<ClusterShapeBroker, 'id' | 'rack' | 'isFenced'> & Partial<Pick<ClusterShapeBroker, 'logDirs'>>;
 export type RepairedTopic = Pick<ClusterShapeTopic, 'name' | 'minInSyncReplicas' | 'allowsUncleanElection'> & {
-  readonly partitions: readonly Pick<ClusterShapePartition, 'partition' | 'leader' | 'replicas' | 'move'>[];
+  readonly partitions: readonly (Pick<ClusterShapePartition, 'partition' | 'leader' | 'replicas' | 'move'> &
+    Partial<Pick<ClusterShapePartition, 'sizeBytes'>>)[];
 };
 
 type TopicRepair = {
@@ -40,6 +42,7 @@ export class ReplicationFixPlanner {
   /** Racks are taken into account only if every broker has a rack and the cluster spans at least two racks. */
   readonly #usesRacks: boolean;
   readonly #loads: BrokerReplicaCounts;
+  readonly #plannedBytes = new Map<number, number>();
   readonly #repairs = new Map<string, TopicRepair>();
 
   constructor({ brokers, topics }: { readonly brokers: readonly Broker[]; readonly topics: readonly RepairedTopic[] }) {
@@ -109,14 +112,13 @@ export class ReplicationFixPlanner {
   }
 
   #plan({ name, partitions, minInSyncReplicas, allowsUncleanElection }: RepairedTopic): TopicRepair {
-    const factor = partitions.reduce((min, each) => Math.min(min, replicasBeforeReassignment(each).length), Infinity);
+    // The final minimum depends on every partition's replicas, which are not known until a running move has ended.
+    if (partitions.some(({ move }) => move !== null)) return { loweredMinimum: null, moves: [], settings: {} };
+    const factor = partitions.reduce((min, each) => Math.min(min, each.replicas.length), Infinity);
     const wanted = Math.max(2, Math.min(minInSyncReplicas ?? 2, factor - 1));
     const placed = partitions.map((partition) => {
-      const replicas =
-        partition.move === null
-          ? this.#chooseAssignment(partition.replicas, wanted)
-          : replicasBeforeReassignment(partition);
-      const isMoved = partition.move === null && replicas.join() !== partition.replicas.join();
+      const replicas = this.#chooseAssignment(partition.replicas, wanted, partition.sizeBytes ?? 0);
+      const isMoved = replicas.join() !== partition.replicas.join();
       return { partition: partition.partition, replicas, isMoved, countBefore: partition.replicas.length };
     });
     const moves = placed
@@ -143,34 +145,47 @@ export class ReplicationFixPlanner {
    * never has fewer replicas than `current`. If the live brokers allow no such assignment, the result may not survive
    * that loss.
    */
-  #chooseAssignment(current: readonly number[], minimum: number): readonly number[] {
+  #chooseAssignment(current: readonly number[], minimum: number, bytes: number): readonly number[] {
     const sizeMin = Math.max(current.length, minimum + 1);
     // In the worst case, it takes `2 * minimum` replicas to survive the loss of a rack: two racks with `minimum`
     // replicas each.
     const sizeMax = this.#usesRacks ? Math.max(sizeMin, 2 * minimum) : 0;
     let replicas: readonly number[] | null = null;
     for (let size = sizeMin; size <= sizeMax && replicas === null; size++) {
-      const candidate = this.#fill(current, size, size - minimum);
+      const candidate = this.#fill(current, size, size - minimum, bytes);
       if (candidate.length === size) replicas = candidate;
     }
-    replicas ??= this.#fill(current, sizeMin, Infinity);
-    for (const [replicaIndex, id] of replicas.entries()) if (!current.includes(id)) this.#loads.add(id, replicaIndex);
+    replicas ??= this.#fill(current, sizeMin, Infinity, bytes);
+    for (const [replicaIndex, id] of replicas.entries()) {
+      if (current.includes(id)) continue;
+      this.#loads.add(id, replicaIndex);
+      this.#plannedBytes.set(id, (this.#plannedBytes.get(id) ?? 0) + bytes);
+    }
     return replicas;
   }
 
   /**
    * Builds an assignment of up to `size` replicas, with at most `perRackMax` in each rack. Current replicas are kept
    * where possible. New ones go to live brokers, in the least used rack first and then on the least loaded broker.
+   * A broker that is cordoned or lacks the space comes last, and the preview of the move then says so.
    */
-  #fill(current: readonly number[], size: number, perRackMax: number): readonly number[] {
+  #fill(current: readonly number[], size: number, perRackMax: number, bytes: number): readonly number[] {
     const replicas: number[] = [];
     const rackOf = (id: number) => this.#brokers.get(id)?.rack;
     const inSameRack = (id: number): number => replicas.filter((each) => rackOf(each) === rackOf(id)).length;
+    const isUnfit = (broker: Broker): boolean =>
+      isCordoned(broker) ||
+      (this.#plannedBytes.get(broker.id) ?? 0) + bytes > Math.max(...(listFreeBytes(broker) ?? [Infinity]));
     for (const id of current) if (inSameRack(id) < perRackMax) replicas.push(id);
     while (replicas.length < size) {
       const [best] = [...this.#brokers.values()]
         .filter(({ id, isFenced }) => !isFenced && !replicas.includes(id) && inSameRack(id) < perRackMax)
-        .sort((a, b) => inSameRack(a.id) - inSameRack(b.id) || this.#loads.compare(a.id, b.id, 1));
+        .sort(
+          (a, b) =>
+            Number(isUnfit(a)) - Number(isUnfit(b)) ||
+            inSameRack(a.id) - inSameRack(b.id) ||
+            this.#loads.compare(a.id, b.id, 1),
+        );
       if (best === undefined) break;
       replicas.push(best.id);
     }

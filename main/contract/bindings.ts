@@ -30,6 +30,7 @@ export const bindings: Readonly<Record<BoundEndpoint, readonly Exclude<Previewed
   'checkpoints.save': [],
   'checkpoints.restore': [],
   'checkpoints.delete': [],
+  'moves.start': [],
   'topic.create': [],
   'broker.alterConfig': [],
   'broker.setLogLevel': [],

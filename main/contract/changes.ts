@@ -41,6 +41,8 @@ const effects = {
   'topic.electLeaders': 'change',
   'topic.electionLosses': 'none',
   'partitions.move': 'loss',
+  'moves.preview': 'none',
+  'moves.start': 'loss',
   'topic.offsetsAt': 'none',
   'topic.deleteRecords': 'loss',
   'partition.electPreferred': 'change',

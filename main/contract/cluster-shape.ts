@@ -72,6 +72,8 @@ export type ClusterShapeLogDir = {
   readonly error: string | null;
   readonly totalBytes: number | null;
   readonly usableBytes: number | null;
+  /** Present if the directory is meant to get no new replicas (KIP-1066). */
+  readonly isCordoned?: true;
   /** The total size of the replicas in the directory. */
   readonly replicaBytes: number;
 };

@@ -25,7 +25,11 @@ import { labEndpointInputs, type LabEndpointOutputs } from './endpoints/labs.ts'
 import { messageEndpointInputs, type MessageEndpointOutputs } from './endpoints/messages.ts';
 import { preferenceEndpointInputs, type PreferenceEndpointOutputs } from './endpoints/preferences.ts';
 import { probeEndpointInputs, type ProbeEndpointOutputs } from './endpoints/probes.ts';
-import { reassignmentEndpointInputs, type ReassignmentEndpointOutputs } from './endpoints/moves.ts';
+import {
+  reassignmentEndpointInputs,
+  type MoveJobEndpointOutputs,
+  type ReassignmentEndpointOutputs,
+} from './endpoints/moves.ts';
 import { producerEndpointInputs, type ProducerEndpointOutputs } from './endpoints/producers.ts';
 import { quorumEndpointInputs, type QuorumEndpointOutputs } from './endpoints/quorum.ts';
 import { rehearsalEndpointInputs, type RehearsalEndpointOutputs } from './endpoints/rehearsals.ts';
@@ -106,6 +110,7 @@ export type EndpointOutputs = AccessEndpointOutputs &
   MetricsHistoryEndpointOutputs &
   FaultEndpointOutputs &
   MessageEndpointOutputs &
+  MoveJobEndpointOutputs &
   ReassignmentEndpointOutputs &
   SchemaEndpointOutputs &
   SegmentEndpointOutputs &

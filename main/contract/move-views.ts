@@ -15,6 +15,8 @@ const listOf = <Entries extends v.ObjectEntries>(entries: Entries) =>
   v.pipe(v.array(v.object(entries)), v.maxLength(reassignmentsPerRequestMax), v.readonly());
 
 const topics = listOf({ topic, topicId: v.string() });
+/** A fix needs all of its moves, whereas any other job ends normally after the user has cancelled some. */
+const isFix = v.boolean();
 const moveEntries = { topic, partition: count, before: brokerIds, replicas: brokerIds };
 const settingEntries = { topic, name: v.string(), before: v.nullable(v.string()), after: v.nullable(v.string()) };
 /** The replication throttle of each broker, or null for none. It is removed when the moves finish. */
@@ -23,6 +25,7 @@ export const throttleSchema = v.nullable(v.pipe(v.number(), v.integer(), v.minVa
 /** The wanted result. Each `before` is what the plan's author saw, and the plan is refused if that has changed. */
 const movePlanSchema = v.object({
   topics,
+  isFix,
   moves: listOf(moveEntries),
   settings: listOf({ ...settingEntries, after: v.string() }),
 });
@@ -42,6 +45,7 @@ const settingSteps = listOf({ ...settingEntries, wasInherited: v.boolean(), isIn
 
 export const moveJobEntries = {
   topics,
+  isFix,
   /** The minimum ISRs that are lowered first, so that writes continue during the moves. */
   lowered: settingSteps,
   moves: listOf({ ...moveEntries, status }),

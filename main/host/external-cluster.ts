@@ -24,6 +24,7 @@ import { checkGroup, type GroupGoal } from '../cluster/lag/group-readiness.ts';
 import { LagMonitor } from '../cluster/lag/lag-monitor.ts';
 import { MessageEndpointHandlers } from '../cluster/messages/messages.ts';
 import type { SentLetterStore } from '../cluster/messages/sent-letters.ts';
+import { createMoveHandlers } from '../cluster/moves/move-handlers.ts';
 import { describeQuorum } from '../cluster/quorum/quorum-admin.ts';
 import { fetchActiveProducers } from '../cluster/topics/replica-logs.ts';
 import { TopicAdmin } from '../cluster/topics/topic-admin.ts';
@@ -206,9 +207,19 @@ export class ExternalCluster implements LocalOrExternalCluster {
       onViewChange: () => this.#flushDelta(),
       onAlert: (alert) => this.#pushes.push('groups.alert', alert),
     });
-    this.#check = new CheckEndpointHandlers(runtime.clock, () => {
+    const addClient: typeof clientOf = (clientId, overrides) => {
       this.#client.requireSameCluster();
-      return clientOf('highwater-check');
+      const client = clientOf(clientId, overrides);
+      // The saved address may be that of a broker that has gone down since the connection was opened.
+      client.learnBrokersFrom(this.#client);
+      return client;
+    };
+    this.#check = new CheckEndpointHandlers(runtime.clock, () => addClient('highwater-check'));
+    const moves = createMoveHandlers({
+      clock: runtime.clock,
+      jobs: this.#savedJobs,
+      connect: () => addClient('highwater-moves'),
+      handlers: () => this.#handlers,
     });
     this.#rehearsals =
       options.rehearsals === undefined
@@ -225,10 +236,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
       jobs: this.jobs,
       watcher: this.#watcher,
       isReadOnly: settings.readOnly,
-      connect: (clientId, overrides) => {
-        this.#client.requireSameCluster();
-        return clientOf(clientId, overrides);
-      },
+      connect: addClient,
       runsDirectory: path === null ? null : new ClusterDirectory(path, runtime.disk).file('watches'),
       catalogDirectory: options.rehearsals?.catalogDirectory ?? null,
       push: (progress) => this.#pushes.push('watch.progress', progress),
@@ -237,7 +245,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
     const connect = createConnectHandlers(readConnect, { clock: runtime.clock, clusterTls: tls, route });
     const presets = new PresetCatalog(path === null ? null : new ClusterDirectory(path, runtime.disk)).handlers();
     this.#handlers = guardHandlers(
-      { ...this.#ownHandlers(), ...connect, ...presets },
+      { ...this.#ownHandlers(), ...moves, ...connect, ...presets },
       { ...options, client: this.#client, route, refreshView: () => this.#watcher.pollNow() },
     );
   }

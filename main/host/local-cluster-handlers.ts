@@ -20,6 +20,7 @@ import { LagMonitor } from '../cluster/lag/lag-monitor.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { addController, upgradeToDynamicQuorum, removeController } from '../cluster/quorum/quorum-admin.ts';
 import type { SavedJobs } from '../cluster/operations/saved-jobs.ts';
+import { createMoveHandlers } from '../cluster/moves/move-handlers.ts';
 import { QuorumReader } from '../cluster/quorum/quorum-reader.ts';
 import { RequestMonitor, type RequestMonitorOptions } from '../cluster/requests/request-monitor.ts';
 import { SegmentInspector } from '../cluster/inspection/segment-inspector.ts';
@@ -72,6 +73,7 @@ export class LocalClusterHandlers {
   readonly #transactions: TransactionAdmin;
   readonly #brokers: BrokerInspectionHandlers;
   readonly #check: CheckEndpointHandlers;
+  readonly #moves: ReturnType<typeof createMoveHandlers>;
   readonly #requests: RequestMonitor;
   readonly #problems: ClientProblemRecorder;
   #timer: Timer | null = null;
@@ -128,6 +130,12 @@ export class LocalClusterHandlers {
       () => new ClusterClient({ runtime, bootstrap, clientId: 'highwater-ui-check' }),
       () => listReadGroups(supervisor.view.facts),
     );
+    this.#moves = createMoveHandlers({
+      clock: runtime.clock,
+      jobs: options.savedJobs,
+      connect: () => new ClusterClient({ runtime, bootstrap, clientId: 'highwater-ui-moves' }),
+      handlers: options.handlers,
+    });
     this.#requests = new RequestMonitor({
       ...options.requests,
       clock: runtime.clock,
@@ -143,6 +151,7 @@ export class LocalClusterHandlers {
       ...this.#admin.handlers(),
       ...this.#topics.handlers(),
       ...this.#messages.handlers(),
+      ...this.#moves,
       ...this.#copy,
       ...this.#logs.handlers(),
       ...this.#groups.handlers(),

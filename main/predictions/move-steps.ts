@@ -39,7 +39,8 @@ export function planMoveSteps(plan: MovePlan, topics: TopicReading): MoveSteps {
     isInherited: false,
     status: 'left',
   });
-  const settings = new Map(plan.settings.map(toStep).map((step) => [keyOf(step), step]));
+  const changed = plan.settings.filter(({ before, after }) => before !== after);
+  const settings = new Map(changed.map(toStep).map((step) => [keyOf(step), step]));
   const lowered: SettingStep[] = [];
   for (const [name, moves] of groupBy(plan.moves, ({ topic }) => topic)) {
     const topic = topics.get(name);
@@ -54,6 +55,7 @@ export function planMoveSteps(plan: MovePlan, topics: TopicReading): MoveSteps {
   }
   return {
     topics: plan.topics,
+    isFix: plan.isFix,
     lowered,
     moves: plan.moves.map((move) => ({ ...move, status: 'left' })),
     settings: [...settings.values()],
@@ -73,12 +75,6 @@ function reverse({ topic, name, before, after, wasInherited, isInherited }: Sett
     isInherited: wasInherited,
     status: 'left',
   };
-}
-
-/** Whether a config is meant to end with another value than it began with. */
-export function hasLastingSettings({ lowered, settings }: MoveSteps): boolean {
-  const chains = [...groupBy([...lowered, ...settings], keyOf).values()];
-  return chains.some((steps) => steps[0]?.before !== steps.at(-1)?.after);
 }
 
 /** Unfinished moves are cancelled first, because the earlier minimum ISR would stop their writes. Finished ones stay. */

@@ -22,7 +22,7 @@ type Cluster = Pick<ClusterShape, 'brokers' | 'topics'>;
 type State = { readonly topic: ClusterShapeTopic; readonly replicas: readonly number[] };
 type Effect = 'stranded' | 'now' | 'offline' | 'writes' | 'oneCopy' | 'unknown';
 /** `loss` names the broker or rack, if the effect depends on one. */
-type Finding = { readonly effect: Effect; readonly loss: string; readonly partition: string };
+export type ChangeEffect = { readonly effect: Effect; readonly loss: string; readonly partition: string };
 
 const namesMax = 3;
 const sentencesPerEffectMax = 3;
@@ -56,10 +56,15 @@ export const warnAboutChange = (cluster: Promise<Cluster>, change: PlannedChange
   );
 
 /** Returns a sentence for each thing that gets worse. The controllers are assumed to survive, because they do not change. */
-export function predictChange(
+export function predictChange(cluster: Cluster, change: PlannedChange): readonly string[] {
+  const described = describeChangeEffects(findChangeEffects(cluster, change));
+  return change.removedBroker === undefined ? described : [...described, ...describeUnreachableDefault(cluster)];
+}
+
+export function findChangeEffects(
   cluster: Cluster,
   { moves = [], removedBroker, minInSync }: PlannedChange,
-): readonly string[] {
+): readonly ChangeEffect[] {
   const planned = [...moves, ...(removedBroker === undefined ? [] : planRemoval(cluster, removedBroker))];
   const targets = new Map(planned.map(({ topic, partition, replicas }) => [partitionName(topic, partition), replicas]));
   const unseen = new Set([...targets.keys(), minInSync?.topic ?? []].flat());
@@ -72,11 +77,11 @@ export function predictChange(
     const changed = isSet ? { ...topic, minInSyncReplicas: minInSync?.value ?? null } : topic;
     // A new default clears the eligible leader replicas of every topic, even of one that has its own minimum.
     const clearsCandidates = isSet || minInSync?.topic === null;
-    return topic.partitions.flatMap((partition): Finding[] => {
+    return topic.partitions.flatMap((partition): ChangeEffect[] => {
       const [name, replicas] = [partitionName(topic.name, partition.partition), finalReplicasOf(partition)];
       unseen.delete(name);
       const isStranded = clearsCandidates && partition.inSyncReplicas.length === 0;
-      const stranded: Finding[] = isStranded ? [{ effect: 'stranded', loss: '', partition: name }] : [];
+      const stranded: ChangeEffect[] = isStranded ? [{ effect: 'stranded', loss: '', partition: name }] : [];
       if (!isSet && !targets.has(name)) return stranded;
       const effects = compareStates(
         cluster,
@@ -87,11 +92,7 @@ export function predictChange(
       return [...stranded, ...effects.map(([effect, loss]) => ({ effect, loss, partition: name }))];
     });
   });
-  const sentences = describeFindings([
-    ...findings,
-    ...[...unseen].map((partition): Finding => ({ effect: 'unknown', loss: '', partition })),
-  ]);
-  return removedBroker === undefined ? sentences : [...sentences, ...describeUnreachableDefault(cluster)];
+  return [...findings, ...[...unseen].map((partition): ChangeEffect => ({ effect: 'unknown', loss: '', partition }))];
 }
 
 function describeUnreachableDefault({ brokers }: Cluster): readonly string[] {
@@ -169,7 +170,7 @@ function compareStates(
   return found;
 }
 
-function describeFindings(findings: readonly Finding[]): readonly string[] {
+export function describeChangeEffects(findings: readonly ChangeEffect[]): readonly string[] {
   return Object.entries(sentences).flatMap(([effect, describe]) => {
     const byLoss = [
       ...groupBy(

@@ -2,10 +2,9 @@
 
 import type { JobOf } from '../contract/job-views.ts';
 import { isFinishedStep, type SettingStep, type StepStatus } from '../contract/move-views.ts';
-import { formatBytes, formatList, plural } from '../core/format.ts';
+import { formatByteRate, formatList, plural } from '../core/format.ts';
 import { groupBy } from '../core/group-by.ts';
 import { partitionName } from '../core/ids.ts';
-import { hasLastingSettings } from '../predictions/move-steps.ts';
 import { formatPartitions } from '../predictions/predict-change.ts';
 import type { JobSummary } from './job-summary.ts';
 
@@ -52,7 +51,7 @@ function describeState(job: MoveJob): string {
       done: `The earlier settings of ${topics} were restored`,
     }[job.state];
   }
-  if (hasLastingSettings(job)) {
+  if (job.isFix) {
     return {
       running: `Applying the fix to ${topics}`,
       stopped: `The fix of ${topics} is not finished`,
@@ -87,13 +86,15 @@ function describeValue(step: SettingStep, steps: readonly SettingStep[]): string
   return before === final ? `is ${before}, as before` : `is ${before}, and has yet to be set to ${final}`;
 }
 
-function describeMoves({ moves, isRestoring, bytesPerSecond }: MoveJob): string[] {
+function describeMoves({ moves, isRestoring, bytesPerSecond, limitedBefore }: MoveJob): string[] {
   const sentences = [...groupBy(moves, ({ status }) => status)].map(([status, each]) =>
     (isRestoring ? cancellationSentences : moveSentences)[status](
       formatPartitions(each.map(({ topic, partition }) => partitionName(topic, partition))),
     ),
   );
   if (bytesPerSecond !== null && moves.some(({ status }) => status === 'accepted' || status === 'unknown'))
-    sentences.push(`Highwater removes the throttle of ${formatBytes(bytesPerSecond)}/s once nothing is moving.`);
+    sentences.push(`Highwater removes the throttle of ${formatByteRate(bytesPerSecond)} once nothing is moving.`);
+  for (const kept of limitedBefore)
+    sentences.push(`Broker ${kept.brokerId} keeps its own throttle of ${formatByteRate(kept.bytesPerSecond)}.`);
   return sentences;
 }

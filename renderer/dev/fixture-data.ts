@@ -69,6 +69,11 @@ export class FixtureTopicEndpoints {
         return { losses: this.#losses(topic) } satisfies TopicEndpointOutputs['topic.electionLosses'];
       case 'jobs.list':
         return [];
+      case 'moves.preview':
+        return { steps: ['The replicas move.'], warnings: [], obstacles: [], conclusions: [] };
+      case 'moves.start':
+        this.#move((input['request'] as { plan: Input }).plan);
+        return { jobId: 'move' };
       case 'partitions.move':
         return this.#move(input);
       case 'topic.offsetsAt':

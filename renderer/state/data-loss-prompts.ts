@@ -14,8 +14,6 @@ export type DataLossPrompt = {
   readonly title: string;
   readonly consequences: readonly string[];
   readonly submit: string;
-  /** Whether the action has no known risk, so that its button need not look destructive. */
-  readonly isSafe?: boolean;
 };
 
 /** `subject` names the topic or the brokers, and `format` makes a value readable. */

@@ -1,7 +1,6 @@
 // UI state of a cluster's page: collapsed topics, selections and open dialogs. Most filters are stored in the URL
 // instead.
 
-import { SvelteSet } from 'svelte/reactivity';
 import type { MoveRequest } from '../../main/contract/move-views.ts';
 import type { ReplicaMove } from '../../main/contract/findings.ts';
 import { eventFamilies, type EventFamily } from '../../main/results/timeline/journal-sentences.ts';
@@ -48,8 +47,6 @@ export class ClusterUiState {
   topicsToDelete = $state.raw<readonly string[]>([]);
   /** The topics or the broker that the open reassignment dialog applies to, or null if the dialog is closed. */
   move = $state.raw<ReassignmentDialogTarget | null>(null);
-  /** The topics to which a confirmed fix is being applied. */
-  readonly topicsBeingFixed = new SvelteSet<string>();
   /** The fix or the stopped move that awaits the user's confirmation. */
   moveRequest = $state.raw<MoveRequest | null>(null);
   /** The open question about an action that can destroy records. */

@@ -11,6 +11,7 @@ export type ProxiedRequest = {
   /** The API's name, such as `Produce`. */
   readonly apiName: string;
   readonly brokerId: number;
+  readonly clientId: string | null;
   /** Encodes a response to this request. `api` must be the request's API. */
   respond<Q, P>(api: Api<Q, P>, build: (request: Q) => Encodable<P>): Buffer;
 };
@@ -59,10 +60,11 @@ export class InterruptingProxy {
     const responses = readFrames(upstream);
     for await (const frame of readFrames(client)) {
       const reader = new WireReader(frame.subarray(4));
-      const { api, apiVersion, correlationId } = readRequestHeader(reader);
+      const { api, apiVersion, correlationId, clientId } = readRequestHeader(reader);
       const treatment = await this.intercept({
         apiName: api.name,
         brokerId: broker.id,
+        clientId,
         respond(typedApi, build) {
           const body = build(typedApi.request.decode(reader, apiVersion));
           return Buffer.concat(encodeResponse(typedApi, apiVersion, correlationId, body).chunks);

@@ -218,10 +218,11 @@ export class ClusterClient {
     return match?.[0] ?? nodeId;
   }
 
-  /** Fetches and returns the full metadata, and updates the cache like {@link refresh}. */
-  async metadata(timeoutMs: number): Promise<MetadataResponse> {
-    const response = await this.sendToAny(metadataApi, { topics: null, allowAutoTopicCreation: false }, timeoutMs);
-    this.#applyMetadata(response, null);
+  /** Fetches and returns the metadata of the given topics or of all, and updates the cache like {@link refresh}. */
+  async metadata(timeoutMs: number, names: readonly string[] | null = null): Promise<MetadataResponse> {
+    const topics = names?.map((name) => ({ name })) ?? null;
+    const response = await this.sendToAny(metadataApi, { topics, allowAutoTopicCreation: false }, timeoutMs);
+    this.#applyMetadata(response, names);
     return response;
   }
 

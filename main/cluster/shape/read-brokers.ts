@@ -7,6 +7,7 @@ import {
   type ClusterShapeLogDir,
 } from '../../contract/cluster-shape.ts';
 import { errorMessage } from '../../core/error-message.ts';
+import { partitionName } from '../../core/ids.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeClusterApi } from '../../wire/protocol/messages/describe-cluster.ts';
@@ -108,23 +109,38 @@ export async function readLogDirs(
     });
     const response = await gaps.attempt('log-dirs', [subject], request);
     if (response === null || !gaps.checkErrorCode('log-dirs', response.errorCode, subject)) return;
-    const dirs = response.results.map(({ logDir, errorCode, totalBytes, usableBytes, topics }): LogDirContents => {
-      const replicas = topics.flatMap(({ name, partitions }) =>
-        partitions.map((each) => ({ topic: name, partition: each.partitionIndex, sizeBytes: each.partitionSize })),
-      );
-      const dir = {
-        path: logDir,
-        error: errorCode === ErrorCode.NONE ? null : errorName(errorCode),
-        totalBytes: totalBytes > 0 ? totalBytes : null,
-        usableBytes: usableBytes >= 0 ? usableBytes : null,
-        replicaBytes: replicas.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
-      };
-      return { dir, replicas };
-    });
+    const dirs = response.results.map(
+      ({ logDir, errorCode, totalBytes, usableBytes, isCordoned, topics }): LogDirContents => {
+        const replicas = topics.flatMap(({ name, partitions }) =>
+          partitions.map((each) => ({ topic: name, partition: each.partitionIndex, sizeBytes: each.partitionSize })),
+        );
+        const dir = {
+          path: logDir,
+          error: errorCode === ErrorCode.NONE ? null : errorName(errorCode),
+          totalBytes: totalBytes > 0 ? totalBytes : null,
+          usableBytes: usableBytes >= 0 ? usableBytes : null,
+          ...(isCordoned && { isCordoned }),
+          replicaBytes: replicas.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+        };
+        return { dir, replicas };
+      },
+    );
     byBroker.set(id, dirs);
   };
   await Promise.all(client.nodeIds.map(read));
   return byBroker;
+}
+
+/** Returns the size of each partition's largest replica, by the partition's name. */
+export function findPartitionSizes(
+  logDirs: ReadonlyMap<number, readonly LogDirContents[]>,
+): ReadonlyMap<string, number> {
+  const sizes = new Map<string, number>();
+  for (const { topic, partition, sizeBytes } of [...logDirs.values()].flat().flatMap(({ replicas }) => replicas)) {
+    const key = partitionName(topic, partition);
+    sizes.set(key, Math.max(sizeBytes, sizes.get(key) ?? 0));
+  }
+  return sizes;
 }
 
 export async function readQuorum(

@@ -11,7 +11,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { readBrokers, readLogDirs, readQuorum, type LogDirContents } from './read-brokers.ts';
+import { findPartitionSizes, readBrokers, readLogDirs, readQuorum, type LogDirContents } from './read-brokers.ts';
 import { detectGroupsHiddenByAcls, readGroups } from './read-groups.ts';
 import { readOffsets } from './read-offsets.ts';
 import { detectTopicsHiddenByAcls, checkElrEnabled, readTopics } from './read-topics.ts';
@@ -103,11 +103,7 @@ async function readSnapshot(
     offsetsAt(listOffsetsSpecialTimestamps.latest),
     readLogDirs(client, gaps),
   ]);
-  const sizes = new Map<string, number>();
-  for (const { topic, partition, sizeBytes } of [...logDirs.values()].flat().flatMap(({ replicas }) => replicas)) {
-    const key = partitionName(topic, partition);
-    sizes.set(key, Math.max(sizeBytes, sizes.get(key) ?? 0));
-  }
+  const sizes = findPartitionSizes(logDirs);
   const topics = structure.topics.map((topic) => ({
     ...topic,
     partitions: topic.partitions.map((partition) => {

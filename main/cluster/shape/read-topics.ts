@@ -19,7 +19,7 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { replicasOf } from '../client/service-differences.ts';
 import { listReassignments } from '../topics/reassignments.ts';
 import { chooseTopicReplicationRule, readClusterRules } from './replication-rule.ts';
-import type { MissingClusterDataCollector } from './shape-gaps.ts';
+import { MissingClusterDataCollector } from './shape-gaps.ts';
 
 const timeoutMs = 30_000;
 const topicsPerRequest = 1000;
@@ -37,6 +37,11 @@ const pagesMax = 500;
 type DescribedPartition = DescribeTopicPartitionsResponse['topics'][number]['partitions'][number];
 type TopicSettings = Pick<ClusterShapeTopic, 'explicitSettings' | 'effectiveSettings'>;
 type Move = NonNullable<ClusterShapePartition['move']>;
+type TopicDetails = {
+  readonly described: ReadonlyMap<string, DescribedPartition> | null;
+  readonly moves: ReadonlyMap<string, Move> | null;
+  readonly usesKRaft: boolean;
+};
 
 /**
  * Returns the topics sorted by name, without offsets and sizes. Reassignments are not requested if no controller
@@ -49,6 +54,27 @@ export async function readTopics(
   gaps: MissingClusterDataCollector,
 ): Promise<readonly ClusterShapeTopic[]> {
   const canListMoves = isQuorumUnreachable !== true;
+  const described = await gaps.attempt('eligible-leaders', [], describePartitions(client));
+  if (!canListMoves) gaps.add('moves', 'no active controller is responding');
+  const moves = canListMoves ? await gaps.attempt('moves', [], readMoves(client)) : null;
+  return buildTopics(client, metadata, { described, moves, usesKRaft: quorum !== null }, gaps);
+}
+
+/** Reads only the topics in `metadata`, without their eligible leader replicas. Settings that cannot be read are null. */
+export function readNamedTopics(
+  client: ClusterClient,
+  metadata: MetadataResponse,
+  moves: TopicDetails['moves'],
+): Promise<readonly ClusterShapeTopic[]> {
+  return buildTopics(client, metadata, { described: null, moves, usesKRaft: false }, new MissingClusterDataCollector());
+}
+
+async function buildTopics(
+  client: ClusterClient,
+  metadata: MetadataResponse,
+  { described, moves, usesKRaft }: TopicDetails,
+  gaps: MissingClusterDataCollector,
+): Promise<readonly ClusterShapeTopic[]> {
   const listed = metadata.topics
     .flatMap(({ name, topicId, errorCode, isInternal, partitions }) =>
       name !== null && gaps.checkErrorCode('topics', errorCode, name)
@@ -56,13 +82,10 @@ export async function readTopics(
         : [],
     )
     .sort((a, b) => (a.name < b.name ? -1 : 1));
-  const described = await gaps.attempt('eligible-leaders', [], describePartitions(client));
-  if (!canListMoves) gaps.add('moves', 'no active controller is responding');
-  const moves = canListMoves ? await gaps.attempt('moves', [], readMoves(client)) : null;
   const names = listed.map(({ name }) => name);
   const settings = await readSettings(client, names, gaps);
   const rules = await readClusterRules(client);
-  const ignoresUncleanSetting = quorum !== null && rules.predatesKafka39;
+  const ignoresUncleanSetting = usesKRaft && rules.predatesKafka39;
   return listed.map(({ name, topicId, isInternal, partitions }): ClusterShapeTopic => {
     const { explicitSettings = null, effectiveSettings = null } = settings.get(name) ?? {};
     const replicationRule = chooseTopicReplicationRule(rules.replication, partitions, effectiveSettings);
@@ -125,7 +148,7 @@ async function describePartitions(client: ClusterClient): Promise<ReadonlyMap<st
   throw new Error(`DescribeTopicPartitions returned more than ${pagesMax} pages`);
 }
 
-async function readMoves(client: ClusterClient): Promise<ReadonlyMap<string, Move>> {
+export async function readMoves(client: ClusterClient): Promise<ReadonlyMap<string, Move>> {
   const topics = await listReassignments(client, null);
   return new Map(
     topics.flatMap(({ name, partitions }) =>

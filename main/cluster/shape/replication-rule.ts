@@ -54,5 +54,7 @@ export function chooseTopicReplicationRule(
   settings: ConfigValues | null,
 ): ReplicationRule | undefined {
   if (isBooleanSettingTrue(settings?.['diskless.enable'])) return 'diskless';
+  // AutoMQ keeps every topic in object storage. Only it reports this config, whose value does not matter here.
+  if (settings?.['automq.table.topic.enable'] !== undefined) return 'diskless';
   return partitions.some(({ replicaNodes }) => replicaNodes.length === 0) ? 'unreported' : clusterRule;
 }

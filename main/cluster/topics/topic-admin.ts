@@ -137,7 +137,8 @@ export class TopicAdmin {
       timeoutMs,
     );
     requireOkResult(response.responses);
-    if (!input.validateOnly) await this.#waitUntilConfigsVisible(input);
+    // The change has been made, so a failure to read it back must not be reported as its refusal.
+    if (!input.validateOnly) await this.#waitUntilConfigsVisible(input).catch(() => undefined);
     return null;
   }
 

@@ -2,14 +2,11 @@
 // cluster view as each partition's `move`.
 
 import * as v from 'valibot';
+import { moveRequestSchema, reassignmentsPerRequestMax, throttleSchema, type MovePreview } from '../move-views.ts';
 
 const brokerId = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-/**
- * The maximum number of partition reassignments per request. Kafka's controller accepts at most this many metadata
- * records in one batch.
- */
-export const reassignmentsPerRequestMax = 10_000;
+const moveJobInput = { request: moveRequestSchema, bytesPerSecond: throttleSchema };
 
 export const reassignmentEndpointInputs = {
   /** Sends AlterPartitionReassignments. Null `replicas` cancels that partition's reassignment. */
@@ -25,10 +22,17 @@ export const reassignmentEndpointInputs = {
       v.minLength(1),
       v.maxLength(reassignmentsPerRequestMax),
     ),
-    /** The replication throttle of each broker, or null for none. The throttle is removed when the moves finish. */
-    bytesPerSecond: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1))),
+    bytesPerSecond: throttleSchema,
   }),
+  'moves.preview': v.object(moveJobInput),
+  /** Starts the job if a new preview has no obstacle, and no conclusion beyond those in `confirmed`. */
+  'moves.start': v.object({ ...moveJobInput, confirmed: v.pipe(v.array(v.string()), v.readonly()) }),
 } as const;
+
+export type MoveJobEndpointOutputs = {
+  'moves.preview': MovePreview;
+  'moves.start': { readonly jobId: string };
+};
 
 export type ReassignmentEndpointOutputs = {
   'partitions.move': {

@@ -8,26 +8,28 @@
   import { getModel, getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
   import HangingDialog from '../transactions/HangingDialog.svelte';
-  import { confirmAndApplyFix } from './apply-fix.ts';
-  import { findSuggestedReassignment, listFixedTopics, listFixSteps } from './fix-steps.ts';
+  import { afterFix } from './after-fix.svelte.ts';
+  import { findSuggestedReassignment, listFixedTopics, planFix } from './fix-steps.ts';
   import FixCommands from './FixCommands.svelte';
   import TopicChoice from './TopicChoice.svelte';
 
   const { finding, shape, onapplied }: { finding: CheckFinding; shape: ClusterShape; onapplied: () => void } = $props();
-  const page = getPage();
-  const { screen } = page;
+  const { jobs, screen } = getPage();
   const model = getModel();
 
   const reassignment = $derived(findSuggestedReassignment(finding.fix));
   const abortsTransaction = $derived(finding.fix.actions.some(({ kind }) => kind === 'abort-transaction'));
   const isReadOnly = $derived(model.current.facts.external?.isReadOnly === true);
   const topics = $derived(isReadOnly ? [] : listFixedTopics(finding.fix.actions));
-  const isApplying = $derived(topics.some((topic) => screen.topicsBeingFixed.has(topic)));
+  const isApplying = $derived(topics.some((topic) => jobs.isChanging(topic)));
+  afterFix(
+    () => isApplying,
+    () => onapplied(),
+  );
   let hangingOpen = $state(false);
 
-  async function apply(topic: string): Promise<void> {
-    const steps = listFixSteps(shape, finding.fix.actions, topic);
-    if (await confirmAndApplyFix(page, { shape, steps })) onapplied();
+  function apply(topic: string): void {
+    screen.moveRequest = { kind: 'new', plan: planFix(shape, finding.fix.actions, [topic]) };
   }
 </script>
 
@@ -42,7 +44,7 @@
         menuLabel="Apply to a topic"
         overflowHint="the commands change all of them"
         disabled={isApplying}
-        onchoose={(topic) => void apply(topic)}
+        onchoose={apply}
       />
       {#if reassignment !== null}
         <Button size="small" onclick={() => (screen.move = reassignment)}>Move replicas…</Button>

@@ -10,16 +10,10 @@
   import { formatList } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
-  import {
-    findSuggestedReassignment,
-    findTopic,
-    listFixedTopics,
-    listFixSteps,
-    type FixPlan,
-  } from '../check/fix-steps.ts';
+  import { findTopic, listFixedTopics, planFix } from '../check/fix-steps.ts';
   import FixCommands from '../check/FixCommands.svelte';
 
-  const { topics, onapply }: { topics: string[]; onapply: (plan: FixPlan) => Promise<void> } = $props();
+  const { topics }: { topics: string[] } = $props();
   const { cluster, screen } = getPage();
   const model = getModel();
 
@@ -36,8 +30,7 @@
     await plan();
     if (planned.value !== null && planned.refusal === null) {
       const { shape, fix } = planned.value;
-      const steps = listFixedTopics(fix.actions).flatMap((topic) => listFixSteps(shape, fix.actions, topic));
-      if (steps.length > 0) await onapply({ shape, steps });
+      if (fixedTopics.length > 0) screen.moveRequest = { kind: 'new', plan: planFix(shape, fix.actions, fixedTopics) };
     }
     isBusy = false;
   }
@@ -46,7 +39,6 @@
 {#if planned.refusal}<div><RefusalBox refusal={planned.refusal} onretry={plan} /></div>
 {:else if planned.value}
   {@const { shape, fix } = planned.value}
-  {@const reassignment = findSuggestedReassignment(fix)}
   {#if fixedTopics.length === 0}
     <Button size="small" onclick={() => void plan()}>Check again</Button>
     <div>The fix cannot be applied from here now. {fix.text}</div>
@@ -56,14 +48,6 @@
       <FixCommands commands={fix.commands} />
     </div>
   {:else}
-    <!-- The reassignment can be made separately only if no setting must change before it. -->
-    {#if fix.actions[0]?.kind === 'move-replicas'}
-      <Button
-        look="quiet"
-        tip="Only reassigns, with a choice of brokers and a throttle"
-        onclick={() => (screen.move = reassignment)}>Move replicas…</Button
-      >
-    {/if}
     <Button look="primary" disabled={isBusy} onclick={() => void apply()}>Apply to {formatList(fixedTopics)}…</Button>
   {/if}
   {#each topics.filter((topic) => findTopic(shape, topic) === undefined) as topic (topic)}

@@ -1,6 +1,6 @@
 <!-- The tab that finds what breaks a topic. It shows the topic's last result, and starts a search if there is none. -->
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { withControllerRacks } from '../../../main/contract/controller-racks.ts';
   import { offsetsTopic } from '../../../main/core/internal-topics.ts';
@@ -13,8 +13,7 @@
   import Button from '../../ui/Button.svelte';
   import FormWarning from '../../ui/FormWarning.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
-  import { confirmAndApplyFix } from '../check/apply-fix.ts';
-  import type { FixPlan } from '../check/fix-steps.ts';
+  import { afterFix } from '../check/after-fix.svelte.ts';
   import { replicaBrokerIds } from '../topics/move-plan.ts';
   import { readSavedSearch, saveSearch } from './saved-searches.ts';
   import type { SearchResult } from './search-result.ts';
@@ -26,7 +25,7 @@
 
   const { topic, topicId }: { topic: string; topicId: string } = $props();
   const page = getPage();
-  const { cluster, router, screen, clusterPreferences } = page;
+  const { cluster, router, jobs, clusterPreferences } = page;
   const model = getModel();
   /** A poll reads the whole cluster, so it is rare. A change that the live view shows causes one at once. */
   const pollIntervalsMs = { local: 5000, external: 60_000 };
@@ -64,7 +63,7 @@
   });
   const isRunning = $derived(run?.state === 'running');
   const fixedTopics = $derived(result?.fixesOffsetsTopic ? [topic, offsetsTopic] : [topic]);
-  const isApplying = $derived(fixedTopics.some((name) => screen.topicsBeingFixed.has(name)));
+  const isApplying = $derived(fixedTopics.some((name) => jobs.isChanging(name)));
   const canApply = $derived.by(() => {
     const scopes = result?.changes.map(({ scope }) => scope) ?? [];
     return status === 'current' && !isApplying && scopes.includes('topic') && !scopes.includes('brokers');
@@ -88,9 +87,6 @@
     if (run === null && saved === null && design !== null) untrack(start);
   });
 
-  let isClosed = false;
-  onDestroy(() => (isClosed = true));
-
   /** The reading that a requested search must not use, because the cluster may have changed since. */
   let supersededReading = $state.raw<typeof reading.value>(null);
   function runAgain(): void {
@@ -103,9 +99,7 @@
     untrack(start);
   });
 
-  async function applyAndRunAgain(plan: FixPlan): Promise<void> {
-    if ((await confirmAndApplyFix(page, plan)) && !isClosed) runAgain();
-  }
+  afterFix(() => isApplying, runAgain);
   const refusal = $derived(reading.refusal ?? copyRefusal);
 </script>
 
@@ -138,7 +132,7 @@
     {/if}
     <SearchAnswer {result} kind="topic" {isRunning} isOutdated={status !== 'current' || isApplying}>
       {#snippet apply()}
-        {#if canApply}<TopicFix topics={fixedTopics} onapply={applyAndRunAgain} />{/if}
+        {#if canApply}<TopicFix topics={fixedTopics} />{/if}
       {/snippet}
     </SearchAnswer>
   {/if}

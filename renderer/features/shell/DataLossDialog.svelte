@@ -1,4 +1,4 @@
-<!-- Asks for confirmation before an action that can destroy records, and before a fix is applied. -->
+<!-- Asks for confirmation before an action that can destroy records. -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import Dialog from '../../ui/Dialog.svelte';
@@ -10,12 +10,7 @@
 
 {#if screen.dataLoss}
   <Dialog bind:open={() => true, () => answer(false)} title={screen.dataLoss.title} width={440}>
-    <DialogForm
-      onsubmit={() => answer(true)}
-      onclose={() => answer(false)}
-      submit={screen.dataLoss.submit}
-      danger={!screen.dataLoss.isSafe}
-    >
+    <DialogForm onsubmit={() => answer(true)} onclose={() => answer(false)} submit={screen.dataLoss.submit} danger>
       <ul class="consequences">
         {#each screen.dataLoss.consequences as consequence (consequence)}<li>{consequence}</li>{/each}
       </ul>

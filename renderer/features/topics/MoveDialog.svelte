@@ -9,13 +9,14 @@
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { computeReassignmentProgress, describeReassignmentProgress } from './partition-moves.ts';
-  import { formatByteRate, formatBytes, formatPercent, formatList, plural } from '../../text/format.ts';
+  import { formatBytes, formatPercent, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
+  import RefusalBox from '../../ui/RefusalBox.svelte';
   import {
     topicPartitionNameOf,
     type ReassignmentPlan,
@@ -27,13 +28,13 @@
     estimateReassignmentCost,
     type ReassignmentGoal,
   } from './move-plan.ts';
-  import ChangeWarnings from './ChangeWarnings.svelte';
+  import { megabyte, MoveReview } from './move-review.svelte.ts';
+  import MoveReviewText from './MoveReviewText.svelte';
   import RackName from './RackName.svelte';
   import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
 
-  const { cluster, screen } = getPage();
+  const { cluster, jobs, screen } = getPage();
   const model = getModel();
-  const megabyte = 1_000_000;
 
   const moveTarget = $derived(screen.move);
   const rows = $derived.by((): readonly PartitionView[] => {
@@ -59,6 +60,8 @@
    * plan when it is canceled.
    */
   let submittedPlan = $state.raw<ReassignmentPlan>(new Map());
+  let jobId = $state<string | null>(null);
+  const job = $derived(jobs.find('move', jobId));
   let factor = $state<number | null>(null);
   let throttle = $state(0);
   let refusal = $state.raw<ErrorResponse | null>(null);
@@ -75,15 +78,26 @@
   );
   const submittedStatus = $derived.by(() => {
     // Beside a new plan, the status of the submitted one would seem to describe the new one.
-    if (submittedPlan.size === 0 || plan.size > 0) return '';
+    if (submittedPlan.size === 0 || plan.size > 0 || job?.state === 'stopped') return '';
     return isMoveComplete ? 'All replicas have moved.' : 'Starting…';
   });
+  /** The replicas that a row showed when its plan was made. The engine refuses the move if they change afterwards. */
+  const shownReplicas = new WeakMap<readonly number[], readonly number[]>();
   const moves = $derived(
     rows.flatMap((each) => {
       const replicas = plan.get(topicPartitionNameOf(each));
-      return replicas === undefined ? [] : [{ topic: each.topic, partition: each.partition, replicas: [...replicas] }];
+      if (replicas === undefined) return [];
+      const before = shownReplicas.get(replicas) ?? replicaBrokerIds(each);
+      shownReplicas.set(replicas, before);
+      return [{ topic: each.topic, partition: each.partition, before, replicas }];
     }),
   );
+  const review = new MoveReview(() => {
+    if (moves.length === 0) return null;
+    const topics = preview.topics.filter(({ topic }) => moves.some((move) => move.topic === topic));
+    const request = { kind: 'new', plan: { isFix: false, topics, moves, settings: [] } } as const;
+    return { request, bytesPerSecond: throttle * megabyte || null };
+  });
   const choicesWidth = $derived(
     60 + brokers.length * (model.current.brokers.some(({ rack }) => rack !== null) ? 80 : 46),
   );
@@ -94,7 +108,7 @@
     // Reset the form only when the dialog opens, not on every model update.
     untrack(() => {
       [plan, planWarning, submittedPlan, refusal, note] = [new Map(), '', new Map(), null, ''];
-      factor = null;
+      factor = jobId = null;
       if (request === null) return;
       if ('offBroker' in request) generatePlan({ kind: 'empty', brokerId: request.offBroker });
       else plan = new Map(request.moves?.map((move) => [topicPartitionNameOf(move), move.replicas]));
@@ -118,22 +132,18 @@
       : `${count} can’t be moved, such as ${stuck[0]}: every other running broker already has a replica.`;
   }
 
-  async function send(moves: { topic: string; partition: number; replicas: number[] | null }[]): Promise<boolean> {
+  async function sendCancellation(partitions: readonly PartitionView[]): Promise<boolean> {
     refusal = null;
-    const bytesPerSecond = throttle > 0 && moves.some(({ replicas }) => replicas !== null) ? throttle * megabyte : null;
     try {
-      const input = { moves, bytesPerSecond, previewed: { topics: preview.topics } };
-      const { refused, limitedBefore } = await preview.renewIfOutdated(
-        cluster.bridge.request('partitions.move', input),
-      );
+      const cancelled = partitions.map(({ topic, partition }) => ({ topic, partition, replicas: null }));
+      const input = { moves: cancelled, bytesPerSecond: null, previewed: { topics: preview.topics } };
+      const { refused } = await preview.renewIfOutdated(cluster.bridge.request('partitions.move', input));
       const [first] = refused;
       if (first) {
         const others = refused.length === 1 ? '' : ` (and ${refused.length - 1} more)`;
         const message = `${first.topic}-${first.partition}${others}: ${first.message ?? first.code}`;
         refusal = { code: first.code, message, advice: null };
       }
-      const limits = limitedBefore.map((each) => `broker ${each.brokerId} ${formatByteRate(each.bytesPerSecond)}`);
-      note = limits.length === 0 ? '' : `Lower existing throttles are kept: ${formatList(limits)}.`;
       return first === undefined;
     } catch (error) {
       refusal = toDisplayableError(error);
@@ -143,13 +153,14 @@
 
   async function apply(): Promise<void> {
     const wanted = plan;
-    if (!(await send(moves))) return;
+    jobId = await preview.renewIfOutdated(review.start());
+    note = '';
     submittedPlan = wanted;
     plan = new Map();
   }
 
   async function cancel(partitionsToCancel: readonly PartitionView[]): Promise<void> {
-    if (!(await send(partitionsToCancel.map(({ topic, partition }) => ({ topic, partition, replicas: null }))))) return;
+    if (!(await sendCancellation(partitionsToCancel))) return;
     submittedPlan = new Map(
       [...submittedPlan].filter(([name]) => !partitionsToCancel.some((each) => topicPartitionNameOf(each) === name)),
     );
@@ -220,7 +231,8 @@
     submit="Move"
     submitting="Submitting…"
     close="Close"
-    disabled={plan.size === 0}
+    disabled={!review.canStart}
+    danger={review.hasWarnings}
     bind:refusal
   >
     {#if moveTarget !== null && 'topics' in moveTarget}
@@ -271,7 +283,8 @@
       {#if progress.obstacle}<span class="degraded">{progress.obstacle}</span>{/if}
       {#if planWarning !== ''}<span class="degraded">{planWarning}</span>{/if}
     </p>
-    {#if moves.length > 0}<ChangeWarnings change={{ moves }} />{/if}
+    {#if job?.state === 'stopped' && job.problem}<RefusalBox refusal={job.problem} />{/if}
+    {#if moves.length > 0}<MoveReviewText {review} />{/if}
     {#snippet before()}
       <!-- The throttle applies to the plan, so it must be visible whenever there is one. -->
       {#if moving.length > 0 && plan.size === 0}

@@ -1,0 +1,99 @@
+// Serves the endpoints that preview, start, continue and undo a job that moves replicas or applies a fix.
+
+import type { InputOf } from '../../contract/contract.ts';
+import type { MoveJobEndpointOutputs } from '../../contract/endpoints/moves.ts';
+import type { EndpointHandlers } from '../../contract/host.ts';
+import { isFinishedStep, type MovePlan, type MovePreview, type MoveSteps } from '../../contract/move-views.ts';
+import {
+  observeSteps,
+  planContinuation,
+  planMoveSteps,
+  planRestoration,
+  type TopicReading,
+} from '../../predictions/move-steps.ts';
+import { reviewMoves } from '../../predictions/review-moves.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import type { ClusterClient } from '../client/cluster-client.ts';
+import { ClusterError } from '../cluster-error.ts';
+import { onAbort } from '../operations/job-runner.ts';
+import type { RunningJob, SavedJobs } from '../operations/saved-jobs.ts';
+import { findMissingPermissions } from './move-permissions.ts';
+import { completeReading, readMovedTopics } from './move-reading.ts';
+import { MoveRun } from './move-run.ts';
+
+type MoveServices = {
+  readonly clock: Clock;
+  readonly jobs: SavedJobs;
+  /** Creates a client, because a request that waits for a dead controller would block a shared connection. */
+  readonly connect: () => ClusterClient;
+  readonly handlers: () => EndpointHandlers;
+};
+
+export function createMoveHandlers(services: MoveServices): Pick<EndpointHandlers, keyof MoveJobEndpointOutputs> {
+  const { clock, jobs, connect, handlers } = services;
+  async function withClient<Result>(use: (client: ClusterClient) => Promise<Result>): Promise<Result> {
+    const client = connect();
+    try {
+      return await use(client);
+    } finally {
+      client.close();
+    }
+  }
+  return {
+    'moves.preview': (input) => withClient(async (client) => (await prepare(client, jobs, input)).preview),
+    'moves.start': async (input) => {
+      const confirmed = new Set(input.confirmed);
+      const { steps, preview } = await withClient((client) => prepare(client, jobs, input, confirmed));
+      if (preview.obstacles.length + preview.conclusions.length > 0) {
+        const news = ['The preview is out of date, so nothing was applied.', ...preview.obstacles, ...preview.warnings];
+        throw new ClusterError('PREVIEW_OUTDATED', news.join(' '));
+      }
+      const work = (job: RunningJob<'move'>): Promise<void> =>
+        withClient((client) => {
+          onAbort(job.signal, () => client.close());
+          return new MoveRun({ job, clock, client, handlers: handlers(), confirmed }).finish();
+        });
+      return { jobId: jobs.start('move', steps, work, input.request.kind === 'new' ? undefined : input.request.jobId) };
+    },
+  };
+}
+
+async function prepare(
+  client: ClusterClient,
+  jobs: SavedJobs,
+  { request, bytesPerSecond }: InputOf<'moves.preview'>,
+  confirmed?: ReadonlySet<string>,
+): Promise<{ readonly steps: MoveSteps; readonly preview: MovePreview }> {
+  const subject = request.kind === 'new' ? request.plan : jobs.requireStopped('move', request.jobId);
+  const reading = await completeReading(client, await readMovedTopics(client, subject));
+  const { topics } = reading;
+  const resume = request.kind === 'restore' ? planRestoration : planContinuation;
+  const planned =
+    'id' in subject ? resume(observeSteps(subject, topics, true), topics) : planMoveSteps(subject, topics);
+  const steps = { ...planned, bytesPerSecond };
+  const review = reviewMoves(steps, reading, confirmed);
+  const obstacles = [
+    ...(await findMissingPermissions(client, steps)),
+    ...('id' in subject ? [] : [...findEarlierJobs(jobs, subject), ...findChangedSettings(subject, topics)]),
+    ...review.obstacles,
+  ];
+  return { steps, preview: { ...review, obstacles } };
+}
+
+/** A second job would take a lowered minimum ISR for the topic's own, or have it raised in the middle of its move. */
+function findEarlierJobs(jobs: SavedJobs, plan: MovePlan): string[] {
+  const steps = jobs.list().flatMap((job) => (job.kind === 'move' ? [...job.lowered, ...job.settings] : []));
+  const busy = new Set(steps.filter((step) => !isFinishedStep(step)).map(({ topic }) => topic));
+  return plan.topics
+    .filter(({ topic }) => busy.has(topic))
+    .map(({ topic }) => `An earlier job has yet to set the configs of ${topic}. Let it finish, or dismiss it.`);
+}
+
+function findChangedSettings({ settings }: MovePlan, topics: TopicReading): string[] {
+  return settings.flatMap(({ topic, name, before }) => {
+    const values = topics.get(topic)?.effectiveSettings ?? null;
+    if (values === null) return `${name} of ${topic} could not be read.`;
+    if ((values[name] ?? null) === before) return [];
+    return `${name} of ${topic} has changed to ${values[name]} since this was planned. Plan it again.`;
+  });
+}
