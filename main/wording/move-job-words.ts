@@ -31,7 +31,11 @@ export function summarizeMoveJob(job: MoveJob): JobSummary {
   const showsMoves = job.moves.length > 0 && !job.isRestoring;
   return {
     title: describeState(job),
-    account: [...describeSettings(job), ...describeMoves(job)],
+    account: [
+      ...describeSettings(job),
+      ...describeMoves(job),
+      ...(job.state === 'stopped' ? ['That was the state when the job stopped.'] : []),
+    ],
     progress: {
       done: steps.filter(isFinishedStep).length,
       of: steps.length,
