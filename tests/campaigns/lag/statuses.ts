@@ -1,0 +1,43 @@
+// `npm run campaign -- group-status --first N --seeds N` checks the statuses of generated groups against what their
+// consumers processed. With `--cost`, it measures a poll of 1,000 groups instead.
+
+import { parseArgs } from 'node:util';
+import { connectToWorkload, runGroupStatusSeed } from '../../simulation/group-status/run-seed.ts';
+import { tickMs } from '../../simulation/group-status/workload.ts';
+
+async function checkSeeds(first: number, count: number): Promise<void> {
+  const samples = new Map<string, number>();
+  let failed = 0;
+  for (let seed = first; seed < first + count; seed++) {
+    const { violations, statuses } = await runGroupStatusSeed(seed);
+    for (const { kind, detail } of violations) console.log(`seed ${seed}: ${kind}: ${detail}`);
+    for (const [status, times] of statuses) samples.set(status, (samples.get(status) ?? 0) + times);
+    if (violations.length > 0) failed += 1;
+  }
+  const total = [...samples.values()].reduce((sum, each) => sum + each, 0);
+  for (const [status, times] of samples) console.log(`${status}: ${((100 * times) / total).toFixed(1)} %`);
+  console.log(`${count - failed} of ${count} seeds passed, with ${total} samples.`);
+  if (failed > 0 || total === 0) process.exitCode = 1;
+}
+
+/** The CPU time includes the responses of the model's brokers, but not its producers and consumers. */
+async function measurePoll(seed: number): Promise<void> {
+  const { world, workload, subscribe, counts } = await connectToWorkload(seed, { groupCount: 1000, healthy: true });
+  let [polls, cpuMs] = [0, 0];
+  subscribe('cluster.sample', () => (polls += 1));
+  while (workload.nowMs < 120_000) {
+    // The first polls warm up the compiler, so they are not counted.
+    if (workload.nowMs === 20_000) [polls, cpuMs, counts.requests] = [0, 0, 0];
+    workload.tick();
+    const before = process.cpuUsage();
+    await world.runFor(tickMs);
+    const { user, system } = process.cpuUsage(before);
+    cpuMs += (user + system) / 1000;
+  }
+  console.log(`${polls} polls took ${(cpuMs / polls).toFixed(1)} ms of CPU and ${(counts.requests / polls).toFixed(1)} requests each.`);
+}
+
+const { values } = parseArgs({
+  options: { first: { type: 'string', default: '1' }, seeds: { type: 'string', default: '500' }, cost: { type: 'boolean' } },
+});
+await (values.cost === true ? measurePoll(Number(values.first)) : checkSeeds(Number(values.first), Number(values.seeds)));

@@ -1,0 +1,150 @@
+// Serves a generated workload over the Kafka protocol, with Kafka's filtering for a login that lacks a topic.
+
+import { groupBy } from '../../../main/core/group-by.ts';
+import type { Runtime } from '../../../main/runtime/runtime.ts';
+import { createApiVersionsHandler } from '../../../main/wire/net/api-versions-handler.ts';
+import { defineRoute, type Route } from '../../../main/wire/net/route.ts';
+import { RpcServer } from '../../../main/wire/net/server.ts';
+import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
+import { apiVersionsApi } from '../../../main/wire/protocol/messages/api-versions.ts';
+import { consumerGroupDescribeApi } from '../../../main/wire/protocol/messages/consumer-group-describe.ts';
+import { describeGroupsApi } from '../../../main/wire/protocol/messages/describe-groups.ts';
+import { consumerProtocolAssignment, consumerProtocolSubscription } from '../../../main/wire/protocol/messages/embedded-messages.ts';
+import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
+import { listGroupsApi } from '../../../main/wire/protocol/messages/list-groups.ts';
+import { listOffsetsApi, listOffsetsSpecialTimestamps } from '../../../main/wire/protocol/messages/list-offsets.ts';
+import { metadataApi } from '../../../main/wire/protocol/messages/metadata.ts';
+import { offsetFetchApi } from '../../../main/wire/protocol/messages/offset-fetch.ts';
+import { buildBatch, buildEmptyBatch } from '../../../main/wire/records/batch-builder.ts';
+import { brokerIds, findNextRecord, type Group, type Log, type Member, type Workload } from './workload.ts';
+
+export const brokerPort = (id: number): number => 19_091 + id;
+
+export async function serveWorkload(workload: Workload, id: number, { clock, network }: Runtime, onRequest: () => void): Promise<void> {
+  const versions = createApiVersionsHandler({
+    advertised: () => server.router.advertised,
+    features: () => ({ supported: [], finalized: [], finalizedEpoch: -1 }),
+  });
+  const routes = [defineRoute(apiVersionsApi, {}, versions), ...logRoutes(workload, id), ...groupRoutes(workload, id)];
+  const server: RpcServer = new RpcServer({
+    clock,
+    network,
+    host: `node-${id}`,
+    port: brokerPort(id),
+    listener: 'client',
+    onProblem: () => undefined,
+    routes: routes.map((route): Route => ({
+      ...route,
+      handler: (...args) => {
+        onRequest();
+        return route.handler(...args);
+      },
+    })),
+  });
+  await server.listen();
+}
+
+function logRoutes(workload: Workload, id: number): Route[] {
+  const logsOf = (name: string | null) => workload.logs.filter(({ topic, createdMs }) => topic === name && createdMs <= workload.nowMs);
+  const isAlive = (brokerId: number): boolean => workload.outageOf(brokerId) !== 'dead';
+  const errorCode = () => (workload.outageOf(id) === null ? ErrorCode.NONE : ErrorCode.UNKNOWN_SERVER_ERROR);
+  const visible = workload.topics.filter((name) => name !== workload.hiddenTopic);
+  const absence = workload.hiddenTopic === null ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+  return [
+    defineRoute(metadataApi, { maxVersion: 9 }, (_, request) => ({
+      clusterId: 'generated',
+      controllerId: 1,
+      brokers: brokerIds.filter(isAlive).map((nodeId) => ({ nodeId, host: `node-${nodeId}`, port: brokerPort(nodeId) })),
+      topics: (request.topics?.map(({ name }) => name ?? '') ?? visible).map((name) => {
+        if (!visible.includes(name)) return { name, errorCode: absence };
+        const partitions = logsOf(name).map(({ partition, leader }) => ({
+          partitionIndex: partition,
+          leaderId: isAlive(leader) ? leader : -1,
+          replicaNodes: [leader],
+          isrNodes: [leader],
+        }));
+        return { name, partitions };
+      }),
+    })),
+    defineRoute(listOffsetsApi, {}, (_, request) => ({
+      topics: request.topics.map(({ name, partitions }) => ({
+        name,
+        partitions: partitions.map(({ partitionIndex, timestamp }) => {
+          const end = logsOf(name)[partitionIndex]?.entries.length ?? 0;
+          return { partitionIndex, errorCode: errorCode(), offset: timestamp === listOffsetsSpecialTimestamps.earliest ? 0 : end };
+        }),
+      })),
+    })),
+    defineRoute(fetchApi, { maxVersion: 12 }, (_, request) => ({
+      responses: request.topics.map(({ topic, partitions }) => ({
+        topic,
+        partitions: partitions.flatMap(({ partition, fetchOffset }) => {
+          const log = logsOf(topic)[partition];
+          return log === undefined ? [] : { partitionIndex: partition, errorCode: errorCode(), ...read(log, fetchOffset) };
+        }),
+      })),
+    })),
+  ];
+}
+
+/** Returns the next record. Markers and aborted records are served as an empty batch, as after a compaction. */
+function read(log: Log, from: number) {
+  const [next, end] = [findNextRecord(log, from), log.entries.length];
+  const bounds = { highWatermark: end, lastStableOffset: log.stableOffset, logStartOffset: 0 };
+  if (from >= end) return { ...bounds, records: Buffer.alloc(0) };
+  if (next === end) return { ...bounds, records: buildEmptyBatch({ baseOffset: from }, end - 1) };
+  return { ...bounds, records: buildBatch({ baseOffset: next }, [{ key: null, value: null, timestamp: 1 }]) };
+}
+
+function groupRoutes(workload: Workload, id: number): Route[] {
+  const own = new Map(workload.groups.filter(({ coordinator }) => coordinator === id).map((each) => [each.id, each]));
+  const find = (ids: readonly string[]): Group[] => ids.flatMap((groupId) => own.get(groupId) ?? []);
+  const membersOf = (group: Group) => (workload.nowMs < group.leavesAtMs ? group.members : []);
+  const headOf = (group: Group) => ({ groupId: group.id, groupState: membersOf(group).length > 0 ? 'Stable' : 'Empty' });
+  const assignmentOf = ({ cursors }: Group, member: Member) => {
+    const owned = cursors.filter((each) => each.member === member && each.assignedAtMs <= workload.nowMs);
+    return [...groupBy(owned, ({ log }) => log.topic)].map(([topic, each]) => ({ topic, partitions: each.map(({ log }) => log.partition) }));
+  };
+  const withVersion = (body: Buffer): Buffer => Buffer.concat([Buffer.alloc(2), body]);
+  return [
+    defineRoute(listGroupsApi, {}, () =>
+      workload.outageOf(id) === null
+        ? { groups: [...own.values()].map((each) => ({ ...headOf(each), protocolType: 'consumer', groupType: each.type })) }
+        : { errorCode: ErrorCode.UNKNOWN_SERVER_ERROR },
+    ),
+    defineRoute(describeGroupsApi, {}, (_, request) => ({
+      groups: find(request.groups).map((group) => ({
+        ...headOf(group),
+        protocolType: 'consumer',
+        members: membersOf(group).map((member) => ({
+          memberId: member.id,
+          clientId: member.id,
+          memberMetadata: withVersion(consumerProtocolSubscription.encodeToBuffer(0, { topics: [...member.topics] })),
+          memberAssignment: withVersion(consumerProtocolAssignment.encodeToBuffer(0, { assignedPartitions: assignmentOf(group, member) })),
+        })),
+      })),
+    })),
+    defineRoute(consumerGroupDescribeApi, {}, (_, request) => ({
+      groups: find(request.groupIds).map((group) => {
+        const members = membersOf(group).map((member) => ({
+          memberId: member.id,
+          clientId: member.id,
+          subscribedTopicNames: [...member.topics],
+          assignment: { topicPartitions: assignmentOf(group, member).map(({ topic, partitions }) => ({ topicName: topic, partitions })) },
+        }));
+        const isDenied = members.some(({ assignment }) => assignment.topicPartitions.some(({ topicName }) => topicName === workload.hiddenTopic));
+        return isDenied ? { groupId: group.id, errorCode: ErrorCode.TOPIC_AUTHORIZATION_FAILED } : { ...headOf(group), members };
+      }),
+    })),
+    defineRoute(offsetFetchApi, { maxVersion: 9 }, (_, request) => ({
+      groups: find(request.groups.map(({ groupId }) => groupId)).map(({ id: groupId, cursors }) => {
+        const shown = cursors.filter(({ log, committed }) => committed !== null && log.topic !== workload.hiddenTopic);
+        const topics = [...groupBy(shown, ({ log }) => log.topic)].map(([name, each]) => ({
+          name,
+          partitions: each.map(({ log, committed }) => ({ partitionIndex: log.partition, committedOffset: committed ?? -1 })),
+        }));
+        return { groupId, topics };
+      }),
+    })),
+  ];
+}

@@ -1,0 +1,67 @@
+// Connects the engine to a generated workload on the virtual clock, and checks every status that it publishes.
+
+import { ExternalCluster } from '../../../main/host/external-cluster.ts';
+import { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
+import { brokerPort, serveWorkload } from './brokers.ts';
+import { pollMs, Witness, type Violation } from './witness.ts';
+import { brokerIds, runMs, tickMs, Workload } from './workload.ts';
+
+export async function connectToWorkload(seed: number, options?: ConstructorParameters<typeof Workload>[1]) {
+  const world = new SimulatedWorld({ seed });
+  const workload = new Workload(world.runtimeFor(100).random, options);
+  const counts = { requests: 0 };
+  const start = (id: number) => world.settle(serveWorkload(workload, id, world.runtimeFor(id), () => (counts.requests += 1)));
+  for (const id of brokerIds) await start(id);
+  const runtime = world.runtimeFor(200);
+  runtime.disk.makeDirectory('/connection/highwater');
+  const cluster = await world.settle(
+    ExternalCluster.open({
+      runtime,
+      secrets: { password: null, privateKey: null },
+      path: '/connection',
+      settings: {
+        bootstrap: `node-1:${brokerPort(1)}`,
+        protocol: 'PLAINTEXT',
+        mechanism: 'PLAIN',
+        user: '',
+        authority: null,
+        certificate: null,
+        environment: 'production',
+        readOnly: true,
+      },
+    }),
+  );
+  const { handlers, subscribe } = cluster.api();
+  // A subscriber makes the engine poll as often as it does for an open page.
+  subscribe('cluster.delta', () => undefined);
+  return { world, workload, cluster, handlers, subscribe, start, counts };
+}
+
+/** Returns each group's first violation of each kind, and how often each status was sampled. */
+export async function runGroupStatusSeed(seed: number) {
+  const { world, workload, cluster, handlers, start } = await connectToWorkload(seed);
+  const witness = new Witness(workload);
+  const violations = new Map<string, Violation>();
+  const statuses = new Map<string, number>();
+  while (workload.nowMs < runMs) {
+    workload.tick();
+    witness.record();
+    const { outage, nowMs } = workload;
+    if (outage?.kind === 'dead' && nowMs === outage.fromMs) world.kill(2);
+    if (outage?.kind === 'dead' && nowMs === outage.toMs) await start(2);
+    await world.runFor(tickMs);
+    if (nowMs % pollMs !== 0) continue;
+    const { view } = await handlers['cluster.snapshot']({});
+    for (const group of workload.groups) {
+      const shown = view.groups.find(({ groupId }) => groupId === group.id);
+      const label = shown?.status ?? `unknown (${shown?.judgment?.cause ?? 'not listed'})`;
+      statuses.set(label, (statuses.get(label) ?? 0) + 1);
+      const found = witness.check(group, shown?.status ?? null);
+      if (found === null || violations.has(`${group.id} ${found.kind}`)) continue;
+      const detail = `${group.id} at ${nowMs / 1000} s: ${found.detail}; ${JSON.stringify(shown?.judgment)}`;
+      violations.set(`${group.id} ${found.kind}`, { ...found, detail });
+    }
+  }
+  await world.settle(cluster.stop());
+  return { violations: [...violations.values()], statuses };
+}
