@@ -72,7 +72,10 @@ export const campaigns = {
     summary: "Apache Kafka's integration tests",
   },
   lag: { file: 'tests/campaigns/lag/run.ts', summary: 'lag figures compared with kafka-consumer-groups' },
-  'group-status': { file: 'tests/campaigns/lag/statuses.ts', summary: 'group statuses compared with generated consumers' },
+  'group-status': {
+    file: 'tests/campaigns/lag/statuses.ts',
+    summary: 'group statuses compared with generated consumers',
+  },
   layout: { file: 'tests/campaigns/screenshots/layout.ts', summary: 'clipped text on every screen' },
   interruptions: {
     file: 'tests/interruptions/run.ts',

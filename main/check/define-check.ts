@@ -82,6 +82,7 @@ export type GroupWith<Needs extends DataKind> = Readable<
     memberCount: 'group-members';
     subscribedTopics: 'group-members';
     assignment: 'group-members';
+    partitionsByMember: 'group-members';
     topics: 'group-members' | 'group-offsets';
     offsets: 'group-offsets';
   }

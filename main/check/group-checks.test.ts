@@ -108,6 +108,14 @@ describe('the stalled group check', () => {
     expect(listFindingIds(clusterWithCommits([41, 90]), evidence)).toEqual([]);
   });
 
+  test('does not report a partition whose member is working off the backlog of another', () => {
+    const evidence = { waitingBelow, ...buildEarlierClusterSample(clusterWithCommits([40, 20])) };
+    const findingsWith = (...partitionsByMember: string[][]) =>
+      listFindingIds(clusterWithCommits([40, 30], { group: { partitionsByMember } }), evidence);
+    expect(findingsWith(['orders-0', 'orders-1'])).toEqual([]);
+    expect(findingsWith(['orders-0'], ['orders-1'])).toEqual(['stalled-group:stuck']);
+  });
+
   test('reports a group as possibly stalled if its unread records are old and it was observed only briefly', () => {
     const shape = clusterWithCommits([40]);
     expect(listFindingIds(shape)).toEqual([]);

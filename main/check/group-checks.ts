@@ -1,7 +1,9 @@
 // The checks of consumer groups. They detect records that are deleted before they are read, groups that make no
 // progress, and committed offsets that may expire.
 
+import { judgeGroup, type PartitionEvidence } from '../cluster/lag/judge-group.ts';
 import type { CheckFinding } from '../contract/findings.ts';
+import type { GroupStatus } from '../contract/views.ts';
 import { groupBy } from '../core/group-by.ts';
 import { partitionName } from '../core/ids.ts';
 import { formatCount, formatDuration, formatList, formatPeriod, plural } from '../core/format.ts';
@@ -190,18 +192,46 @@ function resetFix(advice: string, positions: readonly GroupPosition[]): CheckFin
   return { text, commands, actions: [] };
 }
 
+/** Judges the positions of one group from the two samples. Records that arrived between them do not count. */
+function judgePositions(evidence: Evidence<ProgressData>, positions: readonly TrackedPosition[]) {
+  const group = positions[0]?.group;
+  if (group === undefined) return [];
+  const isBehind = (each: TrackedPosition) => hasUnreadRecordsBeforeOffset(evidence, each, each.before?.highWatermark);
+  const draining = new Set(positions.filter((each) => hasMoved(each) && isBehind(each)).map(({ name }) => name));
+  const ofBusyMembers = new Set(
+    group.partitionsByMember?.filter((names) => names.some((name) => draining.has(name))).flat(),
+  );
+  const isMemberless =
+    group.memberCount === 0 &&
+    positions.some(({ before }) => before?.group.memberCount === 0) &&
+    !positions.some(hasMoved);
+  const { partitions } = judgeGroup({
+    // The check reports missing data by itself, and never claims that a group is caught up.
+    coverage: 'partial',
+    abandonedMs: isMemberless ? Infinity : undefined,
+    isReadWithoutMembership: isMemberless && evidence.readGroups?.includes(group.groupId) === true,
+    partitions: positions.map((each): PartitionEvidence => {
+      const hasOldRecords = hasUnreadRecordsBeforeOffset(evidence, each, evidence.waitingBelow.get(each.name));
+      const waitedMs = Math.max(timeBetweenSamplesMs(evidence), hasOldRecords ? commitStallMsMin : 0);
+      const sinceBacklogCommitMs = ofBusyMembers.has(each.name) ? 0 : Infinity;
+      return {
+        name: each.name,
+        member: { memberId: null, overdueMs: commitStallMsMin, stallMs: commitStallMsMin, sinceBacklogCommitMs },
+        unread: isBehind(each) ? 'records' : 'none',
+        waitedMs: hasMoved(each) ? 0 : waitedMs,
+      };
+    }),
+  });
+  return positions.map((each, index) => ({ ...each, status: partitions[index]?.status }));
+}
+
 function checkProgress(evidence: Evidence<ProgressData>): CheckFinding[] {
   const all = trackGroupPositions(evidence);
   const committing = findCommittingGroups(all);
-  const unmoved = all.filter(
-    (each) => hasUnreadRecordsBeforeOffset(evidence, each, each.before?.highWatermark) && !hasMoved(each),
-  );
-  const memberless = unmoved.filter(
-    ({ group, before }) => group.memberCount === 0 && before?.group.memberCount === 0 && !committing.has(group),
-  );
   const { readGroups } = evidence;
-  const read = memberless.filter(({ group }) => readGroups?.includes(group.groupId));
-  const stopped = memberless.filter(({ group }) => !readGroups?.includes(group.groupId));
+  const judged = [...groupBy(all, ({ group }) => group).values()].flatMap((each) => judgePositions(evidence, each));
+  const withStatus = (wanted: GroupStatus) => judged.filter(({ status }) => status === wanted);
+  const [read, stopped] = [withStatus('reading'), withStatus('stopped')];
   const caveat =
     readGroups === undefined
       ? 'Kafka does not report consumers that read without membership, such as those of Flink and Spark. Without one, the'
@@ -209,11 +239,7 @@ function checkProgress(evidence: Evidence<ProgressData>): CheckFinding[] {
   // A group that has never had a member belongs to such a consumer, which may only be between two runs.
   const isDeletable = readGroups !== undefined && stopped.every(({ group }) => group.protocolType !== '');
   const isLongEnough = timeBetweenSamplesMs(evidence) >= commitStallMsMin;
-  const stuck = unmoved.filter(
-    (each) =>
-      (each.group.memberCount ?? 0) > 0 &&
-      (isLongEnough || hasUnreadRecordsBeforeOffset(evidence, each, evidence.waitingBelow.get(each.name))),
-  );
+  const stuck = withStatus('stalled').filter(({ group }) => (group.memberCount ?? 0) > 0);
   // Treat a stall as certain if the group's offset did not move for `commitStallMsMin`, or if the group committed
   // other partitions in the meantime. Otherwise the group may just have a long commit interval.
   const isCertain = ({ group }: GroupPosition): boolean => isLongEnough || committing.has(group);

@@ -155,6 +155,8 @@ export type ClusterShapeGroup = {
   readonly subscribedTopics: readonly string[];
   /** The partitions that are assigned to any member. */
   readonly assignment: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
+  /** The partitions of each member, as `topic-partition`. Absent if the group has no known members. */
+  readonly partitionsByMember?: readonly (readonly string[])[];
   /** The committed offsets. For a share group, these are the start offsets. */
   readonly offsets: readonly ClusterShapeGroupOffset[] | null;
 };

@@ -2,7 +2,7 @@
 // the CLI and the MCP server share them.
 
 import { formatCount, formatList } from '../core/format.ts';
-import type { GroupPartitionView, GroupStatus, GroupView } from './views.ts';
+import type { GroupPartitionView, GroupStatus, GroupView, PollGap } from './views.ts';
 
 export type PartitionLagTimes = {
   readonly topic: string;
@@ -82,7 +82,7 @@ export function getGroupPosition(partition: GroupPartitionView): number | null {
 export function hasUnknownLag(partition: GroupPartitionView): boolean {
   if (partition.lag !== null) return false;
   const isEmpty = partition.logEndOffset !== null && partition.logEndOffset === (partition.logStartOffset ?? 0);
-  return getGroupPosition(partition) !== null || !isEmpty;
+  return getGroupPosition(partition) !== null || !isEmpty || partition.isOld === true;
 }
 
 /** Returns the total lag of the partitions whose lag is known, or null if there are none. */
@@ -97,10 +97,10 @@ export function sumKnownLag({ partitions }: Pick<GroupView, 'partitions'>): numb
  * position is then returned as a lower bound. If the lag is unknown too, the returned offset is null.
  */
 export function getDisplayedLogEnd(partition: GroupPartitionView): { offset: number | null; isLowerBound: boolean } {
-  const { logEndOffset, lag, isBeyondEnd = false } = partition;
+  const { logEndOffset, lag, isBeyondEnd = false, isOld = false } = partition;
   const position = getGroupPosition(partition);
   const isOutdated = !isBeyondEnd && position !== null && logEndOffset !== null && position > logEndOffset;
-  if (!isOutdated) return { offset: logEndOffset, isLowerBound: false };
+  if (!isOutdated) return { offset: logEndOffset, isLowerBound: isOld && lag === null && logEndOffset !== null };
   return lag === null ? { offset: null, isLowerBound: false } : { offset: position, isLowerBound: true };
 }
 
@@ -125,6 +125,19 @@ export function summarizeLagTimes(group: GroupView, partitions: readonly Partiti
 const namesMax = 3;
 
 type GroupAssignment = Pick<GroupView, 'state' | 'partitions' | 'unassignedTopics'>;
+
+/** Returns the topics that the group's members are known to subscribe to. */
+export function listSubscribedTopics({ partitions, unassignedTopics }: GroupAssignment): ReadonlySet<string> {
+  const topics = new Set(unassignedTopics);
+  for (const { topic, memberId } of partitions) if (memberId !== null) topics.add(topic);
+  return topics;
+}
+
+/** Whether the gap makes the group's offsets unknown or old. */
+export function isGapOfGroup({ groups }: PollGap, group: Pick<GroupView, 'groupId' | 'coordinator'>): boolean {
+  if (groups === undefined) return false;
+  return 'groupId' in groups ? groups.groupId === group.groupId : groups.coordinator === group.coordinator;
+}
 
 /**
  * Returns the topics for which a group has offsets, although its members read only other topics. The list is empty

@@ -181,6 +181,40 @@ export type GroupStatus =
   | 'rewound'
   | 'reading';
 
+/** The rule that decided a group's status, or the reason why the status is unknown. */
+export type GroupStatusCause =
+  | 'all-read'
+  | 'keeping-up'
+  | 'caught-up-where-visible'
+  | 'shrinking'
+  | 'growing'
+  | 'no-commit'
+  | 'unassigned'
+  | 'rewound'
+  | 'no-members'
+  | 'no-membership'
+  | 'unobserved'
+  | 'unknown-lag'
+  | 'old-log-end'
+  | 'old-offsets';
+
+export type GroupJudgment = {
+  /** The `Coverage` of the readings from which the status and the lag are derived. */
+  readonly coverage: 'complete' | 'partial' | 'old';
+  readonly cause: GroupStatusCause;
+  /** The part of the group that decides its status. Absent if the cause applies to the whole group. */
+  readonly subject?: {
+    readonly memberId: string | null;
+    /** The first few of the member's `partitionCount` deciding partitions, as `topic-partition`. */
+    readonly partitions: readonly string[];
+    readonly partitionCount: number;
+    /** The number of other members' partitions to which the cause applies as well. */
+    readonly otherPartitionCount: number;
+  };
+  /** Set if the reading is old while these brokers reject the login. */
+  readonly brokersRejectingLogin?: readonly number[];
+};
+
 export type GroupPartitionView = {
   readonly topic: string;
   readonly partition: number;
@@ -199,6 +233,8 @@ export type GroupPartitionView = {
   readonly deletedUnread?: number;
   /** True if the committed offset is known to be beyond the high watermark. The lag is then null. */
   readonly isBeyondEnd?: boolean;
+  /** True if the leader does not report the log end now, so `logEndOffset` is the last known one. */
+  readonly isOld?: boolean;
 };
 
 export type GroupView = {
@@ -225,13 +261,17 @@ export type GroupView = {
    */
   readonly totalLag: number | null;
   /**
-   * The number of non-empty partitions without a committed offset, in the topics for which the group has offsets.
-   * `totalLag` excludes the records in these partitions. Set only if the group has no members and the number is above
-   * 0.
+   * The number of possibly non-empty partitions of the group's topics that have neither an offset nor a member, and are
+   * not in `partitions`. `totalLag` excludes their records. Absent if there are none. A stable group has none, because
+   * it lists every subscribed partition.
    */
   readonly uncommittedPartitions?: number;
   /** Null or absent if the status is unknown, for example because too few commits have been observed. */
   readonly status?: GroupStatus | null;
+  /** The reason for `status`. Absent until the group has been judged. */
+  readonly judgment?: GroupJudgment | undefined;
+  /** True if the cluster refuses to describe the members, for example because they read a topic that is hidden. */
+  readonly areMembersHidden?: boolean;
   /** True if the user is notified when the group stalls or stops. */
   readonly isWatched?: boolean;
   /** The subscribed topics of which no member has a partition. Absent if there are none. */
@@ -391,8 +431,14 @@ export type ExternalClusterStatus = {
   /** The brokers that reject the login. The offsets and groups that only they can report are old. */
   readonly brokersRejectingLogin?: readonly number[];
   /** Data that the last successful poll could not fetch, with the reason. */
-  readonly gaps: readonly { readonly what: string; readonly reason: string }[];
+  readonly gaps: readonly PollGap[];
 };
+
+/** Identifies the groups that a poll could not fetch: all groups of a coordinator, or the offsets of one group. */
+export type MissingGroups = { readonly coordinator: number } | { readonly groupId: string };
+
+/** `what` and `reason` are for display. Decisions use the other fields. */
+export type PollGap = { readonly what: string; readonly reason: string; readonly groups?: MissingGroups };
 
 export type ClusterView = {
   readonly clusterId: string;

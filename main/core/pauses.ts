@@ -53,10 +53,13 @@ const waitsKept = 9;
 /** Learns how long a group's records usually wait for a commit, and derives from that how long a wait is too long. */
 export class CommitRhythm {
   #waitsMs: readonly number[] = [];
+  #usualMs: number | null = null;
 
   /** Records how long records had waited when a commit appeared. */
   addWait(waitedMs: number): void {
     this.#waitsMs = [...this.#waitsMs, waitedMs].slice(-waitsKept);
+    // Short waits cannot raise the thresholds, so most groups need no median.
+    this.#usualMs = this.#waitsMs.every((each) => missedCommits * each <= commitOverdueMsMin) ? 0 : null;
   }
 
   get isKnown(): boolean {
@@ -65,8 +68,8 @@ export class CommitRhythm {
 
   /** The wait after which the group has missed several of its usual commits. */
   get overdueMs(): number {
-    const usualMs = this.#waitsMs.toSorted((one, other) => one - other)[Math.floor(this.#waitsMs.length / 2)] ?? 0;
-    return Math.max(commitOverdueMsMin, missedCommits * usualMs);
+    this.#usualMs ??= this.#waitsMs.toSorted((one, other) => one - other)[Math.floor(this.#waitsMs.length / 2)] ?? 0;
+    return Math.max(commitOverdueMsMin, missedCommits * this.#usualMs);
   }
 
   /** The wait after which the group is stalled. */

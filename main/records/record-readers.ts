@@ -1,7 +1,7 @@
 // Compares a record's offset with the committed offsets of the groups that read its topic. The module does no I/O.
 
 import type { PartitionOffset } from '../contract/endpoints/messages.ts';
-import type { ExternalClusterStatus, GroupView } from '../contract/views.ts';
+import type { ExternalClusterStatus, PollGap, GroupView } from '../contract/views.ts';
 
 export type RecordReaders = {
   /** The groups whose committed offset is after the record. A group may also have skipped it, as in a reset. */
@@ -28,11 +28,11 @@ export function findRecordReaders(
   return { committedPast: committedPast.sort(), notCommitted: notCommitted.sort() };
 }
 
-export const isGroupGap = (gapLabel: string): boolean => /^(?:groups|offsets of group )/.test(gapLabel);
+export const isGroupGap = ({ groups }: PollGap): boolean => groups !== undefined;
 
 /** Returns a sentence about the groups that the last poll of an external cluster could not fetch, or null. */
 export function describeUnknownReaders(external: ExternalClusterStatus | null): string | null {
-  const gaps = external?.gaps.filter(({ what }) => isGroupGap(what)) ?? [];
+  const gaps = external?.gaps.filter(isGroupGap) ?? [];
   if (gaps.length === 0) return null;
   const missing = gaps.map(({ what, reason }) => `${what} (${reason})`).join('; ');
   return `Groups may be missing or outdated. Unknown: ${missing}.`;

@@ -210,7 +210,7 @@ export const lagStatusStyles: Readonly<Record<GroupStatus, StatusStyle>> = {
     word: 'Falling behind',
     shape: 'triangle',
     tone: 'degraded',
-    meaning: 'The lag is not shrinking.',
+    meaning: 'The lag of a partition is not shrinking, or no member reads it.',
   },
   rewound: { word: 'Rewound', shape: 'clock', tone: 'degraded', meaning: 'An offset moved back in the last minute.' },
   stopped: {

@@ -2,12 +2,14 @@
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
-import { listLagWarnings, listOffsetWarnings } from '../../../main/contract/lag-views.ts';
+import { listLagWarnings } from '../../../main/contract/lag-views.ts';
+import { explainGroupStatus } from '../../../main/wording/group-status-words.ts';
 import { describeReader, findReader } from '../../../main/wording/reader-words.ts';
 import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { escapeToOneLine } from '../output/terminal.ts';
 import { didYouMean } from '../usage.ts';
+import { chooseStatus } from './group-statuses.ts';
 
 export type GroupDescription = Awaited<ReturnType<typeof describeGroup>>;
 
@@ -45,6 +47,7 @@ export async function describeGroup(request: EngineTransport['request'], view: C
 
 const unknownLag = {
   status: null,
+  statusReason: null,
   totalLag: null,
   timeBehindMs: null,
   isTimeBehindPartial: true,
@@ -66,16 +69,10 @@ export async function measureLag(request: EngineTransport['request'], polled: Gr
   const group = times?.group ?? polled;
   const partitions = group.partitions.map((partition, index) => ({ ...partition, ...times?.partitions[index] }));
   const problem = partitions.find((each) => each.lag !== null && typeof each.problem === 'string')?.problem;
-  const status = polled.status ?? group.status ?? null;
-  // The status may be older than the search for unread records, which can show that only markers and aborted records
-  // remain.
-  const hasReadAll =
-    times !== undefined &&
-    partitions.length > 0 &&
-    listOffsetWarnings(group).length === 0 &&
-    times.partitions.every((each) => each.oldestUnread === null && each.problem === null);
+  const judged = chooseStatus(polled, group);
   return {
-    status: hasReadAll && (group.totalLag ?? 0) > 0 ? 'caught-up' : status,
+    ...judged,
+    statusReason: explainGroupStatus({ ...group, ...judged }),
     totalLag: group.totalLag,
     timeBehindMs: times?.timeBehindMs ?? null,
     isTimeBehindPartial: times?.isPartial ?? true,

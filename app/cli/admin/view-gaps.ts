@@ -1,14 +1,14 @@
 // Shows which data a poll of the cluster could not fetch, so that a partial result does not look complete.
 
-import type { ClusterView } from '../../../main/contract/views.ts';
+import type { ClusterView, PollGap } from '../../../main/contract/views.ts';
 import type { CommandConsole } from '../console.ts';
 
 /**
  * Returns a description, with the reason, of each kind of data missing from `view`. Skips the kinds that `isRelevant`
  * rejects.
  */
-export function listMissingData(view: ClusterView, isRelevant: (gapLabel: string) => boolean): readonly string[] {
-  const gaps = view.external?.gaps.filter(({ what }) => isRelevant(what)) ?? [];
+export function listMissingData(view: ClusterView, isRelevant: (gap: PollGap) => boolean): readonly string[] {
+  const gaps = view.external?.gaps.filter(isRelevant) ?? [];
   return gaps.map(({ what, reason }) => `${what} (${reason})`);
 }
 
@@ -19,7 +19,7 @@ export function listMissingData(view: ClusterView, isRelevant: (gapLabel: string
 export function reportMissingData(
   io: CommandConsole,
   view: ClusterView,
-  isRelevant: (gapLabel: string) => boolean,
+  isRelevant: (gap: PollGap) => boolean,
 ): number {
   const gaps = listMissingData(view, isRelevant);
   for (const gap of gaps) io.note(`highwater: unknown: ${gap}`);

@@ -21,7 +21,12 @@ const permanentErrorCodes = /AUTHORIZATION|LOGIN_REFUSED|NOT_RUNNING/;
 const noGroup = 'there is no such group';
 
 /** `missing` is the part of the goal that was not reached in time, and `warning` the part that could not be checked. */
-export type GroupWaitResult = { readonly missing: string | null; readonly warning: string | null };
+export type GroupWaitResult = {
+  readonly missing: string | null;
+  readonly warning: string | null;
+  /** True if the group is known to be caught up only on the topics that the login can see. */
+  readonly isPartial?: boolean;
+};
 
 export async function waitForGroup(
   target: ClusterTarget,
@@ -33,8 +38,11 @@ export async function waitForGroup(
   let opened: CliClusterConnection | undefined;
   let assignedMs = Infinity;
   let warning = null as string | null;
+  let isPartial = false;
   const check = async ({ cluster }: CliClusterConnection): Promise<string | null> => {
-    const { group, missing, uncommitted } = await cluster.checkGroup(goal);
+    const checked = await cluster.checkGroup(goal);
+    const { group, missing, uncommitted } = checked;
+    isPartial = checked.isPartial;
     assignedMs = missing === null ? Math.min(assignedMs, clock.monotonicMs()) : Infinity;
     if (uncommitted.length === 0) return group.state === 'Dead' ? noGroup : missing;
     // A consumer with `auto.offset.reset=latest` skips new records until it has a position.
@@ -63,7 +71,7 @@ export async function waitForGroup(
       }
       if (missing !== null) await pause(clock, pollIntervalMs);
     } while (missing !== null && clock.monotonicMs() < deadlineMs);
-    if (missing !== noGroup || opened === undefined) return { missing, warning };
+    if (missing !== noGroup || opened === undefined) return { missing, warning, isPartial };
     await waitAtMost(clock, checkMsMin, opened.cluster.refresh());
     const names = (await opened.client.request('cluster.snapshot', {})).view.groups.map(({ groupId }) => groupId);
     return { missing: `${noGroup}${didYouMean(goal.groupId, names)}`, warning };

@@ -1,17 +1,19 @@
 // `highwater group`: lists, describes, waits for, resets and deletes groups.
 
-import { warnAboutUnseenOffsets } from '../../../main/contract/coverage.ts';
+import { coverageOf, visibleTopicsPhrase, warnAboutUnseenOffsets } from '../../../main/contract/coverage.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { OffsetResetTarget } from '../../../main/contract/endpoints/groups.ts';
 import { describeReader, findReader, warnAboutReaders } from '../../../main/wording/reader-words.ts';
+import { explainGroupStatus } from '../../../main/wording/group-status-words.ts';
 import { isGroupGap } from '../../../main/records/record-readers.ts';
 import type { OffsetResetRow } from '../../../main/contract/group-views.ts';
-import { listLagWarnings, listGroupTopics, getGroupPosition } from '../../../main/contract/lag-views.ts';
-import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
+import { isGapOfGroup, listLagWarnings, listGroupTopics, getGroupPosition } from '../../../main/contract/lag-views.ts';
+import type { ClusterView, GroupView, PollGap } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { formatDuration, plural } from '../../../main/core/format.ts';
 import { describeGroup, type GroupDescription } from '../admin/describe-group.ts';
 import { requireTopic } from '../admin/describe-topic.ts';
+import { addObservedStatuses } from '../admin/group-statuses.ts';
 import { formatDurationCell, formatExpiryCell, formatLogEndCell } from '../admin/lag-cells.ts';
 import { formatCell, reportMissingData } from '../admin/view-gaps.ts';
 import { waitForGroup } from '../admin/wait-for-group.ts';
@@ -37,27 +39,18 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   return withCluster(selectTarget(parsed), { readOnly }, (opened) => action(opened, parsed, io));
 }
 
-/**
- * Returns the cluster view. For a local cluster, it adds each group's status and diagnosis from the process that runs the
- * cluster. That process observes the brokers continuously, whereas this command polls only once, which is not enough
- * to detect a status such as `stalled`.
- */
 async function fetchViewWithStatuses({ client, target }: CliClusterConnection): Promise<ClusterView> {
   const { view } = await client.request('cluster.snapshot', {});
-  if (target.kind !== 'local') return view;
-  const running = await fetchRunningClusterView(target.dataDir);
-  const observed = new Map(running.groups.map((group) => [group.groupId, group]));
-  const groups = view.groups.map((group) => {
-    const { status, diagnosis, unassignedTopics } = observed.get(group.groupId) ?? group;
-    return {
-      ...group,
-      status: status ?? group.status ?? null,
-      diagnosis,
-      ...(unassignedTopics && { unassignedTopics }),
-    };
-  });
-  const { absentGroups = [], readers, monotonicMs } = running;
-  return { ...view, groups, absentGroups, monotonicMs, ...(readers && { readers }) };
+  return target.kind === 'local' ? addObservedStatuses(view, await fetchRunningClusterView(target.dataDir)) : view;
+}
+
+function formatStatus({ status, judgment }: Pick<GroupView, 'status' | 'judgment'>): string {
+  return judgment?.cause === 'caught-up-where-visible' ? 'caught-up (visible topics)' : formatCell(status);
+}
+
+/** Whether a group's row needs its reason. A single poll normally observes too few commits, so that is left out. */
+function needsReason({ status, judgment }: Pick<GroupView, 'status' | 'judgment'>): boolean {
+  return status === 'stalled' || status === 'falling-behind' || judgment?.coverage === 'old';
 }
 
 function noteReaders(
@@ -92,15 +85,20 @@ async function list(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>, 
     .map(({ partitions, members, ...group }) => ({
       ...group,
       status: group.status ?? null,
+      statusReason: explainGroupStatus({ ...group, partitions, members }),
       warnings: listLagWarnings({ ...group, partitions }),
-      members: members.length,
+      members: group.areMembersHidden === true ? null : members.length,
       topics: listGroupTopics({ ...group, partitions }),
     }))
     .sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
   const rows = groups.map((each) =>
-    [each.groupId, each.state, each.members, each.totalLag, each.topics.join(','), each.status].map(formatCell),
+    [each.groupId, each.state, each.members, each.totalLag, each.topics.join(','), formatStatus(each)].map(formatCell),
   );
   printResult(io, parsed, groups, formatTable(['group', 'state', 'members', 'lag', 'topics', 'status'], rows));
+  if (coverageOf(view, 'groups') === 'partial' || groups.some(({ judgment }) => judgment?.coverage === 'partial'))
+    io.note('highwater: this list covers the groups and topics that this login can see');
+  for (const { groupId, statusReason } of groups.filter(needsReason))
+    io.note(escapeToOneLine(`highwater: ${groupId}: ${statusReason ?? ''}`));
   for (const { groupId, warnings } of groups)
     for (const each of warnings) io.note(`highwater: ${escapeToOneLine(groupId)}: ${each}`);
   noteReaders(io, view, () => true);
@@ -127,21 +125,28 @@ async function describe(
       io.note(escapeToOneLine(`highwater: ${name}: ${error.message}`));
     }
   }
-  printResult(io, parsed, groups, groups.map((group) => groupText(group, view)).join('\n\n') || 'No groups.');
+  printResult(
+    io,
+    parsed,
+    groups,
+    groups.map((group) => groupText(group, view)).join('\n\n') ||
+      (coverageOf(view, 'groups') === 'partial' ? 'No groups that this login can see.' : 'No groups.'),
+  );
   if (isAll) noteReaders(io, view, (groupId) => groupId === null || !names.includes(groupId));
   if (isAll) noteDiagnoses(io, view.absentGroups ?? []);
   const unknown = groups.filter(({ partitions }) => partitions === null);
   for (const { groupId } of unknown) io.note(`highwater: the offsets of ${escapeToOneLine(groupId)} are unknown`);
-  const isRelevantGap = (gapLabel: string): boolean =>
-    isGroupGap(gapLabel) && (isAll || unknown.length > 0 || names.some((name) => gapLabel.endsWith(` ${name}`)));
+  const isRelevantGap = (gap: PollGap): boolean =>
+    isGroupGap(gap) && (isAll || unknown.length > 0 || groups.some((group) => isGapOfGroup(gap, group)));
   return reportMissingData(io, view, isRelevantGap) + unknown.length > 0 || groups.length < names.length ? 1 : 0;
 }
 
 function groupText(group: GroupDescription, view: ClusterView): string {
   const reader = findReader(view, group.groupId);
-  const { groupId, type, state, coordinator, totalLag, members, partitions, status, timeBehindMs, warnings } = group;
+  const { groupId, type, state, coordinator, totalLag, members, partitions, statusReason, timeBehindMs, warnings } =
+    group;
   const bound = group.isTimeBehindPartial && timeBehindMs !== null ? 'at least ' : '';
-  const progress = `status ${formatCell(status)}, time behind ${bound}${formatDurationCell(timeBehindMs)}`;
+  const progress = `status ${formatStatus(group)}, time behind ${bound}${formatDurationCell(timeBehindMs)}`;
   const clientOf = new Map(members.map(({ memberId, clientId }) => [memberId, clientId]));
   const offsets = (partitions ?? []).map((each) =>
     [
@@ -163,6 +168,7 @@ function groupText(group: GroupDescription, view: ClusterView): string {
   ]);
   return [
     `${escapeToOneLine(groupId)}: ${state}, ${type} group, ${plural(members.length, 'member')}, coordinator ${coordinator}, lag ${formatCell(totalLag)}, ${progress}`,
+    ...(statusReason === null ? [] : [escapeToOneLine(statusReason)]),
     ...(reader === undefined ? [] : [escapeToOneLine(describeReader(reader, view.monotonicMs))]),
     ...(group.diagnosis === undefined ? [] : [escapeToOneLine(group.diagnosis.sentence)]),
     ...(warnings.length === 0 ? [] : [warnings.join('\n')]),
@@ -192,14 +198,25 @@ async function wait(parsed: ArgumentsOf<'group'>, io: CommandConsole): Promise<n
   const isCaughtUp = parsed.values['caught-up'] === true;
   const members = positiveIntegerOption(parsed, 'members') ?? (isCaughtUp ? 0 : 1);
   const timeoutMs = durationOption(parsed, 'timeout') ?? 60_000;
-  const { missing, warning } = await waitForGroup(selectTarget(parsed), { groupId, members, isCaughtUp }, timeoutMs);
+  const { missing, warning, isPartial } = await waitForGroup(
+    selectTarget(parsed),
+    { groupId, members, isCaughtUp },
+    timeoutMs,
+  );
   const goal = isCaughtUp ? 'caught up' : 'ready';
-  const text = missing === null ? `is ${goal}.` : `is not ${goal} after ${formatDuration(timeoutMs)}: ${missing}`;
+  const scope = isPartial === true ? ` on ${visibleTopicsPhrase}` : '';
+  const text =
+    missing === null ? `is ${goal}${scope}.` : `is not ${goal} after ${formatDuration(timeoutMs)}: ${missing}`;
   if (warning !== null) io.note(`highwater: warning: ${escapeToOneLine(warning)}`);
   printResult(
     io,
     parsed,
-    { groupId, isReady: missing === null, missing, warning },
+    {
+      groupId,
+      isReady: missing === null,
+      missing,
+      warning: isPartial === true ? `this covers only ${visibleTopicsPhrase}` : warning,
+    },
     escapeToOneLine(`${groupId} ${text}`),
   );
   return missing === null ? 0 : 1;
@@ -290,8 +307,8 @@ async function remove(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>
   const groups: GroupDescription[] = [];
   for (const name of new Set(parsed.positionals)) groups.push(await describeGroup(client.request, view, name));
   for (const { groupId } of groups) warnAboutChange(io, view, groupId);
-  const lines = groups.map(({ groupId, members, partitions }) => {
-    const gap = view.external?.gaps.find(({ what }) => what === `offsets of group ${groupId}`);
+  const lines = groups.map(({ groupId, coordinator, members, partitions }) => {
+    const gap = view.external?.gaps.find((each) => isGapOfGroup(each, { groupId, coordinator }));
     const offsets =
       partitions === null || gap !== undefined
         ? `unknown offsets${gap === undefined ? '' : ` (${gap.reason})`}`

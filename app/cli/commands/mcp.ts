@@ -11,7 +11,7 @@ import { ReconnectingClusterConnection } from '../mcp/reconnecting-cluster-conne
 import { connectToCluster } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
 import { parseArguments } from '../parse-options.ts';
-import { sendRequestToRunningCluster } from '../running.ts';
+import { fetchRunningClusterView, sendRequestToRunningCluster } from '../running.ts';
 import { summarizeSavedCluster, listSavedClusters } from '../target/saved-clusters.ts';
 import {
   selectSavedClusterTarget,
@@ -72,6 +72,7 @@ function createOpener(select: () => ClusterTarget, readOnly: boolean): () => Pro
       request: client.request,
       confirmBrokers: cluster.confirmBrokers,
       refresh: async () => (saved === undefined || isStillSelected(target, select)) && cluster.refresh(),
+      ...(target.kind === 'local' && { fetchRunningView: () => fetchRunningClusterView(target.dataDir) }),
       recordToolCall: async (tool, subject) => {
         if (target.kind === 'local')
           await sendRequestToRunningCluster(target.dataDir, 'assistant.record', { tool, subject });

@@ -1,6 +1,7 @@
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { InMemoryTransport } from '@modelcontextprotocol/sdk/inMemory.js';
 import { expect, test } from 'vitest';
+import { MissingDataReasons } from '../../../main/cluster/external/missing-data-reasons.ts';
 import type { EndpointHandlers } from '../../../main/contract/host.ts';
 import { buildTestClusterShape, buildTestTopic } from '../../../main/contract/cluster-shape.test-kit.ts';
 import { runChecks } from '../../../main/check/evidence.test-kit.ts';
@@ -179,7 +180,9 @@ test('every tool that takes arguments rejects an unknown argument and names it i
 
 /** Connects to a cluster whose polls cannot fetch the data named `missing`. */
 function connectWithGap(missing: string, { groups = [group], responds = true, finishesPolls = true } = {}) {
-  const gaps = [{ what: missing, reason: 'timed out' }];
+  const reasons = new MissingDataReasons([[missing, 'timed out']]);
+  for (const each of [{ coordinator: 1 }, { coordinator: 2 }, { groupId: 'billing' }]) reasons.nameGroups(each);
+  const gaps = reasons.list();
   let lookedWallMs = 0;
   const snapshot = () => ({
     number: 1,

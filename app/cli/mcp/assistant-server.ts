@@ -11,6 +11,8 @@ import { coverageOf, visibleTopicsPhrase } from '../../../main/contract/coverage
 import { reportClusterStatus } from '../../../main/contract/cluster-status.ts';
 import { isUnderReplicated } from '../../../main/contract/partition-health.ts';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
+import { explainGroupStatus } from '../../../main/wording/group-status-words.ts';
+import { addObservedStatuses } from '../admin/group-statuses.ts';
 import { isGroupGap } from '../../../main/records/record-readers.ts';
 import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
 import { isInternalOrSchemasTopic, internalTopicWarning } from '../../../main/core/internal-topics.ts';
@@ -24,7 +26,7 @@ import { listMissingData } from '../admin/view-gaps.ts';
 import { brokerScript, drillDirectory } from '../options.ts';
 import { checkCluster } from './check-cluster.ts';
 import { encodeRecord } from './encode-record.ts';
-import { listLagWarnings } from '../../../main/contract/lag-views.ts';
+import { isGapOfGroup, listLagWarnings } from '../../../main/contract/lag-views.ts';
 import { explainLag } from './explain-lag.ts';
 import { addProbeTool } from './probe-tool.ts';
 import { readMessages } from './find-records.ts';
@@ -41,6 +43,8 @@ export type McpClusterConnection = {
   refresh(): Promise<boolean>;
   /** Waits until the view shows which brokers respond. */
   confirmBrokers?(): Promise<void>;
+  /** Returns the view of the process that runs a local cluster. Absent for an external cluster. */
+  fetchRunningView?(): Promise<ClusterView>;
   /** Records a tool call in a local cluster's event journal. Does nothing for an external cluster. */
   recordToolCall(tool: string, subject: string): Promise<void>;
   stop(): Promise<void>;
@@ -116,16 +120,19 @@ async function fetchView({ request }: McpClusterConnection): Promise<ClusterView
   return (await request('cluster.snapshot', {})).view;
 }
 
+async function fetchViewWithStatuses(cluster: McpClusterConnection): Promise<ClusterView> {
+  const [view, running] = [await fetchView(cluster), await cluster.fetchRunningView?.()];
+  return running === undefined ? view : addObservedStatuses(view, running);
+}
+
 /**
  * Returns the group from the latest poll, or null if it does not exist. Throws if the poll could not fetch the group or
  * its offsets, because missing or stale data would give a wrong diagnosis, such as a hung consumer.
  */
 function findPolledGroup(view: ClusterView, groupId: string): GroupView | null {
   const group = view.groups.find((each) => each.groupId === groupId) ?? null;
-  const unknown = listMissingData(view, (gapLabel) =>
-    group === null
-      ? gapLabel.startsWith('groups')
-      : [`groups of broker ${group.coordinator}`, `offsets of group ${groupId}`].includes(gapLabel),
+  const unknown = listMissingData(view, (gap) =>
+    group === null ? gap.groups !== undefined && 'coordinator' in gap.groups : isGapOfGroup(gap, group),
   );
   if (unknown.length > 0) throw new Error(`the lag of ${groupId} is unknown; could not fetch: ${unknown.join('; ')}`);
   return group;
@@ -197,7 +204,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
       annotations: readOnlyAnnotations,
     },
     async ({ cluster: clusterName }) => {
-      const view = await fetchView(await clusterFor(options, clusterName, 'list_groups', ''));
+      const view = await fetchViewWithStatuses(await clusterFor(options, clusterName, 'list_groups', ''));
       const unknown = listMissingData(view, isGroupGap);
       if (view.groups.length === 0 && unknown.length > 0) {
         throw new Error(`the groups are unknown; could not fetch: ${unknown.join('; ')}`);
@@ -207,15 +214,21 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
         return {
           group: groupId,
           state,
-          members: members.length,
-          lag: totalLag,
+          members: group.areMembersHidden === true ? null : members.length,
+          lag: group.judgment?.cause === 'old-offsets' ? null : totalLag,
           status,
+          statusReason: explainGroupStatus(group),
+          coverage: group.judgment?.coverage,
           warnings: listLagWarnings(group),
         };
       });
       // The warning is a second content block, because callers expect the first block to be an array of groups.
       const warning = { note: 'The list of groups may be incomplete or out of date.', unknown };
-      return unknown.length === 0 ? toolResult(groups) : toolResult(groups, warning);
+      if (unknown.length > 0) return toolResult(groups, warning);
+      const isNarrow = view.external?.loginScope?.groups === 'partial';
+      return isNarrow
+        ? toolResult(groups, { note: 'These are the groups that this login can see.' })
+        : toolResult(groups);
     },
   );
   server.registerTool(
@@ -232,7 +245,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
       const startMs = performance.now();
       await pause(lagPollIntervalMs);
       const isRefreshed = await cluster.refresh();
-      const secondView = await fetchView(cluster);
+      const secondView = await fetchViewWithStatuses(cluster);
       // Check that a second poll has finished. `isRefreshed` is not enough, because `refresh` can return true even when
       // it gives up waiting for a slow poll.
       const firstPollWallMs = firstView.external?.lookedWallMs;
@@ -241,12 +254,21 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
       }
       const now = findPolledGroup(secondView, group);
       if (now === null) throw new Error(`there is no group ${group}; list_groups lists the groups`);
-      const report = explainLag(before, now, performance.now() - startMs);
-      const { status, timeBehindMs, isTimeBehindPartial, expiresInMs, warnings } = await measureLag(
+      const elapsedMs = performance.now() - startMs;
+      const { status, judgment, timeBehindMs, isTimeBehindPartial, expiresInMs, warnings } = await measureLag(
         cluster.request,
         now,
       );
-      return toolResult({ ...report, status, timeBehindMs, isTimeBehindPartial, expiresInMs, warnings });
+      const report = explainLag(before, { ...now, status, judgment }, elapsedMs);
+      return toolResult({
+        ...report,
+        status,
+        coverage: judgment?.coverage,
+        timeBehindMs,
+        isTimeBehindPartial,
+        expiresInMs,
+        warnings,
+      });
     },
   );
 }
@@ -277,7 +299,7 @@ function addDescribeTools(server: McpServer, options: McpServerOptions): void {
     },
     async ({ cluster: clusterName, group }) => {
       const cluster = await clusterFor(options, clusterName, 'describe_group', group);
-      return toolResult(await describeGroup(cluster.request, await fetchView(cluster), group));
+      return toolResult(await describeGroup(cluster.request, await fetchViewWithStatuses(cluster), group));
     },
   );
   server.registerTool(

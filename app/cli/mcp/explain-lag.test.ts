@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { GroupStatusTracker } from '../../../main/cluster/lag/group-progress.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
 import { explainLag } from './explain-lag.ts';
 
@@ -18,14 +19,19 @@ function group(partitions: GroupView['partitions'], change: Partial<GroupView> =
   return { ...facts, members, partitions, totalLag, ...change };
 }
 
-const explainCauses = (before: GroupView, now: GroupView) => explainLag(before, now, 2000).why.join(' ');
+function explainCauses(before: GroupView, now: GroupView): string {
+  const [tracker, surroundings] = [new GroupStatusTracker(), { lookUp: () => null }];
+  tracker.observe(before, 0, surroundings);
+  const { status, judgment } = tracker.observe(now, 2000, surroundings);
+  return explainLag(before, { ...now, status, judgment }, 2000).why.join(' ');
+}
 
 test('distinguishes empty, stuck, slow, recovering and caught-up groups', () => {
   const before = group([partition(0, 100, 200)]);
   expect(explainCauses(before, group([partition(0, 100, 300)], { members: [] }))).toContain('no members');
-  expect(explainCauses(before, group([partition(0, 100, 300)]))).toContain('the committed offset did not change');
-  expect(explainCauses(before, group([partition(0, 120, 300)]))).toContain('50 records/s written, 10 committed');
-  expect(explainCauses(before, group([partition(0, 190, 210)]))).toContain('catching up');
+  expect(explainCauses(before, group([partition(0, 100, 300)]))).toContain('its committed offset did not change');
+  expect(explainCauses(before, group([partition(0, 120, 300)]))).toContain('50 records/s written and 10 committed');
+  expect(explainCauses(before, group([partition(0, 190, 210)]))).toContain('5 records/s written and 45 committed');
   expect(explainCauses(before, group([partition(0, 300, 300)]))).toContain('read everything');
 });
 
@@ -38,23 +44,25 @@ test('explains an unknown lag by naming the partition whose log end offset is mi
 
 test('explains four cases: constant lag, an offset reset, manual assignment, and a newly appeared group', () => {
   const before = group([partition(0, 100, 200)]);
-  expect(explainCauses(before, group([partition(0, 200, 300)]))).toContain('is keeping up');
+  expect(explainCauses(before, group([partition(0, 200, 300)]))).toContain('keeps up');
   expect(explainCauses(before, group([partition(0, 10, 200)]))).toContain('moved backwards');
   expect(explainCauses(before, group([partition(0, 190, 210, null)], { members: [] }))).toContain('manually');
   const unseen = explainLag(null, group([partition(0, 190, 210)]), 2000).why;
-  expect(unseen).toEqual(['Unknown: the group appeared in only one of the two polls.']);
+  expect(unseen).toEqual([
+    'The status is not known yet.',
+    'orders-0 has a lag of 20, and the first poll had no offsets for it.',
+  ]);
 });
 
-test('the lag explanation names unassigned partitions, and the partition that has most of the lag', () => {
+test('the lag explanation names unassigned partitions, even if another partition has more lag', () => {
   const before = group([partition(0, 0, 900), partition(1, 10, 20, null)]);
   const now = group([partition(0, 10, 900), partition(1, 10, 20, null)]);
-  expect(explainCauses(before, now)).toContain('No member is reading orders-1.');
-  expect(explainCauses(before, now)).toContain('orders-0 accounts for 890 of the total lag of 900');
+  expect(explainCauses(before, now)).toContain('No member reads orders-1, which has a backlog of 10.');
 });
 
 test('reports the cause of lag as unknown when the first poll had no committed offset', () => {
   const before = group([{ ...partition(0, 0, 200), committedOffset: null, lag: null }]);
   expect(explainCauses(before, group([partition(0, 190, 210)]))).toBe(
-    'Unknown: the first poll had no offsets for orders-0.',
+    'The status is unknown, because too few commits have been observed in orders-0. orders-0 has a lag of 20, and the first poll had no offsets for it.',
   );
 });

@@ -1,7 +1,8 @@
-// Explains why a consumer group lags, by comparing two snapshots of the group. Does no I/O.
+// Explains a consumer group's status, and adds what changed between two snapshots of the group. Does no I/O.
 
 import { listLagWarnings, getGroupPosition } from '../../../main/contract/lag-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
+import { explainGroupStatus } from '../../../main/wording/group-status-words.ts';
 
 export type LagReport = {
   readonly group: string;
@@ -19,11 +20,8 @@ export type LagReport = {
   }[];
 };
 
-/**
- * In a stable group with more than one partition, a partition with at least this fraction of the total lag is reported
- * as a possible cause.
- */
-const hotPartitionLagFraction = 0.6;
+/** The number of partitions whose rates are put into words if the status names none. */
+const describedPartitionsMax = 3;
 
 export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: number): LagReport {
   const rate = (later: number | null, earlier: number | null | undefined): number | null =>
@@ -45,70 +43,43 @@ export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: 
     };
   });
   const { groupId: group, state, totalLag } = now;
-  const why = [...(now.diagnosis ? [now.diagnosis.sentence] : []), ...causesOf(now, partitions, before !== null)];
+  const why = [...(now.diagnosis ? [now.diagnosis.sentence] : []), ...causesOf(now, partitions)];
   return { group, state, totalLag, why, partitions };
 }
 
-function causesOf(group: GroupView, partitions: LagReport['partitions'], isInBothPolls: boolean): readonly string[] {
-  const { state, members, totalLag } = group;
-  if (totalLag === null) {
-    const hasOffsets = group.partitions.some((each) => getGroupPosition(each) !== null);
-    return hasOffsets ? listLagWarnings(group) : ['Nothing is committed yet, so the lag is not known.'];
-  }
-  if (totalLag === 0) return ['The group has read everything.'];
-  if (members.length === 0) {
-    // Consumers that call assign(), as Flink and Spark do, can commit offsets without joining the group.
-    return partitions.some(({ committedPerSecond }) => (committedPerSecond ?? 0) > 0)
-      ? ['The group has no members, but its offsets advance: a consumer assigns its partitions manually.']
-      : [
-          'The group has no members, and its offsets did not advance. Only a consumer without membership could still be reading.',
-        ];
-  }
-  if (state !== 'Stable') return [`The group is in state ${state}: its members are waiting for their assignments.`];
-  const causes: string[] = [];
+/** The status comes from the group's judge. Two polls are too few to decide it, so their rates are only reported. */
+function causesOf(group: GroupView, partitions: LagReport['partitions']): readonly string[] {
+  const { state, members, status, judgment } = group;
+  const reason = explainGroupStatus(group) ?? 'The status is not known yet.';
+  if (status === 'caught-up' || judgment?.cause === 'caught-up-where-visible' || judgment?.coverage === 'old')
+    return [reason];
+  if (group.totalLag === null) return [reason, ...listLagWarnings(group)];
   const behind = partitions.filter(({ lag }) => (lag ?? 0) > 0);
-  const unowned = behind.filter(({ member }) => member === null).map(({ partition }) => partition);
-  if (unowned.length > 0) causes.push(`No member is reading ${unowned.join(', ')}.`);
-  const stuck = behind.filter(({ member, committedPerSecond }) => member !== null && committedPerSecond === 0);
-  if (stuck.length > 0) {
-    const names = stuck.map(({ partition }) => partition).join(', ');
-    causes.push(
-      `${names}: the committed offset did not change between the two polls. The assigned member is hung, paused or commits rarely.`,
-    );
+  if (members.length === 0 && group.areMembersHidden !== true && behind.length > 0) {
+    // Consumers that call assign(), as Flink and Spark do, can commit offsets without joining the group.
+    const observation = partitions.some(({ committedPerSecond }) => (committedPerSecond ?? 0) > 0)
+      ? 'The group has no members, but its offsets advance: a consumer assigns its partitions manually.'
+      : 'The group has no members, and its offsets did not advance. Only a consumer without membership could still be reading.';
+    return status && status !== 'stopped' ? [reason, observation] : [observation];
   }
-  const rewound = behind.filter(({ committedPerSecond }) => (committedPerSecond ?? 0) < 0);
-  for (const { partition } of rewound)
-    causes.push(`${partition}: its committed offset moved backwards between the two polls.`);
-  const slower = behind.filter((each) => (each.committedPerSecond ?? 0) > 0 && isFallingBehind(each));
-  for (const { partition, committedPerSecond, writtenPerSecond } of slower) {
-    causes.push(
-      `${partition} is falling behind: ${writtenPerSecond ?? 0} records/s written, ${committedPerSecond ?? 0} committed.`,
-    );
-  }
-  const hottest = partitions.find(({ lag }) => (lag ?? 0) >= totalLag * hotPartitionLagFraction);
-  if (hottest !== undefined && hottest.member !== null && partitions.length > 1) {
-    causes.push(
-      `${hottest.partition} accounts for ${hottest.lag ?? 0} of the total lag of ${totalLag}: check its keys and its member.`,
-    );
-  }
-  if (causes.length > 0) return causes;
-  return [isInBothPolls ? describeLagTrend(behind) : 'Unknown: the group appeared in only one of the two polls.'];
+  if (members.length > 0 && state !== 'Stable')
+    return [reason, `The group is in state ${state}: its members are waiting for their assignments.`];
+  const described = status
+    ? behind.filter(({ partition }) => judgment?.subject?.partitions.includes(partition))
+    : behind.toSorted((one, other) => (other.lag ?? 0) - (one.lag ?? 0)).slice(0, describedPartitionsMax);
+  return [reason, ...described.map(describeRates)];
 }
 
-/**
- * Returns a sentence saying that the group is keeping up, that it is catching up, or that its rates are unknown. Used
- * when no cause of the lag was found.
- */
-function describeLagTrend(behind: LagReport['partitions']): string {
-  const unmeasured = behind.filter((each) => each.committedPerSecond === null || each.writtenPerSecond === null);
-  if (unmeasured.length > 0) {
-    return `Unknown: the first poll had no offsets for ${unmeasured.map(({ partition }) => partition).join(', ')}.`;
-  }
-  return behind.some(({ committedPerSecond, writtenPerSecond }) => committedPerSecond === writtenPerSecond)
-    ? 'The group is keeping up: it commits as fast as records are written.'
-    : 'The group is catching up: it commits faster than records are written.';
-}
-
-function isFallingBehind(each: LagReport['partitions'][number]): boolean {
-  return (each.writtenPerSecond ?? 0) > (each.committedPerSecond ?? 0);
+function describeRates({
+  partition,
+  lag,
+  writtenPerSecond,
+  committedPerSecond,
+}: LagReport['partitions'][number]): string {
+  const start = `${partition} has a lag of ${lag ?? 0}`;
+  if (writtenPerSecond === null || committedPerSecond === null)
+    return `${start}, and the first poll had no offsets for it.`;
+  if (committedPerSecond > 0)
+    return `${start}, with ${writtenPerSecond} records/s written and ${committedPerSecond} committed between the two polls.`;
+  return `${start}, and its committed offset ${committedPerSecond < 0 ? 'moved backwards' : 'did not change'} between the two polls.`;
 }

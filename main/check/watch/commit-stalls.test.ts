@@ -43,6 +43,7 @@ test.each<[string, Script]>([
   ['commits every 5 s', { offsets: (second) => [every(5, second)] }],
   ['commits every minute', { offsets: (second) => [every(60, second + 57)], end: (second) => (second + 57) * 10 }],
   ['has only a transaction marker left', { offsets: (second) => [Math.min(second, 9)], end: () => 10 }],
+  ['drains one backlog at a time', { offsets: (second) => [every(5, second), 0], end: (second) => 5000 + second }],
   ['was abandoned before the watch', { offsets: () => [0], hasMember: false }],
   ['had a constant lag before the watch', { offsets: () => [0], end: () => 50 }],
   ['cannot be read for a while', { offsets: (second) => (second > 52 && second < 150 ? null : [every(5, second)]) }],

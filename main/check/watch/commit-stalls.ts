@@ -3,6 +3,8 @@
 
 import type { CommitStall } from '../../contract/watch-views.ts';
 import type { ClusterObservation } from '../../cluster/external/observation.ts';
+import { CommitTrend } from '../../cluster/lag/commit-trend.ts';
+import { judgeGroup } from '../../cluster/lag/judge-group.ts';
 import type { ObservedGroup } from '../../cluster/view/cluster-report.ts';
 import { partitionName } from '../../core/ids.ts';
 import { commitOverdueMsMin, CommitRhythm, stallDurationMs } from '../../core/pauses.ts';
@@ -25,6 +27,8 @@ type PartitionProgress = {
   readonly initialEnd: number | null;
   waitingSinceMs: number | null;
   waitedMs: number;
+  lag: number;
+  readonly commits: CommitTrend;
 };
 
 type GroupProgress = {
@@ -80,7 +84,9 @@ export class CommitStallTracker {
 
   #update(group: GroupProgress, report: ObservedGroup, endOf: (name: string) => number | undefined, atMs: number) {
     const nameOf = ({ topic, partition }: { topic: string; partition: number }) => partitionName(topic, partition);
-    const assigned = new Set(report.members.flatMap(({ partitions }) => partitions.map(nameOf)));
+    const owners = new Map(
+      report.members.flatMap(({ memberId, partitions }) => partitions.map((each) => [nameOf(each), memberId] as const)),
+    );
     const positions = new Map([
       ...report.offsets.map((each) => [nameOf(each), each.committedOffset] as const),
       ...(report.shareOffsets ?? []).map((each) => [nameOf(each), each.startOffset ?? -1] as const),
@@ -89,7 +95,7 @@ export class CommitStallTracker {
     // A maintenance can be over within a minute, so the watch reports a stall as soon as a commit is known to be overdue.
     const thresholdMs = rhythm.isKnown ? rhythm.overdueMs : rhythm.stallMs + pollAllowanceMs;
     const partitions = new Map<string, PartitionProgress>();
-    const stalled: { name: string; sinceMs: number; lag: number; hasAdvanced: boolean }[] = [];
+    const busyMembers = new Set<string | undefined>();
     const waitsMs: number[] = [];
     for (const [name, offset] of positions) {
       const end = endOf(name);
@@ -102,21 +108,25 @@ export class CommitStallTracker {
         initialEnd: lag > 0 ? end : null,
         waitingSinceMs: null,
         waitedMs: 0,
+        lag,
+        commits: new CommitTrend(atMs, end),
       };
       partitions.set(name, progress);
-      progress.wasAssigned ||= assigned.has(name);
+      progress.wasAssigned ||= owners.has(name);
       if (offset !== progress.offset) {
         // The first wait may have begun before the watch, so it does not show the rhythm.
         if (progress.hasAdvanced) waitsMs.push(progress.waitedMs);
         Object.assign(progress, { offset, hasAdvanced: true, waitingSinceMs: null });
+        progress.commits.add(atMs, offset, end);
+        if (progress.commits.trend !== 'keeping-up' && owners.has(name)) busyMembers.add(owners.get(name));
       }
       const isActive = progress.hasAdvanced || (progress.wasAssigned && end !== progress.initialEnd);
       const sinceMs = isActive && lag >= lagMin ? (progress.waitingSinceMs ?? atMs) : null;
       progress.waitingSinceMs = sinceMs;
       progress.waitedMs = atMs - (sinceMs ?? atMs);
-      if (sinceMs !== null && progress.waitedMs >= thresholdMs)
-        stalled.push({ name, sinceMs, lag, hasAdvanced: progress.hasAdvanced });
+      progress.lag = lag;
     }
+    const stalled = findStalled(partitions, (name) => busyMembers.has(owners.get(name)), thresholdMs, atMs);
     const longestMs = waitsMs.reduce((longest, each) => Math.max(longest, each), -1);
     if (longestMs >= 0 && longestMs < thresholdMs) rhythm.addWait(longestMs);
     Object.assign(group, { report, partitions });
@@ -151,4 +161,29 @@ export class CommitStallTracker {
       .sort((one, other) => stallDurationMs(other) - stallDurationMs(one))
       .slice(0, stallsMax);
   }
+}
+
+/** Returns the stalled partitions, and restarts the waits that a member's work on another backlog explains. */
+function findStalled(
+  partitions: GroupProgress['partitions'],
+  hasBusyMember: (name: string) => boolean,
+  stallMs: number,
+  atMs: number,
+) {
+  const waiting = [...partitions].filter(([, { waitingSinceMs }]) => waitingSinceMs !== null);
+  const verdict = judgeGroup({
+    coverage: 'partial',
+    partitions: waiting.map(([name, { waitedMs }]) => ({
+      name,
+      member: { memberId: null, overdueMs: stallMs, stallMs, sinceBacklogCommitMs: hasBusyMember(name) ? 0 : Infinity },
+      unread: 'records',
+      waitedMs,
+    })),
+  });
+  return waiting.flatMap(([name, progress], index) => {
+    const { status = null, waitedMs = 0 } = verdict.partitions[index] ?? {};
+    if (waitedMs < progress.waitedMs) Object.assign(progress, { waitedMs, waitingSinceMs: atMs - waitedMs });
+    const { waitingSinceMs, lag, hasAdvanced } = progress;
+    return status === 'stalled' ? { name, sinceMs: waitingSinceMs ?? atMs, lag, hasAdvanced } : [];
+  });
 }

@@ -392,7 +392,7 @@ export class ClusterWatcher {
   #publishFacts({ clusterId, gaps, isControllerSilent, loginScope }: ClusterObservation): void {
     const { external } = this.view.facts;
     if (external === null) return;
-    const current = [...gaps].map(([dataName, reason]) => ({ what: dataName, reason }));
+    const current = gaps.list();
     const polledWallMs = this.#options.clock.wallMs();
     const { client } = this.#options;
     const brokersRejectingLogin = client.nodeIds.filter((id) => client.isLoginRejectedBy(id)).sort((a, b) => a - b);

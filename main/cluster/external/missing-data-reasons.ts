@@ -1,6 +1,7 @@
 // The data that one poll of an external cluster could not fetch. Each key names the missing data, and its value is the
 // reason.
 
+import type { MissingGroups, PollGap } from '../../contract/views.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { ClusterError, isAuthorizationError, isDenial } from '../cluster-error.ts';
@@ -13,6 +14,21 @@ export class MissingDataReasons extends Map<string, string> {
   hasUnansweredRequest = false;
   /** The names of the data that is missing because the user lacks a permission. */
   readonly denied = new Set<string>();
+  readonly #groups = new Map<string, MissingGroups>();
+
+  /** Returns the name under which missing groups are recorded, and remembers which groups it represents. */
+  nameGroups(groups: MissingGroups): string {
+    const name = 'groupId' in groups ? `offsets of group ${groups.groupId}` : `groups of broker ${groups.coordinator}`;
+    this.#groups.set(name, groups);
+    return name;
+  }
+
+  list(): PollGap[] {
+    return [...this].map(([what, reason]) => {
+      const groups = this.#groups.get(what);
+      return { what, reason, ...(groups && { groups }) };
+    });
+  }
 
   add(dataName: string, reason: string, isDenied: boolean): void {
     this.set(dataName, reason);

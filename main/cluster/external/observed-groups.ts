@@ -25,8 +25,6 @@ import type { ClusterObservation } from './observation.ts';
 /** The maximum number of groups that a poll describes, or fetches offsets for, in one request. */
 const groupsPerRequest = 50;
 
-const groupsGapLabel = (coordinator: number): string => `groups of broker ${coordinator}`;
-
 type ListedGroup = ListGroupsResponse['groups'][number];
 type GroupDescription = Pick<GroupDetail, 'protocolType' | 'protocol' | 'state' | 'members'>;
 
@@ -52,7 +50,10 @@ export class GroupObserver {
       // Record the missing data (`gaps`) under the group's last known coordinator, because the view shows the group
       // under that broker.
       const shownCoordinator = this.#last.get(groupId)?.coordinator ?? coordinator;
-      gaps.set(groupsGapLabel(shownCoordinator), `the coordinator of group ${groupId} is loading or moving`);
+      gaps.set(
+        gaps.nameGroups({ coordinator: shownCoordinator }),
+        `the coordinator of group ${groupId} is loading or moving`,
+      );
     }
     const unlisted = [...this.#last.values()].filter(
       ({ coordinator, report: { groupId } }) =>
@@ -72,10 +73,16 @@ export class GroupObserver {
       // coordinator is merely unresponsive, the group stays listed.
       if (!client.nodeIds.includes(group.coordinator)) {
         this.#orphanPolls.set(groupId, polls);
-        gaps.set(groupsGapLabel(group.coordinator), 'the broker is no longer in the cluster metadata');
+        gaps.set(
+          gaps.nameGroups({ coordinator: group.coordinator }),
+          'the broker is no longer in the cluster metadata',
+        );
       } else if (unconfirmed.has(groupId)) {
         this.#orphanPolls.set(groupId, polls);
-        gaps.set(groupsGapLabel(group.coordinator), `the coordinator of group ${groupId} is loading or moving`);
+        gaps.set(
+          gaps.nameGroups({ coordinator: group.coordinator }),
+          `the coordinator of group ${groupId} is loading or moving`,
+        );
       }
     }
     this.#last = groups;
@@ -128,7 +135,7 @@ async function observeGroups(client: ClusterClient, gaps: MissingDataReasons): P
       try {
         const response = await client.send(coordinator, listGroupsApi, {});
         if (response.errorCode !== ErrorCode.NONE) {
-          gaps.refuse(groupsGapLabel(coordinator), errorName(response.errorCode));
+          gaps.refuse(gaps.nameGroups({ coordinator }), errorName(response.errorCode));
           return;
         }
         for (const chunkOfGroups of splitIntoChunks(response.groups, groupsPerRequest)) {
@@ -154,7 +161,7 @@ async function observeGroups(client: ClusterClient, gaps: MissingDataReasons): P
         }
         respondedCoordinators.add(coordinator);
       } catch (error) {
-        gaps.fail(groupsGapLabel(coordinator), error);
+        gaps.fail(gaps.nameGroups({ coordinator }), error);
       }
     }),
   );
@@ -234,11 +241,11 @@ async function shareOffsetsOf(
     const fetched = await fetchShareOffsets(client, coordinator, groupIds);
     for (const [groupId, { errorCode }] of fetched) {
       const isRefused = errorCode !== ErrorCode.NONE && !isTransientCoordinatorError(errorCode);
-      if (isRefused) gaps.refuse(`offsets of group ${groupId}`, errorName(errorCode));
+      if (isRefused) gaps.refuse(gaps.nameGroups({ groupId }), errorName(errorCode));
     }
     return fetched;
   } catch (error) {
-    for (const groupId of groupIds) gaps.fail(`offsets of group ${groupId}`, error);
+    for (const groupId of groupIds) gaps.fail(gaps.nameGroups({ groupId }), error);
     return new Map();
   }
 }
@@ -260,8 +267,10 @@ function buildObservedGroup(
     offsets === null ? null : extractCommittedOffsets(offsets, (topicId) => nameOf.get(topicId) ?? null);
   if (committed !== null && committed.errorCode !== ErrorCode.NONE) {
     if (isTransientCoordinatorError(committed.errorCode)) return null;
-    gaps.refuse(`offsets of group ${groupId}`, errorName(committed.errorCode));
+    gaps.refuse(gaps.nameGroups({ groupId }), errorName(committed.errorCode));
   }
+  const unassignedTopics = listUnassignedTopics(described?.members ?? []);
+  const areMembersHidden = described === null && groupState !== 'Empty' && groupState !== 'Dead';
   return {
     groupId,
     protocolType: described?.protocolType ?? protocolType,
@@ -275,5 +284,15 @@ function buildObservedGroup(
       partitions: assignment.flatMap(({ topic, partitions }) => partitions.map((partition) => ({ topic, partition }))),
     })),
     offsets: committed?.offsets ?? [],
+    ...(unassignedTopics.length > 0 && { unassignedTopics }),
+    ...(areMembersHidden && { areMembersHidden }),
   };
+}
+
+function listUnassignedTopics(members: GroupDescription['members']): string[] {
+  const unassigned = new Set<string>();
+  for (const { topics } of members) for (const topic of topics) unassigned.add(topic);
+  for (const { assignment } of members)
+    for (const { topic, partitions } of assignment) if (partitions.length > 0) unassigned.delete(topic);
+  return [...unassigned];
 }

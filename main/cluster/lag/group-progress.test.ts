@@ -8,6 +8,10 @@ type Options = { readonly hasMembers?: boolean; readonly hasUnreadRecord?: boole
 /** Observes a simulated group once per second, and returns the status after each observation. */
 function observe(seconds: number, offsetsAt: (second: number) => readonly Offsets[], options: Options = {}) {
   const { hasMembers = true, hasUnreadRecord = true } = options;
+  const found = hasUnreadRecord
+    ? ({ kind: 'record', offset: 0, timestamp: 0, batchMaxTimestamp: 0 } as const)
+    : ({ kind: 'none', untilOffset: Infinity } as const);
+  const lookUp = () => (hasUnreadRecord === null ? null : found);
   const progress = new GroupStatusTracker();
   return Array.from({ length: seconds + 1 }, (_, second): GroupStatus | null => {
     const group: GroupView = {
@@ -25,7 +29,7 @@ function observe(seconds: number, offsetsAt: (second: number) => readonly Offset
       }),
       totalLag: null,
     };
-    return progress.observe(group, second * 1000, () => hasUnreadRecord, options.isRead);
+    return progress.observe(group, second * 1000, { lookUp, isRead: options.isRead }).status;
   });
 }
 
@@ -93,4 +97,19 @@ test('a group that is read without membership is never stopped or stalled betwee
   const statuses = observe(400, offsetsAt, { hasMembers: false, isRead: true });
   expect(statuses[80]).toBe('reading');
   expect(statuses.filter((status) => status !== 'reading' && status !== 'caught-up')).toEqual([]);
+});
+
+test('a busy partition does not hide one that falls behind', () => {
+  const statuses = observe(120, (second) => [
+    [lastCommit(second) * 200, second * 200],
+    [Math.floor(lastCommit(second) / 2), second * 2],
+  ]);
+  expect(new Set(statuses.slice(15))).toEqual(new Set(['falling-behind']));
+});
+
+test('a member that drains one partition at a time is catching up', () => {
+  const statuses = observe(430, (second) =>
+    [0, 1500, 3000].map((before) => [Math.max(0, Math.min(1500, lastCommit(second) * 10 - before)), 1500]),
+  );
+  expect(statuses.slice(10).filter((status) => status !== 'catching-up')).toEqual([]);
 });

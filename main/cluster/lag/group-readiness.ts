@@ -1,6 +1,7 @@
 // Checks whether a group has its partitions, or has caught up. It requests everything from the brokers, because the
 // cluster view can be older than a record that the caller has just produced.
 
+import type { Coverage } from '../../contract/coverage.ts';
 import { plural } from '../../core/format.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -8,6 +9,7 @@ import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { fetchPartitionNumbers, listOffsets, type TopicPartition } from '../client/partition-leaders.ts';
 import { requireOk } from '../cluster-error.ts';
+import { judgeGroup } from './judge-group.ts';
 import { OldestUnreadRecordCache } from './unread-records.ts';
 import { GroupCoordinatorClient } from '../groups/group-coordinator.ts';
 import { describeGroup } from '../groups/group-description.ts';
@@ -17,12 +19,25 @@ export type GroupGoal = { readonly groupId: string; readonly members: number; re
 
 const nameOf = ({ topic, partition }: TopicPartition): string => partitionName(topic, partition);
 
-/** `missing` is null if the goal is reached. Throws if the group or a topic does not exist, or a broker is down. */
-export async function checkGroup(client: ClusterClient, clock: Clock, goal: GroupGoal) {
+/**
+ * `missing` is null if the goal is reached, and `isPartial` is true if that is known only for the visible topics.
+ * `topicCoverage` is `partial` for a narrow login. Throws if the group or a topic does not exist, or a broker is down.
+ */
+export async function checkGroup(
+  client: ClusterClient,
+  clock: Clock,
+  goal: GroupGoal,
+  topicCoverage: Exclude<Coverage, 'old'> = 'complete',
+) {
   const coordinator = new GroupCoordinatorClient(client, clock);
   const group = await describeGroup(client, coordinator, goal.groupId);
   const { groupId, type, state, members } = group;
-  const result = (missing: string | null, uncommitted: string[] = []) => ({ group, missing, uncommitted });
+  const result = (missing: string | null, uncommitted: string[] = []) => ({
+    group,
+    missing,
+    uncommitted,
+    isPartial: false,
+  });
   if (members.length < goal.members) return result(`it has ${members.length} of ${plural(goal.members, 'member')}`);
   if (members.length > 0 && state !== 'Stable') return result(`its state is ${state}`);
   // A share group is always stable, and gives each member a partition.
@@ -56,10 +71,25 @@ export async function checkGroup(client: ClusterClient, clock: Clock, goal: Grou
   // Only markers and aborted records may remain. The cache is new, because an open transaction can still be aborted.
   const unread = new OldestUnreadRecordCache(client, clock);
   await unread.lookUp(behind);
-  const first = behind.find((each) => unread.get(each)?.kind !== 'none');
-  if (first === undefined) return result(null);
+  const unreadNames = new Set(behind.filter((each) => unread.get(each)?.kind !== 'none').map(nameOf));
+  // A single reading has no waits and no trend, so only a partition without unread records is caught up.
+  const member = { memberId: null, overdueMs: Infinity, stallMs: Infinity };
+  const { judgment } = judgeGroup({
+    // The members' topics have all been read above, but Kafka silently omits the offsets of hidden topics.
+    coverage: members.length > 0 ? 'complete' : topicCoverage,
+    partitions: partitions.map(nameOf).map((name) => ({
+      name,
+      member,
+      unread: unreadNames.has(name) ? 'records' : 'none',
+      waitedMs: 0,
+      isUnassigned: members.length > 0 && !owned.has(name),
+    })),
+  });
+  const first = behind.find((each) => nameOf(each) === judgment.subject?.partitions[0]);
+  if (first === undefined) return { ...result(null), isPartial: judgment.coverage === 'partial' };
   const found = unread.get(first);
   const position = `${type === 'share' ? 'start' : 'committed'} offset is ${offsetOf(first) ?? 'missing'}`;
   const lag = `${nameOf(first)} ends at ${first.offset}, and its ${position}`;
-  return result(`${lag}${found?.kind === 'failed' ? ` (${found.problem})` : ''}; the group is ${state}`);
+  const context = judgment.cause === 'unassigned' ? 'no member reads it' : `the group is ${state}`;
+  return result(`${lag}${found?.kind === 'failed' ? ` (${found.problem})` : ''}; ${context}`);
 }

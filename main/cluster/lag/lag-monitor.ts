@@ -2,8 +2,10 @@
 // history, and raises alerts for the groups that the user watches. On request, it also computes the age of a group's
 // oldest unread record.
 
+import { coverageOf } from '../../contract/coverage.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
-import { sumKnownLag, type GroupAlert, type GroupLagTimes } from '../../contract/lag-views.ts';
+import { isGapOfGroup, sumKnownLag, type GroupAlert, type GroupLagTimes } from '../../contract/lag-views.ts';
+import { explainGroupStatus } from '../../wording/group-status-words.ts';
 import { findReader } from '../../wording/reader-words.ts';
 import type { ClusterView, GroupPartitionView, GroupStatus, GroupView } from '../../contract/views.ts';
 import type { ConsumerSignal } from '../../core/consumer-signals.ts';
@@ -14,6 +16,7 @@ import { fetchShareOffsets } from '../groups/share-offsets.ts';
 import type { ClusterViewBuilder } from '../view/cluster-view.ts';
 import { GroupDiagnoser } from './group-diagnoser.ts';
 import { GroupStatusTracker } from './group-progress.ts';
+import { judgeGroup } from './judge-group.ts';
 import { LagStore, type LagStoreLocation } from './lag-store.ts';
 import { buildLagTimes } from './lag-times.ts';
 import { TopicRetentionCache } from './topic-retention.ts';
@@ -53,6 +56,8 @@ export class LagMonitor {
   #openedStore: LagStore | null = null;
   /** The time of the first lag sample since the last attempt to save the history, or null if there is none. */
   #unsavedSinceMs: number | null = null;
+  /** The last poll of an external cluster, and the monotonic time at which the monitor first saw it. */
+  #lastPoll: { readonly wallMs: number | null; readonly atMs: number } | null = null;
   #isRefreshing = false;
   #isStopped = false;
 
@@ -84,23 +89,15 @@ export class LagMonitor {
     if (this.#isStopped) return;
     const { clock, view, onViewChange } = this.#options;
     const nowMs = clock.monotonicMs();
-    // Give a group a status only if its coordinator is running. For an external cluster, polling must also be
-    // succeeding. Otherwise stale offsets would make the group look stalled.
-    const isPolled = view.facts.external === null || view.facts.problem === null;
-    const reporting = new Set(brokers.filter(({ process }) => isPolled && process === 'running').map(({ id }) => id));
-    const isUnreported = new Set(view.facts.external?.gaps.map(({ what }) => what));
+    const assess = this.#createAssessor(brokers);
     const monitored = new Map<string, MonitoredGroup>();
     const waiting: GroupPartitionView[][] = [];
     let hasChanged = this.#diagnoser.update(groups, this.#options.consumerSignals?.() ?? null, nowMs);
     for (const group of groups) {
-      const { groupId, coordinator, members } = group;
+      const { groupId, members } = group;
       const state = this.#groups.get(groupId) ?? { progress: new GroupStatusTracker(), lastStatus: null };
       monitored.set(groupId, state);
-      const isReported = reporting.has(coordinator) && !isUnreported.has(`groups of broker ${coordinator}`);
-      if (!isReported || !state.progress.isCurrent(nowMs)) state.progress = new GroupStatusTracker();
-      const isWatched = this.#store.watched.has(groupId);
-      const status = isReported ? this.#assess(group, state, isWatched) : null;
-      if (view.updateGroupAssessment(groupId, { status, isWatched })) hasChanged = true;
+      if (view.updateGroupAssessment(groupId, assess(group, state))) hasChanged = true;
       waiting.push(
         state.progress.waitingPartitions.filter(({ lag }) => members.length > 0 || (lag ?? 0) <= markerLagMax),
       );
@@ -130,26 +127,71 @@ export class LagMonitor {
     this.#store.save();
   }
 
-  #assess(group: GroupView, state: MonitoredGroup, isWatched: boolean): GroupStatus | null {
-    const { clock, view, onAlert } = this.#options;
-    const lag = sumKnownLag(group);
-    if (lag !== null) {
-      this.#store.history.add(group.groupId, clock.wallMs(), { lag, isLowerBound: group.totalLag === null, isWatched });
-      this.#unsavedSinceMs ??= clock.monotonicMs();
-    }
-    const hasUnreadRecord = (partition: GroupPartitionView): boolean | null => {
-      // Treat a failed lookup as if there were unread records, so that fetch errors cannot hide a stalled group.
-      const unread = this.#oldestUnreadRecords.get(partition);
-      return unread === null ? null : unread.kind !== 'none';
+  /** Returns a function that judges a group of the current view, records its lag, and raises its alerts. */
+  #createAssessor(brokers: ClusterView['brokers']) {
+    const { view } = this.#options;
+    const { gaps = [], brokersRejectingLogin = [] } = view.facts.external ?? {};
+    const readMs = this.#readingTimeMs();
+    const coverage = coverageOf(view.facts, 'topics');
+    const running = new Set(brokers.filter(({ process }) => process === 'running').map(({ id }) => id));
+    const lookUp = (partition: GroupPartitionView) => this.#oldestUnreadRecords.get(partition);
+    const isTopicVisible = coverage === 'partial' ? (topic: string) => view.topicIdOf(topic) !== null : undefined;
+    return (group: GroupView, state: MonitoredGroup) => {
+      // Old offsets would make the group look stalled, so its history starts again once they can be read.
+      const isOld =
+        coverage === 'old' || !running.has(group.coordinator) || gaps.some((gap) => isGapOfGroup(gap, group));
+      if (isOld || !state.progress.isCurrent(readMs)) state.progress = new GroupStatusTracker();
+      const isRead = findReader(view.facts, group.groupId) !== undefined;
+      const { status, judgment } = isOld
+        ? judgeGroup({ partitions: [], coverage: 'old' })
+        : state.progress.observe(group, readMs, { lookUp, isRead, isTopicVisible });
+      const isRejected = judgment.coverage === 'old' && brokersRejectingLogin.length > 0;
+      const isWatched = this.#store.watched.has(group.groupId);
+      const assessment = {
+        status,
+        judgment: isRejected ? { ...judgment, brokersRejectingLogin } : judgment,
+        isWatched,
+      };
+      if (!isOld) this.#recordLag(group, isWatched);
+      const known = judgment.cause === 'caught-up-where-visible' ? 'caught-up' : status;
+      // Do not raise an alert if "stopped" is the group's first known status, for example right after the app starts.
+      const isAlarming = status === 'stalled' || (status === 'stopped' && state.lastStatus !== null);
+      if (isWatched && isAlarming && status !== state.lastStatus)
+        this.#options.onAlert(buildAlert({ ...group, ...assessment }, status));
+      state.lastStatus = known ?? state.lastStatus;
+      return assessment;
     };
-    const isRead = findReader(view.facts, group.groupId) !== undefined;
-    const status = state.progress.observe(group, clock.monotonicMs(), hasUnreadRecord, isRead);
-    if (status === null || status === state.lastStatus) return status;
-    // Do not raise an alert if "stopped" is the group's first known status, for example right after the app starts.
-    const isAlarming = status === 'stalled' || (status === 'stopped' && state.lastStatus !== null);
-    if (isWatched && isAlarming) onAlert(buildAlert(group, status, lag));
-    state.lastStatus = status;
-    return status;
+  }
+
+  /** Returns the time at which the view's offsets were read. Between two polls, no wait is known to have grown. */
+  #readingTimeMs(): number {
+    const { clock, view } = this.#options;
+    if (view.facts.external === null) return clock.monotonicMs();
+    const wallMs = view.facts.external.lookedWallMs;
+    if (this.#lastPoll?.wallMs !== wallMs) this.#lastPoll = { wallMs, atMs: clock.monotonicMs() };
+    return this.#lastPoll.atMs;
+  }
+
+  #recordLag(group: GroupView, isWatched: boolean): void {
+    const { clock } = this.#options;
+    const lag = sumKnownLag(group);
+    if (lag === null) return;
+    this.#store.history.add(group.groupId, clock.wallMs(), { lag, isLowerBound: group.totalLag === null, isWatched });
+    this.#unsavedSinceMs ??= clock.monotonicMs();
+  }
+
+  /** Judges the groups again, because a lookup can show that only markers and aborted records remain. */
+  #reassess(groupIds: readonly string[]): ReadonlyMap<string, Pick<GroupView, 'status' | 'judgment'>> {
+    const { view, onViewChange } = this.#options;
+    if (this.#isStopped) return new Map();
+    const assess = this.#createAssessor(view.brokerViews());
+    const assessments = view.groupViews(groupIds).flatMap((group) => {
+      const state = this.#groups.get(group.groupId);
+      return state === undefined ? [] : [[group.groupId, assess(group, state)] as const];
+    });
+    const changed = assessments.filter(([groupId, each]) => view.updateGroupAssessment(groupId, each));
+    if (changed.length > 0) onViewChange();
+    return new Map(assessments);
   }
 
   async #lagTimes(groupIds: readonly string[]): Promise<readonly GroupLagTimes[]> {
@@ -162,8 +204,12 @@ export class LagMonitor {
       this.#oldestUnreadRecords.lookUp(lagging),
     ]);
     const unreadOf = (partition: GroupPartitionView) => this.#oldestUnreadRecords.get(partition);
+    const assessments = this.#reassess(groupIds);
     return groups.map((group) =>
-      buildLagTimes(group, { oldestUnreadRecord: unreadOf, retentions, wallMs: clock.wallMs() }),
+      buildLagTimes(
+        { ...group, ...assessments.get(group.groupId) },
+        { oldestUnreadRecord: unreadOf, retentions, wallMs: clock.wallMs() },
+      ),
     );
   }
 
@@ -191,8 +237,9 @@ export class LagMonitor {
   }
 }
 
-function buildAlert({ groupId, totalLag }: GroupView, status: GroupAlert['status'], lag: number | null): GroupAlert {
-  const cause = status === 'stalled' ? 'Records are waiting, but an offset no longer advances.' : 'It has no members.';
+function buildAlert(group: GroupView, status: GroupAlert['status']): GroupAlert {
+  const { groupId, totalLag } = group;
+  const [cause, lag] = [explainGroupStatus(group) ?? '', sumKnownLag(group)];
   const bound = totalLag === null ? 'at least ' : '';
   const lagText = lag === null || (lag === 0 && totalLag === null) ? 'unknown' : bound + lag.toLocaleString('en-US');
   const body = `${cause} The lag is ${lagText}.`;

@@ -29,7 +29,7 @@ export type UnreadRecordLookupResult =
  * may have removed it.
  */
 const resultLifetimeMs = 5 * 60_000;
-const failureLifetimeMs = 5000;
+const shortLifetimeMs = 5000;
 const resultsMax = 20_000;
 const partitionBytesMax = 16 * 1024;
 const responseBytesMax = 1024 * 1024;
@@ -127,7 +127,13 @@ export class OldestUnreadRecordCache {
         hasProgress ||= step !== search.offset;
         if (typeof step === 'number') search.offset = step;
         else {
-          this.#cacheResult(search, step);
+          // The record of an open transaction can still be aborted.
+          const isOpen =
+            step.kind === 'record' &&
+            outcome.kind === 'records' &&
+            outcome.fetched.lastStableOffset >= 0 &&
+            step.offset >= outcome.fetched.lastStableOffset;
+          this.#cacheResult(search, step, isOpen);
           pending.delete(search);
         }
       }
@@ -142,10 +148,11 @@ export class OldestUnreadRecordCache {
     return { key: `${topicId} ${topic} ${partition} ${offset}`, topic, partition, offset };
   }
 
-  #cacheResult({ key }: Search, result: UnreadRecordLookupResult): void {
+  #cacheResult({ key }: Search, result: UnreadRecordLookupResult, mayChange = false): void {
     // A permanent failure gets the same cache lifetime as a successful lookup, to avoid useless retries. For example,
     // each retry of a denied fetch would add a line to the cluster's authorizer log.
-    const lifetimeMs = result.kind === 'failed' && !result.isRefused ? failureLifetimeMs : resultLifetimeMs;
+    const lifetimeMs =
+      mayChange || (result.kind === 'failed' && !result.isRefused) ? shortLifetimeMs : resultLifetimeMs;
     this.#results.delete(key);
     this.#results.set(key, { result, expiresMs: this.#clock.monotonicMs() + lifetimeMs });
     for (const oldest of this.#results.keys()) {

@@ -6,6 +6,7 @@ import { offsetsTopic } from '../../core/internal-topics.ts';
 import type { ClusterShapeGroup, ClusterShapeGroupOffset } from '../../contract/cluster-shape.ts';
 import type { GroupMemberDetail } from '../../contract/group-views.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
+import { partitionName } from '../../core/ids.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { listGroupsApi, type ListGroupsResponse } from '../../wire/protocol/messages/list-groups.ts';
@@ -72,9 +73,14 @@ async function readChunk(
       topics: [...new Set([...subscribed, ...(offsets ?? []).map(({ topic }) => topic)])].sort(),
       subscribedTopics: [...new Set(subscribed)].sort(),
       assignment,
+      ...(members.length > 0 && { partitionsByMember: members.map(listPartitionNames) }),
       offsets,
     };
   });
+}
+
+function listPartitionNames({ assignment }: GroupMemberDetail): string[] {
+  return assignment.flatMap(({ topic, partitions }) => partitions.map((index) => partitionName(topic, index)));
 }
 
 function mergeAssignments(members: readonly GroupMemberDetail[]): ClusterShapeGroup['assignment'] {

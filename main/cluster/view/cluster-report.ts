@@ -20,6 +20,7 @@ export type SharePartitionOffsets = {
 export type ObservedGroup = WithNullable<GroupReport, 'generation'> & {
   /** The group's assignor, if a poll has described the group. */
   readonly assignor?: string;
+  readonly areMembersHidden?: boolean;
   readonly shareOffsets?: readonly SharePartitionOffsets[];
 };
 export type ObservedBrokerTelemetry = Omit<

@@ -136,7 +136,7 @@ class GroupRateTracker {
   /** The lag right after the last commit. Between commits, lag grows even for a group that keeps up. */
   #lagAtCommit: number | null = null;
 
-  add({ partitions, members, totalLag }: GroupView, nowMs: number): Pick<GroupMetricsSample, RateField> {
+  add({ partitions, members, totalLag, status }: GroupView, nowMs: number): Pick<GroupMetricsSample, RateField> {
     let [committed, ends, counted] = [0, 0, 0];
     for (const each of partitions) {
       const position = getGroupPosition(each);
@@ -164,19 +164,26 @@ class GroupRateTracker {
     return {
       consumedPerSecond,
       producedPerSecond,
-      timeToDrainMs: this.#timeToDrain(totalLag, consumedPerSecond, producedPerSecond),
+      timeToDrainMs: this.#timeToDrain(totalLag, consumedPerSecond, producedPerSecond, status),
     };
   }
 
-  #timeToDrain(lag: number | null, consumed: number | null, produced: number | null): number | null {
+  #timeToDrain(
+    lag: number | null,
+    consumed: number | null,
+    produced: number | null,
+    status: GroupView['status'],
+  ): number | null {
     if (lag === null) return null;
     if (lag === 0) return 0;
+    // The rates are sums, in which a busy partition can hide one whose lag never drains.
+    if (status === 'falling-behind' || status === 'stalled') return null;
     if (consumed === null || produced === null) return null;
     // Some lag is normal, because records arrive between a commit and the next sample. Use the smaller of the current
     // lag and the lag right after the last commit. A consuming group counts as caught up if that lag is at most one
     // second of consumption plus one second of production.
     const left = Math.min(lag, this.#lagAtCommit ?? lag);
-    if (consumed > 0 && left <= consumed + produced) return 0;
+    if (status !== 'catching-up' && consumed > 0 && left <= consumed + produced) return 0;
     const gainPerSecond = consumed - produced;
     return gainPerSecond <= 0 ? null : (left * 1000) / gainPerSecond;
   }

@@ -534,23 +534,24 @@ export class ClusterViewBuilder {
     return this.#describedQuorum ?? buildQuorumView(this.#brokers, this.#monotonicMs);
   }
 
-  #groupView({ report, coordinator, commits, assessment }: KnownGroup): GroupView {
-    const view = buildGroupView(report, coordinator, (key) => this.#logRange(key, commits.get(key)));
-    const uncommittedPartitions = report.members.length === 0 ? this.#countUncommitted(report, commits) : 0;
-    return { ...view, ...(uncommittedPartitions > 0 ? { uncommittedPartitions } : {}), ...assessment };
+  #groupView(group: KnownGroup): GroupView {
+    const { report, coordinator, commits, assessment, isSettled } = group;
+    const unclaimed = this.#listUnclaimed(group);
+    const rangeOf = (key: string) => this.#logRange(key, commits.get(key));
+    const view = buildGroupView(report, coordinator, rangeOf, isSettled ? unclaimed : []);
+    const uncommittedPartitions = (isSettled ? [] : unclaimed)
+      .map(({ topic, partition }) => rangeOf(partitionName(topic, partition)))
+      .filter(({ start, end, freshness }) => freshness === 'unreadable' || (end ?? 0) > (start ?? 0)).length;
+    return Object.assign(view, uncommittedPartitions > 0 ? { uncommittedPartitions } : {}, assessment);
   }
 
-  /**
-   * Counts the non-empty partitions for which the group has no committed offset. Only topics in which the group has at
-   * least one committed offset are considered.
-   */
-  #countUncommitted({ offsets }: KnownGroup['report'], commits: KnownGroup['commits']): number {
-    const topics = lookUpValues(this.#topics, new Set(offsets.map(({ topic }) => topic)));
-    const keys = topics.flatMap(({ topic, partitions }) =>
-      partitions.map((each) => partitionName(topic, each.partition)),
-    );
-    const ranges = keys.filter((key) => !commits.has(key)).map((key) => this.#logRange(key, undefined));
-    return ranges.filter(({ start, end }) => (end ?? 0) > (start ?? 0)).length;
+  /** Lists the partitions of the group's topics that have neither a member nor an offset. */
+  #listUnclaimed({ topics, partitions }: KnownGroup): { topic: string; partition: number }[] {
+    const unclaimed = [];
+    for (const topic of topics)
+      for (const { partition } of this.#topics.get(topic)?.partitions ?? [])
+        if (!partitions.has(partitionName(topic, partition))) unclaimed.push({ topic, partition });
+    return unclaimed;
   }
 
   #logRange(key: string, commit: KnownOffsetCommit | undefined): PartitionLogRange {
@@ -563,13 +564,14 @@ export class ClusterViewBuilder {
     // reads the log end offsets after the committed offsets.
     const commitAgeMs = this.#monotonicMs - (commit?.seenMs ?? -Infinity);
     const isPending = this.#facts.external === null && commitAgeMs < leaderReportMsMax;
-    const isCurrent = !isPending && current !== null && leader?.isWorking === true;
+    const isReported = current !== null && leader?.isWorking === true;
+    const unreported = this.#facts.external === null ? 'halted' : 'unreadable';
+    const settled = isReported ? 'current' : unreported;
+    const pending = commit?.isFromConsumer === true ? 'pending' : 'stale';
     return {
       start: leader?.replica(key, partition.topic.topicId)?.logStartOffset ?? null,
-      // If the leader's high watermark is unavailable, use the last known one. A leaderless partition receives no
-      // writes, so its high watermark does not advance.
       end: current ?? lastKnownHighWatermark(partition, this.#brokers),
-      freshness: isCurrent ? 'current' : isPending && commit?.isFromConsumer === true ? 'pending' : 'stale',
+      freshness: isPending ? pending : settled,
     };
   }
 }

@@ -13,16 +13,22 @@ export type PartitionLogRange = {
    * How up to date the high watermark (`end`) is, relative to the group's committed offset.
    * - `current`: the high watermark is at least as recent as the commit.
    * - `pending`: a consumer has just committed, and the leader is expected to report a newer high watermark shortly.
-   * - `stale`: the high watermark cannot be relied on for another reason, for example because the leader is down.
+   * - `stale`: the high watermark may be older than a commit that a tool has just made, or the topic is unknown.
+   * - `halted`: the leader of a local cluster is down, so the last known high watermark does not advance.
+   * - `unreadable`: the last poll did not get the high watermark, although other clients may have written since.
    */
-  readonly freshness: 'current' | 'pending' | 'stale';
+  readonly freshness: 'current' | 'pending' | 'stale' | 'halted' | 'unreadable';
 };
 
-/** Builds a group's view. `rangeOf` takes a `topic-partition` key. */
+/**
+ * Builds a group's view. `rangeOf` takes a `topic-partition` key. `unclaimed` holds the subscribed partitions that have
+ * neither a member nor an offset.
+ */
 export function buildGroupView(
   report: ObservedGroup,
   coordinator: number,
   rangeOf: (partition: string) => PartitionLogRange,
+  unclaimed: readonly { readonly topic: string; readonly partition: number }[],
 ): GroupView {
   const owners = new Map<string, string>();
   const names = new Map<string, { topic: string; partition: number }>();
@@ -35,6 +41,7 @@ export function buildGroupView(
   const committed = new Map(report.offsets.map((each) => [partitionName(each.topic, each.partition), each]));
   const shared = new Map(report.shareOffsets?.map((each) => [partitionName(each.topic, each.partition), each]));
   for (const [key, each] of [...committed, ...shared]) names.set(key, each);
+  for (const each of unclaimed) names.set(partitionName(each.topic, each.partition), each);
   const partitions = [...names].map(([key, { topic, partition }]): GroupPartitionView => {
     const range = rangeOf(key);
     const committedOffset = committedOf(committed.get(key)?.committedOffset);
@@ -53,6 +60,7 @@ export function buildGroupView(
       ...(share === undefined ? {} : { startOffset: share.startOffset }),
       ...(deletedUnread > 0 ? { deletedUnread } : {}),
       ...(isBeyondEnd ? { isBeyondEnd } : {}),
+      ...((range.freshness === 'halted' || range.freshness === 'unreadable') && { isOld: true }),
     };
   });
   partitions.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
@@ -73,12 +81,13 @@ export function buildGroupView(
     // it.
     totalLag: partitions.some(hasUnknownLag) ? null : sumKnownLag({ partitions }),
     ...(report.unassignedTopics && { unassignedTopics: report.unassignedTopics }),
+    ...(report.areMembersHidden === true && { areMembersHidden: true }),
     ...(report.awaitedMembers && { awaitedMembers: report.awaitedMembers }),
   };
 }
 
 function lagOf(committedOffset: number | null, { end, freshness }: PartitionLogRange): number | null {
-  if (committedOffset === null || end === null) return null;
+  if (committedOffset === null || end === null || freshness === 'unreadable') return null;
   if (committedOffset <= end) return end - committedOffset;
   // The committed offset is beyond the known log end. If the leader's next report is pending, assume that the known log
   // end is outdated and that the consumer has caught up. Otherwise the lag is unknown.

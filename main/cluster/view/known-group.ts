@@ -25,8 +25,12 @@ export type KnownGroup = {
    * `topic-partition` keys. When a log grows, this set shows whether the group's lag is affected.
    */
   readonly partitions: ReadonlySet<string>;
+  /** The topics that the members subscribe to or, if those are unknown, the topics for which the group has offsets. */
+  readonly topics: ReadonlySet<string>;
+  /** True if the group is stable and its subscription is known, so every partition of `topics` should have a member. */
+  readonly isSettled: boolean;
   /** The group's health status, its diagnosis and whether the user watches its lag. The lag monitor sets them. */
-  assessment: Pick<GroupView, 'status' | 'diagnosis' | 'isWatched'>;
+  assessment: Pick<GroupView, 'status' | 'judgment' | 'diagnosis' | 'isWatched'>;
 };
 
 /**
@@ -49,7 +53,13 @@ export function mergeGroupReport(
   );
   const shareOffsets = report.protocolType === 'share' ? (report.shareOffsets ?? before?.report.shareOffsets) : [];
   const others = [...report.members.flatMap(({ partitions }) => partitions), ...(shareOffsets ?? [])];
+  const topics = new Set(report.unassignedTopics);
+  for (const { partitions } of report.members) for (const { topic } of partitions) topics.add(topic);
+  const isSettled = report.state === 'Stable' && topics.size > 0;
+  if (topics.size === 0) for (const { topic } of report.offsets) topics.add(topic);
   return {
+    topics,
+    isSettled,
     report: { ...report, shareOffsets: shareOffsets ?? [] },
     coordinator,
     commits,
@@ -66,7 +76,9 @@ export function findReadersOfLeaders(
   const leaders = replicas.filter(({ role }) => role === 'leader');
   const keys = new Set(leaders.map(({ topic, partition }) => partitionName(topic, partition)));
   const groupIds: string[] = [];
-  for (const [groupId, { partitions }] of groups) if (intersects(partitions, keys)) groupIds.push(groupId);
+  const names = new Set(leaders.map(({ topic }) => topic));
+  for (const [groupId, { partitions, topics }] of groups)
+    if (intersects(topics, names) || intersects(partitions, keys)) groupIds.push(groupId);
   return groupIds;
 }
 

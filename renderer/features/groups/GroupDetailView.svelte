@@ -77,9 +77,10 @@
   let sample = $state.raw<GroupMetricsSample>();
   $effect(() => cluster.bridge.subscribe('cluster.sample', ({ groups }) => (sample = groups[groupId])));
   const drainText = $derived.by(() => {
-    const text = formatTimeToDrain(sample, group.members.length);
-    if (text === 'no consumers' && reader !== undefined) return unknownValueText;
-    return /\d/.test(text) ? `time to drain ${text}` : text;
+    const mayBeRead = group.members.length > 0 || reader !== undefined || group.areMembersHidden === true;
+    if (mayBeRead && group.members.length === 0 && !sample?.consumedPerSecond) return unknownValueText;
+    if (group.judgment?.coverage === 'old') return unknownValueText;
+    return formatTimeToDrain(sample, group.members.length, 'time to drain ');
   });
   const history = $derived(buildGroupHistory(groupId, group.protocolType, events));
 
@@ -197,7 +198,11 @@
       >
     {/if}
     {#if typeBadge !== null}<Badge tip={typeBadge.meaning}>{typeBadge.word}</Badge>{/if}
-    <span>{plural(group.members.length, 'member')}</span>
+    <span
+      >{group.areMembersHidden === true
+        ? 'members hidden from this login'
+        : plural(group.members.length, 'member')}</span
+    >
     {#if tab !== 'lag'}<span>lag {lagText(group)}</span>{/if}
     {#if drainText !== unknownValueText}<span data-tip="Lag divided by (consume rate − produce rate); estimated"
         >{drainText}</span

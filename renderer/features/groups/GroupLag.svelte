@@ -10,6 +10,7 @@
   } from '../../../main/contract/sample-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
+  import { notableLagStyle } from '../../state/status-styles.ts';
   import { MetricSamples } from '../../state/samples.svelte.ts';
   import { formatCount, formatDuration, formatRate, formatCompactNumber, unknownValueText } from '../../text/format.ts';
   import CutText from '../../ui/CutText.svelte';
@@ -75,8 +76,25 @@
   const peakOf = (row: GroupPartitionRow): number | null =>
     row.lag === null ? (peaks.get(row.key) ?? null) : Math.max(peaks.get(row.key) ?? 0, row.lag);
   const unreadQuery = (row: GroupPartitionRow) => queryForFirstUnread(row, timesByKey.get(row.key));
+  const ownerText = (row: GroupPartitionRow): string =>
+    row.owner ?? (group.areMembersHidden === true ? unknownValueText : 'No member');
+  /** The first row of each member. While the rows are grouped, only that row shows the member's name. */
+  const leadingKeys = $derived(
+    new Set(rows.filter((row, index) => row.memberId !== rows[index - 1]?.memberId).map(({ key }) => key)),
+  );
+  const statusStyle = $derived(notableLagStyle(group.status));
 </script>
 
+{#snippet memberCell(row: GroupPartitionRow)}
+  {#if sort === null && !leadingKeys.has(row.key)}
+    <span class="same-member" role="img" aria-label={ownerText(row)}></span>
+  {:else}
+    {#if statusStyle !== null && row.memberId === group.judgment?.subject?.memberId}
+      <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />
+    {/if}
+    <CutText text={ownerText(row)} />
+  {/if}
+{/snippet}
 {#snippet partitionCell(row: GroupPartitionRow)}
   <a class="partition" href={router.href('messages', [row.topic], unreadQuery(row))}><CutText text={row.key} /></a>
 {/snippet}
@@ -139,6 +157,7 @@
   keyOf={(row) => row.key}
   onopen={(row) => router.go('messages', [row.topic], unreadQuery(row))}
   columns={[
+    { id: 'owner', label: 'Member', width: 190, text: ownerText, cell: memberCell, sortBy: (row) => row.owner },
     {
       id: 'partition',
       label: 'Partition',
@@ -148,13 +167,6 @@
       text: (row) => row.key,
       cell: partitionCell,
       sortBy: (row) => row.key,
-    },
-    {
-      id: 'owner',
-      label: 'Member',
-      width: 160,
-      text: (row) => row.owner ?? unknownValueText,
-      sortBy: (row) => row.owner,
     },
     {
       id: 'committed',
@@ -170,7 +182,7 @@
       label: 'Log end',
       width: 100,
       align: 'end',
-      tip: 'From the partition’s leader; exact. ≥ means that the leader’s last report is older than the commit',
+      tip: 'From the partition’s leader; exact. ≥ means that the leader’s last report is outdated',
       text: formatLogEnd,
       sortBy: (row) => getDisplayedLogEnd(row).offset,
     },
@@ -222,6 +234,11 @@
     padding: 12px 16px 8px;
     background: var(--surface-1);
     border-bottom: 1px solid var(--line);
+  }
+  .same-member {
+    align-self: stretch;
+    margin-left: 4px;
+    border-left: 2px solid var(--line);
   }
   .partition {
     display: flex;

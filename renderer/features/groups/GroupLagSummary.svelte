@@ -21,19 +21,23 @@
     /** The error message if the group's lag in time (`times`) could not be loaded, otherwise null. */
     failure: string | null;
   };
-  const { group, times, failure }: Props = $props();
-  const style = $derived(group.status ? lagStatusStyles[group.status] : null);
+  const { group, times: measured, failure }: Props = $props();
+  const times = $derived(group.judgment?.cause === 'old-offsets' ? undefined : measured);
+  const status = $derived(group.judgment?.cause === 'caught-up-where-visible' ? 'caught-up' : group.status);
+  const style = $derived(status ? lagStatusStyles[status] : null);
+  const scope = $derived(group.judgment?.coverage === 'partial' ? 'visible topics only' : undefined);
   const tiles: readonly MetricTile[] = $derived([
     {
       label: 'Progress',
       value: style?.word ?? unknownValueText,
+      note: scope,
       tip: style?.meaning ?? unknownLagStatusTooltip,
       tone: style?.tone === 'lost' || style?.tone === 'degraded' ? style.tone : undefined,
     },
     {
       label: 'Total lag',
       value: lagText(group),
-      note: group.totalLag === null && group.partitions.length > 0 ? 'incomplete' : undefined,
+      note: group.totalLag === null && group.partitions.length > 0 ? 'incomplete' : scope,
     },
     { label: 'Time behind', value: formatTimeBehind(times), tip: timeLagTooltip },
     {

@@ -1,5 +1,6 @@
 <!-- The table of all groups, with their topics, status, members, lag, time behind and time to drain. -->
 <script lang="ts">
+  import { explainGroupStatus } from '../../../main/wording/group-status-words.ts';
   import {
     maxGroupsPerLagRequest,
     listGroupTopics,
@@ -69,13 +70,22 @@
     void text;
     return cluster.connected ? feed.follow(cluster.bridge, measuredIds, lagTimesIntervalMs) : undefined;
   });
+
+  function timeBehindText({ groupId, totalLag, judgment }: GroupView): string {
+    if (judgment?.cause === 'old-offsets') return unknownValueText;
+    return totalLag === 0 ? '0 s' : formatTimeBehind(lagTimes.get(groupId));
+  }
 </script>
 
 {#snippet statusCell(group: GroupView)}
   {#if group.status}
     {@const style = lagStatusStyles[group.status]}
-    <StateGlyph shape={style.shape} tone={style.tone} size={10} /><span data-tip={style.meaning}>{style.word}</span>
-  {:else}<span data-tip={unknownLagStatusTooltip}>{unknownValueText}</span>{/if}
+    <StateGlyph shape={style.shape} tone={style.tone} size={10} /><span
+      data-tip={explainGroupStatus(group) ?? style.meaning}>{style.word}</span
+    >
+  {:else if group.judgment?.cause === 'caught-up-where-visible'}
+    <span class="truncate" data-tip={explainGroupStatus(group)}>Visible topics OK</span>
+  {:else}<span data-tip={explainGroupStatus(group) ?? unknownLagStatusTooltip}>{unknownValueText}</span>{/if}
 {/snippet}
 {#snippet lagCell(group: GroupView)}
   {@const warning = listLagWarnings(group).join(' ')}
@@ -163,7 +173,7 @@
         label: 'Members',
         width: 84,
         align: 'end',
-        text: (group) => formatCount(group.members.length),
+        text: (group) => formatCount(group.areMembersHidden === true ? null : group.members.length),
         sortBy: (group) => group.members.length,
       },
       {
@@ -190,7 +200,7 @@
         width: 104,
         align: 'end',
         tip: `${timeLagTooltip}; measured for the ${maxGroupsPerLagRequest} listed groups with the most lag`,
-        text: (group) => (group.totalLag === 0 ? '0 s' : formatTimeBehind(lagTimes.get(group.groupId))),
+        text: timeBehindText,
         sortBy: (group) => (group.totalLag === 0 ? 0 : (lagTimes.get(group.groupId)?.timeBehindMs ?? null)),
       },
       {
@@ -219,7 +229,10 @@
         width: 120,
         align: 'end',
         tip: 'Lag right after a commit, divided by (consume rate − produce rate); estimated',
-        text: (group) => formatTimeToDrain(sampleOf(group), group.members.length),
+        text: (group) =>
+          group.areMembersHidden === true || group.judgment?.coverage === 'old'
+            ? unknownValueText
+            : formatTimeToDrain(sampleOf(group), group.members.length),
         sortBy: (group) => sampleOf(group)?.timeToDrainMs ?? null,
       },
       {

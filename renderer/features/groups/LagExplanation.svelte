@@ -1,4 +1,4 @@
-<!-- One sentence that explains a group's lag. It samples the keys of the partition that holds most of the lag. -->
+<!-- Explains a group's status and lag. It samples the keys of the partition that holds most of the lag. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { recordsPerReadMax } from '../../../main/contract/endpoints/messages.ts';
@@ -21,9 +21,11 @@
   const laggingKey = $derived(lagging?.key);
   let sample = $state.raw<{ key: string; hotKey: HotKey | null; problem: string | null } | null>(null);
   const current = $derived(sample?.key === laggingKey ? sample : null);
-  // “The group has no lag” would contradict a diagnosis above it.
+  // “The group has read everything” would contradict a diagnosis above it.
   const sentence = $derived(
-    group.diagnosis && group.totalLag === 0 ? null : explainLag(group, current?.hotKey ?? null, rates),
+    group.diagnosis && group.totalLag === 0 && group.judgment?.coverage !== 'old'
+      ? null
+      : explainLag(group, current?.hotKey ?? null, rates),
   );
 
   async function sampleKeys(): Promise<void> {

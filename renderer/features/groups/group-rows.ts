@@ -62,7 +62,8 @@ export function groupTypeBadge(protocolType: string): { readonly word: string; r
 }
 
 /** Formats a group's lag, as a lower bound such as `≥ 1,200` if the lag of some partitions is unknown. */
-export function lagText(group: Pick<GroupView, 'totalLag' | 'partitions'>): string {
+export function lagText(group: Pick<GroupView, 'totalLag' | 'partitions' | 'judgment'>): string {
+  if (group.judgment?.cause === 'old-offsets') return unknownValueText;
   if (group.totalLag !== null) return formatCount(group.totalLag);
   const lag = sumKnownLag(group);
   return lag === null ? unknownValueText : `≥ ${formatCount(lag)}`;
@@ -74,26 +75,32 @@ export function formatLogEnd(partition: GroupPartitionView): string {
   return `${isLowerBound ? '≥ ' : ''}${formatCount(offset)}`;
 }
 
-/** Formats the estimated time until the lag reaches zero at the recent rates. */
-export function formatTimeToDrain(sample: GroupMetricsSample | undefined, members: number): string {
+/** Formats the estimated time until the lag reaches zero at the recent rates. `label` precedes a duration. */
+export function formatTimeToDrain(sample: GroupMetricsSample | undefined, members: number, label = ''): string {
   if (sample === undefined || sample.lag === null) return unknownValueText;
   if (members === 0 && (sample.consumedPerSecond ?? 0) === 0)
     return sample.lag === 0 ? unknownValueText : 'no consumers';
-  if (sample.timeToDrainMs !== null && sample.timeToDrainMs < 1000) return '< 1 s';
+  if (sample.timeToDrainMs !== null && sample.timeToDrainMs < 1000) return `${label}< 1 s`;
   if (sample.consumedPerSecond === null || sample.producedPerSecond === null) return unknownValueText;
-  return sample.timeToDrainMs === null ? 'not draining' : `≈ ${formatDuration(sample.timeToDrainMs)}`;
+  return sample.timeToDrainMs === null ? 'not draining' : `${label}≈ ${formatDuration(sample.timeToDrainMs)}`;
 }
+
+const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
 export type GroupPartitionRow = GroupView['partitions'][number] & {
   readonly key: string;
   readonly owner: string | null;
 };
 
+/** Groups the partitions by member. Those without one come first, and then those of the member that is behind. */
 export function buildGroupPartitionRows(group: GroupView): readonly GroupPartitionRow[] {
   const owners = buildMemberDisplayNames(group.members);
-  return group.partitions.map((partition) => ({
+  const behindId = group.status ? group.judgment?.subject?.memberId : undefined;
+  const rankOf = ({ memberId }: GroupPartitionRow): number => (memberId === null ? 0 : memberId === behindId ? 1 : 2);
+  const rows = group.partitions.map((partition) => ({
     ...partition,
     key: `${partition.topic}-${partition.partition}`,
     owner: partition.memberId === null ? null : (owners.get(partition.memberId) ?? partition.memberId),
   }));
+  return rows.sort((one, other) => rankOf(one) - rankOf(other) || compareNames(one.owner ?? '', other.owner ?? ''));
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { GroupView } from '../../../main/contract/views.ts';
 import { explainLag, findHotKey, planKeySample, queryForFirstUnread, withRecentPeak } from './lag-explanation.ts';
+import { buildGroupPartitionRows } from './group-rows.ts';
 import { listLagWarnings } from '../../../main/contract/lag-views.ts';
 
 const partitionOf = (lag: number | null, partition = 0, memberId: string | null = null) => {
@@ -43,7 +44,12 @@ test.each([
 });
 
 test('does not blame a partition while the group keeps up', () => {
-  expect(explainLag({ ...groupOf([1, 99], 'aa'), status: 'caught-up' }, null)).toContain('keeps up');
+  expect(
+    explainLag(
+      { ...groupOf([1, 99], 'aa'), status: 'caught-up', judgment: { coverage: 'complete', cause: 'keeping-up' } },
+      null,
+    ),
+  ).toContain('keeps up');
 });
 
 test('names a hot key, and states whether all unread records were sampled', () => {
@@ -103,4 +109,15 @@ test('names a topic that no member reads any more, and does not claim that the l
   expect(listLagWarnings({ ...group, unassignedTopics: ['orders-v1'] })).toEqual([]);
   expect(listLagWarnings(groupOf([4, 5], 'a'))).toEqual([]);
   expect(listLagWarnings(groupOf([4, 5]))).toEqual([]);
+});
+
+test('leads with the member that is behind, and lists its partitions after those that no member reads', () => {
+  const subject = { memberId: 'b', partitions: ['parcels-1'], partitionCount: 1, otherPartitionCount: 0 };
+  const group: GroupView = {
+    ...groupOf([900, 40, 0, 0, 0], 'abab'),
+    status: 'falling-behind',
+    judgment: { coverage: 'complete', cause: 'growing', subject },
+  };
+  expect(explainLag(group, null)).toBe('Member b is behind in parcels-1, and its lag is not shrinking.');
+  expect(buildGroupPartitionRows(group).map(({ partition }) => partition)).toEqual([4, 1, 3, 0, 2]);
 });

@@ -1,4 +1,4 @@
-// Explains in one sentence where a consumer group's lag is, and finds the first unread message of a partition.
+// Explains a consumer group's status and where its lag is, and finds the first unread message of a partition.
 
 import type { RawMessageView } from '../../../main/contract/endpoints/messages.ts';
 import {
@@ -12,6 +12,7 @@ import {
 import type { GroupMetricsSample } from '../../../main/contract/sample-views.ts';
 import type { GroupPartitionView, GroupView } from '../../../main/contract/views.ts';
 import { decodeBase64 } from '../../../main/core/bytes.ts';
+import { explainGroupStatus } from '../../../main/wording/group-status-words.ts';
 import type { RouteQuery } from '../../state/route.ts';
 import { formatCount, formatPercent, formatRate, plural } from '../../text/format.ts';
 import { buildGroupPartitionRows, type GroupPartitionRow } from './group-rows.ts';
@@ -40,11 +41,23 @@ const isSkewed = (share: number, evenShare: number): boolean =>
 const largestOf = (rows: readonly GroupPartitionRow[]): GroupPartitionRow | undefined =>
   rows.reduce((most, row) => ((row.lag ?? 0) > (most?.lag ?? 0) ? row : most), rows[0]);
 
+const isCaughtUp = ({ status, judgment }: GroupView): boolean =>
+  status === 'caught-up' || judgment?.cause === 'caught-up-where-visible';
+
+/** A busy partition can hold most of the lag although it keeps up. It must not be blamed for another one's status. */
+function isDeciding({ status, judgment }: GroupView, { key, memberId }: GroupPartitionRow): boolean {
+  if (!status || judgment?.subject === undefined) return true;
+  const { partitions, partitionCount, otherPartitionCount } = judgment.subject;
+  if (memberId !== judgment.subject.memberId) return otherPartitionCount > 0;
+  return partitions.includes(key) || partitionCount > partitions.length;
+}
+
 /** Returns the partition that holds most of a group's lag, or null if the lag is spread out or harmless. */
 export function findLaggingPartition(group: GroupView): GroupPartitionRow | null {
   const rows = buildGroupPartitionRows(group).filter(({ lag }) => lag !== null);
   const largest = largestOf(rows);
-  if (!largest?.lag || group.status === 'caught-up') return null;
+  if (!largest?.lag || isCaughtUp(group)) return null;
+  if (!isDeciding(group, largest)) return null;
   return rows.length === 1 || isSkewed(largest.lag / (sumKnownLag(group) ?? 0), 1 / rows.length) ? largest : null;
 }
 
@@ -81,14 +94,26 @@ export function findHotKey(
   return { text: shortText, share: count / sampled, sampled, isComplete };
 }
 
-/** Returns the sentence, or null if the lag is unknown. `hotKey` belongs to the result of `findLaggingPartition`. */
+/**
+ * Leads with the member or partition that decides the status, and adds where the lag is. Returns null if neither is
+ * known. `hotKey` belongs to the result of `findLaggingPartition`.
+ */
 export function explainLag(group: GroupView, hotKey: HotKey | null, rates?: GroupRates): string | null {
+  const { status, judgment } = group;
+  if (status === 'caught-up' && listAbandonedTopics(group).length > 0 && group.totalLag !== 0)
+    return 'The group keeps up with the topics that its members read, but the lag of the others does not drain.';
+  const reason = explainGroupStatus(group);
+  if (reason === null || (judgment?.cause === 'unobserved' && judgment.coverage === 'complete'))
+    return locateLag(group, hotKey, rates) ?? reason;
+  if (!status || status === 'caught-up' || judgment?.cause === 'unassigned') return reason;
+  const skew = findLaggingPartition(group) === null ? null : describeSkew(group, sumKnownLag(group) ?? 0, hotKey);
+  return [reason, describeSlowReads(group, rates), skew].filter((each) => each !== null).join(' ');
+}
+
+function locateLag(group: GroupView, hotKey: HotKey | null, rates?: GroupRates): string | null {
   const total = sumKnownLag(group);
   const isComplete = group.totalLag !== null;
   if (total === null || total === 0) return isComplete && total === 0 ? 'The group has no lag.' : null;
-  if (group.status === 'caught-up' && listAbandonedTopics(group).length > 0)
-    return 'The group keeps up with the topics that its members read, but the lag of the others does not drain.';
-  if (group.status === 'caught-up') return 'The group keeps up with the writes, so its lag does not build up.';
   const sentences = [describeSlowReads(group, rates), describeSkew(group, total, hotKey)].filter(
     (each) => each !== null,
   );

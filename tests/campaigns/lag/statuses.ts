@@ -34,10 +34,18 @@ async function measurePoll(seed: number): Promise<void> {
     const { user, system } = process.cpuUsage(before);
     cpuMs += (user + system) / 1000;
   }
-  console.log(`${polls} polls took ${(cpuMs / polls).toFixed(1)} ms of CPU and ${(counts.requests / polls).toFixed(1)} requests each.`);
+  console.log(
+    `${polls} polls took ${(cpuMs / polls).toFixed(1)} ms of CPU and ${(counts.requests / polls).toFixed(1)} requests each.`,
+  );
 }
 
 const { values } = parseArgs({
-  options: { first: { type: 'string', default: '1' }, seeds: { type: 'string', default: '500' }, cost: { type: 'boolean' } },
+  options: {
+    first: { type: 'string', default: '1' },
+    seeds: { type: 'string', default: '500' },
+    cost: { type: 'boolean' },
+  },
 });
-await (values.cost === true ? measurePoll(Number(values.first)) : checkSeeds(Number(values.first), Number(values.seeds)));
+await (values.cost === true
+  ? measurePoll(Number(values.first))
+  : checkSeeds(Number(values.first), Number(values.seeds)));

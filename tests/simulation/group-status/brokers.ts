@@ -9,7 +9,10 @@ import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { apiVersionsApi } from '../../../main/wire/protocol/messages/api-versions.ts';
 import { consumerGroupDescribeApi } from '../../../main/wire/protocol/messages/consumer-group-describe.ts';
 import { describeGroupsApi } from '../../../main/wire/protocol/messages/describe-groups.ts';
-import { consumerProtocolAssignment, consumerProtocolSubscription } from '../../../main/wire/protocol/messages/embedded-messages.ts';
+import {
+  consumerProtocolAssignment,
+  consumerProtocolSubscription,
+} from '../../../main/wire/protocol/messages/embedded-messages.ts';
 import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
 import { listGroupsApi } from '../../../main/wire/protocol/messages/list-groups.ts';
 import { listOffsetsApi, listOffsetsSpecialTimestamps } from '../../../main/wire/protocol/messages/list-offsets.ts';
@@ -20,7 +23,12 @@ import { brokerIds, findNextRecord, type Group, type Log, type Member, type Work
 
 export const brokerPort = (id: number): number => 19_091 + id;
 
-export async function serveWorkload(workload: Workload, id: number, { clock, network }: Runtime, onRequest: () => void): Promise<void> {
+export async function serveWorkload(
+  workload: Workload,
+  id: number,
+  { clock, network }: Runtime,
+  onRequest: () => void,
+): Promise<void> {
   const versions = createApiVersionsHandler({
     advertised: () => server.router.advertised,
     features: () => ({ supported: [], finalized: [], finalizedEpoch: -1 }),
@@ -45,16 +53,20 @@ export async function serveWorkload(workload: Workload, id: number, { clock, net
 }
 
 function logRoutes(workload: Workload, id: number): Route[] {
-  const logsOf = (name: string | null) => workload.logs.filter(({ topic, createdMs }) => topic === name && createdMs <= workload.nowMs);
+  const logsOf = (name: string | null) =>
+    workload.logs.filter(({ topic, createdMs }) => topic === name && createdMs <= workload.nowMs);
   const isAlive = (brokerId: number): boolean => workload.outageOf(brokerId) !== 'dead';
   const errorCode = () => (workload.outageOf(id) === null ? ErrorCode.NONE : ErrorCode.UNKNOWN_SERVER_ERROR);
   const visible = workload.topics.filter((name) => name !== workload.hiddenTopic);
-  const absence = workload.hiddenTopic === null ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+  const absence =
+    workload.hiddenTopic === null ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
   return [
     defineRoute(metadataApi, { maxVersion: 9 }, (_, request) => ({
       clusterId: 'generated',
       controllerId: 1,
-      brokers: brokerIds.filter(isAlive).map((nodeId) => ({ nodeId, host: `node-${nodeId}`, port: brokerPort(nodeId) })),
+      brokers: brokerIds
+        .filter(isAlive)
+        .map((nodeId) => ({ nodeId, host: `node-${nodeId}`, port: brokerPort(nodeId) })),
       topics: (request.topics?.map(({ name }) => name ?? '') ?? visible).map((name) => {
         if (!visible.includes(name)) return { name, errorCode: absence };
         const partitions = logsOf(name).map(({ partition, leader }) => ({
@@ -71,7 +83,11 @@ function logRoutes(workload: Workload, id: number): Route[] {
         name,
         partitions: partitions.map(({ partitionIndex, timestamp }) => {
           const end = logsOf(name)[partitionIndex]?.entries.length ?? 0;
-          return { partitionIndex, errorCode: errorCode(), offset: timestamp === listOffsetsSpecialTimestamps.earliest ? 0 : end };
+          return {
+            partitionIndex,
+            errorCode: errorCode(),
+            offset: timestamp === listOffsetsSpecialTimestamps.earliest ? 0 : end,
+          };
         }),
       })),
     })),
@@ -80,7 +96,9 @@ function logRoutes(workload: Workload, id: number): Route[] {
         topic,
         partitions: partitions.flatMap(({ partition, fetchOffset }) => {
           const log = logsOf(topic)[partition];
-          return log === undefined ? [] : { partitionIndex: partition, errorCode: errorCode(), ...read(log, fetchOffset) };
+          return log === undefined
+            ? []
+            : { partitionIndex: partition, errorCode: errorCode(), ...read(log, fetchOffset) };
         }),
       })),
     })),
@@ -100,16 +118,28 @@ function groupRoutes(workload: Workload, id: number): Route[] {
   const own = new Map(workload.groups.filter(({ coordinator }) => coordinator === id).map((each) => [each.id, each]));
   const find = (ids: readonly string[]): Group[] => ids.flatMap((groupId) => own.get(groupId) ?? []);
   const membersOf = (group: Group) => (workload.nowMs < group.leavesAtMs ? group.members : []);
-  const headOf = (group: Group) => ({ groupId: group.id, groupState: membersOf(group).length > 0 ? 'Stable' : 'Empty' });
+  const headOf = (group: Group) => ({
+    groupId: group.id,
+    groupState: membersOf(group).length > 0 ? 'Stable' : 'Empty',
+  });
   const assignmentOf = ({ cursors }: Group, member: Member) => {
     const owned = cursors.filter((each) => each.member === member && each.assignedAtMs <= workload.nowMs);
-    return [...groupBy(owned, ({ log }) => log.topic)].map(([topic, each]) => ({ topic, partitions: each.map(({ log }) => log.partition) }));
+    return [...groupBy(owned, ({ log }) => log.topic)].map(([topic, each]) => ({
+      topic,
+      partitions: each.map(({ log }) => log.partition),
+    }));
   };
   const withVersion = (body: Buffer): Buffer => Buffer.concat([Buffer.alloc(2), body]);
   return [
     defineRoute(listGroupsApi, {}, () =>
       workload.outageOf(id) === null
-        ? { groups: [...own.values()].map((each) => ({ ...headOf(each), protocolType: 'consumer', groupType: each.type })) }
+        ? {
+            groups: [...own.values()].map((each) => ({
+              ...headOf(each),
+              protocolType: 'consumer',
+              groupType: each.type,
+            })),
+          }
         : { errorCode: ErrorCode.UNKNOWN_SERVER_ERROR },
     ),
     defineRoute(describeGroupsApi, {}, (_, request) => ({
@@ -120,7 +150,9 @@ function groupRoutes(workload: Workload, id: number): Route[] {
           memberId: member.id,
           clientId: member.id,
           memberMetadata: withVersion(consumerProtocolSubscription.encodeToBuffer(0, { topics: [...member.topics] })),
-          memberAssignment: withVersion(consumerProtocolAssignment.encodeToBuffer(0, { assignedPartitions: assignmentOf(group, member) })),
+          memberAssignment: withVersion(
+            consumerProtocolAssignment.encodeToBuffer(0, { assignedPartitions: assignmentOf(group, member) }),
+          ),
         })),
       })),
     })),
@@ -130,10 +162,19 @@ function groupRoutes(workload: Workload, id: number): Route[] {
           memberId: member.id,
           clientId: member.id,
           subscribedTopicNames: [...member.topics],
-          assignment: { topicPartitions: assignmentOf(group, member).map(({ topic, partitions }) => ({ topicName: topic, partitions })) },
+          assignment: {
+            topicPartitions: assignmentOf(group, member).map(({ topic, partitions }) => ({
+              topicName: topic,
+              partitions,
+            })),
+          },
         }));
-        const isDenied = members.some(({ assignment }) => assignment.topicPartitions.some(({ topicName }) => topicName === workload.hiddenTopic));
-        return isDenied ? { groupId: group.id, errorCode: ErrorCode.TOPIC_AUTHORIZATION_FAILED } : { ...headOf(group), members };
+        const isDenied = members.some(({ assignment }) =>
+          assignment.topicPartitions.some(({ topicName }) => topicName === workload.hiddenTopic),
+        );
+        return isDenied
+          ? { groupId: group.id, errorCode: ErrorCode.TOPIC_AUTHORIZATION_FAILED }
+          : { ...headOf(group), members };
       }),
     })),
     defineRoute(offsetFetchApi, { maxVersion: 9 }, (_, request) => ({
@@ -141,7 +182,10 @@ function groupRoutes(workload: Workload, id: number): Route[] {
         const shown = cursors.filter(({ log, committed }) => committed !== null && log.topic !== workload.hiddenTopic);
         const topics = [...groupBy(shown, ({ log }) => log.topic)].map(([name, each]) => ({
           name,
-          partitions: each.map(({ log, committed }) => ({ partitionIndex: log.partition, committedOffset: committed ?? -1 })),
+          partitions: each.map(({ log, committed }) => ({
+            partitionIndex: log.partition,
+            committedOffset: committed ?? -1,
+          })),
         }));
         return { groupId, topics };
       }),

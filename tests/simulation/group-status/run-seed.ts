@@ -10,7 +10,8 @@ export async function connectToWorkload(seed: number, options?: ConstructorParam
   const world = new SimulatedWorld({ seed });
   const workload = new Workload(world.runtimeFor(100).random, options);
   const counts = { requests: 0 };
-  const start = (id: number) => world.settle(serveWorkload(workload, id, world.runtimeFor(id), () => (counts.requests += 1)));
+  const start = (id: number) =>
+    world.settle(serveWorkload(workload, id, world.runtimeFor(id), () => (counts.requests += 1)));
   for (const id of brokerIds) await start(id);
   const runtime = world.runtimeFor(200);
   runtime.disk.makeDirectory('/connection/highwater');

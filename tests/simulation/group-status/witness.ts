@@ -6,7 +6,10 @@ import { findNextRecord, transactionMs, type Cursor, type Group, type Workload }
 export const pollMs = 2000;
 const stallMs = 60_000;
 
-export type Violation = { readonly kind: 'false caught-up' | 'false stalled' | 'missed stall'; readonly detail: string };
+export type Violation = {
+  readonly kind: 'false caught-up' | 'false stalled' | 'missed stall';
+  readonly detail: string;
+};
 
 /** An offset advances only after the record's transaction has ended, the record is processed, and a commit follows. */
 const commitIntervalOf = ({ member, log }: Cursor): number =>
@@ -74,6 +77,8 @@ export class Witness {
     if (outage !== null || hiddenTopic !== null || nowMs >= group.leavesAtMs) return false;
     if (period?.toMs !== nowMs || cursor.committed === null) return false;
     const intervalMs = Math.max(...group.cursors.map(commitIntervalOf));
-    return nowMs - Math.max(period.fromMs, cursor.member.hangsAtMs) > Math.max(stallMs, 3 * intervalMs) + 15_000 + 3 * pollMs;
+    return (
+      nowMs - Math.max(period.fromMs, cursor.member.hangsAtMs) > Math.max(stallMs, 3 * intervalMs) + 15_000 + 3 * pollMs
+    );
   }
 }

@@ -118,7 +118,7 @@ export class Workload {
   #consume(group: Group, member: Member): void {
     const owned = group.cursors.filter((cursor) => cursor.member === member);
     member.credit = (member.credit % 1) + (member.perSecond * tickMs) / 1000;
-    for (let idleTurns = 0; member.credit >= 1 && idleTurns < owned.length; ) {
+    for (let idleTurns = 0; member.credit >= 1 && idleTurns < owned.length;) {
       const cursor = owned[member.turn % owned.length];
       if (cursor === undefined) break;
       const next = findNextRecord(cursor.log, cursor.processed);

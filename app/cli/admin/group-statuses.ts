@@ -1,0 +1,30 @@
+// Gives the terminal and MCP the group statuses that the app shows for a local cluster. The process that runs the
+// cluster observes its groups continuously, whereas a command polls only once, which cannot show a trend or a stall.
+
+import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
+
+/** Returns the status from the longer observation, unless the newer reading decides it without any history. */
+export function chooseStatus(
+  observed: GroupView,
+  newer: GroupView,
+): Pick<GroupView, 'judgment'> & Required<Pick<GroupView, 'status'>> {
+  const cause = newer.judgment?.cause;
+  const refutes = observed.status === 'caught-up' && (cause === 'unassigned' || newer.judgment?.coverage === 'old');
+  const { status = null, judgment } =
+    cause === 'all-read' || refutes || observed.judgment === undefined ? newer : observed;
+  // Records may have arrived since the longer observation found none.
+  const hasNewRecords = judgment?.cause === 'all-read' && cause !== 'all-read';
+  return { status, judgment: hasNewRecords ? { ...judgment, cause: 'keeping-up' } : judgment };
+}
+
+/** Adds the statuses, diagnoses and readers that the `running` cluster has observed to a view that was just polled. */
+export function addObservedStatuses(polled: ClusterView, running: ClusterView): ClusterView {
+  const observedGroups = new Map(running.groups.map((group) => [group.groupId, group]));
+  const groups = polled.groups.map((group) => {
+    const observed = observedGroups.get(group.groupId) ?? group;
+    const { diagnosis, unassignedTopics } = observed;
+    return { ...group, ...chooseStatus(observed, group), diagnosis, ...(unassignedTopics && { unassignedTopics }) };
+  });
+  const { absentGroups = [], readers, monotonicMs } = running;
+  return { ...polled, groups, absentGroups, monotonicMs, ...(readers && { readers }) };
+}

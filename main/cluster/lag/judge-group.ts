@@ -1,0 +1,154 @@
+// Decides a group's status. The lag monitor, `group wait`, the check and the watch collect evidence in different ways,
+// and all pass it to this pure function. It judges each partition together with its member, and the group gets the
+// status of its worst partition.
+
+import { worstCoverage, type Coverage } from '../../contract/coverage.ts';
+import type { GroupJudgment, GroupStatus, GroupStatusCause } from '../../contract/views.ts';
+
+/** A group counts as stopped only after this long without members, so that a restart is not reported as a stop. */
+export const stoppedAfterMs = 10_000;
+const namedPartitionsMax = 3;
+
+export type Trend = 'keeping-up' | 'shrinking' | 'growing';
+
+/** The evidence about the consumer of a partition. */
+export type MemberEvidence = {
+  /** Null if the consumer is not a member of the group, or is unknown. */
+  readonly memberId: string | null;
+  /** The waits after which a commit of this consumer is overdue, and after which the consumer is stalled. */
+  readonly overdueMs: number;
+  readonly stallMs: number;
+  /** The time since the consumer last advanced in a partition in which it is behind. Absent if it never has. */
+  readonly sinceBacklogCommitMs?: number;
+  /** The trend of the consumer's whole backlog. It applies to the partitions that wait for their turn. */
+  readonly trend?: Trend | null;
+};
+
+export type PartitionEvidence = {
+  /** The partition's name, as `topic-partition`. */
+  readonly name: string;
+  readonly member: MemberEvidence;
+  /** `unchecked` is lag that may consist only of markers and aborted records. */
+  readonly unread: 'none' | 'records' | 'unchecked' | 'unknown';
+  /** How long the partition has had lag without a commit. */
+  readonly waitedMs: number;
+  readonly trend?: Trend | null;
+  /** True if the group is stable and subscribes to the partition, but no member has it. */
+  readonly isUnassigned?: boolean;
+  readonly isRewound?: boolean;
+  /** True if the log end could not be read again, so more records may be unread. */
+  readonly isOld?: boolean;
+};
+
+export type GroupEvidence = {
+  readonly partitions: readonly PartitionEvidence[];
+  /** Whether the group's offsets are current, and `partitions` covers all of its topics. */
+  readonly coverage: Coverage;
+  /** True if the group may have unread records in visible partitions that are not listed. */
+  readonly hasUnlistedPartitions?: boolean;
+  /** How long the group has had neither members nor a consumer that commits. Absent if it has either. */
+  readonly abandonedMs?: number | undefined;
+  /** True if a consumer is known to fetch without membership. Its commits are only informative. */
+  readonly isReadWithoutMembership?: boolean;
+};
+
+export type PartitionVerdict = {
+  readonly status: GroupStatus | null;
+  readonly cause: GroupStatusCause;
+  /** The part of the partition's wait that its member's work on other partitions does not explain. */
+  readonly waitedMs: number;
+};
+
+export type GroupVerdict = {
+  readonly status: GroupStatus | null;
+  readonly judgment: GroupJudgment;
+  /** One verdict for each partition of the evidence, in the same order. */
+  readonly partitions: readonly PartitionVerdict[];
+};
+
+/** Each outcome's status and cause, from the worst to the best. */
+const outcomes = {
+  rewound: ['rewound', 'rewound'],
+  stopped: ['stopped', 'no-members'],
+  neglected: ['stalled', 'unassigned'],
+  stalled: ['stalled', 'no-commit'],
+  unassigned: ['falling-behind', 'unassigned'],
+  overdue: ['falling-behind', 'no-commit'],
+  growing: ['falling-behind', 'growing'],
+  old: [null, 'old-log-end'],
+  reading: ['reading', 'no-membership'],
+  shrinking: ['catching-up', 'shrinking'],
+  unknown: [null, 'unknown-lag'],
+  unobserved: [null, 'unobserved'],
+  'keeping-up': ['caught-up', 'keeping-up'],
+  read: ['caught-up', 'all-read'],
+} as const satisfies Record<string, readonly [GroupStatus | null, GroupStatusCause]>;
+type Outcome = keyof typeof outcomes;
+const worstFirst = Object.keys(outcomes);
+
+export function judgeGroup(group: GroupEvidence): GroupVerdict {
+  let worst: Outcome = 'read';
+  let deciding: PartitionEvidence[] = [];
+  const partitions: PartitionVerdict[] = [];
+  for (const partition of group.partitions) {
+    // Many clients work through one partition's fetch at a time, so a partition can wait for minutes in a healthy one.
+    const busyMs = partition.isUnassigned === true ? undefined : partition.member.sinceBacklogCommitMs;
+    const waitedMs = Math.min(partition.waitedMs, busyMs ?? Infinity);
+    const outcome = judgePartition(partition, waitedMs, group);
+    partitions.push({ status: outcomes[outcome][0], cause: outcomes[outcome][1], waitedMs });
+    if (outcome === worst) deciding.push(partition);
+    else if (worstFirst.indexOf(outcome) < worstFirst.indexOf(worst)) [worst, deciding] = [outcome, [partition]];
+  }
+  const coverage = worstCoverage(group.coverage, group.partitions.some(({ isOld }) => isOld) ? 'old' : 'complete');
+  const unnamed = (status: GroupStatus | null, cause: GroupStatusCause) => ({
+    status,
+    judgment: { coverage, cause },
+    partitions,
+  });
+  const [status, cause] = outcomes[worst];
+  if (group.coverage === 'old') return unnamed(null, 'old-offsets');
+  if (status !== 'caught-up')
+    return { status, judgment: { coverage, cause, subject: nameSubject(deciding) }, partitions };
+  if (partitions.length === 0 || group.hasUnlistedPartitions === true)
+    return group.isReadWithoutMembership === true ? unnamed('reading', 'no-membership') : unnamed(null, 'unknown-lag');
+  return coverage === 'complete' ? unnamed(status, cause) : unnamed(null, 'caught-up-where-visible');
+}
+
+function judgePartition(partition: PartitionEvidence, waitedMs: number, group: GroupEvidence): Outcome {
+  const outcome = judgeProgress(partition, waitedMs, group);
+  // An old log end is a lower bound. It can prove that records wait, but neither a trend nor that none wait.
+  const isProven = worstFirst.indexOf(outcome) <= worstFirst.indexOf('overdue');
+  if (partition.isOld === true && !isProven) return 'old';
+  return group.isReadWithoutMembership === true && outcomes[outcome][0] === null ? 'reading' : outcome;
+}
+
+function judgeProgress(partition: PartitionEvidence, waitedMs: number, group: GroupEvidence): Outcome {
+  const { unread, member, trend } = partition;
+  if (unread === 'none') return 'read';
+  if (unread === 'unknown') return 'unknown';
+  if (partition.isRewound === true) return 'rewound';
+  if (group.isReadWithoutMembership === true)
+    return partition.waitedMs >= member.overdueMs ? 'reading' : (trend ?? 'reading');
+  if (group.abandonedMs !== undefined) return group.abandonedMs >= stoppedAfterMs ? 'stopped' : 'unobserved';
+  if (partition.isUnassigned === true)
+    return unread === 'records' && waitedMs >= member.stallMs ? 'neglected' : 'unassigned';
+  if (waitedMs >= Math.min(member.overdueMs, member.stallMs)) {
+    if (unread === 'unchecked') return 'unobserved';
+    return waitedMs >= member.stallMs ? 'stalled' : 'overdue';
+  }
+  if (partition.waitedMs < member.overdueMs && trend) return trend;
+  const isBusy = (member.sinceBacklogCommitMs ?? Infinity) < member.overdueMs;
+  return isBusy && member.trend && member.trend !== 'keeping-up' ? member.trend : 'unobserved';
+}
+
+/** Names the first member among the deciding partitions, and its share of them. */
+function nameSubject(deciding: readonly PartitionEvidence[]): NonNullable<GroupJudgment['subject']> {
+  const memberId = deciding[0]?.member.memberId ?? null;
+  const own = deciding.filter(({ member }) => member.memberId === memberId);
+  return {
+    memberId,
+    partitions: own.slice(0, namedPartitionsMax).map(({ name }) => name),
+    partitionCount: own.length,
+    otherPartitionCount: deciding.length - own.length,
+  };
+}

@@ -1,0 +1,135 @@
+// Follows a group's position in one partition: how long records have waited there, and whether commits keep up.
+
+import { getGroupPosition, hasUnknownLag } from '../../contract/lag-views.ts';
+import type { GroupPartitionView } from '../../contract/views.ts';
+import { partitionName } from '../../core/ids.ts';
+import { CommitTrend } from './commit-trend.ts';
+import type { MemberEvidence, PartitionEvidence } from './judge-group.ts';
+import type { UnreadRecordLookupResult } from './unread-records.ts';
+
+const rewoundForMs = 60_000;
+
+/**
+ * Returns the partition's oldest unread record, or null if it has not been looked up. Lag does not always mean unread
+ * records: transaction markers and aborted records count as lag, and many clients never commit past them.
+ */
+export type UnreadRecordLookup = (partition: GroupPartitionView) => UnreadRecordLookupResult | null;
+
+export type ProgressContext = {
+  readonly nowMs: number;
+  readonly lookUp: UnreadRecordLookup;
+  readonly isEmpty: boolean;
+  readonly isShareGroup: boolean;
+  /** True if every subscribed partition should have a member now. */
+  readonly isSettled: boolean;
+  /** True if the members are unknown, so an offset that never moves may belong to a topic that they have left. */
+  readonly areMembersHidden: boolean;
+};
+
+type LogEnd = { readonly atMs: number; readonly end: number };
+
+export class PartitionProgress {
+  readonly #name: string;
+  /** The partition as its oldest unread record must be looked up. */
+  searched: GroupPartitionView;
+  /** The offsets that the consumer may still have to read. Without a commit, these are all offsets of the log. */
+  backlog = 0;
+  #position: number | null = null;
+  #firstEnd: number | null = null;
+  #hasAdvanced = false;
+  #trend: CommitTrend | null = null;
+  #rewoundAtMs = -Infinity;
+  #unread: PartitionEvidence['unread'] = 'unknown';
+  /** The log end when the current wait began, and when the log first grew after that. */
+  #wait: LogEnd | null = null;
+  #growth: LogEnd | null = null;
+
+  constructor(view: GroupPartitionView) {
+    this.#name = partitionName(view.topic, view.partition);
+    this.searched = view;
+  }
+
+  get isKeepingUp(): boolean {
+    return this.#trend?.trend === 'keeping-up';
+  }
+
+  get isBehind(): boolean {
+    return this.#trend?.trend === 'shrinking' || this.#trend?.trend === 'growing';
+  }
+
+  waitedMs(nowMs: number): number {
+    return nowMs - (this.#wait?.atMs ?? nowMs);
+  }
+
+  /** Adds an observation. If the position has advanced, returns how long records had waited for that commit. */
+  observe(view: GroupPartitionView, backlogAfterMs: number, context: ProgressContext): number | null {
+    const { nowMs } = context;
+    const [before, position, end] = [this.#position, getGroupPosition(view), view.logEndOffset];
+    const waitedMs = this.waitedMs(nowMs);
+    const hasAdvanced = position !== null && (before === null ? this.#firstEnd !== null : position > before);
+    const isRewound = position !== null && before !== null && position < before;
+    if (isRewound) this.#rewoundAtMs = nowMs;
+    if (position !== before) this.#wait = this.#growth = null;
+    // After an interruption, a commit that covers the earlier samples no longer shows that the consumer keeps up.
+    if (isRewound || position === null || view.isOld === true || (hasAdvanced && waitedMs >= backlogAfterMs))
+      this.#trend = null;
+    this.#position = position;
+    this.#hasAdvanced ||= hasAdvanced;
+    this.#firstEnd ??= end;
+    this.searched = view;
+    this.backlog = view.lag ?? Math.max(0, (end ?? 0) - (position ?? view.logStartOffset ?? 0));
+    this.#unread = end === null ? 'unknown' : this.#findUnread(view, end, context);
+    if (this.#unread === 'none' || this.#unread === 'unknown') this.#wait = this.#growth = null;
+    if (position !== null && view.lag !== null && view.isOld !== true) {
+      // A share group's lag leaves out the records that were acknowledged beyond its start offset.
+      const due = position + view.lag;
+      this.#trend ??= new CommitTrend(nowMs, due);
+      if (this.#unread === 'none') this.#trend.add(nowMs, due, due);
+      else if (hasAdvanced) this.#trend.add(nowMs, position, due);
+    }
+    return hasAdvanced ? waitedMs : null;
+  }
+
+  toEvidence(member: MemberEvidence, { nowMs, isSettled }: ProgressContext): PartitionEvidence {
+    return {
+      name: this.#name,
+      member,
+      unread: this.#unread,
+      waitedMs: this.waitedMs(nowMs),
+      trend: this.#trend?.trend ?? null,
+      isUnassigned: isSettled && this.searched.memberId === null,
+      isRewound: nowMs - this.#rewoundAtMs < rewoundForMs,
+      isOld: this.searched.isOld === true,
+    };
+  }
+
+  #findUnread(view: GroupPartitionView, end: number, context: ProgressContext): PartitionEvidence['unread'] {
+    if (this.backlog === 0) return hasUnknownLag(view) ? 'unknown' : 'none';
+    // A missing start offset or lag of a share group only means that the broker did not report it.
+    if (context.isShareGroup && view.lag === null) return 'unknown';
+    // A consumer without a commit may have started at the log end, so only the records written since then wait for it.
+    const mayHaveSkipped = this.#position === null && !(context.isSettled && view.memberId === null);
+    if (mayHaveSkipped) {
+      if (end <= (this.#firstEnd ?? end)) return 'unknown';
+      this.searched = { ...view, committedOffset: this.#firstEnd };
+    }
+    const found = context.lookUp(this.searched);
+    // A consumer has not read the records that retention deleted, although none of them waits any more.
+    const hasMissedRecords = (view.deletedUnread ?? 0) > 0;
+    if (found?.kind === 'none' && !(hasMissedRecords && context.isEmpty))
+      return hasMissedRecords || mayHaveSkipped ? 'unknown' : 'none';
+    this.#trackWait({ atMs: context.nowMs, end }, found?.kind === 'record' ? found.offset : -1);
+    if (found === null || (context.areMembersHidden && !this.#hasAdvanced)) return 'unchecked';
+    // A failed fetch must not hide a stall, unless the lag is a single offset, which is often a transaction marker.
+    return found.kind === 'failed' && this.backlog === 1 ? 'unchecked' : 'records';
+  }
+
+  /** If the wait began with only markers and aborted records, it is counted from the arrival of the oldest record. */
+  #trackWait(now: LogEnd, oldestOffset: number): void {
+    this.#wait ??= now;
+    if (now.end > this.#wait.end) this.#growth ??= now;
+    if (oldestOffset < this.#wait.end) return;
+    this.#wait = this.#growth !== null && oldestOffset < this.#growth.end ? this.#growth : now;
+    this.#growth = null;
+  }
+}

@@ -1,0 +1,52 @@
+// Explains a group's status in one sentence, which names the member or the partitions that decide it.
+
+import { describeRejectedLogin, visibleTopicsPhrase } from '../contract/coverage.ts';
+import { getGroupPosition } from '../contract/lag-views.ts';
+import type { GroupStatusCause, GroupView } from '../contract/views.ts';
+import { formatCount, formatList, plural } from '../core/format.ts';
+import { partitionName } from '../core/ids.ts';
+import { buildMemberDisplayNames } from '../results/timeline/member-name.ts';
+
+type JudgedGroup = Pick<GroupView, 'judgment' | 'members' | 'partitions'>;
+
+/** Returns null if the group has not been judged yet. */
+export function explainGroupStatus(group: JudgedGroup): string | null {
+  if (group.judgment === undefined) return null;
+  const { cause, coverage, subject, brokersRejectingLogin } = group.judgment;
+  const { memberId = null, partitions = [], partitionCount = 0, otherPartitionCount = 0 } = subject ?? {};
+  const more = partitionCount - partitions.length;
+  const names = formatList([...partitions, ...(more > 0 ? [plural(more, 'more partition')] : [])]);
+  const reader =
+    memberId === null ? 'The group' : `Member ${buildMemberDisplayNames(group.members).get(memberId) ?? memberId}`;
+  const rejection = brokersRejectingLogin === undefined ? '' : `: ${describeRejectedLogin(brokersRejectingLogin)}`;
+  const sentences: Readonly<Record<GroupStatusCause, string>> = {
+    'all-read': 'The group has read everything.',
+    'keeping-up': 'The group keeps up with the writes in every partition.',
+    'caught-up-where-visible': `The group is caught up on ${visibleTopicsPhrase}.`,
+    shrinking: `${reader} is working off a backlog in ${names}.`,
+    growing: `${reader} is behind in ${names}, and its lag is not shrinking.`,
+    'no-commit': `${reader} is not committing in ${names}, where records are waiting.`,
+    unassigned: `No member reads ${names}${more > 0 ? '' : describeBacklog(group, partitions)}.`,
+    rewound: `The committed offset of ${names} moved back in the last minute.`,
+    'no-members': `The group has no members, and has lag in ${names}.`,
+    'no-membership': 'A consumer reads without membership, so the lag shows only its last commit.',
+    unobserved: `The status is unknown, because too few commits have been observed in ${names}.`,
+    'unknown-lag': `The status is unknown, because the offsets do not show what was read${subject === undefined ? '' : ` in ${names}`}.`,
+    'old-log-end': `The status is unknown, because the log end of ${names} cannot be read${rejection}.`,
+    'old-offsets': `The status is unknown, because the group's current offsets cannot be read${rejection}.`,
+  };
+  const others =
+    otherPartitionCount > 0 ? ` The same applies to ${plural(otherPartitionCount, 'other partition')}.` : '';
+  const isPartial = coverage === 'partial' && cause !== 'caught-up-where-visible';
+  return `${sentences[cause]}${others}${isPartial ? ` This covers ${visibleTopicsPhrase}.` : ''}`;
+}
+
+function describeBacklog({ partitions }: JudgedGroup, names: readonly string[]): string {
+  const backlog = partitions
+    .filter(({ topic, partition }) => names.includes(partitionName(topic, partition)))
+    .reduce(
+      (sum, each) => sum + (each.logEndOffset ?? NaN) - (getGroupPosition(each) ?? each.logStartOffset ?? NaN),
+      0,
+    );
+  return backlog > 0 ? `, which ${names.length === 1 ? 'has' : 'have'} a backlog of ${formatCount(backlog)}` : '';
+}
