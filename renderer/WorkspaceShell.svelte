@@ -102,6 +102,7 @@
       () => controllerIdsOf(ownCluster.model?.facts ?? {}),
       (loss, ids) =>
         ownScreen.confirmDataLoss(ownCluster.model && promptForDiskLoss(loss, ids, ownCluster.model, hidden)),
+      () => ownCluster.model?.topics ?? [],
     );
     const drills = new DrillProgressTracker(link, owners.kept);
     const probes = new ProbeProgressTracker(link);

@@ -97,6 +97,8 @@ export type ChangePreview = {
   /** The fields that `--dry-run --json` prints, in addition to `dryRun`. */
   readonly json: object;
   readonly question: string;
+  /** If true, the change needs no `--yes` without a terminal, because existing scripts make it that way. */
+  readonly continuesInScripts?: boolean;
 };
 
 /**
@@ -121,6 +123,7 @@ export async function confirmChange(
   const { name, isProduction = false } = target;
   const hint = isProduction ? `This is a production cluster. Type "${name}" to confirm:` : '[y/N]';
   const answer = await io.ask(`${preview.question} ${hint} `);
+  if (answer === null && preview.continuesInScripts === true) return true;
   if (answer === null) throw new UsageError('nothing was changed: add --yes to confirm without a terminal');
   if (isProduction ? answer.trim() === name.trim() : /^y(?:es)?$/i.test(answer.trim())) return true;
   throw new UsageError(`nothing was changed: the answer was not "${isProduction ? name : 'yes'}"`);

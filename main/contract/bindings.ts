@@ -7,7 +7,7 @@ import type { Previewed, PreviewedFact } from './previewed.ts';
 type BoundEndpoint = ChangingEndpoint | 'copy.readSelected';
 
 /** Every change is bound to `clusterId`, and to the facts listed here. A new endpoint needs an entry. */
-export const bindings: Readonly<Record<BoundEndpoint, readonly Exclude<PreviewedFact, 'clusterId'>[]>> = {
+export const bindings = {
   'topics.delete': ['topics'],
   'topic.alterConfigs': ['topics', 'configs'],
   'topic.addPartitions': ['topics'],
@@ -26,13 +26,13 @@ export const bindings: Readonly<Record<BoundEndpoint, readonly Exclude<Previewed
   'transactions.abortHanging': ['topics'],
   'schemas.delete': ['latestVersions'],
   'copy.readSelected': ['topics', 'records'],
+  'broker.alterConfig': ['brokerConfigs'],
   // The remaining changes create their target, identify it in their input, or have a target without an id.
   'checkpoints.save': [],
   'checkpoints.restore': [],
   'checkpoints.delete': [],
   'moves.start': [],
   'topic.create': [],
-  'broker.alterConfig': [],
   'broker.setLogLevel': [],
   'groups.delete': [],
   'groups.undoOffsetChange': [],
@@ -94,7 +94,17 @@ export const bindings: Readonly<Record<BoundEndpoint, readonly Exclude<Previewed
   'producers.measure': [],
   'producers.cancel': [],
   'producers.prove': [],
-};
+} as const satisfies Record<BoundEndpoint, readonly Exclude<PreviewedFact, 'clusterId'>[]>;
+
+type FactOf<Name> = Name extends BoundEndpoint ? (typeof bindings)[Name][number] : never;
+
+/** All facts that an endpoint is bound to. An empty list states that the preview showed no fact of that kind. */
+export type FactsOf<Name> = Previewed & { readonly [Fact in FactOf<Name>]: NonNullable<Previewed[Fact]> };
+
+/** The part of an input that the page must supply. A validation changes nothing, so it needs no facts. */
+export type RequiredFacts<Name> = [FactOf<Name>] extends [never]
+  ? unknown
+  : { readonly previewed: FactsOf<Name> } | { readonly validateOnly: true };
 
 export const isBoundEndpoint = (endpoint: string): endpoint is BoundEndpoint => Object.hasOwn(bindings, endpoint);
 

@@ -1,5 +1,5 @@
 // The facts that a preview showed. A request for a change carries them as `previewed`, and the engine refuses the
-// change if one of them no longer holds. A fact that is omitted is not checked.
+// change if one of them no longer holds. A fact that is omitted is not checked, so that older programs keep working.
 // `bindings.ts` lists the facts of each endpoint.
 
 import * as v from 'valibot';
@@ -16,6 +16,8 @@ export const previewedSchema = v.strictObject({
   topics: listOf({ topic, topicId: v.string() }),
   /** The values of the edited topic configs before the edit. */
   configs: listOf({ topic, name: v.string(), value: v.nullable(v.string()) }),
+  /** The effective values of the edited broker configs before the edit. */
+  brokerConfigs: listOf({ brokerId: count, name: v.string(), value: v.nullable(v.string()) }),
   /** Selected records. After a truncation, another record can have the same offset, but not the same leader epoch. */
   records: listOf({ topic, partition: count, offset: count, leaderEpoch: v.number() }),
   /** The brokers that an unclean election would choose. */

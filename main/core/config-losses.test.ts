@@ -22,6 +22,10 @@ test.each([
   ['unclean.leader.election.enable', 'false', 'true', 'unclean-election'],
   ['unclean.leader.election.enable', 'true', 'false', null],
   ['remote.log.delete.on.disable', 'false', 'true', 'remote-storage'],
+  ['remote.storage.enable', 'true', 'false', 'tiering-off'],
+  ['remote.storage.enable', 'true', null, 'tiering-off'],
+  ['remote.storage.enable', 'false', null, null],
+  ['remote.storage.enable', 'false', 'true', null],
   ['max.message.bytes', '2000', '1000', null],
 ])('changing %s from %s to %s deletes records through: %s', (name, before, after, loss) => {
   expect(findRecordLoss({ name, before, after })).toBe(loss);

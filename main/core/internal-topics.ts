@@ -33,3 +33,13 @@ export function internalTopicWarning(topic: string): string {
   const owner = topic === schemasTopic ? 'the schema registry' : 'Kafka';
   return `${topic} is an internal topic: ${owner} keeps its state there, and other records can corrupt it.`;
 }
+
+/** Returns the warning that is shown before partitions are added to a topic, or null if the topic is not internal. */
+export function warnAboutInternalPartitions(topic: string): string | null {
+  if (topic === schemasTopic)
+    return `${topic} must have exactly one partition. With more, the schema registry can refuse to start.`;
+  if (!isInternalTopic(topic)) return null;
+  const effect =
+    topic === offsetsTopic ? 'most groups lose their committed offsets' : 'they no longer find most of that state';
+  return `Kafka locates its state in ${topic} by the number of partitions. When the brokers next restart, ${effect}.`;
+}

@@ -146,6 +146,7 @@ test('every endpoint is refused if a fact that it is bound to has changed', asyn
   const outdated: { [Fact in Exclude<PreviewedFact, 'clusterId'>]: Previewed[Fact] } = {
     topics: [{ topic, topicId: oldId }],
     configs: [{ topic, name: 'retention.ms', value: '1' }],
+    brokerConfigs: [{ brokerId: 1, name: 'log.retention.ms', value: '1' }],
     records: [{ topic, partition: 0, offset: 1, leaderEpoch: 7 }],
     candidates: [{ topic, partition: 0, brokerId: 1 }],
     schemas: [oldSchema],
@@ -156,7 +157,7 @@ test('every endpoint is refused if a fact that it is bound to has changed', asyn
   for (const [endpoint, facts] of Object.entries(bindings)) {
     for (const fact of facts) {
       const code = codeOf(endpoint, { ...reset, previewed: { [fact]: outdated[fact] } });
-      if (fact === 'configs') {
+      if (fact === 'configs' || fact === 'brokerConfigs') {
         // The broker imports the documentation of configs on demand, and simulated time must not run out meanwhile.
         await world.runFor(1000);
         await import('../core/setting-texts/index.ts');

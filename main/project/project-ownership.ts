@@ -88,7 +88,7 @@ export function claimCluster(
 /** Whether changing a topic or broker setting from `current` to `value` can delete records that would have been kept. */
 export function canDeleteRecords(name: string, value: string, current: string | null): boolean {
   const loss = findRecordLoss({ name, before: current, after: value });
-  return loss === 'retention' || loss === 'tombstones' || loss === 'cleanup-policy';
+  return loss === 'retention' || loss === 'tombstones' || loss === 'cleanup-policy' || loss === 'tiering-off';
 }
 
 /** Returns the warning for a setting that was left out because of `ProjectClaim.protectsRecords`. */

@@ -1,18 +1,20 @@
 // The actions that the user can perform on the displayed cluster. Most of them send a request to the engine and show a
 // notice if it fails.
 
+import type { PageTransport } from '../engine/page-transport.ts';
 import { visibleTopicsPhrase } from '../../main/contract/coverage.ts';
-import type { EngineTransport, InputOf } from '../../main/contract/contract.ts';
+import type { InputOf } from '../../main/contract/contract.ts';
 import type { BrokerAction } from '../../main/core/menu-faults.ts';
 import type { IncidentCauseKind, RepairKind } from '../../main/contract/incident-views.ts';
 import { describeFault } from '../../main/core/fault-text.ts';
 import { nameControllers } from '../../main/core/nodes.ts';
-import type { BrokerView, Fault, MessageHold } from '../../main/contract/views.ts';
+import type { BrokerView, Fault, MessageHold, TopicView } from '../../main/contract/views.ts';
 import { plural } from '../text/format.ts';
 import type { DiskLoss } from './data-loss-prompts.ts';
 import { brokerStatus } from './matrix-rows.ts';
 import { withErrorNotices, type Notifier } from './notices.svelte.ts';
-import type { Previewed } from '../../main/contract/previewed.ts';
+import type { FactsOf } from '../../main/contract/bindings.ts';
+import { identifyTopics } from '../../main/contract/previewed.ts';
 
 type ActionText = { readonly label: string; readonly hint: string; readonly done: string; readonly failed: string };
 
@@ -53,9 +55,10 @@ export type NodeActions = {
 };
 
 export class ClusterActions {
-  readonly #bridge: EngineTransport;
+  readonly #bridge: PageTransport;
   readonly #notices: Notifier;
   readonly #requestOrNotify: ReturnType<typeof withErrorNotices>;
+  readonly #shownTopics: () => readonly TopicView[];
   readonly #hasHeadline: () => boolean;
   readonly #name: (text: string) => string;
   readonly #confirmDiskLoss: (loss: DiskLoss, brokerIds: readonly number[]) => Promise<boolean>;
@@ -65,12 +68,14 @@ export class ClusterActions {
    * notice about them.
    */
   constructor(
-    bridge: EngineTransport,
+    bridge: PageTransport,
     notices: Notifier,
     hasHeadline = () => false,
     controllerIds = (): number[] => [],
     confirmDiskLoss = (_loss: DiskLoss, _brokerIds: readonly number[]) => Promise.resolve(true),
+    shownTopics = (): readonly TopicView[] => [],
   ) {
+    this.#shownTopics = shownTopics;
     this.#confirmDiskLoss = confirmDiskLoss;
     this.#name = (text) => nameControllers(text, controllerIds());
     this.#hasHeadline = hasHeadline;
@@ -200,10 +205,14 @@ export class ClusterActions {
     await this.#requestOrNotify('workload.stop', {}, 'The demo could not be stopped');
   }
 
+  #identify(topic: string, topics = this.#shownTopics()): ReturnType<typeof identifyTopics> {
+    return identifyTopics({ topics }, [topic]);
+  }
+
   async electPreferred(topic: string, partition: number): Promise<void> {
     await this.#requestOrNotify(
       'partition.electPreferred',
-      { topic, partition },
+      { topic, partition, previewed: { topics: this.#identify(topic) } },
       `No election for ${topic}-${partition}`,
     );
   }
@@ -212,7 +221,7 @@ export class ClusterActions {
     topic: string,
     partitions: number[] | null,
     unclean: boolean,
-    previewed?: Previewed,
+    previewed: FactsOf<'topic.electLeaders'> = { topics: this.#identify(topic), candidates: [] },
   ): Promise<void> {
     const response = await this.#requestOrNotify(
       'topic.electLeaders',
@@ -239,10 +248,12 @@ export class ClusterActions {
    * individual partitions do not stop the remaining elections, and are reported at the end.
    */
   async electAllPreferred(partitions: ReadonlyMap<string, readonly number[]>): Promise<void> {
+    const shownTopics = this.#shownTopics();
     let elected = 0;
     const refused: { readonly name: string; readonly code: string; readonly message: string }[] = [];
     for (const [topic, partitionNumbers] of partitions) {
-      const input = { topic, partitions: [...partitionNumbers], unclean: false };
+      const previewed = { topics: this.#identify(topic, shownTopics), candidates: [] };
+      const input = { topic, partitions: [...partitionNumbers], unclean: false, previewed };
       const response = await this.#requestOrNotify('topic.electLeaders', input, `No election for ${topic}`);
       if (response === undefined) return;
       for (const { partition, code, message } of response.results) {
@@ -260,7 +271,7 @@ export class ClusterActions {
     } else if (elected === 0) this.#notices.done('No election was needed.');
   }
 
-  async deleteTopics(topics: readonly string[], previewed?: Previewed): Promise<void> {
+  async deleteTopics(topics: readonly string[], previewed: FactsOf<'topics.delete'>): Promise<void> {
     const topicsLabel = topics.length === 1 ? `Topic ${topics[0]}` : plural(topics.length, 'topic');
     const response = await this.#requestOrNotify(
       'topics.delete',

@@ -2,8 +2,8 @@
 // publishes at most once per frame, and can be paused. It also provides a reactive current time for ages and
 // countdowns.
 
+import type { PageTransport } from '../engine/page-transport.ts';
 import { errorMessage } from '../../main/core/error-message.ts';
-import type { EngineTransport } from '../../main/contract/contract.ts';
 import type { EngineLink, ConnectionState } from '../engine/engine-link.ts';
 import { SnapshotSync, type SnapshotSyncAction } from '../engine/snapshot-sync.ts';
 import { type ClusterModel, buildClusterModel, applyDelta } from './cluster-model.ts';
@@ -33,7 +33,7 @@ export class ClusterState {
 
   readonly history = new TrafficHistory();
   readonly recorder: FailureRecorder;
-  readonly bridge: EngineTransport;
+  readonly bridge: PageTransport;
   readonly responses: ResponseCache;
   readonly #link: EngineLink;
   readonly #sync = new SnapshotSync();

@@ -2,16 +2,18 @@
 // batch at a time, so writing stops when the page closes. The backend sets the pace by delaying its responses, because
 // browsers throttle timers in hidden tabs.
 
-import type { EngineTransport, InputOf, ErrorResponse } from '../../main/contract/contract.ts';
+import type { FactsOf } from '../../main/contract/bindings.ts';
+import type { PageTransport } from '../engine/page-transport.ts';
+import type { InputOf, ErrorResponse } from '../../main/contract/contract.ts';
 import { type GeneratedMessageBatch, runMessageGenerator } from '../../main/serde/generator/generation-run.ts';
 import { toDisplayableError } from '../engine/engine-link.ts';
-import { endsJob, type Previewed } from '../../main/contract/previewed.ts';
+import { endsJob } from '../../main/contract/previewed.ts';
 
 export type MessageGeneratorOptions = {
   readonly topic: string;
   readonly plan: InputOf<'messages.generate'>['plan'];
   /** The cluster and the topic on which the run began. */
-  readonly previewed?: Previewed;
+  readonly previewed: FactsOf<'messages.generate'>;
   readonly perSecond: number;
   /** Duration of the run, or null to run until stopped. */
   readonly forMs: number | null;
@@ -29,11 +31,11 @@ export class MessageGeneratorRun {
   perSecond = $state<number | null>(null);
   isRunning = $state(true);
   tookMs = $state(0);
-  readonly #bridge: EngineTransport;
+  readonly #bridge: PageTransport;
   #begun = 0;
   #samples: { readonly atMs: number; readonly written: number }[] = [];
 
-  constructor(bridge: EngineTransport, choices: MessageGeneratorOptions) {
+  constructor(bridge: PageTransport, choices: MessageGeneratorOptions) {
     this.#bridge = bridge;
     this.choices = choices;
   }
@@ -98,9 +100,9 @@ export class MessageGeneratorRun {
 
 export class MessageGeneratorManager {
   runs = $state.raw<readonly MessageGeneratorRun[]>([]);
-  readonly #bridge: EngineTransport;
+  readonly #bridge: PageTransport;
 
-  constructor(bridge: EngineTransport) {
+  constructor(bridge: PageTransport) {
     this.#bridge = bridge;
   }
 

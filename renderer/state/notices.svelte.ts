@@ -1,6 +1,7 @@
 // Toast notifications for successful actions, warnings and errors.
 
-import type { EngineTransport, Endpoint, ErrorResponse, InputOf, OutputOf } from '../../main/contract/contract.ts';
+import type { PageInput, PageTransport } from '../engine/page-transport.ts';
+import type { Endpoint, ErrorResponse, OutputOf } from '../../main/contract/contract.ts';
 import { capitalize } from '../../main/core/format.ts';
 import { toDisplayableError } from '../engine/engine-link.ts';
 import { stopNotSavedCode } from '../../main/contract/workspace-views.ts';
@@ -32,10 +33,10 @@ export type Notifier = Pick<Notices, 'done' | 'warn' | 'refused'>;
  * Returns a function that sends a request. If the request fails, that function shows an error notice and resolves to
  * undefined.
  */
-export function withErrorNotices(bridge: EngineTransport, notices: Notifier) {
+export function withErrorNotices(bridge: PageTransport, notices: Notifier) {
   return async <Name extends Endpoint>(
     endpoint: Name,
-    input: InputOf<Name>,
+    input: PageInput<Name>,
     whatFailed: string,
   ): Promise<OutputOf<Name> | undefined> => {
     try {

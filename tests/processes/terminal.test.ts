@@ -316,12 +316,20 @@ test('consume creates no group, and the group command lists, resets and deletes 
   expect(await json('group list')).toEqual([]);
 });
 
+test('topic alter warns before it adds partitions to an internal topic', async () => {
+  expect(await output('topic alter __consumer_offsets --partitions 51 --dry-run')).toContain(
+    'lose their committed offsets',
+  );
+});
+
 test('acl remove keeps DENY ACLs unless --deny is given', async () => {
-  await output('acl add --principal ann --consumer --topic orders --group billing');
+  const first = await run('acl add --principal ann --consumer --topic orders --group billing');
+  expect(first).toMatchObject({ code: 0, stderr: expect.stringContaining('the first ACL for topic orders') });
   await output('acl add --principal ann --topic secret --operation read --deny --yes');
   expect(await json('acl list --principal User:ann')).toHaveLength(4);
   expect((await run('acl remove --yes')).code).toBe(2);
-  await output('acl remove --principal ann --yes');
+  const last = await run('acl remove --principal ann --yes');
+  expect(last).toMatchObject({ code: 0, stderr: expect.stringContaining('the last ACL for') });
   expect(await json('acl list')).toMatchObject([{ permission: 'deny', resourceName: 'secret', operation: 'Read' }]);
 });
 

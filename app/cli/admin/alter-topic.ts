@@ -1,7 +1,8 @@
 // `highwater topic alter`: changes individual settings with IncrementalAlterConfigs, and adds partitions.
 
+import { warnAboutInternalPartitions } from '../../../main/core/internal-topics.ts';
 import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
-import { findRecordLoss, type SettingChange } from '../../../main/core/config-losses.ts';
+import { findRecordLoss, recordLossTexts, type SettingChange } from '../../../main/core/config-losses.ts';
 import { confirmChange, printResult, type CommandConsole, bindToPrompt } from '../console.ts';
 import type { CliClusterConnection } from '../open-cluster.ts';
 import { parseConfigOptions, positiveIntegerOption } from '../options.ts';
@@ -65,11 +66,23 @@ export async function alterTopic(
     minimum && (await warnAboutChange(client.request('check.shape', {}), toMinInSyncChange(topic, minimum.after)));
   // A warning asks for no confirmation, because existing scripts make this change without `--yes`.
   for (const warning of warnings ?? []) io.note(`Warning: ${warning}`);
-  const json = { cluster: target.name, topic, configs: changes, partitions, warnings };
+  const losses = changes.flatMap((change) => findRecordLoss(change) ?? []);
+  const dangers = [
+    partitions === null ? null : warnAboutInternalPartitions(topic),
+    losses.includes('tiering-off') ? recordLossTexts['tiering-off'] : null,
+  ].filter((danger) => danger !== null);
+  const allWarnings = dangers.length === 0 ? warnings : [...(warnings ?? []), ...dangers];
+  const json = { cluster: target.name, topic, configs: changes, partitions, warnings: allWarnings };
   let previewed: Previewed | undefined;
-  if (partitions !== null || changes.some(findRecordLoss) || parsed.values['dry-run'] !== undefined) {
-    const text = [`This changes ${topic} on ${target.name}:`, ...lines].join('\n');
-    if (!(await confirmChange(io, parsed, target, { text, json, question: `Change ${topic}?` }))) return 0;
+  if (partitions !== null || losses.length > 0 || parsed.values['dry-run'] !== undefined) {
+    const text = [
+      `This changes ${topic} on ${target.name}:`,
+      ...lines,
+      ...dangers.map((danger) => `Warning: ${danger}`),
+    ].join('\n');
+    const continuesInScripts = partitions === null && losses.every((loss) => loss === 'tiering-off');
+    if (!(await confirmChange(io, parsed, target, { text, json, question: `Change ${topic}?`, continuesInScripts })))
+      return 0;
     const oldValues = changes.map(({ name, before }) => ({ topic, name, value: before }));
     previewed = bindToPrompt(parsed, { topics: identifyTopics(view, [topic]), configs: oldValues });
   }

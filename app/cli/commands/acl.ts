@@ -1,5 +1,6 @@
 // `highwater acl`: lists, adds and removes ACLs.
 
+import { warnAboutFirstAcls, warnAboutLastAcls } from '../../../main/contract/acl-warnings.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { AclView } from '../../../main/contract/endpoints/access.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
@@ -26,6 +27,9 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
 }
 
 const aclTable = (acls: readonly AclView[]): string => formatTable(aclColumns, acls.map(formatAclCells));
+
+const formatWarning = (sentences: readonly string[]): string =>
+  sentences.length === 0 ? '' : `\nWarning: ${sentences.join(' ')}`;
 
 async function findAcls(
   { client, target }: CliClusterConnection,
@@ -58,16 +62,17 @@ async function add(
   const count = plural(acls.length, 'ACL');
   const warning = acls[0] === undefined ? null : checkPrincipalType(acls[0].principal);
   if (warning !== null) io.note(`highwater: ${warning}`);
-  if (parsed.values.deny !== undefined || parsed.values['dry-run'] !== undefined) {
-    const text = `This adds to ${target.name}:\n${aclTable(acls)}`;
-    if (
-      !(await confirmChange(io, parsed, target, {
-        text,
-        json: { cluster: target.name, acls },
-        question: `Add ${count}?`,
-      }))
-    )
-      return 0;
+  const existing = await client.request('access.acls', {}).catch(() => null);
+  const warnings = existing?.isOff === true ? [] : warnAboutFirstAcls(acls, existing?.acls ?? null);
+  const isDenial = parsed.values.deny !== undefined;
+  if (isDenial || warnings.length > 0 || parsed.values['dry-run'] !== undefined) {
+    const preview = {
+      text: `This adds to ${target.name}:\n${aclTable(acls)}${formatWarning(warnings)}`,
+      json: { cluster: target.name, acls, warnings },
+      question: `Add ${count}?`,
+      continuesInScripts: !isDenial,
+    };
+    if (!(await confirmChange(io, parsed, target, preview))) return 0;
   }
   await client.request('access.createAcls', { acls });
   printResult(
@@ -81,14 +86,17 @@ async function add(
 
 async function remove(opened: CliClusterConnection, parsed: ArgumentsOf<'acl'>, io: CommandConsole): Promise<number> {
   const { client, target } = opened;
-  const acls = await findAcls(opened, createAclFilter(parsed, 'remove'));
+  const isRemoved = createAclFilter(parsed, 'remove');
+  const existing = await findAcls(opened, () => true);
+  const acls = existing.filter(isRemoved);
   if (acls.length === 0) {
     const advice = 'add --deny for ACLs that deny, and --prefix for prefixed ones; highwater acl list shows all';
     throw new ClusterError('NO_MATCH', `no ACL on ${target.name} matches`, advice);
   }
+  const warnings = warnAboutLastAcls(acls, existing);
   const preview = {
-    text: `This removes from ${target.name}:\n${aclTable(acls)}`,
-    json: { cluster: target.name, acls },
+    text: `This removes from ${target.name}:\n${aclTable(acls)}${formatWarning(warnings)}`,
+    json: { cluster: target.name, acls, warnings },
     question: `Remove ${plural(acls.length, 'ACL')}?`,
   };
   if (!(await confirmChange(io, parsed, target, preview))) return 0;

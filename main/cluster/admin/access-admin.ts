@@ -43,6 +43,7 @@ const addressRangesMetadataVersion = 32;
  * sends no response if the list is null and the client is unauthorized.
  */
 const allUsers: readonly { readonly name: string }[] = [];
+const controllerTimeoutMs = 10_000;
 const entityTypes = { user: 'user', clientId: 'client-id', ip: 'ip' } as const;
 const entityParts = ['user', 'clientId', 'ip'] as const;
 
@@ -117,8 +118,8 @@ export class AccessAdmin {
     const { results } = await this.#client.sendToAny(createAclsApi, { creations });
     for (const { errorCode, errorMessage } of results) requireOk(errorCode, errorMessage);
     const wanted = acls.map(aclKey);
-    await pollUntil(this.#runtime.clock, async () => {
-      const known = new Set((await this.#describeAcls()).acls.map(aclKey));
+    await this.#waitForAcls((current) => {
+      const known = new Set(current.map(aclKey));
       return wanted.every((each) => known.has(each));
     });
     return null;
@@ -136,11 +137,23 @@ export class AccessAdmin {
     };
     const { filterResults } = await this.#client.sendToAny(deleteAclsApi, { filters: [filter] });
     for (const { errorCode, errorMessage } of filterResults) requireOk(errorCode, errorMessage);
-    await pollUntil(this.#runtime.clock, async () => {
-      const { acls } = await this.#describeAcls();
-      return !acls.some((each) => aclKey(each) === aclKey(acl));
-    });
+    await this.#waitForAcls((current) => !current.some((each) => aclKey(each) === aclKey(acl)));
     return null;
+  }
+
+  /**
+   * Waits until a broker shows an accepted change. A failed read ends the wait without failing the change, which may
+   * itself have revoked the permission to read ACLs.
+   */
+  async #waitForAcls(showsChange: (current: readonly AclView[]) => boolean): Promise<void> {
+    await pollUntil(this.#runtime.clock, async () => {
+      try {
+        return showsChange((await this.#describeAcls()).acls);
+      } catch (error) {
+        if (error instanceof ClusterError) return true;
+        throw error;
+      }
+    });
   }
 
   async #describeUsers(): Promise<readonly ScramUserView[]> {
@@ -190,7 +203,7 @@ export class AccessAdmin {
   }
 
   async #alterUser(body: Encodable<AlterUserScramCredentialsRequest>): Promise<void> {
-    const { results } = await this.#client.sendToAny(alterUserScramCredentialsApi, body);
+    const { results } = await this.#client.sendToController(alterUserScramCredentialsApi, body, controllerTimeoutMs);
     for (const { errorCode, errorMessage } of results) requireOk(errorCode, errorMessage);
   }
 

@@ -50,6 +50,17 @@ const factChecks: Readonly<Record<Exclude<PreviewedFact, 'offsets'>, FactCheck>>
     return null;
   },
 
+  async brokerConfigs({ brokerConfigs = [] }, { handlers }) {
+    for (const [brokerId, edited] of groupBy(brokerConfigs, (each) => each.brokerId)) {
+      const current = await handlers['broker.configs']({ brokerId });
+      for (const { name, value } of edited) {
+        const currentValue = current.configs.find((each) => each.name === name)?.value ?? null;
+        if (currentValue !== value) return `${name} of broker ${brokerId} is now ${currentValue || 'empty'}`;
+      }
+    }
+    return null;
+  },
+
   async records({ records = [] }, { handlers }) {
     for (const { topic, partition, offset, leaderEpoch } of records) {
       try {

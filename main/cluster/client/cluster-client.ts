@@ -511,7 +511,8 @@ export class ClusterClient {
 
   #applyMetadata(response: MetadataResponse, names: readonly string[] | null): boolean {
     let hasNewLeaderEpoch = false;
-    const [known, reported] = [this.#clusterId ?? this.#options.expectedClusterId?.() ?? null, response.clusterId];
+    const known = this.#clusterId ?? toFinalClusterId(this.#options.expectedClusterId?.() ?? null);
+    const reported = toFinalClusterId(response.clusterId);
     this.#clusterIdMismatch =
       known === null || reported === null || known === reported ? null : new DifferentClusterError(known, reported);
     if (this.#clusterIdMismatch !== null) throw this.#clusterIdMismatch;
@@ -547,6 +548,10 @@ export class ClusterClient {
     return hasNewLeaderEpoch;
   }
 }
+
+/** Older Redpanda releases report a placeholder while they start, which does not identify a cluster. */
+const toFinalClusterId = (clusterId: string | null): string | null =>
+  clusterId === 'redpanda.initializing' ? null : clusterId;
 
 /**
  * Builds the error for an API that the cluster does not support. The message does not suggest an upgrade, because

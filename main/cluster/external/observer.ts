@@ -127,7 +127,7 @@ export class ExternalClusterPoller {
     this.#cacheHighWatermarks(topics, ends);
     if (this.#missingSizesReason !== null) gaps.add(sizesOnDisk, this.#missingSizesReason, this.#areSizesDenied);
     return {
-      clusterId: metadata.clusterId ?? '',
+      clusterId: this.#client.clusterId ?? '',
       brokers,
       topics: this.#reassignments.mergeIntoTopics(topics, moves),
       hiddenTopics,

@@ -193,7 +193,12 @@ function judgeReleases(
   };
 }
 
-function describeValueProblem({ definition, value, placeholder }: SourceSetting): readonly ProducerConfigProblem[] {
+function describeValueProblem({
+  definition,
+  value,
+  placeholder,
+  requiredType,
+}: SourceSetting): readonly ProducerConfigProblem[] {
   const { name, words = {}, range } = definition;
   if (value === 'unknown')
     return [
@@ -203,6 +208,7 @@ function describeValueProblem({ definition, value, placeholder }: SourceSetting)
       },
     ];
   if (value !== 'invalid') return [];
+  if (requiredType !== undefined) return [{ kind: 'invalid', message: `${name} must be ${requiredType}.` }];
   const numbers =
     range === undefined
       ? []

@@ -81,6 +81,15 @@ function evaluate(library: ProducerLibrary, definition: SettingDefinition, given
   return parseValue(library, definition, word);
 }
 
+/** Java's ConfigDef parses a string for any setting, but converts neither a number to a string nor a Long to an int. */
+function findRequiredJavaType({ key, range }: SettingDefinition, expression: string): string | undefined {
+  const factors = expression.split('*').map((each) => each.trim());
+  if (!factors.every((each) => /^-?\d[\d_]*L?$/.test(each))) return undefined;
+  if (key === 'acks') return 'a string in quotes, such as "all"';
+  const isLong = factors.some((each) => each.endsWith('L'));
+  return isLong && range?.[1] === int32Max ? 'an int or a string, and not a Long' : undefined;
+}
+
 type Assignment = {
   readonly name: string;
   readonly expression: string;
@@ -215,7 +224,8 @@ export function readCode(library: ProducerLibrary, text: string): ProducerSource
       else if (definition?.key === 'deliveryTimeoutMs')
         strays.push(doubtAt(lineAt(code, index), 'has a timeout that does not visibly reach the producer'));
     } else if (definition !== undefined) {
-      const value = evaluate(library, definition, expression);
+      const requiredType = library === 'java' ? findRequiredJavaType(definition, expression) : undefined;
+      const value = requiredType === undefined ? evaluate(library, definition, expression) : 'invalid';
       // Only running the code would show which of two assignments applies. In kafkajs, however, the producer's retry
       // options follow and override the client's.
       const isOrdered = isKcat || (library === 'kafkajs' && /^retr/.test(definition.key));
@@ -227,7 +237,15 @@ export function readCode(library: ProducerLibrary, text: string): ProducerSource
         definition.key === 'transactionalId' &&
         !/^\s*[f$]?["'`]\w/.test(expression) &&
         !/init_?transactions/i.test(code);
-      settings.push({ scope: [], written: name, definition, line, value: isUnknown ? 'unknown' : value, mayBeEmpty });
+      settings.push({
+        scope: [],
+        written: name,
+        definition,
+        line,
+        value: isUnknown ? 'unknown' : value,
+        mayBeEmpty,
+        requiredType,
+      });
       read.push(assignment);
     } else if (problem !== null) {
       problems.push(problem);

@@ -16,6 +16,8 @@ export type SourceSetting = SettingLocation & {
   readonly line: number;
   /** The placeholder that the value came from, such as `${ACKS:1}`, if it is known to hold no secret. */
   readonly placeholder?: string | undefined;
+  /** Set if the value is invalid because of its type in the source code. It names the types that are accepted. */
+  readonly requiredType?: string | undefined;
   /** Whether the value is a transactional id that only the environment fills in. */
   readonly mayBeEmpty?: boolean;
 };

@@ -81,3 +81,13 @@ test('ASP.NET’s own keys do not hide the producer’s section', () => {
   const text = '{"AllowedHosts": "*", "KafkaProducer": {"BootstrapServers": "a:1", "EnableIdempotence": true}}';
   expect(checkProducerConfig({ text, fileName: 'appsettings.json' }).verdict).toBe('safe');
 });
+
+test.each([
+  ['DELIVERY_TIMEOUT_MS_CONFIG, 120000L', 'not a Long'],
+  ['ACKS_CONFIG, -1', 'must be a string'],
+  ['DELIVERY_TIMEOUT_MS_CONFIG, String.valueOf(120000L)', null],
+  ['LINGER_MS_CONFIG, 5L', null],
+])('the Java type of the value in %s has the problem: %s', (setting, problem) => {
+  const messages = check(`props.put(ProducerConfig.${setting});`).problems.map(({ message }) => message);
+  expect(messages).toEqual(problem === null ? [] : [expect.stringContaining(problem)]);
+});

@@ -72,3 +72,17 @@ test('Redpanda reads its addresses from variables', () => {
   expect(cluster).toMatchObject({ host: 'localhost', port: 19_092, schemaRegistry: true });
   expect(skipped).not.toContain('REDPANDA_');
 });
+
+test.each([' ', '\n', ';', '^'])('with the topic separator %j, a comma belongs to the cleanup policy', (separator) => {
+  const list = `KAFKA_CREATE_TOPICS=carts:2:1${separator}prices:3:1:compact,delete`;
+  const { topics } = convert('wurstmeister/kafka', list, `KAFKA_CREATE_TOPICS_SEPARATOR=${separator}`);
+  expect(Object.keys(topics ?? {})).toEqual(['carts', 'prices']);
+});
+
+test.each([
+  ['KAFKA_ZOOKEEPER_CONNECT=keeper:2181', 1],
+  ['KAFKA_PROCESS_ROLES=broker,controller', undefined],
+])('with %s, the number of ZooKeeper nodes that become controllers is %s', (variable, controllers) => {
+  const text = `services: { keeper: { image: zookeeper }, kafka: { image: confluentinc/cp-kafka, environment: ["${variable}"] } }`;
+  expect(convertFilesToProjectFile([{ where: 'in.yml', text }]).file.cluster?.controllers).toBe(controllers);
+});

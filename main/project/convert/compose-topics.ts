@@ -28,12 +28,21 @@ function topicsOfVariable({ role, image, environment }: ComposeService): RawTopi
   const { value, skip } = variable;
   if (value === null) skip('the list of topics to create: its value comes from a variable without a default');
   const separator = environment.get('KAFKA_CREATE_TOPICS_SEPARATOR')?.value ?? '';
-  const entries = (value ?? '').split(/^[;|]$/.test(separator) ? separator : /[,\s]+/);
+  const entries = (value ?? '').split(toSeparatorPattern(separator));
   return entries.flatMap((entry) => {
     const [name = '', partitions, replicationFactor, policy = ''] = entry.trim().split(':');
     const configs = policy === '' ? {} : { 'cleanup.policy': policy };
     return name === '' ? [] : [{ name, partitions, replicationFactor, configs, skip }];
   });
+}
+
+/**
+ * The image uses the separator as the shell's IFS, so each of its characters separates entries. Whitespace always does,
+ * because no entry can contain it. The image's manual writes a line break as `$'\n'`.
+ */
+function toSeparatorPattern(separator: string): RegExp {
+  const characters = (separator || ',').replaceAll(/\\[nt]|[\w\s]/g, '');
+  return new RegExp(`[\\s${characters.replaceAll(/./g, '\\$&')}]+`);
 }
 
 const toolCommand = /(?:kafka-(topics|configs|acls|console-producer)(?:\.sh)?["']?|\brpk)\s/g;

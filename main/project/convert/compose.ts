@@ -47,13 +47,14 @@ export function convertDockerComposeToProject(files: readonly ComposeFile[]): Do
 }
 
 /**
- * Warns about the parts of a Docker Compose service that the conversion ignores, such as a broker's `volumes` or an
- * entire ZooKeeper service.
+ * Warns about the parts of a Docker Compose service that the conversion ignores, such as a broker's `volumes` or the
+ * settings of a ZooKeeper service.
  */
 function reportUnread({ name, role, fields, script, skipAt }: ComposeService, createsTopics: boolean): void {
   const hasImage = ['image', 'build', 'extends'].some((key) => key in fields);
   const reasons = {
-    zookeeper: 'Highwater uses KRaft',
+    zookeeper:
+      'Highwater uses KRaft, so it becomes a dedicated controller if the brokers use it; its settings are not read',
     controller: 'it counts as a dedicated controller, but its id and settings are not read',
     other: hasImage
       ? 'it is not a broker or a schema registry'
@@ -91,7 +92,13 @@ function convertCluster(brokers: readonly ComposeBroker[], services: readonly Co
   const [first] = brokers;
   const defaults = first === undefined ? [] : convertDefaults(first, configs, brokers.length);
   const allConfigs = [...configs, ...defaults];
-  const controllers = services.reduce((sum, { role, replicas }) => sum + (role === 'controller' ? replicas : 0), 0);
+  const countNodes = (wanted: ComposeService['role']): number =>
+    services.reduce((sum, { role, replicas }) => sum + (role === wanted ? replicas : 0), 0);
+  // Brokers that use ZooKeeper do not vote. As voters, they would lose the quorum in failures that the original survives.
+  const usesZooKeeper = brokers.some(
+    (broker) => !valueOf(broker, 'process.roles') && !broker.service.image.includes('redpanda'),
+  );
+  const controllers = countNodes('controller') || (usesZooKeeper ? countNodes('zookeeper') : 0);
   return {
     brokers: brokers.length,
     controllers: controllers === 0 ? undefined : Math.min(controllers, controllersMax),

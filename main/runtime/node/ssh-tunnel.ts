@@ -91,6 +91,8 @@ export class SshTunnel implements SocketRoute {
   #loggedInAtMs = -Infinity;
   /** A rejected login is never repeated, because sshd would then lock the user out. */
   #isRejected = false;
+  /** Whether the user's config sends `ssh` to the background, where Highwater could neither watch nor end it. */
+  #isConfiguredToFork = false;
   #isClosed = false;
 
   constructor(options: SshTunnelOptions) {
@@ -147,7 +149,9 @@ export class SshTunnel implements SocketRoute {
     const { port, destination } = this.#options;
     // The user's `LogLevel QUIET` would hide why a login failed.
     const logLevel = this.#canShareLogin ? 'LogLevel=INFO' : 'LogLevel=VERBOSE';
-    const options = [...commonOptions, logLevel].flatMap((option) => ['-o', option]);
+    // OpenSSH before 8.7 rejects this option, so it is passed only where the user's config sets it.
+    const foreground = this.#isConfiguredToFork ? ['ForkAfterAuthentication=no'] : [];
+    const options = [...commonOptions, ...foreground, logLevel].flatMap((option) => ['-o', option]);
     return [...options, ...(port === null ? [] : ['-p', String(port)]), '--', destination];
   }
 
@@ -160,8 +164,10 @@ export class SshTunnel implements SocketRoute {
   }
 
   async #logIn(): Promise<Login> {
+    const config = this.#canShareLogin ? ((await this.#query(['-G', '-N'])) ?? '') : '';
+    this.#isConfiguredToFork ||= /^forkafterauthentication yes$/m.test(config);
     // The user's master needs no login, so it can also restore a tunnel whose own login was rejected.
-    const borrowed = this.#canShareLogin ? await this.#findUserMaster() : null;
+    const borrowed = this.#canShareLogin ? await this.#findUserMaster(config) : null;
     if (this.#isClosed || (borrowed === null && this.#isRejected)) {
       this.#retryAtMs = performance.now() + backoffMs(++this.#failureCount);
       throw this.#brokenError();
@@ -178,9 +184,9 @@ export class SshTunnel implements SocketRoute {
     return result;
   }
 
-  /** Returns the master at the user's `ControlPath`, or null if none is open. Neither command contacts the host. */
-  async #findUserMaster(): Promise<Login | null> {
-    const controlPath = /^controlpath (.+)$/m.exec((await this.#query(['-G'])) ?? '')?.[1];
+  /** Returns the master at the user's `ControlPath`, or null if none is open. It does not contact the host. */
+  async #findUserMaster(config: string): Promise<Login | null> {
+    const controlPath = /^controlpath (.+)$/m.exec(config)?.[1];
     if (controlPath === undefined || controlPath === 'none') return null;
     return (await this.#query(['-O', 'check', '-S', controlPath])) === null ? null : { kind: 'borrowed', controlPath };
   }

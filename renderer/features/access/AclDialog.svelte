@@ -3,6 +3,7 @@
 -->
 <script lang="ts">
   import * as v from 'valibot';
+  import { promptForNewAcls } from './acl-prompts.ts';
   import { getPage } from '../../state/context.ts';
   import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { plural } from '../../text/format.ts';
@@ -13,7 +14,7 @@
   import { buildAclEntries, type AclPurpose, operationsByResource } from '../../../main/contract/acl-purposes.ts';
 
   let { open = $bindable(), onsaved }: { open: boolean; onsaved: () => Promise<void> } = $props();
-  const { cluster, notices, clusterPreferences } = getPage();
+  const { cluster, notices, clusterPreferences, screen } = getPage();
   const purposes: readonly { readonly id: AclPurpose; readonly label: string }[] = [
     { id: 'produce', label: 'Write to a topic' },
     { id: 'consume', label: 'Read a topic in a group' },
@@ -84,7 +85,9 @@
   }
 
   async function save(): Promise<void> {
-    await cluster.bridge.request('access.createAcls', { acls: [...acls] });
+    const added = [...acls];
+    if (!(await screen.confirmDataLoss(await promptForNewAcls(added, cluster.bridge)))) return;
+    await cluster.bridge.request('access.createAcls', { acls: added });
     notices.done(`Created ${plural(acls.length, 'entry', 'entries')} for ${acls[0]?.principal ?? principal}.`);
     open = false;
     await onsaved();

@@ -1,6 +1,7 @@
 <!-- The ACL tab: lists the entries, and shows which principals may perform an operation on a resource. -->
 <script lang="ts">
   import Trash from '@lucide/svelte/icons/trash';
+  import { promptForAclRemoval } from './acl-prompts.ts';
   import type { AclView } from '../../../main/contract/endpoints/access.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
@@ -19,7 +20,7 @@
   import { appliesToOperation, matchesResource, evaluateAcls, hasAddressRange } from './acl-match.ts';
   import { clusterResourceName, operationsByResource } from '../../../main/contract/acl-purposes.ts';
 
-  const { cluster, notices, router } = getPage();
+  const { cluster, notices, router, screen } = getPage();
   const external = $derived((cluster.model?.facts.external ?? null) !== null);
   const enableAclsCommand =
     'highwater up --sasl --user alice:secret --config authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
@@ -69,6 +70,7 @@
 
   async function remove(acl: AclView): Promise<void> {
     try {
+      if (!(await screen.confirmDataLoss(await promptForAclRemoval(acl, cluster.bridge)))) return;
       await cluster.bridge.request('access.deleteAcl', acl);
       notices.done(`${acl.principal}: ${acl.operation} on ${acl.resourceType} ${acl.resourceName} was deleted.`, {
         label: 'Restore',

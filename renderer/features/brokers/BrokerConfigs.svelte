@@ -3,6 +3,7 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { isPreviewOutdated } from '../../state/previewed-topics.svelte.ts';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { ConfigSource, ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
@@ -21,6 +22,7 @@
   import PollNotice from '../../ui/PollNotice.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
+  import SettingInput from '../../ui/SettingInput.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
 
   import { planBrokerConfigChanges } from './config-changes.ts';
@@ -81,9 +83,20 @@
     const prompt =
       promptForSettingChange(edit, scopeText) ?? (await promptForMinInSyncChange(edit, null, cluster.bridge));
     if (!(await screen.confirmDataLoss(prompt))) return;
-    for (const change of planBrokerConfigChanges(edited, { brokerId, value: to, forAllBrokers: forAll })) {
-      await cluster.bridge.request('broker.alterConfig', { ...change, name, validateOnly: true });
-      await cluster.bridge.request('broker.alterConfig', { ...change, name, validateOnly: false });
+    const changes = planBrokerConfigChanges(edited, { brokerId, value: to, forAllBrokers: forAll });
+    // A new default does not change the broker's own value, so these facts also hold for the second of two changes.
+    const previewed = { brokerConfigs: [{ brokerId, name, value: edited.value }] };
+    try {
+      for (const change of changes) {
+        await cluster.bridge.request('broker.alterConfig', { ...change, name, validateOnly: true });
+        await cluster.bridge.request('broker.alterConfig', { ...change, name, validateOnly: false, previewed });
+      }
+    } catch (error) {
+      if (isPreviewOutdated(error)) {
+        await reload();
+        if (edited.name === name) edited = configs.find((config) => config.name === name) ?? edited;
+      }
+      throw error;
     }
     notices.done(`${name} was ${to === null ? 'reset' : `set to ${to}`} for ${scopeText}.`);
     editOpen = false;
@@ -170,7 +183,7 @@
     >
       {#if edited.documentation}<p class="note words">{edited.documentation}</p>{/if}
       <Field label="Value" hint={edited.kind}>
-        {#snippet control(props)}<input {...props} type="text" spellcheck="false" bind:value />{/snippet}
+        {#snippet control(props)}<SettingInput {...props} {value} onchange={(text) => (value = text)} />{/snippet}
       </Field>
       <Field label="Scope">
         {#snippet control(props)}

@@ -1,6 +1,7 @@
 <!-- Edits a listener's connection limit and connection creation rate (KIP-402, KIP-612). -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { isPreviewOutdated } from '../../state/previewed-topics.svelte.ts';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import Dialog from '../../ui/Dialog.svelte';
@@ -26,7 +27,7 @@
 
   const isReady = $derived(open && polledConfigs.length > 0);
   /** The configs when the dialog opened. A later poll would otherwise reset the form. */
-  const configs = $derived(isReady ? untrack(() => polledConfigs) : polledConfigs);
+  let configs = $derived(isReady ? untrack(() => polledConfigs) : polledConfigs);
   const listeners = $derived(nonControllerListenerNames(configs));
   let listener = $state('');
   let forAll = $state(false);
@@ -70,10 +71,24 @@
     // flight.
     const changes = limitKinds.flatMap((limit) => {
       const name = listenerLimitConfigName(listener, limit);
-      return changesOf(limit).map((change) => ({ ...change, name }));
+      const shown = [{ brokerId, name, value: configOf(limit)?.value ?? null }];
+      // A limit's first change can alter its value, so only that change is bound to it.
+      return changesOf(limit).map((change, index) => ({
+        ...change,
+        name,
+        previewed: { brokerConfigs: index === 0 ? shown : [] },
+      }));
     });
-    for (const change of changes)
-      await cluster.bridge.request('broker.alterConfig', { ...change, validateOnly: false });
+    try {
+      for (const change of changes)
+        await cluster.bridge.request('broker.alterConfig', { ...change, validateOnly: false });
+    } catch (error) {
+      if (isPreviewOutdated(error)) {
+        await onsaved();
+        configs = polledConfigs;
+      }
+      throw error;
+    }
     notices.done(`The limits of listener ${listener} now apply to new connections.`);
     open = false;
     await onsaved();

@@ -6,6 +6,7 @@
   import Field from '../../ui/Field.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
+  import SettingInput from '../../ui/SettingInput.svelte';
   import type { ConnectorDraft } from './connector-draft.svelte.ts';
 
   const { fields, draft }: { fields: readonly ConfigField[]; draft: ConnectorDraft } = $props();
@@ -74,16 +75,13 @@
       <div>
         <Field label={field.name} hint={hintOf(field)} error={errorOf(field)}>
           {#snippet control(props)}
-            <input
+            <SettingInput
               {...props}
-              class="mono"
-              type={field.isSecret ? 'password' : 'text'}
+              isSecret={field.isSecret}
               value={field.isSecret && value === mask ? '' : value}
-              oninput={(event) => change(field, event.currentTarget.value)}
+              onchange={(text) => change(field, text)}
               placeholder={value === mask ? 'unchanged' : (field.defaultValue ?? '')}
               list={choices.length > 0 ? `${uid}-${field.name}` : undefined}
-              spellcheck="false"
-              autocomplete={field.isSecret ? 'new-password' : 'off'}
             />
           {/snippet}
         </Field>

@@ -60,7 +60,11 @@
     const parts = form.plan;
     if (parts === null || perSecond === null) return;
     const plan: MessageGenerationPlan = { ...parts, keyCount: keyCount ?? 1, skew, seed };
-    const previewed = { clusterId: model.current.facts.clusterId, topics: identifyTopics(model.current, [topic]) };
+    const previewed = {
+      clusterId: model.current.facts.clusterId,
+      topics: identifyTopics(model.current, [topic]),
+      schemas: [],
+    };
     await generations.start({ topic, plan, previewed, perSecond, forMs: seconds === null ? null : seconds * 1000 });
     close();
   }

@@ -1,5 +1,6 @@
 <!-- Resets a group's committed offsets, after previewing how many records will be skipped or read again. -->
 <script lang="ts">
+  import type { FactsOf } from '../../../main/contract/bindings.ts';
   import { warnAboutReaders } from '../../../main/wording/reader-words.ts';
   import type { InputOf } from '../../../main/contract/contract.ts';
   import type { OffsetResetPlan, OffsetResetRow } from '../../../main/contract/group-views.ts';
@@ -17,7 +18,7 @@
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { identifyTopics, type Previewed } from '../../../main/contract/previewed.ts';
+  import { identifyTopics } from '../../../main/contract/previewed.ts';
   import { isPreviewOutdated } from '../../state/previewed-topics.svelte.ts';
 
   let { open = $bindable(), group }: { open: boolean; group: GroupView } = $props();
@@ -45,7 +46,9 @@
   let minutes = $state(10);
   let topic = $state('');
   let partitions = $state('');
-  const plan = new RequestState<OffsetResetPlan & { readonly request: Input; readonly previewed: Previewed }>();
+  const plan = new RequestState<
+    OffsetResetPlan & { readonly request: Input; readonly previewed: FactsOf<'groups.reset'> }
+  >();
 
   // Each cluster update creates a new `group` object. The preview depends on these derived strings instead, so that it
   // does not reload on every update.

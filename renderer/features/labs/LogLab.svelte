@@ -70,7 +70,9 @@
       // Write the records in two halves, each as its own batch. A single tombstone leaves the second half empty.
       for (const batch of [records.slice(0, sampleRecordsPerWrite / 2), records.slice(sampleRecordsPerWrite / 2)]) {
         if (batch.length === 0) continue;
-        const input = { topic: scenario.topic, compression: 'none', acks: -1, records: batch } as const;
+        // The lab may have only just created its topic, so the view need not have its id yet.
+        const previewed = { topics: [], schemas: [] };
+        const input = { topic: scenario.topic, compression: 'none', acks: -1, records: batch, previewed } as const;
         const { results } = await cluster.bridge.request('messages.produceMany', input);
         for (const result of results) {
           if ('code' in result) refusal = { code: result.code, message: result.message, advice: null };

@@ -3,6 +3,7 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
   import { encodeBase64 } from '../../../main/core/bytes.ts';
   import { errorMessage } from '../../../main/core/error-message.ts';
   import { partitionOfKey } from '../../../main/labs/models/key-load.ts';
@@ -52,6 +53,7 @@
   const page = getPage();
   const { cluster, schemas, screen } = page;
   const model = getModel();
+  const previewedTopics = new PreviewedTopics(() => (open ? [topic] : []));
 
   let form = $state<RecordDraft>(emptyDraft(null));
   let compression = $state<'none' | 'gzip' | 'snappy' | 'lz4' | 'zstd'>('none');
@@ -306,14 +308,15 @@
   async function produce(): Promise<void> {
     resultText = null;
     const sent = content;
-    const previewed = { schemas: [form.key, form.value].flatMap(identifySchema) };
-    const response = await cluster.bridge.request('messages.produce', {
+    const previewed = { topics: previewedTopics.topics, schemas: [form.key, form.value].flatMap(identifySchema) };
+    const request = cluster.bridge.request('messages.produce', {
       ...encodeForm(),
       compression,
       acks,
       count,
       previewed,
     });
+    const response = await previewedTopics.renewIfOutdated(request);
     const { partition, baseOffset: offset } = response;
     written = offset === null ? null : { topic, partition, offset };
     resultText =

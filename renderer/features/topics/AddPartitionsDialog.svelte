@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { warnAboutInternalPartitions } from '../../../main/core/internal-topics.ts';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { repartitionedKeyFraction } from '../../../main/labs/models/key-load.ts';
   import { getPage } from '../../state/context.ts';
@@ -16,7 +17,7 @@
 
   type Props = { open: boolean; topic: string; count: number };
   let { open = $bindable(), topic, count }: Props = $props();
-  const { cluster, notices } = getPage();
+  const { cluster, notices, screen } = getPage();
   const preview = new PreviewedTopics(() => (open ? [topic] : []));
   let newCount = $state(0);
   let refusal = $state.raw<ErrorResponse | null>(null);
@@ -40,6 +41,12 @@
 
   async function add(): Promise<void> {
     const input = { topic, count: newCount, validateOnly: false, previewed: { topics: preview.topics } };
+    const warning = warnAboutInternalPartitions(topic);
+    if (warning !== null) {
+      const consequences = [warning, 'Partitions can’t be removed again.'];
+      if (!(await screen.confirmDataLoss({ title: 'This is an internal topic', consequences, submit: 'Add anyway' })))
+        return;
+    }
     await preview.renewIfOutdated(cluster.bridge.request('topic.addPartitions', input));
     notices.done(`Topic ${topic} has ${plural(newCount, 'partition')}.`);
     open = false;

@@ -16,7 +16,6 @@
   import Field from '../../ui/Field.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
   import { findInheritedConfig, configSourceLabels } from '../../text/config-source.ts';
-  import type { Previewed } from '../../../main/contract/previewed.ts';
   import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
 
   type Props = {
@@ -52,12 +51,6 @@
   const raw = $derived(toRawConfigValue(config.name, text));
   const changed = $derived(raw !== (config.value ?? ''));
   const readable = $derived(raw === text ? readableConfigValue(config.name, text) : `${raw} ${note?.unit ?? ''}`);
-  const request = (
-    validateOnly: boolean,
-    set: Record<string, string>,
-    unset: string[],
-    previewed?: Previewed,
-  ): Promise<null> => cluster.bridge.request('topic.alterConfigs', { topic, set, unset, validateOnly, previewed });
 
   $effect(() => {
     const value = raw;
@@ -74,7 +67,13 @@
     };
     return sendDebouncedRequest(
       checkDebounceMs,
-      () => request(true, { [config.name]: value }, []),
+      () =>
+        cluster.bridge.request('topic.alterConfigs', {
+          topic,
+          set: { [config.name]: value },
+          unset: [],
+          validateOnly: true,
+        }),
       () => finish(null),
       finish,
     );
@@ -101,7 +100,8 @@
     saveError = null;
     try {
       const configs = [{ topic, name: change.name, value: change.before }];
-      await preview.renewIfOutdated(request(false, set, unset, { topics: preview.topics, configs }));
+      const input = { topic, set, unset, validateOnly: false, previewed: { topics: preview.topics, configs } };
+      await preview.renewIfOutdated(cluster.bridge.request('topic.alterConfigs', input));
       await onsaved();
       notices.done(isClosed ? `${configLabel} was changed.` : `${configLabel} is ${outcome()}.`);
       return !isClosed;

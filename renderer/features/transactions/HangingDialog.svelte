@@ -3,12 +3,15 @@
   ever end it.
 -->
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import type { ClusterView } from '../../../main/contract/views.ts';
+  import { identifyTopics } from '../../../main/contract/previewed.ts';
   import type {
     HangingTransactionSearchResult,
     HangingTransaction,
   } from '../../../main/contract/endpoints/transactions.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
-  import { getPage } from '../../state/context.ts';
+  import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTime } from '../../text/date-time.ts';
   import { formatCount, plural } from '../../text/format.ts';
@@ -26,9 +29,14 @@
    * transaction.max.timeout.ms, as in `kafka-transactions find-hanging`.
    */
   let minutes = $state(15);
-  const search = new RequestState<HangingTransactionSearchResult>();
-  const reload = (): Promise<void> =>
-    search.load(cluster.bridge.request('transactions.hanging', { openForMs: Math.round(minutes * minuteMs) }));
+  const model = getModel();
+  /** `topics` holds the topics as they were when the search began. */
+  const search = new RequestState<HangingTransactionSearchResult & Pick<ClusterView, 'topics'>>();
+  function reload(): Promise<void> {
+    const topics = untrack(() => model.current.topics);
+    const request = cluster.bridge.request('transactions.hanging', { openForMs: Math.round(minutes * minuteMs) });
+    return search.load(request.then((result) => ({ ...result, topics })));
+  }
   $effect(() => {
     if (open && minutes >= 0) void reload();
   });
@@ -41,7 +49,8 @@
     aborting = row;
     const { topic, partition, producerId, producerEpoch, coordinatorEpoch } = row;
     try {
-      const abortInput = { topic, partition, producerId, producerEpoch, coordinatorEpoch };
+      const previewed = { topics: identifyTopics(search.value ?? model.current, [topic]) };
+      const abortInput = { topic, partition, producerId, producerEpoch, coordinatorEpoch, previewed };
       await cluster.bridge.request('transactions.abortHanging', abortInput);
       notices.done(`The transaction of producer ${producerId} on ${topic}-${partition} was aborted.`);
       await reload();

@@ -53,13 +53,15 @@ export async function sendSavedMessage(page: ClusterPageState, { name, content }
   const { bridge } = page.cluster;
   const notSent = `“${name}” was not sent`;
   try {
-    const problem = await findSchemaProblem((endpoint, input) => bridge.request(endpoint, input), message, schemas);
+    const problem = await findSchemaProblem(bridge.request.bind(bridge), message, schemas);
     const advice = 'Produce the record with a current schema, and save it again.';
     if (problem !== null) return page.notices.refused(notSent, { code: 'SCHEMA_CHANGED', message: problem, advice });
   } catch (error) {
     return page.notices.refused(notSent, toDisplayableError(error));
   }
-  const input = { ...message, compression: 'none', acks: -1, count: 1 } as const;
+  // A saved record addresses its topic by name, and its schemas were checked above.
+  const previewed = { topics: [], schemas: [] };
+  const input = { ...message, compression: 'none', acks: -1, count: 1, previewed } as const;
   const sent = await withErrorNotices(bridge, page.notices)('messages.produce', input, notSent);
   if (sent === undefined || sent.baseOffset === null) return;
   const { partition, baseOffset: offset } = sent;
