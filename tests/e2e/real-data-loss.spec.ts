@@ -3,7 +3,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, test, type Page } from '@playwright/test';
-import { cliPath, TestCluster } from '../support/cluster.ts';
+import { authorizerConfig, cliPath, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -25,7 +25,11 @@ async function runCommand(page: Page, label: string): Promise<void> {
 
 test.beforeAll(async () => {
   // Brokers 1 and 3 are in rack a, and 2 and 4 in rack b.
-  cluster = await TestCluster.up(...'--ephemeral --ui --brokers 4 --controllers 1 --racks a,b'.split(' '));
+  cluster = await TestCluster.up(
+    ...'--ephemeral --ui --brokers 4 --controllers 1 --racks a,b'.split(' '),
+    '--config',
+    authorizerConfig,
+  );
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   const [admin, producer] = [kafka.admin(), kafka.producer()];
   const assignments = {
@@ -76,6 +80,49 @@ test('a topic or broker setting that can delete records is saved only after a co
   await expect(question).toContainText('log.retention.bytes of broker 1 changes from -1 to 5000000000');
   await question.getByRole('button', { name: 'Change anyway' }).click();
   await expect(page.getByRole('row', { name: /^log.retention.bytes 5000000000/ })).toBeVisible();
+});
+
+test('a broker setting that changes under its dialog needs a new confirmation', async ({ page, context }) => {
+  const other = await context.newPage();
+  const set = (on: Page) => on.getByRole('button', { name: 'Set', exact: true }).click();
+  for (const [on, value] of [
+    [page, '700000000'],
+    [other, '900000000'],
+  ] as const) {
+    await open(on, '#/brokers/2?tab=configs&q=log.cleaner.delete.retention.ms');
+    await on.getByRole('button', { name: 'Change log.cleaner.delete.retention.ms' }).click();
+    await on.getByRole('textbox', { name: 'Value' }).fill(value);
+  }
+  await set(other);
+  await expect(other.getByRole('row', { name: /900000000/ })).toBeVisible();
+  await other.close();
+  await set(page);
+  await expect(page.getByRole('dialog')).toContainText('of broker 2 is now 900000000');
+  await set(page);
+  await expect(page.getByRole('dialog', { name: 'This change can delete records' })).toContainText(
+    'from 900000000 to 700000000',
+  );
+});
+
+test('a resource’s first ACL and the removal of its last need a confirmation', async ({ page }) => {
+  await open(page, '#/access?tab=acls');
+  await page
+    .getByRole('button', { name: /^Allow/ })
+    .first()
+    .click();
+  const form = page.getByRole('dialog', { name: 'Allow or deny' });
+  await form.getByLabel('Purpose').selectOption('single');
+  await form.getByLabel('Name', { exact: true }).fill('orders');
+  await form.getByLabel('User', { exact: true }).fill('ann');
+  await form.getByRole('button', { name: 'Allow', exact: true }).click();
+  await expect(page.getByText('This is the first ACL for topic orders.')).toBeVisible();
+  expect(await highwater('acl list')).not.toContain('User:ann');
+  await page.getByRole('button', { name: 'Add anyway' }).click();
+  const row = page.getByRole('row', { name: /User:ann/ });
+  await row.getByRole('button', { name: /^Delete/ }).click();
+  await expect(page.getByText('This removes the last ACL for topic orders.')).toBeVisible();
+  await page.getByRole('button', { name: 'Delete anyway' }).click();
+  await expect(row).toHaveCount(0);
 });
 
 test('Delete records names the cleanup policy that prevents it', async ({ page }) => {

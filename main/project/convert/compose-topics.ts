@@ -27,7 +27,7 @@ function topicsOfVariable({ role, image, environment }: ComposeService): RawTopi
   if (variable === undefined) return [];
   const { value, skip } = variable;
   if (value === null) skip('the list of topics to create: its value comes from a variable without a default');
-  const separator = environment.get('KAFKA_CREATE_TOPICS_SEPARATOR')?.value ?? '';
+  const separator = environment.get('KAFKA_CREATE_TOPICS_SEPARATOR')?.value ?? ',';
   const entries = (value ?? '').split(toSeparatorPattern(separator));
   return entries.flatMap((entry) => {
     const [name = '', partitions, replicationFactor, policy = ''] = entry.trim().split(':');
@@ -41,7 +41,7 @@ function topicsOfVariable({ role, image, environment }: ComposeService): RawTopi
  * because no entry can contain it. The image's manual writes a line break as `$'\n'`.
  */
 function toSeparatorPattern(separator: string): RegExp {
-  const characters = (separator || ',').replaceAll(/\\[nt]|[\w\s]/g, '');
+  const characters = separator.replaceAll(/\\[nt]|[\w\s]/g, '');
   return new RegExp(`[\\s${characters.replaceAll(/./g, '\\$&')}]+`);
 }
 

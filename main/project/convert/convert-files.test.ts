@@ -53,6 +53,7 @@ services:
 `);
   expect(cluster).toEqual({
     brokers: 2,
+    controllers: 1,
     brokerIds: [101, 102],
     ports: [9092, 19_092],
     schemaRegistry: true,

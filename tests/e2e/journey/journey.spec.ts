@@ -295,6 +295,16 @@ for (const [kind, prefix] of [
 
       await connectors.open('db');
       await connectors.click('Edit…');
+      // A value keeps its line breaks when it is pasted, and when it is edited afterwards.
+      await connectors.field('topic').clear();
+      await connectors.field('topic').evaluate((input) => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData('text/plain', 'one\ntwo');
+        input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+      });
+      await expect(connectors.field('topic')).toHaveValue('one\ntwo');
+      await page.keyboard.type('s');
+      await expect(connectors.field('Config as JSON')).toContainText(String.raw`"one\ntwos"`);
       await connectors.field('topic').fill(kind);
       await expect(connectors.field('Config as JSON')).toContainText('"db.password": "[hidden]"');
       await connectors.submit('Save config');

@@ -25,10 +25,9 @@
       throw new RequestRefused({ code: 'MESSAGE_TOO_LARGE', message, advice: 'Export it to a file instead.' });
     }
     // If the registry is unavailable, the message is still saved. It then gets a weaker check when it is sent.
-    const schemas = await readSchemaFingerprints(
-      (endpoint, input) => cluster.bridge.request(endpoint, input),
-      content,
-    ).catch(() => null);
+    const schemas = await readSchemaFingerprints(cluster.bridge.request.bind(cluster.bridge), content).catch(
+      () => null,
+    );
     saveMessage(clusterPreferences, { name, content: { ...content, ...(schemas && { schemas }) } });
     notices.done(`Saved “${name}”. To send it, type “send” in the palette.`);
     open = false;
