@@ -32,10 +32,10 @@ export function describeRejectedLogin(brokerIds: readonly number[]): string {
   return brokerIds.length === 1 ? `broker ${ids} rejects the login` : `brokers ${ids} reject the login`;
 }
 
-/** Returns a sentence that says why the view may lack a topic's groups, or null if it has all of them. */
+/** Returns the reason why the view may lack a topic's groups, or null if it has all of them. */
 export function describeUnseenGroups({ external }: Pick<ClusterView, 'external'>): string | null {
   if (external?.loginScope?.groups === 'partial') return 'This login may not see every group.';
-  const isIncomplete = external?.isOld === true || (external?.brokersRejectingLogin ?? []).length > 0;
+  const isIncomplete = external?.isOld === true || external?.gaps.some(({ groups }) => groups !== undefined) === true;
   return isIncomplete ? 'Some groups could not be read.' : null;
 }
 

@@ -73,10 +73,7 @@ export type DrillStepRecord = {
   readonly brokerId: number | null;
 };
 
-/**
- * The kind of a drill step. `hold` is an old name for a fixed-time wait, and appears only in runs saved by earlier
- * Highwater versions.
- */
+/** The kind of a drill step. `hold` is an old name for a fixed-time wait, and appears only in older saved runs. */
 export type DrillStepKind = 'fault' | 'repair' | 'load' | 'wait' | 'hold';
 
 export type StepMiss =

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { ClusterError } from '../cluster-error.ts';
 import type { AclView } from '../../contract/endpoints/access.ts';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import { scramMechanisms } from '../../wire/net/sasl/scram-keys.ts';
@@ -99,4 +100,31 @@ test('ACLs are reported as disabled without an authorizer, and can be created an
   expect(await settle(handlers['access.acls']({}))).toEqual({ isOff: false, acls: [acl] });
   await settle(handlers['access.createAcls']({ acls: [{ ...acl, host: '10.0.0.0/8' }] }));
   expect((await settle(handlers['access.acls']({}))).ignoresAddressRanges).toBe(true);
+});
+
+test('an ACL that revokes the caller’s own access is reported as created', async () => {
+  const { handlers, settle, client } = await adminOf(authorizer);
+  const sendToAny = client.sendToAny.bind(client);
+  const denial = new ClusterError('CLUSTER_AUTHORIZATION_FAILED', 'Cluster authorization failed.');
+  vi.spyOn(client, 'sendToAny').mockImplementation((api, ...rest) =>
+    api.name === 'DescribeAcls' ? Promise.reject(denial) : sendToAny(api, ...rest),
+  );
+  const acl: AclView = {
+    resourceType: 'cluster',
+    resourceName: 'kafka-cluster',
+    patternType: 'literal',
+    principal: 'User:ann',
+    host: '*',
+    operation: 'Describe',
+    permission: 'allow',
+  };
+  expect(await settle(handlers['access.createAcls']({ acls: [acl] }))).toBeNull();
+});
+
+test('without a KRaft quorum, SCRAM changes go to the controller', async () => {
+  const { handlers, settle, client } = await adminOf();
+  vi.spyOn(client, 'supportsApi').mockImplementation(({ name }) => name !== 'DescribeQuorum');
+  const send = vi.spyOn(client, 'send');
+  await settle(handlers['access.setPassword']({ user: 'alice', password: 'secret' }));
+  expect(send.mock.lastCall?.slice(0, 2)).toEqual([client.controllerId, alterUserScramCredentialsApi]);
 });

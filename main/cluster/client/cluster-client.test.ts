@@ -1,6 +1,6 @@
 // Tests how ClusterClient handles timeouts, a replaced cluster, stale leader metadata and SASL re-authentication.
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { describeQuorumApi } from '../../wire/protocol/messages/describe-quorum.ts';
@@ -153,4 +153,37 @@ test('re-authenticates before the SASL session expires, so that no acks=0 write 
   const latest = [{ name: 'orders', partitions: [{ partitionIndex: 0, timestamp: -1 }] }];
   const offsets = await cluster.sendWithRetry(1, listOffsetsApi, { replicaId: -1, topics: latest });
   expect(offsets.topics[0]?.partitions[0]?.offset).toBe(10);
+});
+
+test('the placeholder id of a starting Redpanda is not taken for another cluster', async () => {
+  const runtime = new SimulatedCluster(4, 1).world.runtimeFor(clientNode);
+  const client = new ClusterClient({ runtime, bootstrap: [], clientId: 'screens' });
+  for (const clusterId of ['redpanda.initializing', 'redpanda.final', 'redpanda.initializing']) {
+    vi.spyOn(client, 'sendToAny').mockResolvedValueOnce({ clusterId, controllerId: 1, brokers: [], topics: [] });
+    await client.refresh([]);
+  }
+  expect(client.clusterId).toBe('redpanda.final');
+});
+
+test('the client remembers that a broker rejected its login', async () => {
+  const login = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
+  const settings = {
+    'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT',
+    'sasl.enabled.mechanisms': 'PLAIN',
+    'sasl.mechanism.inter.broker.protocol': 'PLAIN',
+    'listener.name.plaintext.plain.sasl.jaas.config': `${login} username="app" password="new" user_app="new";`,
+  };
+  const credentials = { mechanism: 'PLAIN', user: 'app', password: 'old' } as const;
+  const cluster = new SimulatedCluster(7, 1, settings, { ...credentials, password: 'new' });
+  await cluster.startAll();
+  const client = new ClusterClient({
+    runtime: cluster.world.runtimeFor(clientNode),
+    bootstrap: [],
+    clientId: 'app',
+    credentials,
+  });
+  client.replaceNodes([{ id: 1, host: 'node-1', port: 19092 }]);
+  expect(client.isLoginRejectedBy(1)).toBe(false);
+  await expect(cluster.world.settle(client.send(1, listGroupsApi, {}))).rejects.toMatchObject({ code: 'refused' });
+  expect(client.isLoginRejectedBy(1)).toBe(true);
 });

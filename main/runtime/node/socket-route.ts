@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import { NetworkError, type Network } from '../runtime.ts';
 import { NodeConnection } from './node-connection.ts';
 
-/** The route is down, or could not reach the address. The failure says nothing about a broker's protocol. */
+/** The route is down, or could not reach the address. The failure is unrelated to a broker's protocol. */
 export class RouteError extends NetworkError {}
 
 /** Connections wrap the errors of their sockets, so the causes are searched too. */
