@@ -118,18 +118,19 @@ export class PartitionProgress {
     const hasMissedRecords = (view.deletedUnread ?? 0) > 0;
     if (found?.kind === 'none' && !(hasMissedRecords && context.isEmpty))
       return hasMissedRecords || mayHaveSkipped ? 'unknown' : 'none';
-    this.#trackWait({ atMs: context.nowMs, end }, found?.kind === 'record' ? found.offset : -1);
+    const now = { atMs: context.nowMs, end };
+    this.#wait ??= now;
+    if (end > this.#wait.end) this.#growth ??= now;
+    if (found?.kind === 'failed' && this.#growth !== null && this.#wait.end === (this.#position ?? 0) + 1) {
+      // The wait began with a single offset, which may be a marker. Only the wait of the later offsets is certain.
+      [this.#wait, this.#growth, this.#trend] = [this.#growth, null, null];
+    } else if (found?.kind === 'record' && found.offset >= this.#wait.end) {
+      // The wait began with only markers and aborted records, so it is counted from the arrival of the oldest record.
+      this.#wait = this.#growth !== null && found.offset < this.#growth.end ? this.#growth : now;
+      this.#growth = null;
+    }
     if (found === null || (context.areMembersHidden && !this.#hasAdvanced)) return 'unchecked';
     // A failed fetch must not hide a stall, unless the lag is a single offset, which is often a transaction marker.
     return found.kind === 'failed' && this.backlog === 1 ? 'unchecked' : 'records';
-  }
-
-  /** If the wait began with only markers and aborted records, it is counted from the arrival of the oldest record. */
-  #trackWait(now: LogEnd, oldestOffset: number): void {
-    this.#wait ??= now;
-    if (now.end > this.#wait.end) this.#growth ??= now;
-    if (oldestOffset < this.#wait.end) return;
-    this.#wait = this.#growth !== null && oldestOffset < this.#growth.end ? this.#growth : now;
-    this.#growth = null;
   }
 }

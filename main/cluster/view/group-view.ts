@@ -34,8 +34,9 @@ export function buildGroupView(
   const names = new Map<string, { topic: string; partition: number }>();
   for (const member of report.members) {
     for (const each of member.partitions) {
-      owners.set(partitionName(each.topic, each.partition), member.memberId);
-      names.set(partitionName(each.topic, each.partition), each);
+      const key = partitionName(each.topic, each.partition);
+      owners.set(key, member.memberId);
+      names.set(key, each);
     }
   }
   const committed = new Map(report.offsets.map((each) => [partitionName(each.topic, each.partition), each]));

@@ -31,7 +31,8 @@ export type Member = {
   readonly hangsAtMs: number;
   readonly recordsPerTurn: number;
   turn: number;
-  takenInTurn: number;
+  /** The offset at which the current fetch ends. A fetch holds only the records that existed when it began. */
+  fetchedUntil: number | null;
   credit: number;
 };
 /** A group's progress in one subscribed partition. */
@@ -127,11 +128,11 @@ export class Workload {
       if (hasRecord) {
         cursor.processed = next + 1;
         member.credit -= 1;
-        member.takenInTurn += 1;
       }
-      if (hasRecord && member.takenInTurn < member.recordsPerTurn) continue;
+      member.fetchedUntil ??= Math.min(next + member.recordsPerTurn, cursor.log.stableOffset);
+      if (hasRecord && cursor.processed < member.fetchedUntil) continue;
       member.turn += 1;
-      member.takenInTurn = 0;
+      member.fetchedUntil = null;
     }
     const canCommit = this.nowMs < member.hangsAtMs && this.outageOf(group.coordinator) !== 'dead';
     if (!canCommit || this.nowMs % member.commitMs !== 0) return;
@@ -169,7 +170,7 @@ export class Workload {
         hangsAtMs: this.#sometimes(0.08),
         recordsPerTurn: this.#pick(1, fetchRecords),
         turn: 0,
-        takenInTurn: 0,
+        fetchedUntil: null,
         credit: 0,
       };
     });
