@@ -53,6 +53,7 @@ import type { ClusterMetricsSample } from './sample-views.ts';
 import type { ClusterDelta } from './views.ts';
 import type { WorkspaceList } from './workspace-views.ts';
 import type { Previewed } from './previewed.ts';
+import { recordJobEndpointInputs, type RecordJobEndpointOutputs } from './endpoints/record-jobs.ts';
 
 /** Input schemas of all endpoints. */
 export const endpointInputSchemas = {
@@ -68,6 +69,7 @@ export const endpointInputSchemas = {
   ...checkEndpointInputs,
   ...incidentEndpointInputs,
   ...jobEndpointInputs,
+  ...recordJobEndpointInputs,
   ...labEndpointInputs,
   ...preferenceEndpointInputs,
   ...probeEndpointInputs,
@@ -100,6 +102,7 @@ export type EndpointOutputs = AccessEndpointOutputs &
   CheckEndpointOutputs &
   IncidentEndpointOutputs &
   JobEndpointOutputs &
+  RecordJobEndpointOutputs &
   LabEndpointOutputs &
   PreferenceEndpointOutputs &
   ProbeEndpointOutputs &

@@ -3,6 +3,7 @@
 
 import * as v from 'valibot';
 import { moveJobEntries } from './move-views.ts';
+import { recordJobEntries } from './record-job-views.ts';
 
 const headEntries = {
   id: v.string(),
@@ -12,7 +13,10 @@ const headEntries = {
   problem: v.nullable(v.object({ code: v.string(), message: v.string(), advice: v.nullable(v.string()) })),
 };
 
-export const jobSchema = v.variant('kind', [v.object({ ...headEntries, kind: v.literal('move'), ...moveJobEntries })]);
+export const jobSchema = v.variant('kind', [
+  v.object({ ...headEntries, kind: v.literal('move'), ...moveJobEntries }),
+  v.object({ ...headEntries, kind: v.literal('records'), ...recordJobEntries }),
+]);
 
 export type JobView = v.InferOutput<typeof jobSchema>;
 export type JobOf<Kind extends JobView['kind']> = Extract<JobView, { kind: Kind }>;

@@ -50,6 +50,7 @@ import {
 import { WatchService } from '../check/watch/watch-service.ts';
 import type { LocalOrExternalCluster } from './workspaces/hosted-cluster.ts';
 import { explainBrokenRoute, guardHandlers, type ConnectionPermissions } from './external-guards.ts';
+import { RecordJobLeases } from '../cluster/operations/record-job-leases.ts';
 
 export type ExternalClusterOptions = ConnectionPermissions & {
   readonly runtime: Runtime;
@@ -368,6 +369,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
     ).handlers();
     return {
       ...this.#savedJobs.handlers(),
+      ...new RecordJobLeases(this.#savedJobs, this.#runtime).handlers(),
       ...new ClusterAdmin(client).handlers(),
       ...this.#topics.handlers(),
       ...messageHandlers,

@@ -1,7 +1,7 @@
 // Extracts a message's raw bytes, and the decoded text that an export writes next to them.
 
 import { decodeBase64 } from '../core/bytes.ts';
-import type { RecordWithPosition } from '../serde/records/record-text.ts';
+import { isUncommitted, type RecordWithPosition } from '../serde/records/record-text.ts';
 import type { DecodedKeyOrValue, MessageView } from '../contract/endpoints/messages.ts';
 
 /**
@@ -16,6 +16,7 @@ export function toRawRecord(message: MessageView): RecordWithPosition {
     offset,
     timestamp,
     timestampType,
+    ...(isUncommitted(message) ? { transaction: message.transaction } : {}),
     key: bytes(message.key),
     value: bytes(message.value),
     headers: message.headers.map((header) => ({ key: header.key, value: bytes(header.value) })),

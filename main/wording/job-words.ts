@@ -3,9 +3,12 @@
 import type { JobView } from '../contract/job-views.ts';
 import type { JobSummary } from './job-summary.ts';
 import { summarizeMoveJob } from './move-job-words.ts';
+import { summarizeRecordJob } from './record-job-words.ts';
 
 export function summarizeJob(job: JobView): JobSummary {
   switch (job.kind) {
+    case 'records':
+      return summarizeRecordJob(job);
     case 'move':
       return summarizeMoveJob(job);
   }

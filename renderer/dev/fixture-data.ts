@@ -10,7 +10,7 @@ import { compileFilter, FilterError } from '../../main/cluster/messages/filter-e
 import { compileRecordMatcher } from '../../main/cluster/messages/match.ts';
 import { RecordDecoder } from '../../main/cluster/messages/record-decoder.ts';
 import { SearchableRecord } from '../../main/cluster/messages/record-scope.ts';
-import { summarizeImport } from '../../main/cluster/messages/import-records.ts';
+import { summarizeResults } from '../../main/contract/write-account.ts';
 import { buildMessageView } from '../../main/cluster/messages/message-view.ts';
 import { InspectionError, SegmentInspector } from '../../main/cluster/inspection/segment-inspector.ts';
 import { findConfigValueError } from '../../main/broker/metadata/configs/config-definition.ts';
@@ -22,6 +22,7 @@ import { readBatchRecords } from '../../main/wire/records/record.ts';
 import type { Disk } from '../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { FixtureRequestError, type FixtureClusterState, type FixturePartition, findReplica } from './fixture-world.ts';
+import { measureKeyPlacement } from '../../main/serde/records/key-placement.ts';
 
 const recordsPerBatch = 6;
 /** The simulated segment files of a partition hold at most this many records. */
@@ -67,8 +68,6 @@ export class FixtureTopicEndpoints {
         return { results: [] } satisfies TopicEndpointOutputs['topic.electLeaders'];
       case 'topic.electionLosses':
         return { losses: this.#losses(topic) } satisfies TopicEndpointOutputs['topic.electionLosses'];
-      case 'jobs.list':
-        return [];
       case 'moves.preview':
         return { steps: ['The replicas move.'], warnings: [], obstacles: [], conclusions: [] };
       case 'moves.start':
@@ -118,8 +117,12 @@ export class FixtureTopicEndpoints {
             return { partition: produced.partition, offset: produced.baseOffset ?? -1 };
           },
         );
-        return summarizeImport(results, Number(input['firstTold']));
+        return summarizeResults(results, Number(input['firstTold']));
       }
+      case 'messages.checkAccess':
+        return { topic, topicId: topic } satisfies MessageEndpointOutputs['messages.checkAccess'];
+      case 'messages.keyPlacement':
+        return { topic, partitionCount: this.#partitions(topic).length, ...measureKeyPlacement([], null) };
       case 'messages.copy':
         return {
           results: (input['places'] as Input[]).map((source) => {

@@ -8,6 +8,7 @@ import { type WebSocket, WebSocketServer } from 'ws';
 import type { MessageToEngine, MessageFromEngine } from '../../main/contract/contract.ts';
 import { FixtureCluster } from './fixture-cluster.ts';
 import { FixtureRequestError, type FixtureScenario } from './fixture-world.ts';
+import { createFixtureJobHandlers } from './fixture-jobs.ts';
 
 /**
  * The interval between cluster updates. It is longer than the real engine's, because each update makes the page redraw
@@ -77,6 +78,11 @@ export async function startFixtureServer(
     sockets.handleUpgrade(request, socket, head, accept);
   });
 
+  const jobHandlers: Readonly<Record<string, (input: never) => unknown>> = createFixtureJobHandlers((payload) => {
+    const text = JSON.stringify({ type: 'push', channel: 'jobs.changed', payload } satisfies MessageFromEngine);
+    for (const client of subscribers) client.send(text);
+  });
+
   function accept(client: WebSocket): void {
     const send = (message: MessageFromEngine): void => client.send(JSON.stringify(message));
     client.on('close', () => subscribers.delete(client));
@@ -94,7 +100,8 @@ export async function startFixtureServer(
     send: (message: MessageFromEngine) => void,
   ): Promise<void> {
     try {
-      const output = await cluster.request(message.endpoint, message.input as Record<string, unknown>);
+      const handle = jobHandlers[message.endpoint] ?? ((input) => cluster.request(message.endpoint, input));
+      const output = await handle(message.input as never);
       send({ type: 'answer', id: message.id, output });
     } catch (error) {
       const refusal =

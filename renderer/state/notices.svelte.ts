@@ -9,6 +9,8 @@ import { stopNotSavedCode } from '../../main/contract/workspace-views.ts';
 /** After these errors the action has or may have succeeded, so the title must not report a failure. */
 const titlesByCode: ReadonlyMap<string, string> = new Map([
   ['TIMED_OUT', 'Outcome unknown'],
+  ['REQUEST_TIMED_OUT', 'Outcome unknown'],
+  ['NOT_ENOUGH_REPLICAS_AFTER_APPEND', 'Outcome unknown'],
   ['OUTCOME_UNKNOWN', 'Outcome unknown'],
   [stopNotSavedCode, 'The stop could not be saved'],
 ]);

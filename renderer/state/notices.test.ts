@@ -66,3 +66,9 @@ test("leaving a cluster's page removes its undo notices, and later notices from 
   vi.runAllTimers();
   expect(titles(all)).toHaveLength(1);
 });
+
+test('a request that timed out at the broker has an unknown outcome', () => {
+  const notices = new Notices();
+  notices.refused('Topic a could not be deleted', { code: 'REQUEST_TIMED_OUT', message: 'no response', advice: null });
+  expect(notices.list[0]?.title).toBe('Outcome unknown (REQUEST_TIMED_OUT)');
+});

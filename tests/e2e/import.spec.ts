@@ -149,4 +149,35 @@ test('imports gzip and Avro files, rejects unreadable ones, and asks about an un
   await dialog.getByRole('button', { name: 'Use the field' }).click();
   await expect(dialog.getByRole('list', { name: 'Notes' })).toHaveText('Not written: owner.');
   await expect(dialog).toContainText('2 records, 1 tombstone');
+
+  await test.step('an import outlives its screen, and continues with the same file after a reload', async () => {
+    const buffer = Buffer.from('line\n'.repeat(5000));
+    await choose('slow.txt', buffer);
+    await dialog.getByLabel('Records/s').fill('5');
+    await dialog.getByRole('button', { name: 'Import 5,000' }).click();
+    await dialog.getByRole('button', { name: 'Close' }).first().click();
+    await page.getByRole('tab', { name: 'Configs' }).click();
+    const running = page.getByRole('region', { name: 'Running jobs' });
+    await expect(running).toContainText(/\d\d of 5,000/);
+    await running.getByRole('button', { name: 'Stop job' }).click();
+    const unfinished = page.getByRole('region', { name: 'Unfinished jobs' });
+    await expect(unfinished).toContainText(/\d+ records written, [\d,]+ left/);
+    await page.reload();
+    await unfinished.getByRole('button', { name: 'Continue…' }).click();
+    const question = page.getByRole('dialog');
+    const continueWith = async (contents: Buffer): Promise<void> => {
+      await question
+        .getByLabel('Choose slow.txt again')
+        .setInputFiles({ name: 'slow.txt', mimeType: 'text/plain', buffer: contents });
+      await question.getByRole('button', { name: 'Continue' }).click();
+    };
+    await continueWith(Buffer.from('lane\n'.repeat(5000)));
+    await expect(question).toContainText('the contents differ');
+    await question.getByLabel('Records/s').fill('');
+    await continueWith(buffer);
+    await expect(page.getByRole('region', { name: 'Notices' })).toContainText('5,000 records written');
+    await admin.connect();
+    expect(await admin.fetchTopicOffsets('binary')).toMatchObject([{ high: '5003' }]);
+    await admin.disconnect();
+  });
 });

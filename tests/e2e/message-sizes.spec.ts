@@ -129,7 +129,7 @@ test('reports the missing offsets when records are deleted before they can be pa
   await dialog.getByRole('button', { name: 'All', exact: true }).click();
   await downloadFile(page, dialog.getByRole('button', { name: 'Save' }));
   await expect(dialog).toContainText('100 records of 100 read saved');
-  await expect(dialog).toContainText('Deleted before they could be read: offsets 0 to 1499 of partition 0.');
+  await expect(dialog).toContainText('Range: offsets 1,500 to 1,599 of partition 0.');
   await dialog.getByRole('button', { name: 'Close' }).first().click();
 
   await next.click();

@@ -13,6 +13,7 @@ import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
 import { sendMessages } from '../../renderer/features/messages/send-messages.ts';
 import { longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
+import type { RecordSelection } from '../../main/contract/record-job-views.ts';
 
 let clusters: readonly TestCluster[] = [];
 let connections: readonly CliClusterConnection[] = [];
@@ -147,11 +148,20 @@ test('Send to masks a key that repeats a masked field, even in a tombstone that 
   const records = keysAndValues.map((each) => ({ ...each, partition: 0, headers: [], timestamp: null }));
   await source('messages.produceMany', { topic: 'sent', compression: 'none', acks: -1, records });
   const switches = { samePartition: true, sameTimestamp: false, origin: false, registersSchemas: false };
-  const options = { source: readOnlySource, topic: 'sent', otherCluster: target, target: 'sent', masking, ...switches };
+  const ends = { topic: 'sent', previewed: {}, target: 'sent', previewedTarget: {}, workspace: null };
+  const options = {
+    ...ends,
+    ...switches,
+    action: 'send-to',
+    partitioner: 'murmur2',
+    includesUncommitted: false,
+  } as const;
   for (const offsets of [[0], [1, 2]]) {
-    const selected = offsets.map((offset) => ({ partition: 0, offset, keyBytes: 0, valueBytes: 0 }));
-    for await (const results of sendMessages(selected, options))
-      expect(results).toMatchObject(offsets.map((offset) => ({ offset })));
+    const selection: RecordSelection = offsets.map((offset) => [0, offset, 0]);
+    const start = { plan: { ...options, selection, masking: { rules: masking.rules } }, total: offsets.length };
+    const context = { request: readOnlySource, onChange: () => undefined };
+    const { account } = await sendMessages(context, start, { otherCluster: target, secret: masking.secret });
+    expect(account.written).toBe(offsets.length);
   }
   const [record, , tombstone] = await read(target, 'sent');
   expect(record?.key).toMatch(/^(?!ada@mail).{3}@/);

@@ -17,11 +17,13 @@ import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
 import { createMessageWriter, encodeJsonText } from '../../main/serde/schemas/message-writer.ts';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { loadCompressionCodec } from '../../main/wire/records/compression/compression.ts';
-import { createExportEncoder } from '../../renderer/features/messages/export-messages.ts';
-import { exportRange } from '../../renderer/features/messages/export-run.ts';
 import { MessageFeed } from '../../renderer/features/messages/message-feed.svelte.ts';
 import { ResponseCache } from '../../renderer/state/response-cache.ts';
 import type { MessageFeedQuery } from '../../renderer/features/messages/feed-query.ts';
+import { planRangeExport, runExport } from '../../renderer/features/messages/jobs/run-export.ts';
+import type { ExportProgress } from '../../renderer/features/messages/jobs/export-file.ts';
+import { createFixtureJobHandlers } from '../../renderer/dev/fixture-jobs.ts';
+import { assertDefined } from '../../main/core/assert.ts';
 
 const identity = <Value>(value: Value): Value => value;
 
@@ -103,18 +105,25 @@ export async function startMessageSearchHarness() {
     return { feed, query };
   }
 
+  // A job's lease runs on the real clock, so its requests must not advance the simulated one.
+  const jobs = connectInProcess({
+    handlers: createFixtureJobHandlers(() => undefined) as unknown as EndpointHandlers,
+    subscribe: () => () => undefined,
+  });
+  const requestForJob: EngineTransport['request'] = (endpoint, input) =>
+    (endpoint.startsWith('recordJobs.') ? jobs.request : request)(endpoint, input);
+
   /** Runs the same search through the Messages screen, an export and the MCP tool. */
   async function search(topic: string, expression: string, timeZone = 'UTC') {
     const { feed, query } = await page(topic, expression, { timeZone });
-    const positions = feed.bounds.map(({ partition, logStartOffset }) => ({ partition, offset: logStartOffset }));
-    const until = feed.bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
-    const options = {
-      form: createExportEncoder('json', true),
-      signal: new AbortController().signal,
-      onProgress: () => undefined,
-    };
-    const exported = await exportRange(bridge, { ...query, positions, until }, options);
-    const lines = JSON.parse(await exported.blob.text()) as readonly ExportedLine[];
+    const context = { request: requestForJob, onChange: () => undefined };
+    const file = { format: 'json', hasDecodedColumns: true, savedFiles: 0 } as const;
+    const options = { ...file, action: 'export', topic, previewed: {}, query } as const;
+    const start = await planRangeExport(context, options, { partitions: null, from: 0, until: Infinity });
+    const [files, steps]: [Blob[], ExportProgress[]] = [[], []];
+    await runExport(context, start, { save: (_, blob) => files.push(blob), onProgress: (step) => steps.push(step) });
+    const exported = assertDefined(steps.at(-1), 'the progress of the export');
+    const lines = JSON.parse(await new Blob(files).text()) as readonly ExportedLine[];
     const mcp = await readMessages(request, { topic, count: 100, expression, timeZone });
     return { feed, exported, lines, mcp };
   }

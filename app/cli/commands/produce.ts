@@ -32,6 +32,12 @@ import { TombstoneCheck } from '../records/tombstone-check.ts';
 import { avroJsonAdvice, TopicSchemas } from '../records/topic-schemas.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { didYouMean, UsageError } from '../usage.ts';
+import { defaultDeliveryTimeoutMs } from '../../../main/records/bulk-writer.ts';
+import { emptyAccount } from '../../../main/contract/write-account.ts';
+import { readSourcePlacement } from '../../../main/serde/import/exported-rows.ts';
+import { partitioners, type PlacedKey } from '../../../main/serde/records/key-placement.ts';
+import { findPartitionerWarning } from '../records/partitioner-check.ts';
+import { readResumeFile } from '../records/resume-file.ts';
 
 /** Returns a promise only if the caller must wait. Awaiting one for every record would slow a large input down. */
 type Write = (
@@ -41,10 +47,17 @@ type Write = (
   isTableRow: boolean,
 ) => Promise<void> | undefined;
 
+/** Receives the first records of the input, and the partitions that their keys had in an exported topic. */
+type CheckKeys = (records: readonly RecordToProduce[], sourceKeys: readonly PlacedKey[]) => Promise<void>;
+
+const singleRecordTimeoutMs = 10_000;
+const sampledRowsMax = 200;
+
 const adviceByNote: Partial<Record<ImportNoteKind, string>> = {
   encoding: '--encoding names another one. For binary data, use --value-file or the output of consume --json.',
   mapping: '--format lines sends each line as a value.',
   'json-values': '--format lines sends each line as a value.',
+  uncommitted: '--uncommitted writes them too.',
   'no-separator': '--key-separator sets another one.',
   'null-text': 'To write a tombstone, use --tombstone, or a JSON line with a key and a null value.',
   'omitted-columns': '--whole-row yes writes each row as the value.',
@@ -72,7 +85,8 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   }
   rejectCombinedOptions(parsed, 'file', 'value', 'value-file', 'tombstone');
   rejectCombinedOptions(parsed, 'encoding', 'value', 'value-file');
-  rejectCombinedOptions(parsed, 'partition', 'keep-partitions');
+  rejectCombinedOptions(parsed, 'partition', 'keep-partitions', 'partitioner');
+  rejectCombinedOptions(parsed, 'resume', 'value', 'value-file', 'tombstone');
   rejectCombinedOptions(parsed, 'no-schema', 'reencode');
   rejectCombinedOptions(parsed, 'no-schema', 'subject');
   rejectCombinedOptions(parsed, 'avro-json', 'reencode');
@@ -82,6 +96,11 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   const single = await singleRecord(parsed, io);
   const partition = integerOption(parsed, 'partition');
   const compression = choiceOption(parsed, 'compression', compressionCodecs);
+  const partitioner = choiceOption(parsed, 'partitioner', partitioners) ?? 'murmur2';
+  const timeoutSeconds = integerOption(parsed, 'delivery-timeout');
+  const usualTimeoutMs = single === null ? defaultDeliveryTimeoutMs : singleRecordTimeoutMs;
+  const timeoutMs = timeoutSeconds === undefined ? usualTimeoutMs : timeoutSeconds * 1000;
+  const resumeFile = parsed.values.resume;
   // A value on the command line is typed by the user, so only other input can be in a tool's encoding.
   const avroJson = choiceOption(parsed, 'avro-json', ['yes', 'no']) ?? (single === null ? 'unset' : 'no');
   const jsonEncoding = ({ yes: 'avro', no: 'plain', unset: 'unknown' } as const)[avroJson];
@@ -105,8 +124,16 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     };
     const schemas =
       parsed.values['no-schema'] !== undefined ? null : await TopicSchemas.load(client.request, topic, options);
-    const writer = new RecordWriter(client, { topic, compression }, warn);
-    const tombstones = new TombstoneCheck();
+    const identified = await client.request('messages.checkAccess', { topic, operation: 'write' });
+    const fresh = { target: identified, partitioner, account: emptyAccount, checksum: 0 };
+    const start = resumeFile === undefined ? fresh : readResumeFile(resumeFile, fresh);
+    const writer = new RecordWriter(client, { compression, timeoutMs, start, resumeFile }, warn);
+    const checkKeys: CheckKeys = async (records, sourceKeys) => {
+      if (!records.map(override).some((each) => each.key !== null && each.partition === null)) return;
+      const warning = await findPartitionerWarning(client, topic, partitioner, sourceKeys);
+      if (warning !== null) warn(warning);
+    };
+    const tombstones = new TombstoneCheck(partitioner);
     const add = (record: RecordToProduce, line: number | null): ReturnType<Write> => {
       tombstones.add(record);
       return writer.add(record, line);
@@ -126,7 +153,11 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
         ? encoded.then((result) => addOrReject(result, line))
         : addOrReject(encoded, line);
     };
+    let hasSummarized = false;
     const summarize = (): void => {
+      if (hasSummarized) return;
+      hasSummarized = true;
+      if (single === null) writer.saveProgress();
       const subjects = schemas?.subjects ?? [];
       const text = summaryText(topic, target.name, [...(schemas?.usedSubjects ?? [])], writer.result);
       printResult(io, parsed, { cluster: target.name, topic, subjects, ...writer.result }, text);
@@ -134,11 +165,16 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     // Repeating an interrupted command writes duplicates, so the user must learn how much of the input was written.
     const releaseSignals = runBeforeTermination(() => writer.interrupt().then(summarize));
     try {
-      if (single !== null) await write(single, null, { key: null, value: null }, false);
-      else
+      if (single === null) {
         await withInputRows(parsed.values.file, inputChoices, io, (input) =>
-          writeRows(input, parsed, write, writer, io),
+          writeRows(input, parsed, { write, writer, checkKeys }, io),
         );
+        if (writer.result.stoppedBy === null) writer.requireSameInput();
+      } else {
+        // A tombstone gets the more exact check below.
+        if (single.value !== null) await checkKeys([single], []);
+        await write(single, null, { key: null, value: null }, false);
+      }
     } catch (error) {
       // Finish the pending writes and report them before rethrowing the error.
       await writer.finish();
@@ -155,15 +191,14 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     const tombstoneWarning = writer.result.written > 0 ? await tombstones.findWarning(client, topic) : null;
     if (tombstoneWarning !== null) warn(tombstoneWarning);
     summarize();
-    return writer.result.failed + writer.result.unconfirmed > 0 ? 1 : 0;
+    return writer.result.failed > 0 || writer.result.stoppedBy !== null ? 1 : 0;
   });
 }
 
 async function writeRows(
   { plan, notes, chunks, reread, sizeBytes }: InputRowsToProduce,
   parsed: ArgumentsOf<'produce'>,
-  write: Write,
-  writer: RecordWriter,
+  { write, writer, checkKeys }: { readonly write: Write; readonly writer: RecordWriter; readonly checkKeys: CheckKeys },
   io: CommandConsole,
 ): Promise<void> {
   requireUnambiguous(plan);
@@ -180,7 +215,15 @@ async function writeRows(
   const isTableRow = plan.mapping.value === rowAsJsonColumn;
   let isFirst = true;
   for await (const { rows, readBytes } of chunks) {
-    if (isFirst && rows.length > 0) await requireColumns(parsed, rows, reread);
+    if (isFirst && rows.length > 0) {
+      await requireColumns(parsed, rows, reread);
+      const sample = rows.slice(0, sampledRowsMax).map((row) => ({ row, record: rowToRecord(row, plan) }));
+      const sourceKeys = sample.flatMap(({ row, record }) => readSourcePlacement(row, record, plan) ?? []);
+      await checkKeys(
+        sample.map(({ record }) => record),
+        sourceKeys,
+      );
+    }
     isFirst &&= rows.length === 0;
     for (const row of rows) {
       if (writer.result.stoppedBy !== null) return;
@@ -271,6 +314,7 @@ function importChoices(parsed: ArgumentsOf<'produce'>, io: CommandConsole): File
     ...(consoleHeaders === undefined ? {} : { hasConsoleHeaders: consoleHeaders === 'yes' }),
     ...(encoding === undefined ? {} : { encoding }),
     ...(dateOrder === undefined ? {} : { dateOrder }),
+    includesUncommitted: parsed.values.uncommitted !== undefined,
     mapping: {
       ...(key === undefined ? {} : { key }),
       ...(parsed.values.key !== undefined ? { key: null } : {}),
@@ -303,13 +347,18 @@ function recordOverrides(parsed: ArgumentsOf<'produce'>): (record: RecordToProdu
 }
 
 function summaryText(topic: string, cluster: string, subjects: readonly string[], result: RecordWriteResult): string {
-  const { written, failed, unconfirmed, first, stoppedBy } = result;
+  const { written, failed, unconfirmed, left, resent, first, stoppedBy, resumeFile } = result;
   const destination = written === 1 && first !== null ? `${topic}-${first.partition} at offset ${first.offset}` : topic;
   return [
     `${plural(written, 'record')} written to ${destination} on ${cluster}`,
     ...(subjects.length === 0 ? [] : [`encoded with ${formatList(subjects)}`]),
     ...(failed === 0 ? [] : [`${formatCount(failed)} failed`]),
     ...(unconfirmed === 0 ? [] : [`${formatCount(unconfirmed)} unconfirmed, and may have been written`]),
+    ...(resent === 0 ? [] : [`${formatCount(resent)} had been unconfirmed, and may now be stored twice`]),
+    ...(left === 0 ? [] : [`${formatCount(left)} left`]),
     ...(stoppedBy === null ? [] : ['any later input was not sent']),
+    ...(resumeFile === null
+      ? []
+      : [`to write only the rest, repeat the command with the same input and --resume ${resumeFile}`]),
   ].join('; ');
 }

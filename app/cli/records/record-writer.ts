@@ -1,22 +1,29 @@
-// Writes a stream of records with `messages.import`. One request is in flight at a time, which keeps the order of the
-// records. Records that arrive meanwhile form the next request, so slow input is sent immediately and fast input is
-// batched.
+// Feeds the records of `produce` to the shared writer. Records that arrive while a request is in flight form the next
+// request, so slow input is sent immediately and fast input is batched.
 
+import { setTimeout as pause } from 'node:timers/promises';
+import { crc32 } from 'node:zlib';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
-import {
-  unknownOutcomeCodes,
-  type CompressionCodec,
-  type PartitionOffset,
-} from '../../../main/contract/endpoints/messages.ts';
+import type { CompressionCodec, PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { RecordPacker, type RecordToProduce } from '../../../main/serde/records/packed-records.ts';
+import { BulkWriter } from '../../../main/records/bulk-writer.ts';
+import { countIndexes, isRefused, selectPending } from '../../../main/contract/write-account.ts';
+import { UsageError } from '../usage.ts';
+import { type ProduceProgress, saveResumeFile } from './resume-file.ts';
 
 export type RecordWriteResult = {
   written: number;
-  /** The number of records that were invalid or could not be written. */
+  /** The number of records that were invalid, or that the cluster refused for their contents. */
   failed: number;
   /** The number of records that may or may not have been written. */
   unconfirmed: number;
+  /** The number of records that were read, but not written because the writing stopped. */
+  left: number;
+  /** The number of unconfirmed records of an earlier run that this run sent again. */
+  resent: number;
+  /** The file for `--resume`, if the writing stopped. */
+  resumeFile: string | null;
   /** The partition and offset of the first record that was sent, or null if its write was not confirmed. */
   first: PartitionOffset | null;
   /**
@@ -28,7 +35,13 @@ export type RecordWriteResult = {
   stoppedBy: string | null;
 };
 
-type Destination = { readonly topic: string; readonly compression: CompressionCodec | undefined };
+type Options = {
+  readonly compression: CompressionCodec | undefined;
+  readonly timeoutMs: number;
+  /** The progress of the earlier runs, which is empty unless `resumeFile` is set. */
+  readonly start: ProduceProgress;
+  readonly resumeFile: string | undefined;
+};
 
 const requestRecordsMax = 10_000;
 const requestBytesMax = 4 * 1024 * 1024;
@@ -39,12 +52,17 @@ export class RecordWriter {
     written: 0,
     failed: 0,
     unconfirmed: 0,
+    left: 0,
+    resent: 0,
+    resumeFile: null,
     first: null,
     problems: [],
     stoppedBy: null,
   };
   readonly #client: EngineTransport;
-  readonly #destination: Destination;
+  readonly #options: Options;
+  readonly #writer: BulkWriter;
+  readonly #isPending: (index: number) => boolean;
   readonly #report: (text: string) => void;
   #packer = new RecordPacker();
   /** Holds the bytes of the request in flight. The two packers swap roles with each request. */
@@ -52,20 +70,80 @@ export class RecordWriter {
   #lines: (number | null)[] = [];
   #inFlight: Promise<void> | null = null;
   #isFirst = true;
+  #indexes: number[] = [];
+  #addedCount = 0;
+  #checksum = 0;
+  #hasReportedRetry = false;
 
   /** `report` receives error messages as the errors occur. Only the first few rejected records are reported. */
-  constructor(client: EngineTransport, destination: Destination, report: (text: string) => void) {
+  constructor(client: EngineTransport, options: Options, report: (text: string) => void) {
+    const { start, timeoutMs, resumeFile } = options;
     this.#client = client;
-    this.#destination = destination;
+    this.#options = options;
     this.#report = report;
+    this.#isPending = selectPending(start.account);
+    this.#writer = new BulkWriter({
+      request: client.request,
+      delivery: { id: 'produce', timeoutMs, topics: [start.target], partitioner: start.partitioner },
+      account: start.account,
+      clock: { monotonicMs: () => performance.now(), pause },
+      saveAhead:
+        resumeFile === undefined
+          ? undefined
+          : (account) => void saveResumeFile({ ...start, account, checksum: this.#checksum }, resumeFile),
+      onRetry: (problem) => {
+        if (!this.#hasReportedRetry) report(`retrying for up to ${timeoutMs / 1000} s: ${problem}`);
+        this.#hasReportedRetry = true;
+      },
+    });
   }
 
   /** Queues a record. If the queue is now full, returns a promise that the caller must await. */
   add(record: RecordToProduce, line: number | null): Promise<void> | undefined {
-    this.#packer.add(record);
-    this.#lines.push(line);
+    const index = this.#addedCount++;
+    if (this.#isPending(index)) {
+      this.result.left += 1;
+      if (this.result.stoppedBy !== null) return undefined;
+      this.#packer.add(record);
+      this.#lines.push(line);
+      this.#indexes.push(index);
+    }
+    if (index < this.#options.start.account.next) return void this.#verify(record);
     if (this.#packer.count < requestRecordsMax && this.#packer.sizeInBytes < requestBytesMax) return undefined;
     return Promise.resolve(this.#inFlight).then(() => this.send());
+  }
+
+  /** Adds a record that an earlier run has read to the checksum. After the last one, sends those that were left. */
+  #verify(record: RecordToProduce): void {
+    this.#sentPacker.add(record);
+    this.#checksum = crc32(this.#sentPacker.take(), this.#checksum);
+    if (this.#addedCount < this.#options.start.account.next) return;
+    this.requireSameInput();
+    this.send();
+  }
+
+  get #isInputVerified(): boolean {
+    const { account, checksum } = this.#options.start;
+    return !this.#isFirst || (this.#addedCount >= account.next && this.#checksum === checksum);
+  }
+
+  /** Throws UsageError unless the input so far includes all records that the earlier runs have read. */
+  requireSameInput(): void {
+    if (this.#isInputVerified) return;
+    throw new UsageError('--resume: nothing was written, because the input or the options differ from the earlier run');
+  }
+
+  /** Saves the final account, if there is a rest or a file to update. Call it when no request is in flight. */
+  saveProgress(): void {
+    const { start, resumeFile } = this.#options;
+    const isStopped = this.result.stoppedBy !== null;
+    if (this.#isFirst || (!isStopped && resumeFile === undefined)) return;
+    try {
+      const path = saveResumeFile({ ...start, account: this.#writer.account, checksum: this.#checksum }, resumeFile);
+      if (isStopped) this.result.resumeFile = path;
+    } catch (error) {
+      this.#report(`the progress could not be saved: ${errorMessage(error)}`);
+    }
   }
 
   /** Counts a record that cannot be sent. */
@@ -77,6 +155,7 @@ export class RecordWriter {
   /** Sends the queued records now, or as soon as the request in flight has completed. */
   send(): void {
     if (this.#inFlight !== null || this.#packer.count === 0 || this.result.stoppedBy !== null) return;
+    if (!this.#isInputVerified) return;
     this.#inFlight = this.#request().then(() => {
       this.#inFlight = null;
       this.send();
@@ -95,38 +174,36 @@ export class RecordWriter {
   /** Drops the queued records, and waits for the request in flight so that the result is final. */
   async interrupt(): Promise<void> {
     this.#stop('interrupted');
+    this.#writer.cancel();
     await this.finish();
   }
 
   async #request(): Promise<void> {
     const { result } = this;
-    const lines = this.#lines;
-    this.#lines = [];
+    const { start, compression } = this.#options;
+    const [lines, indexes] = [this.#lines, this.#indexes];
+    [this.#lines, this.#indexes] = [[], []];
     const records = this.#packer.take();
     [this.#packer, this.#sentPacker] = [this.#sentPacker, this.#packer];
     const firstTold = this.#isFirst ? 1 : 0;
     this.#isFirst = false;
-    try {
-      const response = await this.#client.request('messages.import', { ...this.#destination, records, firstTold });
-      result.written += response.written;
-      result.failed += response.refused;
-      result.unconfirmed += response.unconfirmed;
-      if (response.refusal !== null) return this.#stop(`${response.refusal.code}: ${response.refusal.message}`);
-      for (const { index, result: outcome } of response.told) {
-        if ('offset' in outcome) result.first = outcome;
-        else {
-          const verdict = unknownOutcomeCodes.has(outcome.code)
-            ? outcome.message
-            : `${outcome.code}: ${outcome.message}`;
-          this.#noteProblem(lines[index] ?? null, verdict);
-        }
-      }
-    } catch (error) {
-      // Count all of these records as failed. `messages.import` can throw only before it has written any record, for
-      // example if no broker is reachable.
-      result.failed += lines.length;
-      this.#stop(errorMessage(error));
+    this.#hasReportedRetry = false;
+    if ((indexes[0] ?? 0) >= start.account.next) this.#checksum = crc32(records, this.#checksum);
+    const input = { topic: start.target.topic, compression, records, firstTold };
+    const outcome = await this.#writer.write(indexes, (deliver) =>
+      deliver((delivery) => this.#client.request('messages.import', { ...input, delivery })),
+    );
+    const { account, failure } = this.#writer;
+    result.written += outcome.written;
+    result.failed += outcome.refused;
+    result.unconfirmed = countIndexes(account.unknown);
+    result.resent = account.resent - start.account.resent;
+    result.left -= outcome.written + outcome.refused + result.unconfirmed;
+    for (const { index, result: each } of outcome.told) {
+      if ('offset' in each) result.first = each;
+      else if (isRefused(each)) this.#noteProblem(lines[index] ?? null, `${each.code}: ${each.message}`);
     }
+    if (failure !== null && result.stoppedBy === null) this.#stop(`${failure.code}: ${failure.message}`);
   }
 
   #stop(reason: string): void {

@@ -6,10 +6,11 @@ import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { encodeBase64 } from '../../../main/core/bytes.ts';
 import { formatCount } from '../../../main/core/format.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { crc32 } from '../../../main/serde/import/crc32.ts';
+import { crc32 } from '../../../main/core/crc32.ts';
 import type { RecordToProduce } from '../../../main/serde/records/packed-records.ts';
 import { partitionOfKey } from '../../../main/wire/protocol/partitioning.ts';
 import { visitNewestRecords } from './newest-records.ts';
+import { choosePartitionByKey, type Partitioner } from '../../../main/serde/records/key-placement.ts';
 
 /** The two partitioners disagree on at least half of all keys, so a sample of this size finds such a key. */
 const sampledKeysMax = 100;
@@ -22,6 +23,11 @@ export class TombstoneCheck {
   readonly #tombstones: Tombstone[] = [];
   /** Whether the sample lacks some of the tombstones. */
   #isPartial = false;
+  readonly #partitioner: Partitioner;
+
+  constructor(partitioner: Partitioner) {
+    this.#partitioner = partitioner;
+  }
 
   add({ key, value, partition }: RecordToProduce): void {
     if (value !== null || key === null) return;
@@ -55,7 +61,7 @@ export class TombstoneCheck {
     const written = new Set<string>();
     const adviceByKey = new Map<string, (partition: number) => string>();
     for (const { key, partition: chosen } of this.#tombstones) {
-      const target = chosen ?? partitionOfKey(key, count);
+      const target = chosen ?? choosePartitionByKey(this.#partitioner, key, count);
       written.add(`${target} ${encodeBase64(key)}`);
       adviceByKey.set(
         encodeBase64(key),
@@ -92,7 +98,7 @@ export class TombstoneCheck {
     const key = this.#tombstones.find(
       (each) => each.partition === null && partitionOfKey(each.key, count) !== crc32(each.key) % count,
     )?.key;
-    if (key === undefined) return null;
+    if (key === undefined || this.#partitioner !== 'murmur2') return null;
     return (
       `a tombstone went to partition ${partitionOfKey(key, count)}, as in Java and kafkajs. By default, kcat and other ` +
       `librdkafka clients write its key to partition ${crc32(key) % count}, where it deletes nothing. ` +

@@ -17,6 +17,7 @@ import { rethrowAsInvalidFilter, type MessageEndpointHandlers } from '../message
 import { connectConfigSkipReason, isSecretConnectRecord } from './connect-configs.ts';
 import { createMaskingHashFunction } from './mask-secret.ts';
 import { registryError, type MaskingSchemaLoader } from './masking-schemas.ts';
+import { describeUncommitted } from '../messages/transactions.ts';
 
 export type CopySource = { readonly messages: MessageEndpointHandlers; readonly schemas: MaskingSchemaLoader };
 export type SourceRecord = { readonly partition: number; readonly record: StoredRecord };
@@ -52,7 +53,12 @@ export async function readRecordsAtOffsets(
   source: CopySource,
   input: InputOf<'copy.readSelected'>,
 ): Promise<RecordsReadForCopy> {
-  const { records, skipped } = await findRecordsAtOffsets(source.messages, input.topic, input.places);
+  const { records, skipped } = await findRecordsAtOffsets(
+    source.messages,
+    input.topic,
+    input.places,
+    input.includesUncommitted === true,
+  );
   const chunk = await pack(source, input, records);
   return { ...chunk, skipped: [...skipped, ...chunk.skipped] };
 }
@@ -61,13 +67,16 @@ export async function findRecordsAtOffsets(
   messages: MessageEndpointHandlers,
   topic: string,
   positions: readonly PartitionOffset[],
+  includesUncommitted = true,
 ): Promise<{ readonly records: readonly SourceRecord[]; readonly skipped: SkippedRecords }> {
   const lookup = messages.reader.lookup(topic, positions);
   const records: SourceRecord[] = [];
   const skipped: SkippedRecords[number][] = [];
   for (const position of positions) {
     const found = await lookup.find(position);
+    const reason = found === null || includesUncommitted ? null : describeUncommitted(found.transaction);
     if (found === null || found.batch.isControl) skipped.push({ ...position, reason: 'the record no longer exists' });
+    else if (reason !== null) skipped.push({ ...position, reason });
     else records.push({ partition: position.partition, record: found.record });
   }
   return { records, skipped };

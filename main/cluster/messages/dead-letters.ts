@@ -13,6 +13,7 @@ import type { StoredRecord } from '../../wire/records/record.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { MessageReader } from './message-reader.ts';
 import type { FoundRecord } from './record-lookup.ts';
+import { describeUncommitted } from './transactions.ts';
 
 export type DeadLetter = PartitionOffset & {
   /** Identifies the original record or, if the headers lack its position, the letter itself. */
@@ -73,7 +74,8 @@ function toDeadLetter(
 ): DeadLetter | string {
   if (found === null) return 'the record no longer exists';
   if (origin === null) return 'no header names an original topic';
-  if (found.transaction === 'aborted') return 'the transaction was aborted';
+  const uncommitted = describeUncommitted(found.transaction);
+  if (uncommitted !== null) return uncommitted;
   if (origin.topic === topic) return `${topic} is already the original topic`;
   if (isInternalOrSchemasTopic(origin.topic)) return `${origin.topic} is an internal topic`;
   const target = client.topic(origin.topic);

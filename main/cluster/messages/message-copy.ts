@@ -8,11 +8,13 @@ import type {
   PerRecordProduceFailure,
 } from '../../contract/endpoints/messages.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
-import type { RecordHeader, StoredRecord } from '../../wire/records/record.ts';
+import type { RecordHeader } from '../../wire/records/record.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { MessageProducer, OutgoingRecord } from './message-producer.ts';
 import type { MessageReader } from './message-reader.ts';
-import type { RecordLookup } from './record-lookup.ts';
+import type { FoundRecord, RecordLookup } from './record-lookup.ts';
+import type { Delivery } from './deliveries.ts';
+import { describeUncommitted } from './transactions.ts';
 
 type CopyInput = InputOf<'messages.copy'> & {
   /** Writes every record to this partition, regardless of `samePartition`. */
@@ -29,6 +31,7 @@ export async function copyMessages(
   reader: MessageReader,
   producer: MessageProducer,
   partitions: readonly number[],
+  delivery: Delivery | undefined,
 ): Promise<MessageEndpointOutputs['messages.copy']> {
   const results: PerRecordProduceResult[] = [];
   let waiting: { readonly index: number; readonly record: OutgoingRecord }[] = [];
@@ -36,7 +39,7 @@ export async function copyMessages(
   const write = async (): Promise<void> => {
     const chunk = waiting;
     [waiting, bytes] = [[], 0];
-    const produceOptions = { topic: input.target, acks: -1, compression: 'auto' } as const;
+    const produceOptions = { topic: input.target, acks: -1, compression: 'auto', delivery } as const;
     const records = chunk.map(({ record }) => record);
     const written = chunk.length === 0 ? [] : await producer.produceMany(produceOptions, records, partitions);
     for (const [at, result] of written.entries()) results[chunk[at]?.index ?? -1] = result;
@@ -50,8 +53,10 @@ export async function copyMessages(
     !input.omittedHeaderPrefixes?.some((prefix) => key.startsWith(prefix));
   const lookup = reader.lookup(input.topic, input.places);
   for (const [index, position] of input.places.entries()) {
-    const known = readErrors.get(position.partition);
-    const stored = known ?? (await readStoredOrError(lookup, position));
+    // In a delivery, no record may overtake an unread one, even if it comes from another partition.
+    const [firstError] = readErrors.values();
+    const known = delivery === undefined ? readErrors.get(position.partition) : firstError;
+    const stored = known ?? (await readStoredOrError(lookup, position, delivery));
     if (stored !== null && 'code' in stored) {
       readErrors.set(position.partition, stored);
       results[index] = stored;
@@ -62,7 +67,12 @@ export async function copyMessages(
       results[index] = { partition: position.partition, code: 'NO_RECORD', message };
       continue;
     }
-    const { key, value, headers, exactTimestamp: timestamp, sizeInBytes } = stored;
+    const uncommitted = input.includesUncommitted === true ? null : describeUncommitted(stored.transaction);
+    if (uncommitted !== null) {
+      results[index] = { partition: position.partition, code: 'SKIPPED', message: uncommitted };
+      continue;
+    }
+    const { key, value, headers, exactTimestamp: timestamp, sizeInBytes } = stored.record;
     const origin = input.origin ? buildOriginHeaders(input.topic, position, timestamp) : [];
     const record: OutgoingRecord = {
       partition: input.targetPartition ?? (input.samePartition ? position.partition : null),
@@ -86,13 +96,19 @@ export async function copyMessages(
 async function readStoredOrError(
   lookup: RecordLookup,
   position: RecordPosition,
-): Promise<StoredRecord | PerRecordProduceFailure | null> {
+  delivery: Delivery | undefined,
+): Promise<FoundRecord | PerRecordProduceFailure | null> {
   try {
-    const found = await lookup.find(position);
-    return found === null || found.batch.isControl ? null : found.record;
+    const found = await (delivery?.retry(() => lookup.find(position)) ?? lookup.find(position));
+    return found === null || found.batch.isControl ? null : found;
   } catch (error) {
     if (!(error instanceof ClusterError)) throw error;
-    return { partition: position.partition, code: error.code, message: `${error.message}; the record was not copied` };
+    return {
+      partition: position.partition,
+      code: error.code,
+      message: `${error.message}; the record was not copied`,
+      isLeft: true,
+    };
   }
 }
 

@@ -14,11 +14,11 @@ import {
   type MessageEndpointOutputs,
   type PerRecordProduceResult,
   perRecordErrorCodes,
+  unknownOutcomeCodes,
 } from '../../contract/endpoints/messages.ts';
-import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
+import { ErrorCode, errorName, isRetriable } from '../../wire/protocol/errors.ts';
 import { produceApi, type ProduceRequest, type ProduceResponse } from '../../wire/protocol/messages/produce.ts';
 import { mayHaveAppended, producerSequenceErrorCodes } from '../../wire/protocol/produce-errors.ts';
-import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import type { SendOptions } from '../../wire/net/rpc-client.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { BatchBuilder, buildBatch, type BatchOptions, type NewRecord } from '../../wire/records/batch-builder.ts';
@@ -26,11 +26,14 @@ import { loadCompressionCodec } from '../../wire/records/compression/compression
 import { pause } from '../../runtime/pause.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { chooseTopicIdOrName } from '../client/topic-address.ts';
+import { chooseTopicIdOrName, mayBeSameTopic } from '../client/topic-address.ts';
 import { TrackedRequestBody } from '../client/send-tracking-body.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ProducerIdentityPool, type ProducerIdentity } from './producer-identities.ts';
 import { writeWithReadableCodec } from './readable-codec.ts';
+import type { Delivery } from './deliveries.ts';
+import { choosePartitionByKey } from '../../serde/records/key-placement.ts';
+import { isTransientError } from '../../contract/write-account.ts';
 
 const timeoutMs = 10_000;
 const retryMs = 100;
@@ -51,6 +54,8 @@ type ProduceInput = InputOf<'messages.produce'>;
 type ProduceOptions = Pick<ProduceInput, 'topic' | 'acks'> & {
   /** `auto` lets `writeWithReadableCodec` choose. */
   readonly compression: ProduceInput['compression'] | 'auto';
+  /** Without a delivery, the write retries only as much as fits into one request. */
+  readonly delivery?: Delivery | undefined;
 };
 type Destination = ProduceOptions & { readonly partition: number; readonly identity: ProducerIdentity | null };
 
@@ -103,7 +108,9 @@ export class MessageProducer {
     const typed = decodeBase64RecordFields({ ...input, timestamp: null });
     const partition =
       input.partition ??
-      choosePartition(typed.key, partitions, () => this.#pickAvailablePartition(input.topic, partitions));
+      (typed.key === null
+        ? this.#pickAvailablePartition(input.topic, partitions)
+        : choosePartitionByKey(input.partitioner ?? 'murmur2', typed.key, partitions.length));
     const record = newRecord(typed, clock.wallMs());
     const records = Array.from({ length: input.count }, () => record);
     const startedMs = clock.monotonicMs();
@@ -128,11 +135,13 @@ export class MessageProducer {
     // Allocate the full length, because filling a short array out of order turns it into a slow dictionary.
     const results: PerRecordProduceResult[] = [];
     results.length = records.length;
+    const partitioner = produceOptions.delivery?.options.partitioner ?? 'murmur2';
     const known = new Set(partitions);
     const byPartition = new Map<number, PlannedBatch[]>();
     for (let index = 0; index < records.length; index++) {
       const one = assertDefined(records.at(index), 'a record');
-      const partition = one.partition ?? choosePartition(one.key, partitions, () => sticky);
+      const partition =
+        one.partition ?? (one.key === null ? sticky : choosePartitionByKey(partitioner, one.key, partitions.length));
       if (!known.has(partition)) {
         results[index] = {
           partition,
@@ -146,7 +155,7 @@ export class MessageProducer {
       addToBatches(batches, index, (one.key?.length ?? 0) + (one.value?.length ?? 0));
     }
     const write = { records, nowMs: clock.wallMs(), results };
-    const identity = produceOptions.acks === -1 ? await this.#producerIdPool.take() : null;
+    const identity = produceOptions.acks === -1 ? await this.#producerIdPool.take(produceOptions.delivery) : null;
     await Promise.all(
       [...byPartition].map(async ([partition, batches]) => {
         for (const batch of batches) await this.#sendBatch({ ...produceOptions, partition, identity }, batch, write);
@@ -164,9 +173,13 @@ export class MessageProducer {
   }
 
   async #sendBatch(destination: Destination, batch: PlannedBatch, write: BulkWrite): Promise<void> {
-    const { partition } = destination;
+    const { partition, delivery } = destination;
     const { indexes } = batch;
     const { results } = write;
+    if (delivery?.failure) {
+      for (const index of indexes) results[index] = { partition, ...delivery.failure, isLeft: true };
+      return;
+    }
     try {
       const build = (options: BatchOptions): Buffer => buildPlannedBatch(options, batch, write);
       const send = (compression: ProduceInput['compression']) =>
@@ -179,9 +192,15 @@ export class MessageProducer {
       });
     } catch (error) {
       const code = error instanceof ClusterError ? error.code : 'FAILED';
-      const isPartialFailure = indexes.length > 1 && perRecordErrorCodes.has(code);
-      const recordErrors: RecordErrorMessages = error instanceof BatchRejectedError ? error.recordErrors : new Map();
       const message = errorMessage(error);
+      if (!perRecordErrorCodes.has(code)) {
+        if (delivery !== undefined) delivery.failure ??= { code, message };
+        for (const index of indexes)
+          results[index] = { partition, code, message, isLeft: !unknownOutcomeCodes.has(code) };
+        return;
+      }
+      const isPartialFailure = indexes.length > 1;
+      const recordErrors: RecordErrorMessages = error instanceof BatchRejectedError ? error.recordErrors : new Map();
       const others = isPartialFailure ? indexes.filter((_, at) => !recordErrors.has(at)) : [];
       for (const [at, index] of indexes.entries()) {
         if (!isPartialFailure || recordErrors.has(at))
@@ -200,7 +219,7 @@ export class MessageProducer {
     destination: Destination & Pick<ProduceInput, 'compression'>,
     contents: BatchContents,
   ): Promise<number | null> {
-    const { topic, acks, partition, compression } = destination;
+    const { topic, acks, partition, compression, delivery } = destination;
     const { clock } = this.#runtime;
     const identity = destination.identity?.isRetired === false ? destination.identity : null;
     const log = `${this.#client.topic(topic)?.topicId ?? topic}-${partition}`;
@@ -209,6 +228,7 @@ export class MessageProducer {
     /** Becomes true once any attempt may have appended the batch. */
     let mayBeWritten = false;
     for (;;) {
+      this.#requireSameTopic(destination, startedMs, mayBeWritten);
       const leader = this.#client.leaderOf(topic, partition);
       const { topicId, options } = chooseTopicIdOrName(this.#client, topic);
       const topicData = [{ name: topic, topicId, partitionData: [{ index: partition, records }] }];
@@ -225,12 +245,14 @@ export class MessageProducer {
       const isProducerIdUnknown = identity !== null && producerSequenceErrorCodes.has(code);
       const isRecordError = perRecordErrorCodes.has(errorName(code));
       // A batch that may have been written is safe to retry only if it has a producer id, which lets the broker
-      // deduplicate it. A batch that was definitely not written is retried unchanged only if the leader has changed or
-      // is unavailable.
+      // deduplicate it.
       const mayRetry = mayBeWritten
         ? identity !== null && !isProducerIdUnknown && !isRecordError && attempt.kind !== 'failed'
-        : code === ErrorCode.NOT_LEADER_OR_FOLLOWER || code === ErrorCode.LEADER_NOT_AVAILABLE;
-      if (!mayRetry || clock.monotonicMs() - startedMs > (mayBeWritten ? ambiguousRetryTimeoutMs : timeoutMs)) {
+        : isRetriedRejection(code, delivery);
+      const hasTime =
+        delivery?.mayRetry(startedMs) ??
+        clock.monotonicMs() - startedMs <= (mayBeWritten ? ambiguousRetryTimeoutMs : timeoutMs);
+      if (!mayRetry || !hasTime) {
         const isUnknown = mayBeWritten && !isRecordError;
         if (identity !== null && (isUnknown || isProducerIdUnknown)) identity.isRetired = true;
         if (isUnknown) throw unknownOutcomeError(code, topic, partition);
@@ -247,13 +269,25 @@ export class MessageProducer {
           new Map(recordErrors),
         );
       }
-      await pause(clock, retryMs);
+      await (delivery?.backOff(startedMs, `${topic}-${partition}: ${errorName(code)}`) ?? pause(clock, retryMs));
       // Ignore a failed metadata refresh if the batch may have been written. Throwing here would wrongly report the
-      // batch as not written.
+      // batch as not written. A delivery also waits for a cluster that is unreachable.
       await this.#client.refreshAfterFailure([topic]).catch((error: unknown) => {
-        if (!mayBeWritten) throw error;
+        const isAwaited = delivery !== undefined && error instanceof ClusterError && isTransientError(error.code);
+        if (!mayBeWritten && !isAwaited) throw error;
       });
     }
+  }
+
+  /** Throws if the topic of a delivery was deleted. A broker with stale metadata can deny a topic for a short time. */
+  #requireSameTopic({ topic, delivery, identity }: Destination, startedMs: number, mayBeWritten: boolean): void {
+    const boundId = delivery?.options.topics.find((each) => each.topic === topic)?.topicId;
+    const currentId = this.#client.topic(topic)?.topicId;
+    if (boundId === undefined || mayBeSameTopic(boundId, currentId)) return;
+    if (currentId === undefined && this.#runtime.clock.monotonicMs() - startedMs < timeoutMs) return;
+    if (mayBeWritten && identity !== null) identity.isRetired = true;
+    const change = currentId === undefined ? 'was deleted or hidden from this login' : 'was deleted and created again';
+    throw new ClusterError(mayBeWritten ? 'REQUEST_TIMED_OUT' : 'PREVIEW_OUTDATED', `topic ${topic} ${change}`);
   }
 
   async #attemptProduce(
@@ -276,6 +310,14 @@ export class MessageProducer {
       return body.isSent ? { kind: 'lost' } : { kind: 'unsent', reason: error.message };
     }
   }
+}
+
+/** Whether a batch that was certainly not written is sent again unchanged. */
+function isRetriedRejection(code: number, delivery: Delivery | undefined): boolean {
+  if (delivery === undefined)
+    return code === ErrorCode.NOT_LEADER_OR_FOLLOWER || code === ErrorCode.LEADER_NOT_AVAILABLE;
+  // Some clusters reject a codec with CORRUPT_MESSAGE, and `writeWithReadableCodec` must then try the next one.
+  return isRetriable(code) && code !== ErrorCode.CORRUPT_MESSAGE;
 }
 
 function idempotenceOptions(identity: ProducerIdentity | null, log: string): BatchOptions {
@@ -362,14 +404,6 @@ function buildPlannedBatch(options: BatchOptions, { indexes, bytes }: PlannedBat
   for (const index of indexes)
     builder.append(newRecord(assertDefined(write.records.at(index), 'a record'), write.nowMs));
   return builder.build();
-}
-
-function choosePartition(
-  key: Uint8Array | null,
-  partitions: readonly number[],
-  partitionWithoutKey: () => number,
-): number {
-  return key === null ? partitionWithoutKey() : partitionOfKey(key, partitions.length);
 }
 
 /** Decodes the Base64 fields of a record in an API request. */

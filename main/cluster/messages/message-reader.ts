@@ -164,11 +164,16 @@ export class MessageReader {
   async readRecords<Taken>(
     input: MessageReadOptions,
     selector: RecordSelector,
-    take: (partition: number, timestampType: string, cursor: BatchCursor) => Taken,
+    take: (
+      partition: number,
+      timestampType: string,
+      cursor: BatchCursor,
+      transaction: RawMessageView['transaction'],
+    ) => Taken,
   ): Promise<ScanResult & { readonly records: readonly Taken[] }> {
     const records: Taken[] = [];
-    const result = await this.#scan(input, selector, ({ partition }, { timestampType }, cursor) => {
-      records.push(take(partition, timestampType, cursor));
+    const result = await this.#scan(input, selector, ({ partition, transaction }, { timestampType }, cursor) => {
+      records.push(take(partition, timestampType, cursor, transaction));
       return cursor.sizeInBytes;
     });
     return { ...result, records };

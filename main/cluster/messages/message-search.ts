@@ -94,8 +94,8 @@ export class MessageSearch {
     const { records: collected, ...result } = await this.#reader.readRecords(
       { ...query, ...limits },
       search,
-      (partition, timestampType, cursor) =>
-        takeRecordLine(partition, timestampType, cursor, input.format, search.decoder),
+      (partition, timestampType, cursor, transaction) =>
+        takeRecordLine(partition, timestampType, cursor, input.format, search.decoder, transaction),
     );
     const merged = mergeRecordsByTimestamp(collected);
     // The reader can return more than `countMax` records, because it divides the limit among the partitions and rounds

@@ -27,6 +27,8 @@ import { findNewestRecordPositions } from './newest-positions.ts';
 import type { SchemaRegistryProvider } from './schema-cache.ts';
 import { DeadLetterSender } from './send-back.ts';
 import { SentLetters, type SentLetterStore } from './sent-letters.ts';
+import { Deliveries } from './deliveries.ts';
+import { checkTopicAccess, sampleKeyPlacement } from './write-checks.ts';
 
 export class MessageEndpointHandlers {
   readonly reader: MessageReader;
@@ -34,6 +36,7 @@ export class MessageEndpointHandlers {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #producer: MessageProducer;
+  readonly #deliveries: Deliveries;
   readonly #deadLetters: DeadLetterSender;
   #generatedMessageProducer: Promise<GeneratedMessageProducer> | null = null;
 
@@ -46,6 +49,7 @@ export class MessageEndpointHandlers {
     this.#client = client;
     this.#clock = runtime.clock;
     this.#producer = new MessageProducer(client, runtime);
+    this.#deliveries = new Deliveries(runtime.clock);
     this.reader = new MessageReader(client, runtime.clock);
     this.search = new MessageSearch(this.reader, runtime.clock, registry);
     this.#deadLetters = new DeadLetterSender({
@@ -75,17 +79,32 @@ export class MessageEndpointHandlers {
           await fetchPartitionNumbers(this.#client, input.topic),
         ),
       }),
-      'messages.import': async (input) =>
-        importRecords(input, this.#producer, await fetchPartitionNumbers(this.#client, input.topic)),
+      'messages.import': async (input) => {
+        const partitions = await fetchPartitionNumbers(this.#client, input.topic);
+        return this.#deliveries.start(input.delivery, (delivery) =>
+          importRecords(input, this.#producer, partitions, delivery),
+        );
+      },
       'messages.generate': async (input) =>
         (await this.#loadGeneratedMessageProducer()).write(
           input,
           await fetchPartitionNumbers(this.#client, input.topic),
         ),
-      'messages.copy': async (input) =>
-        copyMessages(input, this.reader, this.#producer, await fetchPartitionNumbers(this.#client, input.target)),
+      'messages.copy': async (input) => {
+        const partitions = await fetchPartitionNumbers(this.#client, input.target);
+        return this.#deliveries.start(input.delivery, (delivery) =>
+          copyMessages(input, this.reader, this.#producer, partitions, delivery),
+        );
+      },
       'messages.previewSendBack': (input) => this.#deadLetters.preview(input),
-      'messages.sendBack': (input) => this.#deadLetters.send(input),
+      'messages.sendBack': (input) =>
+        this.#deliveries.start(input.delivery, (delivery) => this.#deadLetters.send(input, delivery)),
+      'messages.awaitWrite': ({ id, stops }) => this.#deliveries.poll(id, stops),
+      'messages.checkAccess': (input) => checkTopicAccess(this.#client, input),
+      'messages.keyPlacement': async ({ topic }) => {
+        const ends = { topic, partitions: null, from: { kind: 'newest' }, isolation: 'read_uncommitted' } as const;
+        return sampleKeyPlacement(this.reader, topic, await this.#resolvePositions(ends));
+      },
     };
   }
 

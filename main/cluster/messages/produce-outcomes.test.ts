@@ -101,7 +101,7 @@ test('records are reported as definitely not written when the leader refuses con
   const importResult = await world.settle(
     Promise.resolve(messages['messages.import']({ topic, records: packValues('a', 'b'), firstTold: 1 })),
   );
-  expect(importResult).toMatchObject({ written: 0, refused: 2, unconfirmed: 0, refusal: notWritten });
+  expect(importResult).toMatchObject({ written: 0, refused: 0, left: [0, 1], unconfirmed: 0, refusal: notWritten });
   expect(world.nowMs - startedMs).toBeLessThan(15_000);
   for (const acks of [-1, 1, 0] as const) {
     await expect(

@@ -1,9 +1,11 @@
 // A pool of idempotent producer ids (KIP-98), so that a batch whose response was lost can be retried without being
 // duplicated. Each id is used by one writer at a time.
 
-import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { ErrorCode, errorName, isRetriable } from '../../wire/protocol/errors.ts';
 import { initProducerIdApi } from '../../wire/protocol/messages/init-producer-id.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
+import { ClusterError } from '../cluster-error.ts';
+import type { Delivery } from './deliveries.ts';
 
 const sequenceCount = 0x8000_0000;
 const idleMax = 4;
@@ -44,12 +46,18 @@ export class ProducerIdentityPool {
    * Returns null if no producer id can be obtained, for example because the cluster is too old or the user is not
    * authorized.
    */
-  async take(): Promise<ProducerIdentity | null> {
+  async take(delivery?: Delivery): Promise<ProducerIdentity | null> {
     const known = this.#idle.pop();
     if (known !== undefined) return known;
-    const response = await this.#client
-      .sendToAny(initProducerIdApi, { transactionalId: null, transactionTimeoutMs: 0 })
-      .catch(() => null);
+    const request = async () => {
+      const result = await this.#client.sendToAny(initProducerIdApi, {
+        transactionalId: null,
+        transactionTimeoutMs: 0,
+      });
+      if (!isRetriable(result.errorCode)) return result;
+      throw new ClusterError('COORDINATOR_NOT_AVAILABLE', `no producer id was issued: ${errorName(result.errorCode)}`);
+    };
+    const response = await (delivery?.retry(request) ?? request()).catch(() => null);
     if (response === null || response.errorCode !== ErrorCode.NONE) return null;
     return new ProducerIdentity(response.producerId, response.producerEpoch);
   }

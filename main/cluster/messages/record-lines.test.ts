@@ -22,7 +22,14 @@ test.each(['values', 'json', 'raw'] as const)('the %s format is the same with an
     for (const cursor = new RecordCursor(batch); cursor.next();) {
       const record = cursor.toRecord();
       direct.push(takeRecordLine(3, timestampType, cursor, format, decoder));
-      decoded.push({ partition: 3, offset: record.offset, timestamp: record.timestamp, timestampType, record });
+      decoded.push({
+        partition: 3,
+        offset: record.offset,
+        timestamp: record.timestamp,
+        timestampType,
+        record,
+        transaction: 'none',
+      });
     }
     const [found, expected] = [direct, decoded].map((records) => {
       const { lines, ...counts } = formatRecordLines(records, format, decoder);

@@ -3,16 +3,20 @@
 
 import { isUtf8 } from 'node:buffer';
 import { decodedKeyAndValueText } from '../../records/decoded-parts.ts';
-import type { LineFormat } from '../../contract/endpoints/messages.ts';
+import type { LineFormat, MessageView } from '../../contract/endpoints/messages.ts';
 import { previewBytesForWholeRecord } from '../../contract/endpoints/messages.ts';
 import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../contract/undecoded.ts';
 import { isPlainText } from '../../serde/json/byte-patterns.ts';
-import { formatRecordAsJson, formatTextRecordAsJson } from '../../serde/records/record-text.ts';
+import { formatRecordAsJson, formatTextRecordAsJson, isUncommitted } from '../../serde/records/record-text.ts';
 import { type BatchCursor, RecordCursor, type StoredRecord } from '../../wire/records/record.ts';
 import { mayUseSchema, type RecordDecoder } from './record-decoder.ts';
 
 type Position = { readonly partition: number; readonly offset: number; readonly timestamp: number };
-type UnformattedRecord = Position & { readonly timestampType: string; readonly record: StoredRecord };
+type UnformattedRecord = Position & {
+  readonly timestampType: string;
+  readonly record: StoredRecord;
+  readonly transaction: MessageView['transaction'];
+};
 /** A finished line, or a record that can be formatted only after its schemas have been looked up. */
 export type RecordLine = (Position & { readonly line: string; readonly isTombstone: boolean }) | UnformattedRecord;
 
@@ -32,17 +36,18 @@ export function takeRecordLine(
   cursor: BatchCursor,
   format: LineFormat,
   decoder: RecordDecoder,
+  transaction: MessageView['transaction'] = 'none',
 ): RecordLine {
   const { offset } = cursor;
   let record: StoredRecord | undefined;
-  if (cursor instanceof RecordCursor) {
+  if (cursor instanceof RecordCursor && !isUncommitted({ transaction })) {
     const usesSchema = format !== 'raw' && mayUseSchema(cursor) && decoder.usesSchema((record = cursor.toRecord()));
     const line = usesSchema ? null : formatPlainLine(partition, timestampType, cursor, format, record);
     if (line !== null)
       return { partition, offset, timestamp: cursor.timestamp, line, isTombstone: cursor.valueLength < 0 };
   }
   record ??= cursor.toRecord();
-  return { partition, offset, timestamp: record.timestamp, timestampType, record };
+  return { partition, offset, timestamp: record.timestamp, timestampType, record, transaction };
 }
 
 function formatPlainLine(
@@ -95,12 +100,15 @@ function formatValueLine(record: StoredRecord, format: LineFormat, decoder: Reco
   return { line: toByteString(decoded.exactText?.() ?? decoded.text), failure, hasFailedLookup };
 }
 
-function formatJsonLine({ partition, timestampType, record }: UnformattedRecord, decoder: RecordDecoder): DecodedLine {
+function formatJsonLine(
+  { partition, timestampType, record, transaction }: UnformattedRecord,
+  decoder: RecordDecoder,
+): DecodedLine {
   const { offset, exactTimestamp: timestamp, key, value, headers } = record;
   const isPlain = !decoder.usesSchema(record) && isText(value) && isText(key);
   const decoded = isPlain ? null : decoder.view(record, previewBytesForWholeRecord, false);
   const line = formatRecordAsJson(
-    { partition, offset, timestamp, timestampType, key, value, headers },
+    { partition, offset, timestamp, timestampType, key, value, headers, transaction },
     decoded === null ? undefined : decodedKeyAndValueText({ decoded }),
   );
   return {

@@ -20,6 +20,8 @@ import type { MessageProducer } from './message-producer.ts';
 import type { MessageReader } from './message-reader.ts';
 import { findNewerValues } from './newer-values.ts';
 import type { SentLetters } from './sent-letters.ts';
+import type { Delivery } from './deliveries.ts';
+import { assertDefined } from '../../core/assert.ts';
 
 type Dependencies = {
   readonly client: ClusterClient;
@@ -58,31 +60,40 @@ export class DeadLetterSender {
     return { returns: destinations.flat().map(toPlannedReturn), skipped };
   }
 
-  send(input: SendInput): Promise<SendOutput> {
-    const result = this.#previousSend.then(() => this.#send(input));
+  send(input: SendInput, delivery: Delivery | undefined): Promise<SendOutput> {
+    const result = this.#previousSend.then(() => this.#send(input, delivery));
     // The caller receives the error through `result`.
     this.#previousSend = result.catch(() => undefined);
     return result;
   }
 
-  async #send(input: SendInput): Promise<SendOutput> {
+  async #send(input: SendInput, delivery: Delivery | undefined): Promise<SendOutput> {
     const { destinations, skipped } = await this.#plan(input.topic, input.places);
     const skip = (message: string): PerRecordProduceResult => ({ partition: null, code: 'SKIPPED', message });
-    const results = skipped.map(({ reason }) => skip(reason));
+    const keyOf = ({ partition, offset }: PartitionOffset): string => `${partition} ${offset}`;
+    const results = new Map(skipped.map((each) => [keyOf(each), skip(each.reason)]));
+    const unconfirmed = new Set(input.unconfirmed?.map(keyOf));
     for (const planned of destinations) {
       const accepted: PlannedLetter[] = [];
       for (const each of planned) {
-        const risk = each.risks.find((kind) => !input.acceptedRisks.includes(kind));
+        const key = keyOf(each.letter);
+        const risk = each.risks.find(
+          (kind) => !input.acceptedRisks.includes(kind) && !(kind === 'sent' && unconfirmed.has(key)),
+        );
         if (risk === undefined) accepted.push(each);
-        else results.push(skip(reasonsByRisk[risk]));
+        else results.set(key, skip(reasonsByRisk[risk]));
       }
-      results.push(...(await this.#copy(input, accepted)));
+      const copied = await this.#copy(input, accepted, delivery);
+      accepted.forEach(({ letter }, at) =>
+        results.set(keyOf(letter), assertDefined(copied[at], 'the result of a copy')),
+      );
     }
-    return { results };
+    const merged = skip('another selected letter stems from the same record');
+    return { results: input.places.map((place) => results.get(keyOf(place)) ?? merged) };
   }
 
   /** Copies letters that share one destination. */
-  async #copy({ topic, removesHeaders }: SendInput, planned: readonly PlannedLetter[]) {
+  async #copy({ topic, removesHeaders }: SendInput, planned: readonly PlannedLetter[], delivery: Delivery | undefined) {
     const { client, clock, reader, producer, sent } = this.#dependencies;
     const first = planned[0]?.letter;
     if (first === undefined) return [];
@@ -99,10 +110,12 @@ export class DeadLetterSender {
     const partitions = [...(client.topic(copy.target)?.partitions.keys() ?? [])];
     // Remember the letters before the write, because it may take effect even if the app ends before the response.
     sent.update(planned.map(({ letter }) => [letter.id, clock.wallMs()]));
-    const { results } = await copyMessages(copy, reader, producer, partitions);
+    const { results } = await copyMessages(copy, reader, producer, partitions, delivery);
     const unwritten = planned.filter((_, index) => {
       const result = results[index];
-      return result !== undefined && 'code' in result && !unknownOutcomeCodes.has(result.code);
+      return (
+        result !== undefined && 'code' in result && (result.isLeft === true || !unknownOutcomeCodes.has(result.code))
+      );
     });
     sent.update(unwritten.map(({ letter, sentAtMs }) => [letter.id, sentAtMs]));
     return results;

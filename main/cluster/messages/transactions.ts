@@ -40,3 +40,9 @@ export function trackTransactions(
     },
   };
 }
+
+/** Returns why a copy leaves out a record in this state, or null if a read_committed consumer receives the record. */
+export function describeUncommitted(state: MessageView['transaction']): string | null {
+  if (state === 'aborted') return 'the transaction was aborted';
+  return state === 'open' ? 'the transaction is still open' : null;
+}

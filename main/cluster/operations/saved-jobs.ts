@@ -35,7 +35,7 @@ type SavedJobsOptions = {
   readonly push: (jobs: readonly JobView[]) => void;
 };
 
-const interruption: ErrorResponse = {
+export const interruption: ErrorResponse = {
   code: 'INTERRUPTED',
   message: 'the app or the cluster’s connection was closed',
   advice: null,

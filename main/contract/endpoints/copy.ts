@@ -47,8 +47,13 @@ export const copyEndpointInputs = {
    * Connect's configuration records are skipped.
    */
   'copy.read': v.object({ ...range, ...masks }),
-  /** Reads the records at the given offsets. */
-  'copy.readSelected': v.object({ topic, places: selectedPositions, ...masks }),
+  /** Reads the records at the given offsets. By default, it skips those of aborted and open transactions. */
+  'copy.readSelected': v.object({
+    topic,
+    places: selectedPositions,
+    includesUncommitted: v.optional(v.boolean()),
+    ...masks,
+  }),
   /** Reads like `copy.read`, but returns the facts about the records that `MaskingSurvey` needs. */
   'copy.survey': v.object({ ...range, rules: maskRulesSchema }),
   /** Surveys the records at the given offsets, or the topic's newest records if `places` is null. */

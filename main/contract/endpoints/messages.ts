@@ -9,6 +9,7 @@ import { keyDistributions } from '../../serde/generator/key-skews.ts';
 import { schemaFileBytesMax, schemaFileLimitMessage } from '../../serde/schemas/schema-files.ts';
 import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
 import type { DecodeFailureCount } from '../undecoded.ts';
+import { type KeyPlacement, partitioners } from '../../serde/records/key-placement.ts';
 
 export const compressionCodecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 export type CompressionCodec = (typeof compressionCodecs)[number];
@@ -119,7 +120,30 @@ const previewedLettersMax = 100_000;
 export const sendBackRisks = ['sent', 'newer-value', 'unchecked', 'base64'] as const;
 export type SendBackRisk = (typeof sendBackRisks)[number];
 
+const deliveryId = v.pipe(v.string(), v.maxLength(100));
+/**
+ * Makes a write retry whatever Java's producer retries, and stop at the first batch that it gives up. If that takes
+ * more than a second, the request fails with `writeInProgressCode`, and `messages.awaitWrite` returns its result.
+ */
+const delivery = v.object({
+  id: deliveryId,
+  timeoutMs: v.pipe(v.number(), v.minValue(0)),
+  /** The ids of the target topics. No attempt writes to a later topic of the same name. */
+  topics: v.pipe(v.array(v.object({ topic, topicId: v.string() })), v.readonly()),
+  partitioner: v.picklist(partitioners),
+});
+export type DeliveryOptions = v.InferOutput<typeof delivery>;
+export type DeliveryResult = MessageEndpointOutputs['messages.import' | 'messages.copy' | 'messages.sendBack'];
+/** The message of this error is the reason for the latest retry, or empty. */
+export const writeInProgressCode = 'WRITE_IN_PROGRESS';
+
 export const messageEndpointInputs = {
+  /** Fails unless the topic exists and the login has the permission, as far as the cluster reports permissions. */
+  'messages.checkAccess': v.object({ topic, operation: v.picklist(['read', 'write']) }),
+  /** Compares a sample of the topic's newest keys with the known partitioners. */
+  'messages.keyPlacement': v.object({ topic }),
+  /** Waits again for a write that is in progress. `stops` ends its retries. */
+  'messages.awaitWrite': v.object({ id: deliveryId, stops: v.boolean() }),
   /** Resolves a starting point to an offset in each partition. */
   'messages.positions': v.object({
     topic,
@@ -211,8 +235,10 @@ export const messageEndpointInputs = {
   'messages.checkExpression': v.object({ expression: v.string() }),
   'messages.produce': v.object({
     topic,
-    /** If null, the partition is chosen by key as Kafka's default partitioner does, or at random if there is no key. */
+    /** If null, the partition is chosen by key, or at random if there is no key. */
     partition: v.nullable(partition),
+    /** Defaults to murmur2, as in Java. */
+    partitioner: v.optional(v.picklist(partitioners)),
     /** Key and value are Base64 or null. A null value is a tombstone. */
     key: v.nullable(v.string()),
     value: v.nullable(v.string()),
@@ -245,6 +271,7 @@ export const messageEndpointInputs = {
   /** Produces thousands of records at once. The response has totals and only a limited number of individual results. */
   'messages.import': v.object({
     topic,
+    delivery: v.optional(delivery),
     /**
      * Base64 of the format in main/serde/records/packed-records.ts. A caller in the same process can pass the bytes
      * instead, and must not change them until the response arrives.
@@ -271,6 +298,7 @@ export const messageEndpointInputs = {
   /** Copies records to another topic or the same one, without sending their bytes to the client. */
   'messages.copy': v.object({
     topic,
+    delivery: v.optional(delivery),
     places: v.pipe(v.array(v.object({ partition, offset })), v.minLength(1), v.maxLength(copiedRecordsMax)),
     target: topic,
     /** Keeps the original partition number. If false, records are partitioned by key. */
@@ -279,16 +307,21 @@ export const messageEndpointInputs = {
     sameTimestamp: v.boolean(),
     /** Adds `original-*` headers with each record's source topic, partition, offset and timestamp. */
     origin: v.boolean(),
+    /** Also copies the records of aborted and open transactions. */
+    includesUncommitted: v.optional(v.boolean()),
   }),
   /** Reports where dead letters would be sent back, and with which risks. */
   'messages.previewSendBack': v.object({ topic, places: v.pipe(positions, v.maxLength(previewedLettersMax)) }),
   /** Copies dead letters to their original topics. A letter is skipped unless all of its risks are accepted. */
   'messages.sendBack': v.object({
     topic,
+    delivery: v.optional(delivery),
     places: v.pipe(positions, v.minLength(1), v.maxLength(copiedRecordsMax)),
     /** Omits the headers that a framework added to the failed record. */
     removesHeaders: v.boolean(),
     acceptedRisks: v.array(v.picklist(sendBackRisks)),
+    /** The letters whose earlier send has an unknown outcome. They do not count as already sent. */
+    unconfirmed: v.optional(positions),
   }),
 } as const;
 
@@ -432,6 +465,8 @@ export type PerRecordProduceFailure = {
   readonly partition: number | null;
   readonly code: string;
   readonly message: string;
+  /** True if the record was not written for a reason other than its contents, so that it can be sent again. */
+  readonly isLeft?: boolean;
 };
 /** The result of producing one record in a bulk request. */
 export type PerRecordProduceResult = { readonly partition: number; readonly offset: number } | PerRecordProduceFailure;
@@ -459,6 +494,9 @@ export type PlannedReturn = PartitionOffset & {
 };
 
 export type MessageEndpointOutputs = {
+  'messages.checkAccess': { readonly topic: string; readonly topicId: string };
+  'messages.keyPlacement': KeyPlacement & { readonly topic: string; readonly partitionCount: number };
+  'messages.awaitWrite': DeliveryResult;
   'messages.positions': {
     readonly positions: readonly PartitionOffset[];
     readonly bounds: readonly PartitionBounds[];
@@ -532,7 +570,11 @@ export type MessageEndpointOutputs = {
   'messages.produceMany': { readonly results: readonly PerRecordProduceResult[] };
   'messages.import': {
     readonly written: number;
+    /** The number of records that failed for a reason of their own, such as their size. */
     readonly refused: number;
+    /** The indexes of the records that were not written and can be sent again, and of those that may be written. */
+    readonly left: readonly number[];
+    readonly unknown: readonly number[];
     /** The number of records whose outcome is unknown, for example after a timeout. */
     readonly unconfirmed: number;
     /**
@@ -540,10 +582,7 @@ export type MessageEndpointOutputs = {
      * or not. `firstTold` is a field of the request.
      */
     readonly told: readonly ProduceResultWithIndex[];
-    /**
-     * The error, if every record failed with the same one. Errors that a single bad record can cause, such as
-     * MESSAGE_TOO_LARGE, are never reported here.
-     */
+    /** The error of the first record that is left or unknown. */
     readonly refusal: { readonly code: string; readonly message: string } | null;
   };
   'messages.generate': {
@@ -561,6 +600,6 @@ export type MessageEndpointOutputs = {
     readonly returns: readonly PlannedReturn[];
     readonly skipped: readonly (PartitionOffset & { readonly reason: string })[];
   };
-  /** Letters that stem from the same record share one result. */
+  /** The results are in the order of the request. Of several letters of one record, all but one are skipped. */
   'messages.sendBack': { readonly results: readonly PerRecordProduceResult[] };
 };

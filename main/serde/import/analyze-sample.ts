@@ -16,6 +16,7 @@ import { parseImportedTimestamp, type DateOrder } from './import-times.ts';
 import { chooseMapping, findUnclearDecimal, type MappingChoices } from './choose-mapping.ts';
 import { ColumnTypes } from './column-types.ts';
 import { isConsoleSummary, type ImportRow } from './rows.ts';
+import { readsRecordParts } from './exported-rows.ts';
 
 export type ImportChoices = MappingChoices & {
   readonly kind?: ImportFormatKind;
@@ -25,6 +26,8 @@ export type ImportChoices = MappingChoices & {
   /** Whether each line has kafka-console-consumer's headers before its key. True implies the kind `keyed`. */
   readonly hasConsoleHeaders?: boolean;
   readonly dateOrder?: DateOrder;
+  /** Also writes the records that an export marked as aborted or uncommitted. */
+  readonly includesUncommitted?: boolean;
 };
 
 /**
@@ -53,6 +56,7 @@ export type FileAnalysis = RowToRecordOptions & {
   readonly declinedColumns: readonly string[];
   /** False if the sample does not contain a complete row. */
   readonly hasRows: boolean;
+  readonly skipsUncommitted: boolean;
 };
 
 const sampleRowsMax = 1000;
@@ -111,6 +115,7 @@ export function analyzeSample(
     unclearLine,
     declinedColumns,
     unclearDate,
+    skipsUncommitted: choices.includesUncommitted !== true && readsRecordParts(plan),
     hasRows: rows.length > 0,
     firstLine: firstDataLine(form, opening).slice(0, 200),
   };

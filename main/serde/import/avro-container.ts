@@ -12,7 +12,7 @@ import { parseHexText } from '../schemas/byte-text.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 import { printDecodedValue, type DecodedObject } from '../schemas/value-json.ts';
 import { ByteQueue } from './byte-queue.ts';
-import { crc32 } from './crc32.ts';
+import { crc32 } from '../../core/crc32.ts';
 import { inflate } from './inflate.ts';
 import { UnreadableFile } from './unreadable-file.ts';
 

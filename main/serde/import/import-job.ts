@@ -18,6 +18,9 @@ import {
   type InspectedFile,
   type ImportSource,
 } from './read-file.ts';
+import { readSourcePlacement } from './exported-rows.ts';
+import { type KeyPlacement, measureKeyPlacement, type PlacedKey } from '../records/key-placement.ts';
+import { crc32 } from '../../core/crc32.ts';
 
 /** A record in the import dialog's preview table. */
 export type PreviewRecord = {
@@ -34,6 +37,10 @@ export type PreviewRecord = {
 export type ImportScanStatistics = {
   readonly records: number;
   readonly leftOut: number;
+  /** The number of rows in `leftOut` that are marked as aborted or uncommitted. */
+  readonly uncommitted: number;
+  /** The partitions that the first keys had in the exported topic. */
+  readonly sourceKeys: KeyPlacement;
   readonly tombstones: number;
   /**
    * Whether any key, and whether any value, lacks a schema id. Covers the valid records read so far, and ignores null
@@ -101,7 +108,9 @@ async function* scanWithLikelyEncoding<Result>(
 async function* scanRows(source: ImportSource, inspected: InspectedFile): AsyncGenerator<ImportScanResult> {
   let view = inspected;
   let shown: readonly PreviewRecord[] = [];
-  let [records, leftOut, tombstones] = [0, 0, 0];
+  let [records, leftOut, tombstones, uncommitted] = [0, 0, 0, 0];
+  const placedKeys: PlacedKey[] = [];
+  let sourceKeys = measureKeyPlacement(placedKeys, null);
   let oldestTimestamp: number | null = null;
   const unframed = { key: false, value: false };
   const collector = new ImportNoteCollector(view, 'scan');
@@ -117,6 +126,7 @@ async function* scanRows(source: ImportSource, inspected: InspectedFile): AsyncG
       if (isFirst && view.form.kind === 'table') firstRows.push(row);
       if (record.problem !== null) {
         leftOut += 1;
+        if (row.isUncommitted === true) uncommitted += 1;
         if (isFirst || leftOut <= previewProblemsMax) {
           const text = row.text.slice(0, previewCharactersMax);
           newPreviewRecords.push({ ...toPreviewRecord(record, records + leftOut - 1), value: text });
@@ -124,6 +134,8 @@ async function* scanRows(source: ImportSource, inspected: InspectedFile): AsyncG
         continue;
       }
       if (isFirst) newPreviewRecords.push(toPreviewRecord(record, records + leftOut));
+      const placed = isFirst ? readSourcePlacement(row, record, view) : null;
+      if (placed !== null) placedKeys.push(placed);
       records += 1;
       if (record.value === null) tombstones += 1;
       unframed.key ||= isUnframed(record, 'key');
@@ -131,7 +143,10 @@ async function* scanRows(source: ImportSource, inspected: InspectedFile): AsyncG
       const { timestamp } = record;
       if (typeof timestamp === 'number') oldestTimestamp = Math.min(oldestTimestamp ?? timestamp, timestamp);
     }
-    if (newPreviewRecords.length > 0) shown = [...shown, ...newPreviewRecords];
+    if (newPreviewRecords.length > 0) {
+      shown = [...shown, ...newPreviewRecords];
+      sourceKeys = measureKeyPlacement(placedKeys, null);
+    }
     const { textColumns } = collector.columnTypes;
     // A column of numbers turned out to contain text, so its cells in the preview become strings too.
     if (isComplete && textColumns.size > view.textColumns.size) {
@@ -148,6 +163,8 @@ async function* scanRows(source: ImportSource, inspected: InspectedFile): AsyncG
       shown,
       records,
       leftOut,
+      uncommitted,
+      sourceKeys,
       tombstones,
       unframed: { ...unframed },
       oldestTimestamp,
@@ -198,6 +215,8 @@ export type BatchLimits = { readonly records: number; readonly bytes: number };
 export type ImportBatchOptions = {
   /** Index of the first row to send. It is greater than 0 when a stopped import resumes. */
   readonly begin: number;
+  /** The indexes of the rows before `begin` that must be sent again. */
+  readonly repeated?: ReadonlySet<number>;
   readonly limits: BatchLimits;
   /**
    * The partitions that have a leader. Records with neither a key nor a partition are spread round-robin over them, so
@@ -210,7 +229,7 @@ export type ImportBatchOptions = {
 export async function* readBatches(
   source: ImportSource,
   view: InspectedFile,
-  { begin, limits, availablePartitions }: ImportBatchOptions,
+  { begin, repeated, limits, availablePartitions }: ImportBatchOptions,
 ): AsyncGenerator<ImportBatch> {
   const packer = new RecordPacker();
   const indexes = new Float64Array(limits.records);
@@ -227,7 +246,7 @@ export async function* readBatches(
   for await (const { rows } of readRows(source, view)) {
     for (const row of rows) {
       index += 1;
-      if (index < begin) continue;
+      if (index < begin && repeated?.has(index) !== true) continue;
       const record = rowToRecord(row, view);
       if (record.problem !== null) continue;
       const bytes = (record.key?.length ?? 0) + (record.value?.length ?? 0);
@@ -243,4 +262,14 @@ export async function* readBatches(
     }
   }
   if (packer.count > 0) yield takeBatch();
+}
+
+const fingerprintPieceBytes = 4 * 1024 * 1024;
+
+/** Returns the size and the checksum of a whole file, with which a stopped import recognizes it. */
+export async function fingerprintFile({ blob }: ImportSource): Promise<string> {
+  let checksum = 0;
+  for (let at = 0; at < blob.size; at += fingerprintPieceBytes)
+    checksum = crc32(new Uint8Array(await blob.slice(at, at + fingerprintPieceBytes).arrayBuffer()), checksum);
+  return `${blob.size}:${checksum}`;
 }

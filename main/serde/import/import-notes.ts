@@ -19,6 +19,7 @@ export type ImportNoteKind =
   | 'no-separator'
   | 'null-text'
   | 'title'
+  | 'uncommitted'
   | 'summary'
   | 'omitted-columns'
   | 'missing-key'
@@ -103,6 +104,11 @@ export class ImportNoteCollector {
 
   /** Takes note of a row, and of the record that `rowToRecord` made of it. */
   add(row: ImportRow, record: ImportRecord): void {
+    if (row.isUncommitted === true)
+      return this.#note(
+        'uncommitted',
+        `records of aborted or open transactions, such as line ${row.line}, are skipped`,
+      );
     if (this.notes.length >= notesMax) return void this.columnTypes.add(row);
     if (isConsoleSummary(row.text)) {
       const outcome = row.problem === null ? 'is written as a record' : 'is skipped';
@@ -156,7 +162,7 @@ export class ImportNoteCollector {
     for (const column of omitted) this.#knownColumns.add(column);
     // Kafka's tools print details such as the topic and the offset, which are not part of a record's contents.
     const isToolOutput = this.#plan.form.kind === 'keyed' || (cells.has('partition') && cells.has('offset'));
-    const names = omitted.filter((column) => !isToolOutput || !isRecordFieldName(column));
+    const names = omitted.filter((column) => !isToolOutput || !(isRecordFieldName(column) || column === 'transaction'));
     if (names.length === 0) return;
     const rest = names.length > namesPerNoteMax ? [`${formatCount(names.length - namesPerNoteMax)} more`] : [];
     this.#note(

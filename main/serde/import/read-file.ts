@@ -14,6 +14,7 @@ import { createRowReader, wholeLineColumn } from './import-format.ts';
 import { createJsonLineReader } from './json-line-pattern.ts';
 import { LineReader, rowCharactersMax, rowTooLongError, type ImportRow, type RowReader } from './rows.ts';
 import { analyzeSample, type ImportChoices, type FileAnalysis } from './analyze-sample.ts';
+import { skipIfUncommitted } from './exported-rows.ts';
 
 export type FileImportChoices = ImportChoices & { readonly encoding?: FileEncoding };
 
@@ -92,11 +93,10 @@ export async function* splitRows(
 ): AsyncGenerator<RowBatch> {
   const reader = createReaderForMapping(view);
   for await (const { text, readBytes, isLast } of limitLineLength(chunks, view)) {
-    const toBatch = (rows: readonly ImportRow[], isFinal: boolean): RowBatch => ({
-      rows: isDamaged() ? rows.map((row) => markInvalidIfDamaged(row, encodingName)) : rows,
-      readBytes,
-      isLast: isFinal,
-    });
+    const toBatch = (read: readonly ImportRow[], isFinal: boolean): RowBatch => {
+      const rows = isDamaged() ? read.map((row) => markInvalidIfDamaged(row, encodingName)) : read;
+      return { rows: view.skipsUncommitted ? rows.map(skipIfUncommitted) : rows, readBytes, isLast: isFinal };
+    };
     let rows = reader.take(text, isLast, batchRowsMax);
     for (; reader.hasBacklog === true; rows = reader.take('', isLast, batchRowsMax)) yield toBatch(rows, false);
     yield toBatch(rows, isLast);

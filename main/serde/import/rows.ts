@@ -20,6 +20,8 @@ export type ImportRow = {
    * skipping it is not a failure.
    */
   readonly isSkipped?: boolean;
+  /** Whether the row is skipped because its export marked it as aborted or uncommitted. */
+  readonly isUncommitted?: boolean;
 };
 
 export type RowReader = {

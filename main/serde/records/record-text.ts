@@ -10,6 +10,7 @@
 //
 // "headers" is `{"h":"w"}`, or `[{"key":"h","value":"w"},…]` if a name is repeated. "timestamp" is ISO 8601, or epoch
 // milliseconds if it is negative or after the year 9999. "timestampType" appears only if it is not CreateTime.
+// "transaction" appears only as "aborted" or "open". A CSV export that may hold such records has it as its last column.
 //
 // CSV has the columns partition, offset, timestamp, timestampType, key, value and headers (as JSON). If the records
 // were decoded, the informational columns decodedKey and decodedValue follow. A key or value cell holds plain text or
@@ -46,7 +47,16 @@ export type RecordWithoutPosition = {
   readonly timestampType: string;
 };
 
-export type RecordWithPosition = RecordWithoutPosition & { readonly partition: number; readonly offset: number };
+export type RecordWithPosition = RecordWithoutPosition & {
+  readonly partition: number;
+  readonly offset: number;
+  readonly transaction?: 'none' | 'open' | 'committed' | 'aborted';
+};
+
+/** Whether a read_committed consumer does not receive the record. */
+export function isUncommitted({ transaction }: Pick<RecordWithPosition, 'transaction'>): boolean {
+  return transaction === 'aborted' || transaction === 'open';
+}
 
 /** A record read from a file. Partition, offset and timestamp are null if the file omits them. */
 export type RecordFromFile = Omit<RecordWithoutPosition, 'timestamp'> & {
@@ -118,7 +128,7 @@ function jsonLine(
     value,
     ',"headers":',
     headers,
-    '}',
+    isUncommitted(record) ? `,"transaction":"${record.transaction}"}` : '}',
   ].join('');
 }
 
@@ -158,15 +168,20 @@ const decodedColumns = ['decodedKey', 'decodedValue'] as const;
 const legacyColumns = csvColumns.filter((column) => column !== 'timestampType');
 
 /** Returns the CSV header line, including its line ending. */
-export function csvHeader(withDecoded = false): string {
-  return csvLine(withDecoded ? [...csvColumns, ...decodedColumns] : csvColumns);
+export function csvHeader(withDecoded = false, withTransaction = false): string {
+  return csvLine([...csvColumns, ...(withDecoded ? decodedColumns : []), ...(withTransaction ? ['transaction'] : [])]);
 }
 
 /**
  * Formats a record as one CSV line, including its line ending. If `decoded` is given, the decoded key and value follow
  * in two more columns.
  */
-export function formatRecordAsCsv(record: RecordWithPosition, decoded?: DecodedKeyAndValue): string {
+export function formatRecordAsCsv(
+  record: RecordWithPosition,
+  decoded?: DecodedKeyAndValue,
+  withTransaction = false,
+): string {
+  const transaction = isUncommitted(record) ? record.transaction : undefined;
   return csvLine([
     String(record.partition),
     String(record.offset),
@@ -176,6 +191,7 @@ export function formatRecordAsCsv(record: RecordWithPosition, decoded?: DecodedK
     cellOfBytes(record.value),
     jsonOfHeaders(record.headers),
     ...(decoded === undefined ? [] : [escapeCell(decoded.key ?? ''), escapeCell(decoded.value ?? '')]),
+    ...(withTransaction ? [transaction ?? ''] : []),
   ]);
 }
 

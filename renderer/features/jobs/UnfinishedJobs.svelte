@@ -6,6 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import MoveJobActions from './MoveJobActions.svelte';
+  import RecordJobActions from './RecordJobActions.svelte';
 
   const { jobs } = getPage();
   const unfinished = $derived(jobs.open.filter(({ state }) => state !== 'running'));
@@ -25,7 +26,9 @@
           </p>
           <p>{account.join(' ')}</p>
         </div>
-        {#if job.kind === 'move'}<MoveJobActions {job} />{/if}
+        {#if job.kind === 'move'}<MoveJobActions {job} />{:else if job.state === 'stopped'}<RecordJobActions
+            {job}
+          />{/if}
         <Button size="small" look="quiet" tip="Leaves the cluster as it is" onclick={() => jobs.dismiss(job.id)}>
           Dismiss
         </Button>

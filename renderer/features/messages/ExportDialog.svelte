@@ -4,28 +4,22 @@
   import { formatReadWarnings } from '../../../main/search/read-obstacles.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import type { MessageFeed } from './message-feed.svelte.ts';
-  import { formatBytes, formatCount, formatList, plural } from '../../text/format.ts';
+  import { formatCount, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
-  import ProgressBar from '../../ui/ProgressBar.svelte';
   import { saveBlob } from '../../ui/save-file.ts';
-  import {
-    needsDecodedColumns,
-    createExportEncoder,
-    type ExportFormat,
-    exportFormatLabels,
-  } from './export-messages.ts';
-  import {
-    exportBytesMax,
-    exportListedMessages,
-    type ExportProgress,
-    type TopicRangeToExport,
-    exportRange,
-  } from './export-run.ts';
-  import { describeFilterFailures, describeUndecodedRecords } from './undecoded-text.ts';
+  import { needsDecodedColumns, type ExportFormat, exportFormatLabels } from './export-messages.ts';
+  import { describeUndecodedRecords } from './undecoded-text.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
+  import JobStatus from './jobs/JobStatus.svelte';
+  import type { RecordJobView } from './jobs/record-job.ts';
+  import type { ExportProgress } from './jobs/export-file.ts';
+  import { type ExportOptions, planRangeExport, runExport } from './jobs/run-export.ts';
+  import { toSelection } from './jobs/selection.ts';
+  import { mergeMessagesInLogOrder } from './log-order.ts';
+  import { identifyTopics } from '../../../main/contract/previewed.ts';
 
   type Props = {
     open: boolean;
@@ -43,69 +37,43 @@
   let format = $state<ExportFormat>('ndjson');
   let from = $state(0);
   let to = $state(1000);
-  let abortController = $state.raw<AbortController | null>(null);
   let progress = $state.raw<ExportProgress | null>(null);
-  let resultText = $state<string | null>(null);
+  let record = $state.raw<RecordJobView | null>(null);
   $effect(() => {
-    if (open) [selectedScope, progress, resultText] = [null, null, null];
+    if (open) [selectedScope, progress, record] = [null, null, null];
   });
 
-  const warningsText = $derived(progress === null ? '' : formatReadWarnings(progress.warnings));
+  /** Warnings that include missing offsets appear in the job's account instead. */
+  const warningsText = $derived(
+    progress === null || progress.warnings.gaps.length > 0 ? '' : formatReadWarnings(progress.warnings),
+  );
   const query = $derived(feed.query);
   const searching = $derived(query !== null && (query.text !== '' || query.expression !== ''));
-  const clamp = (offset: number, low: number, high: number): number => Math.max(low, Math.min(high, offset));
-
-  function fileName(): string {
-    const ending = { json: 'json', ndjson: 'ndjson', csv: 'csv', raw: 'txt' }[format];
-    return `${query?.topic ?? 'messages'}.${ending}`;
-  }
-
-  function rangeOf(
-    which: 'all' | 'range',
-  ): Pick<TopicRangeToExport, 'positions' | 'until'> & { text?: ''; expression?: '' } {
-    const isRange = which === 'range';
-    return {
-      ...(isRange ? { text: '', expression: '' } : {}),
-      positions: feed.bounds.map(({ partition, logStartOffset, endOffset }) => ({
-        partition,
-        offset: isRange ? clamp(from, logStartOffset, endOffset) : logStartOffset,
-      })),
-      until: feed.bounds.map(({ partition, logStartOffset, endOffset }) => ({
-        partition,
-        offset: isRange ? clamp(to, logStartOffset, endOffset) : endOffset,
-      })),
-    };
-  }
 
   async function save(): Promise<void> {
     if (query === null) return;
-    resultText = null;
-    const controller = new AbortController();
-    abortController = controller;
-    const form = createExportEncoder(
+    [record, progress] = [null, null];
+    const { topic, partitions, isolation, timeZone, control, decoders } = query;
+    const { text, expression } = scope === 'all' ? query : { text: '', expression: '' };
+    const options: ExportOptions = {
+      action: 'export',
+      topic,
+      previewed: { topics: identifyTopics(model.current, [topic]) },
       format,
-      needsDecodedColumns(query, Boolean(model.current.facts.schemaRegistryUrl)),
-    );
-    const exportOptions = { form, signal: controller.signal, onProgress: (now: ExportProgress) => (progress = now) };
-    try {
-      const isList = scope === 'chosen' || scope === 'shown';
-      const result = isList
-        ? await exportListedMessages(cluster.bridge, query, scope === 'chosen' ? chosen : shown, exportOptions)
-        : await exportRange(cluster.bridge, { ...query, ...rangeOf(scope) }, exportOptions);
-      saveBlob(fileName(), result.blob);
-      resultText =
-        `${plural(result.messages, 'record')}${isList ? '' : ` of ${formatCount(result.scanned)} read`} saved` +
-        {
-          whole: '.',
-          'by hand': ', then cancelled.',
-          'too large': `; the file ends at ${formatBytes(exportBytesMax)}.`,
-        }[result.ended] +
-        (isList || feed.unanswered.length === 0
-          ? ''
-          : ` Skipped (no leader): partition ${formatList(feed.unanswered)}.`);
-    } finally {
-      abortController = null;
+      hasDecodedColumns: needsDecodedColumns(query, Boolean(model.current.facts.schemaRegistryUrl)),
+      query: { isolation, text, expression, timeZone, control, decoders },
+      savedFiles: 0,
+    };
+    const context = { request: cluster.bridge.request, onChange: (changed: RecordJobView) => (record = changed) };
+    const output = { save: saveBlob, onProgress: (now: ExportProgress) => (progress = now) };
+    if (scope === 'all' || scope === 'range') {
+      const wanted = scope === 'all' ? { partitions, from: 0, until: Infinity } : { partitions, from, until: to };
+      await runExport(context, await planRangeExport(context, options, wanted), output);
+      return;
     }
+    const listed = mergeMessagesInLogOrder(scope === 'chosen' ? chosen : shown);
+    const plan = { ...options, selection: toSelection(listed), ranges: [], unanswered: [] };
+    await runExport(context, { plan, total: listed.length }, { ...output, listed });
   }
 </script>
 
@@ -155,20 +123,15 @@
         {progress.guessed > 0 ? `The format of ${plural(progress.guessed, 'record')} was guessed.` : ''}
       </p>
     {/if}
-    {#if progress && progress.failed > 0}
-      <p class="note undecoded" role="status">{describeFilterFailures(progress.failed, progress.failedReason)}</p>
+    {#if progress && progress.uncommitted > 0 && format !== 'raw'}
+      <p class="note">
+        The file marks {plural(progress.uncommitted, 'record')} as aborted or uncommitted. An import skips such records by
+        default.
+      </p>
     {/if}
     {#if warningsText !== ''}<p class="note undecoded" role="status">{warningsText}</p>{/if}
     {#snippet before()}
-      {#if abortController && progress}
-        <ProgressBar
-          label="Records read"
-          done={progress.scanned}
-          of={progress.of}
-          text="{formatCount(progress.messages)} of {formatCount(progress.scanned)}, {formatBytes(progress.bytes)}"
-          oncancel={() => abortController?.abort()}
-        />
-      {:else}<span class="done" role="status">{resultText ?? ''}</span>{/if}
+      {#if record !== null}<JobStatus {record} label="Records read" />{/if}
     {/snippet}
   </DialogForm>
 </Dialog>
@@ -181,9 +144,5 @@
   }
   .undecoded {
     color: var(--degraded-text);
-  }
-  .done {
-    font-size: var(--size-table);
-    color: var(--ok-text);
   }
 </style>

@@ -27,12 +27,20 @@
   import SchemaConsent from './SchemaConsent.svelte';
   import TombstoneWarning from './TombstoneWarning.svelte';
   import { getTopicUiState } from './unfinished-work.ts';
+  import PartitionerWarning from './PartitionerWarning.svelte';
+  import type { Partitioner } from '../../../main/serde/records/key-placement.ts';
+  import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
+  import Switch from '../../ui/Switch.svelte';
 
   type Props = { open: boolean; topic: string; partitions: readonly PartitionView[]; onimported: () => void };
   let { open = $bindable(), topic, partitions, onimported }: Props = $props();
   const { cluster, screen } = getPage();
   const job = new FileImport();
+  const preview = new PreviewedTopics(() => [topic]);
+  let partitioner = $state<Partitioner>('murmur2');
+  let isDestroyed = false;
   $effect(() => () => {
+    isDestroyed = true;
     clearTimeout(debounceTimer);
     job.end();
   });
@@ -51,12 +59,12 @@
     return () => (isCurrent = false);
   });
 
-  // The text outlives this dialog, which is removed when its topic is recreated. The progress does not, so text that
-  // was partly written is dropped: importing it again would write duplicates.
+  // The text outlives this dialog, which is removed when its topic is recreated. Text that a job has taken over is
+  // dropped: importing it again would write duplicates.
   const unfinished = untrack(() => getTopicUiState(screen, topic));
   let text = $state(unfinished.importText);
   $effect(() => {
-    unfinished.importText = job.written + job.unconfirmed === 0 ? text : '';
+    unfinished.importText = job.record === null && !job.isRunning ? text : '';
   });
   onMount(() => {
     if (text !== '') handleInput(text);
@@ -78,13 +86,13 @@
   );
   const hasOpenQuestions = $derived(found !== null && found.view.questions.length > 0);
   const canImport = $derived(
-    found !== null && !job.isReading && !hasOpenQuestions && found.records > 0 && job.state.kind !== 'done',
+    found !== null && !job.isReading && !hasOpenQuestions && found.records > 0 && job.record?.state !== 'done',
   );
   /** The preview rows. Progress updates replace `found` but keep this array, so they do not rebuild the table. */
   const previewRecords = $derived(found?.shown ?? []);
   const rows = $derived(job.refusedRecords.length === 0 ? previewRecords : [...previewRecords, ...job.refusedRecords]);
   const submitLabel = $derived.by(() => {
-    if (job.state.kind === 'stopped') return 'Continue';
+    if (job.record?.state === 'stopped') return 'Continue';
     return found === null || found.records === 0 ? 'Import' : `Import ${formatCount(found.records)}`;
   });
 
@@ -113,8 +121,14 @@
 
   async function run(): Promise<void> {
     const availablePartitions = partitions.filter(({ leader }) => leader >= 0).map(({ partition }) => partition);
-    await job.write(cluster.bridge, { topic, availablePartitions, rate: rate ?? 0 });
-    onimported();
+    await job.write(cluster.bridge, {
+      topic,
+      previewed: { topics: preview.topics },
+      partitioner,
+      availablePartitions,
+      rate: rate ?? 0,
+    });
+    if (!isDestroyed) onimported();
   }
 
   function stateOf({ index, problem }: PreviewRecord): { word: string; tone: 'ok' | 'lost' | 'quiet' } {
@@ -217,6 +231,16 @@
         <NumberField label="Records/s" min={1} max={100_000} placeholder="no limit" bind:value={rate} />
       </fieldset>
       {#if !hasOpenQuestions}<ImportNotes notes={found.notes} />{/if}
+      {#if job.record === null && (found.uncommitted > 0 || job.choices.includesUncommitted === true)}
+        <Switch
+          label="Include aborted and uncommitted records"
+          checked={job.choices.includesUncommitted === true}
+          onchange={(includesUncommitted) => job.choose({ includesUncommitted })}
+        />
+      {/if}
+      {#if job.record === null && found.view.mapping.partition === null && found.shown.some(({ key }) => key !== null)}
+        <PartitionerWarning {topic} source={found.sourceKeys} bind:partitioner />
+      {/if}
     {/if}
     <SchemaConsent
       {topic}
@@ -230,7 +254,7 @@
         label="Write the bytes unchanged"
       />
     {/if}
-    {#if found !== null && found.tombstones > 0 && found.view.mapping.partition === null}
+    {#if found !== null && found.tombstones > 0 && partitioner === 'murmur2' && found.view.mapping.partition === null}
       <TombstoneWarning
         partitionCount={partitions.length}
         advice="If the file has the partitions, choose their column."

@@ -6,7 +6,6 @@
   import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
   import { encodeBase64 } from '../../../main/core/bytes.ts';
   import { errorMessage } from '../../../main/core/error-message.ts';
-  import { partitionOfKey } from '../../../main/labs/models/key-load.ts';
   import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
@@ -47,6 +46,8 @@
   import TombstoneWarning from './TombstoneWarning.svelte';
   import { identifySchema } from './produce/identify-schema.ts';
   import { pollWhileVisible } from '../../state/polled.svelte.ts';
+  import PartitionerWarning from './PartitionerWarning.svelte';
+  import { choosePartitionByKey, type Partitioner } from '../../../main/serde/records/key-placement.ts';
 
   type Props = { open: boolean; topic: string; partitionCount: number; draft: RecordDraft; onproduced: () => void };
   let { open = $bindable(), topic, partitionCount, draft, onproduced }: Props = $props();
@@ -250,13 +251,12 @@
   const keyProblem = $derived(problemOf(form.key));
   const valueProblem = $derived(problemOf(form.value));
   const headerProblem = $derived(form.headers.map((header) => problemOf(header.value)).find((one) => one !== null));
-  /**
-   * The partition that the key hashes to, computed as in the Java client. Null if the key is null or cannot be encoded.
-   */
+  let partitioner = $state<Partitioner>('murmur2');
+  /** The partition that the key hashes to. Null if the key is null or cannot be encoded. */
   const keyPartition = $derived.by((): number | null => {
     if (form.key.isNull || keyProblem !== null || isMissingJson(form.key)) return null;
     const { bytes } = encodeKeyOrValue(form.key);
-    return bytes === null ? null : partitionOfKey(bytes, partitionCount);
+    return bytes === null ? null : choosePartitionByKey(partitioner, bytes, partitionCount);
   });
   const looksLikeJson = $derived(form.value.encoder === 'text' && /^\s*[[{]/.test(form.value.text));
 
@@ -311,6 +311,7 @@
     const previewed = { topics: previewedTopics.topics, schemas: [form.key, form.value].flatMap(identifySchema) };
     const request = cluster.bridge.request('messages.produce', {
       ...encodeForm(),
+      partitioner,
       compression,
       acks,
       count,
@@ -406,7 +407,8 @@
         {/snippet}
       </Field>
     </div>
-    {#if form.value.isNull && !form.key.isNull && form.partition === null}
+    {#if !form.key.isNull && form.partition === null}<PartitionerWarning {topic} bind:partitioner />{/if}
+    {#if form.value.isNull && !form.key.isNull && form.partition === null && partitioner === 'murmur2'}
       <TombstoneWarning {partitionCount} advice="To be sure, choose the partition of the stored record." />
     {/if}
     <div class="value">

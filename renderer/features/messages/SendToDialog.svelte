@@ -5,7 +5,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { OutputOf } from '../../../main/contract/contract.ts';
-  import type { MessageView, PerRecordProduceResult } from '../../../main/contract/endpoints/messages.ts';
+  import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { decodeBase64 } from '../../../main/core/bytes.ts';
   import {
@@ -17,28 +17,34 @@
   import { linkForWorkspace } from '../../engine/scoped-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { formatCount, plural } from '../../text/format.ts';
+  import { plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import FormConsent from '../../ui/FormConsent.svelte';
-  import ProgressBar from '../../ui/ProgressBar.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Switch from '../../ui/Switch.svelte';
   import { mergeMessagesInLogOrder } from './log-order.ts';
   import MaskEditor from './masking/MaskEditor.svelte';
   import TombstoneWarning from './TombstoneWarning.svelte';
-  import UnwrittenMessages from './UnwrittenMessages.svelte';
   import RetentionWarning from './RetentionWarning.svelte';
   import SchemaConsent from './SchemaConsent.svelte';
   import { sendMessages, identifyRecords } from './send-messages.ts';
   import { isPreviewOutdated, PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
   import { identifyTopics, type Previewed } from '../../../main/contract/previewed.ts';
+  import JobStatus from './jobs/JobStatus.svelte';
+  import type { RecordJobView } from './jobs/record-job.ts';
+  import PartitionerWarning from './PartitionerWarning.svelte';
+  import type { PlanOf } from '../../../main/contract/record-job-views.ts';
+  import { measureKeyPlacement, type Partitioner } from '../../../main/serde/records/key-placement.ts';
+  import { isUncommitted } from '../../../main/serde/records/record-text.ts';
+  import { toSelection } from './jobs/selection.ts';
+  import { findKeptInput, keepInput } from './jobs/kept-inputs.ts';
 
   type Props = { open: boolean; topic: string; messages: readonly MessageView[] };
   let { open = $bindable(), topic, messages }: Props = $props();
-  const { cluster, link, notices, router, workspaces } = getPage();
+  const { cluster, link, router, workspaces } = getPage();
   const model = getModel();
   // The messages were read before the dialog opened, so they belong to the topic for which the list was mounted.
   const preview = new PreviewedTopics(() => [topic]);
@@ -83,21 +89,31 @@
   let samePartition = $state(false);
   let keepTime = $state(true);
   let addsOriginHeaders = $state(true);
-  let abortController = $state.raw<AbortController | null>(null);
-  let results = $state.raw<readonly PerRecordProduceResult[]>([]);
-  /** The number of messages in the last send. */
-  let sendTotal = $state(0);
-  /** The target topic and cluster of the last send. */
-  let sentTo = $state.raw<{ topic: string; workspace: WorkspaceView | null }>({ topic: '', workspace: null });
-  const sentName = $derived(sentTo.workspace === null ? sentTo.topic : `${sentTo.topic} on ${sentTo.workspace.name}`);
+  let includesUncommitted = $state(false);
+  let partitioner = $state<Partitioner>('murmur2');
+  /** The job that was started since the dialog opened. An earlier one appears with the other jobs of the cluster. */
+  let record = $state.raw<RecordJobView | null>(null);
+  let isSending = $state(false);
+  const stopped = $derived(record?.state === 'stopped' ? record : null);
+  const isLocked = $derived(isSending || stopped !== null);
   $effect(() => {
-    // Clear the previous results when the dialog opens, unless a send is still running.
-    if (open && untrack(() => abortController) === null) results = [];
+    if (open && !untrack(() => isSending)) [record, includesUncommitted] = [null, false];
   });
-  const countWritten = (produceResults: readonly PerRecordProduceResult[]): number =>
-    produceResults.filter((result) => 'offset' in result).length;
-  const writtenCount = $derived(countWritten(results));
-  const sendable = $derived(mergeMessagesInLogOrder(messages.filter((message) => message.control === null)));
+  const dataRecords = $derived(messages.filter((message) => message.control === null));
+  const uncommittedCount = $derived(dataRecords.filter(isUncommitted).length);
+  const sendable = $derived(
+    mergeMessagesInLogOrder(dataRecords.filter((message) => includesUncommitted || !isUncommitted(message))),
+  );
+  const sourceKeys = $derived.by(() => {
+    const keys = sendable.flatMap(({ key, keyBytes, partition }) => {
+      const bytes = key === null ? null : decodeBase64(key);
+      return bytes?.length === keyBytes ? [{ key: bytes, partition }] : [];
+    });
+    return measureKeyPlacement(
+      keys,
+      untrack(() => model.current.topics.find((one) => one.topic === topic)?.partitionCount ?? null),
+    );
+  });
   const oldestTimestamp = $derived.by(() => {
     const timestamps = sendable.map(({ timestamp }) => Number(timestamp)).filter((timestamp) => timestamp >= 0);
     return timestamps.length === 0 ? null : Math.min(...timestamps);
@@ -116,58 +132,56 @@
     });
   }
 
-  async function send(): Promise<void> {
-    const controller = new AbortController();
-    // Capture the list now, because the user can change the selection while the messages are being sent.
-    const all = sendable;
-    const portions = sendMessages(all, {
-      source: cluster.bridge.request,
+  function planSend(): PlanOf<'send-to'> {
+    return {
+      action: 'send-to',
       topic,
-      otherCluster: otherCluster?.request ?? null,
+      previewed: { topics: preview.topics, records: identifyRecords(topic, sendable) },
+      selection: toSelection(sendable),
       target,
-      previewedSource: { topics: preview.topics, records: identifyRecords(topic, all) },
+      workspace: clusterId === '' ? null : { id: clusterId, name: otherWorkspace?.name ?? clusterId },
       previewedTarget,
+      partitioner,
       samePartition,
       sameTimestamp: keepTime,
       origin: addsOriginHeaders,
-      masking,
+      includesUncommitted,
       registersSchemas,
-      onMaskingNotes: (notes) => (maskingNotes = notes),
-    });
-    maskingNotes = [];
-    abortController = controller;
-    results = [];
-    sendTotal = all.length;
-    sentTo = { topic: target, workspace: otherWorkspace };
+      masking: masking && { rules: masking.rules, shown: masking.shown },
+    };
+  }
+
+  async function send(): Promise<void> {
+    const earlier = stopped;
+    const plan = earlier?.plan.action === 'send-to' ? earlier.plan : planSend();
+    const secret = (earlier === null ? masking : findKeptInput(earlier.id))?.secret ?? '';
+    const onChange = (changed: RecordJobView): void => keepInput((record = changed), { secret });
+    [maskingNotes, record, isSending] = [[], earlier, true];
     try {
-      for await (const portion of portions) {
-        results = [...results, ...portion];
-        if (controller.signal.aborted) break;
-      }
-      if (!open)
-        notices.done(
-          `${formatCount(countWritten(results))} of ${plural(all.length, 'record')} written to ${sentName}.`,
-          {
-            label: 'Show them',
-            run: showSent,
-          },
-        );
+      await sendMessages(
+        { request: cluster.bridge.request, onChange },
+        { id: earlier?.id, plan, total: plan.selection.length },
+        { otherCluster: otherCluster?.request ?? null, secret, onMaskingNotes: (notes) => (maskingNotes = notes) },
+      );
     } catch (error) {
+      record = earlier;
       if (isPreviewOutdated(error)) {
         if (otherCluster !== null) await loadOtherCluster();
         bindToTarget();
       }
       throw error;
     } finally {
-      abortController = null;
+      isSending = false;
     }
   }
 
   function showSent(): void {
+    if (record?.plan.action !== 'send-to') return;
+    const sentTo = record.plan;
     open = false;
-    if (sentTo.workspace === null) return router.go('messages', [sentTo.topic]);
+    if (sentTo.workspace === null) return router.go('messages', [sentTo.target]);
     router.enter(sentTo.workspace.id, 'messages');
-    router.replace('messages', [sentTo.topic]);
+    router.replace('messages', [sentTo.target]);
   }
 
   function chooseCluster(id: string): void {
@@ -193,11 +207,11 @@
   <DialogForm
     onsubmit={send}
     onclose={() => (open = false)}
-    submit="Send"
+    submit={stopped === null ? 'Send' : 'Continue'}
     close="Close"
-    disabled={sendable.length === 0 || target === '' || isCheckingSchema || !isMaskingValid}
+    disabled={isSending || sendable.length === 0 || target === '' || isCheckingSchema || !isMaskingValid}
   >
-    <fieldset class:two={masking !== null} disabled={abortController !== null}>
+    <fieldset class:two={masking !== null} disabled={isLocked}>
       {#if hasClusterChoice}
         <Field label="Cluster">
           {#snippet control(props)}
@@ -238,13 +252,24 @@
           onchange={(on) => (registersSchemas = on)}
         />
       {/if}
+      {#if uncommittedCount > 0}
+        <Switch
+          label="Include {plural(uncommittedCount, 'aborted or uncommitted record')}"
+          tip="Their copies would be committed, so every consumer would read them."
+          checked={includesUncommitted}
+          onchange={(on) => (includesUncommitted = on)}
+        />
+      {/if}
       <MaskEditor
         topics={[topic]}
         places={sendable.map(({ partition, offset }) => ({ partition, offset }))}
         onchange={(chosen, isValid) => ([masking, isMaskingValid] = [chosen, isValid])}
       />
     </fieldset>
-    {#if !samePartition && sendable.some(({ key, value }) => key !== null && value === null)}
+    {#if !samePartition && !isLocked && target !== '' && sourceKeys.sampled > 0}
+      <PartitionerWarning topic={target} source={sourceKeys} other={otherCluster} bind:partitioner />
+    {/if}
+    {#if !samePartition && partitioner === 'murmur2' && sendable.some(({ key, value }) => key !== null && value === null)}
       <TombstoneWarning
         partitionCount={targets.find((one) => one.topic === target)?.partitionCount ?? 0}
         advice="If both topics are partitioned alike, keep the partition numbers."
@@ -271,26 +296,15 @@
         bind:isChecking={isCheckingSchema}
       />{/if}
     {#if keepTime && target !== ''}<RetentionWarning topic={target} {oldestTimestamp} other={otherCluster} />{/if}
-    {#if messages.length > sendable.length}
+    {#if messages.length > dataRecords.length}
       <p class="note">
-        Control records are transaction markers and are not sent: {messages.length - sendable.length} skipped.
+        Control records are transaction markers and are not sent: {messages.length - dataRecords.length} skipped.
       </p>
     {/if}
-    {#if results.length > 0}{#each maskingNotes as note (note)}<p class="note">{note}</p>{/each}{/if}
-    <UnwrittenMessages {results} />
+    {#if record !== null}{#each maskingNotes as note (note)}<p class="note">{note}</p>{/each}{/if}
     {#snippet before()}
-      {#if abortController}
-        <ProgressBar
-          label="Records sent"
-          done={results.length}
-          of={sendTotal}
-          text="{formatCount(results.length)} of {formatCount(sendTotal)}"
-          oncancel={() => abortController?.abort()}
-        />
-      {:else if results.length > 0}
-        <span class={writtenCount === results.length ? 'ok' : 'lost'} role="status"
-          >{plural(writtenCount, 'record')} written to {sentName}</span
-        >
+      {#if record !== null}<JobStatus {record} label="Records sent" />{/if}
+      {#if record !== null && !isSending}
         <Button size="small" onclick={showSent}>Show them</Button>
       {/if}
     {/snippet}
@@ -309,14 +323,5 @@
   fieldset.two {
     grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: 8px 12px;
-  }
-  .ok {
-    color: var(--ok-text);
-    font-size: var(--size-table);
-  }
-  .lost {
-    color: var(--lost-text);
-    font-size: var(--size-table);
-    overflow-wrap: anywhere;
   }
 </style>

@@ -38,7 +38,11 @@ export function needsDecodedColumns({ topic, decoders }: MessageSource, hasRegis
   return topic.startsWith('__') || decodes(decoders.key) || decodes(decoders.value);
 }
 
-export function createExportEncoder(format: ExportFormat, isDecoded: boolean): ExportEncoder {
+export function createExportEncoder(
+  format: ExportFormat,
+  isDecoded: boolean,
+  hasTransactionColumn = false,
+): ExportEncoder {
   const json = (message: MessageView): string =>
     formatRecordAsJson(toRawRecord(message), decodedKeyAndValueText(message));
   switch (format) {
@@ -51,10 +55,14 @@ export function createExportEncoder(format: ExportFormat, isDecoded: boolean): E
     case 'csv':
       return {
         ...noDelimiters,
-        before: csvHeader(isDecoded),
+        before: csvHeader(isDecoded, hasTransactionColumn),
         encodeChunk: (messages) =>
           messages.map((message) =>
-            formatRecordAsCsv(toRawRecord(message), isDecoded ? decodedKeyAndValueText(message) : undefined),
+            formatRecordAsCsv(
+              toRawRecord(message),
+              isDecoded ? decodedKeyAndValueText(message) : undefined,
+              hasTransactionColumn,
+            ),
           ),
       };
     case 'json':

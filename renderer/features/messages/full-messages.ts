@@ -1,16 +1,14 @@
-// Loads messages in full, a few at a time. The message list truncates large keys and values.
+// Loads a message in full. The message list truncates large keys and values.
 
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { DecoderChoices, MessageView } from '../../../main/contract/endpoints/messages.ts';
 import type { ListedMessage } from './lost-records.ts';
 
-const concurrentRequestsMax = 4;
-
 export type MessageSource = { readonly topic: string; readonly decoders: DecoderChoices };
 
 export function loadFullMessage(
-  bridge: EngineTransport,
-  { topic, decoders }: MessageSource,
+  bridge: Pick<EngineTransport, 'request'>,
+  { topic, decoders }: { readonly topic: string; readonly decoders: DecoderChoices | undefined },
   message: ListedMessage,
 ): Promise<MessageView> {
   const { partition, offset } = message;
@@ -19,16 +17,4 @@ export function loadFullMessage(
   return message.isWhole
     ? Promise.resolve(message)
     : bridge.request('messages.one', { topic, partition, offset, decoders });
-}
-
-/** Yields the complete messages in order, in small batches. */
-export async function* loadFullMessages(
-  bridge: EngineTransport,
-  source: MessageSource,
-  messages: readonly MessageView[],
-): AsyncGenerator<readonly MessageView[]> {
-  for (let from = 0; from < messages.length; from += concurrentRequestsMax) {
-    const batch = messages.slice(from, from + concurrentRequestsMax);
-    yield await Promise.all(batch.map((message) => loadFullMessage(bridge, source, message)));
-  }
 }

@@ -1,9 +1,7 @@
-// Sends the messages selected on the Messages screen to a topic of the same or another cluster.
+// The job that sends the messages selected on the Messages screen to a topic of the same or another cluster.
 
 import type { EngineTransport } from '../../../main/contract/contract.ts';
-import type { RecordsReadForCopy } from '../../../main/contract/endpoints/copy.ts';
 import {
-  copiedRecordsMax,
   type MessageView,
   type PartitionOffset,
   type PerRecordProduceResult,
@@ -12,55 +10,62 @@ import { MaskingSurvey } from '../../../main/records/masking-survey.ts';
 import { SchemaIdTranslator } from '../../../main/records/schema-id-translator.ts';
 import { encodeBase64, decodeBase64, encodeUtf8 } from '../../../main/core/bytes.ts';
 import type { MaskPlan } from '../../../main/serde/masking/mask-plan.ts';
-import type { MaskingSettings } from '../../../main/serde/masking/mask-rules.ts';
 import { RecordPacker, unpackRecords, type RecordToProduce } from '../../../main/serde/records/packed-records.ts';
 import { RequestRefused } from '../../engine/engine-link.ts';
 import type { Previewed } from '../../../main/contract/previewed.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
+import type { PlanOf } from '../../../main/contract/record-job-views.ts';
+import { emptyAccount, summarizeResults } from '../../../main/contract/write-account.ts';
+import type { Deliver } from '../../../main/records/bulk-writer.ts';
+import { createJobWriter, requireWritable } from './jobs/job-writer.ts';
+import { type JobContext, type JobStart, RecordJob, type RecordJobView } from './jobs/record-job.ts';
+import { splitPending } from './jobs/selection.ts';
+import { assertDefined } from '../../../main/core/assert.ts';
 
-export type SendOptions = {
-  readonly source: EngineTransport['request'];
-  readonly topic: string;
+type SendInput = {
   /** Sends requests to the target cluster. Null if the target topic is in the source cluster. */
   readonly otherCluster: EngineTransport['request'] | null;
-  readonly target: string;
-  /** The topic and the records that the user selected. */
-  readonly previewedSource?: Previewed;
-  readonly previewedTarget?: Previewed;
-  readonly samePartition: boolean;
-  readonly sameTimestamp: boolean;
-  /** Whether to add `original-*` headers with each message's source topic, partition, offset and timestamp. */
-  readonly origin: boolean;
-  readonly masking: MaskingSettings | null;
-  readonly registersSchemas: boolean;
+  /** The secret for the plan's masks, if it has any. */
+  readonly secret: string;
   /** Called before the first write with sentences about masks that differ from the rules. */
   readonly onMaskingNotes?: (notes: readonly string[]) => void;
 };
+type SendOptions = PlanOf<'send-to'> & SendInput & { readonly source: EngineTransport['request'] };
+/** Copies one chunk, and returns a result for each of its places. */
+type Copy = (places: PartitionOffset[], deliver: Deliver) => Promise<readonly PerRecordProduceResult[]>;
 
-type SizedMessagePosition = PartitionOffset & Pick<MessageView, 'keyBytes' | 'valueBytes'>;
+export async function sendMessages(
+  context: JobContext,
+  start: JobStart<PlanOf<'send-to'>>,
+  input: SendInput,
+): Promise<RecordJobView> {
+  const options = { ...start.plan, ...input, source: context.request };
+  const { source, otherCluster, target, previewedTarget, masking, selection, partitioner } = options;
+  const request = otherCluster ?? source;
+  const topics = await requireWritable(request, [target], previewedTarget);
+  const copy = otherCluster === null && masking === null ? copyInEngine(options) : await copyThroughPage(options);
+  return RecordJob.run(context, start, async (job) => {
+    const write = createJobWriter(job, { request, topics, partitioner });
+    for (const { indexes, places } of splitPending(selection, job.record.account))
+      await write(indexes, async (deliver) => summarizeResults(await copy(places, deliver), 0));
+  });
+}
 
-const batchBytesMax = 4 * 1024 * 1024;
+function copyInEngine(options: SendOptions): Copy {
+  const { source, topic, target, samePartition, sameTimestamp, origin, includesUncommitted } = options;
+  const topics = [...(options.previewed.topics ?? []), ...(options.previewedTarget.topics ?? [])];
+  const previewed = { topics, records: options.previewed.records ?? [] };
+  const input = { topic, target, samePartition, sameTimestamp, origin, includesUncommitted, previewed };
+  return async (places, deliver) =>
+    (await deliver((delivery) => source('messages.copy', { ...input, places, delivery }))).results;
+}
 
-/**
- * Sends the messages in small batches and yields the results of each batch. Small batches keep progress visible and let
- * the user cancel promptly.
- */
-export async function* sendMessages(
-  messages: readonly SizedMessagePosition[],
-  options: SendOptions,
-): AsyncGenerator<readonly PerRecordProduceResult[]> {
-  const { source, topic, otherCluster, target, samePartition, sameTimestamp, origin, masking } = options;
-  const { previewedSource, previewedTarget } = options;
-  const batches = splitIntoBatches(messages);
-  if (otherCluster === null && masking === null) {
-    const topics = [...(previewedSource?.topics ?? []), ...(previewedTarget?.topics ?? [])];
-    const previewed = previewedSource && { ...previewedSource, topics };
-    const sendOptions = { topic, target, samePartition, sameTimestamp, origin, previewed };
-    for (const positions of batches)
-      yield (await source('messages.copy', { ...sendOptions, places: positions })).results;
-    return;
-  }
-  const plan = masking === null ? undefined : await planMasks(batches, masking, options);
+async function copyThroughPage(options: SendOptions): Promise<Copy> {
+  const { source, topic, otherCluster, target, includesUncommitted } = options;
+  const previewed = { topics: options.previewed.topics ?? [], records: options.previewed.records ?? [] };
+  const previewedTarget = { ...options.previewedTarget, topics: options.previewedTarget.topics ?? [], schemas: [] };
+  const masking = options.masking && { ...options.masking, secret: options.secret };
+  const plan = masking === null ? undefined : await planMasks(masking, options);
   const translator =
     otherCluster &&
     new SchemaIdTranslator({
@@ -68,13 +73,30 @@ export async function* sendMessages(
       target: { request: otherCluster, topic: target },
       registers: options.registersSchemas,
     });
-  for (const positions of batches) {
-    yield await writeBatch(
-      await source('copy.readSelected', { topic, places: positions, masking, plan, previewed: previewedSource }),
-      translator,
-      options,
+  return async (places, deliver) => {
+    const chunk = await source('copy.readSelected', { topic, places, masking, plan, includesUncommitted, previewed });
+    const skipReasons = new Map(
+      chunk.skipped.map(({ partition, offset, reason }) => [`${partition} ${offset}`, reason]),
     );
-  }
+    const packer = new RecordPacker();
+    for (const [index, read] of unpackRecords(decodeBase64(chunk.records)).entries()) {
+      const offset = assertDefined(chunk.offsets[index], 'the offset of a record');
+      const record = (await translator?.translate(read)) ?? read;
+      if (typeof record === 'string') skipReasons.set(`${read.partition} ${offset}`, record);
+      else packer.add(toOutgoingRecord(record, offset, options));
+    }
+    const firstTold = packer.count;
+    const input = { topic: target, firstTold, records: encodeBase64(packer.take()), previewed: previewedTarget };
+    const write = otherCluster ?? source;
+    const outcome =
+      firstTold === 0 ? null : await deliver((delivery) => write('messages.import', { ...input, delivery }));
+    let sent = 0;
+    return places.map(({ partition, offset }) => {
+      const message = skipReasons.get(`${partition} ${offset}`);
+      if (message !== undefined) return { partition, code: 'SKIPPED', message };
+      return assertDefined(outcome?.told[sent++], 'the result of a record').result;
+    });
+  };
 }
 
 /**
@@ -93,20 +115,6 @@ export function identifyRecords(topic: string, messages: readonly MessageView[])
   return [...runs.values()].flatMap((run) => run.filter((_, index) => index === 0 || index === run.length - 1));
 }
 
-export function splitIntoBatches(messages: readonly SizedMessagePosition[]): PartitionOffset[][] {
-  const batches: PartitionOffset[][] = [];
-  let bytes = Infinity;
-  for (const { partition, offset, keyBytes, valueBytes } of messages) {
-    if (bytes >= batchBytesMax || batches.at(-1)?.length === copiedRecordsMax) {
-      batches.push([]);
-      bytes = 0;
-    }
-    batches.at(-1)?.push({ partition, offset });
-    bytes += keyBytes + valueBytes;
-  }
-  return batches;
-}
-
 /**
  * Surveys the messages to plan their masks. The topic's newest records are surveyed too, because a few messages may not
  * show the format of the keys, or which fields are copies.
@@ -115,12 +123,12 @@ export function splitIntoBatches(messages: readonly SizedMessagePosition[]): Par
  * the intended field unmasked.
  */
 async function planMasks(
-  batches: PartitionOffset[][],
-  { rules, shown }: MaskingSettings,
-  { source, topic, onMaskingNotes }: SendOptions,
+  { rules, shown }: NonNullable<SendOptions['masking']>,
+  { source, topic, selection, onMaskingNotes }: SendOptions,
 ): Promise<MaskPlan> {
   const survey = new MaskingSurvey(rules, shown);
-  for (const places of batches) survey.add(topic, await source('copy.surveySelected', { topic, places, rules }));
+  for (const { places } of splitPending(selection, emptyAccount))
+    survey.add(topic, await source('copy.surveySelected', { topic, places, rules }));
   survey.addContext(topic, await source('copy.surveySelected', { topic, places: null, rules }));
   const unmatched = survey.misspelledPaths();
   if (unmatched.length === 0) {
@@ -133,34 +141,6 @@ async function planMasks(
     message: `Nothing was sent, because no field of the selected records matches ${unmatched.join(', ')}.`,
     advice: 'Check the spelling of each name, or remove the path.',
   });
-}
-
-async function writeBatch(
-  { records, offsets, skipped }: RecordsReadForCopy,
-  translator: SchemaIdTranslator | null,
-  options: SendOptions,
-): Promise<readonly PerRecordProduceResult[]> {
-  const results = skipped.map(({ partition, reason }): PerRecordProduceResult => ({
-    partition,
-    code: 'SKIPPED',
-    message: reason,
-  }));
-  const packer = new RecordPacker();
-  for (const [index, read] of unpackRecords(decodeBase64(records)).entries()) {
-    const record = (await translator?.translate(read)) ?? read;
-    if (typeof record === 'string') results.push({ partition: read.partition, code: 'SKIPPED', message: record });
-    else packer.add(toOutgoingRecord(record, offsets[index] ?? 0, options));
-  }
-  const recordCount = packer.count;
-  if (recordCount === 0) return results;
-  const write = options.otherCluster ?? options.source;
-  const { told } = await write('messages.import', {
-    topic: options.target,
-    records: encodeBase64(packer.take()),
-    firstTold: recordCount,
-    previewed: options.previewedTarget,
-  });
-  return [...results, ...told.map(({ result }) => result)];
 }
 
 function toOutgoingRecord(record: RecordToProduce, offset: number, options: SendOptions): RecordToProduce {

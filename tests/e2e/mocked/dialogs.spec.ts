@@ -204,7 +204,7 @@ test('copying messages continues after the dialog is closed, and a notice report
   await page.keyboard.press('Escape');
   await expect(dialog).toHaveCount(0);
   release();
-  await expect(page.getByRole('region', { name: 'Notices' })).toContainText('1 of 1 record written to payments.');
+  await expect(page.getByRole('region', { name: 'Notices' })).toContainText('1 record written to payments.');
   expect(from).toEqual(['orders']);
 });
 

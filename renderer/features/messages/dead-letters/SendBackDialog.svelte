@@ -6,7 +6,6 @@
     type MessageEndpointOutputs,
     type MessageView,
     type PartitionOffset,
-    type PerRecordProduceResult,
     type SendBackRisk,
     sendBackRisks,
   } from '../../../../main/contract/endpoints/messages.ts';
@@ -17,18 +16,20 @@
   import Dialog from '../../../ui/Dialog.svelte';
   import DialogForm from '../../../ui/DialogForm.svelte';
   import FormWarning from '../../../ui/FormWarning.svelte';
-  import ProgressBar from '../../../ui/ProgressBar.svelte';
   import Switch from '../../../ui/Switch.svelte';
   import { cellText } from '../message-parts.ts';
   import ProductionConsent from '../ProductionConsent.svelte';
-  import { splitIntoBatches, identifyRecords } from '../send-messages.ts';
-  import UnwrittenMessages from '../UnwrittenMessages.svelte';
+  import { identifyRecords } from '../send-messages.ts';
   import { describeDestination, describeRisk, describeStatus } from './send-back-text.ts';
   import { PreviewedTopics } from '../../../state/previewed-topics.svelte.ts';
+  import JobStatus from '../jobs/JobStatus.svelte';
+  import type { RecordJobView } from '../jobs/record-job.ts';
+  import type { PlanOf } from '../../../../main/contract/record-job-views.ts';
+  import { runSendBack } from '../jobs/run-send-back.ts';
 
   type Props = { topic: string; messages: readonly MessageView[]; onclose: () => void };
   const props: Props = $props();
-  const { cluster, notices } = getPage();
+  const { cluster } = getPage();
   const model = getModel();
   const previewRowsMax = 100;
 
@@ -55,40 +56,32 @@
   const targets = $derived(formatList([...new Set(returns.map(({ target }) => target))]));
   const isReadOnly = $derived(model.current.facts.external?.isReadOnly === true);
   let removesHeaders = $state(false);
-  let results = $state.raw<readonly PerRecordProduceResult[]>([]);
-  let isSending = $state(false);
-  let isStopped = false;
-  let isClosed = false;
-  const writtenCount = $derived(results.filter((result) => 'offset' in result).length);
+  let record = $state.raw<RecordJobView | null>(null);
 
   async function send(): Promise<void> {
-    const previewed = { topics: preview.topics, records: identifyRecords(topic, messages) };
-    const options = { topic, removesHeaders, acceptedRisks, previewed };
-    const total = returns.length;
-    const batches = splitIntoBatches(returns.map((each) => ({ ...each, keyBytes: 0, valueBytes: each.sizeBytes })));
-    let all: readonly PerRecordProduceResult[] = [];
-    isSending = true;
+    const stopped = record;
+    const confirmed: PlanOf<'send-back'> =
+      stopped?.plan.action === 'send-back'
+        ? stopped.plan
+        : {
+            action: 'send-back',
+            topic,
+            previewed: { topics: preview.topics, records: identifyRecords(topic, messages) },
+            selection: returns.map(({ partition, offset, sizeBytes }) => [partition, offset, sizeBytes]),
+            targets: [...new Set(returns.map(({ target }) => target))],
+            removesHeaders,
+            acceptedRisks,
+          };
+    const start = { id: stopped?.id, plan: confirmed, total: confirmed.selection.length };
     try {
-      for (const places of batches) {
-        if (isStopped) break;
-        results = all = [
-          ...all,
-          ...(await cluster.bridge.request('messages.sendBack', { ...options, places })).results,
-        ];
-      }
-    } finally {
-      isSending = false;
-      if (isClosed) notices.done(describeOutcome(all.filter((result) => 'offset' in result).length, total));
+      await runSendBack({ request: cluster.bridge.request, onChange: (changed) => (record = changed) }, start);
+    } catch (error) {
+      record = stopped;
+      throw error;
     }
   }
 
-  const describeOutcome = (count: number, total: number): string =>
-    `${formatCount(count)} of ${plural(total, 'record')} sent back`;
-
-  function close(): void {
-    isClosed = true;
-    props.onclose();
-  }
+  const close = (): void => props.onclose();
 </script>
 
 <Dialog
@@ -97,14 +90,14 @@
   description="Each copy has the same key and value, byte for byte, and the current time. Every group that reads its topic receives it. The dead letters stay in {topic}."
   width={880}
 >
-  <!-- After a send, the form cannot be submitted again, because that would write duplicates. -->
+  <!-- After a finished send, the form cannot be submitted again, because that would write duplicates. -->
   <DialogForm
     bind:refusal
     onsubmit={send}
     onclose={close}
-    submit="Send back"
+    submit={record?.state === 'stopped' ? 'Continue' : 'Send back'}
     close="Close"
-    disabled={returns.length === 0 || results.length > 0 || isReadOnly}
+    disabled={returns.length === 0 || record?.state === 'done' || isReadOnly}
   >
     {#if plan === null && refusal === null}<p class="note">Checking the dead letters…</p>{/if}
     {#if planned.length > 0}
@@ -144,7 +137,7 @@
       {/if}
       {#each sendBackRisks as risk (risk)}
         {@const count = planned.filter(({ risks }) => risks.includes(risk)).length}
-        {#if count > 0 && !isSending && results.length === 0}
+        {#if count > 0 && record === null}
           {@const { warning, consent } = describeRisk(risk, count)}
           <FormWarning><p>{warning}</p></FormWarning>
           <Switch
@@ -155,33 +148,22 @@
           />
         {/if}
       {/each}
-      <Switch
-        label="Remove the dead-letter headers"
-        tip="All headers are kept by default. With its count of attempts, a record may get no further retries in Spring."
-        checked={removesHeaders}
-        onchange={(on) => (removesHeaders = on)}
-      />
+      {#if record === null}
+        <Switch
+          label="Remove the dead-letter headers"
+          tip="All headers are kept by default. With its count of attempts, a record may get no further retries in Spring."
+          checked={removesHeaders}
+          onchange={(on) => (removesHeaders = on)}
+        />
+      {/if}
       <ProductionConsent />
     {/if}
     {#each groupBy(plan?.skipped ?? [], ({ reason }) => reason) as [reason, { length }] (reason)}
       <FormWarning><p>{plural(length, 'record')} will not be sent: {reason}.</p></FormWarning>
     {/each}
     {#if isReadOnly}<FormWarning><p>This connection is read-only, so nothing can be sent.</p></FormWarning>{/if}
-    <UnwrittenMessages {results} />
     {#snippet before()}
-      {#if isSending}
-        <ProgressBar
-          label="Records sent"
-          done={results.length}
-          of={returns.length}
-          text="{formatCount(results.length)} of {formatCount(returns.length)}"
-          oncancel={() => (isStopped = true)}
-        />
-      {:else if results.length > 0}
-        <span class={writtenCount === returns.length ? 'ok' : 'lost'} role="status"
-          >{describeOutcome(writtenCount, returns.length)}</span
-        >
-      {/if}
+      {#if record !== null}<JobStatus {record} label="Records sent" />{/if}
     {/snippet}
   </DialogForm>
 </Dialog>
@@ -211,14 +193,5 @@
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
-  }
-  span {
-    font-size: var(--size-table);
-  }
-  .ok {
-    color: var(--ok-text);
-  }
-  .lost {
-    color: var(--lost-text);
   }
 </style>

@@ -13,7 +13,7 @@ import { formatCount } from '../../../text/format.ts';
  * the batch may be written.
  */
 export function createSchemaIdChecker(
-  bridge: EngineTransport,
+  bridge: Pick<EngineTransport, 'request'>,
   topic: string,
 ): (batch: ImportBatch) => Promise<string | null> {
   let check: RecordSchemaIdValidator | null = null;

@@ -1,7 +1,6 @@
 // The state of the import dialog: the source, the scan results from the parsing web worker, the user's choices and the
-// write progress.
+// record of its job.
 
-import { errorMessage } from '../../../../main/core/error-message.ts';
 import type { EngineTransport } from '../../../../main/contract/contract.ts';
 import type { PerRecordProduceResult } from '../../../../main/contract/endpoints/messages.ts';
 import { decodeBase64 } from '../../../../main/core/bytes.ts';
@@ -13,30 +12,20 @@ import {
   type PreviewRecord,
 } from '../../../../main/serde/import/import-job.ts';
 import type { ImportSchema } from '../../../../main/serde/import/schema-encoding.ts';
-import { createSchemaIdChecker } from './batch-schema-check.ts';
 import type { ImportWorkerResponse, ImportWorkerRequest } from './import-worker.ts';
 import type { FileImportChoices, ImportSource } from '../../../../main/serde/import/read-file.ts';
-import {
-  batchLimitsForRate,
-  abortableDelay,
-  describeStopReason,
-  writeBatch,
-  type BatchOutcome,
-} from './write-batch.ts';
+import type { PlanOf } from '../../../../main/contract/record-job-views.ts';
+import { type ChunkOutcome, isRefused } from '../../../../main/contract/write-account.ts';
+import { keepInput } from '../jobs/kept-inputs.ts';
+import type { RecordJobView } from '../jobs/record-job.ts';
+import { runImport, schemaConsentCode } from '../jobs/run-import.ts';
+import { startImportWorker, withBatchReader } from './batch-reader.ts';
 
 const refusedShownMax = 500;
 
-export type ImportWriteOptions = {
-  readonly topic: string;
+type ImportWriteOptions = Pick<PlanOf<'import'>, 'topic' | 'previewed' | 'partitioner' | 'rate'> & {
   readonly availablePartitions: readonly number[];
-  /** Records per second, or 0 for no limit. */
-  readonly rate: number;
 };
-
-/** The state of an import's writes. In the `stopped` state, `reason` is the error, or null if the user cancelled. */
-export type ImportStatus =
-  | { readonly kind: 'none' | 'running' | 'done' }
-  | { readonly kind: 'stopped'; readonly reason: string | null };
 
 export class FileImport {
   source = $state.raw<ImportSource | null>(null);
@@ -46,19 +35,9 @@ export class FileImport {
   isReading = $state(false);
   /** Why the file cannot be read, or null. */
   failure = $state.raw<string | null>(null);
-  state = $state.raw<ImportStatus>({ kind: 'none' });
-  /**
-   * The schema id error that stopped the import, or null. If the user continues despite this error, the remaining
-   * batches are not checked.
-   */
-  schemaProblem = $state.raw<string | null>(null);
-  written = $state(0);
-  refused = $state(0);
-  /**
-   * The number of records whose write outcome is unknown, for example after a timeout. A failed batch that stops the
-   * import is not counted.
-   */
-  unconfirmed = $state(0);
+  /** The record of the job that writes this source, or null before the first write. */
+  record = $state.raw<RecordJobView | null>(null);
+  isRunning = $state(false);
   /** The produce result of each record in the preview table, by the record's index in the file. */
   outcomes = $state.raw<ReadonlyMap<number, PerRecordProduceResult>>(new Map());
   /**
@@ -69,18 +48,16 @@ export class FileImport {
   #valueSchema: ImportSchema | null = null;
   #worker: Worker | null = null;
   #job = 0;
-  #controller: AbortController | null = null;
   #shown: ReadonlySet<number> = new Set();
-  /** The index of the first record after the last completed batch. A stopped import resumes here. */
-  #resumeIndex = 0;
-  #pendingBatch: { resolve(portion: ImportBatch | null): void; reject(error: Error): void } | null = null;
+  /** The choices of the latest scan, including the topic's schema. */
+  #scanned: FileImportChoices = {};
 
-  get sent(): number {
-    return this.written + this.refused + this.unconfirmed;
-  }
-
-  get isRunning(): boolean {
-    return this.state.kind === 'running';
+  /**
+   * The schema id error that stopped the import, or null. If the user continues despite this error, the remaining
+   * batches are not checked.
+   */
+  get schemaProblem(): string | null {
+    return this.record?.problem?.code === schemaConsentCode ? this.record.problem.message : null;
   }
 
   /** Starts scanning a new file or pasted text. Null clears the current one. */
@@ -98,21 +75,18 @@ export class FileImport {
   setValueSchema(schema: ImportSchema | null): void {
     if (schema?.text === this.#valueSchema?.text) return;
     this.#valueSchema = schema;
-    if (this.state.kind === 'none') this.#startScan(this.source);
+    if (this.record === null) this.#startScan(this.source);
   }
 
   #startScan(source: ImportSource | null): void {
     if (this.isRunning) return;
-    Object.assign(this, { source, failure: null, state: { kind: 'none' }, written: 0, refused: 0 });
-    this.unconfirmed = 0;
-    this.schemaProblem = null;
-    Object.assign(this, { outcomes: new Map(), refusedRecords: [] });
-    this.#resumeIndex = 0;
+    Object.assign(this, { source, failure: null, record: null, outcomes: new Map(), refusedRecords: [] });
     this.isReading = source !== null && source.blob.size > 0;
     const job = ++this.#job;
     if (source !== null && this.isReading) {
       const valueSchema = this.#valueSchema;
       const choices = valueSchema === null ? this.choices : { ...this.choices, valueSchema };
+      this.#scanned = choices;
       this.#postToWorker({ kind: 'examine', job, source, choices });
     } else {
       this.found = null;
@@ -120,61 +94,40 @@ export class FileImport {
     }
   }
 
-  /** Writes the valid records. After a stop, resumes after the last batch that completed. */
-  async write(bridge: EngineTransport, { topic, availablePartitions, rate }: ImportWriteOptions): Promise<void> {
-    const { source, found } = this;
+  /** Writes the valid records or, after a stop, the rest of them. */
+  async write({ request }: EngineTransport, { availablePartitions, ...options }: ImportWriteOptions): Promise<void> {
+    const { source, found, record: stopped } = this;
     if (source === null || found === null) return;
-    const controller = new AbortController();
-    this.#controller = controller;
-    this.state = { kind: 'running' };
+    const choices = this.#scanned;
+    const checksSchemas = this.schemaProblem === null;
+    const preview = { countShown: this.#countPreviewed.bind(this), show: this.#recordOutcome.bind(this) };
+    const onChange = (record: RecordJobView): void => {
+      this.record = record;
+      keepInput(record, { source });
+    };
     this.#shown = new Set(found.shown.map(({ index }) => index));
-    const plan = { begin: this.#resumeIndex, limits: batchLimitsForRate(rate), availablePartitions };
-    const job = ++this.#job;
-    const startedMs = performance.now();
-    const checkSchemas = this.schemaProblem === null ? createSchemaIdChecker(bridge, topic) : null;
-    let sent = 0;
+    this.isRunning = true;
     try {
-      let nextBatch = this.#next({ kind: 'write', job, source, view: found.view, plan });
-      for (;;) {
-        const portion = await nextBatch;
-        if (portion === null || controller.signal.aborted) break;
-        const schemaProblem = (await checkSchemas?.(portion)) ?? null;
-        if (schemaProblem !== null) {
-          this.schemaProblem = schemaProblem;
-          this.state = { kind: 'stopped', reason: 'A schema id needs your confirmation.' };
-          return;
-        }
-        // Let the worker prepare the next batch while the current one is being written.
-        nextBatch = this.#next({ kind: 'next', job });
-        const outcome = await writeBatch(bridge, topic, portion, this.#countPreviewed(portion));
-        const { refusal } = outcome;
-        if (refusal !== null) {
-          this.state = { kind: 'stopped', reason: describeStopReason(refusal, portion.indexes.length) };
-          return;
-        }
-        this.#recordOutcome(portion, outcome);
-        sent += portion.indexes.length;
-        const dueMs = rate === 0 ? 0 : startedMs + (sent * 1000) / rate - performance.now();
-        if (dueMs > 0) await abortableDelay(dueMs, controller.signal);
-      }
-      this.state = controller.signal.aborted ? { kind: 'stopped', reason: null } : { kind: 'done' };
+      await withBatchReader({ source, choices, view: found.view }, (reader) => {
+        const plan: PlanOf<'import'> =
+          stopped?.plan.action === 'import'
+            ? { ...stopped.plan, rate: options.rate }
+            : { ...options, action: 'import', fileName: source.fileName, fingerprint: reader.fingerprint, choices };
+        const start = { id: stopped?.id, plan, total: found.records };
+        return runImport({ request, onChange }, start, { ...reader, availablePartitions, checksSchemas, preview });
+      });
     } catch (error) {
-      this.state = { kind: 'stopped', reason: errorMessage(error) };
+      this.record = stopped;
+      throw error;
     } finally {
-      this.#controller = null;
+      this.isRunning = false;
     }
   }
 
-  stop(): void {
-    this.#controller?.abort();
-  }
-
-  /** Stops the import and the worker when the dialog is destroyed. */
+  /** Stops the preview's worker when the dialog is destroyed. A running job continues. */
   end(): void {
-    this.stop();
     this.#worker?.terminate();
     this.#worker = null;
-    this.#pendingBatch?.resolve(null);
   }
 
   /** Returns how many records at the start of the batch are shown in the preview table. */
@@ -183,17 +136,14 @@ export class FileImport {
     return first < 0 ? indexes.length : first;
   }
 
-  #recordOutcome(
-    { records, indexes, lines }: ImportBatch,
-    { written, refused, unconfirmed, told }: BatchOutcome,
-  ): void {
+  #recordOutcome({ records, indexes, lines }: ImportBatch, { told }: ChunkOutcome): void {
     const outcomes = new Map<number, PerRecordProduceResult>();
     const rest: { readonly at: number; readonly index: number }[] = [];
     for (const { index: at, result } of told) {
       const index = indexes[at];
       if (index === undefined) continue;
       const isShown = this.#shown.has(index);
-      if (!isShown && ('offset' in result || this.refusedRecords.length + rest.length >= refusedShownMax)) continue;
+      if (!isShown && (!isRefused(result) || this.refusedRecords.length + rest.length >= refusedShownMax)) continue;
       outcomes.set(index, result);
       if (!isShown) rest.push({ at, index });
     }
@@ -209,23 +159,12 @@ export class FileImport {
       });
       this.refusedRecords = [...this.refusedRecords, ...shown];
     }
-    this.written += written;
-    this.refused += refused;
-    this.unconfirmed += unconfirmed;
-    this.#resumeIndex = (indexes.at(-1) ?? -1) + 1;
-  }
-
-  #next(message: ImportWorkerRequest): Promise<ImportBatch | null> {
-    return new Promise((resolve, reject) => {
-      this.#pendingBatch = { resolve, reject };
-      this.#postToWorker(message);
-    });
   }
 
   #postToWorker(message: ImportWorkerRequest): void {
     if (this.#worker === null) {
       if (message.kind === 'end') return;
-      this.#worker = new Worker(new URL('./import-worker.ts', import.meta.url), { type: 'module' });
+      this.#worker = startImportWorker();
       this.#worker.addEventListener('message', ({ data }: MessageEvent<ImportWorkerResponse>) =>
         this.#onWorkerMessage(data),
       );
@@ -246,11 +185,10 @@ export class FileImport {
         this.isReading = !message.counts.isComplete;
         return;
       case 'portion':
-        this.#pendingBatch?.resolve(message.portion);
+      case 'identified':
         return;
       case 'failed':
-        if (this.state.kind === 'running') this.#pendingBatch?.reject(new Error(message.message));
-        else Object.assign(this, { failure: message.message, isReading: false, found: null });
+        Object.assign(this, { failure: message.message, isReading: false, found: null });
     }
   }
 }

@@ -3,6 +3,7 @@
 
 import { errorMessage } from '../../../../main/core/error-message.ts';
 import {
+  fingerprintFile,
   scanFile,
   readBatches,
   type ImportScanStatistics,
@@ -23,9 +24,11 @@ export type ImportWorkerRequest =
       readonly kind: 'write';
       readonly job: number;
       readonly source: ImportSource;
-      readonly view: InspectedFile;
+      readonly choices: FileImportChoices;
+      readonly view: InspectedFile | null;
       readonly plan: ImportBatchOptions;
     }
+  | { readonly kind: 'identify'; readonly job: number; readonly source: ImportSource }
   | { readonly kind: 'next'; readonly job: number }
   | { readonly kind: 'end' };
 
@@ -38,6 +41,7 @@ export type ImportWorkerResponse =
   | { readonly kind: 'counted'; readonly job: number; readonly counts: ImportScanStatistics }
   /** `portion` is the next batch to write, or null at the end of the file. */
   | { readonly kind: 'portion'; readonly job: number; readonly portion: ImportBatch | null }
+  | { readonly kind: 'identified'; readonly job: number; readonly fingerprint: string }
   | { readonly kind: 'failed'; readonly job: number; readonly message: string };
 
 /**
@@ -66,9 +70,16 @@ async function handleRequest(message: ImportWorkerRequest): Promise<void> {
       case 'examine':
         currentJob = job;
         return await runScan(message);
+      case 'identify':
+        currentJob = job;
+        return post({ kind: 'identified', job, fingerprint: await fingerprintFile(message.source) });
       case 'write':
         currentJob = job;
-        batches = readBatches(message.source, message.view, message.plan);
+        batches = readBatches(
+          message.source,
+          message.view ?? (await scanToEnd(message.source, message.choices)),
+          message.plan,
+        );
         return await postNextBatch(job);
       case 'next':
         return await postNextBatch(job);
@@ -91,6 +102,11 @@ async function runScan({ job, source, choices }: Extract<ImportWorkerRequest, { 
     last = found;
     lastReportedMs = performance.now();
   }
+}
+
+async function scanToEnd(source: ImportSource, choices: FileImportChoices): Promise<InspectedFile> {
+  for await (const { view, isComplete } of scanFile(source, choices)) if (isComplete) return view;
+  throw new Error('The file could not be read to its end.');
 }
 
 async function postNextBatch(job: number): Promise<void> {

@@ -1,4 +1,4 @@
-// The CRC-32 checksum that gzip members and Avro's snappy blocks carry.
+// The CRC-32 checksum of gzip members, Avro's snappy blocks and librdkafka's partitioner.
 
 const crcTable = Uint32Array.from({ length: 256 }, (_, byte) => {
   let crc = byte;

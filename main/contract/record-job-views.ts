@@ -1,0 +1,91 @@
+// The record of an import, a copy or an export. It holds positions and options, but no record contents and no secret.
+
+import * as v from 'valibot';
+import type { FileImportChoices } from '../serde/import/read-file.ts';
+import { partitioners } from '../serde/records/key-placement.ts';
+import { maskingOptionsSchema } from './endpoints/copy.ts';
+import { messageEndpointInputs, sendBackRisks } from './endpoints/messages.ts';
+import { previewedSchema } from './previewed.ts';
+import { writeAccountSchema } from './write-account.ts';
+
+const count = v.pipe(v.number(), v.integer(), v.minValue(0));
+/** The partition, the offset and the size of each selected record, in the order in which they are sent. */
+const selection = v.array(v.tuple([count, count, count]));
+export type RecordSelection = v.InferOutput<typeof selection>;
+
+const common = { topic: v.string(), previewed: previewedSchema };
+const partitioner = v.picklist(partitioners);
+
+const planSchema = v.variant('action', [
+  v.object({
+    ...common,
+    action: v.literal('import'),
+    /** Null for pasted text. */
+    fileName: v.nullable(v.string()),
+    /** Identifies the file's contents, so that the import is not continued with another file. */
+    fingerprint: v.string(),
+    choices: v.custom<FileImportChoices>((choices) => typeof choices === 'object' && choices !== null),
+    partitioner,
+    /** Records per second, or 0 for no limit. */
+    rate: v.number(),
+  }),
+  v.object({
+    ...common,
+    action: v.literal('send-to'),
+    selection,
+    target: v.string(),
+    /** Null if the target is in the job's own cluster. */
+    workspace: v.nullable(v.object({ id: v.string(), name: v.string() })),
+    previewedTarget: previewedSchema,
+    partitioner,
+    samePartition: v.boolean(),
+    sameTimestamp: v.boolean(),
+    origin: v.boolean(),
+    includesUncommitted: v.boolean(),
+    registersSchemas: v.boolean(),
+    masking: v.nullable(v.omit(maskingOptionsSchema.wrapped, ['secret'])),
+  }),
+  v.object({
+    ...common,
+    action: v.literal('send-back'),
+    selection,
+    targets: v.array(v.string()),
+    removesHeaders: v.boolean(),
+    acceptedRisks: v.array(v.picklist(sendBackRisks)),
+  }),
+  v.object({
+    ...common,
+    action: v.literal('export'),
+    format: v.picklist(['json', 'ndjson', 'csv', 'raw']),
+    hasDecodedColumns: v.boolean(),
+    query: v.pick(messageEndpointInputs['messages.read'], [
+      'isolation',
+      'text',
+      'expression',
+      'timeZone',
+      'control',
+      'decoders',
+    ]),
+    /** Null if the export reads `ranges`. */
+    selection: v.nullable(selection),
+    /** The offsets before `next` are in saved files. `until` is exclusive. */
+    ranges: v.array(v.object({ partition: count, from: count, next: count, until: count })),
+    /** The partitions that are missing, because their offsets could not be read at the start. */
+    unanswered: v.array(count),
+    savedFiles: count,
+  }),
+]);
+export type RecordJobPlan = v.InferOutput<typeof planSchema>;
+export type PlanOf<Action extends RecordJobPlan['action']> = Extract<RecordJobPlan, { action: Action }>;
+
+export const recordJobEntries = {
+  plan: planSchema,
+  /** The number of records or, in an export of ranges, of offsets. */
+  total: count,
+  /** In an export, `written` counts the saved records, and `next` those that were read for them. */
+  account: writeAccountSchema,
+  /** The progress of a running export, whose records are saved only at its end. */
+  scanned: count,
+  /** Sentences about records that were refused or could not be read. */
+  warnings: v.array(v.string()),
+};
