@@ -295,8 +295,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
   /** Call this before reporting the brokers' state from a single poll. */
   readonly confirmBrokers = () => this.#watcher.confirmBrokers();
 
-  readonly checkGroup = (goal: GroupGoal) =>
-    checkGroup(this.#client, this.#runtime.clock, goal, this.#watcher.view.facts.external?.loginScope?.topics);
+  readonly checkGroup = (goal: GroupGoal) => checkGroup(this.#client, this.#runtime.clock, goal);
 
   /** Closes the connections without affecting the cluster. A running watch is finished and saved first. */
   async stop(): Promise<void> {

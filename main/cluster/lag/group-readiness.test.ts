@@ -1,6 +1,8 @@
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import { ShareDeliveryHistory } from '../../broker/simulated/simulated-share-member.test-kit.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { consumerGroupHeartbeatApi } from '../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
@@ -93,4 +95,19 @@ test('a share group is caught up once it has acknowledged every record', async (
   await cluster.world.runFor(60_000);
   await produce(1);
   expect(await findShareLag()).toMatch(/^orders-1 ends at 2, and its start offset is /);
+});
+
+test('for a narrow login, a group without members is caught up only on the visible topics', async () => {
+  const goal = { members: 0, isCaughtUp: true };
+  expect(await check(goal)).toMatchObject({ missing: null, isPartial: false });
+  const send = client.sendToAny.bind(client);
+  // A broker denies a topic outside the login's ACLs, whether or not the topic exists.
+  vi.spyOn(client, 'sendToAny').mockImplementation(async (...args) => {
+    const response = await send(...args);
+    if (args[0].key === metadataApi.key)
+      for (const topic of (response as { topics: { errorCode: number }[] }).topics)
+        if (topic.errorCode !== ErrorCode.NONE) topic.errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+    return response;
+  });
+  expect(await check(goal)).toMatchObject({ missing: null, isPartial: true });
 });

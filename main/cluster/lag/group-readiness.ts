@@ -1,12 +1,12 @@
 // Checks whether a group has its partitions, or has caught up. It requests everything from the brokers, because the
 // cluster view can be older than a record that the caller has just produced.
 
-import type { Coverage } from '../../contract/coverage.ts';
 import { plural } from '../../core/format.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
+import { readLoginScope } from '../client/login-scope.ts';
 import { fetchPartitionNumbers, listOffsets, type TopicPartition } from '../client/partition-leaders.ts';
 import { requireOk } from '../cluster-error.ts';
 import { judgeGroup } from './judge-group.ts';
@@ -21,14 +21,9 @@ const nameOf = ({ topic, partition }: TopicPartition): string => partitionName(t
 
 /**
  * `missing` is null if the goal is reached, and `isPartial` is true if that is known only for the visible topics.
- * `topicCoverage` is `partial` for a narrow login. Throws if the group or a topic does not exist, or a broker is down.
+ * Throws if the group or a topic does not exist, or a broker is down.
  */
-export async function checkGroup(
-  client: ClusterClient,
-  clock: Clock,
-  goal: GroupGoal,
-  topicCoverage: Exclude<Coverage, 'old'> = 'complete',
-) {
+export async function checkGroup(client: ClusterClient, clock: Clock, goal: GroupGoal) {
   const coordinator = new GroupCoordinatorClient(client, clock);
   const group = await describeGroup(client, coordinator, goal.groupId);
   const { groupId, type, state, members } = group;
@@ -75,8 +70,9 @@ export async function checkGroup(
   // A single reading has no waits and no trend, so only a partition without unread records is caught up.
   const member = { memberId: null, overdueMs: Infinity, stallMs: Infinity };
   const { judgment } = judgeGroup({
-    // The members' topics have all been read above, but Kafka silently omits the offsets of hidden topics.
-    coverage: members.length > 0 ? 'complete' : topicCoverage,
+    // The members' topics have all been read above, but Kafka silently omits the offsets of hidden topics. Brokers
+    // log every denial, so the login is tested only once nothing is unread.
+    coverage: members.length > 0 || unreadNames.size > 0 ? 'complete' : (await readLoginScope(client)).topics,
     partitions: partitions.map(nameOf).map((name) => ({
       name,
       member,
