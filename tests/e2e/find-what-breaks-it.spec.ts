@@ -121,6 +121,7 @@ test('Check links to the tab, refuses an outdated fix, and applies a reassignmen
   // Reloading ends the search, which this test does not need.
   await page.reload();
   await click(page, 'Apply to payments…');
+  await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible();
   await alterPayments(app, { 'min.insync.replicas': '2' });
   await click(page, 'Apply');
   await expect(page.getByText('so nothing was applied')).toBeVisible();
