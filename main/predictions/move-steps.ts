@@ -58,7 +58,7 @@ export function planMoveSteps(plan: MovePlan, topics: TopicReading): MoveSteps {
     isFix: plan.isFix,
     lowered,
     moves: plan.moves.map((move) => ({ ...move, status: 'left' })),
-    settings: [...settings.values()],
+    settings: [...settings.values()].sort((one, other) => keyOf(one).localeCompare(keyOf(other))),
     isRestoring: false,
     bytesPerSecond: null,
     limitedBefore: [],

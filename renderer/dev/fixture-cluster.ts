@@ -113,7 +113,7 @@ export class FixtureCluster {
     }
     if (endpoint === 'broker.powerLoss') return this.#kill(brokerId);
     if (endpoint.startsWith('fault.')) return handleFixtureFaultRequest(this.#world, endpoint, input);
-    if (/^(topic|partitions?|segment|messages)\./.test(endpoint)) return this.#data.request(endpoint, input);
+    if (/^(topic|partitions?|moves|segment|messages)\./.test(endpoint)) return this.#data.request(endpoint, input);
     throw new FixtureRequestError({ code: 'UNKNOWN_ENDPOINT', message: `There is no ${endpoint}.`, advice: null });
   }
 
