@@ -114,6 +114,8 @@ export class PartitionProgress {
       this.searched = { ...view, committedOffset: this.#firstEnd };
     }
     const found = context.lookUp(this.searched);
+    // Without the leader, nothing shows whether the lag is more than markers and aborted records.
+    if (found?.kind === 'failed' && view.isOld === true && !context.isEmpty) return 'unknown';
     // A consumer has not read the records that retention deleted, although none of them waits any more.
     const hasMissedRecords = (view.deletedUnread ?? 0) > 0;
     if (found?.kind === 'none' && !(hasMissedRecords && context.isEmpty))

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { runGroupStatusSeed } from './run-seed.ts';
 
-test('the statuses of generated groups agree with what their consumers processed', async () => {
+test('the statuses of generated groups agree with the records that their consumers processed', async () => {
   const seen = new Set<string>();
-  for (const seed of [1, 2, 4, 5, 8, 58, 100, 1079]) {
+  for (const seed of [1, 2, 4, 5, 8, 58, 100, 1079, 2218]) {
     const { violations, statuses } = await runGroupStatusSeed(seed);
     expect(violations, `seed ${seed}`).toEqual([]);
     for (const status of statuses.keys()) seen.add(status);

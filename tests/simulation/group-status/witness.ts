@@ -1,4 +1,5 @@
-// Compares a group's status with what its consumers really processed. The delays are those of docs/concepts/lag.md.
+// Compares a group's status with the records that its consumers really processed.
+// The delays are those of docs/concepts/lag.md.
 
 import type { GroupStatus } from '../../../main/contract/views.ts';
 import { findNextRecord, transactionMs, type Cursor, type Group, type Workload } from './workload.ts';
