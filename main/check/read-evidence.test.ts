@@ -136,7 +136,9 @@ test('finds a hanging transaction, stalled groups, expiring records and future t
   });
   const nowMs = cluster.world.runtimeFor(101).clock.wallMs();
   await create('aging', 1, { 'retention.ms': '1000000' });
-  await write('aging', [nowMs - 900_000, nowMs - 900_000, nowMs]);
+  await write('aging', [nowMs - 900_000, nowMs - 900_000]);
+  // The old record of this batch is kept as long as the new one, so the group that waits for it is in no danger.
+  await write('aging', [nowMs - 900_000, nowMs]);
   await commit('late', 'aging', 1);
   await commit('timely', 'aging', 2);
   await create('ahead', 1, { 'message.timestamp.after.max.ms': '999999999999' });

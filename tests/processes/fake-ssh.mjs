@@ -20,6 +20,7 @@ const fail = (message) => {
 
 if (args.includes('-G')) {
   console.log(`controlpath ${file('master')}`);
+  if (existsSync(file('forks'))) console.log('forkafterauthentication yes');
   process.exit(0);
 }
 if (args.includes('-O')) process.exit(existsSync(valueOf('-S')) ? 0 : 255);

@@ -126,3 +126,11 @@ describe.skipIf(process.platform === 'win32')('logins', () => {
     expect(loginCount()).toBe(1 + 4);
   });
 });
+
+test.skipIf(process.platform === 'win32')('ssh stays in the foreground although its config would fork it', async () => {
+  const { file, send, calls } = await start(true);
+  writeFileSync(file('forks'), '');
+  expect(await send()).toBe('echo');
+  const inForeground = { args: expect.arrayContaining(['ForkAfterAuthentication=no']) };
+  expect(calls()).toMatchObject([inForeground, inForeground]);
+});

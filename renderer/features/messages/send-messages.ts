@@ -1,6 +1,6 @@
 // The job that sends the messages selected on the Messages screen to a topic of the same or another cluster.
 
-import type { EngineTransport } from '../../../main/contract/contract.ts';
+import type { PageTransport } from '../../engine/page-transport.ts';
 import {
   type MessageView,
   type PartitionOffset,
@@ -24,13 +24,13 @@ import { assertDefined } from '../../../main/core/assert.ts';
 
 type SendInput = {
   /** Sends requests to the target cluster. Null if the target topic is in the source cluster. */
-  readonly otherCluster: EngineTransport['request'] | null;
+  readonly otherCluster: PageTransport['request'] | null;
   /** The secret for the plan's masks, if it has any. */
   readonly secret: string;
   /** Called before the first write with sentences about masks that differ from the rules. */
   readonly onMaskingNotes?: (notes: readonly string[]) => void;
 };
-type SendOptions = PlanOf<'send-to'> & SendInput & { readonly source: EngineTransport['request'] };
+type SendOptions = PlanOf<'send-to'> & SendInput & { readonly source: PageTransport['request'] };
 /** Copies one chunk, and returns a result for each of its places. */
 type Copy = (places: PartitionOffset[], deliver: Deliver) => Promise<readonly PerRecordProduceResult[]>;
 

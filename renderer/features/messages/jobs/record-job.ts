@@ -1,7 +1,8 @@
 // Runs an import, a copy or an export under a lease from the engine, which keeps its record. No component owns a job,
 // so it continues when its dialog, its screen or its cluster is left.
 
-import type { EngineTransport, ErrorResponse, InputOf, OutputOf } from '../../../../main/contract/contract.ts';
+import type { PageTransport } from '../../../engine/page-transport.ts';
+import type { ErrorResponse, InputOf, OutputOf } from '../../../../main/contract/contract.ts';
 import type { JobOf } from '../../../../main/contract/job-views.ts';
 import { endsJob } from '../../../../main/contract/previewed.ts';
 import type { RecordJobPlan } from '../../../../main/contract/record-job-views.ts';
@@ -13,7 +14,7 @@ type Change = InputOf<'recordJobs.save'>['change'];
 
 export type JobContext = {
   /** Sends requests to the job's cluster. */
-  readonly request: EngineTransport['request'];
+  readonly request: PageTransport['request'];
   /** Receives each new state of the job's record. */
   readonly onChange: (record: RecordJobView) => void;
   readonly deliveryTimeoutMs?: number;
