@@ -298,9 +298,8 @@ for (const [kind, prefix] of [
       // A value keeps its line breaks when it is pasted, and when it is edited afterwards.
       await connectors.field('topic').clear();
       await connectors.field('topic').evaluate((input) => {
-        const clipboardData = new DataTransfer();
-        clipboardData.setData('text/plain', 'one\ntwo');
-        input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+        const paste = new Event('paste', { bubbles: true, cancelable: true });
+        input.dispatchEvent(Object.assign(paste, { clipboardData: { getData: () => 'one\ntwo' } }));
       });
       await expect(connectors.field('topic')).toHaveValue('one\ntwo');
       await page.keyboard.type('s');
