@@ -2,7 +2,7 @@
 // job's account says, and every record after the job is continued. The trials of one test run side by side, each with
 // its own proxy and records, so that they share one restart of the broker.
 
-import { cpSync, mkdirSync } from 'node:fs';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Kafka, Producer } from 'kafkajs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
@@ -318,8 +318,7 @@ describe.each(Object.keys(jobs) as JobName[])('%s', (name) => {
   // A killed command prints no account.
   const applicable = interruptions.filter(({ way }) => name !== 'produce' || way !== 'a killed app');
   test.each(applicable)('accounts for every record after $way, with $timeoutMs ms to retry', async (interruption) => {
-    const trials: Trial[] = [];
-    while (trials.length < requestCount) trials.push(await Trial.start());
+    const trials = await Promise.all(Array.from({ length: requestCount }, () => Trial.start()));
     await interrupt(name, trials, interruption);
     const before = await witness(name, trials);
     const unknownCounts = await Promise.all(
@@ -437,4 +436,11 @@ test('produce warns if the keys of the source or the target match another partit
   expect(copied.stderr).toMatch(/of the source.*--partitioner crc32/);
   expect((await command('produce by-crc --key 1 --value v --partitioner crc32')).stderr).toBe('');
   expect((await command('produce by-crc --key 1 --value v')).stderr).toMatch(/of by-crc.*--partitioner crc32/);
+});
+
+test('produce reports a late row without its key in a file that it parses only once', async () => {
+  await createTopic(kafka, 'large', 1, 1);
+  const file = join(directory.path, 'large.jsonl');
+  writeFileSync(file, `${`{"id":1,"note":"${'x'.repeat(1000)}"}\n`.repeat(5000)}{"note":""}\n`);
+  expect((await command(['produce', 'large', '--file', file])).stderr).toContain('such as line 5001, get no key');
 });

@@ -81,6 +81,8 @@ test('random records are unchanged after an export and import, and after the act
   expect(response).toEqual({
     written: records.length,
     refused: 0,
+    left: [],
+    unknown: [],
     unconfirmed: 0,
     refusal: null,
     told: [{ index: 0, result: { partition: 0, offset: 0 } }],

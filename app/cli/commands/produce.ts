@@ -204,8 +204,8 @@ async function writeRows(
   requireUnambiguous(plan);
   const print = ({ kind, text }: ImportNote): void =>
     io.note(`highwater: ${text}. ${adviceByNote[kind] ?? ''}`.trimEnd());
-  // A file was scanned in full. For a stream, each note is printed before the first row that it concerns is written.
-  const collector = notes === null ? new ImportNoteCollector(plan, 'stream') : null;
+  // Unless the rows were scanned in full, each note is printed before the first row that it concerns is written.
+  const collector = notes === null ? new ImportNoteCollector(plan, reread === null ? 'stream' : 'scan') : null;
   let printedNotes = 0;
   const printNewNotes = (all: readonly ImportNote[]): void => {
     if (all.length > printedNotes) all.slice(printedNotes).forEach(print);
@@ -337,6 +337,7 @@ function recordOverrides(parsed: ArgumentsOf<'produce'>): (record: RecordToProdu
       ? { key: pair, value: null }
       : { key: pair.slice(0, equals), value: Buffer.from(pair.slice(equals + 1)) };
   });
+  if (key === undefined && partition === undefined && headers.length === 0) return (record) => record;
   return (record) => ({
     key: key ?? record.key,
     value: record.value,

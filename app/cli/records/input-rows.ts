@@ -28,7 +28,7 @@ import { PipeDecoder } from './pipe-decoder.ts';
 
 export type InputRowsToProduce = {
   readonly plan: FileAnalysis;
-  /** The notes about the whole input, or null if it is processed as it arrives. */
+  /** The notes about the whole input, or null if they must be collected from `chunks`. */
   readonly notes: readonly ImportNote[] | null;
   readonly chunks: AsyncIterable<RowBatch>;
   /** Reads the rows again from the start, independently of `chunks`. Null if the input is processed as it arrives. */

@@ -386,7 +386,10 @@ function rejectionError(
 }
 
 function newRecord({ key, value, headers, timestamp }: OutgoingRecord, nowMs: number): NewRecord {
-  const encodedHeaders = headers.map((header) => ({ key: encodeHeaderName(header.key), value: header.value }));
+  const encodedHeaders =
+    headers.length === 0
+      ? headers
+      : headers.map((header) => ({ key: encodeHeaderName(header.key), value: header.value }));
   return { key, value, headers: encodedHeaders, timestamp: timestamp ?? nowMs };
 }
 

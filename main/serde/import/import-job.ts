@@ -73,7 +73,13 @@ export function scanFile(source: ImportSource, choices: FileImportChoices): Asyn
   return scanWithLikelyEncoding(source, choices, scanRows);
 }
 
-type FileCheck = Pick<ImportScanResult, 'view' | 'notes' | 'readBytes' | 'isComplete'>;
+type FileCheck = Pick<ImportScanResult, 'view' | 'readBytes' | 'isComplete'> & {
+  /** Null if the caller has to collect the notes while it writes the rows. */
+  readonly notes: ImportScanResult['notes'] | null;
+};
+
+/** A larger file of JSON lines is parsed only once, so a row without its key is reported when it is reached. */
+const twiceParsedBytesMax = 4 * 1024 * 1024;
 
 /** Makes the same checks as `scanFile`, but has no counts or preview, so it splits rows only if the notes need them. */
 export function checkFile(source: ImportSource, choices: FileImportChoices): AsyncGenerator<FileCheck> {
@@ -81,10 +87,11 @@ export function checkFile(source: ImportSource, choices: FileImportChoices): Asy
 }
 
 async function* checkRows(source: ImportSource, view: InspectedFile): AsyncGenerator<FileCheck> {
-  const { notes, needsRows } = new ImportNoteCollector(view, 'scan');
-  if (needsRows) return yield* scanRows(source, view);
+  const { notes, needsRows, isValuePerLine } = new ImportNoteCollector(view, 'scan');
+  const defersNotes = isValuePerLine && source.blob.size > twiceParsedBytesMax;
+  if (needsRows && !defersNotes) return yield* scanRows(source, view);
   for await (const { readBytes, isLast } of limitLineLength(decodeFile(source.blob, view.encoding), view))
-    yield { view, notes, readBytes, isComplete: isLast };
+    yield { view, notes: needsRows ? null : notes, readBytes, isComplete: isLast };
 }
 
 async function* scanWithLikelyEncoding<Result>(

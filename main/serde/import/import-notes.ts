@@ -97,9 +97,13 @@ export class ImportNoteCollector {
 
   /** False if no row can cause a note: each line is a value, and there is no key that a row could lack. */
   get needsRows(): boolean {
-    const { form, mapping } = this.#plan;
-    const isLinePerRow = form.kind === 'lines' || (form.kind === 'json' && form.byLine);
-    return !isLinePerRow || !this.#isWholeRow || mapping.key !== null;
+    return !this.isValuePerLine || this.#plan.mapping.key !== null;
+  }
+
+  /** Whether each line is a value. No row can then change how the others are read. */
+  get isValuePerLine(): boolean {
+    const { form } = this.#plan;
+    return this.#isWholeRow && (form.kind === 'lines' || (form.kind === 'json' && form.byLine));
   }
 
   /** Takes note of a row, and of the record that `rowToRecord` made of it. */

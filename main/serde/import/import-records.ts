@@ -218,7 +218,7 @@ function columnBytes(
   }
   if (cell === null || (isJsonText && cell === 'null')) return null;
   if (isSkipped) return placeholder;
-  if (isJsonText) return jsonFieldToBytes(onOneLine(cell));
+  if (isJsonText) return jsonFieldToBytes(cell[0] === '"' ? cell : onOneLine(cell));
   if (!layout.isExport) return encodeUtf8Pooled(cell);
   return layout.table.columns.includes('timestampType') ? csvCellToBytes(cell) : legacyCsvCellToBytes(cell);
 }

@@ -6,7 +6,6 @@
   import Button from '../../ui/Button.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import MoveJobActions from './MoveJobActions.svelte';
-  import RecordJobActions from './RecordJobActions.svelte';
 
   const { jobs } = getPage();
   const unfinished = $derived(jobs.open.filter(({ state }) => state !== 'running'));
@@ -26,9 +25,11 @@
           </p>
           <p>{account.join(' ')}</p>
         </div>
-        {#if job.kind === 'move'}<MoveJobActions {job} />{:else if job.state === 'stopped'}<RecordJobActions
-            {job}
-          />{/if}
+        {#if job.kind === 'move'}<MoveJobActions {job} />{:else if job.state === 'stopped'}
+          {#await import('./RecordJobActions.svelte') then { default: RecordJobActions }}<RecordJobActions
+              {job}
+            />{/await}
+        {/if}
         <Button size="small" look="quiet" tip="Leaves the cluster as it is" onclick={() => jobs.dismiss(job.id)}>
           Dismiss
         </Button>

@@ -2,7 +2,7 @@
 // checks what every command wrote or printed. Needs Linux, kcat, jq, a build, and 0.6 GB of temporary space per million
 // records.
 //
-// npm run campaign -- bench-terminal [--records N]… [--rounds N] [--write-docs]
+// npm run campaign -- bench-terminal [--records N]… [--rounds N] [--only TITLE | --write-docs]
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -19,10 +19,14 @@ import { orderSchema, writeOrders } from './benchmark-files.ts';
 const { values: options } = parseArgs({
   options: {
     records: { type: 'string', multiple: true, default: ['1000000', '10000000'] },
+    /** The title of one write, such as `produce JSON lines`. */
+    only: { type: 'string' },
     rounds: { type: 'string', default: '3' },
     'write-docs': { type: 'boolean', default: false },
   },
 });
+if (options.only !== undefined && options['write-docs'])
+  throw new Error('--write-docs needs all cases, so omit --only');
 const memoryPollMs = 50;
 
 /** Both commands are shell text. `{topic}` is a new topic for a write, and the topic of the case `reads` for a read. */
@@ -128,7 +132,9 @@ async function measureCase(each: Case, command: string, topic: string, records: 
 
 async function measureSize(records: number): Promise<readonly string[]> {
   for (const format of ['jsonl', 'csv'] as const) await writeOrders(join(folder.path, `in.${format}`), format, records);
-  const results = cases.map((each) => ({ each, ours: [] as Measurement[], theirs: [] as Measurement[] }));
+  const results = cases
+    .filter(({ title }) => title === (options.only ?? title))
+    .map((each) => ({ each, ours: [] as Measurement[], theirs: [] as Measurement[] }));
   for (let round = 0; round < Number(options.rounds); round++) {
     for (const { each, ours, theirs } of results) {
       ours.push(await measureCase(each, highwater(each.highwater), each.keptAs ?? 'scratch', records));
