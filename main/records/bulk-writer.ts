@@ -3,9 +3,10 @@
 // The engine retries the batches themselves (see main/cluster/messages/deliveries.ts).
 
 import type { EngineTransport, ErrorResponse } from '../contract/contract.ts';
-import { type DeliveryOptions, type DeliveryResult, writeInProgressCode } from '../contract/endpoints/messages.ts';
+import type { DeliveryResult } from '../contract/endpoints/messages.ts';
 import { errorMessage } from '../core/error-message.ts';
 import { addOutcome, type ChunkOutcome, isTransientError, type WriteAccount } from '../contract/write-account.ts';
+import { type DeliveryOptions, writeInProgressCode } from '../contract/delivery.ts';
 
 /** The default of Java's `delivery.timeout.ms`. */
 export const defaultDeliveryTimeoutMs = 120_000;

@@ -122,14 +122,16 @@ test('reports the missing offsets when records are deleted before they can be pa
   // Load the topic's metadata first, because kafkajs needs it to delete records.
   await admin.fetchTopicOffsets('trimmed');
   await admin.deleteTopicRecords({ topic: 'trimmed', partitions: [{ partition: 0, offset: '1500' }] });
+  // The export must include a record that arrives after the list was loaded.
+  await producer.send({ topic: 'trimmed', messages: [{ partition: 0, value: 'late' }] });
   await Promise.all([admin.disconnect(), producer.disconnect()]);
 
   await chooseTopicAction(page, 'Export');
   const dialog = page.getByRole('dialog', { name: 'Export records' });
   await dialog.getByRole('button', { name: 'All', exact: true }).click();
   await downloadFile(page, dialog.getByRole('button', { name: 'Save' }));
-  await expect(dialog).toContainText('100 records of 100 read saved');
-  await expect(dialog).toContainText('Range: offsets 1,500 to 1,599 of partition 0.');
+  await expect(dialog).toContainText('101 records of 101 read saved');
+  await expect(dialog).toContainText('Range: offsets 1,500 to 1,600 of partition 0.');
   await dialog.getByRole('button', { name: 'Close' }).first().click();
 
   await next.click();

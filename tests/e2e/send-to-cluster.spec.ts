@@ -1,6 +1,7 @@
 // Tests sending and importing records between clusters whose registries use the same schema id for different schemas. A
 // record must not silently end up being decoded with the wrong schema.
 
+import { crc32 } from 'node:zlib';
 import { expect, test } from '@playwright/test';
 import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
 import { expectAccessible } from '../support/accessible.ts';
@@ -119,6 +120,30 @@ test('Send to proposes fields to keep, and dialogs warn about the partition of a
     await dialog.getByRole('switch', { name: 'null (tombstone)' }).click();
     await dialog.getByLabel('Key', { exact: true }).fill('u1');
     await expect(warning).toBeVisible();
+    await page.keyboard.press('Escape');
+
+    await test.step('Produce offers the partitioner of the stored keys', async () => {
+      await client.request('topic.create', { topic: 'by-crc', partitions: 3, configs: {} });
+      const keyed = [...'abcdefgh'].map((key) => ({
+        partition: crc32(key) % 3,
+        key: btoa(key),
+        value: '',
+        headers: [],
+        timestamp: null,
+      }));
+      await client.request('messages.produceMany', { topic: 'by-crc', compression: 'none', acks: -1, records: keyed });
+      await page.goto(`${cluster.uiUrl}#/messages/by-crc`);
+      await expect(page.getByRole('grid', { name: 'Records of by-crc' })).toBeVisible();
+      await page
+        .getByRole('button', { name: /^Produce/ })
+        .first()
+        .click();
+      await dialog.getByLabel('Key', { exact: true }).fill('a');
+      await expect(dialog.getByRole('button', { name: 'Use crc32' })).toBeVisible();
+      await dialog.getByRole('button', { name: 'Use crc32' }).click();
+      await dialog.locator('[type=submit]').click();
+      await expect(dialog).toContainText(`Partition ${crc32('a') % 3}, offset`);
+    });
   } finally {
     client.close();
     await cluster.down();

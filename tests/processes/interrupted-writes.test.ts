@@ -1,5 +1,5 @@
 // Interrupts each job that writes or exports records at each of its Kafka requests. kafkajs must then find what the
-// job's account says, and every record after the job is continued. The trials of one test run side by side, each with
+// job's account states, and every record once the job is continued. The trials of one test run side by side, each with
 // its own proxy and records, so that they share one restart of the broker.
 
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';

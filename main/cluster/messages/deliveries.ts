@@ -1,11 +1,12 @@
 // Lets a write outlast its request. A batch can be retried without duplicates only by the producer that first sent it,
 // and for longer than a request may take. A slow write therefore continues here while its caller polls for the result.
 
-import { type DeliveryOptions, type DeliveryResult, writeInProgressCode } from '../../contract/endpoints/messages.ts';
+import type { DeliveryResult } from '../../contract/endpoints/messages.ts';
 import { isTransientError } from '../../contract/write-account.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
+import { type DeliveryOptions, writeInProgressCode } from '../../contract/delivery.ts';
 
 const pollMs = 1000;
 /** A write whose caller has not polled for this long is no longer retried, because its page was probably closed. */

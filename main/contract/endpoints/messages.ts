@@ -10,6 +10,7 @@ import { schemaFileBytesMax, schemaFileLimitMessage } from '../../serde/schemas/
 import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
 import type { DecodeFailureCount } from '../undecoded.ts';
 import { type KeyPlacement, partitioners } from '../../serde/records/key-placement.ts';
+import { deliveryIdSchema, deliverySchema } from '../delivery.ts';
 
 export const compressionCodecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 export type CompressionCodec = (typeof compressionCodecs)[number];
@@ -120,22 +121,7 @@ const previewedLettersMax = 100_000;
 export const sendBackRisks = ['sent', 'newer-value', 'unchecked', 'base64'] as const;
 export type SendBackRisk = (typeof sendBackRisks)[number];
 
-const deliveryId = v.pipe(v.string(), v.maxLength(100));
-/**
- * Makes a write retry whatever Java's producer retries, and stop at the first batch that it gives up. If that takes
- * more than a second, the request fails with `writeInProgressCode`, and `messages.awaitWrite` returns its result.
- */
-const delivery = v.object({
-  id: deliveryId,
-  timeoutMs: v.pipe(v.number(), v.minValue(0)),
-  /** The ids of the target topics. No attempt writes to a later topic of the same name. */
-  topics: v.pipe(v.array(v.object({ topic, topicId: v.string() })), v.readonly()),
-  partitioner: v.picklist(partitioners),
-});
-export type DeliveryOptions = v.InferOutput<typeof delivery>;
 export type DeliveryResult = MessageEndpointOutputs['messages.import' | 'messages.copy' | 'messages.sendBack'];
-/** The message of this error is the reason for the latest retry, or empty. */
-export const writeInProgressCode = 'WRITE_IN_PROGRESS';
 
 export const messageEndpointInputs = {
   /** Fails unless the topic exists and the login has the permission, as far as the cluster reports permissions. */
@@ -143,7 +129,7 @@ export const messageEndpointInputs = {
   /** Compares a sample of the topic's newest keys with the known partitioners. */
   'messages.keyPlacement': v.object({ topic }),
   /** Waits again for a write that is in progress. `stops` ends its retries. */
-  'messages.awaitWrite': v.object({ id: deliveryId, stops: v.boolean() }),
+  'messages.awaitWrite': v.object({ id: deliveryIdSchema, stops: v.boolean() }),
   /** Resolves a starting point to an offset in each partition. */
   'messages.positions': v.object({
     topic,
@@ -271,7 +257,7 @@ export const messageEndpointInputs = {
   /** Produces thousands of records at once. The response has totals and only a limited number of individual results. */
   'messages.import': v.object({
     topic,
-    delivery: v.optional(delivery),
+    delivery: v.optional(deliverySchema),
     /**
      * Base64 of the format in main/serde/records/packed-records.ts. A caller in the same process can pass the bytes
      * instead, and must not change them until the response arrives.
@@ -298,7 +284,7 @@ export const messageEndpointInputs = {
   /** Copies records to another topic or the same one, without sending their bytes to the client. */
   'messages.copy': v.object({
     topic,
-    delivery: v.optional(delivery),
+    delivery: v.optional(deliverySchema),
     places: v.pipe(v.array(v.object({ partition, offset })), v.minLength(1), v.maxLength(copiedRecordsMax)),
     target: topic,
     /** Keeps the original partition number. If false, records are partitioned by key. */
@@ -315,7 +301,7 @@ export const messageEndpointInputs = {
   /** Copies dead letters to their original topics. A letter is skipped unless all of its risks are accepted. */
   'messages.sendBack': v.object({
     topic,
-    delivery: v.optional(delivery),
+    delivery: v.optional(deliverySchema),
     places: v.pipe(positions, v.minLength(1), v.maxLength(copiedRecordsMax)),
     /** Omits the headers that a framework added to the failed record. */
     removesHeaders: v.boolean(),
@@ -600,6 +586,6 @@ export type MessageEndpointOutputs = {
     readonly returns: readonly PlannedReturn[];
     readonly skipped: readonly (PartitionOffset & { readonly reason: string })[];
   };
-  /** The results are in the order of the request. Of several letters of one record, all but one are skipped. */
+  /** The results are in the order of the request. Only one letter of each record is sent. */
   'messages.sendBack': { readonly results: readonly PerRecordProduceResult[] };
 };

@@ -5,8 +5,6 @@ import type { KeySkewLabSetup, KeySkewLabTuning } from '../../contract/lab-views
 import { partitionOfHash } from '../../wire/protocol/partitioning.ts';
 import { hashKey, type HashedKey } from './key-stream.ts';
 
-export { partitionOfKey } from '../../wire/protocol/partitioning.ts';
-
 export type KeyTrafficByPartition = {
   /** The record key, or null for the entry that combines all remaining keys. */
   readonly key: string | null;

@@ -1,7 +1,7 @@
 // Connects the shared writer to a job's record, which is saved before and after each request.
 
 import type { EngineTransport } from '../../../../main/contract/contract.ts';
-import type { DeliveryOptions } from '../../../../main/contract/endpoints/messages.ts';
+import type { DeliveryOptions } from '../../../../main/contract/delivery.ts';
 import type { Previewed } from '../../../../main/contract/previewed.ts';
 import { isRefused } from '../../../../main/contract/write-account.ts';
 import { BulkWriter, defaultDeliveryTimeoutMs } from '../../../../main/records/bulk-writer.ts';

@@ -1,5 +1,5 @@
-// Keeps what a stopped job needs but must not be saved: its file and its masking secret. After a reload, the user is
-// asked for them again.
+// Keeps the file and the masking secret of a stopped job in memory, because they must not be saved. After a reload, the
+// user has to provide them again.
 
 import type { ImportSource } from '../../../../main/serde/import/read-file.ts';
 import type { RecordJobView } from './record-job.ts';
