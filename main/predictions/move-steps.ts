@@ -138,5 +138,7 @@ export function observeSteps(job: MoveSteps, topics: TopicReading, isSettled: bo
 /** Whether the controller is moving the partition to the step's replicas. */
 export function isUnderWay(move: Move, topics: TopicReading): boolean {
   const partition = topics.get(move.topic)?.partitions[move.partition];
-  return partition?.move != null && finalReplicasOf(partition).join() === move.replicas.join();
+  return (
+    partition !== undefined && partition.move !== null && finalReplicasOf(partition).join() === move.replicas.join()
+  );
 }

@@ -7,10 +7,11 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
-import { eventually, isAlive, createTemporaryDirectory } from '../support/cluster.ts';
+import { eventually, isAlive, createTemporaryDirectory, runHighwaterCli } from '../support/cluster.ts';
 import { selectLauncherForPlaywrightProject, type RunningDesktopApp } from '../support/electron-double/launch.ts';
 import { readBrokerPids } from '../support/desktop-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
+import { chooseTopicAction } from './pages/navigation.ts';
 
 const temporary = createTemporaryDirectory();
 const data = join(temporary.path, 'cluster');
@@ -192,6 +193,31 @@ test('IPC responds only to the main frame of the app’s own page', async () => 
     };
   });
   expect(responseCounts).toEqual({ own: 1, frameWithin: 0, elsewhere: 0, lookalike: 0, gone: 0 });
+});
+
+test('quitting asks about a running job, which the status bar shows and can stop', async () => {
+  const highwater = (...args: string[]) => runHighwaterCli(...args, '--data', data);
+  expect(await highwater('topic', 'create', 'slow-import')).toMatchObject({ code: 0 });
+  await page.evaluate(`location.hash = '#/messages/slow-import'`);
+  await chooseTopicAction(page, 'Import');
+  await page.getByRole('dialog').getByLabel('Records', { exact: true }).fill('{"n":1}\n'.repeat(500));
+  await page.getByLabel('Records/s').fill('1');
+  await page.getByRole('button', { name: 'Import 500' }).click();
+  await expect(page.getByRole('region', { name: 'Running jobs' })).toContainText('slow-import');
+  await page.evaluate(`location.hash = '#/cluster'`);
+  const question = await app.evaluate(
+    (electron) =>
+      new Promise<string>((resolve) => {
+        electron.dialog.showMessageBox = (...args: unknown[]) => {
+          resolve(JSON.stringify(args.at(-1)));
+          return Promise.resolve({ response: 2, checkboxChecked: false });
+        };
+        electron.app.quit();
+      }),
+  );
+  expect(question).toMatch(/A job is still running.*slow-import/);
+  await page.getByRole('button', { name: 'Stop job' }).click();
+  await expect(page.getByRole('region', { name: 'Unfinished jobs' })).toContainText('slow-import');
 });
 
 test('the quit dialog can cancel, keep the app in the tray, or stop the brokers cleanly', async () => {
