@@ -14,7 +14,7 @@ export type QuitGuardOptions = {
   /** Returns the number of local brokers that are up. */
   brokersUp(): number;
   /** Describes each running job. The app always asks before it interrupts one. */
-  describeJobs(): Promise<readonly string[]>;
+  describeJobs(): readonly string[];
   /** Shuts down the local clusters that this app runs, and closes its connections to external ones. Returns warnings. */
   stop(): Promise<readonly string[]>;
   /** Called when the user chooses to keep the app running in the tray. */
@@ -53,9 +53,9 @@ export class QuitGuard {
 
   async #decide(): Promise<void> {
     const { settings, brokersUp } = this.#options;
-    this.#phase = 'asking';
-    const jobs = await this.#options.describeJobs();
+    const jobs = this.#options.describeJobs();
     if (jobs.length === 0 && (settings.quit === 'stop' || brokersUp() === 0)) return this.#stop();
+    this.#phase = 'asking';
     const box = jobs.length === 0 ? buildQuitDialog(brokersUp()) : buildJobsDialog(jobs);
     const { response, checkboxChecked } = await showMessage(box);
     // A signal may have started the shutdown while the dialog was open.

@@ -33,7 +33,6 @@ import { buildAppMenuTemplate, type MenuActions } from './menu.ts';
 import { QuitGuard } from './quit-guard.ts';
 import { DesktopSettings } from './shell-settings.ts';
 import { showMessage } from './show-message.ts';
-import { describeRunningJobs } from './running-jobs.ts';
 import { SleepBlocker } from './sleep-blocker.ts';
 import { ClusterTray } from './tray.ts';
 import { AppUpdates } from './updates.ts';
@@ -98,7 +97,12 @@ export class DesktopIntegration {
     this.#guard = new QuitGuard({
       settings,
       brokersUp: () => countRunningBrokers(workspaces.list()),
-      describeJobs: () => describeRunningJobs(workspaces, workspaces.list().workspaces),
+      describeJobs: () =>
+        workspaces
+          .list()
+          .workspaces.flatMap(({ name, openJobs = [] }) =>
+            openJobs.filter(({ isRunning }) => isRunning).map(({ text }) => `${name}: ${text}`),
+          ),
       stop: () => workspaces.close(),
       onKeepRunning: () => this.#windows.closeAll(),
       onCancelled: () => this.#windows.showCurrent(),

@@ -50,6 +50,9 @@ export type WorkspaceObstacle = {
   readonly text: string;
 };
 
+/** A job that is running, or that ended with something left. */
+export type OpenJob = { readonly text: string; readonly isRunning: boolean };
+
 export type WorkspaceView = {
   /**
    * Identifies the workspace in page URLs. It is also the name of the workspace's directory, unless `isAdopted` is
@@ -108,6 +111,8 @@ export type WorkspaceView = {
    * True while a drill is running on this workspace's cluster. A drill that uses a temporary cluster does not count.
    */
   readonly drilling: boolean;
+  /** Absent if there are none. */
+  readonly openJobs?: readonly OpenJob[];
   readonly figures: WorkspaceMetrics | null;
   /** Set if the workspace is an unfinished clone, which cannot be started. */
   readonly clone?: 'building' | 'incomplete' | undefined;

@@ -61,6 +61,7 @@ export class Engine implements LocalOrExternalCluster {
   readonly supervisor: Supervisor;
   readonly directory: LockedDirectory;
   readonly jobs: OperationRunner;
+  readonly savedJobs: SavedJobs;
   readonly #runtime: Runtime;
   readonly #options: EngineOptions;
   readonly #reservations: ClusterReservations;
@@ -113,17 +114,18 @@ export class Engine implements LocalOrExternalCluster {
     const onViewChange = () => this.#publisher.scheduleDelta();
     this.#demo = new HostedDemo({ runtime, supervisor, directory, socketDirectory, onViewChange });
     this.#registry = new HostedSchemaRegistry(withAwakeClock(runtime), supervisor, directory);
+    this.savedJobs = new SavedJobs({
+      runtime,
+      runner: jobs,
+      store: directory.jobs,
+      clusterId: () => supervisor.topology.clusterId,
+      push: (changed) => this.#pushes.push('jobs.changed', changed),
+    });
     this.#services = new LocalClusterHandlers({
       runtime,
       supervisor: this.supervisor,
       directory: this.directory,
-      savedJobs: new SavedJobs({
-        runtime,
-        runner: jobs,
-        store: directory.jobs,
-        clusterId: () => supervisor.topology.clusterId,
-        push: (changed) => this.#pushes.push('jobs.changed', changed),
-      }),
+      savedJobs: this.savedJobs,
       handlers: () => this.api().handlers,
       registry: () => this.#registry.handlers,
       onSample: (sample) => this.#pushes.push('cluster.sample', sample),

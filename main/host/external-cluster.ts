@@ -99,7 +99,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
   readonly #controllerClient: ClusterClient;
   readonly #watcher: ClusterWatcher;
   readonly #samples = new ClusterSampler();
-  readonly #savedJobs: SavedJobs;
+  readonly savedJobs: SavedJobs;
   readonly #topics: TopicAdmin;
   readonly #groups: GroupAdmin;
   readonly #sentLetters: SentLetterStore | null;
@@ -192,7 +192,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
       () => this.#watcher.view.facts.external?.loginScope?.topics === 'partial',
     );
     const historyDirectory = path !== null && keepsHistory ? new ClusterDirectory(path, runtime.disk) : null;
-    this.#savedJobs = new SavedJobs({
+    this.savedJobs = new SavedJobs({
       runtime,
       runner: this.jobs,
       store: historyDirectory?.jobs ?? null,
@@ -218,7 +218,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
     this.#check = new CheckEndpointHandlers(runtime.clock, () => addClient('highwater-check'));
     const moves = createMoveHandlers({
       clock: runtime.clock,
-      jobs: this.#savedJobs,
+      jobs: this.savedJobs,
       connect: () => addClient('highwater-moves'),
       handlers: () => this.#handlers,
     });
@@ -367,8 +367,8 @@ export class ExternalCluster implements LocalOrExternalCluster {
       () => '',
     ).handlers();
     return {
-      ...this.#savedJobs.handlers(),
-      ...new RecordJobLeases(this.#savedJobs, this.#runtime).handlers(),
+      ...this.savedJobs.handlers(),
+      ...new RecordJobLeases(this.savedJobs, this.#runtime).handlers(),
       ...new ClusterAdmin(client).handlers(),
       ...this.#topics.handlers(),
       ...messageHandlers,

@@ -20,7 +20,7 @@ export type WorkspaceDialog =
   | { readonly kind: 'restarting'; readonly title: string }
   /** A null name undoes the last restore. */
   | { readonly kind: 'restore'; readonly workspace: WorkspaceView; readonly name: string | null }
-  | { readonly kind: 'checkpoints'; readonly workspace: WorkspaceView }
+  | { readonly kind: 'checkpoints' | 'interrupt'; readonly workspace: WorkspaceView }
   | { readonly kind: 'create' | 'connect' | 'import' }
   | {
       readonly kind: 'edit' | 'duplicate' | 'stop' | 'reset' | 'delete' | 'kafka-connect' | 'clone' | 'compare';
@@ -104,16 +104,22 @@ export class WorkspaceActions {
 
   /**
    * Stops a local cluster or disconnects from an external one. If the cluster is ephemeral and stopping would delete
-   * its data, opens a confirmation dialog instead.
+   * its data, or if a job is running, opens a confirmation dialog instead.
    */
   async stop(workspace: WorkspaceView): Promise<void> {
     if (losesDataOnStop(workspace)) return this.open({ kind: 'stop', workspace });
+    if (workspace.openJobs?.some(({ isRunning }) => isRunning)) return this.open({ kind: 'interrupt', workspace });
+    await this.stopNow(workspace);
+  }
+
+  async stopNow(workspace: WorkspaceView): Promise<void> {
     const { id, name } = workspace;
     const stopped = await this.#requestOrNotify('workspaces.stop', { id }, `${name} could not be stopped`);
     if (stopped === undefined) return;
     const retry = () => void this.start(workspace);
     if (workspace.settings.kind === 'external') {
-      this.#notices.done(`Disconnected from ${name}; the cluster itself is not affected.`, {
+      const effect = workspace.openJobs ? 'its jobs stay unfinished' : 'the cluster itself is not affected';
+      this.#notices.done(`Disconnected from ${name}; ${effect}.`, {
         label: 'Reconnect',
         run: retry,
       });

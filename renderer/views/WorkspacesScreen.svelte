@@ -35,7 +35,10 @@
     list.filter(({ figures, settings, runBy }) => (figures !== null || runBy !== null) && settings.kind === 'local'),
   );
   const memory = $derived(running.reduce((sum, { figures }) => sum + (figures?.residentBytes ?? 0), 0));
-  const notices = $derived(workspaces.list?.notices ?? []);
+  const notices = $derived([
+    ...(workspaces.list?.notices ?? []),
+    ...list.flatMap(({ name, openJobs = [] }) => openJobs.map(({ text }) => `${name}: ${text}`)),
+  ]);
 </script>
 
 <main>

@@ -218,6 +218,7 @@ test('quitting asks about a running job, which the status bar shows and can stop
   expect(question).toMatch(/A job is still running.*slow-import/);
   await page.getByRole('button', { name: 'Stop job' }).click();
   await expect(page.getByRole('region', { name: 'Unfinished jobs' })).toContainText('slow-import');
+  await expect(page.getByText('Unfinished job', { exact: true })).toBeVisible();
 });
 
 test('the quit dialog can cancel, keep the app in the tray, or stop the brokers cleanly', async () => {

@@ -41,6 +41,13 @@ export const interruption: ErrorResponse = {
   advice: null,
 };
 
+/** Reads the records of a cluster that is not open, so any job that they call running was interrupted. */
+export function readEarlierJobs(store: JobStore | null): readonly JobView[] {
+  return (store?.read() ?? []).map((job) =>
+    job.state === 'running' ? { ...job, state: 'stopped', problem: interruption } : job,
+  );
+}
+
 export class SavedJobs {
   readonly #options: SavedJobsOptions;
   readonly #stops = new Map<string, () => Promise<void>>();
@@ -66,9 +73,7 @@ export class SavedJobs {
 
   /** The file is read on first use, so that a damaged one does not keep the cluster from opening. */
   list(): readonly JobView[] {
-    this.#jobs ??= (this.#options.store?.read() ?? []).map((job) =>
-      job.state === 'running' ? { ...job, state: 'stopped', problem: interruption } : job,
-    );
+    this.#jobs ??= readEarlierJobs(this.#options.store);
     return this.#jobs;
   }
 

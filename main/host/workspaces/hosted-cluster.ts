@@ -2,10 +2,12 @@
 
 import type { ClusterApi } from '../../contract/host.ts';
 import type { JobRunner } from '../../cluster/operations/job-runner.ts';
+import type { SavedJobs } from '../../cluster/operations/saved-jobs.ts';
 import type { StartReport, WorkspaceMetrics } from '../../contract/workspace-views.ts';
 
 export type LocalOrExternalCluster = {
   readonly jobs: JobRunner;
+  readonly savedJobs?: SavedJobs;
   /** Resolves when the cluster is ready for use. */
   start(): Promise<{ readyMs: number }>;
   /** Stops or disconnects from the cluster, and releases its resources. */

@@ -64,6 +64,10 @@ export class WorkspaceLifecycle {
     return this.#lastStart;
   }
 
+  get savedJobs(): LocalOrExternalCluster['savedJobs'] {
+    return this.#cluster?.savedJobs;
+  }
+
   get view(): Pick<
     WorkspaceView,
     'state' | 'problem' | 'progress' | 'report' | 'retentionQuestion' | 'replacement' | 'run' | 'drilling' | 'figures'

@@ -1,8 +1,12 @@
 // Builds the list of clusters from their directories and from the state of those that this app has started.
 
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { readEarlierJobs } from '../../cluster/operations/saved-jobs.ts';
 import type { Machine } from '../../cluster/supervisor/recover-directory.ts';
-import type { WorkspaceList, WorkspaceView } from '../../contract/workspace-views.ts';
+import type { OpenJob, WorkspaceList, WorkspaceView } from '../../contract/workspace-views.ts';
 import { hideSecretValues } from '../../core/secret-settings.ts';
+import { DiskError } from '../../runtime/runtime.ts';
+import { summarizeJob } from '../../wording/job-words.ts';
 import type { CloneJobManager } from './clone-job-manager.ts';
 import type { ConnectSettingsStore } from './connect-settings.ts';
 import { baseName } from './workspace-folders.ts';
@@ -53,6 +57,7 @@ function buildRow(sources: RowSources, workspace: StoredWorkspace, damage: strin
       : undefined;
   const isHome = id === sources.store.homeId;
   const clone = sources.clones.stateOf(id);
+  const openJobs = runBy === null ? listOpenJobs(sources, id) : [];
   return {
     id,
     name,
@@ -68,6 +73,20 @@ function buildRow(sources: RowSources, workspace: StoredWorkspace, damage: strin
     runBy,
     runningAt,
     obstacle,
+    ...(openJobs.length === 0 ? {} : { openJobs }),
     ...(clone === undefined ? {} : { clone }),
   };
+}
+
+function listOpenJobs({ lifecycles, store }: RowSources, id: string): readonly OpenJob[] {
+  try {
+    const jobs = lifecycles.get(id)?.savedJobs?.list() ?? readEarlierJobs(store.directoryOf(id).jobs);
+    return jobs.flatMap((job) => {
+      const { title, account, isComplete } = summarizeJob(job);
+      return isComplete ? [] : { text: [`${title}.`, ...account].join(' '), isRunning: job.state === 'running' };
+    });
+  } catch (error) {
+    if (!(error instanceof ClusterError || error instanceof DiskError)) throw error;
+    return [{ text: `Its jobs could not be read: ${error.message}.`, isRunning: false }];
+  }
 }

@@ -54,7 +54,16 @@
     </p>
     {#snippet before()}
       {#if startsMoves}
-        <NumberField label="Throttle, MB/s" hint="0: none" inline min={0} max={10_000} required bind:value={throttle} />
+        <NumberField
+          label="Throttle, MB/s"
+          hint="0: none"
+          inline
+          min={0}
+          max={10_000}
+          step="any"
+          required
+          bind:value={throttle}
+        />
       {/if}
     {/snippet}
   </DialogForm>

@@ -40,6 +40,9 @@
       <StateGlyph shape={status.shape} tone={status.tone} size={10} />
       <span class="cluster-name">{workspace.name}</span>
       <span class="cluster-state">{status.word}</span>
+      {#if workspace.openJobs}<span class="jobs"
+          >{workspace.openJobs.every(({ isRunning }) => isRunning) ? 'Job running' : 'Unfinished job'}</span
+        >{/if}
     </a>
   {/each}
 </div>
@@ -109,5 +112,10 @@
       position: absolute;
       font-size: 0;
     }
+  }
+  .jobs {
+    grid-column: -2;
+    font-size: var(--size-caption);
+    color: var(--degraded-text);
   }
 </style>

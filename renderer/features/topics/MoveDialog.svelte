@@ -96,7 +96,7 @@
     if (moves.length === 0) return null;
     const topics = preview.topics.filter(({ topic }) => moves.some((move) => move.topic === topic));
     const request = { kind: 'new', plan: { isFix: false, topics, moves, settings: [] } } as const;
-    return { request, bytesPerSecond: throttle * megabyte || null };
+    return { request, bytesPerSecond: Math.round(throttle * megabyte) || null };
   });
   const choicesWidth = $derived(
     60 + brokers.length * (model.current.brokers.some(({ rack }) => rack !== null) ? 80 : 46),
@@ -296,7 +296,16 @@
           oncancel={() => void cancel(moving)}
         />
       {:else}
-        <NumberField label="Throttle, MB/s" hint="0: none" inline min={0} max={10_000} required bind:value={throttle} />
+        <NumberField
+          label="Throttle, MB/s"
+          hint="0: none"
+          inline
+          min={0}
+          max={10_000}
+          step="any"
+          required
+          bind:value={throttle}
+        />
         <span class="ok" role="status">{submittedStatus}</span>
       {/if}
     {/snippet}

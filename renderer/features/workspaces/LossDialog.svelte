@@ -26,7 +26,8 @@
   const consequences = $derived.by<string[]>(() => {
     const { settings, dataDir } = workspace;
     if (settings.kind === 'external') {
-      return ['Only the connection and its login are deleted. The cluster itself is not changed.'];
+      const jobs = (workspace.openJobs ?? []).map(({ text }) => `This job can then no longer be continued: ${text}`);
+      return ['Only the connection and its login are deleted. The cluster itself is not changed.', ...new Set(jobs)];
     }
     const bytes = size.value === null ? 'All files' : `${formatBytes(size.value.bytes)} of files`;
     const data = `${bytes} (topics, groups and logs of ${workspace.isUnreadable === true ? 'all brokers' : plural(settings.brokers, 'broker')}, not counting indexes) are removed from ${dataDir ?? ''}.`;
