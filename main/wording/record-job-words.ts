@@ -67,7 +67,7 @@ function describeExport({ total, account }: JobOf<'records'>, plan: PlanOf<'expo
     Range: plan.ranges.map((range) => ({ ...range, until: range.next })),
     Left: plan.ranges.map((range) => ({ ...range, from: range.next })),
   };
-  const sentences = [`${saved} of ${formatCount(account.next)} read saved${files}.`];
+  const sentences = [`${saved} saved${files}.`];
   for (const [label, all] of Object.entries(rangesByLabel)) {
     const ranges = all.filter(({ from, until }) => until > from);
     const listed = ranges

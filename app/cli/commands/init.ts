@@ -51,7 +51,8 @@ export function run(args: string[]): Promise<number> {
     return Promise.resolve(0);
   }
   if (skipped.length > 0) console.error(['Not converted:', ...skipped.map((each) => `  ${each}`)].join('\n'));
-  const contents = `${plural(cluster.brokers ?? 3, 'broker')} and ${plural(topics.length, 'topic')}`;
+  const controllers = cluster.controllers ? `, ${plural(cluster.controllers, 'dedicated controller')}` : '';
+  const contents = `${plural(cluster.brokers ?? 3, 'broker')}${controllers} and ${plural(topics.length, 'topic')}`;
   console.log(`Wrote ${out} with ${contents}. Start it with: highwater up --file ${quotePath(out)}`);
   return Promise.resolve(0);
 }

@@ -2,6 +2,8 @@
 // into one request per leader.
 
 import { groupBy } from '../../core/group-by.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
 import type { ClusterClient } from './cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -29,6 +31,14 @@ export async function fetchPartitionNumbers(client: ClusterClient, topic: string
   await client.refresh([topic]);
   const known = client.topic(topic);
   if (known !== null) return [...known.partitions.keys()];
+  // The cache does not record why a topic is absent, and a topic that the login cannot describe may exist.
+  const { topics } = await client.sendToAny(metadataApi, { topics: [{ name: topic }], allowAutoTopicCreation: false });
+  if (topics[0]?.errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED)
+    throw new ClusterError(
+      'TOPIC_AUTHORIZATION_FAILED',
+      `this login has no permission to describe topic ${topic}`,
+      'check its name, add an ACL that allows it, or use another login',
+    );
   throw new ClusterError(
     'UNKNOWN_TOPIC_OR_PARTITION',
     `there is no topic ${topic}`,

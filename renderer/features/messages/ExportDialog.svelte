@@ -130,6 +130,9 @@
       </p>
     {/if}
     {#if warningsText !== ''}<p class="note undecoded" role="status">{warningsText}</p>{/if}
+    {#if record?.state === 'stopped'}
+      <p class="note">To export only the rest, close this dialog and choose Continue in the banner.</p>
+    {/if}
     {#snippet before()}
       {#if record !== null}<JobStatus {record} label="Records read" />{/if}
     {/snippet}
