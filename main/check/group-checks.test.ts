@@ -123,6 +123,13 @@ describe('the stalled group check', () => {
     expect(listFindingIds(shape, buildEarlierClusterSample(shape, 60_000))).toEqual(['stalled-group:stuck']);
   });
 
+  test('reports an assigned partition without an offset only if it holds records', () => {
+    const group = { offsets: [] };
+    const finding = findingOf(clusterWithCommits([0], { group }), 'stalled-group:no-offset');
+    expect(finding).toMatchObject({ level: 'info', affected: { partitions: ['orders-0'] } });
+    expect(listFindingIds(clusterWithCommits([0], { group, log: { logStartOffset: 100 } }))).not.toContain(finding.id);
+  });
+
   test('reports a partition that has no consumer assigned in two consecutive samples', () => {
     const assignment = [{ topic: 'orders', partitions: [0] }];
     const shape = clusterWithCommits([100, 100], { group: { assignment } });

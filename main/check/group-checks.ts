@@ -49,7 +49,7 @@ export const retentionCheck = defineCheck({ needs: retentionData, worstLevel: 'c
 export const stalledGroupCheck = defineCheck({
   needs: progressData,
   worstLevel: 'warning',
-  run: (evidence) => [...checkProgress(evidence), ...checkUnassigned(evidence)],
+  run: (evidence) => [...checkProgress(evidence), ...checkUnassigned(evidence), ...checkUncommitted(evidence)],
 });
 
 export const offsetExpiryCheck = defineCheck({ needs: expiryData, worstLevel: 'warning', run: checkExpiry });
@@ -306,6 +306,33 @@ function checkUnassigned({ shape, earlier }: Evidence<ProgressData>): CheckFindi
     consequence: 'The group is stable and subscribes to the topic, but no member reads these partitions.',
     ...groupFields(unassigned, () => 'assigned to no member'),
     fix: 'Restart one consumer to force a rebalance. If that does not help, check the assignor and the subscriptions.',
+  });
+}
+
+/** Reports assigned partitions that hold records but have no offset, because `checkProgress` cannot judge them. */
+function checkUncommitted({ shape }: Evidence<ProgressData>): CheckFinding[] {
+  const topics = new Map(shape.topics.map((topic) => [topic.name, topic]));
+  const uncommitted = shape.groups.flatMap((group): GroupPartition[] => {
+    if (group.type === 'share' || group.offsets === null) return [];
+    const committed = new Set(group.offsets.map(({ topic, partition }) => partitionName(topic, partition)));
+    return group.assignment.flatMap(({ topic: name, partitions }) => {
+      const topic = topics.get(name);
+      return partitions.flatMap((index) => {
+        const partition = topic?.partitions[index];
+        if (topic === undefined || partition === undefined || committed.has(partitionName(name, index))) return [];
+        const hasRecords = (partition.highWatermark ?? 0) > (partition.logStartOffset ?? Infinity);
+        return hasRecords ? [{ group, topic, partition }] : [];
+      });
+    });
+  });
+  return buildFindingsFromDraft('stalled-group:no-offset', {
+    level: 'info',
+    title: `${formatCountWithPlural(groupCount(uncommitted), 'group has', 'groups have')} no offset for partitions that hold records`,
+    consequence:
+      'The members may be stalled. A consumer that has just started, began at the log end or stores its offsets ' +
+      'elsewhere looks the same.',
+    ...groupFields(uncommitted, () => 'assigned, but no committed offset'),
+    fix: 'Check in the consumers’ logs whether they process records and whether their commits succeed.',
   });
 }
 

@@ -1,25 +1,31 @@
 import { expect, test } from 'vitest';
 import type { GroupStatus, GroupView } from '../../contract/views.ts';
-import { GroupStatusTracker } from './group-progress.ts';
+import { MonitoredGroups } from './monitored-groups.ts';
 
 type Offsets = readonly [committed: number, end: number, start?: number];
-type Options = { readonly hasMembers?: boolean; readonly hasUnreadRecord?: boolean | null; readonly isRead?: boolean };
+type Options = {
+  readonly hasMembers?: boolean;
+  readonly hasUnreadRecord?: boolean | null;
+  readonly isRead?: boolean;
+  /** Returns null while no coordinator lists the group. */
+  readonly coordinatorAt?: (second: number) => number | null;
+};
 
 /** Observes a simulated group once per second, and returns the status after each observation. */
 function observe(seconds: number, offsetsAt: (second: number) => readonly Offsets[], options: Options = {}) {
-  const { hasMembers = true, hasUnreadRecord = true } = options;
+  const { hasMembers = true, hasUnreadRecord = true, coordinatorAt = () => 1 } = options;
   const found = hasUnreadRecord
     ? ({ kind: 'record', offset: 0, timestamp: 0, batchMaxTimestamp: 0 } as const)
     : ({ kind: 'none', untilOffset: Infinity } as const);
   const lookUp = () => (hasUnreadRecord === null ? null : found);
-  const progress = new GroupStatusTracker();
+  const groups = new MonitoredGroups();
   return Array.from({ length: seconds + 1 }, (_, second): GroupStatus | null => {
     const group: GroupView = {
       groupId: 'billing',
       protocolType: 'consumer',
       state: hasMembers ? 'Stable' : 'Empty',
       generation: 1,
-      coordinator: 1,
+      coordinator: coordinatorAt(second) ?? -1,
       members: hasMembers ? [{ memberId: 'a', clientId: 'a', host: '', partitionCount: 1 }] : [],
       partitions: offsetsAt(second).map(([committedOffset, logEndOffset, start = 0], partition) => {
         const lag = logEndOffset - committedOffset;
@@ -29,7 +35,9 @@ function observe(seconds: number, offsetsAt: (second: number) => readonly Offset
       }),
       totalLag: null,
     };
-    return progress.observe(group, second * 1000, { lookUp, isRead: options.isRead }).status;
+    groups.update(group.coordinator < 0 ? [] : [group], second * 1000);
+    const progress = groups.get('billing')?.progress;
+    return progress?.observe(group, second * 1000, { lookUp, isRead: options.isRead }).status ?? null;
   });
 }
 
@@ -112,4 +120,43 @@ test('a member that drains one partition at a time is catching up', () => {
     [0, 1500, 3000].map((before) => [Math.max(0, Math.min(1500, lastCommit(second) * 10 - before)), 1500]),
   );
   expect(statuses.slice(10).filter((status) => status !== 'catching-up')).toEqual([]);
+});
+
+const failover = (from: number, to: number, next = 2): Options => ({
+  coordinatorAt: (second) => (second < from ? 1 : second < to ? null : next),
+});
+
+test.each([0, 20, 42])('a group that is first seen %i s into a 45 s commit interval never falls behind', (phase) => {
+  const statuses = observe(200, (second) => [[lastCommit(second + phase, 45) * 2, (second + phase) * 2 + 1]]);
+  expect(new Set(statuses)).toEqual(new Set([null, 'caught-up']));
+});
+
+test('a group with 45 s commits does not fall behind if a coordinator change makes it miss one', () => {
+  const committed = (second: number) => (lastCommit(second, 45) === 225 ? 180 : lastCommit(second, 45));
+  const statuses = observe(400, (second) => [[committed(second) * 2, second * 2 + 1]], failover(190, 200));
+  expect(new Set(statuses)).toEqual(new Set([null, 'caught-up']));
+  expect(statuses[270]).toBe('caught-up');
+});
+
+test('a stalled partition is still stalled after a coordinator change', () => {
+  const statuses = observe(
+    120,
+    (second) => [
+      [5, 10],
+      [lastCommit(second), second + 1],
+    ],
+    failover(90, 100),
+  );
+  expect(new Set(statuses.slice(100))).toEqual(new Set(['stalled']));
+});
+
+test('the wait of a healthy group starts again after a time without a coordinator', () => {
+  const statuses = observe(200, (second) => [[lastCommit(Math.min(second, 30)), second + 1]], failover(34, 130));
+  expect(new Set(statuses.slice(130, 145))).toEqual(new Set([null]));
+  expect([statuses.indexOf('falling-behind'), statuses.indexOf('stalled')]).toEqual([145, 190]);
+});
+
+test('a group that is deleted and created again does not inherit the earlier offsets', () => {
+  const options = { ...failover(10, 20, 1), hasMembers: false };
+  expect(observe(30, (second) => [[second < 10 ? 10 : 5, 10]], options)).not.toContain('rewound');
 });

@@ -27,6 +27,8 @@ class MemberProgress {
   committedAtMs = -Infinity;
   backlogCommitAtMs = -Infinity;
   backlogTrend: CommitTrend | null = null;
+  /** True once two successive commits have been observed. The wait for the first one is only a lower bound. */
+  isIntervalKnown = false;
 }
 
 export class GroupStatusTracker {
@@ -39,6 +41,9 @@ export class GroupStatusTracker {
   #memberlessCommitsMs: number[] = [];
   #emptySinceMs: number | null = null;
   #observedAtMs: number | null = null;
+  #isInterrupted = false;
+  /** The total length of the interruptions. All stored times except `#observedAtMs` leave it out. */
+  #interruptedMs = 0;
   #waiting: GroupPartitionView[] = [];
 
   /**
@@ -57,13 +62,25 @@ export class GroupStatusTracker {
     return nowMs - (this.#observedAtMs ?? nowMs) <= observationGapMsMax;
   }
 
-  /** Adds an observation of the group, which was read at `nowMs`, and judges the group. */
+  /**
+   * Records that the group's offsets cannot be read, for example while its coordinator changes. The group may be unable
+   * to commit then, so the time until the next observation counts toward no wait.
+   */
+  interrupt(): void {
+    this.#isInterrupted = true;
+    this.#waiting = [];
+  }
+
+  /** Adds an observation of the group, which was read at `readMs`, and judges the group. */
   observe(
     group: GroupView,
-    nowMs: number,
+    readMs: number,
     { lookUp, isRead = false, isTopicVisible }: GroupSurroundings,
   ): GroupVerdict {
-    this.#observedAtMs = nowMs;
+    if (this.#isInterrupted) this.#interruptedMs += readMs - (this.#observedAtMs ?? readMs);
+    this.#observedAtMs = readMs;
+    const nowMs = readMs - this.#interruptedMs;
+    if (this.#isInterrupted) this.#resume(group, nowMs);
     const subscribed = listSubscribedTopics(group);
     const areMembersHidden = group.areMembersHidden === true;
     const isEmpty = group.members.length === 0 && !areMembersHidden;
@@ -81,6 +98,7 @@ export class GroupStatusTracker {
       ({ topic }) => (subscribed.size === 0 || subscribed.has(topic)) && isTopicVisible?.(topic) !== false,
     );
     this.#trackPartitions(judged, context);
+    this.#isInterrupted = false;
     // A group without members is checked early, so that the result is known before the group would count as stopped.
     const lookUpAfterMs = isEmpty ? stoppedAfterMs / 2 : stoppedAfterMs;
     const hidden = isTopicVisible && group.partitions.filter(({ topic }) => !isTopicVisible(topic));
@@ -111,6 +129,23 @@ export class GroupStatusTracker {
     });
   }
 
+  /**
+   * Keeps the commit intervals and the waits that were overdue before an interruption. All other waits start again,
+   * because a healthy client needs time to find its new coordinator.
+   */
+  #resume(group: GroupView, nowMs: number): void {
+    for (const { topic, partition, memberId } of group.partitions) {
+      const [progress, member] = [this.#partitions.get(topic)?.[partition], this.#members.get(memberId)];
+      const hasSameMember = member !== undefined && progress?.searched.memberId === memberId;
+      progress?.resume(hasSameMember && progress.waitedMs(nowMs) >= this.#rhythmOf(member).overdueMs);
+    }
+    for (const member of this.#members.values()) {
+      member.committedAtMs = -Infinity;
+      member.backlogTrend = null;
+      if (nowMs - member.backlogCommitAtMs < this.#rhythmOf(member).overdueMs) member.backlogCommitAtMs = nowMs;
+    }
+  }
+
   #trackPartitions(views: readonly GroupPartitionView[], context: ProgressContext): void {
     for (const member of this.#members.values()) {
       member.partitions = [];
@@ -132,7 +167,8 @@ export class GroupStatusTracker {
         context.nowMs - member.committedAtMs + commitOverdueMsMin,
       );
       const waitedMs = progress.observe(view, backlogAfterMs, context);
-      if (waitedMs === null) continue;
+      // The time of a commit that was made during an interruption is unknown.
+      if (waitedMs === null || this.#isInterrupted) continue;
       member.endedWaitMs = Math.min(member.endedWaitMs, waitedMs);
       if (wasBehind || waitedMs >= backlogAfterMs || !progress.isKeepingUp) member.backlogCommitAtMs = context.nowMs;
     }
@@ -143,7 +179,11 @@ export class GroupStatusTracker {
   #trackMember(memberId: string | null, member: MemberProgress, nowMs: number): MemberEvidence {
     if (member.endedWaitMs !== Infinity) {
       // A partition that waited for its turn does not show how often the member commits.
-      member.rhythm.addWait(Math.min(member.endedWaitMs, nowMs - member.committedAtMs));
+      const waitedMs = Math.min(member.endedWaitMs, nowMs - member.committedAtMs);
+      // A wait that an interruption cut short must not lower a known interval.
+      const isWhole = member.committedAtMs !== -Infinity;
+      if (isWhole || !member.rhythm.isKnown) member.rhythm.addWait(waitedMs);
+      member.isIntervalKnown ||= isWhole;
       member.committedAtMs = nowMs;
       this.#rhythm = member.rhythm;
       if (member.backlogCommitAtMs === nowMs) {
@@ -153,7 +193,8 @@ export class GroupStatusTracker {
     }
     const { overdueMs, stallMs } = this.#rhythmOf(member);
     const trend = member.backlogTrend?.trend ?? null;
-    return { memberId, overdueMs, stallMs, sinceBacklogCommitMs: nowMs - member.backlogCommitAtMs, trend };
+    const sinceBacklogCommitMs = nowMs - member.backlogCommitAtMs;
+    return { memberId, overdueMs, stallMs, isIntervalUnknown: !member.isIntervalKnown, sinceBacklogCommitMs, trend };
   }
 
   #rhythmOf({ rhythm }: MemberProgress): CommitRhythm {

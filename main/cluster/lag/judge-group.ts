@@ -4,6 +4,7 @@
 
 import { worstCoverage, type Coverage } from '../../contract/coverage.ts';
 import type { GroupJudgment, GroupStatus, GroupStatusCause } from '../../contract/views.ts';
+import { commitStallMsMin } from '../../core/pauses.ts';
 
 /** A group counts as stopped only after this long without members, so that a restart is not reported as a stop. */
 export const stoppedAfterMs = 10_000;
@@ -18,6 +19,8 @@ export type MemberEvidence = {
   /** The waits after which a commit of this consumer is overdue, and after which the consumer is stalled. */
   readonly overdueMs: number;
   readonly stallMs: number;
+  /** True if no whole commit interval has been observed, so a wait beyond `overdueMs` may be normal. */
+  readonly isIntervalUnknown?: boolean;
   /** The time since the consumer last advanced in a partition in which it is behind. Absent if it never has. */
   readonly sinceBacklogCommitMs?: number;
   /** The trend of the consumer's whole backlog. It applies to the partitions that wait for their turn. */
@@ -134,6 +137,7 @@ function judgeProgress(partition: PartitionEvidence, waitedMs: number, group: Gr
     return unread === 'records' && waitedMs >= member.stallMs ? 'neglected' : 'unassigned';
   if (waitedMs >= Math.min(member.overdueMs, member.stallMs)) {
     if (unread === 'unchecked') return 'unobserved';
+    if (member.isIntervalUnknown === true && waitedMs < commitStallMsMin) return 'unobserved';
     return waitedMs >= member.stallMs ? 'stalled' : 'overdue';
   }
   if (partition.waitedMs < member.overdueMs && trend) return trend;

@@ -7,7 +7,7 @@ import type { EndpointHandlers } from '../../contract/host.ts';
 import { isGapOfGroup, sumKnownLag, type GroupAlert, type GroupLagTimes } from '../../contract/lag-views.ts';
 import { explainGroupStatus } from '../../wording/group-status-words.ts';
 import { findReader } from '../../wording/reader-words.ts';
-import type { ClusterView, GroupPartitionView, GroupStatus, GroupView } from '../../contract/views.ts';
+import type { ClusterView, GroupPartitionView, GroupView } from '../../contract/views.ts';
 import type { ConsumerSignal } from '../../core/consumer-signals.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -19,6 +19,7 @@ import { GroupStatusTracker } from './group-progress.ts';
 import { judgeGroup } from './judge-group.ts';
 import { LagStore, type LagStoreLocation } from './lag-store.ts';
 import { buildLagTimes } from './lag-times.ts';
+import { MonitoredGroups, type MonitoredGroup } from './monitored-groups.ts';
 import { TopicRetentionCache } from './topic-retention.ts';
 import { OldestUnreadRecordCache } from './unread-records.ts';
 
@@ -45,14 +46,12 @@ const saveIntervalMs = 5 * 60_000;
  */
 const markerLagMax = 1000;
 
-type MonitoredGroup = { progress: GroupStatusTracker; lastStatus: GroupStatus | null };
-
 export class LagMonitor {
   readonly #options: LagMonitorOptions;
   readonly #oldestUnreadRecords: OldestUnreadRecordCache;
   readonly #retentions: TopicRetentionCache;
   readonly #diagnoser: GroupDiagnoser;
-  #groups = new Map<string, MonitoredGroup>();
+  readonly #groups = new MonitoredGroups();
   #openedStore: LagStore | null = null;
   /** The time of the first lag sample since the last attempt to save the history, or null if there is none. */
   #unsavedSinceMs: number | null = null;
@@ -90,19 +89,15 @@ export class LagMonitor {
     const { clock, view, onViewChange } = this.#options;
     const nowMs = clock.monotonicMs();
     const assess = this.#createAssessor(brokers);
-    const monitored = new Map<string, MonitoredGroup>();
     const waiting: GroupPartitionView[][] = [];
     let hasChanged = this.#diagnoser.update(groups, this.#options.consumerSignals?.() ?? null, nowMs);
-    for (const group of groups) {
+    for (const [group, state] of this.#groups.update(groups, nowMs)) {
       const { groupId, members } = group;
-      const state = this.#groups.get(groupId) ?? { progress: new GroupStatusTracker(), lastStatus: null };
-      monitored.set(groupId, state);
       if (view.updateGroupAssessment(groupId, assess(group, state))) hasChanged = true;
       waiting.push(
         state.progress.waitingPartitions.filter(({ lag }) => members.length > 0 || (lag ?? 0) <= markerLagMax),
       );
     }
-    this.#groups = monitored;
     if (hasChanged) onViewChange();
     if (nowMs - (this.#unsavedSinceMs ?? nowMs) >= saveIntervalMs) this.#save();
     if (this.#isRefreshing) return;
@@ -137,10 +132,11 @@ export class LagMonitor {
     const lookUp = (partition: GroupPartitionView) => this.#oldestUnreadRecords.get(partition);
     const isTopicVisible = coverage === 'partial' ? (topic: string) => view.topicIdOf(topic) !== null : undefined;
     return (group: GroupView, state: MonitoredGroup) => {
-      // Old offsets would make the group look stalled, so its history starts again once they can be read.
+      // Old offsets would make the group look stalled, so they are not added to its history.
       const isOld =
         coverage === 'old' || !running.has(group.coordinator) || gaps.some((gap) => isGapOfGroup(gap, group));
-      if (isOld || !state.progress.isCurrent(readMs)) state.progress = new GroupStatusTracker();
+      if (!state.progress.isCurrent(readMs)) state.progress = new GroupStatusTracker();
+      if (isOld) state.progress.interrupt();
       const isRead = findReader(view.facts, group.groupId) !== undefined;
       const { status, judgment } = isOld
         ? judgeGroup({ partitions: [], coverage: 'old' })

@@ -61,6 +61,12 @@ export class PartitionProgress {
     return nowMs - (this.#wait?.atMs ?? nowMs);
   }
 
+  /** Discards the trend after a gap in the observations, and also the current wait unless `keepsWait` is set. */
+  resume(keepsWait: boolean): void {
+    this.#trend = null;
+    if (!keepsWait) this.#wait = this.#growth = null;
+  }
+
   /** Adds an observation. If the position has advanced, returns how long records had waited for that commit. */
   observe(view: GroupPartitionView, backlogAfterMs: number, context: ProgressContext): number | null {
     const { nowMs } = context;

@@ -55,6 +55,15 @@ it('a group that commits every 5 s has a steady consumption rate, which drops to
   expect(stopped.at(-1)).toMatchObject({ consumedPerSecond: 0, producedPerSecond: 100, timeToDrainMs: null });
 });
 
+it('a caught-up group with 45 s commits has an unknown rate until its second commit, and nothing to drain', () => {
+  const samples = new ClusterSampler();
+  const assessment = { status: 'caught-up', judgment: { coverage: 'complete', cause: 'keeping-up' } } as const;
+  for (let second = 0; second < 200; second++) {
+    const sample = add(samples, second, { ...group(Math.floor(second / 45) * 180, second * 4), ...assessment });
+    expect(sample).toMatchObject({ consumedPerSecond: second < 90 ? null : 4, timeToDrainMs: 0 });
+  }
+});
+
 it('rates are null for a group that commits no offsets', () => {
   const samples = new ClusterSampler();
   const sharing: GroupView = {

@@ -1,7 +1,7 @@
 // Keeps a short history of broker and group metrics. The caller adds samples periodically and passes the time. The
 // numbers of groups, partitions and samples are bounded.
 
-import type { ClusterView, GroupView } from '../../contract/views.ts';
+import type { ClusterView, GroupStatusCause, GroupView } from '../../contract/views.ts';
 import {
   maxRetainedMetricsSamples,
   type BrokerSample,
@@ -20,6 +20,14 @@ const partitionsMax = 500;
  * once, whereas a consumer that assigns its own partitions keeps committing.
  */
 const commitsWithoutMembers = 3;
+/** With these causes, no commit is overdue, so a time without commits does not show that the members read nothing. */
+const causesBetweenCommits: ReadonlySet<GroupStatusCause | undefined> = new Set([
+  'keeping-up',
+  'caught-up-where-visible',
+  'shrinking',
+  'growing',
+  'unobserved',
+] as const);
 
 /**
  * A sample whose partition lags are packed, with NaN for an unknown lag. Consecutive samples share their list of names.
@@ -136,7 +144,10 @@ class GroupRateTracker {
   /** The lag right after the last commit. Between commits, lag grows even for a group that keeps up. */
   #lagAtCommit: number | null = null;
 
-  add({ partitions, members, totalLag, status }: GroupView, nowMs: number): Pick<GroupMetricsSample, RateField> {
+  add(
+    { partitions, members, totalLag, status, judgment }: GroupView,
+    nowMs: number,
+  ): Pick<GroupMetricsSample, RateField> {
     let [committed, ends, counted] = [0, 0, 0];
     for (const each of partitions) {
       const position = getGroupPosition(each);
@@ -157,9 +168,11 @@ class GroupRateTracker {
     }
     this.#sumKey = sumKey;
     if (counted === 0) return { consumedPerSecond: null, producedPerSecond: null, timeToDrainMs: null };
-    if (this.#commitRate.add(nowMs, committed)) this.#lagAtCommit = totalLag;
+    const expectsCommit = hasMembers && ends > committed && causesBetweenCommits.has(judgment?.cause);
+    if (this.#commitRate.add(nowMs, committed, expectsCommit)) this.#lagAtCommit = totalLag;
     this.#produceRate.add(nowMs, ends);
-    const consumedPerSecond = this.#commitRate.perSecond(nowMs, hasMembers ? 0 : commitsWithoutMembers);
+    const committedPerSecond = this.#commitRate.perSecond(nowMs, hasMembers ? 0 : commitsWithoutMembers);
+    const consumedPerSecond = expectsCommit && committedPerSecond === 0 ? null : committedPerSecond;
     const producedPerSecond = this.#produceRate.perSecond(nowMs);
     return {
       consumedPerSecond,
@@ -175,7 +188,7 @@ class GroupRateTracker {
     status: GroupView['status'],
   ): number | null {
     if (lag === null) return null;
-    if (lag === 0) return 0;
+    if (lag === 0 || status === 'caught-up') return 0;
     // The rates are sums, in which a busy partition can hide one whose lag never drains.
     if (status === 'falling-behind' || status === 'stalled') return null;
     if (consumed === null || produced === null) return null;

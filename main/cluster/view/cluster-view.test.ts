@@ -208,17 +208,20 @@ test('a committed offset beyond the log end is flagged only after a grace period
   expect(state.takeDelta()?.groups).toMatchObject([{ totalLag: null, partitions: [{ isBeyondEnd: true }] }]);
 });
 
-test('a group’s lag stays known when a partition loses its leader', () => {
+test('a group’s lag is unknown when a partition loses its leader, and the last log end is marked as old', () => {
   const offsets = [{ topic: 'orders', partition: 0, committedOffset: 4, metadata: '' }];
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Empty', generation: 2, members: [], offsets };
   state.applyTelemetry(2, telemetry({ groups: [group] }), 2);
   const leaderless = { ...topic, partitions: topic.partitions.map((each) => ({ ...each, leader: -1 })) };
   state.applyTelemetry(2, telemetry({ topics: [leaderless] }), 3);
   expect(state.view().partitions[0]).toMatchObject({ leader: -1, highWatermark: null });
-  expect(state.view().groups[0]).toMatchObject({ totalLag: 6, partitions: [{ logEndOffset: 10, lag: 6 }] });
+  expect(state.view().groups[0]).toMatchObject({
+    totalLag: null,
+    partitions: [{ logEndOffset: 10, lag: null, isOld: true }],
+  });
 });
 
-test('while a partition’s leader is unreachable, the last known lag is kept and the message rate is unknown', () => {
+test('while a partition’s leader is unreachable, the lag and the message rate are unknown', () => {
   const offsets = [{ topic: 'orders', partition: 0, committedOffset: 4, metadata: '' }];
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Empty', generation: 2, members: [], offsets };
   state.applyTelemetry(2, telemetry({ groups: [group] }), 2);
@@ -227,7 +230,7 @@ test('while a partition’s leader is unreachable, the last known lag is kept an
   state.applyTelemetry(1, { ...telemetry({}), replicas: [unknownOffsets] }, 3);
   expect(state.view().partitions[0]).toMatchObject({ highWatermark: null, messagesInPerSecond: null });
   expect(state.view().brokers[0]).toMatchObject({ messagesInPerSecond: null, cpuShare: null, residentBytes: null });
-  expect(state.view().groups[0]).toMatchObject({ totalLag: 6 });
+  expect(state.view().groups[0]).toMatchObject({ totalLag: null });
 });
 
 test('total lag is null if any partition’s lag is unknown', () => {

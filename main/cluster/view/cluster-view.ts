@@ -565,13 +565,12 @@ export class ClusterViewBuilder {
     const commitAgeMs = this.#monotonicMs - (commit?.seenMs ?? -Infinity);
     const isPending = this.#facts.external === null && commitAgeMs < leaderReportMsMax;
     const isReported = current !== null && leader?.isWorking === true;
-    const unreported = this.#facts.external === null ? 'halted' : 'unreadable';
-    const settled = isReported ? 'current' : unreported;
+    const settled = isReported ? 'current' : 'unreadable';
     const pending = commit?.isFromConsumer === true ? 'pending' : 'stale';
     return {
       start: leader?.replica(key, partition.topic.topicId)?.logStartOffset ?? null,
       end: current ?? lastKnownHighWatermark(partition, this.#brokers),
-      freshness: isPending ? pending : settled,
+      freshness: isPending && isReported ? pending : settled,
     };
   }
 }

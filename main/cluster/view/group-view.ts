@@ -14,10 +14,9 @@ export type PartitionLogRange = {
    * - `current`: the high watermark is at least as recent as the commit.
    * - `pending`: a consumer has just committed, and the leader is expected to report a newer high watermark shortly.
    * - `stale`: the high watermark may be older than a commit that a tool has just made, or the topic is unknown.
-   * - `halted`: the leader of a local cluster is down, so the last known high watermark does not advance.
-   * - `unreadable`: the last poll did not get the high watermark, although other clients may have written since.
+   * - `unreadable`: no leader reports the high watermark, and clients may have written since the last report.
    */
-  readonly freshness: 'current' | 'pending' | 'stale' | 'halted' | 'unreadable';
+  readonly freshness: 'current' | 'pending' | 'stale' | 'unreadable';
 };
 
 /**
@@ -61,7 +60,7 @@ export function buildGroupView(
       ...(share === undefined ? {} : { startOffset: share.startOffset }),
       ...(deletedUnread > 0 ? { deletedUnread } : {}),
       ...(isBeyondEnd ? { isBeyondEnd } : {}),
-      ...((range.freshness === 'halted' || range.freshness === 'unreadable') && { isOld: true }),
+      ...(range.freshness === 'unreadable' && { isOld: true }),
     };
   });
   partitions.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));

@@ -31,6 +31,8 @@ export class SteppedCounterRateEstimator {
   #begin: Step | null = null;
   #last = 0;
   #steps: Step[] = [];
+  /** True if the next step has been expected for as long as the counter has looked idle. */
+  #isStepExpected = false;
 
   /** Discards all samples. Call this when new values are no longer comparable with the earlier ones. */
   restart(): void {
@@ -38,16 +40,21 @@ export class SteppedCounterRateEstimator {
     this.#steps = [];
   }
 
-  /** Adds a sample and returns whether the value grew. */
-  add(atMs: number, value: number): boolean {
+  /**
+   * Adds a sample and returns whether the value grew. While `expectsStep` is set, a long time without growth counts as
+   * the counter's interval instead of as idleness.
+   */
+  add(atMs: number, value: number, expectsStep = false): boolean {
     if (this.#begin === null || value < this.#last) {
       this.restart();
       this.#begin = { atMs, value };
     }
     const hasGrown = value > this.#last && this.#begin.atMs < atMs;
     this.#last = value;
+    const wasIdle = this.#isIdle(atMs) && !this.#isStepExpected;
+    this.#isStepExpected = expectsStep && (hasGrown || !wasIdle);
     if (!hasGrown) return false;
-    if (this.#isIdle(atMs)) this.#steps = [];
+    if (wasIdle) this.#steps = [];
     this.#steps.push({ atMs, value });
     while (this.#steps.length > stepsKept && atMs - (this.#steps[0]?.atMs ?? atMs) > windowMs) this.#steps.shift();
     return true;

@@ -21,7 +21,7 @@ it('lagText shows a lower bound when the lag of some partitions is unknown', () 
   };
   expect(lagText({ totalLag: 1200, partitions: [partition(1200)] })).toBe('1,200');
   expect(lagText({ totalLag: null, partitions: [partition(1200), partition(null)] })).toBe('≥ 1,200');
-  expect(lagText({ totalLag: null, partitions: [partition(0), partition(null)] })).toBe('≥ 0');
+  expect(lagText({ totalLag: null, partitions: [partition(0), partition(null)] })).toBe('—');
   expect(lagText({ totalLag: null, partitions: [partition(null)] })).toBe('—');
 });
 

@@ -66,7 +66,8 @@ export function lagText(group: Pick<GroupView, 'totalLag' | 'partitions' | 'judg
   if (group.judgment?.cause === 'old-offsets') return unknownValueText;
   if (group.totalLag !== null) return formatCount(group.totalLag);
   const lag = sumKnownLag(group);
-  return lag === null ? unknownValueText : `≥ ${formatCount(lag)}`;
+  // A lower bound of 0 holds no information, and looks as if nothing were unread.
+  return lag === null || lag === 0 ? unknownValueText : `≥ ${formatCount(lag)}`;
 }
 
 /** Formats a partition's log end offset, as a lower bound such as `≥ 1,200` if the leader's report is outdated. */
