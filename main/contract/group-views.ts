@@ -23,6 +23,8 @@ export type GroupDetail = {
   readonly protocol: string;
   readonly coordinator: number;
   readonly members: readonly GroupMemberDetail[];
+  /** True if `members` is empty only because the group uses a topic that the login may not describe. */
+  readonly areMembersHidden?: boolean;
 };
 
 export type OffsetResetRow = {

@@ -160,14 +160,20 @@ function describeAbandonedTopics(group: GroupAssignment): string | null {
 }
 
 /** Returns one warning for each reason why the group's reported lag is incomplete or misleading. */
-export function listLagWarnings(group: GroupAssignment & Pick<GroupView, 'uncommittedPartitions'>): readonly string[] {
+export function listLagWarnings(
+  group: GroupAssignment & Pick<GroupView, 'uncommittedPartitions' | 'judgment'>,
+): readonly string[] {
   const abandoned = describeAbandonedTopics(group);
   return [...(abandoned === null ? [] : [abandoned]), ...listOffsetWarnings(group)];
 }
 
 /** Returns the warnings about offsets that are missing or outside the log. */
-export function listOffsetWarnings(group: Pick<GroupView, 'partitions' | 'uncommittedPartitions'>): readonly string[] {
-  const { partitions, uncommittedPartitions = 0 } = group;
+export function listOffsetWarnings(
+  group: Pick<GroupView, 'partitions' | 'uncommittedPartitions' | 'judgment'>,
+): readonly string[] {
+  const { uncommittedPartitions = 0, judgment } = group;
+  // Kafka omits the offsets of hidden topics, so their absence is no fault. The reason for the status names them.
+  const partitions = group.partitions.filter(({ topic }) => judgment?.hiddenTopics?.includes(topic) !== true);
   const warnings: string[] = [];
   const warn = (applies: (partition: GroupPartitionView) => boolean, sentence: (names: string) => string): void => {
     const names = partitions.filter(applies).map(({ topic, partition }) => `${topic}-${partition}`);

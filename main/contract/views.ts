@@ -211,6 +211,8 @@ export type GroupJudgment = {
     /** The number of other members' partitions to which the cause applies as well. */
     readonly otherPartitionCount: number;
   };
+  /** The topics of the group's listed partitions that the login cannot see. Absent if there are none. */
+  readonly hiddenTopics?: readonly string[];
   /** Set if the reading is old while these brokers reject the login. */
   readonly brokersRejectingLogin?: readonly number[];
 };

@@ -7,13 +7,17 @@ import { assertDefined } from '../core/assert.ts';
 import { ErrorCode } from '../wire/protocol/errors.ts';
 import { alterShareGroupOffsetsApi } from '../wire/protocol/messages/alter-share-group-offsets.ts';
 import { consumerGroupHeartbeatApi } from '../wire/protocol/messages/consumer-group-heartbeat.ts';
+import { createAclsApi } from '../wire/protocol/messages/create-acls.ts';
 import { createTopicsApi } from '../wire/protocol/messages/create-topics.ts';
 import { deleteRecordsApi } from '../wire/protocol/messages/delete-records.ts';
 import { deleteTopicsApi } from '../wire/protocol/messages/delete-topics.ts';
 import { findCoordinatorApi } from '../wire/protocol/messages/find-coordinator.ts';
+import { joinGroupApi } from '../wire/protocol/messages/join-group.ts';
 import { offsetCommitApi } from '../wire/protocol/messages/offset-commit.ts';
 import { produceApi } from '../wire/protocol/messages/produce.ts';
+import { syncGroupApi } from '../wire/protocol/messages/sync-group.ts';
 import { buildBatch } from '../wire/records/batch-builder.ts';
+import { explainGroupStatus } from '../wording/group-status-words.ts';
 import { ExternalCluster } from './external-cluster.ts';
 
 const hourMs = 3_600_000;
@@ -22,6 +26,15 @@ const historyPath = '/connection/highwater/lag-history.json';
 /** Starts a broker with the topic `orders`. Partition N holds `counts[N]` records, written 1 ms apart an hour ago. */
 async function startCluster(...counts: number[]) {
   const cluster = new SimulatedCluster(1, 1, {
+    'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+    listeners: 'PLAINTEXT://node-1:19092,CONTROLLER://node-1:19192,LOGIN://node-1:9000',
+    'advertised.listeners': 'PLAINTEXT://node-1:19092,LOGIN://node-1:9000',
+    'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,LOGIN:SASL_PLAINTEXT',
+    'sasl.enabled.mechanisms': 'PLAIN',
+    'listener.name.login.plain.sasl.jaas.config':
+      'org.apache.kafka.common.security.plain.PlainLoginModule required user_alice="secret";',
+    'super.users': 'User:ANONYMOUS',
+    'allow.everyone.if.no.acl.found': 'true',
     'default.replication.factor': '1',
     'min.insync.replicas': '1',
     'offsets.topic.replication.factor': '1',
@@ -73,18 +86,18 @@ async function startCluster(...counts: number[]) {
       }
     };
   };
-  const connect = async () => {
+  const connect = async (user?: 'alice') => {
     const external = await world.settle(
       ExternalCluster.open({
         runtime,
-        secrets: { password: null, privateKey: null },
+        secrets: { password: user ? 'secret' : null, privateKey: null },
         path: '/connection',
         keepsHistory: true,
         settings: {
-          bootstrap: 'node-1:19092',
-          protocol: 'PLAINTEXT',
+          bootstrap: user ? 'node-1:9000' : 'node-1:19092',
+          protocol: user ? 'SASL_PLAINTEXT' : 'PLAINTEXT',
           mechanism: 'PLAIN',
-          user: '',
+          user: user ?? '',
           authority: null,
           certificate: null,
           environment: 'production',
@@ -139,6 +152,56 @@ test('records that were deleted before the group read them are reported, and the
   expect(listLagWarnings(group)).toEqual([
     expect.stringContaining('900 records were deleted before the group read them'),
   ]);
+});
+
+test('groups on a hidden topic are not reported as missing, empty, without offsets or caught up', async () => {
+  const { cluster, world, commit, join, connect } = await startCluster(10);
+  for (const groupId of ['classic', 'modern', 'empty']) await commit(groupId, 10);
+  await (
+    await join('modern')
+  )(5000);
+  // These are version 0 of a subscription to `orders`, and of an assignment of its partition 0.
+  const topics = `0000000000010006${Buffer.from('orders').toString('hex')}`;
+  const protocols = [{ name: 'range', metadata: Buffer.from(`${topics}ffffffff`, 'hex') }];
+  const assignment = Buffer.from(`${topics}0000000100000000ffffffff`, 'hex');
+  const member = { groupId: 'classic', groupInstanceId: 'one', protocolType: 'consumer' };
+  const { memberId, generationId } = await cluster.sendWithRetry(1, joinGroupApi, {
+    ...member,
+    memberId: '',
+    sessionTimeoutMs: 60_000,
+    rebalanceTimeoutMs: 1000,
+    protocols,
+  });
+  await cluster.sendWithRetry(1, syncGroupApi, {
+    ...member,
+    memberId,
+    generationId,
+    protocolName: 'range',
+    assignments: [{ memberId, assignment }],
+  });
+  // An ACL that allows everything to another user hides the topic from this one.
+  const resource = { resourceType: 2, resourceName: 'orders', resourcePatternType: 3 };
+  const creations = [{ ...resource, principal: 'User:other', host: '*', operation: 2, permissionType: 3 }];
+  await cluster.sendWithRetry(1, createAclsApi, { creations });
+  await world.runFor(1000);
+  const { external, handlers, group } = await connect('alice');
+
+  const detail = await world.settle(Promise.resolve(handlers['groups.describe']({ groupId: 'modern' })));
+  expect(detail).toMatchObject({ groupId: 'modern', type: 'consumer', state: 'Stable', areMembersHidden: true });
+  const reset = { groupId: 'modern', target: { to: 'earliest' }, topic: null, partitions: null } as const;
+  const plan = await world.settle(Promise.resolve(handlers['groups.previewReset'](reset)));
+  expect(plan.blocked).toContain('Stable (members: hidden from this login)');
+
+  const classic = await group('classic');
+  expect(classic).toMatchObject({ status: null, totalLag: null, partitions: [{ topic: 'orders' }] });
+  expect(listLagWarnings(classic)).toEqual([]);
+  expect(explainGroupStatus(classic)).toBe('The status is unknown, because this login cannot see orders.');
+
+  const findMissing = async (groupId: string) =>
+    (await world.settle(external.checkGroup({ groupId, members: 0, isCaughtUp: true }))).missing;
+  expect(await findMissing('modern')).toContain('it uses a topic that this login cannot see');
+  expect(await findMissing('classic')).toContain('this login cannot see topic orders');
+  expect(await findMissing('empty')).toBe('it has neither partitions nor committed offsets that this login can see');
 });
 
 test('every one of 1,201 groups is listed with its lag', async () => {

@@ -9,10 +9,33 @@ import { buildMemberDisplayNames } from '../results/timeline/member-name.ts';
 
 type JudgedGroup = Pick<GroupView, 'judgment' | 'members' | 'partitions'>;
 
+const namedTopicsMax = 3;
+
+export function describeMemberCount(group: {
+  readonly members: readonly unknown[];
+  readonly areMembersHidden?: boolean | undefined;
+}): string {
+  return group.areMembersHidden === true ? 'members hidden' : plural(group.members.length, 'member');
+}
+
 /** Returns null if the group has not been judged yet. */
 export function explainGroupStatus(group: JudgedGroup): string | null {
   if (group.judgment === undefined) return null;
-  const { cause, coverage, subject, brokersRejectingLogin } = group.judgment;
+  const { cause, coverage, subject, brokersRejectingLogin, hiddenTopics = [] } = group.judgment;
+  const unnamedCount = hiddenTopics.length - namedTopicsMax;
+  const hidden =
+    hiddenTopics.length === 0
+      ? ''
+      : formatList([
+          ...hiddenTopics.slice(0, namedTopicsMax),
+          ...(unnamedCount > 0 ? [plural(unnamedCount, 'more topic')] : []),
+        ]);
+  if (
+    cause === 'unknown-lag' &&
+    coverage === 'partial' &&
+    group.partitions.every(({ topic }) => hiddenTopics.includes(topic))
+  )
+    return `The status is unknown, because this login cannot see ${hidden || 'any offsets of the group'}.`;
   const { memberId = null, partitions = [], partitionCount = 0, otherPartitionCount = 0 } = subject ?? {};
   const more = partitionCount - partitions.length;
   const names = formatList([...partitions, ...(more > 0 ? [plural(more, 'more partition')] : [])]);
@@ -38,7 +61,7 @@ export function explainGroupStatus(group: JudgedGroup): string | null {
   const others =
     otherPartitionCount > 0 ? ` The same applies to ${plural(otherPartitionCount, 'other partition')}.` : '';
   const isPartial = coverage === 'partial' && cause !== 'caught-up-where-visible';
-  return `${sentences[cause]}${others}${isPartial ? ` This covers ${visibleTopicsPhrase}.` : ''}`;
+  return `${sentences[cause]}${others}${isPartial ? ` This covers ${visibleTopicsPhrase}.` : ''}${hidden && ` This login cannot see ${hidden}.`}`;
 }
 
 function describeBacklog({ partitions }: JudgedGroup, names: readonly string[]): string {

@@ -4,7 +4,7 @@ import { coverageOf, visibleTopicsPhrase, warnAboutUnseenOffsets } from '../../.
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { OffsetResetTarget } from '../../../main/contract/endpoints/groups.ts';
 import { describeReader, findReader, warnAboutReaders } from '../../../main/wording/reader-words.ts';
-import { explainGroupStatus } from '../../../main/wording/group-status-words.ts';
+import { describeMemberCount, explainGroupStatus } from '../../../main/wording/group-status-words.ts';
 import { isGroupGap } from '../../../main/records/record-readers.ts';
 import type { OffsetResetRow } from '../../../main/contract/group-views.ts';
 import { isGapOfGroup, listLagWarnings, listGroupTopics, getGroupPosition } from '../../../main/contract/lag-views.ts';
@@ -167,7 +167,7 @@ function groupText(group: GroupDescription, view: ClusterView): string {
     assignment.map((each) => `${each.topic}:${each.partitions.join(',')}`).join(' '),
   ]);
   return [
-    `${escapeToOneLine(groupId)}: ${state}, ${type} group, ${plural(members.length, 'member')}, coordinator ${coordinator}, lag ${formatCell(totalLag)}, ${progress}`,
+    `${escapeToOneLine(groupId)}: ${state}, ${type} group, ${describeMemberCount(group)}, coordinator ${coordinator}, lag ${formatCell(totalLag)}, ${progress}`,
     ...(statusReason === null ? [] : [escapeToOneLine(statusReason)]),
     ...(reader === undefined ? [] : [escapeToOneLine(describeReader(reader, view.monotonicMs))]),
     ...(group.diagnosis === undefined ? [] : [escapeToOneLine(group.diagnosis.sentence)]),
@@ -257,8 +257,10 @@ async function reset(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>,
   const plan = await client.request('groups.previewReset', input);
   if (plan.blocked !== null)
     throw new ClusterError('NON_EMPTY_GROUP', escapeToOneLine(plan.blocked), 'stop its members first');
-  if (plan.rows.length === 0)
-    throw new ClusterError('NOTHING_TO_RESET', `${groupId} has no offsets`, 'specify a topic with --topic');
+  if (plan.rows.length === 0) {
+    const scope = coverageOf(view, 'topics') === 'partial' ? ` in ${visibleTopicsPhrase}` : '';
+    throw new ClusterError('NOTHING_TO_RESET', `${groupId} has no offsets${scope}`, 'specify a topic with --topic');
+  }
   if (input.target.to === 'offset')
     rejectTimeGivenAsOffset(
       'to',
@@ -307,13 +309,14 @@ async function remove(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>
   const groups: GroupDescription[] = [];
   for (const name of new Set(parsed.positionals)) groups.push(await describeGroup(client.request, view, name));
   for (const { groupId } of groups) warnAboutChange(io, view, groupId);
-  const lines = groups.map(({ groupId, coordinator, members, partitions }) => {
+  const lines = groups.map((group) => {
+    const { groupId, coordinator, partitions } = group;
     const gap = view.external?.gaps.find((each) => isGapOfGroup(each, { groupId, coordinator }));
     const offsets =
       partitions === null || gap !== undefined
         ? `unknown offsets${gap === undefined ? '' : ` (${gap.reason})`}`
         : `offsets of ${plural(partitions.length, 'partition')}`;
-    return `  ${escapeToOneLine(groupId)}: ${plural(members.length, 'member')}, ${offsets}`;
+    return `  ${escapeToOneLine(groupId)}: ${describeMemberCount(group)}, ${offsets}`;
   });
   const unseenOffsets = warnAboutUnseenOffsets(view);
   if (unseenOffsets !== null) lines.push(unseenOffsets);

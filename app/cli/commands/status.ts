@@ -91,7 +91,7 @@ export function clusterStatusJson(view: ClusterView) {
     groups: view.groups.map((group) => ({
       groupId: group.groupId,
       state: group.state,
-      members: group.members.length,
+      members: group.areMembersHidden === true ? null : group.members.length,
       lag: group.totalLag,
     })),
   };

@@ -253,7 +253,10 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
         throw new Error(`the lag of ${group} is unknown, because the second poll failed or timed out; try again`);
       }
       const now = findPolledGroup(secondView, group);
-      if (now === null) throw new Error(`there is no group ${group}; list_groups lists the groups`);
+      if (now === null) {
+        const scope = secondView.external?.loginScope?.groups === 'partial' ? ' that this login can see' : '';
+        throw new Error(`there is no group ${group}${scope}; list_groups lists the groups`);
+      }
       const elapsedMs = performance.now() - startMs;
       const { status, judgment, timeBehindMs, isTimeBehindPartial, expiresInMs, warnings } = await measureLag(
         cluster.request,

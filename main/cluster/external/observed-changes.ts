@@ -100,6 +100,7 @@ function* groupChanges(
 }
 
 function* memberChanges(groupId: string, before: ObservedGroup, after: ObservedGroup): Iterable<JournalEntry> {
+  if (before.areMembersHidden === true || after.areMembersHidden === true) return;
   const [had, has] = [before, after].map(({ members }) => new Set(members.map(({ memberId }) => memberId)));
   for (const { memberId } of before.members) {
     if (has?.has(memberId) === false) {

@@ -121,7 +121,15 @@ export class ExternalClusterPoller {
     for (const name of hiddenTopics)
       gaps.add(`topic ${name}`, 'this user is no longer authorized to describe it', true);
     if (isFullPoll || (hiddenTopics.size > 0 && this.#loginScope?.topics === 'complete')) {
-      const unlisted = [...new Set([...hiddenTopics, ...this.#unlistedTopics])].slice(0, unlistedTopicsMax);
+      // The assignments of a classic group also name topics that the login may not describe.
+      const assigned = [...groups.values()]
+        .flatMap(({ report }) => report.members)
+        .flatMap(({ partitions }) => partitions.map(({ topic }) => topic))
+        .filter((topic) => this.#client.topic(topic) === null);
+      const unlisted = [...new Set([...hiddenTopics, ...assigned, ...this.#unlistedTopics])].slice(
+        0,
+        unlistedTopicsMax,
+      );
       this.#loginScope = await readLoginScope(this.#client, unlisted, this.#loginScope);
     }
     this.#cacheHighWatermarks(topics, ends);

@@ -46,7 +46,10 @@ export class GroupAdmin {
       clock,
       store,
       coordinator: this.#coordinator,
-      countMembers: async (groupId) => (await this.#describe(groupId)).members.length,
+      countMembers: async (groupId) => {
+        const { members, state, areMembersHidden } = await this.#describe(groupId);
+        return areMembersHidden === true && state !== 'Empty' ? null : members.length;
+      },
     });
   }
 
@@ -153,7 +156,8 @@ export class GroupAdmin {
     const { type, state, members } = group;
     if (type === 'share') return `Group '${groupId}' is a share group: it commits no offsets that could be reset`;
     if (state === 'Empty' || state === 'Dead') return null;
-    const names = members.map((member) => member.clientId).join(', ');
+    const names =
+      group.areMembersHidden === true ? 'hidden from this login' : members.map((member) => member.clientId).join(', ');
     return `Assignments can only be reset if the group '${groupId}' is inactive, but the current state is ${state} (members: ${names})`;
   }
 

@@ -4,6 +4,7 @@
 import type { GroupDetail, GroupMemberDetail } from '../../contract/group-views.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { consumerGroupDescribeApi } from '../../wire/protocol/messages/consumer-group-describe.ts';
+import { listGroupsApi } from '../../wire/protocol/messages/list-groups.ts';
 import { shareGroupDescribeApi } from '../../wire/protocol/messages/share-group-describe.ts';
 import {
   streamsGroupDescribeApi,
@@ -61,13 +62,19 @@ export function describeNonClassicGroups(
 
 /**
  * Describes a consumer (KIP-848), share or streams group by trying each type's API in turn. Returns null if none
- * succeeds.
+ * finds the group.
  */
 export async function describeNonClassicGroup(client: ClusterClient, groupId: string): Promise<GroupDetail | null> {
   const coordinator = await client.coordinatorOf(groupId);
   for (const type of nonClassicGroupTypes) {
     const [found] = await describeNonClassicGroups(client, coordinator, type, [groupId]).catch(() => []);
     if (found?.errorCode === ErrorCode.NONE) return found.detail;
+    if (found?.errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
+      // Kafka withholds the whole description if the group uses a hidden topic, but still lists the group's state.
+      const { groups } = await client.send(coordinator, listGroupsApi, {});
+      const state = groups.find((each) => each.groupId === groupId)?.groupState ?? 'Unknown';
+      return { ...found.detail, state, areMembersHidden: true };
+    }
   }
   return null;
 }

@@ -22,7 +22,7 @@ type OffsetUndoHistoryOptions = {
   readonly clock: Clock;
   readonly coordinator: GroupCoordinatorClient;
   readonly store: OffsetChangeStore;
-  countMembers(groupId: string): Promise<number>;
+  countMembers(groupId: string): Promise<number | null>;
 };
 
 /**
@@ -146,7 +146,7 @@ export class OffsetUndoHistory {
   #planUndo(
     change: OffsetChange,
     committed: CommittedOffsets,
-    members: number,
+    members: number | null,
   ): { readonly offsets: readonly ChangedOffset[]; readonly problem: ClusterError | null } {
     const { groupId } = change;
     const { offsets, moved } = planOffsetUndo(
@@ -155,13 +155,14 @@ export class OffsetUndoHistory {
       (topic) => this.#options.client.topic(topic)?.topicId ?? null,
     );
     if (moved !== null) return { offsets, problem: offsetsChangedError(groupId, change.kind, moved.offset, moved.now) };
+    if (members === null) return { offsets, problem: groupNotEmptyError(groupId, 'members') };
     if (members > 0)
       return { offsets, problem: groupNotEmptyError(groupId, members === 1 ? 'a member' : `${members} members`) };
     return { offsets, problem: null };
   }
 
-  /** Returns the member count, or 0 for a deleted group. */
-  async #countMembers(groupId: string): Promise<number> {
+  /** Returns the member count, which is 0 for a deleted group, and null if its members are hidden. */
+  async #countMembers(groupId: string): Promise<number | null> {
     try {
       return await this.#options.countMembers(groupId);
     } catch (error) {

@@ -8,7 +8,7 @@ import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { readLoginScope } from '../client/login-scope.ts';
 import { fetchPartitionNumbers, listOffsets, type TopicPartition } from '../client/partition-leaders.ts';
-import { requireOk } from '../cluster-error.ts';
+import { isDenial, requireOk } from '../cluster-error.ts';
 import { judgeGroup } from './judge-group.ts';
 import { OldestUnreadRecordCache } from './unread-records.ts';
 import { GroupCoordinatorClient } from '../groups/group-coordinator.ts';
@@ -21,6 +21,7 @@ const nameOf = ({ topic, partition }: TopicPartition): string => partitionName(t
 
 /**
  * `missing` is null if the goal is reached, and `isPartial` is true if that is known only for the visible topics.
+ * A group whose members read a hidden topic never reaches the goal, because its progress there is unknown.
  * Throws if the group or a topic does not exist, or a broker is down.
  */
 export async function checkGroup(client: ClusterClient, clock: Clock, goal: GroupGoal) {
@@ -33,6 +34,8 @@ export async function checkGroup(client: ClusterClient, clock: Clock, goal: Grou
     uncommitted,
     isPartial: false,
   });
+  if (group.areMembersHidden === true)
+    return result('it uses a topic that this login cannot see, so its members and progress are unknown');
   if (members.length < goal.members) return result(`it has ${members.length} of ${plural(goal.members, 'member')}`);
   if (members.length > 0 && state !== 'Stable') return result(`its state is ${state}`);
   // A share group is always stable, and gives each member a partition.
@@ -48,9 +51,15 @@ export async function checkGroup(client: ClusterClient, clock: Clock, goal: Grou
   // Active members never advance the offsets of a topic that they no longer subscribe to.
   const topics = (members.length > 0 ? assigned : offsets).map(({ topic }) => topic);
   const partitions: TopicPartition[] = [];
-  for (const topic of new Set([...topics, ...members.flatMap((each) => each.topics)]))
-    for (const partition of await fetchPartitionNumbers(client, topic)) partitions.push({ topic, partition });
-  if (partitions.length === 0) return result('it has neither partitions nor committed offsets');
+  for (const topic of new Set([...topics, ...members.flatMap((each) => each.topics)])) {
+    try {
+      for (const partition of await fetchPartitionNumbers(client, topic)) partitions.push({ topic, partition });
+    } catch (error) {
+      if (!isDenial(error)) throw error;
+      return result(`this login cannot see topic ${topic}, so the group's progress there is unknown`);
+    }
+  }
+  if (partitions.length === 0) return result('it has neither partitions nor committed offsets that this login can see');
   const owned = new Set(assigned.flatMap((each) => each.partitions.map((index) => partitionName(each.topic, index))));
   const unowned = partitions.map(nameOf).find((name) => !owned.has(name));
   if (!goal.isCaughtUp && unowned !== undefined) return result(`no member has ${unowned}`);

@@ -4,7 +4,13 @@
 
 import { coverageOf } from '../../contract/coverage.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
-import { isGapOfGroup, sumKnownLag, type GroupAlert, type GroupLagTimes } from '../../contract/lag-views.ts';
+import {
+  isGapOfGroup,
+  listGroupTopics,
+  sumKnownLag,
+  type GroupAlert,
+  type GroupLagTimes,
+} from '../../contract/lag-views.ts';
 import { explainGroupStatus } from '../../wording/group-status-words.ts';
 import { findReader } from '../../wording/reader-words.ts';
 import type { ClusterView, GroupPartitionView, GroupView } from '../../contract/views.ts';
@@ -125,12 +131,13 @@ export class LagMonitor {
   /** Returns a function that judges a group of the current view, records its lag, and raises its alerts. */
   #createAssessor(brokers: ClusterView['brokers']) {
     const { view } = this.#options;
-    const { gaps = [], brokersRejectingLogin = [] } = view.facts.external ?? {};
+    const { gaps = [], brokersRejectingLogin = [], loginScope } = view.facts.external ?? {};
     const readMs = this.#readingTimeMs();
     const coverage = coverageOf(view.facts, 'topics');
     const running = new Set(brokers.filter(({ process }) => process === 'running').map(({ id }) => id));
     const lookUp = (partition: GroupPartitionView) => this.#oldestUnreadRecords.get(partition);
-    const isTopicVisible = coverage === 'partial' ? (topic: string) => view.topicIdOf(topic) !== null : undefined;
+    const isTopicVisible =
+      loginScope?.topics === 'partial' ? (topic: string) => view.topicIdOf(topic) !== null : undefined;
     return (group: GroupView, state: MonitoredGroup) => {
       // Old offsets would make the group look stalled, so they are not added to its history.
       const isOld =
@@ -143,9 +150,16 @@ export class LagMonitor {
         : state.progress.observe(group, readMs, { lookUp, isRead, isTopicVisible });
       const isRejected = judgment.coverage === 'old' && brokersRejectingLogin.length > 0;
       const isWatched = this.#store.watched.has(group.groupId);
+      const hiddenTopics = isTopicVisible
+        ? listGroupTopics({ partitions: group.partitions }).filter((topic) => !isTopicVisible(topic))
+        : [];
       const assessment = {
         status,
-        judgment: isRejected ? { ...judgment, brokersRejectingLogin } : judgment,
+        judgment: {
+          ...judgment,
+          ...(isRejected && { brokersRejectingLogin }),
+          ...(hiddenTopics.length > 0 && { hiddenTopics }),
+        },
         isWatched,
       };
       if (!isOld) this.#recordLag(group, isWatched);

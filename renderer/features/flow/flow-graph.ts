@@ -1,5 +1,6 @@
 // Builds the content of the Flow screen: producers, topics and groups, with their figures and problems.
 
+import { describeMemberCount } from '../../../main/wording/group-status-words.ts';
 import { hasUnknownLag, sumKnownLag } from '../../../main/contract/lag-views.ts';
 import { describeLastCommit, findReader } from '../../../main/wording/reader-words.ts';
 import type { GroupDiagnosis, GroupPartitionView, GroupView, TopicView } from '../../../main/contract/views.ts';
@@ -285,7 +286,7 @@ function buildGroup(group: GroupView, cluster: ClusterModel, outage: Outage, rat
     clientIds: isDrillOrLabResource(groupId) ? [] : (reader?.clientIds ?? members.map(({ clientId }) => clientId)),
     detail: reader
       ? `reading · ${describeLastCommit(reader, cluster.facts.monotonicMs)}`
-      : `${plural(members.length, 'member')}${progress ? ` · ${progress.word.toLowerCase()}` : ''}`,
+      : `${describeMemberCount(group)}${progress ? ` · ${progress.word.toLowerCase()}` : ''}`,
     problem: mostSerious([
       ...links.map(({ problem }) => problem),
       hasLostCoordinator ? { tone: 'degraded', text: 'coordinator offline' } : null,

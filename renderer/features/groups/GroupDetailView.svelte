@@ -42,7 +42,11 @@
   const tab = $derived(router.query('tab') || 'lag');
   const topics = $derived([...new Set(group.partitions.map((each) => each.topic))]);
   const activeMembersText = $derived(
-    group.members.length > 0 ? `${plural(group.members.length, 'member')} active` : null,
+    group.members.length > 0
+      ? `${plural(group.members.length, 'member')} active`
+      : group.areMembersHidden === true
+        ? 'members active'
+        : null,
   );
   const groupId = $derived(group.groupId);
   const reader = $derived(findReader(model.current.facts, groupId));
@@ -52,9 +56,7 @@
    * string is the committed offsets. For an active group, which commits constantly, it is the member count.
    */
   const offsetsVersion = $derived(
-    group.members.length > 0
-      ? `${group.members.length} members`
-      : group.partitions.map(({ committedOffset }) => committedOffset).join(),
+    activeMembersText ?? group.partitions.map(({ committedOffset }) => committedOffset).join(),
   );
   const olderEvents = new RequestState<readonly JournalEvent[]>();
   $effect(() => void olderEvents.load(cluster.bridge.request('groups.events', { groupId })));
@@ -167,7 +169,7 @@
       onchange={(id) => router.setQuery({ tab: id === 'lag' ? null : id })}
       tabs={[
         { id: 'lag', label: 'Lag' },
-        { id: 'members', label: 'Members', count: group.members.length },
+        { id: 'members', label: 'Members', count: group.areMembersHidden === true ? undefined : group.members.length },
         { id: 'rebalances', label: 'Rebalances', count: history.rebalances.length },
       ]}
     />

@@ -1,5 +1,6 @@
 <!-- The table of all groups, with their topics, status, members, lag, time behind and time to drain. -->
 <script lang="ts">
+  import { coverageOf } from '../../../main/contract/coverage.ts';
   import { explainGroupStatus } from '../../../main/wording/group-status-words.ts';
   import {
     maxGroupsPerLagRequest,
@@ -42,6 +43,8 @@
     (text === '' ? model.listed : model.current).groups.filter((group) => group.groupId.toLowerCase().includes(text)),
   );
   const hiddenCount = $derived(model.current.groups.length - model.listed.groups.length);
+  const mayHideTopics = $derived(coverageOf(model.current.facts, 'topics') === 'partial');
+  const isPartial = $derived(mayHideTopics || coverageOf(model.current.facts, 'groups') === 'partial');
   const quickRejoin = $derived(model.current.facts.quickRejoin);
   let sort = $state<TableSortOrder | null>(null);
   /** The rates come from commits, which are too rare in a group that is read without membership. */
@@ -84,7 +87,7 @@
       data-tip={explainGroupStatus(group) ?? style.meaning}>{style.word}</span
     >
   {:else if group.judgment?.cause === 'caught-up-where-visible'}
-    <span class="truncate" data-tip={explainGroupStatus(group)}>Visible topics OK</span>
+    <span class="truncate" data-tip={explainGroupStatus(group)}>Caught up (visible topics)</span>
   {:else}<span data-tip={explainGroupStatus(group) ?? unknownLagStatusTooltip}>{unknownValueText}</span>{/if}
 {/snippet}
 {#snippet lagCell(group: GroupView)}
@@ -119,7 +122,7 @@
         class="caption"
         href={router.href('groups', [], { q: 'drill-' })}
         data-tip="Show the groups of finished drills">{plural(hiddenCount, 'hidden group')}</a
-      >{/if}{/snippet}
+      >{/if}{#if isPartial}<span>the list covers the groups and topics that this login can see</span>{/if}{/snippet}
   {#snippet actions()}
     {#if quickRejoin !== undefined}
       <Switch
@@ -163,7 +166,7 @@
       {
         id: 'status',
         label: 'Progress',
-        width: 128,
+        width: mayHideTopics ? 184 : 128,
         cell: statusCell,
         sortBy: (group) => lagStatusSortRank(group.status),
       },
@@ -182,7 +185,7 @@
         width: 90,
         align: 'end',
         hideable: true,
-        text: (group) => formatCount(group.partitions.length),
+        text: (group) => formatCount(group.areMembersHidden === true ? null : group.partitions.length),
         sortBy: (group) => group.partitions.length,
       },
       {

@@ -66,7 +66,9 @@
   ] satisfies Column<GroupMemberDetail>[]}
 >
   {#snippet empty()}
-    {#if detail.value}<EmptyState title="No members">
+    {#if detail.value?.areMembersHidden === true}<EmptyState title="Members hidden from this login">
+        Kafka describes them only to a login that can see all of the group’s topics.
+      </EmptyState>{:else if detail.value}<EmptyState title="No members">
         The group keeps its offsets until they expire or are deleted; a consumer that joins continues from them.
       </EmptyState>{/if}
   {/snippet}

@@ -1,5 +1,6 @@
 <!-- A panel that lists the consumer groups with their state, members, and total and per-partition lag. -->
 <script lang="ts">
+  import { describeMemberCount } from '../../../main/wording/group-status-words.ts';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -57,7 +58,7 @@
             <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />
             <span class="name truncate">{group.groupId}</span>
             <span class="caption state"
-              >{statusStyle.tone === 'ok' ? plural(group.members.length, 'member') : statusStyle.word}</span
+              >{statusStyle.tone === 'ok' ? describeMemberCount(group) : statusStyle.word}</span
             >
             <span class="lag">{lagText(group)}</span>
           </button>

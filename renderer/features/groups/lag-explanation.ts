@@ -120,7 +120,7 @@ function locateLag(group: GroupView, hotKey: HotKey | null, rates?: GroupRates):
   if (sentences.length > 0) return sentences.join(' ');
   const count = group.partitions.filter(({ lag }) => lag !== null && lag !== 0).length;
   const spread = `The ${isComplete ? '' : 'known '}lag is spread over ${plural(count, 'partition')}`;
-  return group.members.length === 0
+  return group.members.length === 0 && group.areMembersHidden !== true
     ? `${spread}, and the group has no members.`
     : `${spread}, and none of them stands out.`;
 }

@@ -17,7 +17,8 @@
   const { screen, cluster } = getPage();
   const model = getModel();
   const facts = $derived(model.current.facts);
-  const statusStyle = $derived(clusterStatusStyles[clusterStatus(model.current)]);
+  const status = $derived(clusterStatus(model.current));
+  const statusStyle = $derived(clusterStatusStyles[status]);
   const name = $derived(
     facts.ephemeral ? 'Ephemeral cluster' : ((facts.dataDir ?? '').split(/[\\/]/).filter(Boolean).at(-1) ?? 'Cluster'),
   );
@@ -38,7 +39,10 @@
       : ''}"
   />
   <span class="state {statusStyle.tone}" data-tip={facts.problem ?? statusStyle.meaning}
-    ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{statusStyle.word}</span
+    ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{statusStyle.word}{status ===
+    'visiblyReady'
+      ? ' (visible topics)'
+      : ''}</span
   >
   {#if facts.readyMs !== null && statusStyle.tone === 'ok' && !hasFailed}<span
       class="caption spare"

@@ -9,7 +9,7 @@
   import { brokerStatus, summarizePartitions } from '../../state/matrix-rows.ts';
   import { sumTotalRecordRates, sumKnownRates, formatRateSum } from '../../state/rate-sum.ts';
   import { formatTime } from '../../text/date-time.ts';
-  import { formatAge, formatBytes, formatCount, formatDuration } from '../../text/format.ts';
+  import { formatAge, formatBytes, formatCount, formatDuration, plural } from '../../text/format.ts';
   import { describeQuorum } from '../../text/quorum-words.ts';
   import { brokerStatusStyles } from '../../state/status-styles.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -52,13 +52,18 @@
   <!-- A drill's replay shows another cluster, or an earlier state of this one. -->
   {#if router.route.screen === 'drills'}<span class="item">Your cluster now:</span>{/if}
   <span class="item" class:alarm={upCount < brokers.length}>
-    {#each brokers as broker (broker.id)}
-      {@const statusStyle = brokerStatusStyles[brokerStatus(broker)]}
-      <span data-tip="Broker {broker.id}: {statusStyle.word}"
-        ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} /></span
-      >
-    {/each}
-    {upCount} of {brokers.length} brokers up
+    <!-- While polls fail, for example after a rejected login, nothing shows that a broker is still up. -->
+    {#if external?.isOld === true && upCount > 0}
+      {plural(brokers.length, 'broker')}, status unknown
+    {:else}
+      {#each brokers as broker (broker.id)}
+        {@const statusStyle = brokerStatusStyles[brokerStatus(broker)]}
+        <span data-tip="Broker {broker.id}: {statusStyle.word}"
+          ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} /></span
+        >
+      {/each}
+      {upCount} of {brokers.length} brokers up
+    {/if}
   </span>
   <span class="item"
     ><Crown size={12} />{quorum.leaderId !== null

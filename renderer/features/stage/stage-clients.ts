@@ -1,6 +1,7 @@
 // Finds a topic's producers and consumer groups for the cluster diagram. They come either from the cluster's reported
 // state or from a drill's client metrics. A drill is a scripted failure scenario.
 
+import { describeMemberCount } from '../../../main/wording/group-status-words.ts';
 import type { ClientTimelineEvent, DrillSample, ProducerVerdict } from '../../../main/contract/drill-views.ts';
 import type { GroupView, ProducerView } from '../../../main/contract/views.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
@@ -299,6 +300,7 @@ function describeObservedGroup(group: GroupView, { brokers }: ClusterModel): str
   // Only the coordinator knows the members.
   if (brokers.some((each) => each.id === group.coordinator && !isServing(each))) return 'coordinator offline';
   if (group.status && group.status !== 'caught-up') return group.status.replace('-', ' ');
+  if (group.areMembersHidden === true) return describeMemberCount(group);
   return describeGroup(group.members.length, group.state);
 }
 

@@ -51,7 +51,7 @@
       label: 'Members',
       width: 90,
       align: 'end',
-      text: (group) => formatCount(group.members.length),
+      text: (group) => formatCount(group.areMembersHidden === true ? null : group.members.length),
       sortBy: (group) => group.members.length,
     },
     {
