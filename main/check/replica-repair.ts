@@ -167,7 +167,7 @@ export class ReplicationFixPlanner {
   /**
    * Builds an assignment of up to `size` replicas, with at most `perRackMax` in each rack. Current replicas are kept
    * where possible. New ones go to live brokers, in the least used rack first and then on the least loaded broker.
-   * A broker that is cordoned or lacks the space comes last, and the preview of the move then says so.
+   * A broker that is cordoned or lacks the space comes last, and the preview of the move then reports that.
    */
   #fill(current: readonly number[], size: number, perRackMax: number, bytes: number): readonly number[] {
     const replicas: number[] = [];

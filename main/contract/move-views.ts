@@ -22,7 +22,7 @@ const settingEntries = { topic, name: v.string(), before: v.nullable(v.string())
 /** The replication throttle of each broker, or null for none. It is removed when the moves finish. */
 export const throttleSchema = v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1)));
 
-/** The wanted result. Each `before` is what the plan's author saw, and the plan is refused if that has changed. */
+/** The wanted result. Each `before` is the value at the time of planning, and the plan is refused if that has changed. */
 const movePlanSchema = v.object({
   topics,
   isFix,

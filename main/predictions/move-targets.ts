@@ -10,7 +10,7 @@ import { listAddedReplicas, type MoveReading } from './move-steps.ts';
 export type MoveWarning = { readonly key: string; readonly text: string };
 type Disks = Partial<Pick<ClusterShapeBroker, 'logDirs'>>;
 
-/** Producers go on writing during a move, so a copy that takes more than this share of the free space is a risk. */
+/** Producers continue to write during a move, so a copy that takes more than this share of the free space is a risk. */
 const freeSpaceShareMax = 0.8;
 
 const listHealthyDirs = ({ logDirs }: Disks) => (logDirs ?? []).filter(({ error }) => error === null);

@@ -25,7 +25,7 @@ import {
 
 const describedTopicsMax = 5;
 
-/** The conclusions in `confirmed` are left out, so an empty list of conclusions means that the job may go on. */
+/** The conclusions in `confirmed` are left out, so an empty list of conclusions means that the job may continue. */
 export function reviewMoves(
   job: MoveSteps,
   reading: MoveReading,
@@ -67,8 +67,8 @@ function selectTopic(job: MoveSteps, name: string): MoveSteps {
 }
 
 /**
- * What happens at once is judged from the present state. The final design is compared with the one before the job,
- * because the lowered minimum on the way would make the return to the earlier minimum look like a new weakness.
+ * Immediate effects are judged from the present state. The final design is compared with the one before the job,
+ * because the temporarily lowered minimum would make the return to the earlier minimum look like a new weakness.
  */
 function findOutageEffects(job: MoveSteps, topic: ClusterShapeTopic, { brokers }: MoveReading): ChangeEffect[] {
   const minimums = [...job.lowered, ...job.settings].filter(({ name }) => name === minInSyncConfig);

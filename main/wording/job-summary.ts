@@ -3,7 +3,7 @@
 export type JobSummary = {
   /** The job's state in one sentence without a period, such as "The fix of orders is not finished". */
   readonly title: string;
-  /** Sentences that say what is done, what is unknown and what is left. */
+  /** Sentences about the finished, the unknown and the remaining work. */
   readonly account: readonly string[];
   readonly progress: { readonly done: number; readonly of: number; readonly text: string };
   /** False if anything is left, unknown or refused. The job then stays on screen until the user dismisses it. */

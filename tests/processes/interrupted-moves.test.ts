@@ -1,5 +1,5 @@
-// Interrupts the fix of a topic with one replica at each of its requests, and compares the job's notice with what
-// kafkajs finds. The job must then continue to the planned result, or restore the earlier settings.
+// Interrupts the fix of a topic with one replica at each of its requests, and compares the job's notice with the
+// state that kafkajs reads. The job must then continue to the planned result, or restore the earlier settings.
 
 import { cpSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';

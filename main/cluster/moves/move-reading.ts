@@ -39,7 +39,7 @@ export async function readMovedTopics(client: ClusterClient, subject: Subject): 
   return { topics: new Map(topics.map((topic) => [topic.name, topic])), metadata };
 }
 
-/** Adds the brokers, their disks and the partitions' sizes. What cannot be read is null, which the review warns about. */
+/** Adds the brokers, their disks and the partitions' sizes. Unreadable values are null, and cause a warning. */
 export async function completeReading(
   client: ClusterClient,
   { topics, metadata }: TopicsAndMetadata,

@@ -29,7 +29,7 @@ export function listFixedTopics(actions: readonly FixAction[]): string[] {
   return [...new Set(topics)];
 }
 
-/** The plan has only the final value of each setting, because the engine decides what must change on the way. */
+/** The plan has only the final value of each setting, because the engine plans the temporary changes. */
 export function planFix(shape: ClusterShape, actions: readonly FixAction[], names: readonly string[]): MovePlan {
   const topics = shape.topics.filter(({ name }) => names.includes(name));
   const moves = actions.flatMap((action) => (action.kind === 'move-replicas' ? action.moves : []));

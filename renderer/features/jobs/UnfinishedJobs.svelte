@@ -1,4 +1,4 @@
-<!-- Says what each unfinished job of the cluster did and left, until the user continues or dismisses it. -->
+<!-- Shows the account of each unfinished job of the cluster, until the user continues or dismisses it. -->
 <script lang="ts">
   import { capitalize } from '../../../main/core/format.ts';
   import { summarizeJob } from '../../../main/wording/job-words.ts';

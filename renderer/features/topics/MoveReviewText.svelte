@@ -1,4 +1,4 @@
-<!-- Lists the steps of a move in their order, with the engine's warnings, or says why the move cannot run. -->
+<!-- Lists the steps of a move in their order, with the engine's warnings, or the reasons why the move cannot run. -->
 <script lang="ts">
   import FormWarning from '../../ui/FormWarning.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';

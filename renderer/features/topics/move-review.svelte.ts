@@ -1,4 +1,4 @@
-// Keeps the engine's preview of a move in step with a dialog, and starts the job with what that preview showed.
+// Keeps the engine's preview of a move in step with a dialog, and starts the job with that preview's conclusions.
 
 import { untrack } from 'svelte';
 import type { InputOf } from '../../../main/contract/contract.ts';
