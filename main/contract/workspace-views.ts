@@ -50,7 +50,7 @@ export type WorkspaceObstacle = {
   readonly text: string;
 };
 
-/** A job that is running, or that ended with something left. */
+/** A job that is running, or that stopped with work left. */
 export type OpenJob = { readonly text: string; readonly isRunning: boolean };
 
 export type WorkspaceView = {

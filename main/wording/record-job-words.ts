@@ -36,17 +36,19 @@ function nameJob({ action, topic }: RecordJobPlan): string {
 function describeWrite({ plan, state, total, account }: JobOf<'records'>): string[] {
   const { written, refused, resent } = account;
   // A running job saves its request in flight as unknown, in case the app is killed.
-  const unknown = state === 'running' ? 0 : countIndexes(account.unknown);
-  const left = total - written - refused - unknown;
+  const unconfirmed = countIndexes(account.unknown);
+  const [inFlight, unknown] = state === 'running' ? [unconfirmed, 0] : [0, unconfirmed];
+  const left = total - written - refused - unconfirmed;
   const counts = [
     ...(written === 0 && unknown > 0 ? [] : [describeWritten(plan, written, total)]),
     ...(refused > 0 ? [`${formatCount(refused)} refused`] : []),
+    ...(inFlight > 0 ? [`${formatCount(inFlight)} being sent`] : []),
     ...(left > 0 ? [`${formatCount(left)} left`] : []),
   ];
   const sentences = counts.length === 0 ? [] : [`${counts.join(', ')}.`];
   if (unknown > 0)
     sentences.unshift(
-      `Outcome unknown: ${plural(unknown, 'record')} may have been written, and continuing may write duplicates.`,
+      `Outcome unknown: ${plural(unknown, 'record')} may have been written${nameTarget(plan)}, and continuing may write duplicates.`,
     );
   if (resent > 0) sentences.push(`${plural(resent, 'record')} had an unknown outcome, and may now be stored twice.`);
   return sentences;
@@ -54,8 +56,11 @@ function describeWrite({ plan, state, total, account }: JobOf<'records'>): strin
 
 function describeWritten(plan: RecordJobPlan, written: number, total: number): string {
   if (plan.action === 'send-back') return `${formatCount(written)} of ${plural(total, 'record')} sent back`;
-  if (plan.action !== 'send-to') return `${plural(written, 'record')} written`;
-  return `${plural(written, 'record')} written to ${plan.target}${plan.workspace ? ` on ${plan.workspace.name}` : ''}`;
+  return `${plural(written, 'record')} written${nameTarget(plan)}`;
+}
+
+function nameTarget(plan: RecordJobPlan): string {
+  return plan.action === 'send-to' ? ` to ${plan.target}${plan.workspace ? ` on ${plan.workspace.name}` : ''}` : '';
 }
 
 function describeExport({ total, account }: JobOf<'records'>, plan: PlanOf<'export'>): string[] {

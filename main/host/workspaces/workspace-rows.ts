@@ -82,8 +82,10 @@ function listOpenJobs({ lifecycles, store }: RowSources, id: string): readonly O
   try {
     const jobs = lifecycles.get(id)?.savedJobs?.list() ?? readEarlierJobs(store.directoryOf(id).jobs);
     return jobs.flatMap((job) => {
-      const { title, account, isComplete } = summarizeJob(job);
-      return isComplete ? [] : { text: [`${title}.`, ...account].join(' '), isRunning: job.state === 'running' };
+      const { title, account } = summarizeJob(job);
+      return job.state === 'done'
+        ? []
+        : { text: [`${title}.`, ...account].join(' '), isRunning: job.state === 'running' };
     });
   } catch (error) {
     if (!(error instanceof ClusterError || error instanceof DiskError)) throw error;

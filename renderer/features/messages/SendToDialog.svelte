@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { OutputOf } from '../../../main/contract/contract.ts';
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
@@ -75,6 +76,7 @@
   const targets = $derived(allTargets.filter((one) => !one.internal));
   /** The target topic. It has no default, so that nothing is sent to the wrong topic by accident. */
   let target = $state('');
+  let refusal = $state.raw<ErrorResponse | null>(null);
   /** The target as it was when the user chose it, or when a send was last refused as outdated. */
   let previewedTarget: Previewed = {};
   function bindToTarget(): void {
@@ -185,7 +187,7 @@
   }
 
   function chooseCluster(id: string): void {
-    [clusterId, target] = [id, ''];
+    [clusterId, target, refusal] = [id, '', null];
     if (id !== '') void loadOtherCluster({ forget: true });
   }
 
@@ -205,6 +207,7 @@
   width={masking === null ? 480 : 760}
 >
   <DialogForm
+    bind:refusal
     onsubmit={send}
     onclose={() => (open = false)}
     submit={stopped === null ? 'Send' : 'Continue'}
@@ -231,7 +234,7 @@
         />{/if}
       <Field label="Topic" wide={!hasClusterChoice}>
         {#snippet control(props)}
-          <select {...props} bind:value={target}>
+          <select {...props} bind:value={target} onchange={() => (refusal = null)}>
             <option value="" disabled>Choose a topic</option>
             {#each targets as one (one.topic)}<option value={one.topic}>{one.topic}</option>{/each}
           </select>

@@ -28,7 +28,7 @@ export function describeRequestEffect(endpoint: string, input: unknown): string 
     'topic.deleteRecords': `deletes records of ${topic}`,
     'topic.alterConfigs': `changes configs of topic ${topic}`,
     'topic.addPartitions': `adds partitions to ${topic}, permanently: keys may map to other partitions`,
-    'moves.start': 'takes all the listed steps, which move replicas or change topic configs',
+    'moves.start': 'moves replicas or changes topic configs, as the preview showed',
     'partitions.move': 'moves replicas between brokers',
     'topic.electLeaders': `elects leaders of ${topic} from outside the ISR: records may be lost`,
     'broker.alterConfig': `changes ${name} ${brokerId === null ? 'of every broker' : `of broker ${brokerId}`}`,

@@ -6,21 +6,22 @@
   import DialogForm from '../../ui/DialogForm.svelte';
 
   const { workspace }: { workspace: WorkspaceView } = $props();
-  const { workspaceActions } = getPage();
+  const { workspaceActions, workspaces } = getPage();
+  const current = $derived(workspaces.find(workspace.id) ?? workspace);
   const close = (): void => workspaceActions.close();
   const verb = $derived(workspace.settings.kind === 'external' ? 'disconnect' : 'stop');
 </script>
 
-<Dialog bind:open={() => true, close} title="A job of {workspace.name} is still running" width={480}>
+<Dialog bind:open={() => true, close} title="Interrupt the jobs of {workspace.name}?" width={480}>
   <DialogForm
-    onsubmit={() => workspaceActions.stopNow(workspace).then(close)}
+    onsubmit={() => workspaceActions.stopNow(current).then(close)}
     onclose={close}
     submit="Interrupt and {verb}"
     danger
   >
     <ul class="consequences">
-      {#each workspace.openJobs ?? [] as { text }, index (index)}<li>{text}</li>{/each}
-      <li>You can continue when you open the cluster again.</li>
+      {#each current.openJobs ?? [] as { text }, index (index)}<li>{text}</li>{/each}
+      <li>{current.openJobs ? 'You can continue when you open the cluster again.' : 'The jobs have now ended.'}</li>
     </ul>
   </DialogForm>
 </Dialog>
