@@ -58,6 +58,14 @@ export async function fetchRunningClusterView(dataDir: string): Promise<ClusterV
   return (await sendRequestToRunningCluster(dataDir, 'cluster.snapshot', {})).view;
 }
 
+/** Returns undefined if an older version of Highwater runs the cluster. */
+export function fetchObservedProducers(dataDir: string): Promise<OutputOf<'producers.observed'> | undefined> {
+  return sendRequestToRunningCluster(dataDir, 'producers.observed', {}).catch((error: unknown) => {
+    if (error instanceof ClusterError && error.code === 'UNKNOWN_ENDPOINT') return undefined;
+    throw error;
+  });
+}
+
 /** Corrects "broker ID" in a line of output if the id belongs to a dedicated controller of the cluster. */
 export function nameControllersIn(dataDir: string, text: string): string {
   const topology = new ClusterDirectory(dataDir, nodeRuntime().disk).readTopology();

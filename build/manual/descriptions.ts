@@ -98,6 +98,8 @@ export const checks = {
   'fragile-quorum':
     'the voters that are caught up lose their majority with one node or one rack, or no controller responds',
   'single-copy-acks': 'a replicated topic has a minimum of 1. Critical if it also allows unclean elections',
+  'unsafe-producer':
+    'a producer of a local cluster writes with `acks=0` or `acks=1`. It never affects `--fail-on`, and is not listed as passed unless a producer was seen',
   'retention-overtakes-group':
     'a committed offset is outside the log, or unread records have used 80 % of `retention.ms` or `retention.bytes`, or the log start gains on the group',
   'disk-filling':

@@ -409,6 +409,19 @@ export type ProducerReport = {
   readonly outcomes: readonly WriteOutcome[];
   readonly receipts: readonly WriteReceipt[];
   readonly isConnected: boolean;
+  readonly variants?: readonly ProducerVariant[];
+};
+
+/** The connections of one client id that write to a topic with the same settings. */
+export type ProducerVariant = {
+  readonly acks: number;
+  readonly isIdempotent: boolean;
+  readonly software?: string | undefined;
+  readonly timeoutMs: number;
+  /** The time of the first request on the newest connection. */
+  readonly connectedMs: number;
+  readonly lastRequestMs: number;
+  readonly isConnected: boolean;
 };
 
 /** The offsets at which a leader appended a client's records, and the response that the client got. */

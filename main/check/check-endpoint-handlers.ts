@@ -11,14 +11,18 @@ import { readClusterSnapshot } from '../cluster/shape/read-shape.ts';
 import type { Clock } from '../runtime/runtime.ts';
 import { buildCheckReport } from './check-report.ts';
 import { summarizeCheck, summarizeOutage } from './check-summary.ts';
+import type { CheckInput } from './evidence.ts';
 import { renderCheckReportHtml, renderOutageReportHtml } from './html-report.ts';
 import { readCheckInput } from './read-evidence.ts';
 import { ReplicationFixPlanner } from './replica-repair.ts';
 
+/** The facts that only the brokers of a local cluster report. */
+type ObservedClients = Pick<CheckInput, 'readGroups' | 'producers'>;
+
 export class CheckEndpointHandlers {
   readonly #clock: Clock;
   readonly #connect: () => ClusterClient;
-  readonly #listReadGroups: () => readonly string[] | undefined;
+  readonly #observeClients: () => ObservedClients;
   readonly #clients = new Set<ClusterClient>();
   readonly #pauses = new Set<() => void>();
   #isClosed = false;
@@ -26,12 +30,8 @@ export class CheckEndpointHandlers {
   #latestReport: CheckReport | null = null;
 
   /** `connect` creates a new client for each request, so that the large responses do not delay other screens. */
-  constructor(
-    clock: Clock,
-    connect: () => ClusterClient,
-    listReadGroups: () => readonly string[] | undefined = () => undefined,
-  ) {
-    this.#listReadGroups = listReadGroups;
+  constructor(clock: Clock, connect: () => ClusterClient, observeClients: () => ObservedClients = () => ({})) {
+    this.#observeClients = observeClients;
     this.#clock = clock;
     this.#connect = connect;
   }
@@ -40,7 +40,7 @@ export class CheckEndpointHandlers {
     return {
       'check.shape': ({ controllerRacks }) => this.#readShape(controllerRacks),
       'check.planFix': ({ topics }) => this.#planFix(topics),
-      'check.run': ({ observeMs, controllerRacks, readGroups }) => this.#check(observeMs, controllerRacks, readGroups),
+      'check.run': ({ observeMs, controllerRacks, ...clients }) => this.#check(observeMs, controllerRacks, clients),
       'check.report': async ({ clusterName, without, controllerRacks }) => ({
         html:
           without.length > 0
@@ -68,12 +68,17 @@ export class CheckEndpointHandlers {
   #check(
     observeMs: number | undefined,
     racks: ControllerRacks | undefined,
-    readGroups = this.#listReadGroups(),
+    clients: ObservedClients = {},
   ): Promise<CheckReport> {
     return this.#withClient(async (client) => {
       const pause = (ms: number) => this.#pause(ms);
       const input = await readCheckInput(client, { clock: this.#clock, observeMs, pause });
-      const report = buildCheckReport({ ...input, readGroups, shape: withControllerRacks(input.shape, racks) });
+      const report = buildCheckReport({
+        ...input,
+        ...this.#observeClients(),
+        ...clients,
+        shape: withControllerRacks(input.shape, racks),
+      });
       // Do not keep the report for export if `observeMs` is 0. A rehearsal runs its own check that way, and the result
       // of that check is never shown.
       if (observeMs !== 0) this.#latestReport = report;

@@ -17,6 +17,7 @@ import { findAffectedResources, topicsOf } from './finding.ts';
 import { offsetExpiryCheck, retentionCheck, stalledGroupCheck } from './group-checks.ts';
 import { hangingTransactionCheck, producerIdCheck, stateTopicCheck, timestampCheck } from './log-checks.ts';
 import { dataKinds, listMissingData } from './missing-data.ts';
+import { unsafeProducerCheck } from './producer-check.ts';
 import { quorumCheck } from './quorum-check.ts';
 import { ReplicationFixPlanner } from './replica-repair.ts';
 import {
@@ -38,6 +39,7 @@ export const allChecks: Readonly<Record<CheckId, Check>> = {
   'rack-loss': rackLossCheck,
   'fragile-quorum': quorumCheck,
   'single-copy-acks': singleCopyAcksCheck,
+  'unsafe-producer': unsafeProducerCheck,
   'retention-overtakes-group': retentionCheck,
   'disk-filling': diskCheck,
   'stalled-group': stalledGroupCheck,
@@ -70,6 +72,8 @@ export function buildCheckReport(evidence: CheckInput): CheckReport {
     })
     .sort(bySeverity);
   const open = new Set([...findings.map(({ check }) => check), ...notChecked.flatMap(({ checks }) => checks)]);
+  // Having seen no producer is no evidence that they are safe.
+  if ((evidence.producers ?? []).length === 0) open.add('unsafe-producer');
   return { shape, findings, notChecked, passed: checkIds.filter((id) => !open.has(id)) };
 }
 

@@ -87,7 +87,9 @@ export function computeCheckVerdict(
     isSevere(level) &&
     !ignored.includes(id) &&
     checkIds.some((check) => !ignored.includes(check) && isSevere(allChecks[check].worstLevel));
-  if (findings.some(({ level, id, check }) => counts(level, id, [check]))) return 'failed';
+  // A pipeline that judges a cluster must not fail because of a client that happens to be running.
+  if (findings.some(({ level, id, check }) => check !== 'unsafe-producer' && counts(level, id, [check])))
+    return 'failed';
   return notChecked.some(({ level, id, checks }) => counts(level, id, checks)) ? 'incomplete' : 'passed';
 }
 

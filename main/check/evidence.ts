@@ -1,6 +1,7 @@
 // The input of the checks: one or two snapshots of a cluster, taken some time apart, plus data about its logs,
 // such as timestamps and producer counts.
 
+import type { CheckedProducer } from '../contract/observed-producers.ts';
 import type { ClusterShapeBroker, ClusterShapeTopic, MissingClusterData } from '../contract/cluster-shape.ts';
 import type { HangingTransaction } from '../contract/endpoints/transactions.ts';
 import { parseRetentionConfigs, type RetentionConfigs } from '../contract/retention-configs.ts';
@@ -34,6 +35,8 @@ export type CheckInput = ClusterSnapshot & {
   readonly earlier: ClusterSnapshot | null;
   /** The groups that a consumer reads for without membership. Absent unless the brokers are Highwater's own. */
   readonly readGroups?: readonly string[] | undefined;
+  /** Absent if the cluster's producers cannot be observed. */
+  readonly producers?: readonly CheckedProducer[] | undefined;
   readonly maxTimestamps: ReadonlyMap<string, number>;
   /** For partitions with lag, the offset below which records are close to expiry. See `retentionLagWarningFraction`. */
   readonly expiringBelow: ReadonlyMap<string, number>;

@@ -148,6 +148,7 @@ const effects = {
   'samples.group': 'none',
   'clients.problems': 'none',
   'producers.history': 'none',
+  'producers.observed': 'none',
   'producers.presets': 'none',
   'producers.measurements': 'none',
   'producers.checkConfig': 'none',

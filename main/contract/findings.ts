@@ -11,6 +11,7 @@ export const checkNames = {
   'rack-loss': 'Rack placement',
   'fragile-quorum': 'Controller quorum',
   'single-copy-acks': 'Acknowledgements from one replica',
+  'unsafe-producer': 'Producer settings',
   'retention-overtakes-group': 'Retention versus consumer lag',
   'disk-filling': 'Disk space',
   'stalled-group': 'Stalled groups',

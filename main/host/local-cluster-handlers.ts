@@ -33,6 +33,8 @@ import { TopicAdmin } from '../cluster/topics/topic-admin.ts';
 import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
 import { nextAlignedTickMs } from '../core/aligned-ticks.ts';
 import type { Runtime, Timer } from '../runtime/runtime.ts';
+import type { SeenProducer } from '../contract/observed-producers.ts';
+import { listObservedProducers } from '../presets/observed-producer-list.ts';
 import { PresetCatalog } from '../presets/preset-catalog.ts';
 import { CheckEndpointHandlers } from '../check/check-endpoint-handlers.ts';
 import { ClientProblemRecorder } from './client-problem-recorder.ts';
@@ -131,7 +133,7 @@ export class LocalClusterHandlers {
     this.#check = new CheckEndpointHandlers(
       runtime.clock,
       () => new ClusterClient({ runtime, bootstrap, clientId: 'highwater-ui-check' }),
-      () => listReadGroups(supervisor.view.facts),
+      () => ({ readGroups: listReadGroups(supervisor.view.facts), producers: this.#listProducers() }),
     );
     this.#moves = createMoveHandlers({
       clock: runtime.clock,
@@ -179,6 +181,11 @@ export class LocalClusterHandlers {
       'quorum.upgrade': () => upgradeToDynamicQuorum(this.#client).then(() => null),
       'clients.problems': ({ isFinal }) => this.#problems.list(isFinal),
       'producers.history': () => this.#options.supervisor.view.producers.history.view(),
+      'producers.observed': () => {
+        const { runtime, supervisor } = this.#options;
+        const reader = { client: this.#client, clock: runtime.clock };
+        return listObservedProducers(reader, this.#listProducers(), supervisor.view.view().partitions);
+      },
       'quorum.events': () => this.#options.supervisor.view.rareEvents('quorum'),
       'groups.setQuickRejoin': ({ isOn }) => {
         this.#options.supervisor.quickRejoin.set(isOn);
@@ -224,6 +231,11 @@ export class LocalClusterHandlers {
     this.#topics.close();
     this.#client.close();
     this.#readingClient.close();
+  }
+
+  #listProducers(): readonly SeenProducer[] {
+    const { runtime, supervisor } = this.#options;
+    return supervisor.view.producers.seen.list(runtime.clock.monotonicMs());
   }
 
   #controllerAddress(nodeId: number): { host: string; port: number } {

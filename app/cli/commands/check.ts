@@ -28,7 +28,7 @@ import { integerOption, choiceOption, engineOption, rejectCombinedOptions } from
 import { formatCheckSummary, formatOutage } from '../output/check.ts';
 import { writeFile } from '../output/write-file.ts';
 import { parseArguments } from '../parse-options.ts';
-import { fetchRunningClusterView } from '../running.ts';
+import { fetchObservedProducers, fetchRunningClusterView } from '../running.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { didYouMean, isClusterError, UsageError } from '../usage.ts';
 import { waitUntilSafe } from '../wait-until-safe.ts';
@@ -89,7 +89,8 @@ async function check(parsed: ArgumentsOf<'check'>, io: CommandConsole): Promise<
     }
     const readGroups =
       target.kind === 'local' ? listReadGroups(await fetchRunningClusterView(target.dataDir)) : undefined;
-    const report = await client.request('check.run', { observeMs, controllerRacks, readGroups });
+    const producers = target.kind === 'local' ? await fetchObservedProducers(target.dataDir) : undefined;
+    const report = await client.request('check.run', { observeMs, controllerRacks, readGroups, producers });
     requireDedicatedControllers(report.shape, controllerRacks);
     const summary = summarizeCheck(report);
     const verdict = failOn === undefined ? null : computeCheckVerdict(summary, failOn, ignored);

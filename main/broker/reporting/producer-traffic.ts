@@ -19,6 +19,7 @@ import type { Encodable } from '../../wire/protocol/schema.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import { identifyRecords } from '../../wire/records/record-ids.ts';
 import type { ProducerObservation, TransactionEnd, UnobservedWrite, WriteOutcome, WriteReceipt } from '../contract.ts';
+import { ProducerVariants } from './producer-variants.ts';
 
 type Context = Pick<RequestContext, 'apiKey' | 'clientId' | 'clientSoftware' | 'receivedMs'>;
 type Mutable<Type> = { -readonly [Name in keyof Type]: Type[Name] };
@@ -37,6 +38,7 @@ type Traffic = {
   readonly clientId: string;
   readonly topic: string;
   readonly paths: Set<ResponsePath>;
+  readonly variants: ProducerVariants;
   readonly partitions: Map<number, PartitionTraffic>;
   outcomes: Outcome[];
   receipts: WriteReceipt[];
@@ -149,6 +151,9 @@ export class ProducerTraffic implements ResponseObserver {
       traffic.paths.add(path);
       for (const { index, records } of topic.partitionData)
         writes.push(this.#beginWrite(traffic, index, records, context.receivedMs));
+      const { acks, timeoutMs, software } = traffic;
+      const isIdempotent = writes.at(-1)?.batch?.hasProducerId === true;
+      traffic.variants.add({ acks, isIdempotent, software, timeoutMs }, path, context.receivedMs);
     }
     const exchange = {
       path,
@@ -187,13 +192,25 @@ export class ProducerTraffic implements ResponseObserver {
       const { clientId, topic, acks, timeoutMs, software, failedRequests, outcomes, receipts, paths } = traffic;
       for (const path of paths) if (!path.isOpen) paths.delete(path);
       const isConnected = paths.size > 0;
+      const variants = traffic.variants.take();
       if (!isConnected) this.#traffic.delete(key);
-      else if (outcomes.length === 0 && !pending.has(traffic)) {
+      else if (outcomes.length === 0 && !pending.has(traffic) && variants.every((each) => each.isConnected)) {
         if (this.#traffic.size > idleProducersMax && nowMs - traffic.lastRequestMs > silentMsMax)
           this.#traffic.delete(key);
         continue;
       }
-      reports.push({ clientId, topic, acks, timeoutMs, software, failedRequests, outcomes, receipts, isConnected });
+      reports.push({
+        clientId,
+        topic,
+        acks,
+        timeoutMs,
+        software,
+        failedRequests,
+        outcomes,
+        receipts,
+        isConnected,
+        variants,
+      });
       for (const partition of traffic.partitions.values()) {
         partition.latest = null;
         partition.receipt = null;
@@ -450,6 +467,7 @@ export class ProducerTraffic implements ResponseObserver {
         clientId,
         topic,
         paths: new Set(),
+        variants: new ProducerVariants(),
         partitions: new Map(),
         outcomes: [],
         receipts: [],

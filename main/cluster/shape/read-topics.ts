@@ -160,7 +160,7 @@ export async function readMoves(client: ClusterClient): Promise<ReadonlyMap<stri
   );
 }
 
-async function readSettings(
+export async function readSettings(
   client: ClusterClient,
   names: readonly string[],
   gaps: MissingClusterDataCollector,

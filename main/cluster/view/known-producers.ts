@@ -25,6 +25,7 @@ import { ProducerGaps } from './producer-gaps.ts';
 import { ProducerHistory } from './producer-history.ts';
 import type { ProducerSurroundings } from './producer-surroundings.ts';
 import type { CountedRejection } from './rejected-records.ts';
+import { SeenProducers } from './seen-producers.ts';
 
 type Telemetry = Pick<ObservedBrokerTelemetry, 'monotonicMs' | 'producers' | 'removedReplicas'>;
 
@@ -58,6 +59,7 @@ const rejectionMergeMs = 500;
 
 export class KnownProducers implements ProducerAccount {
   readonly history = new ProducerHistory();
+  readonly seen = new SeenProducers();
   readonly ledger: WriteLedger;
   readonly #producers = new Map<string, KnownProducer>();
   readonly #surroundings: ProducerSurroundings;
@@ -94,6 +96,7 @@ export class KnownProducers implements ProducerAccount {
   /** Removes the producers of a deleted topic, so that they are not listed for a new topic with the same name. */
   forgetTopic(topic: string): void {
     this.history.forgetTopic(topic);
+    this.seen.forgetTopic(topic);
     this.ledger.forgetTopic(topic);
     for (const [key, gaps] of this.#gapsByProducer) if (gaps.topic === topic) this.#gapsByProducer.delete(key);
     for (const [key, { latest }] of this.#producers) if (latest.topic === topic) this.#producers.delete(key);
@@ -113,6 +116,7 @@ export class KnownProducers implements ProducerAccount {
   /** Advances every producer to `nowMs`, and returns the views sorted by client id. */
   update(nowMs: number): readonly ProducerView[] {
     this.#nowMs = nowMs;
+    this.seen.keepConnectionsOf(this.#surroundings.isReachable);
     const views: ProducerView[] = [];
     for (const [key, producer] of this.#producers) {
       const block = this.#updatePartitions(producer, nowMs);
@@ -192,6 +196,7 @@ export class KnownProducers implements ProducerAccount {
 
   #addReport(brokerId: number, report: ProducerReport, nowMs: number): void {
     this.history.add(report, nowMs);
+    this.seen.add(brokerId, report);
     this.ledger.addReport(brokerId, report, nowMs);
     const producer = isBuiltInProducerClientId(report.clientId) ? null : this.#producerOf(report, nowMs);
     for (const reported of report.outcomes) {

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import type { ClusterShape } from '../cluster-shape.ts';
 import type { CheckReport, CheckFindingFix } from '../findings.ts';
 import { controllerRacksSchema } from '../controller-racks.ts';
+import { checkedProducerSchema } from '../observed-producers.ts';
 
 export const checkSampleIntervalMsMax = 15 * 60_000;
 
@@ -20,6 +21,7 @@ export const checkEndpointInputs = {
   'check.run': v.object({
     /** The groups that a consumer reads for without membership, if the caller knows them from the brokers. */
     readGroups: v.optional(v.array(v.string())),
+    producers: v.optional(v.pipe(v.array(checkedProducerSchema), v.readonly())),
     controllerRacks,
     observeMs: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(checkSampleIntervalMsMax))),
   }),

@@ -8,6 +8,7 @@ import type {
   ProducerPresetView,
   ProducerProofView,
 } from '../producer-views.ts';
+import type { ObservedProducer } from '../observed-producers.ts';
 import { placementInputs } from '../placement.ts';
 
 const name = v.pipe(v.string(), v.maxLength(1000));
@@ -24,6 +25,8 @@ const config = v.object({
 export const producerEndpointInputs = {
   /** Returns the clients that have written since a local cluster was started. */
   'producers.history': v.object({}),
+  /** Returns the user's recent producers, weakest first. Only a local cluster can observe them. */
+  'producers.observed': v.object({}),
   'producers.presets': v.object({}),
   'producers.measurements': v.object({}),
   'producers.measure': v.object({
@@ -54,6 +57,7 @@ export const producerEndpointInputs = {
 
 export type ProducerEndpointOutputs = {
   'producers.history': ProducerHistoryView;
+  'producers.observed': readonly ObservedProducer[];
   'producers.presets': readonly ProducerPresetView[];
   'producers.measurements': ProducerBenchmarkView;
   'producers.measure': null;

@@ -37,6 +37,7 @@
     'restart-stops-writes',
     'rack-loss',
     'single-copy-acks',
+    'unsafe-producer',
   ];
   const searchableTopics = $derived.by(() => {
     const affected = new Set(simulatedChecks.includes(finding.check) ? finding.affected.topics : []);

@@ -14,7 +14,7 @@
   import TopicChoice from './TopicChoice.svelte';
 
   const { finding, shape, onapplied }: { finding: CheckFinding; shape: ClusterShape; onapplied: () => void } = $props();
-  const { jobs, screen } = getPage();
+  const { jobs, router, screen } = getPage();
   const model = getModel();
 
   const reassignment = $derived(findSuggestedReassignment(finding.fix));
@@ -55,6 +55,7 @@
       {/if}
     </div>
   {/if}
+  {#if finding.check === 'unsafe-producer'}<a href={router.href('presets')}>Get the code in Presets</a>{/if}
   {#if isApplying}<p role="status">Applying the fix…</p>{/if}
   {#if finding.fix.commands.length > 0}<FixCommands commands={finding.fix.commands} />{/if}
 </section>

@@ -4,8 +4,7 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ErrorResponse } from '../../../main/contract/contract.ts';
-  import type { OutputOf } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse, OutputOf } from '../../../main/contract/contract.ts';
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { decodeBase64 } from '../../../main/core/bytes.ts';

@@ -1,0 +1,36 @@
+// Reports the observed producers whose own settings can lose records. Weak topics have their own checks.
+
+import { findProducerWeakness } from '../presets/judge-producer.ts';
+import { defineCheck } from './define-check.ts';
+import { buildFix, distinct, formatCountWithPlural } from './finding.ts';
+
+export const unsafeProducerCheck = defineCheck({
+  needs: [],
+  worstLevel: 'warning',
+  run({ producers = [] }) {
+    const unsafe = producers.filter((producer) => findProducerWeakness(producer) !== null);
+    if (unsafe.length === 0) return [];
+    const count = distinct(unsafe.map(({ clientId }) => clientId)).length;
+    return [
+      {
+        id: 'unsafe-producer',
+        check: 'unsafe-producer',
+        level: 'warning',
+        title: `${formatCountWithPlural(count, 'producer', 'producers')} can lose records if a leader fails`,
+        consequence: distinct(unsafe.flatMap((producer) => findProducerWeakness(producer) ?? [])).join(' '),
+        affected: { topics: distinct(unsafe.map(({ topic }) => topic)), partitions: [], groups: [], brokers: [] },
+        details: distinct(
+          unsafe.map(
+            ({ clientId, topic, acks }) =>
+              `${clientId || 'a client without an id'} wrote to ${topic} with acks=${acks}`,
+          ),
+        ),
+        outage: null,
+        fix: buildFix(
+          'Set acks=all and enable.idempotence=true in the producer. This finding does not affect --fail-on.',
+          [],
+        ),
+      },
+    ];
+  },
+});

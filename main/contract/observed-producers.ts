@@ -1,0 +1,51 @@
+// The producers that the brokers of a local cluster have seen, each with its verdict.
+
+import * as v from 'valibot';
+import type { ProducerLibrary } from './producer-config-views.ts';
+import type { ProducerPresetView } from './producer-views.ts';
+
+/** A producer without a connection stays listed for this long after its last request. */
+export const disconnectedProducerListedMs = 15 * 60_000;
+
+/** The outcomes of a leader's failure, worst first. With `duplicates`, acknowledged records are kept. */
+export const producerOutcomes = ['loses', 'unknown', 'duplicates', 'keeps'] as const;
+
+export type ProducerVerdict = {
+  readonly outcome: (typeof producerOutcomes)[number];
+  readonly label: string;
+  /** Complete sentences. */
+  readonly reason: string;
+  /** Whether the producer's settings and the topic's must change. A preset fixes only the former. */
+  readonly needsProducerFix: boolean;
+  readonly needsTopicFix: boolean;
+};
+
+/** The facts about a producer that the check needs. An `acks` of −1 means all. */
+export const checkedProducerSchema = v.object({
+  clientId: v.string(),
+  topic: v.string(),
+  acks: v.number(),
+  isIdempotent: v.boolean(),
+});
+export type CheckedProducer = v.InferOutput<typeof checkedProducerSchema>;
+
+/** Producers that share a client id and a topic are told apart by their library, `acks` and idempotence. */
+export type SeenProducer = CheckedProducer & {
+  readonly key: string;
+  /** The library's name in ApiVersions, such as `confluent-kafka-python`. KafkaJS sends none. */
+  readonly software: string | null;
+  readonly timeoutMs: number;
+  readonly isConnected: boolean;
+};
+
+export type ObservedProducer = SeenProducer & {
+  readonly library: ProducerLibrary | null;
+  /** Those of the topic's weakest partition, or null if they are unknown. */
+  readonly replicas: number | null;
+  readonly minInSyncReplicas: number | null;
+  readonly verdict: ProducerVerdict;
+  /** The settings for a simulation. Those that are not in `observedSettingNames` are assumed to be Java's defaults. */
+  readonly preset: ProducerPresetView;
+};
+
+export const observedSettingNames: readonly string[] = ['acks', 'enable.idempotence'];
