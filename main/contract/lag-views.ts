@@ -112,11 +112,12 @@ export function summarizeLagTimes(group: GroupView, partitions: readonly Partiti
   const ages = partitions.map(({ timeBehindMs }) => timeBehindMs).filter((ms) => ms !== null);
   const expiries = partitions.map(({ expiresInMs }) => expiresInMs);
   const limits = expiries.filter((ms) => typeof ms === 'number');
-  const isUnlimited = expiries.length > 0 && expiries.every((ms) => ms === 'never');
+  const mayHideTopics = group.areMembersHidden === true || group.judgment?.coverage === 'partial';
+  const isUnlimited = !mayHideTopics && expiries.length > 0 && expiries.every((ms) => ms === 'never');
   return {
     group,
     timeBehindMs: ages.length === 0 ? null : ages.reduce((a, b) => Math.max(a, b)),
-    isPartial: ages.length < partitions.length,
+    isPartial: mayHideTopics || ages.length < partitions.length,
     expiresInMs: limits.length > 0 ? limits.reduce((a, b) => Math.min(a, b)) : isUnlimited ? 'never' : null,
     partitions,
   };

@@ -53,7 +53,10 @@ export function explainGroupStatus(group: JudgedGroup): string | null {
     rewound: `The committed offset of ${names} moved back in the last minute.`,
     'no-members': `The group has no members, and has lag in ${names}.`,
     'no-membership': 'A consumer reads without membership, so the lag shows only its last commit.',
-    unobserved: `The status is unknown, because too few commits have been observed in ${names}.`,
+    unobserved:
+      group.members.length === 0 && group.judgment?.coverage === 'complete'
+        ? `The group has no members and has lag in ${names}, but it is too early to call it stopped.`
+        : `The status is unknown, because too few commits have been observed in ${names}.`,
     'unknown-lag': `The status is unknown, because the offsets do not show what was read${subject === undefined ? '' : ` in ${names}`}.`,
     'old-log-end': `The status is unknown, because the log end of ${names} cannot be read${rejection}.`,
     'old-offsets': `The status is unknown, because the group's current offsets cannot be read${rejection}.`,

@@ -72,7 +72,7 @@ export function clusterStatusJson(view: ClusterView) {
     })),
     quorum: {
       leader: view.quorum.leaderId,
-      epoch: view.quorum.epoch,
+      epoch: view.external !== null && view.quorum.nodes.length === 0 ? null : view.quorum.epoch,
       highWatermark: view.quorum.highWatermark,
       nodes: view.quorum.nodes,
     },
@@ -146,7 +146,7 @@ export function statusText(view: ClusterView): string {
           ),
         ]),
     '',
-    `quorum: leader ${known(status.quorum.leader)}, epoch ${status.quorum.epoch}, high watermark ${known(status.quorum.highWatermark)}`,
+    `quorum: leader ${known(status.quorum.leader)}, epoch ${known(status.quorum.epoch)}, high watermark ${known(status.quorum.highWatermark)}`,
     '',
     formatTable(
       ['partition', 'leader', 'epoch', 'replicas', 'isr', 'log end', 'high watermark'],

@@ -71,6 +71,12 @@ test('a group that commits every two minutes is not reported as stalled once the
   expect(statuses.slice(120)).not.toContain('stalled');
 });
 
+test('a group whose rare commits cover the log is caught up from its second commit on', () => {
+  const statuses = observe(100, (second) => [[second < 1 ? 0 : 20 + lastCommit(second - 1, 30), 21 + second]]);
+  expect(statuses).not.toContain('falling-behind');
+  expect(new Set(statuses.slice(31))).toEqual(new Set(['caught-up']));
+});
+
 test('a lagging group is reported as caught up once its lag is known to be only transaction markers', () => {
   expect(observe(90, () => [[5, 6]], { hasUnreadRecord: false }).at(-1)).toBe('caught-up');
   expect(observe(90, () => [[5, 6]], { hasUnreadRecord: null }).at(-1)).toBeNull();

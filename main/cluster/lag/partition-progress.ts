@@ -8,6 +8,7 @@ import type { MemberEvidence, PartitionEvidence } from './judge-group.ts';
 import type { UnreadRecordLookupResult } from './unread-records.ts';
 
 const rewoundForMs = 60_000;
+const recentEndIntervalMs = 2000;
 
 /**
  * Returns the partition's oldest unread record, or null if it has not been looked up. Lag does not always mean unread
@@ -43,6 +44,8 @@ export class PartitionProgress {
   /** The log end when the current wait began, and when the log first grew after that. */
   #wait: LogEnd | null = null;
   #growth: LogEnd | null = null;
+  /** The last two sampled log ends, older first. A commit after a long wait is compared with the older one. */
+  #recentEnds: readonly LogEnd[] = [];
 
   constructor(view: GroupPartitionView) {
     this.#name = partitionName(view.topic, view.partition);
@@ -64,6 +67,7 @@ export class PartitionProgress {
   /** Discards the trend after a gap in the observations, and also the current wait unless `keepsWait` is set. */
   resume(keepsWait: boolean): void {
     this.#trend = null;
+    this.#recentEnds = [];
     if (!keepsWait) this.#wait = this.#growth = null;
   }
 
@@ -89,10 +93,14 @@ export class PartitionProgress {
     if (position !== null && view.lag !== null && view.isOld !== true) {
       // A share group's lag leaves out the records that were acknowledged beyond its start offset.
       const due = position + view.lag;
-      this.#trend ??= new CommitTrend(nowMs, due);
+      const now = { atMs: nowMs, end: due };
+      const first = (hasAdvanced ? this.#recentEnds[0] : undefined) ?? now;
+      this.#trend ??= new CommitTrend(first.atMs, first.end);
+      if (nowMs - (this.#recentEnds.at(-1)?.atMs ?? -Infinity) >= recentEndIntervalMs)
+        this.#recentEnds = [...this.#recentEnds.slice(-1), now];
       if (this.#unread === 'none') this.#trend.add(nowMs, due, due);
       else if (hasAdvanced) this.#trend.add(nowMs, position, due);
-    }
+    } else this.#recentEnds = [];
     return hasAdvanced ? waitedMs : null;
   }
 

@@ -49,7 +49,9 @@ function findReadersOfClient(
     ...signals.flatMap((signal) => (signal.kind === 'joined' ? signal.groupId : [])),
     ...(memberships.get(clientIds[0] ?? '') ?? []).map(({ groupId }) => groupId),
   ]);
-  const ofMembers = new Set([...joined].flatMap(topicsOf));
+  // After its last member has left, a group no longer shows the subscription that explains that member's last fetches.
+  const hasLeft = [...joined].some((groupId) => groups.get(groupId)?.members.length === 0);
+  const ofMembers = new Set(hasLeft ? fetched : [...joined].flatMap(topicsOf));
   const named = groupBy(signals, (signal) => ('groupId' in signal ? signal.groupId : ''));
   const readers = [...named].flatMap(([groupId, own]): readonly ReaderView[] => {
     if (groupId === '' || joined.has(groupId) || (groups.get(groupId)?.members.length ?? 0) > 0) return [];

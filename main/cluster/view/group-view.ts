@@ -79,7 +79,7 @@ export function buildGroupView(
     partitions,
     // The total lag is unknown if any partition's lag is unknown, because leaving that partition out would understate
     // it.
-    totalLag: partitions.some(hasUnknownLag) ? null : sumKnownLag({ partitions }),
+    totalLag: report.areMembersHidden === true || partitions.some(hasUnknownLag) ? null : sumKnownLag({ partitions }),
     ...(report.unassignedTopics && { unassignedTopics: report.unassignedTopics }),
     ...(report.areMembersHidden === true && { areMembersHidden: true }),
     ...(report.awaitedMembers && { awaitedMembers: report.awaitedMembers }),
