@@ -1,6 +1,6 @@
 // The text and tables shared by the terminal output and the HTML report of a check.
 
-import { checkNames, type CheckFinding, type CheckDataGap } from '../contract/findings.ts';
+import type { CheckFinding, CheckDataGap } from '../contract/findings.ts';
 import { describeOutageSideEffects, describeOutageTarget, outageVerdictLabels } from '../wording/check-words.ts';
 import { formatCount, plural } from '../core/format.ts';
 import type { CheckSummary, OutageSummary } from './check-summary.ts';
@@ -11,9 +11,15 @@ export function formatClusterResourceCounts({ counts }: Pick<CheckSummary, 'coun
   return [...parts, plural(groups, 'group')].join(', ');
 }
 
-export function formatPassedChecks({ passed, notChecked }: CheckSummary): string {
+export function formatPassedChecks({ passed, findings, notChecked }: CheckSummary): string {
+  // The check of producers applies only if some were observed.
+  const applicable = new Set([
+    ...passed,
+    ...findings.map(({ check }) => check),
+    ...notChecked.flatMap(({ checks }) => checks),
+  ]);
   const missing = notChecked.length === 0 ? '' : ', and some data could not be read';
-  return `${passed.length} of ${Object.keys(checkNames).length} checks passed${missing}`;
+  return `${passed.length} of ${applicable.size} checks passed${missing}`;
 }
 
 export function incompleteChecksText({ checks }: CheckDataGap): string {

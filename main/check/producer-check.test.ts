@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { buildTestClusterShape } from '../contract/cluster-shape.test-kit.ts';
+import { computeCheckVerdict } from './check-summary.ts';
+import { runChecks } from './evidence.test-kit.ts';
+
+test('a producer with acks=1 is a finding that does not fail a pipeline', () => {
+  const producers = [{ clientId: 'shop', topic: 'orders', acks: 1, isIdempotent: false }];
+  const report = runChecks(buildTestClusterShape(), { producers });
+  expect(report.findings).toMatchObject([{ id: 'unsafe-producer', details: ['shop wrote to orders with acks=1'] }]);
+  expect(computeCheckVerdict(report, 'info', [])).toBe('passed');
+});
+
+test('the check of producers does not pass if none was seen', () => {
+  expect(runChecks(buildTestClusterShape(), { producers: [] }).passed).not.toContain('unsafe-producer');
+});
