@@ -17,10 +17,11 @@ type TopicSize = { readonly partitions: number; readonly replicationFactor: numb
 export function resolveTopicSize(topic: TopicKeys, brokers = defaultBrokerCount): TopicSize {
   const { partitions = 1, replicationFactor, replicas, without } = topic;
   const availableBrokers = without === undefined ? brokers : brokers - 1;
+  const shortest = replicas?.toSorted((one, other) => one.length - other.length)[0];
   const fittingFactor = Math.max(1, Math.min(defaultReplicationFactor, availableBrokers));
   return {
     partitions: partitions === 1 && replicas !== undefined ? replicas.length : partitions,
-    replicationFactor: replicationFactor ?? replicas?.[0]?.length ?? fittingFactor,
+    replicationFactor: replicationFactor ?? shortest?.length ?? fittingFactor,
     availableBrokers,
   };
 }

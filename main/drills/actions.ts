@@ -10,7 +10,7 @@ import { describeFaultTarget } from '../core/fault-text.ts';
 import { alternateRacks, listBrokerIdsInRack, spreadFault } from '../core/racks.ts';
 import type { BrokerView } from '../contract/views.ts';
 import type { Fault, FaultPeer } from '../core/faults.ts';
-import { createTopic, electLeader, setTopicConfigs } from './drill-admin.ts';
+import { addExtraReplicas, createTopic, electLeader, setTopicConfigs } from './drill-admin.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillAction, BrokerActionKind, DrillPlan, NetworkFaultPeer, OperatorAction } from './drill-plan.ts';
 import { removeLeftoverDrillTopic } from './earlier-run.ts';
@@ -338,6 +338,7 @@ export async function createDrillTopics(
     await removeLeftoverDrillTopic(client, world.runtime.clock, name);
     const topicId = await createTopic(client, name, topic, isPlaced ? replicas : null);
     onCreated(topicId);
+    await addExtraReplicas(client, name, topic);
     ids.set(topic.name, topicId);
   }
   return ids;

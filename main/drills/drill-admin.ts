@@ -5,6 +5,7 @@ import { requireOk } from '../cluster/cluster-error.ts';
 import { offsetsTopic } from '../core/internal-topics.ts';
 import { ErrorCode } from '../wire/protocol/errors.ts';
 import { alterClientQuotasApi } from '../wire/protocol/messages/alter-client-quotas.ts';
+import { alterPartitionReassignmentsApi } from '../wire/protocol/messages/alter-partition-reassignments.ts';
 import { createTopicsApi } from '../wire/protocol/messages/create-topics.ts';
 import { deleteGroupsApi } from '../wire/protocol/messages/delete-groups.ts';
 import { deleteTopicsApi } from '../wire/protocol/messages/delete-topics.ts';
@@ -60,7 +61,7 @@ export async function createTopic(
   const placed = Array.from({ length: numPartitions }, (_, partitionIndex) => ({
     partitionIndex,
     brokerIds:
-      plan.replicas?.[partitionIndex]?.slice() ??
+      plan.replicas?.[partitionIndex]?.slice(0, replicationFactor) ??
       rotateReplicas(replicas ?? [], plan.rotateLeaders === true ? partitionIndex : 0),
   }));
   const topics =
@@ -70,6 +71,20 @@ export async function createTopic(
   const created = await client.sendToAny(createTopicsApi, { topics, timeoutMs });
   requireOk(created.topics[0]?.errorCode, created.topics[0]?.errorMessage ?? null);
   return created.topics[0]?.topicId ?? '';
+}
+
+/** Kafka creates every partition of a topic with the same number of replicas, so longer lists need a reassignment. */
+export async function addExtraReplicas(client: ClusterClient, name: string, plan: TopicPlan): Promise<void> {
+  const partitions = (plan.replicas ?? [])
+    .map((ids, partitionIndex) => ({ partitionIndex, replicas: [...ids] }))
+    .filter(({ replicas }) => replicas.length > plan.replicationFactor);
+  if (partitions.length === 0) return;
+  const response = await client.sendToAny(alterPartitionReassignmentsApi, {
+    topics: [{ name, partitions }],
+    timeoutMs,
+  });
+  for (const { errorCode, errorMessage } of [response, ...response.responses.flatMap((topic) => topic.partitions)])
+    requireOk(errorCode, errorMessage);
 }
 
 /** Creates the offsets topic with one partition. Throws if it exists. */

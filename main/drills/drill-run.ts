@@ -281,7 +281,9 @@ export class DrillRun {
     const { world, plan, onTopicCreated } = this.#options;
     const context = { world, client: this.#client, resolve: (role: BrokerRole) => this.#steps.resolve(role) };
     const ids = await createDrillTopics({ racks: plan.racks, topics }, context, (topicId) => onTopicCreated?.(topicId));
-    const awaited = { topics: isDuringRun ? topics.map((topic) => ({ ...topic, replicationFactor: 1 })) : topics };
+    const awaited = {
+      topics: isDuringRun ? topics.map((topic) => ({ ...topic, replicationFactor: 1, replicas: undefined })) : topics,
+    };
     if (!(await this.#clock.until(() => areTopicsReady(awaited, world.prefix, ids, world.view()), topicReadyTimeoutMs)))
       throw new Error('timed out waiting for the partition leaders of the drill’s topics');
   }

@@ -43,7 +43,9 @@ export function areTopicsReady(
     if (topic.exists !== true && topicId !== ids.get(topic.name)) return false;
     const mine = partitions.filter((each) => each.topic === name);
     const isFullyReplicated = (each: (typeof mine)[number]) =>
-      each.leader >= 0 && each.inSyncReplicas.length >= topic.replicationFactor && each.highWatermark !== null;
+      each.leader >= 0 &&
+      each.inSyncReplicas.length >= (topic.replicas?.[each.partition]?.length ?? topic.replicationFactor) &&
+      each.highWatermark !== null;
     return mine.length === topic.partitions && mine.every(isFullyReplicated);
   });
 }

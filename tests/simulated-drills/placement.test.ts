@@ -34,7 +34,7 @@ test.each([
   [{ voters: [4] }, {}, 'different brokers from 1 to 3'],
   [{}, { replicas: [[4]] }, 'no broker 4'],
   [{}, { replicas: [[1, 1]] }, 'twice'],
-  [{}, { replicas: [[1], [1, 2]] }, 'replication factor'],
+  [{}, { replicas: [[1], [1, 2]], replicationFactor: 2 }, 'replication factor'],
   [{}, { replicas: [[1]], partitions: 2 }, 'each of the 2 partitions'],
   [{}, { replicas: [[1]], leadBy: 'broker 2' }, 'cannot be combined'],
 ])('the cluster %j with the topic %j is rejected', (cluster, topic, message) => {

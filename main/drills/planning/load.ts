@@ -62,8 +62,8 @@ function findPlacementProblem(topic: DrillFile['topics'][string], brokers: numbe
   if (leadBy !== undefined || without !== undefined || rotateLeaders)
     return 'it cannot be combined with leadBy, without or rotateLeaders';
   if (replicas.length !== partitions) return `it needs one list for each of the ${partitions} partitions`;
-  if (replicas.some((ids) => ids.length !== replicationFactor))
-    return `the length of every list must equal the replication factor (${replicationFactor})`;
+  if (Math.min(...replicas.map((ids) => ids.length)) !== replicationFactor)
+    return `the length of the shortest list must equal the replication factor (${replicationFactor})`;
   if (replicas.some((ids) => new Set(ids).size < ids.length)) return 'a partition lists a broker twice';
   const unknown = replicas.flat().find((id) => id > brokers);
   return unknown === undefined ? null : `there is no broker ${unknown}: set cluster.brokers`;
