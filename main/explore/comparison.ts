@@ -1,10 +1,12 @@
 // Builds the small table that shows a design beside its fix, with one row for each kind of situation.
 
-import { capitalize, formatList } from '../core/format.ts';
-import { keepFirstOfEachKind, listFindings, mayDestroyLastCopy, stallsReplication } from './findings.ts';
+import { capitalize, formatCount, formatList } from '../core/format.ts';
+import { describeFailures } from './failures.ts';
+import { keepFirstOfEachKind, listFindings, mayDestroyLastCopy, stallsReplication, type Finding } from './findings.ts';
 import { columnOf, type Schedule } from './schedules.ts';
-import type { Search } from './search.ts';
+import type { Search, Trial } from './search.ts';
 import type { HarmKind } from './subject.ts';
+import { describeCase, type Case } from './table.ts';
 import type { MeasureName } from '../contract/measures.ts';
 
 export type ComparisonCell = {
@@ -12,16 +14,23 @@ export type ComparisonCell = {
   readonly state: 'clean' | 'unavoidable' | 'avoidable' | 'unknown';
   readonly harms: readonly { readonly kind: HarmKind; readonly measure: MeasureName }[];
   readonly text: string;
+  /** The worst result in short, such as "3 lost", and a sequence that has it. An unknown cell has neither. */
+  readonly figure?: string;
+  readonly example?: Case;
+  /** The work that pauses until a repair in any of the sequences, such as "writes". */
+  readonly paused?: readonly string[];
 };
 export type ComparisonRow = {
   readonly label: string;
+  /** The sequence that illustrates the row, even before it has a result. */
+  readonly schedule: Schedule;
   readonly now: ComparisonCell;
   /** Null if the design has no fix. */
   readonly fixed: ComparisonCell | null;
 };
 
 const rowLabels = {
-  restart: 'A node is down for a planned restart',
+  restart: 'A planned restart',
   one: 'One node fails',
   stall: 'A leader stops replicating',
   rack: 'One rack fails',
@@ -42,9 +51,12 @@ const pausedWork: readonly (readonly [MeasureName, string])[] = [
   ['commitsUnavailableMs', 'commits'],
 ];
 
+const listPausedWork = (harms: ComparisonCell['harms']): string[] =>
+  pausedWork.filter(([name]) => harms.some(({ measure }) => measure === name)).map(([, work]) => work);
+
 function describeHarms(harms: ComparisonCell['harms']): string {
   const ofRecords = new Set(harms.flatMap(({ kind }) => recordClauses[kind] ?? []));
-  const paused = pausedWork.filter(([name]) => harms.some(({ measure }) => measure === name)).map(([, work]) => work);
+  const paused = listPausedWork(harms);
   const clauses = ofRecords.size > 0 ? [formatList([...ofRecords])] : [];
   if (paused.length > 0) clauses.push(`${formatList(paused)} pause`);
   return clauses.join(', and ');
@@ -55,21 +67,42 @@ function rowOf(schedule: Schedule): keyof typeof rowLabels | null {
   return schedule.length === 1 && stallsReplication(schedule) ? 'stall' : columnOf(schedule);
 }
 
+function formatFigure(finding: Finding | undefined): string {
+  if (finding?.isAvoidable !== true) return '0 lost';
+  return finding.harm.kind === 'records' ? `${formatCount(finding.harm.value)} ${finding.kind}` : 'Paused';
+}
+
+function chooseExample({ subject }: Search, first: Trial, worst: Finding | undefined): Case {
+  if (worst === undefined) {
+    const sentence = `If ${describeFailures(subject, first.schedule)}, nothing is lost.`;
+    return { schedule: first.schedule, measure: 'lost', sentence };
+  }
+  const { schedule, harm } = worst;
+  return { schedule, measure: harm.name, sentence: describeCase(subject, schedule, harm) };
+}
+
 function buildCell(search: Search | null, row: string): ComparisonCell {
   if (search === null) return { state: 'unknown', harms: [], text: 'Not simulated' };
   const trials = search.trials.filter(({ schedule }) => rowOf(schedule) === row);
-  if (trials.length === 0) return { state: 'unknown', harms: [], text: 'Does not apply' };
+  const [first] = trials;
+  if (first === undefined) return { state: 'unknown', harms: [], text: 'Does not apply' };
   const findings = listFindings(trials);
   const harms = [...new Map(findings.map(({ kind, harm: { measure } }) => [measure, { kind, measure }])).values()];
-  if (findings.some(({ isAvoidable }) => isAvoidable))
-    return { state: 'avoidable', harms, text: capitalize(describeHarms(harms)) };
+  const worst = findings.find(({ isAvoidable }) => isAvoidable) ?? findings[0];
+  const known = {
+    harms,
+    figure: formatFigure(worst),
+    example: chooseExample(search, first, worst),
+    paused: listPausedWork(harms),
+  };
+  if (worst?.isAvoidable) return { ...known, state: 'avoidable', text: capitalize(describeHarms(harms)) };
   if (trials.some(({ outcome }) => outcome === null))
     return { state: 'unknown', harms, text: 'Not completely simulated' };
   const isPartial = search.omitted.some((schedule) => rowOf(schedule) === row);
   if (isPartial || trials.some(({ outcome }) => outcome?.problem !== null))
     return { state: 'unknown', harms, text: 'Some sequences have no result' };
-  if (harms.length === 0) return { state: 'clean', harms, text: 'Nothing is lost, and clients continue' };
-  return { state: 'unavoidable', harms, text: `Nothing is lost, but ${describeHarms(harms)}` };
+  if (harms.length === 0) return { ...known, state: 'clean', text: 'Nothing is lost, and clients continue' };
+  return { ...known, state: 'unavoidable', text: `Nothing is lost, but ${describeHarms(harms)}` };
 }
 
 /** Whether three failures do a kind of avoidable harm that fewer do not. Only then are they compared. */
@@ -82,11 +115,11 @@ export function compareWithFix(search: Search, fixed: Search | null): Comparison
   const tried = new Set<string | null>(search.trials.map(({ schedule }) => rowOf(schedule)));
   return Object.entries(rowLabels)
     .filter(([row]) => (row === 'three' ? needsThreeFailures(search) : tried.has(row)))
-    .map(([row, label]) => ({
-      label,
-      now: buildCell(search, row),
-      fixed: search.subject.fix && buildCell(fixed, row),
-    }));
+    .map(([row, label]) => {
+      const now = buildCell(search, row);
+      const shown = now.example ?? search.trials.find(({ schedule }) => rowOf(schedule) === row);
+      return { label, schedule: shown?.schedule ?? [], now, fixed: search.subject.fix && buildCell(fixed, row) };
+    });
 }
 
 /** Returns a sentence for each situation in which only the fixed design suffers some harm. */
@@ -94,6 +127,6 @@ export function listSimulatedCosts(rows: readonly ComparisonRow[]): string[] {
   return rows.flatMap(({ label, now, fixed }) => {
     const added = fixed?.harms.filter(({ measure }) => now.harms.every((each) => each.measure !== measure)) ?? [];
     if (added.length === 0 || now.state === 'unknown') return [];
-    return `If ${label.toLowerCase()}, ${describeHarms(added)}.`;
+    return `${label === rowLabels.restart ? 'During' : 'If'} ${label.toLowerCase()}, ${describeHarms(added)}.`;
   });
 }

@@ -46,7 +46,7 @@ export const staysAway = (failure: Failure): boolean => effectOf(failure) === 'r
 const areSimultaneous = (failures: readonly Failure[]): boolean =>
   failures.length > 1 && failures.every(({ kind }) => kind === 'wipe');
 
-const burstRate = 1000;
+export const burstRate = 1000;
 const burstLeadMs = 40;
 /** This many records with evenly spread keys reach every partition of a subject's topic. */
 const unreplicatedRecords = 100;

@@ -22,12 +22,19 @@ export const stallsReplication = (schedule: Schedule): boolean => schedule.some(
 export const mayDestroyLastCopy = (schedule: Schedule): boolean =>
   columnOf(schedule) === 'three' && schedule.some((failure) => effectOf(failure) === 'destroyed');
 
+/**
+ * The brokers of an isolated rack keep serving stale metadata, so a client that happens to request it only from them
+ * stays with the old leader. No placement prevents that. A pause that the placement causes also follows the rack's kill.
+ */
+const isolatesRack = (schedule: Schedule): boolean => columnOf(schedule) === 'rack' && schedule[0]?.kind === 'isolate';
+
 /** A test holds this rule to a search of the reference design, which would otherwise have to accompany every search. */
 function harmsReference(kind: HarmKind, schedule: Schedule): boolean {
   switch (kind) {
     // The reference design accepts a write only while two replicas can store it.
     case 'writes':
     case 'reads':
+      return schedule.length > 1 || stallsReplication(schedule) || isolatesRack(schedule);
     case 'failed':
       return schedule.length > 1 || stallsReplication(schedule);
     case 'lost':

@@ -1,23 +1,28 @@
 // Collects everything that the page and the terminal show about a search, in their order. A report is plain JSON, so the
 // page can save it.
 
-import { formatList } from '../core/format.ts';
+import { formatList, plural } from '../core/format.ts';
 import { compareWithFix, listSimulatedCosts, needsThreeFailures, type ComparisonRow } from './comparison.ts';
+import { burstRate } from './failures.ts';
 import { keepFirstOfEachKind, listFindings, type Finding } from './findings.ts';
 import { checkLimits, type LimitResult } from './limits.ts';
 import { columnOf, columns, failureCounts, type Column } from './schedules.ts';
 import type { Search } from './search.ts';
 import type { HarmKind, Subject } from './subject.ts';
 import { describeCase, describeProgress, explainGaps, listCells, type Case, type Cell } from './table.ts';
-import { decideVerdict, type Verdict } from './verdict.ts';
+import type { TopicDrill } from './topic-drill.ts';
+import { decideVerdict, explainFinding, type Verdict } from './verdict.ts';
 
-export const unavoidableHeading = 'Even three replicas in three racks on Kafka 4.3 do not prevent this';
+export const unavoidableHeading = 'Risks that remain even with three replicas in three racks';
 
 export type ReportedCase = Case & { readonly harm: HarmKind };
 
 export type SearchReport = {
   readonly subject: Subject;
   readonly verdict: Verdict;
+  readonly cause: string | null;
+  /** A sentence with the rate at which the counts arose. */
+  readonly load: string;
   /** The shortest sequence for each kind of harm that a better design prevents. The first one proves the verdict. */
   readonly warnings: readonly ReportedCase[];
   /** The assumptions and gaps that could change the verdict. */
@@ -26,6 +31,8 @@ export type SearchReport = {
   readonly costs: readonly string[];
   /** The shortest sequence for each other kind of harm. */
   readonly unavoidable: readonly ReportedCase[];
+  /** The risks that are left once the user has followed the advice, with the design in which they were simulated. */
+  readonly remaining: { readonly heading: string; readonly subject: Subject; readonly cases: readonly ReportedCase[] };
   readonly limits: readonly LimitResult[];
   /** Whether the drill has expectations, but none that a search can check. */
   readonly checksNothing: boolean;
@@ -45,15 +52,9 @@ export const chooseFixFailures = (search: Search): number =>
 export function buildSearchReport(
   search: Search,
   fixed: Search | null = null,
-  copy: Pick<Subject, 'caveats' | 'notes'> = { caveats: [], notes: [] },
+  copy: Omit<TopicDrill, 'source'> = { caveats: [], notes: [] },
 ): SearchReport {
   const { subject, trials, omitted } = search;
-  const toCase = ({ kind, harm, schedule }: Finding): ReportedCase => ({
-    harm: kind,
-    schedule,
-    measure: harm.name,
-    sentence: describeCase(subject, schedule, harm),
-  });
   const findings = listFindings(trials);
   const avoidable = keepFirstOfEachKind(findings.filter(({ isAvoidable }) => isAvoidable));
   const others = findings.filter(({ kind }) => avoidable.every((each) => each.kind !== kind));
@@ -64,18 +65,25 @@ export function buildSearchReport(
     checksNothing,
     limits,
     hasGuesses: copy.caveats.length > 0,
+    producerLabel: copy.producerLabel,
   });
+  const unavoidable = listCases(subject, others);
   const ignored = describeIgnored(subject);
   const comparison = compareWithFix(search, fixed);
   const knownCosts = new Set(subject.fix?.changes.flatMap(({ cost }) => cost ?? []));
   return {
     subject,
     verdict,
-    warnings: avoidable.map(toCase),
+    cause: avoidable[0] ? explainFinding(avoidable[0]) : null,
+    load: describeLoad(subject),
+    warnings: listCases(subject, avoidable),
     caveats: [...explainGaps(search), ...subject.caveats, ...copy.caveats, ...(checksNothing ? ignored : [])],
     comparison,
     costs: [...listSimulatedCosts(comparison), ...knownCosts],
-    unavoidable: keepFirstOfEachKind(others).map(toCase),
+    unavoidable,
+    remaining: fixed
+      ? findRisksOfFix(fixed)
+      : { heading: unavoidableHeading, subject, cases: subject.fix ? [] : unavoidable },
     limits,
     checksNothing,
     cells: listCells(search),
@@ -84,6 +92,30 @@ export function buildSearchReport(
     progress: describeProgress(search),
     isComplete: omitted.length === 0 && trials.every(({ outcome }) => outcome?.problem === null),
   };
+}
+
+const listCases = (subject: Subject, findings: readonly Finding[]): ReportedCase[] =>
+  keepFirstOfEachKind(findings).map(({ kind, harm, schedule }) => ({
+    harm: kind,
+    schedule,
+    measure: harm.name,
+    sentence: describeCase(subject, schedule, harm),
+  }));
+
+function findRisksOfFix({ subject, trials, failuresMax }: Search): SearchReport['remaining'] {
+  const scope = failuresMax === failureCounts.restart ? 'planned restarts' : `up to ${plural(failuresMax, 'failure')}`;
+  return {
+    heading: `Risks that remain with the fix (${scope})`,
+    subject,
+    cases: listCases(subject, listFindings(trials)),
+  };
+}
+
+function describeLoad({ producers, burstRates }: Subject): string {
+  const total = producers.reduce((sum, { rate }) => sum + rate, 0);
+  const peak = producers.reduce((sum, { name, rate }) => sum + (name in burstRates ? burstRate : rate), 0);
+  const burst = peak > total ? `, and ${plural(peak, 'record')} per second while a node goes down` : '';
+  return `Each count is from one sequence of failures, at ${plural(total, 'record')} per second${burst}.`;
 }
 
 function describeIgnored({ ignoredMeasures }: Subject): string[] {

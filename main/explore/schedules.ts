@@ -195,7 +195,7 @@ function listSituations(subject: Subject, schedule: Schedule): string[] {
         const positions = nodes.map(({ id }) => replicas.indexOf(id)).filter((position) => position >= 0);
         return positions.map((position) => (position === 0 ? 'leader' : 'follower')).sort();
       });
-      return JSON.stringify([pattern, quorum, family, hits]);
+      return JSON.stringify([pattern, quorum, family, replicas.length, hits]);
     });
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readYamlMap } from '../serde/yaml/edit-yaml.ts';
 import { writeCaseDrill } from './case-drill.ts';
+import { drawSchedule } from './draw-schedule.ts';
 import type { Outcome } from './outcome.ts';
 import { listSchedules } from './schedules.ts';
 import { runSearch, type Search, type SearchSimulator } from './search.ts';
@@ -14,6 +15,7 @@ const subject: Subject = {
   name: 'design',
   title: 'A design',
   file: {},
+  producers: [{ name: 'app', rate: 10 }],
   startSteps: [],
   hasRaces: false,
   hasShortenedMetadataAge: false,
@@ -123,16 +125,24 @@ const withFix = (result: Search): Search => ({ ...result, subject: { ...subject,
 
 test('a row is clean with the fix only if its sequences ran, and a new harm is a cost', async () => {
   const before = withFix(await search(/stop: broker 1/));
-  const { verdict, comparison, costs } = buildSearchReport(before, await search(/freeze/));
-  expect(verdict).toEqual({ state: 'unsafe', sentence: 'A planned restart can lose acknowledged records.' });
-  expect(comparison[0]).toMatchObject({ now: { state: 'avoidable' }, fixed: { state: 'clean' } });
+  const { verdict, comparison, costs, remaining } = buildSearchReport(before, await search(/freeze/));
+  expect(verdict).toEqual({ state: 'unsafe', sentence: 'A planned restart can lose acknowledged records of “app”.' });
+  expect(comparison[0]).toMatchObject({
+    now: { state: 'avoidable', figure: '1 lost' },
+    fixed: { state: 'clean', figure: '0 lost' },
+  });
+  expect(remaining.cases).toMatchObject([{ schedule: [{ kind: 'freeze' }] }]);
   expect(costs).toEqual(['If one node fails, records are lost.']);
-  expect(buildSearchReport(before, await search(never, /stop: broker 1/)).comparison[0]?.fixed?.state).toBe('unknown');
+  expect(buildSearchReport(before, await search(never, /stop: broker 1/)).comparison[0]?.fixed).toEqual({
+    state: 'unknown',
+    harms: [],
+    text: 'Some sequences have no result',
+  });
 });
 
 test('a design has nothing to change only if it has neither a fix nor a doubtful assumption', async () => {
   const result = await search(never);
-  const absence = 'No two failures that we tried lose a record.';
+  const absence = 'No two failures that we tried lose a record of “app”.';
   expect(buildSearchReport(result).verdict.sentence).toBe(`${absence} Nothing to change.`);
   expect(buildSearchReport(result, null, { caveats: ['A guess.'], notes: [] }).verdict.sentence).toBe(absence);
   expect(buildSearchReport(withFix(result)).verdict.state).toBe('weak');
@@ -148,4 +158,17 @@ test('a limit on the lag is undecided if reads had stopped, because a later repa
   const outcome = { harms: [], measures: { maxLag: 10, readsUnavailableMs: Infinity }, problem: null };
   const result = { subject: { ...subject, limits: { maxLag: 500 } }, failuresMax: 1, listedCount: 1, omitted: [] };
   expect(checkLimits({ ...result, trials: [{ schedule: [], outcome }] })).toMatchObject([{ state: 'undecided' }]);
+});
+
+test('a picture shows the followers behind a stalled leader, and a failed node without a replica', () => {
+  const rows = drawSchedule(subject, [
+    { kind: 'loseFollowers', target: 1 },
+    { kind: 'kill', target: 101 },
+  ]);
+  expect(rows.map(({ label, cells, mark }) => [label, cells, mark])).toEqual([
+    ['1', 10, 'held'],
+    ['2', 7, undefined],
+    ['3', 7, undefined],
+    ['controller 101', 0, 'killed'],
+  ]);
 });

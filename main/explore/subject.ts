@@ -38,7 +38,10 @@ export type FixChange = {
   /** `brokers` means that brokers must be added, on which the changes of topics then depend. */
   readonly scope: 'topic' | 'client' | 'cluster' | 'brokers';
   readonly topic?: string;
+  readonly producer?: string;
   readonly sentence: string;
+  /** The short form of a sentence that only changes settings, such as `min.insync.replicas 1 → 2`. */
+  readonly settings?: string;
   /** The settings as the user would paste them into a client's configuration. */
   readonly snippet?: string;
   /** A cost that the simulation does not measure, such as disk space. */
@@ -52,6 +55,8 @@ export type Subject = {
   readonly file: YamlMap;
   /** The steps that start the producers, unless they start with the drill. */
   readonly startSteps: readonly YamlMap[];
+  /** The producers, each with the records per second that it sends in the simulation. */
+  readonly producers: readonly { readonly name: string; readonly rate: number }[];
   readonly nodes: readonly SubjectNode[];
   /** The partitions that clients use, including those of the offsets topic and the transaction log. */
   readonly partitions: readonly SubjectPartition[];

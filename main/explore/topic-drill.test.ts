@@ -73,3 +73,14 @@ test('a topic with another kind of replication is refused', () => {
     'does not use Apache Kafka’s replication',
   );
 });
+
+test.each([
+  [undefined, 'writer', 'an assumed “Durable” producer'],
+  ['Billing.API', 'billing-api', '“Billing.API”'],
+  ['reader', 'writer', '“reader”'],
+  ['', 'writer', 'the producer without a client id'],
+])('the client id %j becomes the producer %s, which the verdict calls %s', (clientId, name, label) => {
+  const shape = buildTestClusterShape({ topics: [buildTestTopic('orders')] });
+  const { source, producerLabel } = writeTopicDrill(shape, 'orders', { name: 'durable', title: 'Durable' }, clientId);
+  expect([planDrill(source, 'the copy').producers[0]?.name, producerLabel]).toEqual([name, label]);
+});

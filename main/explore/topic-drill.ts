@@ -12,21 +12,30 @@ import { choosePartitions, sortWeakestFirst } from './choose-partitions.ts';
 
 export type TopicDrill = {
   readonly source: string;
+  /** The words with which the verdict names the producer. By default, it uses the names in the drill. */
+  readonly producerLabel?: string;
   /** The assumptions that could change the verdict, and the other ones. */
   readonly caveats: readonly string[];
   readonly notes: readonly string[];
 };
 type Notes = (string | false | null)[];
 
+export const assumedSettingsNote =
+  'The brokers saw the producer’s acks and idempotence. Its other settings, such as retries and timeouts, are assumed to be Java’s defaults.';
+
 const brokersMax = 9;
 const topicNameLengthMax = 200;
 const unknownRack = 'unknown';
 
-/** Throws if the topic is missing, or is not replicated as Apache Kafka does it. */
+/**
+ * `clientId` names the observed producer whose settings `preset` holds. Without it, the preset is an assumption. Throws
+ * if the topic is missing, or is not replicated as Apache Kafka does it.
+ */
 export function writeTopicDrill(
   shape: ClusterShape,
   name: string,
-  preset: { readonly name: string; readonly definition?: unknown },
+  preset: { readonly name: string; readonly title?: string; readonly definition?: unknown },
+  clientId?: string,
 ): TopicDrill {
   const topic = shape.topics.find((each) => each.name === name);
   if (topic === undefined || topic.partitions.length === 0) throw new Error(`the cluster reports no topic ${name}`);
@@ -36,13 +45,7 @@ export function writeTopicDrill(
   const notes: Notes = [];
   const caveats: Notes = [];
   const rackOf = (id: number) => shape.brokers.find((broker) => broker.id === id)?.rack ?? null;
-  const all = topic.partitions.map(listReplicas);
-  const factor = all.reduce((least, { length }) => Math.min(least, length), Infinity);
-  const chosen = choosePartitions(
-    name,
-    all.map((ids) => ids.slice(0, factor)),
-    rackOf,
-  );
+  const chosen = choosePartitions(name, topic.partitions.map(listReplicas), rackOf);
   const offsets = shape.topics.find((each) => each.name === offsetsTopic);
   const [coordinators = []] = sortWeakestFirst(
     listOffsetsPartitions(shape, name, offsets, notes).map(listReplicas),
@@ -60,6 +63,7 @@ export function writeTopicDrill(
   const { numberOf, renumbering } = numberNodes(brokerIds, controllerIds);
   const defaults = shape.brokers.find(({ settings }) => settings !== null)?.settings ?? {};
   const drillTopic = name.slice(0, topicNameLengthMax);
+  const producer = toProducerName(clientId ?? '');
   const file = {
     name: 'what-breaks-it',
     title: name,
@@ -85,17 +89,17 @@ export function writeTopicDrill(
         configs: { ...copySettings(topic, caveats), ...copyFlushSettings(topic) },
       },
     },
-    producers: { writer: { topic: drillTopic, preset: preset.name } },
+    producers: { [producer]: { topic: drillTopic, preset: preset.name } },
     groups: { reader: { topic: drillTopic } },
     steps: [{ wait: '1s' }],
   };
   notes.push(
-    'The cluster was only read. The copy has one producer, “writer”, and one group, “reader”. Of the settings, it keeps the minimum ISR, unclean elections and flushing.',
+    `The cluster was only read. The copy has one producer, “${producer}”, and one group, “reader”. Of the settings, it keeps the minimum ISR, unclean elections and flushing.`,
+    clientId !== undefined && assumedSettingsNote,
     renumbering,
     chosen.note,
     shape.brokers.length > brokerIds.length &&
       `The copy has ${brokerIds.length} of the ${shape.brokers.length} brokers, which hold ${placements.length} of the partitions.`,
-    all.some(({ length }) => length > factor) && 'All partitions have as many replicas as the least replicated one.',
   );
   caveats.push(
     topic.replicationRule !== undefined &&
@@ -110,9 +114,22 @@ export function writeTopicDrill(
   );
   return {
     source: printDrill(withPresetDefinition(file, preset.name, preset.definition)),
+    producerLabel: labelProducer(preset.title ?? preset.name, clientId),
     caveats: caveats.filter((note) => typeof note === 'string'),
     notes: notes.filter((note) => typeof note === 'string'),
   };
+}
+
+function labelProducer(presetTitle: string, clientId: string | undefined): string {
+  if (clientId === undefined) return `an assumed “${presetTitle}” producer`;
+  return clientId === '' ? 'the producer without a client id' : `“${clientId}”`;
+}
+
+/** A client id can be any text, but a drill restricts the names of its clients. */
+function toProducerName(clientId: string): string {
+  const name = clientId.toLowerCase().replaceAll(/[^a-z0-9]+/g, '-');
+  const isValid = /^[a-z].{0,48}$/.test(name) && !['reader', 'constructor', 'prototype'].includes(name);
+  return isValid ? name : 'writer';
 }
 
 const listReplicas = ({ replicas, leader, move }: ClusterShapePartition): number[] =>

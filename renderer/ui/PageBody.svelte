@@ -6,12 +6,14 @@
     children: Snippet;
     /** A line of facts about the page's subject, for a page whose head is filled by its tabs. */
     facts?: Snippet;
+    /** Leaves out the panel and the facts, for content that brings its own cards. */
+    isBare?: boolean;
   };
-  const { children, facts }: Props = $props();
+  const { children, facts, isBare = false }: Props = $props();
 </script>
 
-<div class="page-body panel-surface">
-  {#if facts}<div class="facts">{@render facts()}</div>{/if}
+<div class="page-body" class:panel-surface={!isBare}>
+  {#if facts && !isBare}<div class="facts">{@render facts()}</div>{/if}
   {@render children()}
 </div>
 

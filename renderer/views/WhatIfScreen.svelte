@@ -14,7 +14,8 @@
   $effect(() => {
     if (topic === '') return;
     const preset = router.query('preset');
-    const query = { tab: searchTabId, ...(preset !== '' && { preset }) };
+    const producer = router.query('producer');
+    const query = { tab: searchTabId, ...(preset !== '' && { preset }), ...(producer !== '' && { producer }) };
     router.reopen({ ...router.route, screen: 'topics', path: [topic], query });
   });
 </script>

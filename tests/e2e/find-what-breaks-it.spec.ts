@@ -3,6 +3,8 @@
 import { expect, type Page } from '@playwright/test';
 import { startMockService } from '../../main/check/mock-service.test-kit.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
+import { findLayoutProblems } from '../campaigns/screenshots/layout-check.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { expectAccessibleInBothThemes } from '../support/accessible.ts';
 import { createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { test } from '../support/ui-cluster.ts';
@@ -18,6 +20,23 @@ const verdictOf = (page: Page) => page.getByRole('group', { name: 'Verdict' });
 const fixOf = (page: Page) => page.getByRole('group', { name: 'Fix' });
 const tabOf = (page: Page) => page.getByRole('tab', { name: 'Find what breaks it' });
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+
+const cardsOf = (page: Page) => page.getByRole('list', { name: 'Situations' });
+
+/** A simulator with an empty script never responds. Simulators that have already started are not affected. */
+const stallNewSimulators = (page: Page) =>
+  page.route('**/simulator.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+
+async function expectReadable(page: Page): Promise<void> {
+  for (const size of [
+    { width: 1440, height: 900 },
+    { width: 1100, height: 700 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect.poll(() => findLayoutProblems(page)).toEqual([]);
+  }
+  await expectAccessibleInBothThemes(page, 'search', 'main');
+}
 
 async function withClient<Result>(
   app: TestCluster,
@@ -51,7 +70,7 @@ async function alterPayments(app: TestCluster, set: Record<string, string>): Pro
   await app.untilMetadataPropagated();
 }
 
-test('three clicks fix an unsafe topic, and the result survives a relaunch until the topic changes', async ({
+test('three clicks fix an unsafe topic, and the result survives a relaunch until the topic or its producer changes', async ({
   page,
 }) => {
   await cacheSimulations(page);
@@ -64,17 +83,32 @@ test('three clicks fix an unsafe topic, and the result survives a relaunch until
     await page.goto(`${app.uiUrl}#/topics/payments`);
     await tabOf(page).click();
     await expect(tabOf(page)).toContainText('running');
-    await expect(verdictOf(page)).toContainText('Two failures can lose acknowledged records.', { timeout });
-    await expect(page.getByRole('table', { name: 'Summary' })).toBeInViewport({ ratio: 1 });
+    await expect(verdictOf(page)).toContainText(
+      'Two failures can lose acknowledged records of an assumed “Durable” producer.',
+      { timeout },
+    );
+    await expect(cardsOf(page)).not.toContainText('Simulating', { timeout });
+    await expect(cardsOf(page)).toBeInViewport({ ratio: 1 });
+    await expect(cardsOf(page).getByRole('listitem').last()).toContainText(
+      /Now.*[1-9]\d* lost.*With the fix.*pause\s*0 lost/s,
+    );
+    // The next verdict can then come only from the sequences that were simulated for the fix.
+    await stallNewSimulators(page);
     await click(page, 'Apply to payments…');
     await expect(page.getByRole('dialog')).toContainText('min.insync.replicas of payments changes from 1 to 2.');
     await click(page, 'Apply');
     await expect(verdictOf(page)).toContainText('Nothing to change.', { timeout });
+    await click(page, 'Cancel');
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+    await click(page, 'Continue');
     expect(await readPayments(app)).toMatchObject({ minInSyncReplicas: 2 });
     const time = await page.getByText(/^Simulated at/).innerText({ timeout });
     const readPreferences = () =>
       withClient(app, (client) => client.request('preferences.read', { scope: { workspace: null } }));
-    await expect.poll(async () => JSON.stringify(await readPreferences())).toContain('Nothing to change.');
+    // The result from before the fix contains the same sentence, as the verdict of its fix.
+    await expect
+      .poll(async () => JSON.stringify(await readPreferences()))
+      .toMatch(/^(?!.*designKey).*Nothing to change/);
 
     await page.goto('about:blank');
     await app.down();
@@ -94,15 +128,29 @@ test('three clicks fix an unsafe topic, and the result survives a relaunch until
     await page.getByRole('link', { name: 'What breaks it' }).click();
     await expect(verdictOf(page)).toContainText('Sound');
 
-    await alterPayments(app, { 'unclean.leader.election.enable': 'true' });
-    await expect(page.getByRole('main').getByRole('note')).toContainText('This result is out of date');
+    await alterPayments(app, { 'min.insync.replicas': '3' });
+    await expect(page.getByText('This result is out of date')).toBeVisible();
     await expect(verdictOf(page)).not.toContainText('Sound');
     await click(page, 'Run again');
     const apply = page.getByRole('button', { name: 'Apply to payments…' });
     await expect(apply).toBeVisible({ timeout });
-    await alterPayments(app, { 'min.insync.replicas': '3' });
-    await expect(page.getByRole('main').getByRole('note')).toContainText('This result is out of date');
+    await alterPayments(app, { 'min.insync.replicas': '1' });
+    await expect(page.getByText('This result is out of date')).toBeVisible();
     await expect(apply).toBeHidden();
+
+    const producer = createKafkaJsClient(app.bootstrap, 'billing-api').producer();
+    await producer.connect();
+    await producer
+      .send({ topic: 'payments', acks: 1, messages: [{ value: 'paid' }] })
+      .finally(() => producer.disconnect());
+    await expect(verdictOf(page)).toContainText('A planned restart can lose acknowledged records of “billing-api”.', {
+      timeout,
+    });
+    await click(page, 'Cancel');
+    await expect(fixOf(page)).toContainText(/In billing-api\s*acks=all.*On payments\s*min.insync.replicas 1 → 2/s);
+    await expectReadable(page);
+    await click(page, 'Show the code');
+    await expect(page).toHaveURL(/producers\?producer=.*billing-api.*preset=durable/);
   } finally {
     await app.down();
     directory.remove();
@@ -183,16 +231,16 @@ test('a read-only connection gets the commands, and a sequence of its search run
     await client.request('workspaces.start', { id });
     client.close();
     await page.goto(`${app.uiUrl}#/@${id}/drills/what-if/search?topic=orders&preset=leader-only`);
-    await expect(page.getByLabel('Producer preset')).toHaveValue('leader-only');
+    await expect(page.getByRole('combobox', { name: 'Producer' })).toHaveValue('leader-only');
+    await expect(verdictOf(page)).toContainText('Producers cannot be observed');
     await expect(page.getByRole('region', { name: 'Commands' })).toContainText(
       '--topic orders --add-config min.insync.replicas=2',
       { timeout },
     );
     await expect(page.getByRole('button', { name: /^Apply/ })).toHaveCount(0);
-    const loss = verdictOf(page)
-      .getByRole('paragraph')
-      .filter({ hasText: /links are slow.*“writer” loses/ });
-    await loss.getByRole('button', { name: 'Watch it' }).click({ timeout });
+    await cardsOf(page)
+      .getByRole('button', { name: /links are slow.*“writer” loses/ })
+      .click({ timeout });
     // Reloading ends the search, which would take the cores from the real brokers.
     await page.reload();
     // The headline is the search's sentence, whereas the second count is measured by this run.
@@ -222,22 +270,24 @@ producers: { app: { topic: orders, preset: no-idempotence } }
 steps: [wait: 1s]
 expect: { duplicated: 0 }`;
   await page.goto(`${app.uiUrl}#/drills?source=${encodeURIComponent(source)}`);
-  // A simulator with an empty script never responds, so the search cannot end before it is canceled.
-  await page.route('**/simulator.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+  // The search must not end before it is canceled.
+  await stallNewSimulators(page);
   await click(page, 'Find what breaks it');
   await click(page, 'Cancel');
   await page.unrouteAll({ behavior: 'ignoreErrors' });
   await click(page, 'Continue');
   await expect(page.getByRole('heading', { name: 'One broker' })).toBeVisible({ timeout });
-  await expect(fixOf(page)).toContainText('enable.idempotence=true');
+  await expect(fixOf(page)).toContainText('enable.idempotence=true', { timeout });
   await expect(fixOf(page).getByRole('button', { name: 'Copy the settings' })).toBeVisible();
-  await expect(page.getByRole('group', { name: 'Expectations' })).toContainText(/✗.*not met if.*Watch it/, { timeout });
-  await expect(page.getByRole('row', { name: /^One node fails/ }).getByRole('cell')).toHaveText(
-    [/Records are lost/, /Nothing is lost/],
+  await expect(page.getByRole('region', { name: 'Expectations' })).toContainText(/Failed.*not met if.*Watch it/, {
+    timeout,
+  });
+  await expect(page.getByRole('listitem', { name: 'One node fails' }).getByRole('definition')).toHaveText(
+    [/[1-9]\d* lost/, /\b0 lost/],
     { timeout },
   );
   await page.getByText(/^All results/).click();
   await expect(page.getByRole('row', { name: /^Records duplicated/ })).toContainText(/“app” writes \d+ duplicate/);
   await expect(page.getByRole('columnheader', { name: 'One rack' })).toHaveCount(0);
-  await expectAccessibleInBothThemes(page, 'search', 'main');
+  await expectReadable(page);
 });

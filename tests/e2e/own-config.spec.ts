@@ -39,7 +39,9 @@ test('a Spring file with acks=1 loses records, its fix does not, and no secret i
   await expect(page.getByRole('button', { name: 'Run again' })).toBeVisible();
   await page.goBack();
   await own.getByRole('link', { name: 'Find what breaks it' }).click();
-  await expect(page.getByRole('group', { name: 'Verdict' })).toContainText('“writer” loses', { timeout: 120_000 });
+  await expect(page.getByRole('group', { name: 'Verdict' })).toContainText(/can lose .*records of “writer”/, {
+    timeout: 120_000,
+  });
   await expect(page.getByRole('group', { name: 'Fix' })).toContainText(/acks: ["']?all/);
   // Free the cores for the rest of the test, unless the search has already ended.
   await page

@@ -19,7 +19,7 @@ const search = (source: string, failuresMax: number) =>
 test('the reference design suffers the harm that counts as unavoidable, and no other', async () => {
   const result = await search(design({ cluster: 'racks: [a, b, c], offsetsReplicas: [1, 2, 3]', extra: withGroup }), 3);
   expect(buildSearchReport(result)).toMatchObject({
-    verdict: { state: 'sound', sentence: 'No two failures that we tried lose a record. Nothing to change.' },
+    verdict: { state: 'sound', sentence: 'No two failures that we tried lose a record of “app”. Nothing to change.' },
     warnings: [],
     isComplete: true,
   });

@@ -2,6 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
+import { buildTestBroker, buildTestClusterShape, buildTestTopic } from '../../main/contract/cluster-shape.test-kit.ts';
+import { toDesignKey } from '../../main/explore/design-key.ts';
+import { writeTopicDrill } from '../../main/explore/topic-drill.ts';
 import { writeCaseDrill, writeBreachDrill } from '../../main/explore/case-drill.ts';
 import { buildSearchReport } from '../../main/explore/report.ts';
 import { listSchedules, type Schedule } from '../../main/explore/schedules.ts';
@@ -101,4 +104,53 @@ test('a producer gets the fix of Prove it, in the syntax of its library', async 
   expect(lines).toHaveLength(2);
   expect(subject.fix?.changes).toMatchObject([{ snippet: lines.join('\n') }]);
   expect((await prepareSearch(subject.fix?.source ?? '')).fix).toBeNull();
+});
+
+/** Copies a topic of a cluster whose brokers 1 and 4 share the rack a. */
+function copyTopic(placements: number[][], { minimum = '2', acks = 'all' } = {}) {
+  const shape = buildTestClusterShape({
+    brokers: ['a', 'b', 'c', 'a'].map((rack, index) => buildTestBroker(index + 1, rack)),
+    quorum: { leaderId: 1, voters: [1, 2, 3].map((id) => ({ id, isCaughtUp: true })) },
+    topics: [
+      buildTestTopic('orders', placements, { 'min.insync.replicas': minimum }),
+      buildTestTopic('__consumer_offsets', [[1, 2, 3]]),
+    ],
+  });
+  const definition = { acks, 'enable.idempotence': acks === 'all' };
+  return writeTopicDrill(shape, 'orders', { name: 'observed', definition }, 'shop');
+}
+
+test('a topic with uneven replicas is simulated with all of them, and so survives the loss of a rack', async () => {
+  const placements = [
+    [1, 2, 3],
+    [1, 4, 2, 3],
+  ];
+  const subject = await prepareSearch(copyTopic(placements).source);
+  expect(subject).toMatchObject({ file: { topics: { orders: { replicas: placements } } }, fix: null });
+  expect(await trySchedule(writeCaseDrill(subject, [{ kind: 'kill', target: 'a' }]))).toMatchObject({
+    harms: [],
+    problem: null,
+  });
+});
+
+test('a group that stays with the stale metadata of an isolated rack does not make the reference design unsafe', async () => {
+  const subject = await prepareSearch(copyTopic([[1, 2, 3]]).source);
+  const schedule: Schedule = [{ kind: 'isolate', target: 'a' }];
+  const trials = [{ schedule, outcome: await trySchedule(writeCaseDrill(subject, schedule)) }];
+  expect(buildSearchReport({ subject, trials, failuresMax: 1, listedCount: 1, omitted: [] })).toMatchObject({
+    verdict: { state: 'sound' },
+    remaining: { cases: [{ harm: 'reads' }] },
+  });
+});
+
+test('a topic has the design of its fix only with every part of it, and on the same brokers', async () => {
+  const copy = copyTopic([[1, 2, 3]], { minimum: '1', acks: '1' });
+  const fixedKey = toDesignKey(copy, (await prepareSearch(copy.source)).fix?.source);
+  expect(toDesignKey(copyTopic([[2, 1, 3]]))).toBe(fixedKey);
+  for (const other of [
+    copyTopic([[1, 2, 3]], { minimum: '1' }),
+    copyTopic([[1, 2, 3]], { acks: '1' }),
+    copyTopic([[4, 2, 3]]),
+  ])
+    expect(toDesignKey(other)).not.toBe(fixedKey);
 });

@@ -1,7 +1,7 @@
 // Formats the result of `drill explore`, in the same order as the app.
 
 import type { ComparisonCell } from '../../../main/explore/comparison.ts';
-import { unavoidableHeading, type SearchReport } from '../../../main/explore/report.ts';
+import type { SearchReport } from '../../../main/explore/report.ts';
 import { columnLabels, harmLabels } from '../../../main/explore/table.ts';
 import { formatTable } from './table.ts';
 
@@ -18,15 +18,18 @@ const joinParagraphs = (...paragraphs: readonly string[][]): string =>
   paragraphs.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n');
 
 /** Formats the verdict and the fix, which are known before the fix has been simulated. */
-export function formatAnswer({ subject, verdict, warnings, caveats }: SearchReport): string {
+export function formatAnswer({ subject, verdict, cause, warnings, caveats }: SearchReport): string {
   return joinParagraphs(
-    [`${verdictMarks[verdict.state]} ${verdict.sentence}`, ...indent([...listSentences(warnings), ...caveats])],
+    [
+      `${verdictMarks[verdict.state]} ${verdict.sentence}`,
+      ...indent([...(cause === null ? [] : [cause]), ...listSentences(warnings), ...caveats]),
+    ],
     section('Fix', listSentences(subject.fix?.changes ?? [])),
   );
 }
 
 export function formatEvidence(report: SearchReport): string {
-  const { subject, costs, limits, unavoidable, notes, progress } = report;
+  const { subject, costs, limits, remaining, load, notes, progress } = report;
   return joinParagraphs(
     [formatComparison(report)],
     section('Cost of the fix', costs),
@@ -34,9 +37,9 @@ export function formatEvidence(report: SearchReport): string {
       'Expectations',
       limits.map(({ state, sentence }) => `${limitMarks[state]} ${sentence}`),
     ),
-    section(unavoidableHeading, listSentences(unavoidable)),
+    section(remaining.heading, listSentences(remaining.cases)),
     [`${subject.name}: ${progress}`, formatFullTable(report)],
-    section('Assumptions', notes),
+    section('Assumptions', [load, ...notes]),
   );
 }
 

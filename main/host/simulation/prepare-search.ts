@@ -54,6 +54,7 @@ export async function prepareSearch(source: string): Promise<Subject> {
     name: given.name,
     title: given.title,
     ...clients.startGroupsFirst(file, plan),
+    producers: plan.producers.map(({ name, rate }) => ({ name, rate })),
     nodes,
     partitions: [
       ...plan.topics.flatMap(({ name, replicas: lists = [] }) =>
@@ -123,6 +124,12 @@ function describeSearch(plan: DrillPlan, { recoveryMs }: Subject['patience']): N
       ? 'The cluster has no eligible leader replicas, like one created before Kafka 4.1.'
       : 'The cluster has eligible leader replicas, like one created with Kafka 4.1 or later.',
     offsetsReplicas !== undefined && `The offsets topic has one partition, on ${formatBrokers(offsetsReplicas)}.`,
+    ...plan.producers.map(
+      ({ name, settings }) =>
+        `“${name}” writes with acks=${settings.acks} and enable.idempotence=${settings.enableIdempotence}.`,
+    ),
+    new Set(plan.racks).size < (plan.racks?.length ?? 0) &&
+      'If a rack with several brokers is cut off, a client that requests its metadata only from them can stay paused. That depends on the client’s connections, so it does not affect the verdict.',
     `Every sequence is simulated with clients that behave like Java’s. Links have a delay of ${linkDelayMs} ms, and a host without power closes ${deadHosts === 'silent' ? 'no connection' : 'its connections'}.`,
     `A failure lasts until its repair. A client counts as paused until that repair if it has not recovered after ${formatPeriod(recoveryMs)}, which allows for the timeouts of a failover. A paused producer also fails its sends in the end.`,
     (controllers === 0 || voters !== undefined) &&

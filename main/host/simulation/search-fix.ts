@@ -74,6 +74,8 @@ function fixProducers(file: YamlMap, plan: DrillPlan, changes: FixChange[]): Yam
     changes.push({
       scope: 'client',
       sentence: `Set ${formatSettings(fixed)} for the producer “${name}”.`,
+      producer: name,
+      settings: listAssignments(fixed).join(', '),
       snippet: listAssignments(fixed).join('\n'),
       ...('acks' in fixed && { cost: 'Each write waits for the followers.' }),
     });
@@ -167,12 +169,19 @@ function repairTopic(planner: ReplicationFixPlanner, topic: RepairedTopic, plan:
       ...(grows && { cost: 'The new replicas need disk space and bandwidth.' }),
     });
   }
+  const before: YamlMap = { [minimumKey]: topic.minInSyncReplicas, [uncleanKey]: topic.allowsUncleanElection };
+  const costs = uncleanKey in changed ? [uncleanCost] : [];
+  if (minimum > (topic.minInSyncReplicas ?? minimum))
+    costs.unshift(`Writes with acks=all are refused while fewer than ${minimum} replicas are in sync.`);
   if (Object.keys(changed).length > 0)
     changes.push({
       scope: 'topic',
       topic: topic.name,
       sentence: `Set ${formatSettings(changed)} on ${topic.name}.`,
-      ...(uncleanKey in changed && { cost: uncleanCost }),
+      settings: Object.entries(changed)
+        .map(([key, value]) => `${key} ${String(before[key])} → ${value}`)
+        .join(', '),
+      ...(costs.length > 0 && { cost: costs.join(' ') }),
     });
   const replicas = topic.partitions.map(
     (each) => (moves.find(({ partition }) => partition === each.partition) ?? each).replicas,

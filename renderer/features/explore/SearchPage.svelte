@@ -2,11 +2,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { getPage } from '../../state/context.ts';
-  import PageBody from '../../ui/PageBody.svelte';
   import PageHead from '../../ui/PageHead.svelte';
-  import SearchAnswer from './SearchAnswer.svelte';
   import { findSearchRun, SearchRun, startSearchRun } from './searches.svelte.ts';
-  import SearchFrame from './SearchFrame.svelte';
+  import SearchView from './SearchView.svelte';
 
   const { router } = getPage();
   const source = $derived(router.query('drill'));
@@ -26,8 +24,4 @@
 <PageHead title={result?.title ?? 'Find what breaks it'} crumbs={[crumb]}>
   {#snippet facts()}{#if result}<span>Find what breaks it</span>{/if}{/snippet}
 </PageHead>
-<PageBody>
-  <SearchFrame {run} endedWallMs={run?.endedWallMs ?? null}>
-    {#if result}<SearchAnswer {result} kind="design" isRunning={run?.state === 'running'} />{/if}
-  </SearchFrame>
-</PageBody>
+<SearchView {run} result={result ?? null} endedWallMs={run?.endedWallMs ?? null} />

@@ -2,23 +2,12 @@
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import type { Statement } from './search-result.ts';
+  import { watchStatement } from './watch-statement.ts';
 
   const { statement }: { statement: Statement } = $props();
   const { router } = getPage();
   const id = $props.id();
-
-  function watch(): void {
-    const { screen, path, query } = router.route;
-    const wayBack = screen === 'topics' ? { topic: path[0] ?? '', preset: router.query('preset') } : query;
-    router.go('drills', ['what-if'], {
-      drill: statement.drill ?? '',
-      // The sentence about an expectation is no headline. Its run leads with the effect that failed the expectation.
-      headline: 'state' in statement ? '' : statement.sentence,
-      measure: statement.measure,
-      start: String(Date.now()),
-      search: String(new URLSearchParams(wayBack)),
-    });
-  }
+  const watch = () => watchStatement(router, statement);
 </script>
 
 <span {id}>{statement.sentence}</span>

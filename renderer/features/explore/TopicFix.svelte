@@ -13,7 +13,7 @@
   import { findTopic, listFixedTopics, planFix } from '../check/fix-steps.ts';
   import FixCommands from '../check/FixCommands.svelte';
 
-  const { topics }: { topics: string[] } = $props();
+  const { topics, isPrimary }: { topics: string[]; isPrimary: boolean } = $props();
   const { cluster, screen } = getPage();
   const model = getModel();
 
@@ -48,7 +48,9 @@
       <FixCommands commands={fix.commands} />
     </div>
   {:else}
-    <Button look="primary" disabled={isBusy} onclick={() => void apply()}>Apply to {formatList(fixedTopics)}…</Button>
+    <Button look={isPrimary ? 'primary' : 'plain'} disabled={isBusy} onclick={() => void apply()}
+      >Apply to {formatList(fixedTopics)}…</Button
+    >
   {/if}
   {#each topics.filter((topic) => findTopic(shape, topic) === undefined) as topic (topic)}
     <div>The cluster does not report {topic}. If it does not exist yet, change the brokers’ defaults for it.</div>

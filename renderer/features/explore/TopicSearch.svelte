@@ -4,22 +4,24 @@
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { withControllerRacks } from '../../../main/contract/controller-racks.ts';
   import { offsetsTopic } from '../../../main/core/internal-topics.ts';
-  import { writeTopicDrill } from '../../../main/explore/topic-drill.ts';
+  import { toDesignKey } from '../../../main/explore/design-key.ts';
+  import { assumedSettingsNote, writeTopicDrill } from '../../../main/explore/topic-drill.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { savedControllerRacks } from '../../state/controller-racks.ts';
   import { pollWhileVisible } from '../../state/polled.svelte.ts';
   import { keyOfTopic } from '../../state/topic-search.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import Chip from '../../ui/Chip.svelte';
   import FormWarning from '../../ui/FormWarning.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { afterFix } from '../check/after-fix.svelte.ts';
   import { replicaBrokerIds } from '../topics/move-plan.ts';
-  import { readSavedSearch, saveSearch } from './saved-searches.ts';
-  import type { SearchResult } from './search-result.ts';
-  import SearchAnswer from './SearchAnswer.svelte';
-  import { findSearchRun, SearchRun, startSearchRun } from './searches.svelte.ts';
-  import SearchFrame from './SearchFrame.svelte';
+  import { chooseProducer, listChoices, safePresetName } from './producer-choice.ts';
+  import ProducerSelect from './ProducerSelect.svelte';
+  import { readSavedFix, readSavedSearch, saveSearch, type FinishedSearch } from './saved-searches.ts';
+  import { findSearchRun, listSimulatedFixes, SearchRun, startSearchRun } from './searches.svelte.ts';
+  import SearchView from './SearchView.svelte';
   import { compareDesigns, readDesign, type DesignStatus } from './topic-design.ts';
   import TopicFix from './TopicFix.svelte';
 
@@ -31,12 +33,14 @@
   const pollIntervalsMs = { local: 5000, external: 60_000 };
 
   async function readCluster() {
-    const [shape, presets] = await Promise.all([
+    const [shape, presets, observed] = await Promise.all([
       cluster.bridge.request('check.shape', {}),
       cluster.bridge.request('producers.presets', {}),
+      model.current.facts.external ? null : cluster.bridge.request('producers.observed', {}),
       clusterPreferences.loaded,
     ]);
-    return { shape: withControllerRacks(shape, savedControllerRacks(clusterPreferences)), presets };
+    const producers = observed?.filter((producer) => producer.topic === topic) ?? null;
+    return { shape: withControllerRacks(shape, savedControllerRacks(clusterPreferences)), presets, producers };
   }
   const reading = pollWhileVisible(readCluster, {
     intervalMs: pollIntervalsMs[model.current.facts.external ? 'external' : 'local'],
@@ -49,13 +53,13 @@
     untrack(() => reading.poll(readCluster));
   });
 
-  const presetName = $derived(router.query('preset') || 'durable');
-  const preset = $derived(reading.value?.presets.find(({ name }) => name === presetName));
-  const design = $derived(reading.value && readDesign(reading.value.shape, topic, preset?.definition));
+  const query = $derived({ producer: router.query('producer'), preset: router.query('preset') });
+  const choice = $derived(chooseProducer(reading.value?.producers ?? null, reading.value?.presets ?? [], query));
+  const design = $derived(reading.value && readDesign(reading.value.shape, topic, choice.preset.definition));
   const topicKey = $derived(keyOfTopic(page, { topic, topicId }));
-  const runKey = $derived(`${topicKey} ${presetName}`);
+  const runKey = $derived(`${topicKey} ${choice.id}`);
   const run = $derived(findSearchRun(runKey));
-  const saved = $derived(run ? null : readSavedSearch(clusterPreferences, { topic, topicId, preset: presetName }));
+  const saved = $derived(run ? null : readSavedSearch(clusterPreferences, { topic, topicId, preset: choice.id }));
   const result = $derived(run?.buildResult() ?? saved?.result);
   const status = $derived.by((): DesignStatus => {
     const searched = run?.topic?.design ?? saved?.design;
@@ -70,14 +74,18 @@
   });
 
   let copyRefusal = $state.raw<ErrorResponse | null>(null);
-  function start(): void {
+  /** With `keepsFix`, a design that was already simulated as a fix is not simulated again. */
+  function start(keepsFix = true): void {
     if (reading.value === null || design === null) return;
-    const target = { topic, topicId, preset: presetName, design };
-    const save = (finished: SearchResult, endedWallMs: number): void =>
-      saveSearch(clusterPreferences, { ...target, result: finished, endedWallMs });
+    const target = { topic, topicId, preset: choice.id, design };
+    const save = (finished: FinishedSearch): void => saveSearch(clusterPreferences, { ...target, ...finished });
     try {
-      const drill = writeTopicDrill(reading.value.shape, topic, preset ?? { name: presetName });
-      startSearchRun(runKey, new SearchRun(drill, { key: topicKey, design, save }));
+      const drill = writeTopicDrill(reading.value.shape, topic, choice.preset, choice.producer?.clientId);
+      const simulated = keepsFix ? listSimulatedFixes(topicKey) : new Map<string, never>();
+      const kept = keepsFix && run === null ? readSavedFix(clusterPreferences, target, toDesignKey(drill)) : null;
+      // A saved result cannot take account of a doubt that has arisen since.
+      if (kept && drill.caveats.every((caveat) => kept.result.caveats.includes(caveat))) save(kept);
+      else startSearchRun(runKey, new SearchRun(drill, { key: topicKey, design, simulated, save }));
       copyRefusal = null;
     } catch (error) {
       copyRefusal = toDisplayableError(error);
@@ -96,57 +104,52 @@
   $effect(() => {
     if (supersededReading === null || supersededReading === reading.value) return;
     supersededReading = null;
-    untrack(start);
+    untrack(() => start(status !== 'current'));
   });
 
   afterFix(() => isApplying, runAgain);
   const refusal = $derived(reading.refusal ?? copyRefusal);
+  const isReading = $derived(reading.value === supersededReading && refusal === null);
+
+  function showCode(): void {
+    router.go('producers', [], { ...(choice.producer && { producer: choice.producer.key }), preset: safePresetName });
+  }
 </script>
 
-<SearchFrame {run} endedWallMs={(run ?? saved)?.endedWallMs ?? null}>
+<SearchView
+  {run}
+  result={isReading ? null : (result ?? null)}
+  endedWallMs={(run ?? saved)?.endedWallMs ?? null}
+  isOutdated={status !== 'current' || isApplying}
+  note={reading.value ? choice.note : ''}
+  onshowcode={showCode}
+>
+  {#snippet chips()}
+    {#if choice.producer}<Chip tip={assumedSettingsNote}>Retries and timeouts are assumed</Chip>{/if}
+  {/snippet}
   {#snippet controls()}
     {#if reading.value}
-      <label>
-        Producer preset
-        <select value={presetName} onchange={(event) => router.setQuery({ preset: event.currentTarget.value })}>
-          {#each reading.value.presets as { name, title } (name)}<option value={name}>{title}</option>{/each}
-        </select>
-      </label>
+      <ProducerSelect choices={listChoices(reading.value.producers ?? [], reading.value.presets)} current={choice.id} />
       {#if !isRunning || status !== 'current'}
-        <Button size="small" disabled={isApplying} onclick={runAgain}>Run again</Button>
+        <Button look="quiet" disabled={isApplying} onclick={runAgain}>Run again</Button>
       {/if}
     {/if}
   {/snippet}
-  {#if refusal}<RefusalBox {refusal} onretry={reading.reload} />{/if}
-  {#if reading.value === supersededReading && refusal === null}<p role="status">Reading the cluster…</p>
-  {:else if result}
-    {#if isApplying}<p role="status">Applying the fix, and waiting until the cluster reports it…</p>
-    {:else if status === 'changed'}
+  {#snippet notices()}
+    {#if refusal}<RefusalBox {refusal} onretry={reading.reload} />{/if}
+    {#if isReading}<p role="status">Reading the cluster…</p>
+    {:else if result && isApplying}<p role="status">Applying the fix, and waiting until the cluster reports it…</p>
+    {:else if result && status === 'changed'}
       <FormWarning
         >This result is out of date, because the topic, the cluster or the preset has changed. Run it again.</FormWarning
       >
-    {:else if status === 'unconfirmed'}
+    {:else if result && status === 'unconfirmed'}
       <FormWarning
         >This result may be out of date, because a part of the cluster could not be read for comparison.</FormWarning
       >
     {/if}
-    <SearchAnswer {result} kind="topic" {isRunning} isOutdated={status !== 'current' || isApplying}>
-      {#snippet apply()}
-        {#if canApply}<TopicFix topics={fixedTopics} />{/if}
-      {/snippet}
-    </SearchAnswer>
-  {/if}
-</SearchFrame>
-
-<style>
-  label {
-    display: flex;
-    align-items: center;
-    gap: 8px;
-    white-space: nowrap;
-  }
-  select {
-    min-height: 24px;
-    padding-block: 0;
-  }
-</style>
+  {/snippet}
+  {#snippet apply(isPrimary)}
+    {#if canApply}<TopicFix topics={fixedTopics} {isPrimary} />{/if}
+  {/snippet}
+</SearchView>

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import type { EngineLink } from '../../engine/engine-link.ts';
 import { PreferenceStore } from '../../state/preference-store.svelte.ts';
-import { readSavedSearch, savedSearchLimits, saveSearch, type SavedSearch } from './saved-searches.ts';
+import { readSavedFix, readSavedSearch, savedSearchLimits, saveSearch, type SavedSearch } from './saved-searches.ts';
 
 /** A store that never connects does not use its link. */
 const createStore = () => new PreferenceStore({ link: {} as EngineLink, scope: 'app', onRefused: () => undefined });
 
+/** Has only the fields that version 0.8.0 saved. */
 const buildSearch = (number: number, noteLength = 0): SavedSearch => ({
   topic: `topic-${number}`,
   topicId: `id-${number}`,
@@ -17,9 +18,9 @@ const buildSearch = (number: number, noteLength = 0): SavedSearch => ({
     verdict: { state: 'sound', sentence: 'Nothing to change.' },
     warnings: [],
     caveats: [],
-    changes: [],
+    changes: [{ scope: 'topic', sentence: 'Set min.insync.replicas=2.' }],
     fixesOffsetsTopic: false,
-    comparison: [],
+    comparison: [{ label: 'One node fails', now: { state: 'clean', text: 'Nothing is lost' }, fixed: null }],
     costs: [],
     expectations: [],
     unavoidable: [],
@@ -36,6 +37,16 @@ test('a result is returned only for its topic id and preset', () => {
   expect(readSavedSearch(store, search)).toEqual(search);
   expect(readSavedSearch(store, { ...search, topicId: 'recreated' })).toBeNull();
   expect(readSavedSearch(store, { ...search, preset: 'leader-only' })).toBeNull();
+});
+
+test('the result of a fix is returned only for its topic id and design, with its original time', () => {
+  const store = createStore();
+  const search = buildSearch(1);
+  const { result } = buildSearch(2, 5);
+  saveSearch(store, { ...search, fix: { designKey: 'fixed', result } });
+  expect(readSavedFix(store, { ...search, preset: 'idempotent shop' }, 'fixed')).toEqual({ result, endedWallMs: 1 });
+  expect(readSavedFix(store, search, 'another')).toBeNull();
+  expect(readSavedFix(store, { ...search, topicId: 'recreated' }, 'fixed')).toBeNull();
 });
 
 test('a malformed result is ignored, and the next save removes it but no other preference', () => {

@@ -1,7 +1,8 @@
-// Keeps the last finished search of each topic and preset in the cluster's preferences. Each is a separate entry, so that
+// Keeps the last finished search of each topic and producer in the cluster's preferences. Each is a separate entry, so that
 // two open pages do not overwrite each other's results.
 
 import * as v from 'valibot';
+import { preferenceLimits } from '../../../main/contract/endpoints/preferences.ts';
 import type { PreferenceStore } from '../../state/preference-store.svelte.ts';
 import { searchResultSchema } from './search-result.ts';
 
@@ -13,23 +14,43 @@ const latestDateMs = 8.64e15;
 const savedSearchSchema = v.object({
   topic: v.string(),
   topicId: v.string(),
+  /** The name of the assumed preset, or the `id` of the choice of an observed producer. */
   preset: v.string(),
   design: v.record(v.string(), v.nullable(v.string())),
   endedWallMs: v.pipe(v.number(), v.minValue(0), v.maxValue(latestDateMs)),
   result: searchResultSchema,
+  /** The result of the fix as a design of its own, which becomes the topic's result once the fix is applied. */
+  fix: v.optional(v.object({ designKey: v.string(), result: searchResultSchema })),
 });
 
 export type SavedSearch = v.InferOutput<typeof savedSearchSchema>;
+export type FinishedSearch = Pick<SavedSearch, 'result' | 'endedWallMs' | 'fix'>;
 type Target = Pick<SavedSearch, 'topic' | 'topicId' | 'preset'>;
 
-const nameOf = ({ topic, preset }: Target): string => `${prefix}${topic} ${preset}`;
+/** A long client id can exceed the length of a name, so two producers may compete for one entry. */
+const nameOf = ({ topic, preset }: Target): string =>
+  `${prefix}${topic} ${preset}`.slice(0, preferenceLimits.nameLengthMax);
 const readEntry = (store: PreferenceStore, name: string) =>
   store.get<SavedSearch | null>(name, savedSearchSchema, null);
 
 /** Returns null if the entry is missing or invalid, or belongs to an earlier topic of the same name. */
 export function readSavedSearch(store: PreferenceStore, target: Target): SavedSearch | null {
   const saved = readEntry(store, nameOf(target));
-  return saved?.topicId === target.topicId ? saved : null;
+  return saved?.topicId === target.topicId && saved.preset === target.preset ? saved : null;
+}
+
+/** Returns the saved result of a fix that has the given design, with the time of its simulation. */
+export function readSavedFix(
+  store: PreferenceStore,
+  { topic, topicId }: Target,
+  designKey: string,
+): FinishedSearch | null {
+  for (const name of store.namesStartingWith(`${prefix}${topic} `)) {
+    const saved = readEntry(store, name);
+    if (saved?.topicId === topicId && saved.fix?.designKey === designKey)
+      return { result: saved.fix.result, endedWallMs: saved.endedWallMs };
+  }
+  return null;
 }
 
 /** Removes the oldest results beyond the limits. A result that exceeds them by itself is not saved. */

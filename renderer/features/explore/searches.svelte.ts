@@ -8,12 +8,14 @@ import { runSearch, simulatorsMax, type Search, type SearchOptions } from '../..
 import { simulatorFile } from '../../../main/what-if/playable-page.ts';
 import { toDisplayableError } from '../../engine/engine-link.ts';
 import { writeCaseDrill } from '../../../main/explore/case-drill.ts';
+import { toDesignKey } from '../../../main/explore/design-key.ts';
 import { buildSearchReport, chooseFixFailures } from '../../../main/explore/report.ts';
 import { failureCounts, keyOf, type Schedule } from '../../../main/explore/schedules.ts';
 import type { Subject } from '../../../main/explore/subject.ts';
 import type { TopicDrill } from '../../../main/explore/topic-drill.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { runningSearch } from '../../state/topic-search.svelte.ts';
+import type { FinishedSearch } from './saved-searches.ts';
 import { toSearchResult, type SearchResult } from './search-result.ts';
 import type { Design } from './topic-design.ts';
 
@@ -35,7 +37,9 @@ const createSimulator = (): RemoteSimulator =>
 type SearchedTopic = {
   readonly key: string;
   readonly design: Design;
-  save(result: SearchResult, endedWallMs: number): void;
+  /** The searches of earlier fixes by their design keys. A search of the same design continues from there. */
+  readonly simulated: ReadonlyMap<string, Search>;
+  save(finished: FinishedSearch): void;
 };
 type Workers = Pick<SearchOptions, 'simulators'> & { readonly signal: AbortSignal };
 
@@ -57,6 +61,13 @@ export class SearchRun {
   constructor(drill: TopicDrill, topic: SearchedTopic | null = null) {
     this.#drill = drill;
     this.topic = topic;
+    this.#search = this.#findSimulated(drill.source);
+  }
+
+  /** The search of the fix, as far as it has run. */
+  get simulatedFix(): { readonly designKey: string; readonly search: Search } | null {
+    const fix = this.#search?.subject.fix;
+    return fix && this.#fixed ? { designKey: toDesignKey(this.#drill, fix.source), search: this.#fixed } : null;
   }
 
   buildResult(): SearchResult | null {
@@ -64,7 +75,7 @@ export class SearchRun {
     if (search === null) return null;
     const report = buildSearchReport(search, this.#fixed, this.#drill);
     const caveats = this.#fixProblem === null ? report.caveats : [...report.caveats, this.#fixProblem];
-    return toSearchResult({ ...report, caveats }, (schedule) => this.#writeDrill(search.subject, schedule));
+    return toSearchResult({ ...report, caveats }, (subject, schedule) => this.#writeDrill(subject, schedule));
   }
 
   /** Starts the search or continues it. Any other search must wait, because each one uses all cores. */
@@ -88,8 +99,7 @@ export class SearchRun {
         await this.#searchFix(search, { simulators, signal });
       }
       this.endedWallMs = Date.now();
-      const result = this.buildResult();
-      if (result !== null) this.topic?.save(result, this.endedWallMs);
+      this.#save(this.endedWallMs);
     } catch (error) {
       if (!signal.aborted) this.refusal = toDisplayableError(error);
     }
@@ -104,10 +114,27 @@ export class SearchRun {
     this.#abort.abort();
   }
 
+  #findSimulated(source: string): Search | null {
+    return this.topic?.simulated.get(toDesignKey(this.#drill, source)) ?? null;
+  }
+
+  #save(endedWallMs: number): void {
+    const result = this.buildResult();
+    if (result === null || this.topic === null) return;
+    const { simulatedFix } = this;
+    const fix = simulatedFix && {
+      designKey: simulatedFix.designKey,
+      result: toSearchResult(buildSearchReport(simulatedFix.search, null, this.#drill), writeCaseDrill),
+    };
+    this.topic.save({ result, endedWallMs, ...(fix && { fix }) });
+  }
+
   /** Runs the sequences that have no outcome yet. Throws if the search is canceled. */
   async #advance(from: Search | string, failuresMin: number, isOfFix: boolean, workers: Workers): Promise<Search> {
     const failuresMax = typeof from === 'string' ? failuresMin : Math.max(failuresMin, from.failuresMax);
     const onProgress = (search: Search): void => {
+      const { fix } = search.subject;
+      if (this.active === null && fix !== null) this.#fixed = this.#findSimulated(fix.source);
       this.active = { search, isOfFix };
       if (isOfFix) this.#fixed = search;
       else this.#search = search;
@@ -131,13 +158,20 @@ export class SearchRun {
 
   /** The result is built after every sequence, so each of its drills is printed only once. */
   #writeDrill(subject: Subject, schedule: Schedule): string {
-    const drill = this.#caseDrills.get(keyOf(schedule)) ?? writeCaseDrill(subject, schedule);
-    this.#caseDrills.set(keyOf(schedule), drill);
+    const key = `${subject === this.#fixed?.subject ? 'fixed' : 'now'} ${keyOf(schedule)}`;
+    const drill = this.#caseDrills.get(key) ?? writeCaseDrill(subject, schedule);
+    this.#caseDrills.set(key, drill);
     return drill;
   }
 }
 
 export const findSearchRun = (key: string): SearchRun | null => searches.get(key) ?? null;
+
+/** Returns the searches of a topic's fixes by their design keys. */
+export function listSimulatedFixes(topicKey: string): Map<string, Search> {
+  const fixes = [...searches.values()].flatMap((run) => (run.topic?.key === topicKey ? (run.simulatedFix ?? []) : []));
+  return new Map(fixes.map(({ designKey, search }) => [designKey, search]));
+}
 
 /** Starts a search, in place of any earlier one with the same key. */
 export function startSearchRun(key: string, run: SearchRun): void {

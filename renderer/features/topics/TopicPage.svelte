@@ -250,7 +250,7 @@
     {/if}
   {/snippet}
 </PageHead>
-<PageBody>
+<PageBody isBare={view !== undefined && tab === searchTabId}>
   {#snippet facts()}
     {#if view}
       <span>{plural(view.partitionCount, 'partition')}</span>
