@@ -32,6 +32,22 @@ test('the snippet of every preset writes its example record', async () => {
   );
 });
 
+test('the work for each waiting record does not grow with the backlog', async () => {
+  const count = 10_000;
+  await createTopic(createKafkaJsClient(cluster.bootstrap), 'backlog', 3);
+  const durable = presetViews.find(({ name }) => name === 'durable') ?? expect.fail('there is no durable preset');
+  const code = withOverlappingSends('node', generate(durable, 'backlog'));
+  const counting = code.replace('const partitionOf = (message) => (', '$&lookups++, ');
+  const program = startNodeSnippet(`let lookups = 0;\n${counting}\nconsole.log('lookups ' + lookups);`);
+  program.child.stdin.end(`:${'x'.repeat(100)}\n`.repeat(count));
+  await program.closed;
+  expect(program.child.exitCode, program.output).toBe(0);
+  const lookups = Number(/lookups (\d+)/.exec(program.output)?.[1]);
+  expect(lookups).toBeGreaterThanOrEqual(count);
+  // The snippet and kafkajs each look up a record's partition once, and a retry does so again.
+  expect(lookups).toBeLessThan(4 * count);
+});
+
 test.each(presetViews.filter(({ isSafe }) => isSafe))(
   'overlapping sends of $name are stored once and in order, despite a lost response and a killed leader',
   async (preset) => {

@@ -143,17 +143,28 @@ export function checkProducerConfig(input: ProducerConfigInput): ProducerConfigC
   return { ...judgeReleases(name, findVersion(name, text), source, input.topic), candidates: [], profile, profiles };
 }
 
-/** A text that can be for several libraries has a verdict only if it can lose records with each of them. */
+/** A text that can be for several libraries has a verdict only if it can lose records whichever of them it is for. */
 function judgeCandidates(input: ProducerConfigInput, candidates: readonly ProducerLibrary[]): ProducerConfigCheck {
-  const canLose = (library: ProducerLibrary): boolean =>
-    checkProducerConfig({ ...input, library }).risks.includes('loss');
-  if (candidates.length === 0 || !candidates.every(canLose))
+  const checks = candidates.map((library) => checkProducerConfig({ ...input, library }));
+  const losing = checks.filter(({ risks }) => risks.includes('loss'));
+  const others = checks.filter((check) => !losing.includes(check));
+  // No default makes up for acks=0 or acks=1, so the libraries whose syntax the text does not fit cannot change that.
+  const isDecided = others.length === 0 || (losing.every(setsWeakAcks) && others.every(isUnusable));
+  if (losing.length === 0 || !isDecided)
     return cannotTell('Choose the client library, because the same settings have different defaults in each.', {
       candidates,
     });
-  const summary = 'When a leader fails, records can be lost with any of these libraries. Choose yours to see the fix.';
-  return { ...cannotTell(summary, { candidates }), verdict: 'unsafe', risks: ['loss'] };
+  const scope = losing.every(setsWeakAcks) ? 'any library, because acks is not “all”' : 'any of these libraries';
+  const summary = `When a leader fails, records can be lost with ${scope}. Choose your library to see the fix.`;
+  const fitting = losing.flatMap(({ library }) => library?.name ?? []);
+  return { ...cannotTell(summary, { candidates: fitting }), verdict: 'unsafe', risks: ['loss'] };
 }
+
+const setsWeakAcks = ({ settings }: ProducerConfigCheck): boolean =>
+  settings.some(({ name, value, origin }) => name === 'acks' && origin === 'given' && ['0', '1'].includes(value));
+
+const isUnusable = ({ verdict, problems }: ProducerConfigCheck): boolean =>
+  verdict === 'rejected' || problems.some(({ kind }) => kind === 'unreadable');
 
 /** Judges the release that the text names. Without one, the summary names a release that gets another verdict. */
 function judgeReleases(

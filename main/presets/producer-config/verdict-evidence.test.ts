@@ -91,3 +91,22 @@ test.each([
   const messages = check(`props.put(ProducerConfig.${setting});`).problems.map(({ message }) => message);
   expect(messages).toEqual(problem === null ? [] : [expect.stringContaining(problem)]);
 });
+
+test.each([
+  'Producer({"bootstrap.servers": bs, "acks": 1, "linger.ms": 20})',
+  'props.put("acks", "1");',
+  'acks=1',
+  'acks: 0',
+])('%s is unsafe although its library is unclear, and each offered library has a fix', (text) => {
+  const result = check(text);
+  expect(result).toMatchObject({ verdict: 'unsafe', risks: ['loss'], library: null });
+  expect(result.candidates).toContain('librdkafka');
+  for (const library of result.candidates) expect(checkProducerConfig({ text, library }).fix).not.toBeNull();
+});
+
+test.each(['acks=all', 'retries=3', 'Producer({"acks": level})', '# acks=1\nlinger.ms=5', 'acks=1\nacks=all'])(
+  '%j has no verdict while its library is unclear',
+  (text) => {
+    expect(check(text).verdict).toBe('unknown');
+  },
+);

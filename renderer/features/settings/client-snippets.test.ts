@@ -301,3 +301,43 @@ it('gives librdkafka only settings and values that version 2.0 accepts, and list
   expect(code).not.toContain('-X retry.backoff.max.ms');
   expect(code).toMatch(/^# .*batch\.size=0.*\n# .*retry\.backoff\.max\.ms=5000/m);
 });
+
+const withTimeout = (ms: number) => ({ ...subject, preset: preset({ ...settings, 'request.timeout.ms': String(ms) }) });
+
+it.each([5000, 45_000])('every library waits for a response as long as request.timeout.ms=%i allows', (ms) => {
+  const options = withTimeout(ms);
+  expect(generateProducerSnippet('python', options)).toContain(`"socket.timeout.ms": ${ms},`);
+  expect(generateProducerSnippet('kcat', options)).toContain(`-X socket.timeout.ms=${ms} `);
+  expect(generateProducerSnippet('node', options)).toContain(`requestTimeout: ${ms},`);
+  const parts = [...generateProducerSnippet('go', options).matchAll(/RequestTimeout\w*\((\d+)/g)];
+  expect(parts.reduce((sum, [, part]) => sum + Number(part), 0)).toBe(ms);
+});
+
+it('keeps the request timeout within the range that each library accepts', () => {
+  expect(generateProducerSnippet('kcat', withTimeout(600_000))).toContain('-X socket.timeout.ms=300000 ');
+  expect(generateProducerSnippet('go', withTimeout(1)).match(/RequestTimeout\w*\(100\*/g)).toHaveLength(2);
+});
+
+it('the Go consumer and kcat keep running after an error from which they can recover', () => {
+  const [, pollLoop] = generateConsumerSnippet('go', subject).split('PollFetches');
+  expect(pollLoop).toContain('fetches.EachError(');
+  expect(pollLoop).not.toContain('panic');
+  for (const generate of [generateProducerSnippet, generateConsumerSnippet])
+    expect(generate('kcat', subject)).toMatch(/^kcat .* -E /m);
+});
+
+it.each(['', 'schemas'])('gives the Python registry client the OAuth scope "%s" exactly once', (scope) => {
+  const token = { url: 'https://login.example.com/token', scope };
+  const registry = {
+    urls: ['http://registry'],
+    login: 'oauth',
+    user: 'app',
+    token,
+    authorityFile: null,
+    clientFile: null,
+  } as const;
+  for (const generate of [generateProducerSnippet, generateConsumerSnippet])
+    expect(generate('python', { ...subject, registry }).match(/"bearer.auth.scope.*/g)).toEqual([
+      `"bearer.auth.scope": "${scope}",`,
+    ]);
+});

@@ -66,6 +66,12 @@ function valueOf(preset: ProducerPresetView, name: string): string {
   return preset.settings.find((setting) => setting.name === name)?.value ?? '';
 }
 
+/** Java and kafkajs have the same default. */
+const defaultRequestTimeoutMs = 30_000;
+
+const requestTimeoutOf = (preset: ProducerPresetView): number =>
+  Number(valueOf(preset, 'request.timeout.ms') || defaultRequestTimeoutMs);
+
 /** Returns a comment line that explains min.insync.replicas if the preset has acks=all. Otherwise returns no lines. */
 function topicNote(preset: ProducerPresetView, comment: '#' | '//'): readonly string[] {
   if (valueOf(preset, 'acks') !== 'all') return [];
@@ -152,12 +158,19 @@ RequestQueue.prototype.scheduleCheckPendingRequests = function () {
 `;
 
 /** Returns the code that imports kafkajs and creates the `kafka` client. `imported` lists the names to import. */
-export function buildKafkajsClientCode({ bootstrap, security }: Connection, imported: string): readonly string[] {
+export function buildKafkajsClientCode(
+  { bootstrap, security }: Connection,
+  imported: string,
+  requestTimeoutMs = defaultRequestTimeoutMs,
+): readonly string[] {
   const brokers = bootstrap
     .split(',')
     .map((address) => `'${address}'`)
     .join(', ');
-  const entries = security === null ? [] : kafkajsSecurityOptions(security);
+  const entries = [
+    ...(requestTimeoutMs === defaultRequestTimeoutMs ? [] : [`requestTimeout: ${requestTimeoutMs}`]),
+    ...(security === null ? [] : kafkajsSecurityOptions(security)),
+  ];
   const before = security?.login ? kafkajsSaslOptions(security.login).before : [];
   const readsFiles = entries.some((entry) => entry.includes('readFileSync'));
   return [
@@ -182,7 +195,11 @@ export function buildKafkajsClientCode({ bootstrap, security }: Connection, impo
 
 function node({ bootstrap, topic, preset, security, registry }: SnippetOptions): string {
   return [
-    ...buildKafkajsClientCode({ bootstrap, security }, 'CompressionTypes, Kafka, Partitioners'),
+    ...buildKafkajsClientCode(
+      { bootstrap, security },
+      'CompressionTypes, Kafka, Partitioners',
+      requestTimeoutOf(preset),
+    ),
     ...topicNote(preset, '//'),
     ...buildKafkajsProducerCode(topic, (name) => valueOf(preset, name)),
     ...buildRegistrySnippetSection(registry, kafkajsRegistrySnippet),
@@ -200,6 +217,7 @@ const librdkafkaRanges: Readonly<Record<string, readonly [least: number, most: n
   'max.in.flight.requests.per.connection': [1, 1_000_000],
   'request.timeout.ms': [1, 900_000],
   'retry.backoff.ms': [1, 300_000],
+  'socket.timeout.ms': [10, 300_000],
 };
 
 function toLibrdkafkaValue(name: string, value: string): string {
@@ -209,10 +227,17 @@ function toLibrdkafkaValue(name: string, value: string): string {
   return String(Math.min(most, Math.max(least, Number(value))));
 }
 
+const socketTimeoutNote =
+  '# socket.timeout.ms: librdkafka waits this long for a response. It only passes request.timeout.ms to the broker.';
+
+function withSocketTimeout(preset: ProducerPresetView): readonly { name: string; value: string }[] {
+  return [...preset.settings, { name: 'socket.timeout.ms', value: String(requestTimeoutOf(preset)) }];
+}
+
 /** Returns a comment line for each way in which librdkafka departs from the preset. */
 function librdkafkaNotes(preset: ProducerPresetView): readonly string[] {
-  const notes = [partitionerNote];
-  for (const { name, value } of preset.settings) {
+  const notes = [partitionerNote, socketTimeoutNote];
+  for (const { name, value } of withSocketTimeout(preset)) {
     const nearest = toLibrdkafkaValue(name, value);
     if (nearest !== value)
       notes.push(`# librdkafka does not accept ${name}=${value}. Its nearest value is ${nearest}.`);
@@ -227,7 +252,7 @@ function librdkafkaNotes(preset: ProducerPresetView): readonly string[] {
 }
 
 function librdkafka({ preset, security }: SnippetOptions): readonly (readonly [string, string])[] {
-  const settings = preset.settings
+  const settings = withSocketTimeout(preset)
     .filter(({ name }) => !omittedForLibrdkafka.has(name))
     .map(({ name, value }) => [name, toLibrdkafkaValue(name, value)] as const);
   return [
@@ -278,6 +303,20 @@ export function buildFranzGoOptionLines({ bootstrap, security }: Connection): re
   ];
 }
 
+const franzGoDefaultOverheadMs = 10_000;
+const franzGoTimeoutMsMin = 100;
+
+/** The overhead is also the whole timeout of most other requests, so it keeps its default if there is room for it. */
+function buildFranzGoTimeoutLines(preset: ProducerPresetView): readonly string[] {
+  const totalMs = Math.max(2 * franzGoTimeoutMsMin, requestTimeoutOf(preset));
+  const overheadMs = Math.min(franzGoDefaultOverheadMs, Math.floor(totalMs / 2));
+  return [
+    '\t// The sum of these two timeouts is the wait for a response, like request.timeout.ms in Java.',
+    `\tkgo.ProduceRequestTimeout(${totalMs - overheadMs}*time.Millisecond),`,
+    `\tkgo.RequestTimeoutOverhead(${overheadMs}*time.Millisecond),`,
+  ];
+}
+
 function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): string {
   const acks = valueOf(preset, 'acks');
   const idempotent = valueOf(preset, 'enable.idempotence') === 'true';
@@ -308,6 +347,7 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
     '\t// franz-go has no batch.size. ProducerBatchMaxBytes is a hard limit that rejects larger records.',
     `\tkgo.ProducerBatchCompression(${codecs[valueOf(preset, 'compression.type')] ?? 'kgo.NoCompression()'}),`,
     `\tkgo.RecordDeliveryTimeout(${deliveryTimeoutMs}*time.Millisecond),`,
+    ...buildFranzGoTimeoutLines(preset),
     ')',
     'if err != nil {',
     '\tpanic(err)',
@@ -332,6 +372,8 @@ export function buildRegistrySnippetSection(
   return registry === null ? [] : ['', ...linesOf(registry)];
 }
 
+export const kcatKeepRunningNote = '# -E: kcat reconnects instead of exiting when it loses all of its connections.';
+
 function kcat(subject: SnippetOptions): string {
   const { bootstrap, topic, preset } = subject;
   const options = (settings: readonly (readonly [string, string])[]): string[] =>
@@ -343,8 +385,9 @@ function kcat(subject: SnippetOptions): string {
     ...codecNote(preset, '#'),
     ...buildSaslPrerequisiteComments(subject, 'librdkafka', '#'),
     ...librdkafkaNotes(preset),
+    kcatKeepRunningNote,
     '# Produce: one record per line, key and value separated by a colon',
-    `kcat -b ${bootstrap} -t ${topic} -P -K : \\`,
+    `kcat -b ${bootstrap} -t ${topic} -P -K : -E \\`,
     ...options(librdkafka(subject)),
   ].join('\n');
 }

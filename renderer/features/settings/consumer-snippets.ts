@@ -13,6 +13,7 @@ import {
   buildKafkajsClientCode,
   buildSaslPrerequisiteComments,
   buildRegistrySnippetSection,
+  kcatKeepRunningNote,
   type SnippetLanguage,
   type SnippetOptions,
 } from './client-snippets.ts';
@@ -155,9 +156,13 @@ function go(options: Options): readonly string[] {
     ...buildRegistrySnippetSection(registry, franzGoRegistrySnippet),
     'for {',
     '\tfetches := client.PollFetches(context.Background())',
-    '\tif err := fetches.Err(); err != nil {',
-    '\t\tpanic(err)',
+    '\tif fetches.IsClientClosed() {',
+    '\t\tbreak',
     '\t}',
+    '\t// The client recovers by itself from most of these errors, such as a lost session or a truncated log.',
+    '\tfetches.EachError(func(topic string, partition int32, err error) {',
+    '\t\tfmt.Println("Fetch error:", topic, partition, err)',
+    '\t})',
     '\tfetches.EachRecord(func(record *kgo.Record) {',
     '\t\tfmt.Printf("%d@%d %s: %s\\n", record.Partition, record.Offset, record.Key, record.Value)',
     '\t})',
@@ -170,7 +175,8 @@ function kcat(options: Options): readonly string[] {
   return [
     ...buildSaslPrerequisiteComments(options, 'librdkafka', '#'),
     ...(registry === null ? [] : kcatRegistrySnippet(registry)),
-    `kcat -b ${bootstrap} -f '%p@%o %k: %s\\n' \\`,
+    kcatKeepRunningNote,
+    `kcat -b ${bootstrap} -E -f '%p@%o %k: %s\\n' \\`,
     ...(security === null ? [] : librdkafkaSecuritySettings(security)).map(
       (setting) => `  -X ${quoteShellWord(setting.join('='))} \\`,
     ),

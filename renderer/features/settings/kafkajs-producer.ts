@@ -82,29 +82,40 @@ async function connect() {
 }
 
 let producer = null;
-let waiting = [];
+const waiting = [];
 let queue = Promise.resolve();
 
 function send(message) {
   return new Promise((resolve, reject) => {
     const bytes = Buffer.byteLength(message.key ?? '') + Buffer.byteLength(message.value ?? '');
     waiting.push({ message: { ...message }, bytes, resolve, reject });
-    queue = queue.then(sendNextBatch);
+    queue = queue.then(sendWaiting);
   });
 }
 
-async function sendNextBatch() {
-  const [first, ...others] = waiting;
-  if (!first) return;
-  const batch = [first];
-  let bytes = first.bytes;
-  waiting = [];
-  for (const next of others) {
-    const isSamePartition = partitionMetadata !== null && partitionOf(next.message) === partitionOf(first.message);
-    if (isSamePartition) bytes += next.bytes;
-    if (isSamePartition && bytes <= batchBytes) batch.push(next);
-    else waiting.push(next);
+async function sendWaiting() {
+  const batches = [];
+  const lastBatches = new Map();
+  for (const record of waiting.splice(0)) {
+    // The topic's partitions are unknown until a first record has been sent.
+    if (partitionMetadata === null) {
+      await sendBatch([record]);
+      continue;
+    }
+    const partition = partitionOf(record.message);
+    let batch = lastBatches.get(partition);
+    if (!batch || batch.bytes + record.bytes > batchBytes) {
+      batch = { records: [], bytes: 0 };
+      batches.push(batch);
+      lastBatches.set(partition, batch);
+    }
+    batch.records.push(record);
+    batch.bytes += record.bytes;
   }
+  for (const { records } of batches) await sendBatch(records);
+}
+
+async function sendBatch(batch) {
   try {
     producer ??= await connect();
     const [{ partition, baseOffset }] = await producer.send({

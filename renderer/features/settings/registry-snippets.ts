@@ -89,12 +89,14 @@ export function javaRegistrySettings(registry: RegistrySnippetOptions): readonly
 
 /** Returns the code for `confluent_kafka.schema_registry`. */
 export function pythonRegistrySnippet(registry: RegistrySnippetOptions): readonly string[] {
-  const { urls, login, user, cloud, authorityFile, clientFile } = registry;
+  const { urls, login, user, token, cloud, authorityFile, clientFile } = registry;
   const bearer = bearerSettings(registry);
   const settings: readonly Setting[] = [
     ['url', urls.join(',')],
     ...(login === 'basic' ? [['basic.auth.user.info', `${user}:PASSWORD`] as const] : []),
     ...bearer,
+    // The Python client requires this key with OAuth. If it is empty, the token request has no scope.
+    ...(login === 'oauth' && !token?.scope ? [['bearer.auth.scope', ''] as const] : []),
     // The Python client requires a logical cluster id with bearer authentication. Registries other than Confluent
     // Cloud's ignore the value.
     ...(bearer.length > 0 && !cloud?.logicalCluster ? [['bearer.auth.logical.cluster', 'NONE'] as const] : []),
