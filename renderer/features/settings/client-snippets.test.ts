@@ -341,3 +341,8 @@ it.each(['', 'schemas'])('gives the Python registry client the OAuth scope "%s" 
       `"bearer.auth.scope": "${scope}",`,
     ]);
 });
+
+it('every producer snippet keeps the client id of an existing producer', () => {
+  for (const { id } of snippetLanguages)
+    expect(generateProducerSnippet(id, { ...subject, clientId: 'checkout' }), id).toMatch(/client\.?id\W+checkout/i);
+});

@@ -41,13 +41,18 @@ export type SnippetOptions = {
   readonly bootstrap: string;
   readonly topic: string;
   readonly preset: ProducerPresetView;
+  /** The id of an existing producer, which keeps its name when it restarts with the snippet. */
+  readonly clientId?: string | undefined;
   /** Null for the plaintext listener. */
   readonly security: ClientSecurity | null;
   /** Null if the cluster has no schema registry. */
   readonly registry: RegistrySnippetOptions | null;
 };
 
-type Connection = Pick<SnippetOptions, 'bootstrap' | 'security'>;
+type Connection = Pick<SnippetOptions, 'bootstrap' | 'security' | 'clientId'>;
+
+const clientIdSettings = ({ clientId }: Connection): readonly (readonly [string, string])[] =>
+  clientId ? [['client.id', clientId]] : [];
 
 export function generateProducerSnippet(language: SnippetLanguage, subject: SnippetOptions): string {
   return writers[language](subject);
@@ -110,6 +115,7 @@ function properties(subject: SnippetOptions): string {
     ...topicNote(preset, '#'),
     ...codecNote(preset, '#'),
     `bootstrap.servers=${bootstrap}`,
+    ...clientIdSettings(subject).map(formatJavaProperty),
     ...(security === null ? [] : javaSecuritySettings(security)).map(formatJavaProperty),
     ...preset.settings.map((setting) => `${setting.name}=${setting.value}`),
     ...(registry === null ? [] : javaRegistrySettings(registry)).map(formatJavaProperty),
@@ -128,7 +134,7 @@ function java(subject: SnippetOptions): string {
     ...buildSaslPrerequisiteComments(subject, 'java', '//'),
     'Properties settings = new Properties();',
     `settings.put("bootstrap.servers", "${bootstrap}");`,
-    ...(security === null ? [] : javaSecuritySettings(security)).map(
+    ...[...clientIdSettings(subject), ...(security === null ? [] : javaSecuritySettings(security))].map(
       ([name, value]) => `settings.put("${name}", ${JSON.stringify(value)});`,
     ),
     ...preset.settings.map((setting) => `settings.put("${setting.name}", "${setting.value}");`),
@@ -159,7 +165,7 @@ RequestQueue.prototype.scheduleCheckPendingRequests = function () {
 
 /** Returns the code that imports kafkajs and creates the `kafka` client. `imported` lists the names to import. */
 export function buildKafkajsClientCode(
-  { bootstrap, security }: Connection,
+  { bootstrap, security, clientId }: Connection,
   imported: string,
   requestTimeoutMs = defaultRequestTimeoutMs,
 ): readonly string[] {
@@ -172,6 +178,7 @@ export function buildKafkajsClientCode(
     ...(security === null ? [] : kafkajsSecurityOptions(security)),
   ];
   const before = security?.login ? kafkajsSaslOptions(security.login).before : [];
+  const id = clientId ? JSON.stringify(clientId) : "'my-app'";
   const readsFiles = entries.some((entry) => entry.includes('readFileSync'));
   return [
     ...(readsFiles ? ["import { readFileSync } from 'node:fs';"] : []),
@@ -182,10 +189,10 @@ export function buildKafkajsClientCode(
     kafkajsTimerFix,
     ...before.filter((line) => !line.startsWith('import')),
     ...(entries.length === 0
-      ? [`const kafka = new Kafka({ clientId: 'my-app', brokers: [${brokers}] });`]
+      ? [`const kafka = new Kafka({ clientId: ${id}, brokers: [${brokers}] });`]
       : [
           'const kafka = new Kafka({',
-          "  clientId: 'my-app',",
+          `  clientId: ${id},`,
           `  brokers: [${brokers}],`,
           ...entries.map((entry) => `  ${entry},`),
           '});',
@@ -193,10 +200,10 @@ export function buildKafkajsClientCode(
   ];
 }
 
-function node({ bootstrap, topic, preset, security, registry }: SnippetOptions): string {
+function node({ bootstrap, clientId, topic, preset, security, registry }: SnippetOptions): string {
   return [
     ...buildKafkajsClientCode(
-      { bootstrap, security },
+      { bootstrap, security, clientId },
       'CompressionTypes, Kafka, Partitioners',
       requestTimeoutOf(preset),
     ),
@@ -278,6 +285,7 @@ function python(subject: SnippetOptions): string {
     ...librdkafkaNotes(preset),
     'producer = Producer({',
     `    "bootstrap.servers": "${bootstrap}",`,
+    ...clientIdSettings(subject).map(([name, value]) => `    "${name}": ${JSON.stringify(value)},`),
     ...librdkafka(subject).map(([name, value]) => `    "${name}": ${literal(value)},`),
     '})',
     '',
@@ -292,13 +300,14 @@ function python(subject: SnippetOptions): string {
 }
 
 /** Returns franz-go's options for the address and the security settings. */
-export function buildFranzGoOptionLines({ bootstrap, security }: Connection): readonly string[] {
+export function buildFranzGoOptionLines({ bootstrap, security, clientId }: Connection): readonly string[] {
   const options = security === null ? [] : franzGoSecuritySettings(security).options;
   return [
     `\tkgo.SeedBrokers(${bootstrap
       .split(',')
       .map((address) => `"${address}"`)
       .join(', ')}),`,
+    ...(clientId ? [`\tkgo.ClientID(${JSON.stringify(clientId)}),`] : []),
     ...options.map((option) => `\t${option},`),
   ];
 }
@@ -317,7 +326,7 @@ function buildFranzGoTimeoutLines(preset: ProducerPresetView): readonly string[]
   ];
 }
 
-function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): string {
+function go({ bootstrap, clientId, topic, preset, security, registry }: SnippetOptions): string {
   const acks = valueOf(preset, 'acks');
   const idempotent = valueOf(preset, 'enable.idempotence') === 'true';
   const retries = Number(valueOf(preset, 'retries'));
@@ -337,7 +346,7 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
     ...topicNote(preset, '//'),
     ...codecNote(preset, '//'),
     'client, err := kgo.NewClient(',
-    ...buildFranzGoOptionLines({ bootstrap, security }),
+    ...buildFranzGoOptionLines({ bootstrap, security, clientId }),
     `\tkgo.RequiredAcks(${acks === 'all' ? 'kgo.AllISRAcks()' : acks === '1' ? 'kgo.LeaderAck()' : 'kgo.NoAck()'}),`,
     ...(idempotent
       ? []
@@ -388,6 +397,6 @@ function kcat(subject: SnippetOptions): string {
     kcatKeepRunningNote,
     '# Produce: one record per line, key and value separated by a colon',
     `kcat -b ${bootstrap} -t ${topic} -P -K : -E \\`,
-    ...options(librdkafka(subject)),
+    ...options([...clientIdSettings(subject), ...librdkafka(subject)]),
   ].join('\n');
 }
