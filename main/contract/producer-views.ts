@@ -248,6 +248,14 @@ export type ProducerPresetBenchmarkResult = {
   } | null;
 };
 
+export type PresetMeasurement = ProducerPresetBenchmarkResult & {
+  /** The measured settings, by their names in Java. A saved preset can since have been replaced with other ones. */
+  readonly settings: Readonly<Record<string, string>>;
+  /** The start of the run. It is equal for presets that were measured together. */
+  readonly startWallMs: number;
+  readonly onTemporaryCluster: boolean;
+};
+
 export type ProducerBenchmarkView = {
   /** Set after a run that shared its cluster with topics of the user. */
   readonly userImpact?: UserImpact | undefined;
@@ -256,7 +264,7 @@ export type ProducerBenchmarkView = {
   readonly rounds: number;
   /** The names of the presets that are waiting for their turn in the current warm-up, round or failure phase. */
   readonly waiting: readonly string[];
-  /** The latest result for each preset. */
-  readonly results: readonly ProducerPresetBenchmarkResult[];
+  /** The latest result for each preset, including those of earlier launches. */
+  readonly results: readonly PresetMeasurement[];
   readonly problem: string | null;
 };

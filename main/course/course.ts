@@ -195,7 +195,7 @@ export const lessons: readonly Lesson[] = [
         'measure-presets',
         'Measure the presets',
         { screen: 'producers' },
-        'Measure the presets on this cluster. Find the settings in which the fastest and the safest differ.',
+        'Open “All presets and measurement options”, and measure all presets. Find the settings in which the fastest and the safest differ.',
       ),
     ],
     furtherDrills: [],

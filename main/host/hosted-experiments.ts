@@ -24,6 +24,7 @@ import {
 } from './temporary-cluster.ts';
 import { ExperimentSite } from '../drills/experiment-site.ts';
 import { PresetCatalog } from '../presets/preset-catalog.ts';
+import { MeasurementStore } from '../preset-trials/measurement-store.ts';
 import { ProducerBenchmarkService } from '../preset-trials/producer-benchmark-service.ts';
 
 /** The prefix for a drill's topic and group names when the drill runs on the user's own cluster. */
@@ -88,6 +89,7 @@ export function createExperiments(options: ExperimentOptions) {
     jobs,
     site,
     catalog: new PresetCatalog(directory),
+    store: new MeasurementStore(directory),
     onChange: (view) => pushes.push('producers.measurement', view),
   });
   const keyLab = new KeySkewLabService(jobs, {

@@ -1,5 +1,6 @@
 // Benchmarks producer presets and keeps the latest result of each. The presets take turns over several rounds.
 
+import * as v from 'valibot';
 import { errorMessage } from '../core/error-message.ts';
 import type { JobRunner } from '../cluster/operations/job-runner.ts';
 import type {
@@ -15,6 +16,8 @@ import type { NodeEndpoint } from '../wire/net/node-connections.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { ProducerPresetBenchmark } from './producer-preset-benchmark.ts';
 import type { PresetCatalog } from '../presets/preset-catalog.ts';
+import { presetDefinitionsSchema, resolvePresetDefinition, toPresetDefinition } from '../presets/preset-definition.ts';
+import type { MeasurementStore } from './measurement-store.ts';
 import type { BenchmarkLoadOptions } from './trial-load.ts';
 import { trialTopicsOf } from './trial-topic.ts';
 import type { DrillEnvironment } from '../drills/drill-environment.ts';
@@ -24,6 +27,7 @@ export type ProducerBenchmarkServiceOptions = {
   readonly runtime: Runtime;
   readonly jobs: JobRunner;
   readonly catalog: PresetCatalog;
+  readonly store: MeasurementStore;
   readonly site: ExperimentSite;
   onChange(view: ProducerBenchmarkView): void;
 };
@@ -50,11 +54,9 @@ const roundMsMin = 300;
 
 export class ProducerBenchmarkService {
   readonly #options: ProducerBenchmarkServiceOptions;
-  readonly #results = new Map<string, { result: ProducerPresetBenchmarkResult; settings: string }>();
   #progress: Pick<ProducerBenchmarkView, 'current' | 'waiting'> = { current: null, waiting: [] };
   #problem: string | null = null;
   #userImpact: ProducerBenchmarkView['userImpact'];
-  #wasApart = true;
 
   constructor(options: ProducerBenchmarkServiceOptions) {
     this.#options = options;
@@ -62,12 +64,17 @@ export class ProducerBenchmarkService {
 
   handlers(): ProducerHandlers {
     return {
-      'producers.measurements': () => {
-        this.#dropOutdatedResults();
-        return this.#view();
-      },
-      'producers.measure': ({ presets: names, withKill, seconds, recordBytes, onTemporaryCluster = true }) => {
-        this.#start(names, { withKill, seconds: seconds ?? defaultSeconds, recordBytes }, onTemporaryCluster);
+      'producers.measurements': () => this.#view(),
+      'producers.measure': ({
+        presets: names,
+        definitions = {},
+        withKill,
+        seconds,
+        recordBytes,
+        onTemporaryCluster = true,
+      }) => {
+        const presets = this.#findPresets(names, definitions);
+        this.#start(presets, { withKill, seconds: seconds ?? defaultSeconds, recordBytes }, onTemporaryCluster);
         return null;
       },
       'producers.cancel': () => {
@@ -79,16 +86,23 @@ export class ProducerBenchmarkService {
     };
   }
 
-  #start(names: readonly string[], settings: MeasurementSettings, onTemporaryCluster: boolean): void {
-    const { runtime, jobs, catalog, site } = this.#options;
+  #findPresets(names: readonly string[], definitions: unknown): readonly MeasuredPreset[] {
+    const parsed = v.safeParse(presetDefinitionsSchema, definitions);
+    if (!parsed.success) throw new ClusterError('INVALID_PRODUCER_CONFIG', parsed.issues[0].message);
+    const given = new Map(Object.entries(parsed.output));
+    return names.map((name) => {
+      const definition = given.get(name);
+      return definition ? { name, settings: resolvePresetDefinition(definition) } : this.#options.catalog.find(name);
+    });
+  }
+
+  #start(presets: readonly MeasuredPreset[], settings: MeasurementSettings, onTemporaryCluster: boolean): void {
+    const { runtime, jobs, store, site } = this.#options;
     jobs.requireFree('measurement');
-    const presets = names.map((name) => catalog.find(name));
-    this.#progress = { current: null, waiting: names };
+    const startWallMs = runtime.clock.wallMs();
+    this.#progress = { current: null, waiting: presets.map(({ name }) => name) };
     this.#problem = null;
     this.#userImpact = undefined;
-    // Figures from different clusters cannot be compared.
-    if (onTemporaryCluster !== this.#wasApart) this.#results.clear();
-    this.#wasApart = onTemporaryCluster;
     const measure = (world: DrillEnvironment, signal: AbortSignal) =>
       measurePresets({
         runtime,
@@ -101,8 +115,11 @@ export class ProducerBenchmarkService {
           this.#progress = progress;
           this.#options.onChange(this.#view());
         },
-        onResult: (result, preset) =>
-          this.#results.set(preset.name, { result, settings: JSON.stringify(preset.settings) }),
+        onResult: (result, preset) => {
+          const entries = Object.entries(toPresetDefinition(preset.settings));
+          const measured = Object.fromEntries(entries.map(([name, value]) => [name, String(value)]));
+          store.add({ ...result, settings: measured, startWallMs, onTemporaryCluster });
+        },
       });
     const topics = presets.flatMap(({ name }) => Object.values(trialTopicsOf(name)));
     const resources = topics.map((name) => ({ kind: 'topic', name }) as const);
@@ -119,18 +136,12 @@ export class ProducerBenchmarkService {
       });
   }
 
-  /** A saved preset can be replaced or deleted, and its result then describes other settings. */
-  #dropOutdatedResults(): void {
-    const current = new Map(this.#options.catalog.list().map(({ name, settings }) => [name, JSON.stringify(settings)]));
-    for (const [name, { settings }] of this.#results) if (current.get(name) !== settings) this.#results.delete(name);
-  }
-
   #view(): ProducerBenchmarkView {
     return {
       isRunning: this.#options.jobs.isRunning('measurement'),
       ...this.#progress,
       rounds,
-      results: [...this.#results.values()].map(({ result }) => result),
+      results: this.#options.store.list(),
       problem: this.#problem,
       userImpact: this.#userImpact,
     };

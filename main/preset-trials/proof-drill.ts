@@ -4,69 +4,15 @@
 import type { ProducerRisk } from '../contract/producer-config-views.ts';
 import type { ProducerProofSide } from '../contract/producer-views.ts';
 import { formatList, plural } from '../core/format.ts';
-import { formatYamlValue } from '../serde/yaml/edit-yaml.ts';
+import { writeLeaderFailuresDrill } from '../snippets/leader-failures-drill.ts';
 import { toPresetDefinition } from '../presets/preset-definition.ts';
 import type { ProducerSettings } from '../presets/producer-presets.ts';
 import { printDrill } from '../what-if/print-drill.ts';
 
 export type ProofCandidate = Pick<ProducerProofSide, 'name' | 'topic'> & { readonly settings: ProducerSettings };
 
-/**
- * Each configuration writes to its own topic, because the fix may change the topic. Broker 1 leads both in every
- * fault, and the controller is a separate node, so both producers see the same failure and no quorum election.
- */
-export function writeProofDrill(candidates: readonly ProofCandidate[]): string {
-  const brokers = Math.max(3, ...candidates.map(({ topic }) => topic.replicas));
-  const followers = Array.from({ length: brokers - 1 }, (_, index) => `broker ${index + 2}`);
-  const forEach = (write: (candidate: ProofCandidate) => string): string => candidates.map(write).join('\n');
-  const recover = forEach(
-    ({ name, topic }) => `  - wait: { inSync: { of: ${name}, size: ${topic.replicas} }, within: 60s }
-  - electPreferred: ${name}-0
-  - wait: { leader: { of: ${name}-0, is: broker 1 } }
-  - wait: { acknowledged: { by: ${name}, more: 50 }, orAfter: 10s }`,
-  );
-  // With acks=all, a record is lost only if the leader acknowledges it alone and then loses its disk cache.
-  const [given] = candidates;
-  const acknowledgesAlone = given !== undefined && Math.min(given.topic.replicas, given.topic.minInSyncReplicas) === 1;
-  const powerLoss = `
-  # The leader becomes the only in-sync replica, and then loses power.
-  - cutOff: { of: broker 1, from: [${followers.join(', ')}] }
-  - wait: { inSync: { of: given, size: 1 } }
-  - wait: { acknowledged: { by: given, more: 50 }, orAfter: 5s }
-  - powerOff: broker 1
-  - wait: { fenced: broker 1 }
-  - heal: all
-  - start: broker 1
-${recover}`;
-  return `name: prove-it
-title: A producer’s configuration in a leader’s crash and a cut-off leader
-cluster: { brokers: ${brokers}, controllers: 1 }
-topics:
-${forEach(({ name, topic }) => `  ${name}: { replicationFactor: ${topic.replicas}, leadBy: broker 1, configs: { min.insync.replicas: ${topic.minInSyncReplicas} } }`)}
-presets:
-${forEach(({ name, settings }) => `  ${name}: ${formatYamlValue(toPresetDefinition(settings))}`)}
-producers:
-${forEach(({ name }) => `  ${name}: { topic: ${name}, preset: ${name} }`)}
-steps:
-${forEach(({ name }) => `  - wait: { acknowledged: { by: ${name}, more: 100 }, orAfter: 10s }`)}
-  # The leader dies after it has replicated records, but before its responses arrive. A retry can duplicate them.
-  - cutOff: { of: broker 1, from: clients, direction: out }
-  - wait: 1s
-  - kill: broker 1
-  - wait: { fenced: broker 1 }
-  - heal: all
-  - start: broker 1
-${recover}
-  # The leader is replaced while clients still reach it. Whatever it acknowledges alone is truncated.
-  - cutOff: broker 1
-  - wait: { fenced: broker 1 }
-  - wait: 2s
-  - heal: all
-  - wait: { unfenced: broker 1 }
-${recover}${acknowledgesAlone && given.settings.acks === 'all' ? powerLoss : ''}
-expect: { lost: 0, duplicated: 0, reordered: 0, failed: 0 }
-`;
-}
+export const writeProofDrill = (candidates: readonly ProofCandidate[]): string =>
+  writeLeaderFailuresDrill(candidates.map((each) => ({ ...each, settings: toPresetDefinition(each.settings) })));
 
 /** The changed lines in the syntax of the user's library, and the settings that result from them. */
 type ProducerFix = { readonly lines: readonly string[]; readonly settings: ProducerSettings };

@@ -217,10 +217,12 @@ const screenList = [
   {
     name: 'producers',
     label: 'Presets',
-    hint: 'Presets for producers, your own configuration, and the active producers',
+    hint: 'Verdicts on your producers, and presets with their code',
     words: 'producers compare measure clients acks linger batch idempotence benchmark configuration safe prove',
     key: 'p',
     parts: [
+      { label: 'Producer configuration', hint: 'Paste settings, and see whether they are safe', path: ['check'] },
+      { label: 'Producer traffic', hint: 'The rates and errors of the clients that write', path: ['active'] },
       {
         label: 'Transactions',
         hint: 'Open transactions and the records that they block',

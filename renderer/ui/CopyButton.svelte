@@ -3,9 +3,17 @@
   import Check from '@lucide/svelte/icons/check';
   import Copy from '@lucide/svelte/icons/copy';
   import X from '@lucide/svelte/icons/x';
+  import Button from './Button.svelte';
   import IconButton from './IconButton.svelte';
 
-  const { text, label, copiedLabel = 'Copied' }: { text: string; label: string; copiedLabel?: string } = $props();
+  type Props = {
+    text: string;
+    label: string;
+    copiedLabel?: string;
+    /** Shows the label on a primary button, instead of only an icon. */
+    isPrimary?: boolean;
+  };
+  const { text, label, copiedLabel = 'Copied', isPrimary = false }: Props = $props();
   const shownForMs = 1_500;
   let outcome = $state<'copied' | 'refused' | null>(null);
   const outcomeText = $derived(
@@ -22,8 +30,12 @@
   }
 </script>
 
-<IconButton {label} tip={outcomeText || label} onclick={copy}>
-  {#if outcome === 'copied'}<Check size={14} color="var(--ok-text)" />
-  {:else if outcome === 'refused'}<X size={14} color="var(--lost-text)" />{:else}<Copy size={14} />{/if}
-</IconButton>
+{#if isPrimary}
+  <Button look="primary" onclick={copy}>{outcomeText || label}</Button>
+{:else}
+  <IconButton {label} tip={outcomeText || label} onclick={copy}>
+    {#if outcome === 'copied'}<Check size={14} color="var(--ok-text)" />
+    {:else if outcome === 'refused'}<X size={14} color="var(--lost-text)" />{:else}<Copy size={14} />{/if}
+  </IconButton>
+{/if}
 <span class="visually-hidden" aria-live="polite">{outcomeText}</span>

@@ -116,7 +116,7 @@
         {#if readWallMs !== undefined}<span>read at {formatDateTimeWithoutMillis(readWallMs)}</span>{/if}
       {/snippet}
       {#snippet actions()}
-        <Button size="small" look="quiet" onclick={() => router.go('producers')}>Check a producer</Button>
+        <Button size="small" look="quiet" onclick={() => router.go('producers', ['check'])}>Check a producer</Button>
         {#if lastRehearsal.value !== null || lastRehearsal.refusal !== null}
           <Button size="small" look="quiet" onclick={() => router.go('check', ['rehearsal'])}>Last rehearsal</Button>
         {/if}

@@ -1,53 +1,56 @@
-<!-- The Producers screen: the clients that write, predefined producer configurations, and the state of transactions. -->
+<!-- The Presets screen with its pages for a pasted configuration and the producers' traffic, and the transactions. -->
 <script lang="ts">
-  import type { ClientView } from '../../main/contract/request-views.ts';
+  import OwnConfig from '../features/presets/OwnConfig.svelte';
+  import Presets from '../features/presets/Presets.svelte';
+  import { SpeedMeasurement } from '../features/presets/speed-measurement.svelte.ts';
   import ActiveProducers from '../features/producers/ActiveProducers.svelte';
-  import Presets from '../features/producers/Presets.svelte';
-  import PageBody from '../ui/PageBody.svelte';
   import ScreenHead from '../features/shell/ScreenHead.svelte';
   import TransactionsView from '../features/transactions/TransactionsView.svelte';
-  import { getPage } from '../state/context.ts';
+  import { getModel, getPage } from '../state/context.ts';
+  import { RequestState } from '../state/loaded.svelte.ts';
+  import { pollWhileVisible } from '../state/polled.svelte.ts';
   import Button from '../ui/Button.svelte';
+  import PageBody from '../ui/PageBody.svelte';
   import PageHead from '../ui/PageHead.svelte';
+  import RefusalBox from '../ui/RefusalBox.svelte';
 
-  const { router, screen } = getPage();
-  /** A link to one client shows that client above the presets. */
-  const isOneClient = $derived(router.route.path[0] === 'client');
-  let isMeasuring = $state(false);
-  let clients = $state.raw<readonly ClientView[]>([]);
+  const { cluster, router } = getPage();
+  const model = getModel();
+  const part = $derived(router.query('tab') === 'transactions' ? 'transactions' : router.route.path[0]);
+  const crumbs = $derived([{ label: 'Presets', href: router.href('producers') }]);
+
+  const presets = new RequestState(cluster.responses.last('producers.presets', {}));
+  const loadPresets = (): void => void presets.load(cluster.responses.request('producers.presets', {}));
+  $effect(loadPresets);
+  const canObserve = $derived(model.current.facts.producers !== undefined);
+  const observed = pollWhileVisible(() => cluster.bridge.request('producers.observed', {}), {
+    isActive: () => canObserve && part !== 'transactions',
+  });
+  const speed = new SpeedMeasurement(cluster.bridge);
 </script>
 
-{#snippet actions()}
-  <Button size="small" onclick={() => (screen.connectClientOpen = true)}>Client snippets</Button>
-{/snippet}
-{#snippet producers()}<ActiveProducers {isMeasuring} bind:monitored={clients} />{/snippet}
-
 <main>
-  {#if router.query('tab') === 'transactions'}
-    <ScreenHead title="Transactions" {actions} />
-
+  {#if part === 'transactions'}
+    <ScreenHead title="Transactions" />
+    <PageBody><TransactionsView /></PageBody>
+  {:else if part === 'check'}
+    <PageHead title="Producer configuration" {crumbs} />
     <PageBody>
-      <TransactionsView />
+      <OwnConfig presets={presets.value ?? []} producers={observed.value ?? []} onsaved={loadPresets} />
     </PageBody>
+  {:else if part === 'active' || part === 'client'}
+    <PageHead title="Producer traffic" {crumbs} />
+    <PageBody><ActiveProducers isMeasuring={speed.isRunning} /></PageBody>
   {:else}
-    <PageHead title="Presets" {actions} />
-
-    <PageBody>
-      <div class="scroll">
-        {#if isOneClient}{@render producers()}{/if}
-        <Presets {clients} onmeasuring={(isRunning) => (isMeasuring = isRunning)} />
-        {#if !isOneClient}{@render producers()}{/if}
-      </div>
-    </PageBody>
+    <PageHead title="Presets">
+      {#snippet actions()}
+        {#if model.current.facts.external === null}
+          <Button look="quiet" onclick={() => router.go('producers', ['active'])}>Show traffic</Button>
+        {/if}
+        <Button onclick={() => router.go('producers', ['check'])}>Check a configuration…</Button>
+      {/snippet}
+    </PageHead>
+    {#if presets.refusal}<RefusalBox refusal={presets.refusal} />{/if}
+    <Presets presets={presets.value ?? []} observed={canObserve ? observed : null} {speed} ondeleted={loadPresets} />
   {/if}
 </main>
-
-<style>
-  .scroll {
-    position: relative;
-    flex: 1;
-    min-height: 0;
-    overflow-y: auto;
-    background: var(--surface-1);
-  }
-</style>

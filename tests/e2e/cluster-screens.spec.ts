@@ -253,34 +253,7 @@ test('the Quorum and Events screens show the elections that follow killing the a
   await expect(app.getByRole('contentinfo')).toContainText('3 of 3 brokers up');
 });
 
-test('the Producers screen benchmarks a producer config preset, and a dialog shows client code for the cluster', async ({
-  app,
-  cluster,
-}) => {
-  await openScreen(app, 'Presets');
-  const presets = app.getByRole('region', { name: 'Presets side by side' });
-  await expect(presets.getByRole('checkbox')).toHaveCount(8);
-  await expect(presets.getByRole('row', { name: /^Measure Without retries/ })).toContainText(/all\s*false\s*0/);
-  await app.getByRole('button', { name: 'Client snippets' }).click();
-  await expect(app.getByRole('dialog', { name: 'Connect a client' })).toContainText('bootstrap.servers');
-  await app.keyboard.press('Escape');
-  await expect(app.getByRole('button', { name: 'Compare 2 presets' })).toBeVisible();
-  await presets.getByRole('checkbox', { name: 'Measure Leader only' }).uncheck();
-  await openScreen(app, 'Topics');
-  await openScreen(app, 'Presets');
-  await app.getByLabel('Seconds per phase').fill('0.5');
-  await app.getByRole('button', { name: 'Measure 1 preset' }).click();
-  await expect(app.getByRole('status').filter({ hasText: 'Measuring Durable' })).toBeVisible();
-  const rate = presets
-    .getByRole('row', { name: /^Measure Durable/ })
-    .getByRole('cell')
-    .nth(6);
-  await expect(rate).toHaveText(/^\s*([\d,]{2,}|[\d.]+ k)\s*$/, { timeout: 60_000 });
-  await presets.getByRole('button', { name: /^Durable/ }).click();
-  await expect(presets).toContainText('Records per batch');
-  await expect(presets).toContainText('enable.idempotence');
-  await expectAccessible(app);
-
+test('a dialog shows client code for the cluster', async ({ app, cluster }) => {
   await openFromMore(app, 'Settings');
   await app.getByRole('button', { name: 'Connect a client' }).click();
   await app.getByRole('button', { name: 'Go', exact: true }).click();
@@ -315,6 +288,7 @@ test('the Producers screen lists a client that writes, and a group’s page trac
   await expect(app.getByRole('complementary', { name: 'Selected record' })).toContainText('@ 10');
 
   await openScreen(app, 'Presets');
+  await app.getByRole('button', { name: 'Show traffic' }).click();
   const row = app.getByRole('grid', { name: 'Producers' }).getByRole('row', { name: /parcel-service/ });
   // Brokers start to report requests shortly after the screen opens, so keep writing until one has been inspected.
   await expect(row).toContainText('parcels');

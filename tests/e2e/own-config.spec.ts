@@ -21,13 +21,14 @@ test('a Spring file with acks=1 loses records, its fix does not, and no secret i
   const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
   const own = page.getByRole('region', { name: 'Your configuration' });
   await page.goto(app.uiUrl);
-  await navigateToHash(page, '#/producers');
+  await navigateToHash(page, '#/producers/check');
   await own.getByRole('textbox').fill(springFile);
   await expect(own).toContainText('Unsafe');
   await click('Save as preset…');
   await page.getByRole('dialog').getByLabel('Name').fill('checkout');
   await click('Save preset');
-  await expect(page.getByRole('row', { name: /^Measure checkout/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^checkout\s+Unsafe/, pressed: true })).toBeVisible();
+  await click('Check a configuration…');
 
   await click('Prove it');
   await expect(own.getByRole('link', { name: 'Watch the replay' })).toBeVisible({ timeout: 150_000 });

@@ -71,6 +71,7 @@ type DocumentName =
   | 'jobs.json'
   | 'sent-letters.json'
   | 'presets.json'
+  | 'measurements.json'
   | 'unfinished-clone.json'
   | 'clone-checkpoint.json';
 

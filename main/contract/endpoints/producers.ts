@@ -32,6 +32,8 @@ export const producerEndpointInputs = {
   'producers.measure': v.object({
     ...placementInputs,
     presets: v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(100)),
+    /** The settings of those `presets` that the cluster does not have, such as an observed producer's. */
+    definitions: v.optional(v.record(name, v.record(name, name))),
     withKill: v.boolean(),
     /**
      * The duration of a preset's throughput phase, summed over all rounds. The latency phase has the same duration. A

@@ -4,6 +4,7 @@
   import type { StoredResult } from '../../../main/contract/episode-views.ts';
   import { resultsMax } from '../../../main/contract/stored-results.ts';
   import { buildFailureTables } from '../../../main/wording/failure-card.ts';
+  import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import ResultCard from '../result/ResultCard.svelte';
@@ -23,7 +24,18 @@
     onreplay: (result: FailureResult) => void;
   };
   const { label, now, consumerAccount, results, findReplay, onreplay, onsave }: Props = $props();
-  let isOpen = $state(false);
+  const { router } = getPage();
+  /** A link names a result by the time at which its failure began. */
+  const linked = $derived(router.query('result'));
+  let isOpen = $state(router.query('result') !== '');
+  $effect(() => {
+    if (!isOpen && linked !== '') router.setQuery({ result: null });
+  });
+
+  function reveal(element: HTMLElement): void {
+    // The dialog first moves the focus to its top.
+    requestAnimationFrame(() => requestAnimationFrame(() => element.scrollIntoView({ block: 'nearest' })));
+  }
 
   const cardTones = { bad: 'lost', warn: 'degraded', plain: 'muted' } as const;
   const toCard = (result: StoredResult) => ({
@@ -47,7 +59,8 @@
       {#each results.toReversed() as result, index (index)}
         {@const { startWallMs, sentences } = result}
         {@const recorded = findReplay(result)}
-        <li>
+        {@const isLinked = String(startWallMs) === linked}
+        <li {@attach isLinked && reveal}>
           <ResultCard card={toCard(result)} label={null} isBare>
             {#snippet actions()}
               <time>{formatTime(startWallMs)}</time>

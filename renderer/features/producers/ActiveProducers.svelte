@@ -12,7 +12,8 @@
   import { buildProducerRows, type ProducerRow } from './producer-rows.ts';
   import { formatAcks } from './producer-writes.ts';
 
-  let { isMeasuring, monitored = $bindable() }: { isMeasuring: boolean; monitored: readonly ClientView[] } = $props();
+  const { isMeasuring }: { isMeasuring: boolean } = $props();
+  let monitored = $state.raw<readonly ClientView[]>([]);
   const { cluster, router } = getPage();
   const model = getModel();
   const isExternal = $derived(model.current.facts.external !== null);
@@ -102,7 +103,7 @@
 
 <section
   aria-label="Active producers"
-  style:height={isExternal ? null : `${66 + 28 * Math.min(8, Math.max(3, rows.length))}px`}
+  style:height={isExternal ? null : `${66 + 28 * Math.min(18, Math.max(3, rows.length))}px`}
 >
   <PanelHead
     title="Active producers"
@@ -137,7 +138,8 @@
 </section>
 {#if chosenId !== null}
   <p class="chosen">
-    Only {chosenId || 'the client without an id'} is shown. <a href={router.href('producers')}>Show all producers</a>
+    Only {chosenId || 'the client without an id'} is shown.
+    <a href={router.href('producers', ['active'])}>Show all producers</a>
   </p>
 {/if}
 

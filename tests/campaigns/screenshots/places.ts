@@ -136,12 +136,12 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
   ),
   targetAt('check', '#/check', (page) => text(page, /checks? passed/)),
   targetAt('what-if', '#/check?without=broker:2', (page) => text(page, /Partitions offline/)),
-  targetAt('producers', '#/producers', (page) =>
+  targetAt('producers', '#/producers/active', (page) =>
     page
       .getByRole('row', { name: /highwater-demo/ })
       .evaluate((element: { scrollIntoView(): void }) => element.scrollIntoView()),
   ),
-  targetAt('preset', '#/producers?preset=durable', (page) => text(page, /enable\.idempotence/)),
+  targetAt('preset', '#/producers?preset=durable', (page) => text(page, /^Watch the (loss|failures)/)),
   {
     name: 'transactions',
     show: async (page) => {

@@ -28,7 +28,7 @@ export const measuredScreens: readonly { readonly name: string; readonly hash: s
   { name: 'A group of 50 members', hash: `#/groups/${groupId}`, ready: rowSelector('Partitions of the group') },
   { name: 'What if', hash: '#/check?without=broker:1', ready: rowSelector('Safe to restart now') },
   { name: 'Quorum', hash: '#/quorum', ready: 'main [aria-label="Quorum views"]' },
-  { name: 'Producers', hash: '#/producers', ready: '[aria-label="Presets side by side"]' },
+  { name: 'Producers', hash: '#/producers', ready: '[aria-label="Comparison"]' },
   { name: 'Transactions', hash: '#/producers?tab=transactions', ready: rowSelector('Transactions') },
   // Wait for the list itself instead of a row, because the list of requests starts empty.
   { name: 'Requests', hash: '#/requests', ready: '[aria-label="Requests, newest first"]' },

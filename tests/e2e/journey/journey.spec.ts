@@ -107,11 +107,19 @@ for (const [kind, prefix] of [
       }
     });
 
-    test('the Flow screen shows a topic, and states when producers cannot be seen', async ({ page, journey }) => {
+    test('the Flow screen shows a topic, and both it and Presets state when producers cannot be seen', async ({
+      page,
+      journey,
+    }) => {
       await open(page, journey, 'flow?topic=customers');
       const map = page.getByRole('region', { name: 'Flow map' });
       await expect(map.getByRole('group', { name: 'Topics' })).toContainText('customers');
       await expect(map.getByText('Producers cannot be seen')).toHaveCount(kind === 'external' ? 1 : 0);
+      await navigateToHash(page, `${prefix}producers`);
+      await expect(page.getByRole('button', { name: 'Copy code' })).toBeVisible();
+      const notice = page.getByText(/does not report its\s+producers.*paste its configuration/s);
+      await expect(notice).toHaveCount(kind === 'external' ? 1 : 0);
+      await expect(page.getByRole('button', { name: 'Measure speed' })).toHaveCount(kind === 'external' ? 0 : 1);
     });
 
     test('the Check screen reports a single-replica topic, offers a reassignment, and predicts the outage if the broker fails', async ({

@@ -12,7 +12,6 @@ import {
   formatPercent,
   formatPeriod,
   formatCompactNumber,
-  unknownValueText,
 } from '../../text/format.ts';
 
 export type MetricRow = {
@@ -29,14 +28,12 @@ export type MetricRow = {
   readonly ofRound?: (round: ProducerBenchmarkRound) => number | null;
   /** Which direction is better, or null if neither is. */
   readonly better: 'more' | 'less' | null;
-  /** True if the metric should be zero, as for lost records. Any value above zero is highlighted as a problem. */
-  readonly isHarm?: true;
 };
 
 export const performanceMetricRows: readonly MetricRow[] = [
   {
     id: 'rate',
-    label: 'Records /s',
+    label: 'Records per second',
     tip: 'At full speed until all are acknowledged. Median of the rounds, and their range.',
     value: (result) => result.recordsPerSecond,
     ofRound: (round) => round.recordsPerSecond,
@@ -45,7 +42,7 @@ export const performanceMetricRows: readonly MetricRow[] = [
   },
   {
     id: 'p50',
-    label: 'Latency p50',
+    label: 'Latency, median',
     tip: 'From send to acknowledgement at 1,000 records per second; exact. With acks=0, until handed to the socket',
     value: (result) => result.latencyP50Ms,
     ofRound: (round) => round.latencyP50Ms,
@@ -54,8 +51,8 @@ export const performanceMetricRows: readonly MetricRow[] = [
   },
   {
     id: 'p95',
-    label: 'Latency p95',
-    tip: 'Measured in the same way as p50',
+    label: 'Latency, p95',
+    tip: 'Measured in the same way as the median',
     value: (result) => result.latencyP95Ms,
     ofRound: (round) => round.latencyP95Ms,
     text: formatDuration,
@@ -63,8 +60,8 @@ export const performanceMetricRows: readonly MetricRow[] = [
   },
   {
     id: 'p99',
-    label: 'Latency p99',
-    tip: 'Measured in the same way as p50',
+    label: 'Latency, p99',
+    tip: 'Measured in the same way as the median',
     value: (result) => result.latencyP99Ms,
     ofRound: (round) => round.latencyP99Ms,
     text: formatDuration,
@@ -88,59 +85,7 @@ export const performanceMetricRows: readonly MetricRow[] = [
   },
 ];
 
-export const failoverMetricRows: readonly MetricRow[] = [
-  {
-    id: 'acknowledged',
-    label: 'Acknowledged',
-    tip: 'Reported to the sender; exact',
-    value: (result) => result.kill?.acknowledged ?? null,
-    text: formatCount,
-    better: null,
-  },
-  {
-    id: 'lost',
-    label: 'Lost',
-    tip: 'Acknowledged and not in the log when all of it was read back; exact',
-    value: (result) => result.kill?.lost ?? null,
-    text: formatCount,
-    better: 'less',
-    isHarm: true,
-  },
-  {
-    id: 'duplicated',
-    label: 'Duplicated',
-    tip: 'Copies in the log beyond the first; exact',
-    value: (result) => result.kill?.duplicated ?? null,
-    text: formatCount,
-    better: 'less',
-    isHarm: true,
-  },
-  {
-    id: 'reordered',
-    label: 'Reordered',
-    tip: 'Records stored after a record that was sent later to the same partition; exact',
-    value: (result) => result.kill?.reordered ?? null,
-    text: formatCount,
-    better: 'less',
-    isHarm: true,
-  },
-  {
-    id: 'failed',
-    label: 'Reported as failed',
-    tip: 'The producer reported the send as failed, so the application must handle it. Exact',
-    value: (result) => result.kill?.failed ?? null,
-    text: formatCount,
-    better: 'less',
-  },
-  {
-    id: 'silence',
-    label: 'Longest pause',
-    tip: 'Longest time without an acknowledgement from a partition after the kill; exact',
-    value: (result) => result.kill?.longestSilenceMs ?? null,
-    text: (value) => (value === 0 ? unknownValueText : formatDuration(value)),
-    better: 'less',
-  },
-];
+export const mainMetricRows = performanceMetricRows.filter(({ id }) => ['rate', 'p50', 'p99'].includes(id));
 
 export type MetricRange = { readonly least: number; readonly most: number };
 
@@ -187,7 +132,7 @@ export function findBestPresets(
   row: MetricRow,
   results: readonly ProducerPresetBenchmarkResult[],
 ): ReadonlySet<string> {
-  if (row.better === null || row.isHarm === true) return new Set();
+  if (row.better === null) return new Set();
   const sign = row.better === 'more' ? 1 : -1;
   const values = results.flatMap((result) => {
     const value = row.value(result);
@@ -233,29 +178,6 @@ export function formatProducerSetting(name: string, value: string): string {
   if (name === 'buffer.memory') return `${formatCount(Number(value) / 1_048_576)} MiB`;
   if (name.endsWith('.ms')) return formatPeriod(Number(value));
   return value;
-}
-
-/**
- * Summarizes what happened to a producer's records when a leader was killed, or returns null if that test was not run.
- * Pass `isSafe: false` if the producer's settings allow loss, duplicates, reordering or failed sends, so that a clean
- * result is labeled "by chance".
- */
-export function describeLeaderKillOutcome(
-  result: ProducerPresetBenchmarkResult,
-  isSafe: boolean,
-): { readonly tone: 'ok' | 'degraded' | 'lost'; readonly text: string } | null {
-  const { kill } = result;
-  if (kill === null) return null;
-  const harm = [
-    kill.lost > 0 ? `${formatCount(kill.lost)} lost` : '',
-    kill.duplicated > 0 ? `${formatCount(kill.duplicated)} duplicated` : '',
-    kill.reordered > 0 ? `${formatCount(kill.reordered)} reordered` : '',
-  ].filter(Boolean);
-  if (kill.lost > 0) return { tone: 'lost', text: harm.join(', ') };
-  if (harm.length > 0) return { tone: 'degraded', text: `${harm.join(', ')}, none lost in this run` };
-  if (kill.failed > 0) return { tone: 'degraded', text: `${formatCount(kill.failed)} failed, none lost silently` };
-  const text = 'Nothing lost, duplicated or reordered';
-  return isSafe ? { tone: 'ok', text } : { tone: 'degraded', text: `${text} this time, by chance` };
 }
 
 export function formatUncompressedAndCompressedSize(result: ProducerPresetBenchmarkResult): string {

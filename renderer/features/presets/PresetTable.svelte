@@ -2,39 +2,30 @@
 <script lang="ts">
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
-  import type { ProducerBenchmarkView, ProducerPresetView } from '../../../main/contract/producer-views.ts';
-  import { getPage } from '../../state/context.ts';
+  import type { PresetMeasurement, ProducerPresetView } from '../../../main/contract/producer-views.ts';
   import { unknownValueText } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import {
-    describeLeaderKillOutcome,
     findBestPresets,
     findPresetSetting,
     formatProducerSetting,
     listPresetSettingNames,
-    performanceMetricRows,
+    mainMetricRows,
   } from './comparison.ts';
   import PresetDetails from './PresetDetails.svelte';
 
   type Props = {
     presets: readonly ProducerPresetView[];
-    measurement: ProducerBenchmarkView | null;
-    chosen: ReadonlySet<string>;
-    ontoggle: (preset: string) => void;
-    ondelete: (preset: string) => void;
+    results: readonly PresetMeasurement[];
   };
-  const { presets, measurement, chosen, ontoggle, ondelete }: Props = $props();
-  const { router } = getPage();
+  const { presets, results }: Props = $props();
+  let opened = $state<string | null>(null);
 
-  const results = $derived(measurement?.results ?? []);
-  const hasKill = $derived(results.some((result) => result.kill !== null));
   const settingNames = ['acks', 'enable.idempotence', 'retries', 'linger.ms', 'batch.size', 'compression.type'];
   /** The measurements take the place of the summaries, because the settings explain them. */
   const isMeasured = $derived(results.length > 0);
-  const metrics = $derived(
-    results.length === 0 ? [] : performanceMetricRows.filter(({ id }) => ['rate', 'p50', 'p99'].includes(id)),
-  );
-  const columnCount = $derived(1 + settingNames.length + metrics.length + (hasKill ? 1 : 0));
+  const metrics = $derived(isMeasured ? mainMetricRows : []);
+  const columnCount = $derived(1 + settingNames.length + metrics.length);
   const groups = [
     { isSafe: true, title: 'Safe on topics with min.insync.replicas=2', shape: 'disc', tone: 'ok' },
     { isSafe: false, title: 'Unsafe when a broker fails', shape: 'triangle', tone: 'lost' },
@@ -43,26 +34,18 @@
 
 {#snippet presetRow(preset: ProducerPresetView)}
   {@const result = results.find((each) => each.preset === preset.name)}
-  {@const isOpen = router.query('preset') === preset.name}
+  {@const isOpen = opened === preset.name}
   {@const Chevron = isOpen ? ChevronDown : ChevronRight}
-  <tr class="preset" class:isOpen class:current={measurement?.current?.preset === preset.name}>
+  <tr class="preset" class:isOpen>
     <th scope="row">
-      <div class="name">
-        <input
-          type="checkbox"
-          aria-label="Measure {preset.title}"
-          checked={chosen.has(preset.name)}
-          onchange={() => ontoggle(preset.name)}
-        />
-        <button
-          type="button"
-          aria-expanded={isOpen}
-          data-tip={isMeasured ? preset.summary : undefined}
-          onclick={() => router.setQuery({ preset: isOpen ? null : preset.name })}
-        >
-          <Chevron size={14} /><b>{preset.title}</b>{#if !isMeasured}<span>{preset.summary}</span>{/if}
-        </button>
-      </div>
+      <button
+        type="button"
+        aria-expanded={isOpen}
+        data-tip={isMeasured ? preset.summary : undefined}
+        onclick={() => (opened = isOpen ? null : preset.name)}
+      >
+        <Chevron size={14} /><b>{preset.title}</b>{#if !isMeasured}<span>{preset.summary}</span>{/if}
+      </button>
     </th>
     {#each settingNames as name (name)}
       {@const setting = findPresetSetting(preset, name)}
@@ -72,25 +55,15 @@
       {@const value = result ? metric.value(result) : null}
       {@const most = Math.max(...results.map((each) => metric.value(each) ?? 0))}
       <td class:best={findBestPresets(metric, results).has(preset.name)}>
-        {value === null ? unknownValueText : metric.text(value)}
+        {value === null ? result && unknownValueText : metric.text(value)}
         {#if value}<i aria-hidden="true" style:width="{(value / most) * 100}%"></i>{/if}
       </td>
     {/each}
-    {#if hasKill}
-      {@const verdict = result ? describeLeaderKillOutcome(result, preset.isSafe) : null}
-      <td class="verdict" style:color={verdict && `var(--${verdict.tone}-text)`}>{verdict?.text ?? unknownValueText}</td
-      >
-    {/if}
   </tr>
   {#if isOpen}
     <tr class="isOpen"
       ><td class="details" colspan={columnCount}
-        ><PresetDetails
-          {preset}
-          {result}
-          names={listPresetSettingNames(presets)}
-          ondelete={() => ondelete(preset.name)}
-        /></td
+        ><PresetDetails {preset} {result} names={listPresetSettingNames(presets)} /></td
       ></tr
     >
   {/if}
@@ -103,7 +76,6 @@
         <th scope="col">Preset</th>
         {#each settingNames as name (name)}<th scope="col" class="figure">{name}</th>{/each}
         {#each metrics as { id, label, tip } (id)}<th scope="col" class="figure" data-tip={tip}>{label}</th>{/each}
-        {#if hasKill}<th scope="col" class="verdict">With a leader killed</th>{/if}
       </tr>
     </thead>
     {#each groups as { isSafe, title, shape, tone } (title)}
@@ -122,6 +94,9 @@
 </div>
 
 <style>
+  div {
+    overflow-x: auto;
+  }
   table {
     width: 100%;
   }
@@ -148,35 +123,17 @@
     white-space: nowrap;
   }
   .isMeasured .figure,
-  .isMeasured .preset td:not(.verdict) {
+  .isMeasured .preset td {
     width: auto;
     padding-left: 0;
-  }
-  .preset td.verdict {
-    width: 200px;
-    padding-left: 16px;
-    font-weight: 550;
-    text-align: left;
-    white-space: normal;
   }
   .preset:hover,
   .isOpen {
     background: var(--surface-2);
   }
-  .preset.current {
-    background: var(--accent-soft);
-  }
-  .name {
-    display: flex;
-    align-items: center;
-    gap: 10px;
-  }
-  input {
-    margin: 0;
-  }
   button {
     display: grid;
-    flex: 1;
+    width: 100%;
     grid-template-columns: 14px 132px 1fr;
     align-items: center;
     gap: 6px;
@@ -202,6 +159,6 @@
     background: var(--accent);
   }
   .details {
-    padding: 4px 16px 16px 59px;
+    padding: 4px 16px 16px 36px;
   }
 </style>

@@ -15,12 +15,13 @@
     onclose: () => void;
   };
   const { config, presets, onsaved, onclose }: Props = $props();
-  const { cluster } = getPage();
+  const { cluster, router } = getPage();
   let name = $state('');
   const replace = $derived(presets.some((each) => each.name === name && each.origin === 'saved'));
 
   async function save(): Promise<void> {
     await cluster.bridge.request('producers.savePreset', { name, config, replace }).finally(onsaved);
+    router.go('producers', [], { preset: name });
     onclose();
   }
 </script>

@@ -1,15 +1,8 @@
 import { expect, it } from 'vitest';
 import type { ProducerPresetBenchmarkResult } from '../../../main/contract/producer-views.ts';
-import {
-  findBestPresets,
-  noisyMachineWarning,
-  failoverMetricRows,
-  performanceMetricRows,
-  formatProducerSetting,
-  describeLeaderKillOutcome,
-} from './comparison.ts';
+import { findBestPresets, noisyMachineWarning, performanceMetricRows, formatProducerSetting } from './comparison.ts';
 
-const result = (preset: string, recordsPerSecond: number, lost = 0): ProducerPresetBenchmarkResult => ({
+const result = (preset: string, recordsPerSecond: number): ProducerPresetBenchmarkResult => ({
   preset,
   recordBytes: 200,
   topic: { partitions: 6, replicationFactor: 3, minInSyncReplicas: 2 },
@@ -24,28 +17,14 @@ const result = (preset: string, recordsPerSecond: number, lost = 0): ProducerPre
   latencyP95Ms: 1,
   latencyP99Ms: 1,
   latencyMaxMs: 1,
-  kill: {
-    brokerId: 1,
-    sent: 10,
-    acknowledged: 10,
-    failed: 0,
-    inLog: 10,
-    lost,
-    duplicated: 0,
-    reordered: 0,
-    failedButInLog: 0,
-    lostExamples: [],
-    longestSilenceMs: 900,
-  },
+  kill: null,
 });
 
-it('findBestPresets picks no winner for a tie, and does not rank presets by lost records', () => {
+it('findBestPresets picks no winner for a tie', () => {
   const [rate, p50] = performanceMetricRows;
   const results = [result('a', 10), result('b', 20)];
   expect(rate && findBestPresets(rate, results)).toEqual(new Set(['b']));
   expect(p50 && findBestPresets(p50, results)).toEqual(new Set());
-  const lost = failoverMetricRows.find((row) => row.id === 'lost');
-  expect(lost && findBestPresets(lost, [result('a', 1, 3), result('b', 1)])).toEqual(new Set());
 });
 
 it('warns and picks no winner when throughput varies widely between benchmark rounds', () => {
@@ -64,26 +43,8 @@ it('warns and picks no winner when throughput varies widely between benchmark ro
   expect(noisyMachineWarning(busy)).toMatch(/^The machine was too busy to compare speeds: .* differ by 112 %\./);
 });
 
-it('reports data loss if even one record is lost after a leader is killed', () => {
-  expect(describeLeaderKillOutcome(result('a', 1, 1), true)).toEqual({ tone: 'lost', text: '1 lost' });
-  expect(describeLeaderKillOutcome(result('a', 1), true)?.tone).toBe('ok');
-});
-
-it('reports "Nothing lost … by chance" if a producer with unsafe settings loses no records', () => {
-  expect(describeLeaderKillOutcome(result('a', 1), false)).toEqual({
-    tone: 'degraded',
-    text: 'Nothing lost, duplicated or reordered this time, by chance',
-  });
-});
-
 it('formats setting values with readable units', () => {
   expect(formatProducerSetting('retries', '2147483647')).toBe('max');
   expect(formatProducerSetting('batch.size', '65536')).toBe('64 KiB');
   expect(formatProducerSetting('linger.ms', '5')).toBe('5 ms');
-});
-
-it('states that no record was lost beside the reordered ones', () => {
-  const clean = result('a', 1);
-  const reordered = { ...clean, kill: clean.kill && { ...clean.kill, reordered: 557 } };
-  expect(describeLeaderKillOutcome(reordered, false)?.text).toBe('557 reordered, none lost in this run');
 });

@@ -3,9 +3,7 @@
   import type { OutputOf } from '../../../main/contract/contract.ts';
   import { producerLibraries, type ProducerConfigInput } from '../../../main/contract/producer-config-views.ts';
   import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
-  import type { ClientView } from '../../../main/contract/request-views.ts';
-  import type { ProducerView } from '../../../main/contract/views.ts';
-  import { isHighwaterClientId } from '../../../main/core/own-clients.ts';
+  import type { ObservedProducer } from '../../../main/contract/observed-producers.ts';
   import { decodeTextFile } from '../../../main/serde/file-text.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -15,14 +13,15 @@
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
+  import { formatAcks } from '../producers/producer-writes.ts';
   import { formatPresetProperties } from './comparison.ts';
   import { getConfigDraft } from './config-draft.svelte.ts';
   import ConfigVerdict from './ConfigVerdict.svelte';
   import Proof from './Proof.svelte';
   import SavePreset from './SavePreset.svelte';
 
-  type Props = { presets: readonly ProducerPresetView[]; clients: readonly ClientView[]; onsaved: () => void };
-  const { presets, clients, onsaved }: Props = $props();
+  type Props = { presets: readonly ProducerPresetView[]; producers: readonly ObservedProducer[]; onsaved: () => void };
+  const { presets, producers, onsaved }: Props = $props();
   const { cluster, notices } = getPage();
   const model = getModel();
   const draft = getConfigDraft(cluster);
@@ -67,30 +66,25 @@
     if (picker) picker.value = '';
   }
 
-  async function startFromClient({ clientId, topic, acks, timeoutMs, software }: ProducerView): Promise<void> {
-    const seen = clients.filter((each) => (each.clientId ?? '') === clientId && each.producer);
-    const delivery = (seen.length === 1 ? seen[0]?.producer?.delivery : null) ?? null;
+  async function startFromClient({ topic, acks, isIdempotent, timeoutMs, library }: ObservedProducer): Promise<void> {
+    const delivery = isIdempotent ? 'idempotent' : 'plain';
     const text = await cluster.bridge.request('producers.observedConfig', { acks, delivery, timeoutMs });
-    const library = /rdkafka|confluent-kafka/.test(software ?? '')
-      ? 'librdkafka'
-      : software?.includes('java')
-        ? 'java'
-        : undefined;
     const note =
       'Retries, requests in flight, batching and the delivery timeout cannot be observed, so the defaults are assumed.';
-    draft.replace(text, { library, note });
+    // The text has Java's setting names, which only librdkafka shares.
+    draft.replace(text, { library: library === 'java' || library === 'librdkafka' ? library : undefined, note });
     draft.topic = topic;
   }
 
   const startingPoints = $derived.by((): MenuItem[] => {
-    const attached = (model.current.facts.producers ?? []).filter(({ clientId }) => !isHighwaterClientId(clientId));
     return [
-      ...attached.slice(0, 10).map((producer): MenuItem => ({
+      ...producers.slice(0, 10).map((producer): MenuItem => ({
         kind: 'action',
         label: `${producer.clientId || 'The client without an id'} → ${producer.topic}`,
+        hint: `acks=${formatAcks(producer.acks)}`,
         run: () => void startFromClient(producer).catch(reportFailure),
       })),
-      ...(attached.length > 0 ? [{ kind: 'separator' } as const] : []),
+      ...(producers.length > 0 ? [{ kind: 'separator' } as const] : []),
       ...presets.map((preset): MenuItem => ({
         kind: 'action',
         label: preset.title,
@@ -101,7 +95,7 @@
 </script>
 
 <section aria-label="Your configuration">
-  <PanelHead title="Check your configuration" meta="addresses and secrets are never stored">
+  <PanelHead title="Your configuration" meta="addresses and secrets are never stored">
     {#snippet actions()}
       <input
         bind:this={picker}
@@ -183,7 +177,6 @@
   .panes {
     display: grid;
     grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
-    border-bottom: 1px solid var(--line);
     font-size: var(--size-table);
     line-height: 18px;
   }
@@ -197,14 +190,11 @@
     padding: 12px;
   }
   textarea {
-    height: 200px;
+    height: 280px;
     min-height: 56px;
     padding: 8px;
     font-size: var(--size-table);
     resize: vertical;
-  }
-  .isEmpty textarea {
-    height: 56px;
   }
   .choices {
     display: grid;

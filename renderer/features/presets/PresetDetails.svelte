@@ -1,13 +1,10 @@
 <!-- All measurements of one producer preset, and its settings with an explanation of each. -->
 <script lang="ts">
   import type { ProducerPresetBenchmarkResult, ProducerPresetView } from '../../../main/contract/producer-views.ts';
-  import { formatYamlValue } from '../../../main/serde/yaml/edit-yaml.ts';
   import { plural, unknownValueText } from '../../text/format.ts';
-  import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
   import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
   import {
-    failoverMetricRows,
     findPresetSetting,
     formatPresetProperties,
     formatProducerSetting,
@@ -22,9 +19,8 @@
     result: ProducerPresetBenchmarkResult | undefined;
     /** The settings in display order. `differs` is false if all presets have the same value. */
     names: readonly { name: string; differs: boolean }[];
-    ondelete: () => void;
   };
-  const { preset, result, names, ondelete }: Props = $props();
+  const { preset, result, names }: Props = $props();
 
   function tileOf(metric: MetricRow, measured: ProducerPresetBenchmarkResult): MetricTile {
     const value = metric.value(measured);
@@ -35,7 +31,6 @@
       value: value === null ? unknownValueText : metric.text(value),
       note: range === null ? sizes : `${metric.text(range.least)} to ${metric.text(range.most)}`,
       tip: metric.tip,
-      tone: metric.isHarm && value ? 'lost' : undefined,
     };
   }
 </script>
@@ -46,10 +41,6 @@
     Measured on a topic with {plural(partitions, 'partition')}, {plural(replicationFactor, 'replica')} and min.insync.replicas={minInSyncReplicas}
   </h3>
   <Tiles label="Measurements" tiles={performanceMetricRows.map((metric) => tileOf(metric, result))} />
-  {#if result.kill}
-    <h3>With a leader killed at 10,000 records per second</h3>
-    <Tiles label="With a leader killed" tiles={failoverMetricRows.map((metric) => tileOf(metric, result))} />
-  {/if}
 {/if}
 <h3>
   Settings
@@ -63,16 +54,6 @@
     <dd>{setting?.sentence}</dd>
   {/each}
 </dl>
-{#if preset.origin === 'saved'}
-  <h3>
-    For highwater.yaml or a drill file
-    <CopyButton
-      label="Copy as YAML"
-      text={`presets:\n  ${formatYamlValue(preset.name)}: ${formatYamlValue(preset.definition)}\n`}
-    />
-    <Button size="small" onclick={ondelete}>Delete preset</Button>
-  </h3>
-{/if}
 
 <style>
   h3 {

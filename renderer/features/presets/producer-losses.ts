@@ -1,0 +1,30 @@
+// Finds the records that a producer lost in the stored results of real failures.
+
+import type { StoredResult } from '../../../main/contract/episode-views.ts';
+import type { ObservedProducer } from '../../../main/contract/observed-producers.ts';
+import type { Interval } from '../../../main/core/interval.ts';
+import { formatCount } from '../../text/format.ts';
+
+type Loss = { readonly startWallMs: number; readonly lost: Interval };
+
+/** Returns the latest certain loss, or else the latest possible one. `results` has the oldest first. */
+export function findLatestLoss(
+  { clientId, topic }: Pick<ObservedProducer, 'clientId' | 'topic'>,
+  results: readonly Pick<StoredResult, 'startWallMs' | 'clients'>[],
+): Loss | undefined {
+  const losses = results.flatMap(({ startWallMs, clients }) =>
+    clients
+      .filter(({ role, name }) => role === 'producer' && name === clientId)
+      .flatMap(({ lostByTopic = [] }) => lostByTopic)
+      .filter((each) => each.topic === topic)
+      .map(({ lost }) => ({ startWallMs, lost })),
+  );
+  return losses.findLast(({ lost }) => lost.least > 0) ?? losses.findLast(({ lost }) => lost.most !== 0);
+}
+
+/** A result counts by client id, so it cannot attribute a loss to one of several producers that share an id. */
+export function describeLoss({ least, most }: Interval, isIdShared: boolean): string {
+  const subject = isIdShared ? 'This client id' : 'It';
+  if (least === 0) return `${subject} may have lost ${most === null ? 'records' : `up to ${formatCount(most)}`}`;
+  return `${subject} lost ${least === most ? '' : 'at least '}${formatCount(least)}`;
+}

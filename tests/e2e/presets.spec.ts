@@ -1,0 +1,102 @@
+// Follows a real producer from its loss to its fix on the Presets screen, and relaunches the cluster.
+
+import { expect, test, type Page } from '@playwright/test';
+import { findLayoutProblems, untilSettled } from '../campaigns/screenshots/layout-check.ts';
+import { expectAccessibleInBothThemes } from '../support/accessible.ts';
+import { createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
+import { ClusterPage } from './pages/cluster-page.ts';
+import { openScreen } from './pages/navigation.ts';
+
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
+
+async function expectPresentable(page: Page, label: string): Promise<void> {
+  await expectAccessibleInBothThemes(page, label, 'main');
+  // The first size is the smallest window at a zoom level of 150 %.
+  for (const size of [
+    { width: 733, height: 467 },
+    { width: 1100, height: 700 },
+    { width: 1440, height: 900 },
+  ]) {
+    await page.setViewportSize(size);
+    await page.evaluate(untilSettled);
+    expect.soft(await findLayoutProblems(page), `${label} at ${size.width} px`).toEqual([]);
+  }
+}
+
+test('an unsafe producer leads to its loss and its fix, and the comparison survives a relaunch', async ({ page }) => {
+  test.setTimeout(240_000);
+  const directory = createTemporaryDirectory();
+  let cluster = await TestCluster.up('--ui', '--data', directory.path);
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap, 'billing-api');
+  const [admin, unsafe, fixed] = [kafka.admin(), kafka.producer(), kafka.producer({ idempotent: true })];
+  const batch = { topic: 'invoices', messages: [{ value: 'first' }, { value: 'second' }] };
+  const click = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
+  const row = page.getByRole('region', { name: 'Your producers' }).getByRole('row', { name: /billing-api/ });
+  const comparison = page.getByRole('region', { name: 'Comparison' });
+  const figures = (name: RegExp) => comparison.getByRole('row', { name }).getByRole('cell');
+  try {
+    const replicaAssignment = [{ partition: 0, replicas: [1, 2, 3] }];
+    const configEntries = [{ name: 'min.insync.replicas', value: '2' }];
+    await admin.createTopics({ topics: [{ topic: 'invoices', replicaAssignment, configEntries }] });
+    await page.goto(`${cluster.uiUrl}#/cluster?view=stage&topic=invoices`);
+    await unsafe.connect();
+    await unsafe.send({ ...batch, acks: 1 });
+    const overview = new ClusterPage(page);
+    await overview.brokerAction(1, 'Cut off');
+    await expect(overview.brokerOnStage(1)).toContainText(/fenced/i);
+    await unsafe.send({ ...batch, acks: 1 });
+    await overview.faults().getByRole('button', { name: /^Heal/ }).first().click();
+
+    // KafkaJS does not report its name, so the language takes one of the three clicks.
+    await openScreen(page, 'Presets');
+    await click('Node');
+    await click('Copy code');
+    await expect.poll(() => page.evaluate('navigator.clipboard.readText()')).toMatch(/'invoices'.*acks: -1/s);
+    await expect(page.locator('mark')).toContainText([/idempotent: true,\s*billing-api: false/, /billing-api: 1/]);
+    await expect(row).toContainText(/acks=1, not idempotent\s*Can lose records/);
+    await expect(row.getByRole('link', { name: 'Find what breaks it' })).toHaveAttribute('href', /invoices.*producer=/);
+    await expect(figures(/^Lost/)).toHaveText(['0', /^[1-9]/], { timeout: 60_000 });
+    await expect(comparison).toContainText('Settings that brokers cannot see are assumed.');
+    await row.getByRole('link', { name: /^It lost 2 at/ }).click();
+    await expect(page.getByRole('dialog', { name: 'Recent results' })).toContainText('billing-api');
+    await page.goBack();
+
+    await click(/^Throughput\s+Safe/);
+    await click('Python');
+    await expect(page.getByLabel('Throughput in Python')).toContainText('"linger.ms": 50');
+    await page.getByText('All presets and measurement options').click();
+    await page.getByLabel('Seconds per phase').fill('0.5');
+    await click('Measure speed');
+    await expect(page.getByRole('button', { name: 'Measure again' })).toBeVisible({ timeout: 90_000 });
+    await expect(figures(/^Records per second/)).toHaveText([/^[1-9]/, /^[1-9]/]);
+    const rate = await figures(/^Records per second/)
+      .first()
+      .innerText();
+    const table = page.getByRole('region', { name: 'Presets side by side' });
+    await table.getByRole('button', { name: 'Throughput' }).click();
+    await expect(table).toContainText('Records per batch');
+    await page.getByText('All presets and measurement options').click();
+    await expect(comparison.getByRole('link', { name: 'Watch the loss' })).toBeVisible({ timeout: 60_000 });
+    await expectPresentable(page, 'measured');
+
+    await unsafe.disconnect();
+    await fixed.connect();
+    await fixed.send(batch);
+    await expect(row).toContainText(['Keeps acknowledged records']);
+    await expect(page.locator('mark')).toHaveCount(0);
+    await comparison.getByRole('button', { name: 'billing-api' }).click();
+    await page.getByRole('menuitem', { name: 'Without retries' }).click();
+    await expect(figures(/^Failed sends/)).toHaveText(['0', /^[1-9]/], { timeout: 60_000 });
+
+    await cluster.down();
+    cluster = await TestCluster.up('--ui', '--data', directory.path);
+    await page.goto(`${cluster.uiUrl}#/producers`);
+    await expect(comparison.getByRole('heading')).toHaveText('Throughput beside Without retries');
+    await expect(figures(/^Records per second/)).toHaveText([rate, '—']);
+  } finally {
+    await Promise.allSettled([admin, unsafe, fixed].map((client) => client.disconnect()));
+    await cluster.down();
+    directory.remove();
+  }
+});

@@ -1,0 +1,80 @@
+// Checks the comparison of the Presets screen with the real presets: its simulated failures and its marked code.
+
+import { expect, test } from 'vitest';
+import type { ObservedProducer } from '../../main/contract/observed-producers.ts';
+import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
+import { judgeProducer } from '../../main/presets/judge-producer.ts';
+import { PresetCatalog, toPresetView } from '../../main/presets/preset-catalog.ts';
+import { toObservedSide, writeComparisonDrill, type Sides } from '../../renderer/features/presets/compared-sides.ts';
+import { findLanguage, markCode } from '../../renderer/features/presets/marked-code.ts';
+import { generateProducerSnippet, snippetLanguages } from '../../renderer/features/settings/client-snippets.ts';
+
+const preset = (name: string) => toPresetView(new PresetCatalog(null).find(name));
+const requests = { acks: 1, isIdempotent: false };
+const weakTopic = { replicas: 3, minInSyncReplicas: 1 };
+const producer: ObservedProducer = {
+  ...requests,
+  ...weakTopic,
+  key: 'billing',
+  clientId: 'billing',
+  topic: 'invoices',
+  software: null,
+  library: null,
+  timeoutMs: 30_000,
+  isConnected: true,
+  verdict: judgeProducer(requests, { ...weakTopic, allowsUncleanElection: false }),
+  preset: preset('leader-only'),
+};
+
+async function simulate(sides: Sides) {
+  const { run } = await simulateFuture({ source: writeComparisonDrill(sides), seed: 1 });
+  expect(run.verdict.failure).toBeNull();
+  return run.verdict.producers;
+}
+
+test.each([
+  ['leader-only', 'lost', 'durable'],
+  ['fire-and-forget', 'lost', 'throughput'],
+  ['no-idempotence', 'duplicated', 'low-latency'],
+  ['no-retries', 'failed', 'kafka-defaults'],
+] as const)('the preset %s shows %s records, while %s delivers each record once', async (unsafe, risk, safe) => {
+  const [ofSafe, ofUnsafe] = await simulate([preset(safe), preset(unsafe)]);
+  expect(ofSafe).toMatchObject({ lost: 0, duplicated: 0, reordered: 0, failed: 0 });
+  expect(ofUnsafe?.[risk]).toBeGreaterThan(0);
+});
+
+test('a safe preset loses records too if the producer’s topic has a minimum ISR of 1', async () => {
+  const outcomes = await simulate([preset('durable'), toObservedSide(producer)]);
+  expect(outcomes.map(({ lost }) => lost > 0)).toEqual([true, true]);
+});
+
+test.each(snippetLanguages)('the $label code marks the observed differences, and no assumed one', ({ id }) => {
+  const options = {
+    bootstrap: 'localhost:1',
+    topic: 'acks',
+    preset: preset('throughput'),
+    security: null,
+    registry: null,
+  };
+  const { lines, unmarked } = markCode(generateProducerSnippet(id, options), [
+    options.preset,
+    toObservedSide(producer),
+  ]);
+  const marked = lines.flatMap(({ differences }) => differences.map(({ name }) => name)).sort();
+  // franz-go has only an option that disables idempotence.
+  expect(marked).toEqual(id === 'go' ? ['acks'] : ['acks', 'enable.idempotence']);
+  expect(unmarked).toHaveLength(id === 'go' ? 1 : 0);
+});
+
+test('the language follows the name that the library reports', () => {
+  const names = [
+    'apache-kafka-java',
+    'confluent-kafka-javascript',
+    'confluent-kafka-python',
+    'kgo',
+    'librdkafka',
+    null,
+  ];
+  const languages = names.map((software) => findLanguage({ software, library: null }));
+  expect(languages).toEqual(['java', 'node', 'python', 'go', 'kcat', null]);
+});
