@@ -89,7 +89,7 @@ test('three clicks fix an unsafe topic, and the result survives a relaunch until
     );
     await expect(cardsOf(page)).not.toContainText('Simulating', { timeout });
     await expect(cardsOf(page)).toBeInViewport({ ratio: 1 });
-    await expect(cardsOf(page).getByRole('listitem').last()).toContainText(
+    await expect(cardsOf(page).getByRole('listitem', { name: 'Two failures overlap' })).toContainText(
       /Now.*[1-9]\d* lost.*With the fix.*pause\s*0 lost/s,
     );
     // The next verdict can then come only from the sequences that were simulated for the fix.
@@ -138,7 +138,7 @@ test('three clicks fix an unsafe topic, and the result survives a relaunch until
     await expect(page.getByText('This result is out of date')).toBeVisible();
     await expect(apply).toBeHidden();
 
-    const producer = createKafkaJsClient(app.bootstrap, 'billing-api').producer();
+    const producer = createKafkaJsClient(app.ready.bootstrap, 'billing-api').producer();
     await producer.connect();
     await producer
       .send({ topic: 'payments', acks: 1, messages: [{ value: 'paid' }] })

@@ -28,7 +28,7 @@
 </script>
 
 <div role="group" aria-label="Fix">
-  <p>{lead} {isOutdated ? '' : 'Nothing has been changed yet.'}</p>
+  <p>{lead} {isOutdated ? '' : 'It has not been applied yet.'}</p>
   <ul>
     {#each changes as change, index (index)}
       <li>

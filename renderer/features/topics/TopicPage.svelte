@@ -237,7 +237,7 @@
     {#if view}
       <Button
         size="small"
-        look="primary"
+        look={tab === searchTabId ? 'quiet' : 'primary'}
         disabled={isReadOnly}
         tip={isReadOnly ? 'This connection is read-only' : undefined}
         onclick={() => void produce()}><Send size={13} /> Produce</Button
