@@ -51,6 +51,8 @@
   const outcomes = $derived(
     sides.map((side, index) => simulation.producers?.find(({ producer }) => producer === nameInDrill(side, index))),
   );
+  /** The sides write at the same rate, but can stop a few records apart. */
+  const roundedSent = $derived(Math.round((outcomes[0]?.sent ?? 0) / 100) * 100);
   const scale = $derived(Math.max(...outcomes.flatMap((outcome) => effects.map(({ id }) => outcome?.[id] ?? 0))));
   const unshownRisks = $derived(
     sides.filter(({ isSafe }, index) => !isSafe && effects.every(({ id }) => outcomes[index]?.[id] === 0)),
@@ -92,16 +94,19 @@
   <table class="plain-table">
     <thead>
       <tr>
-        <th scope="col">If a leader fails <Chip tip={conditions}>simulated</Chip></th>
+        <th scope="col"
+          >If a leader fails <Chip tip={conditions}
+            >{simulation.producers ? 'simulated' : simulation.refusal ? 'unknown' : 'simulating'}</Chip
+          ></th
+        >
         <th scope="col">{selected.title}</th>
         <th scope="col">{other.producer ? `Settings like ${other.title}’s` : other.title}</th>
       </tr>
     </thead>
     <tbody>
       {#each effects as { id, label, tip } (id)}
-        {@const sent = id === 'lost' && outcomes[0]?.sent === outcomes[1]?.sent ? outcomes[0]?.sent : undefined}
         <ComparisonRow
-          label={sent === undefined ? label : `${label}, of ${plural(sent, 'record')}`}
+          label={id === 'lost' && roundedSent > 0 ? `${label}, of about ${formatCount(roundedSent)}` : label}
           {tip}
           values={outcomes.map((outcome) => outcome?.[id] ?? null)}
           format={formatCount}
