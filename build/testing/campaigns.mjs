@@ -57,6 +57,10 @@ export const campaigns = {
     file: 'tests/simulated-drills/opponent/run.ts',
     summary: 'random sequences of failures against Find what breaks it',
   },
+  'opponent-families': {
+    file: 'tests/simulated-drills/opponent/remove-families.ts',
+    summary: 'whether the opponent notices each missing family of sequences',
+  },
   explore: {
     file: 'tests/simulated-drills/run-search.ts',
     summary: 'the search for harmful failures against the check and real brokers',

@@ -7,7 +7,9 @@ import { columnOf } from '../../main/explore/schedules.ts';
 import { runSearch } from '../../main/explore/search.ts';
 import { attack } from './opponent/attack.ts';
 import { generateDesign } from './opponent/designs.ts';
-import { findMisses } from './opponent/find-misses.ts';
+import { challenges, runChallenge } from './opponent/challenges.ts';
+import { findProof, judgeSearch } from './opponent/judge-search.ts';
+import { startFromFile, startFromTopic } from './opponent/search-start.ts';
 import { design, withGroup } from './search-cases.ts';
 import { prepareSearch, trySchedule } from './shared-runs.ts';
 
@@ -33,5 +35,19 @@ test('random sequences on a generated design do no harm that the search misses',
   const attacks = [];
   for (let seed = 1; seed <= 8; seed++) attacks.push(await attack(generated, seed));
   expect(attacks.flatMap(({ harms }) => harms)).not.toEqual([]);
-  expect(await findMisses(generated, attacks)).toEqual([]);
+  expect((await judgeSearch(startFromFile(generated.file), attacks)).misses).toEqual([]);
+});
+
+test('the opponent reports a miss if a topic’s search lacks a family, or its verdict hides a loss', async () => {
+  const challenge = challenges.slowRestart;
+  const loss = await runChallenge(challenge);
+  const start = await startFromTopic(challenge.file);
+  const { misses, report } = await judgeSearch(start, [loss]);
+  expect(misses).toEqual([]);
+  expect((await judgeSearch(start, [loss], ['restart', 'slowRestart'])).misses).toMatchObject([{ harm: 'lost' }]);
+
+  const excused = { ...report, warnings: [], unavoidable: report.warnings };
+  const reassuring = { ...report, verdict: { ...report.verdict, state: 'sound' as const } };
+  const understated = { ...report, verdict: { ...report.verdict, sentence: 'Two failures can lose records.' } };
+  for (const wrong of [excused, reassuring, understated]) expect(findProof(wrong, loss, 'lost')).toBeUndefined();
 });

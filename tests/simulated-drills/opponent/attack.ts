@@ -1,18 +1,26 @@
-// Runs a random sequence of failures on a design, and reads the harm from the drill's measures. It uses nothing from
+// Runs a sequence of failures on a design, and reads the harm from the drill's measures. It uses nothing from
 // main/explore.
 
-import { stringify } from 'yaml';
 import { planDrill } from '../../../main/drills/plan-drill.ts';
 import { simulateDrill } from '../../../main/host/simulation/simulate-drill.ts';
-import { createDice, type Design } from './designs.ts';
+import { createDice, printDesign, type Design, type DesignFile } from './designs.ts';
 
-type Step = Record<string, unknown>;
-type Fault = { begin: Step[]; end: Step[]; isPlanned?: boolean; isBrief?: boolean; stallsReplication?: boolean };
+export type Step = Record<string, unknown>;
+
+/** The facts about a fault that decide whether a sound design must survive it. */
+export type FaultFacts = {
+  target: string;
+  isPlanned?: boolean;
+  stallsReplication?: boolean;
+  destroysData?: boolean;
+  isolatesRack?: boolean;
+};
+type Fault = FaultFacts & { begin: Step[]; end: Step[]; isBrief?: boolean };
 
 export type Attack = {
   /** A single planned restart counts as no failure, and a rack as one. */
   failures: number;
-  stallsReplication: boolean;
+  faults: readonly FaultFacts[];
   harms: string[];
   /** Why the drill ended without its counts, or null. */
   problem: string | null;
@@ -39,28 +47,33 @@ const lastWaitMs = 14_000;
 /** No failover takes this long with the timeouts of the laptop profile. */
 const lastingPauseMs = 12_000;
 
+export const holdFetches = (follower: number, leader: string): Step => ({
+  hold: { api: 'Fetch', from: `broker ${follower}`, to: leader, client: `broker-${follower}-fetcher`, for: '10m' },
+});
+
 function chooseFault({ brokerIds, controllers, racks }: Design, { below, pick }: ReturnType<typeof createDice>): Fault {
   const id = pick(brokerIds);
   const broker = `broker ${id}`;
   const others = brokerIds.filter((each) => each !== id);
   const node = controllers.length > 0 && below(6) === 0 ? pick(controllers) : broker;
   const of = racks.length > 0 && below(4) === 0 ? pick(racks) : node;
-  const takeDown = (verb: string, target = of) => ({ begin: [{ [verb]: target }], end: [{ start: target }] });
-  const disturb = (step: Step, target = of) => ({ begin: [step], end: [{ heal: target }] });
-  const holds = (below(3) === 0 ? [pick(others)] : others).map((follower) => ({
-    hold: { api: 'Fetch', from: `broker ${follower}`, to: broker, client: `broker-${follower}-fetcher`, for: '10m' },
-  }));
+  const takeDown = (verb: string, target = of) => ({ target, begin: [{ [verb]: target }], end: [{ start: target }] });
+  const disturb = (step: Step, target = of) => ({ target, begin: [step], end: [{ heal: target }] });
+  const holds = (below(3) === 0 ? [pick(others)] : others).map((follower) => holdFetches(follower, broker));
   const common: Fault[] = [
     takeDown('kill'),
-    takeDown('powerOff'),
+    { ...takeDown('powerOff'), destroysData: true },
     { ...takeDown('stop', node), isPlanned: true },
-    { begin: [{ wipe: broker }], end: [] },
-    { begin: holds, end: [{ heal: 'all' }], stallsReplication: true },
-    disturb({ cutOff: { of, direction: pick(['both', 'both', 'in', 'out']) } }),
+    { target: broker, begin: [{ wipe: broker }], end: [], destroysData: true },
+    { target: broker, begin: holds, end: [{ heal: 'all' }], stallsReplication: true },
+    {
+      ...disturb({ cutOff: { of, direction: pick(['both', 'both', 'in', 'out']) } }),
+      isolatesRack: racks.includes(of),
+    },
   ];
   const rare: Fault[] = [
-    { begin: [{ kill: broker }], end: [{ wipe: broker }] },
-    { begin: [{ freeze: of }], end: [{ resume: of }] },
+    { target: broker, begin: [{ kill: broker }], end: [{ wipe: broker }], destroysData: true },
+    { target: of, begin: [{ freeze: of }], end: [{ resume: of }] },
     { ...disturb({ cutOff: { of: broker, from: [`broker ${pick(others)}`] } }, broker), stallsReplication: true },
     disturb({ refuse: { of } }),
     disturb({ delay: { of, by: `${10 + below(80)}ms` } }),
@@ -68,12 +81,13 @@ function chooseFault({ brokerIds, controllers, racks }: Design, { below, pick }:
     { ...disturb({ loss: { of, percent: 5 + below(25) } }), isBrief: true },
     // No design helps clients that stay cut off.
     { ...disturb({ cutClientsOff: { of: broker, direction: pick(['both', 'in', 'out']) } }, broker), isBrief: true },
-    { begin: [{ diskFull: { of: broker } }], end: [{ heal: broker }, { start: broker }] },
+    { target: broker, begin: [{ diskFull: { of: broker } }], end: [{ heal: broker }, { start: broker }] },
   ];
   return pick(below(3) === 0 ? rare : common);
 }
 
-export async function attack(design: Design, seed: number): Promise<Attack> {
+/** Runs the random sequence that the seed selects. */
+export function attack(design: Design, seed: number): Promise<Attack> {
   const dice = createDice(design.file.name, seed);
   const { below, pick } = dice;
   const faults = Array.from({ length: pick([1, 1, 1, 2, 2, 2, 2, 3]) }, () => chooseFault(design, dice));
@@ -89,21 +103,29 @@ export async function attack(design: Design, seed: number): Promise<Attack> {
       ...(isRepaired || isBrief ? end : []).map((step) => ({ step, atMs: endMs })),
     ];
   });
+  const steps = [
+    ...timed.map(({ step, atMs }) => ({ ...step, after: `${atMs}ms`, optional: true })),
+    { wait: `${Math.max(...timed.map(({ atMs }) => atMs)) + (isRepaired ? 500 : 3500)}ms` },
+  ];
+  return runAttack(design.file, faults, steps, seed);
+}
+
+export async function runAttack(
+  file: DesignFile,
+  faults: readonly FaultFacts[],
+  steps: readonly Step[],
+  seed: number,
+): Promise<Attack> {
   // Such a group must join first, or it skips records without any failure.
-  const startsAtEnd = design.file.groups?.billing.offsetReset === 'latest';
-  const source = stringify(
-    {
-      ...design.file,
-      ...(startsAtEnd && { producers: { app: { ...design.file.producers.app, atStart: false } } }),
-      steps: [
-        ...(startsAtEnd ? [{ wait: '1.5s' }, { startProducer: 'app' }] : []),
-        { wait: { clientsWork: true } },
-        ...timed.map(({ step, atMs }) => ({ ...step, after: `${atMs}ms`, optional: true })),
-        { wait: `${Math.max(...timed.map(({ atMs }) => atMs)) + (isRepaired ? 500 : 3500)}ms` },
-        { wait: { clientsWork: true, orAfter: `${lastWaitMs}ms` } },
-      ],
-    },
-    { aliasDuplicateObjects: false },
+  const startsAtEnd = file.groups?.billing.offsetReset === 'latest';
+  const source = printDesign(
+    { ...file, ...(startsAtEnd && { producers: { app: { ...file.producers.app, atStart: false } } }) },
+    [
+      ...(startsAtEnd ? [{ wait: '1.5s' }, { startProducer: 'app' }] : []),
+      { wait: { clientsWork: true } },
+      ...steps,
+      { wait: { clientsWork: true, orAfter: `${lastWaitMs}ms` } },
+    ],
   );
   const { verdict } = await simulateDrill({ plan: planDrill(source, 'the attack'), seed });
   const problem = verdict === null ? 'no verdict' : verdict.failure;
@@ -114,7 +136,7 @@ export async function attack(design: Design, seed: number): Promise<Attack> {
   ];
   return {
     failures: faults.length === 1 && faults[0]?.isPlanned ? 0 : faults.length,
-    stallsReplication: faults.some((fault) => fault.stallsReplication),
+    faults,
     harms: problem === null ? [...new Set(harms.map(([, harm]) => harm))] : [],
     problem,
     source,

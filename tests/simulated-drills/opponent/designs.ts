@@ -1,5 +1,6 @@
 // Generates the designs that the opponent attacks. Most choices are sound, so that one weakness rarely hides another.
 
+import { stringify } from 'yaml';
 import { seededRandom } from '../../../main/runtime/simulated/seeded-random.ts';
 
 export function createDice(...seed: (string | number)[]) {
@@ -9,6 +10,15 @@ export function createDice(...seed: (string | number)[]) {
 }
 
 export type Design = ReturnType<typeof generateDesign>;
+
+/** A drill file without its steps. */
+export type DesignFile = Pick<Design['file'], 'name' | 'title' | 'producers' | 'groups' | 'copiers'> & {
+  readonly cluster: object;
+  readonly topics: { readonly orders: object };
+};
+
+export const printDesign = (file: object, steps: readonly object[]): string =>
+  stringify({ ...file, steps }, { aliasDuplicateObjects: false });
 
 export function generateDesign(seed: number) {
   const { below, pick } = createDice('design', seed);

@@ -1,6 +1,7 @@
 // `npm run campaign -- opponent [--seeds 1..40] [--sequences 50] [--keep DIR] [--attack-only]` runs random sequences of
-// failures on generated designs. It fails if one causes a kind of harm that _Find what breaks it_ does not find with as
-// few failures. `--keep` saves the attacks, and reuses saved ones, so that a changed search meets the same opponent.
+// failures on generated designs. It fails if one causes a kind of harm that _Find what breaks it_ does not report with as
+// few failures. With an even seed, the search starts from the running cluster's topic if its clients allow that.
+// `--keep` saves the attacks, and reuses saved ones, so that a changed search meets the same opponent.
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +10,8 @@ import { NodeStoppedError } from '../../../main/runtime/simulated/node-life.ts';
 import { chooseNewSeeds, requireSeedRange } from '../../support/campaign-options.ts';
 import { attack, type Attack } from './attack.ts';
 import { generateDesign, type Design } from './designs.ts';
-import { findMisses } from './find-misses.ts';
+import { judgeSearch } from './judge-search.ts';
+import { canStartFromTopic, startFromFile, startFromTopic } from './search-start.ts';
 
 const { values } = parseArgs({
   options: {
@@ -41,7 +43,11 @@ for (let seed = first; seed <= last; seed++) {
   const unjudged = attacks.filter(({ problem }) => problem !== null).length;
   console.log(`Design ${seed}: ${harmful} of ${attacks.length} sequences did harm, and ${unjudged} had no result.`);
   if (values['attack-only']) continue;
-  const misses = await findMisses(design, attacks);
+  const isTopic = seed % 2 === 0 && canStartFromTopic(design.file);
+  const start = isTopic ? await startFromTopic(design.file) : startFromFile(design.file);
+  const { misses, report } = await judgeSearch(start, attacks);
+  console.log(`  The search started from the ${isTopic ? 'topic' : 'file'}.`);
+  if (misses.length > 0) console.log(`  Its verdict: ${report.verdict.sentence}`);
   for (const { attack: missed, harm } of misses)
     console.log(`  MISSED: “${harm}” with ${missed.failures} failures, in the attack with seed ${missed.seed}`);
   if (misses[0] && !values.keep) console.log(misses[0].attack.source);
