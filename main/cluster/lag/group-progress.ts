@@ -20,7 +20,7 @@ export type GroupSurroundings = {
 
 /** The history of one member, or of the partitions that have none. */
 class MemberProgress {
-  readonly rhythm = new CommitRhythm();
+  rhythm = new CommitRhythm();
   partitions: PartitionProgress[] = [];
   /** The shortest wait that a commit ended in the current observation, or Infinity if there was no commit. */
   endedWaitMs = Infinity;
@@ -182,10 +182,12 @@ export class GroupStatusTracker {
       const waitedMs = Math.min(member.endedWaitMs, nowMs - member.committedAtMs);
       // A wait that an interruption cut short must not lower a known interval.
       const isWhole = member.committedAtMs !== -Infinity;
+      // The wait for the first commit may include a time without a member, so the first whole interval replaces it.
+      if (isWhole && !member.isIntervalKnown) member.rhythm = new CommitRhythm();
       if (isWhole || !member.rhythm.isKnown) member.rhythm.addWait(waitedMs);
       member.isIntervalKnown ||= isWhole;
       member.committedAtMs = nowMs;
-      this.#rhythm = member.rhythm;
+      if (member.isIntervalKnown) this.#rhythm = member.rhythm;
       if (member.backlogCommitAtMs === nowMs) {
         const backlog = member.partitions.reduce((sum, each) => sum + each.backlog, 0);
         (member.backlogTrend ??= new CommitTrend(nowMs, backlog)).add(nowMs, 0, backlog);

@@ -4,7 +4,7 @@
 
 import { worstCoverage, type Coverage } from '../../contract/coverage.ts';
 import type { GroupJudgment, GroupStatus, GroupStatusCause } from '../../contract/views.ts';
-import { commitStallMsMin } from '../../core/pauses.ts';
+import { commitOverdueMsMin, commitStallMsMin } from '../../core/pauses.ts';
 
 /** A group counts as stopped only after this long without members, so that a restart is not reported as a stop. */
 export const stoppedAfterMs = 10_000;
@@ -140,7 +140,9 @@ function judgeProgress(partition: PartitionEvidence, waitedMs: number, group: Gr
     if (member.isIntervalUnknown === true && waitedMs < commitStallMsMin) return 'unobserved';
     return waitedMs >= member.stallMs ? 'stalled' : 'overdue';
   }
-  if (partition.waitedMs < member.overdueMs && trend) return trend;
+  // An interval that was only guessed, for example from another member, is no evidence that this one keeps up.
+  const trendLastsMs = member.isIntervalUnknown === true ? commitOverdueMsMin : member.overdueMs;
+  if (partition.waitedMs < trendLastsMs && trend) return trend;
   const isBusy = (member.sinceBacklogCommitMs ?? Infinity) < member.overdueMs;
   return isBusy && member.trend && member.trend !== 'keeping-up' ? member.trend : 'unobserved';
 }
