@@ -150,7 +150,8 @@ test('three clicks fix an unsafe topic, and the result survives a relaunch until
     await expect(fixOf(page)).toContainText(/In billing-api\s*acks=all.*On payments\s*min.insync.replicas 1 → 2/s);
     await expectReadable(page);
     await click(page, 'Show the code');
-    await expect(page).toHaveURL(/producers\?producer=.*billing-api.*preset=durable/);
+    await expect(page.getByRole('radio', { name: /^billing-api/ })).toBeChecked();
+    await expect(page.getByRole('region', { name: 'Code', exact: true })).toContainText('billing-api');
   } finally {
     await app.down();
     directory.remove();
