@@ -29,7 +29,7 @@ export const checkedProducerSchema = v.object({
 });
 export type CheckedProducer = v.InferOutput<typeof checkedProducerSchema>;
 
-/** Producers that share a client id and a topic are told apart by their library, `acks` and idempotence. */
+/** Producers that share a client id and a topic are distinguished by their library, `acks` and idempotence. */
 export type SeenProducer = CheckedProducer & {
   readonly key: string;
   /** The library's name in ApiVersions, such as `confluent-kafka-python`. KafkaJS sends none. */
@@ -40,11 +40,11 @@ export type SeenProducer = CheckedProducer & {
 
 export type ObservedProducer = SeenProducer & {
   readonly library: ProducerLibrary | null;
-  /** Those of the topic's weakest partition, or null if they are unknown. */
+  /** The values for the topic's weakest partition, or null if they are unknown. */
   readonly replicas: number | null;
   readonly minInSyncReplicas: number | null;
   readonly verdict: ProducerVerdict;
-  /** The settings for a simulation. Those that are not in `observedSettingNames` are assumed to be Java's defaults. */
+  /** The settings for a simulation. All but `observedSettingNames` are assumed to be Java's defaults. */
   readonly preset: ProducerPresetView;
 };
 

@@ -15,7 +15,7 @@ import { judgeProducer, type TopicDurability } from './judge-producer.ts';
 import { toPresetView } from './preset-catalog.ts';
 import { kafkaDefaults } from './producer-presets.ts';
 
-/** A frozen broker must not hold up the list. The settings are then unknown, and another broker is asked next time. */
+/** A frozen broker must not hold up the list. The settings are then unknown, and the next request goes elsewhere. */
 const settingsWaitMs = 2000;
 const librariesBySoftware: readonly (readonly [RegExp, ProducerLibrary])[] = [
   [/^apache-kafka-java$/, 'java'],

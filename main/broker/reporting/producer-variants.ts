@@ -1,4 +1,4 @@
-// Tells apart the producers that share a client id and a topic, by the settings in their requests.
+// Distinguishes the producers that share a client id and a topic, by the settings in their requests.
 
 import type { ResponsePath } from '../../wire/net/response-observer.ts';
 import type { ProducerVariant } from '../contract.ts';
