@@ -38,6 +38,7 @@ export class PartitionProgress {
   #position: number | null = null;
   #firstEnd: number | null = null;
   #hasAdvanced = false;
+  #wasUnassigned = false;
   #trend: CommitTrend | null = null;
   #rewoundAtMs = -Infinity;
   #unread: PartitionEvidence['unread'] = 'unknown';
@@ -56,7 +57,9 @@ export class PartitionProgress {
     return this.#trend?.trend === 'keeping-up';
   }
 
+  /** Records that were written before the first observation, and have no commit, count as a backlog too. */
   get isBehind(): boolean {
+    if (this.#position === null) return (this.#firstEnd ?? 0) > 0 && this.backlog > 0;
     return this.#trend?.trend === 'shrinking' || this.#trend?.trend === 'growing';
   }
 
@@ -75,6 +78,9 @@ export class PartitionProgress {
   observe(view: GroupPartitionView, backlogAfterMs: number, context: ProgressContext): number | null {
     const { nowMs } = context;
     const [before, position, end] = [this.#position, getGroupPosition(view), view.logEndOffset];
+    // The time in which a stable group left the partition without a member does not count against its first member.
+    if (this.#wasUnassigned && view.memberId !== null) this.resume(false);
+    this.#wasUnassigned = view.memberId === null && (this.#wasUnassigned || context.isSettled);
     const waitedMs = this.waitedMs(nowMs);
     const hasAdvanced = position !== null && (before === null ? this.#firstEnd !== null : position > before);
     const isRewound = position !== null && before !== null && position < before;
