@@ -15,6 +15,8 @@ export type ProducerVerdict = {
   readonly label: string;
   /** Complete sentences. */
   readonly reason: string;
+  /** A risk that brokers cannot see and that simulations leave out. It must be visible beside every verdict. */
+  readonly condition: string | null;
   /** Whether the producer's settings and the topic's must change. A preset fixes only the former. */
   readonly needsProducerFix: boolean;
   readonly needsTopicFix: boolean;
@@ -37,6 +39,14 @@ export type SeenProducer = CheckedProducer & {
   readonly timeoutMs: number;
   readonly isConnected: boolean;
 };
+
+export const toProducerKey = ({ clientId, topic, acks, isIdempotent }: CheckedProducer, software = ''): string =>
+  [clientId, topic, acks, isIdempotent, software].join(' ');
+
+/** Whether a key has this client id and topic. A restart with other settings changes only the rest of the key. */
+export function isKeyOfClient(key: string, { clientId, topic }: Pick<CheckedProducer, 'clientId' | 'topic'>): boolean {
+  return /^(.*) -?\d+ (?:true|false) /s.exec(key)?.[1] === `${clientId} ${topic}`;
+}
 
 export type ObservedProducer = SeenProducer & {
   readonly library: ProducerLibrary | null;

@@ -1,6 +1,7 @@
 // Builds the small table that shows a design beside its fix, with one row for each kind of situation.
 
 import { capitalize, formatCount, formatList } from '../core/format.ts';
+import { offsetsTopic, transactionsTopic } from '../core/internal-topics.ts';
 import { describeFailures } from './failures.ts';
 import { keepFirstOfEachKind, listFindings, mayDestroyLastCopy, stallsReplication, type Finding } from './findings.ts';
 import { columnOf, type Schedule } from './schedules.ts';
@@ -81,14 +82,28 @@ function chooseExample({ subject }: Search, first: Trial, worst: Finding | undef
   return { schedule, measure: harm.name, sentence: describeCase(subject, schedule, harm) };
 }
 
+/** Prefers the stall of a user topic's leader, because the picture shows the leader of an internal topic as a follower. */
+function chooseIllustration<Item extends { readonly schedule: Schedule }>(
+  { subject }: Search,
+  items: readonly Item[],
+): Item | undefined {
+  const leaders = subject.partitions
+    .filter(({ family }) => family !== offsetsTopic && family !== transactionsTopic)
+    .map(({ replicas }) => replicas[0]);
+  return (
+    items.find(({ schedule }) => rowOf(schedule) === 'stall' && leaders.some((id) => id === schedule[0]?.target)) ??
+    items[0]
+  );
+}
+
 function buildCell(search: Search | null, row: string): ComparisonCell {
   if (search === null) return { state: 'unknown', harms: [], text: 'Not simulated' };
   const trials = search.trials.filter(({ schedule }) => rowOf(schedule) === row);
-  const [first] = trials;
+  const first = chooseIllustration(search, trials);
   if (first === undefined) return { state: 'unknown', harms: [], text: 'Does not apply' };
   const findings = listFindings(trials);
   const harms = [...new Map(findings.map(({ kind, harm: { measure } }) => [measure, { kind, measure }])).values()];
-  const worst = findings.find(({ isAvoidable }) => isAvoidable) ?? findings[0];
+  const worst = findings.find(({ isAvoidable }) => isAvoidable) ?? chooseIllustration(search, findings);
   const known = {
     harms,
     figure: formatFigure(worst),
@@ -117,7 +132,12 @@ export function compareWithFix(search: Search, fixed: Search | null): Comparison
     .filter(([row]) => (row === 'three' ? needsThreeFailures(search) : tried.has(row)))
     .map(([row, label]) => {
       const now = buildCell(search, row);
-      const shown = now.example ?? search.trials.find(({ schedule }) => rowOf(schedule) === row);
+      const shown =
+        now.example ??
+        chooseIllustration(
+          search,
+          search.trials.filter(({ schedule }) => rowOf(schedule) === row),
+        );
       return { label, schedule: shown?.schedule ?? [], now, fixed: search.subject.fix && buildCell(fixed, row) };
     });
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readYamlMap } from '../serde/yaml/edit-yaml.ts';
 import { writeCaseDrill } from './case-drill.ts';
+import { compareWithFix } from './comparison.ts';
 import { drawSchedule } from './draw-schedule.ts';
 import type { Outcome } from './outcome.ts';
 import { listSchedules } from './schedules.ts';
@@ -171,4 +172,15 @@ test('a picture shows the followers behind a stalled leader, and a failed node w
     ['3', 7, undefined],
     ['controller 101', 0, 'killed'],
   ]);
+});
+
+test('a harmless stall is illustrated with the leader of the topic, and not with the group coordinator', () => {
+  const partitions = [
+    { family: '__consumer_offsets', replicas: [1, 2, 3] },
+    { family: 'orders', replicas: [2, 3, 1] },
+  ];
+  const outcome = { harms: [], measures: { lost: 0 }, problem: null };
+  const trials = [1, 2].map((target) => ({ schedule: [{ kind: 'loseFollowers' as const, target }], outcome }));
+  const result = { subject: { ...subject, partitions }, failuresMax: 1, listedCount: 2, omitted: [], trials };
+  expect(compareWithFix(result, null)).toMatchObject([{ schedule: [{ target: 2 }] }]);
 });

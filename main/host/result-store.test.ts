@@ -45,10 +45,17 @@ test('the rows that version 0.5.0 stored become intervals', () => {
   ]);
 });
 
-test('a stored row has the public fields of version 0.5.0, and keeps its intervals', () => {
+test('a stored row has the public fields of version 0.5.0, and keeps its intervals and its losses by topic', () => {
   const directory = directoryWith([]);
   const figures = { pauseMs: between(300, 2000), rejected: none, lost: between(50, 52), duplicated: exactly(7) };
-  const row = { name: 'shop', role: 'producer', failed: 0, retried: 0, ...figures };
+  const row = {
+    name: 'shop',
+    role: 'producer',
+    failed: 0,
+    retried: 0,
+    ...figures,
+    lostByTopic: [{ topic: 'orders', lost: figures.lost }],
+  };
   new ResultStore(directory).update([{ ...result, clients: [row] } as unknown as FailureResultView]);
   expect(directory.document).toMatchObject([
     {
@@ -79,10 +86,13 @@ test('the counts of a result that a stop interrupts are stored as lower bounds',
     pauseMs: none,
     rejected: none,
     lost: exactly(48),
+    lostByTopic: [{ topic: 'orders', lost: exactly(48) }],
     duplicated: none,
   };
   const store = new ResultStore(directory);
   store.update([{ ...result, isFinal: false, clients: [row] } as unknown as FailureResultView]);
   store.save();
-  expect(new ResultStore(directory).earlier).toMatchObject([{ isFinal: true, clients: [{ lost: between(48, null) }] }]);
+  expect(new ResultStore(directory).earlier).toMatchObject([
+    { isFinal: true, clients: [{ lost: between(48, null), lostByTopic: [{ lost: between(48, null) }] }] },
+  ]);
 });

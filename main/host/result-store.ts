@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { ClientResult, FailureResultView, StoredResult } from '../contract/episode-views.ts';
-import { listResults, resultsMax, toPublicResult } from '../contract/stored-results.ts';
+import { listResults, resultsMax, toPublicRow } from '../contract/stored-results.ts';
 import { atLeast, unknown, type Interval } from '../core/interval.ts';
 import { DiskError } from '../runtime/runtime.ts';
 
@@ -30,12 +30,13 @@ const rowSchema = v.object({
   retried: figure,
   lost: figure,
   isLostMaximum: v.boolean(),
+  lostByTopic: v.optional(v.array(v.object({ topic: v.string(), lost: interval }))),
   intervals: v.optional(v.object({ pauseMs: interval, rejected: count, lost: count, duplicated: count })),
 });
 
 /** Earlier versions stored one value for each figure, and counted no duplicates. */
 function toRow(row: v.InferOutput<typeof rowSchema>): ClientResult {
-  const { name, role, pauseStartMs, gap, silence, slowestRequestMs, failed, retried } = row;
+  const { name, role, pauseStartMs, gap, silence, slowestRequestMs, lostByTopic, failed, retried } = row;
   const toInterval = (value: number | null, isMaximum: boolean, isMinimum = false): Interval =>
     value === null ? unknown : { least: isMaximum ? 0 : value, most: isMinimum ? null : value };
   const intervals = row.intervals ?? {
@@ -49,6 +50,7 @@ function toRow(row: v.InferOutput<typeof rowSchema>): ClientResult {
     ...(gap && { gap }),
     ...(silence && { silence }),
     ...(slowestRequestMs !== undefined && { slowestRequestMs }),
+    ...(lostByTopic && { lostByTopic }),
   };
   return { name, role, ...observations, failed, retried, ...intervals };
 }
@@ -67,12 +69,23 @@ const resultsSchema = v.array(
   }),
 );
 
+/** The file has the public fields, which earlier versions read, and the losses by topic, which Presets links to. */
+const toDocument = (result: StoredResult) => ({
+  ...result,
+  clients: result.clients.map((row) => ({ ...toPublicRow(row), lostByTopic: row.lostByTopic })),
+});
+
 const interruptedCaveat = 'The cluster was stopped before this result was complete.';
 
 /** The last writes before the stop were not compared with the logs, so their counts become lower bounds. */
 function interrupt(result: StoredResult): StoredResult {
   const widen = (counted: Interval | null): Interval | null => counted && atLeast(counted.least);
-  const clients = result.clients.map((row) => ({ ...row, lost: widen(row.lost), duplicated: widen(row.duplicated) }));
+  const clients = result.clients.map((row) => ({
+    ...row,
+    lost: widen(row.lost),
+    duplicated: widen(row.duplicated),
+    lostByTopic: row.lostByTopic?.map(({ topic, lost }) => ({ topic, lost: atLeast(lost.least) })),
+  }));
   return { ...result, clients, isFinal: true, caveat: `${interruptedCaveat} ${result.caveat}`.trim() };
 }
 
@@ -109,7 +122,7 @@ export class ResultStore {
       result.isFinal ? result : interrupt(result),
     );
     try {
-      this.#directory.writeDocument('results.json', results.slice(-resultsMax).map(toPublicResult));
+      this.#directory.writeDocument('results.json', results.slice(-resultsMax).map(toDocument));
     } catch (error) {
       // The results stay in memory, and the next save writes them all again.
       if (!(error instanceof DiskError)) throw error;

@@ -1,6 +1,6 @@
 // Judges what a leader's failure does to a producer's records, from its requests and its topic together.
 
-import type { CheckedProducer, ProducerVerdict } from '../contract/observed-producers.ts';
+import type { CheckedProducer, ProducerVerdict, SeenProducer } from '../contract/observed-producers.ts';
 
 /** Null means unknown. */
 export type TopicDurability = {
@@ -16,6 +16,10 @@ const labels: Readonly<Record<ProducerVerdict['outcome'], string>> = {
   keeps: 'Keeps acknowledged records',
 };
 
+/** KafkaJS reuses the sequence numbers of a failed request, so a broker can take a new batch for a retry and drop it. */
+const kafkaJsCondition =
+  'This producer reports no library, so it may be KafkaJS, whose concurrent sends can lose and reorder records. Brokers cannot see that, so the verdict assumes one send at a time.';
+
 /** Returns the way in which a producer loses records on any topic, or null. */
 export function findProducerWeakness({ acks }: Pick<CheckedProducer, 'acks'>): string | null {
   if (acks === 0) return 'With acks=0, the producer does not learn that a write has failed.';
@@ -30,7 +34,7 @@ function findTopicWeakness({ replicas, minInSyncReplicas, allowsUncleanElection 
 }
 
 export function judgeProducer(
-  producer: Pick<CheckedProducer, 'acks' | 'isIdempotent'>,
+  producer: Pick<SeenProducer, 'acks' | 'isIdempotent' | 'software'>,
   topic: TopicDurability,
 ): ProducerVerdict {
   const [own, ofTopic] = [findProducerWeakness(producer), findTopicWeakness(topic)];
@@ -38,6 +42,7 @@ export function judgeProducer(
     outcome,
     label: labels[outcome],
     reason,
+    condition: producer.isIdempotent && !producer.software ? kafkaJsCondition : null,
     needsProducerFix: own !== null || !producer.isIdempotent,
     needsTopicFix: ofTopic !== null,
   });

@@ -82,6 +82,7 @@ function weakestFirst(one: ObservedProducer, other: ObservedProducer): number {
     compare(({ verdict }) => producerOutcomes.indexOf(verdict.outcome)) ||
     compare(({ acks }) => [0, 1, -1].indexOf(acks)) ||
     compare(({ isIdempotent }) => isIdempotent) ||
+    compare(({ verdict }) => verdict.condition === null) ||
     compare(({ isConnected }) => !isConnected) ||
     one.key.localeCompare(other.key, 'en')
   );

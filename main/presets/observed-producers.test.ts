@@ -51,5 +51,12 @@ test.each([
   [-1, true, { minInSyncReplicas: null }, 'unknown'],
 ])('acks=%i with idempotence %s on a topic with %j has the outcome “%s”', (acks, isIdempotent, changes, outcome) => {
   const topic = { replicas: 3, minInSyncReplicas: 2, allowsUncleanElection: false, ...changes };
-  expect(judgeProducer({ acks, isIdempotent }, topic).outcome).toBe(outcome);
+  expect(judgeProducer({ acks, isIdempotent, software: 'kgo' }, topic).outcome).toBe(outcome);
+});
+
+test('the verdict of an idempotent producer has a condition unless the producer reports its library', () => {
+  const topic = { replicas: 3, minInSyncReplicas: 2, allowsUncleanElection: false };
+  const judge = (software: string | null) => judgeProducer({ acks: -1, isIdempotent: true, software }, topic);
+  expect(judge(null).condition).toMatch(/may be KafkaJS.*lose and reorder/);
+  expect(judge('apache-kafka-java').condition).toBeNull();
 });

@@ -21,7 +21,10 @@ export function buildFailureTables(clients: readonly ClientResult[], isFinal: bo
         { label: 'Lost', tip: 'Records that were acknowledged, and are not in the log' },
         { label: 'Duplicated', tip: 'Additional copies of a record in the log' },
         { label: 'Rejected', tip: 'Records that got an error, and are not in the log' },
-        pauseColumn,
+        {
+          ...pauseColumn,
+          tip: `${pauseColumn.tip}. Producers that share a client id count as one, and each may have waited longer.`,
+        },
       ],
       rows: producers.map((client) => toRow(client, listRecordFigures(client, isFinal))),
     },

@@ -84,6 +84,7 @@ test('an unsafe producer leads to its loss and its fix, and the comparison survi
     await fixed.connect();
     await fixed.send(batch);
     await expect(row).toContainText(['Keeps acknowledged records']);
+    await expect(row).toContainText('may be KafkaJS');
     await expect(page.locator('mark')).toHaveCount(0);
     await comparison.getByRole('button', { name: 'billing-api' }).click();
     await page.getByRole('menuitem', { name: 'Without retries' }).click();

@@ -10,7 +10,7 @@ import { findLanguage, markCode } from '../../renderer/features/presets/marked-c
 import { generateProducerSnippet, snippetLanguages } from '../../renderer/features/settings/client-snippets.ts';
 
 const preset = (name: string) => toPresetView(new PresetCatalog(null).find(name));
-const requests = { acks: 1, isIdempotent: false };
+const requests = { acks: 1, isIdempotent: false, software: null };
 const weakTopic = { replicas: 3, minInSyncReplicas: 1 };
 const producer: ObservedProducer = {
   ...requests,
@@ -18,7 +18,6 @@ const producer: ObservedProducer = {
   key: 'billing',
   clientId: 'billing',
   topic: 'invoices',
-  software: null,
   library: null,
   timeoutMs: 30_000,
   isConnected: true,

@@ -1,7 +1,7 @@
 // Remembers the settings with which the user's producers write, from the reports of all brokers.
 
 import type { ProducerReport, ProducerVariant } from '../../broker/contract.ts';
-import { disconnectedProducerListedMs, type SeenProducer } from '../../contract/observed-producers.ts';
+import { disconnectedProducerListedMs, toProducerKey, type SeenProducer } from '../../contract/observed-producers.ts';
 import { maxRememberedProducers } from '../../contract/producer-views.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
@@ -20,7 +20,7 @@ export class SeenProducers {
     const connected = this.#connected.get(brokerId) ?? new Set();
     this.#connected.set(brokerId, connected);
     for (const variant of variants) {
-      const key = [clientId, topic, variant.acks, variant.isIdempotent, variant.software].join(' ');
+      const key = toProducerKey({ ...variant, clientId, topic }, variant.software);
       const known = this.#entries.get(key) ?? variant;
       const connectedMs = Math.max(known.connectedMs, variant.connectedMs);
       const lastRequestMs = Math.max(known.lastRequestMs, variant.lastRequestMs);

@@ -22,6 +22,8 @@
     isOutdated?: boolean;
     /** Explains the choice of the producer. */
     note?: string;
+    /** The risks that remain even if the verdict is sound. */
+    uncoveredRisks?: string;
     onshowcode?: () => void;
     controls?: Snippet;
     notices?: Snippet;
@@ -34,6 +36,7 @@
     endedWallMs,
     isOutdated = false,
     note = '',
+    uncoveredRisks = '',
     onshowcode,
     controls,
     notices,
@@ -62,6 +65,7 @@
       </div>
       {#if result?.cause}<p>{result.cause}</p>
       {:else if result?.warnings[0]}<p><StatementText statement={result.warnings[0]} /></p>{/if}
+      {#if uncoveredRisks}<p class="warning">{uncoveredRisks}</p>{/if}
       {#if caveats}<p class="small">{caveats}</p>{/if}
     </div>
     {#if run?.refusal}<RefusalBox refusal={run.refusal} onretry={() => run.start()} />{/if}
@@ -120,6 +124,9 @@
   }
   p {
     color: var(--text-2);
+  }
+  .warning {
+    color: var(--degraded-text);
   }
   .small {
     font-size: var(--size-table);

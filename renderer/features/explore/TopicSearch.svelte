@@ -17,7 +17,7 @@
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { afterFix } from '../check/after-fix.svelte.ts';
   import { replicaBrokerIds } from '../topics/move-plan.ts';
-  import { chooseProducer, listChoices, safePresetName } from './producer-choice.ts';
+  import { chooseProducer, describeUncoveredRisks, listChoices, safePresetName } from './producer-choice.ts';
   import ProducerSelect from './ProducerSelect.svelte';
   import { readSavedFix, readSavedSearch, saveSearch, type FinishedSearch } from './saved-searches.ts';
   import { findSearchRun, listSimulatedFixes, SearchRun, startSearchRun } from './searches.svelte.ts';
@@ -122,6 +122,7 @@
   endedWallMs={(run ?? saved)?.endedWallMs ?? null}
   isOutdated={status !== 'current' || isApplying}
   note={reading.value ? choice.note : ''}
+  uncoveredRisks={describeUncoveredRisks(choice, reading.value?.producers ?? [])}
   onshowcode={showCode}
 >
   {#snippet chips()}

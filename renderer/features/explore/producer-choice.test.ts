@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { chooseProducer } from './producer-choice.ts';
+import { toProducerKey } from '../../../main/contract/observed-producers.ts';
+import { chooseProducer, describeUncoveredRisks } from './producer-choice.ts';
 
 const preset = { name: 'durable', title: 'Durable', definition: null };
 const producers = [
@@ -7,7 +8,19 @@ const producers = [
   { key: 'second', clientId: 'shop', acks: -1, isIdempotent: true, preset },
   { key: 'third', clientId: '', acks: -1, isIdempotent: true, preset },
   { key: 'fourth', clientId: 'billing', acks: -1, isIdempotent: true, preset },
-];
+].map((each) => ({
+  ...each,
+  topic: 'orders',
+  verdict: {
+    outcome: each.isIdempotent ? ('keeps' as const) : ('loses' as const),
+    label: '',
+    reason: '',
+    condition: each.clientId === 'billing' ? 'It may be KafkaJS.' : null,
+    needsProducerFix: !each.isIdempotent,
+    needsTopicFix: false,
+  },
+}));
+const keyBeforeFix = (clientId: string) => toProducerKey({ clientId, topic: 'orders', acks: 1, isIdempotent: false });
 
 test.each([
   ['the weakest producer by default', producers, {}, 'acks=1 shop', /^$/],
@@ -20,6 +33,20 @@ test.each([
     'acks=1 shop',
     /not been observed/,
   ],
+  [
+    'a producer that restarted with the fix',
+    producers,
+    { producer: keyBeforeFix('billing') },
+    'idempotent billing',
+    /^$/,
+  ],
+  [
+    'no producer by a part of its client id',
+    producers,
+    { producer: keyBeforeFix('billing orders') },
+    'acks=1 shop',
+    /not been/,
+  ],
   ['a requested preset', producers, { preset: 'leader-only' }, 'leader-only', /is assumed/],
   ['Durable without a producer', [], {}, 'durable', /^No producer.*“Durable” is assumed/],
   ['Durable on a connected cluster', null, {}, 'durable', /cannot be observed.*“Durable” is assumed/],
@@ -28,4 +55,11 @@ test.each([
     id,
     note: expect.stringMatching(note),
   });
+});
+
+test('the uncovered risks are the condition of the chosen producer and the other unsafe producers', () => {
+  const describe = (producer: string) =>
+    describeUncoveredRisks(chooseProducer(producers, [], { producer, preset: '' }), producers);
+  expect(describe('first')).toBe('');
+  expect(describe('billing')).toMatch(/^It may be KafkaJS\. This topic has 1 other producer whose/);
 });

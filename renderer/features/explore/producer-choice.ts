@@ -1,11 +1,14 @@
 // Chooses the producer with which a topic is simulated: the one in the address, or else the weakest observed one. A
 // preset is assumed only on request, or if no producer has been observed.
 
-import type { ObservedProducer } from '../../../main/contract/observed-producers.ts';
+import { isKeyOfClient, type ObservedProducer } from '../../../main/contract/observed-producers.ts';
 import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
+import { plural } from '../../text/format.ts';
 
 type Preset = Pick<ProducerPresetView, 'name' | 'title' | 'definition'>;
-type Producer = Pick<ObservedProducer, 'key' | 'clientId' | 'acks' | 'isIdempotent'> & { readonly preset: Preset };
+type Producer = Pick<ObservedProducer, 'key' | 'clientId' | 'topic' | 'verdict' | 'acks' | 'isIdempotent'> & {
+  readonly preset: Preset;
+};
 
 export type ProducerChoice = {
   /** Identifies the choice's saved result. Producers that are simulated in the same way share it. */
@@ -46,7 +49,9 @@ export function chooseProducer(
   query: { readonly producer: string; readonly preset: string },
 ): ProducerChoice & { readonly note: string } {
   const isRequested = query.producer !== '';
-  const requested = producers?.find(({ key, clientId }) => isRequested && [key, clientId].includes(query.producer));
+  const requested =
+    producers?.find(({ key, clientId }) => isRequested && [key, clientId].includes(query.producer)) ??
+    producers?.find((each) => isKeyOfClient(query.producer, each));
   if (requested) return { ...fromProducer(requested), note: '' };
   const missing = 'The selected producer has not been observed recently';
   const weakest = producers?.[0];
@@ -58,4 +63,16 @@ export function chooseProducer(
   if (producers === null) reason = 'Producers cannot be observed on a connected cluster';
   else if (!weakest) reason = 'No producer has been observed on this topic recently';
   return { ...choice, note: `${reason}, so the preset “${choice.label}” is assumed.` };
+}
+
+/** Describes the risks that a simulation of the choice leaves out: its own condition, and the topic's other producers. */
+export function describeUncoveredRisks({ id }: ProducerChoice, producers: readonly Producer[]): string {
+  const covered = producers.filter((each) => fromProducer(each).id === id);
+  const sentences = new Set(covered.flatMap(({ verdict }) => verdict.condition ?? []));
+  const unsafe = producers.filter((each) => !covered.includes(each) && each.verdict.needsProducerFix);
+  if (unsafe.length > 0)
+    sentences.add(
+      `This topic has ${plural(unsafe.length, 'other producer')} whose settings can lose or duplicate records.`,
+    );
+  return [...sentences].join(' ');
 }

@@ -5,14 +5,13 @@
   import { getModel, getPage } from '../../state/context.ts';
   import type { PolledRequestState } from '../../state/polled.svelte.ts';
   import { searchTabId } from '../../state/topic-search.svelte.ts';
-  import { formatTime } from '../../text/date-time.ts';
   import { plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import Card from '../../ui/Card.svelte';
   import Chip from '../../ui/Chip.svelte';
   import PollNotice from '../../ui/PollNotice.svelte';
   import { formatAcks, formatClientId } from '../producers/producer-writes.ts';
-  import { describeLoss, findLatestLoss } from './producer-losses.ts';
+  import { findLatestLoss, labelLoss } from './producer-losses.ts';
 
   type Props = {
     observed: PolledRequestState<readonly ObservedProducer[]> | null;
@@ -56,6 +55,7 @@
         {#each rows as producer (producer.key)}
           {@const { key, topic, verdict } = producer}
           {@const loss = findLatestLoss(producer, results)}
+          {@const isUncertain = observed.isOutdated || (verdict.outcome === 'keeps' && verdict.condition !== null)}
           <tr>
             <th scope="row">
               <label data-tip={producer.software}>
@@ -86,15 +86,14 @@
             </td>
             <td>
               <div class="verdict">
-                <Chip tone={observed.isOutdated ? 'plain' : tones[verdict.outcome]} tip={verdict.reason}
-                  >{verdict.label}</Chip
-                >
+                <Chip tone={isUncertain ? 'plain' : tones[verdict.outcome]} tip={verdict.reason}>{verdict.label}</Chip>
                 {#if loss}
                   <a href={router.href('cluster', [], { result: String(loss.startWallMs) })}
-                    >{describeLoss(loss.lost, isIdShared(producer))} at {formatTime(loss.startWallMs)}</a
+                    >{labelLoss(loss, verdict.outcome, isIdShared(producer))}</a
                   >
                 {/if}
               </div>
+              {#if verdict.condition}<p class="condition">{verdict.condition}</p>{/if}
             </td>
             <td class="end">
               <a href={router.href('topics', [topic], { tab: searchTabId, producer: key })}>Find what breaks it</a>
@@ -160,6 +159,13 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 4px 8px;
+  }
+  .condition {
+    max-width: 60ch;
+    margin-top: 4px;
+    font-size: var(--size-table);
+    color: var(--degraded-text);
+    white-space: normal;
   }
   td a:not(:hover) {
     text-decoration: none;

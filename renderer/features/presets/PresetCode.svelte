@@ -77,6 +77,9 @@
     />
     <span class="caption">{client?.library}</span>
   </div>
+  {#if producer && ownLanguage === null}
+    <p>The brokers cannot identify this producer’s language, so choose it above. For KafkaJS, choose Node.</p>
+  {/if}
   {#if !preset.isSafe}<p class="warning">{preset.summary}</p>{/if}
   {#if producer?.verdict.needsTopicFix}
     <p class="warning">
@@ -98,6 +101,9 @@
   {#if unmarked.length > 0}
     <p>
       {other.title} has {formatList(unmarked.map(({ name, value }) => `${name}=${value}`))}, which this code leaves out.
+      {#if language === 'go' && unmarked.some(({ name, value }) => name === 'enable.idempotence' && value === 'false')}
+        Remove <span class="mono">kgo.DisableIdempotentWrite()</span> if your code has it.
+      {/if}
     </p>
   {/if}
   {#if secured?.tls?.clientAuth === 'required' && secured.tls.files === null}

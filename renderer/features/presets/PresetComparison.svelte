@@ -145,6 +145,11 @@
   {#each unshownRisks as { title, summary }, index (index)}
     <p class="warning">These failures did not show the risk of {title}. {summary}</p>
   {/each}
+  {#if other.producer?.verdict.condition}
+    <p class="warning">
+      The simulation leaves out the concurrent sends of KafkaJS, which can lose and reorder records.
+    </p>
+  {/if}
   {#if simulation.refusal}<RefusalBox refusal={simulation.refusal} />{/if}
   {#if speed.refusal}<RefusalBox refusal={speed.refusal} />{/if}
   {#if speed.view?.problem}<RefusalBox

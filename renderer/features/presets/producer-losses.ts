@@ -1,8 +1,9 @@
 // Finds the records that a producer lost in the stored results of real failures.
 
 import type { StoredResult } from '../../../main/contract/episode-views.ts';
-import type { ObservedProducer } from '../../../main/contract/observed-producers.ts';
+import type { ObservedProducer, ProducerVerdict } from '../../../main/contract/observed-producers.ts';
 import type { Interval } from '../../../main/core/interval.ts';
+import { formatTime } from '../../text/date-time.ts';
 import { formatCount } from '../../text/format.ts';
 
 type Loss = { readonly startWallMs: number; readonly lost: Interval };
@@ -27,4 +28,15 @@ export function describeLoss({ least, most }: Interval, isIdShared: boolean): st
   const subject = isIdShared ? 'This client id' : 'It';
   if (least === 0) return `${subject} may have lost ${most === null ? 'records' : `up to ${formatCount(most)}`}`;
   return `${subject} lost ${least === most ? '' : 'at least '}${formatCount(least)}`;
+}
+
+/** A result does not record settings, so a loss beside a safe verdict may precede a fix or belong to another producer. */
+export function labelLoss(
+  { lost, startWallMs }: Loss,
+  outcome: ProducerVerdict['outcome'],
+  isIdShared: boolean,
+): string {
+  const isSafeNow = outcome === 'keeps' || outcome === 'duplicates';
+  const label = `${describeLoss(lost, isIdShared || isSafeNow)} at ${formatTime(startWallMs)}`;
+  return isSafeNow ? `${label}, possibly with other settings` : label;
 }
