@@ -150,7 +150,10 @@ function describePause(facts: ResultFacts): string {
 const outcomes: readonly Outcome[] = [
   {
     weight: 'harm',
-    describe: (facts) => (isCounted(facts.lost) ? describeCount(facts, facts.lost, 'lost', 'acknowledged record') : ''),
+    describe: (facts) =>
+      isCounted(facts.lost)
+        ? describeCount(facts, facts.lost, 'lost', facts.hasUnacknowledgedWrites ? 'record' : 'acknowledged record')
+        : '',
   },
   {
     weight: 'harm',

@@ -16,7 +16,7 @@
 
   const trials = $derived(run.active?.search.trials ?? []);
   const progress = $derived.by(() => {
-    if (!run.active) return 'Preparing the simulation';
+    if (!run.active) return run.state === 'running' ? 'Preparing the simulation' : 'Nothing was simulated';
     const { search, isOfFix } = run.active;
     const stage = search.failuresMax === failureCounts.three ? 'Up to three failures' : 'Up to two failures';
     return `${stage}: ${describeProgress(search)}${isOfFix ? ' with the fix' : ''}`;

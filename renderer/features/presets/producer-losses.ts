@@ -2,7 +2,7 @@
 
 import type { StoredResult } from '../../../main/contract/episode-views.ts';
 import type { ObservedProducer, ProducerVerdict } from '../../../main/contract/observed-producers.ts';
-import type { Interval } from '../../../main/core/interval.ts';
+import { atLeast, type Interval } from '../../../main/core/interval.ts';
 import { formatTime } from '../../text/date-time.ts';
 import { formatCount } from '../../text/format.ts';
 
@@ -16,9 +16,12 @@ export function findLatestLoss(
   const losses = results.flatMap(({ startWallMs, clients }) =>
     clients
       .filter(({ role, name }) => role === 'producer' && name === clientId)
-      .flatMap(({ lostByTopic = [] }) => lostByTopic)
-      .filter((each) => each.topic === topic)
-      .map(({ lost }) => ({ startWallMs, lost })),
+      .flatMap(({ lost: total, lostByTopic = [] }) =>
+        lostByTopic
+          .filter((each) => each.topic === topic)
+          // With acks=0, only the client's total allows for the records that reached no broker.
+          .map(({ lost }) => ({ startWallMs, lost: total?.most === null ? atLeast(lost.least) : lost })),
+      ),
   );
   return losses.findLast(({ lost }) => lost.least > 0) ?? losses.findLast(({ lost }) => lost.most !== 0);
 }
