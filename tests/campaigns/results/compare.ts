@@ -104,7 +104,8 @@ export function compareResults(
   const has = (name: 'lost' | 'duplicated' | 'rejected'): boolean => witnesses.some((each) => each[name][0] > 0);
   const rules = {
     'one action is one failure': results.length <= 1 && !/, then /.test(summary),
-    'a loss is in the headline': !has('lost') || /\d acknowledged record|lost at least [\d,]+ record/.test(summary),
+    'a loss is in the headline':
+      !has('lost') || /\d acknowledged record|lost at least [\d,]+ record|\d records? (was|were) lost/.test(summary),
     'a loss that did not happen is stated only as a bound': has('lost') || !result?.hasLoss,
     'duplicates are in the headline': !has('duplicated') || /\d duplicate/.test(summary),
     'rejected writes are in the headline': !has('rejected') || /rejected/.test(summary),

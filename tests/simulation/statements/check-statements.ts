@@ -125,8 +125,10 @@ function checkHeadlines(
 ): void {
   const summaries = results.map(({ summary }) => summary);
   const text = summaries.join(' ');
+  // With acks=0, the count is a lower bound, and its records are not called acknowledged.
+  const lostRecords = /(?:acknowledged records?|(?<=lost at least [\d,]+ )records?|records? (?:was|were) lost)/;
   for (const [figure, noun, unknown] of [
-    ['lost', 'acknowledged records?', /acks=0 may be lost|losses are unknown/i],
+    ['lost', lostRecords.source, /acks=0 may be lost|losses are unknown/i],
     ['duplicated', 'duplicates?', /duplicates are unknown/i],
   ] as const) {
     const counts = summaries.map((summary) => readCount(summary, noun) ?? [0, unknown.test(summary) ? Infinity : 0]);
