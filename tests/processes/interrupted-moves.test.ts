@@ -173,6 +173,34 @@ test('a login that may not move replicas changes nothing', async () => {
   expect(await readTruth()).toEqual({ minimum: '2', isOverridden: false, replicas: 1 });
 });
 
+test('a change of the minimum ISR is not sent again once the only replica is down', async () => {
+  const request = await planNewTopic();
+  let changeCount = 0;
+  proxy.intercept = async ({ apiName }) => {
+    if (apiName !== 'IncrementalAlterConfigs' || ++changeCount > 1) return 'pass';
+    await cluster.broker('stop', 1);
+    return 'drop';
+  };
+  await confirm(request);
+  await eventually('the job has stopped', async () => (await readJob()).state === 'stopped');
+  await cluster.broker('start', 1);
+  expect(changeCount).toBe(1);
+  expect((await expectTrueNotice()).problem?.code).toBe('NEEDS_CONFIRMATION');
+  expect(await readTruth()).toEqual({ minimum: '2', isOverridden: false, replicas: 1 });
+});
+
+test('a cancelled move stops the fix without raising the minimum ISR', async () => {
+  const request = await planNewTopic();
+  await cluster.broker('stop', 3);
+  await cluster.untilMetadataPropagated(1, 2);
+  await confirm(request);
+  await eventually('the move has started', async () => (await readJob()).moves[0]?.status === 'accepted');
+  await handlers()['partitions.move']({ moves: [{ topic, partition: 0, replicas: null }], bytesPerSecond: null });
+  expect(await expectTrueNotice()).toMatchObject({ state: 'stopped', problem: { code: 'MOVE_CANCELLED' } });
+  expect(await readTruth()).toEqual({ minimum: '1', isOverridden: true, replicas: 1 });
+  await cluster.broker('start', 3);
+});
+
 test('a blocked move can be stopped and undone, although the saved address is down', async () => {
   const request = await planNewTopic(cluster.brokerAddresses[2]);
   await cluster.broker('stop', 3);

@@ -328,7 +328,7 @@ export class ClusterClient {
    */
   async sendToAny<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs = this.#options.anyNodeTimeoutMs): Promise<P> {
     this.#requireSameClusterFor(api as Api);
-    if (isNonIdempotent(api)) return this.#sendOnce(api, body, timeoutMs ?? defaultRequestTimeoutMs);
+    if (isNonIdempotent(api)) return this.sendOnce(api, body, timeoutMs ?? defaultRequestTimeoutMs);
     return this.#sendWithFailover(api, body, timeoutMs ?? anyNodeTimeoutMs);
   }
 
@@ -345,7 +345,8 @@ export class ClusterClient {
     return this.#sendWithFailover(api, body, timeoutMs, controllerTimeoutsMax);
   }
 
-  async #sendOnce<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number): Promise<P> {
+  /** Sends a request without trying another broker if its response is lost. */
+  async sendOnce<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number): Promise<P> {
     await this.refresh([]);
     const respondingNodeId = this.#preferredNodeId ?? -1;
     const trackedBody = new TrackedRequestBody(body);

@@ -1,5 +1,5 @@
 // Takes the steps of a confirmed move. Each round reads the cluster, updates the job's record from that reading, and
-// sends what the current phase still lacks. Every request can be repeated safely, so a lost response, a failed poll and
+// sends what the current phase still lacks. A request is repeated after a review, so a lost response, a failed poll and
 // a continuation after a relaunch all take the same path.
 
 import { toErrorResponse, type EndpointHandlers } from '../../contract/host.ts';
@@ -127,7 +127,16 @@ export class MoveRun {
       const unset = sent.map(({ name }) => name).filter((name) => !Object.hasOwn(set, name));
       const previewed = { topics: this.#job.record.topics.filter((each) => each.topic === topic) };
       await this.#record(phase, sent, async () => {
-        await this.#options.handlers['topic.alterConfigs']({ topic, set, unset, validateOnly: false, previewed });
+        // The broker that lost the request may have held the only replica. A new minimum ISR would then make Kafka
+        // forget that this replica can lead, so every attempt needs its own review.
+        await this.#options.handlers['topic.alterConfigs']({
+          topic,
+          set,
+          unset,
+          validateOnly: false,
+          sendsOnce: true,
+          previewed,
+        });
         return sent;
       });
     }

@@ -128,14 +128,14 @@ export class TopicAdmin {
       ...Object.entries(input.set).map(([name, value]) => buildConfigChange(name, value)),
       ...input.unset.map((name) => buildConfigChange(name, null)),
     ];
-    const response = await this.#client.sendToAny(
-      incrementalAlterConfigsApi,
-      {
-        resources: [{ resourceType: configResourceType.topic, resourceName: input.topic, configs }],
-        validateOnly: input.validateOnly,
-      },
-      timeoutMs,
-    );
+    const request = {
+      resources: [{ resourceType: configResourceType.topic, resourceName: input.topic, configs }],
+      validateOnly: input.validateOnly,
+    };
+    const response =
+      input.sendsOnce === true
+        ? await this.#client.sendOnce(incrementalAlterConfigsApi, request, timeoutMs)
+        : await this.#client.sendToAny(incrementalAlterConfigsApi, request, timeoutMs);
     requireOkResult(response.responses);
     // The change has been made, so a failure to read it back must not be reported as its refusal.
     if (!input.validateOnly) await this.#waitUntilConfigsVisible(input).catch(() => undefined);

@@ -18,7 +18,14 @@ export const topicEndpointInputs = {
   /** Returns the default value of each config for a new topic. */
   'topic.configDefaults': v.object({}),
   /** Sends IncrementalAlterConfigs. `set` adds overrides and `unset` removes them. */
-  'topic.alterConfigs': v.object({ topic, set: configs, unset: v.array(v.string()), validateOnly: v.boolean() }),
+  'topic.alterConfigs': v.object({
+    topic,
+    set: configs,
+    unset: v.array(v.string()),
+    validateOnly: v.boolean(),
+    /** Whether a lost response is an error. By default, the request is then sent to another broker. */
+    sendsOnce: v.optional(v.boolean()),
+  }),
   'topic.addPartitions': v.object({
     topic,
     count: v.pipe(v.number(), v.integer()),
