@@ -153,8 +153,8 @@ test('the broker responds to the advertised versions of its APIs', async () => {
   expect(failures).toEqual([]);
 });
 
-test('docs/reports/protocol.md matches what a running broker advertises', async () => {
+test('docs/reference/protocol.md matches what a running broker advertises', async () => {
   const broker = cluster.ready.brokers[0];
   const table = await renderProtocolTable(address, `127.0.0.1:${broker?.controllerPort}`);
-  expect(readFileSync('docs/reports/protocol.md', 'utf8'), 'run: npm run campaign -- protocol-table').toBe(table);
+  expect(readFileSync('docs/reference/protocol.md', 'utf8'), 'run: npm run campaign -- protocol-table').toBe(table);
 });

@@ -1,5 +1,5 @@
-// Writes measured results into the pages in docs/reports. It replaces only the section between a pair of HTML comments,
-// such as `<!-- figures -->` and `<!-- end of figures -->`, and adds the date and a description of the machine.
+// Writes measured results into the pages in docs/reports. Several campaigns and hand-written text share each page, so a
+// campaign replaces only the section between its markers, such as `<!-- clients -->` and `<!-- end of clients -->`.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
@@ -8,22 +8,24 @@ import { fileURLToPath } from 'node:url';
 
 const projectRoot = fileURLToPath(new URL('../..', import.meta.url));
 
-export function resolveReportPath(name: string): string {
-  return join(projectRoot, 'docs/reports', `${name}.md`);
-}
-
-/** Returns the line that states the command, date and machine that produced a report's results. */
+/** Returns the line that states the command, version, date and machine that produced a report's results. */
 export function formatMeasurementDetails(command: string): string {
+  const { version } = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8')) as { version: string };
   const day = new Date().toISOString().slice(0, 10);
-  return `\`${command}\`, ${day}, ${availableParallelism()} × ${cpus()[0]?.model.trim() ?? 'unknown'}, Node ${process.versions.node}.`;
+  const machine = `${availableParallelism()} × ${cpus()[0]?.model.trim() ?? 'unknown'}`;
+  return `\`${command}\`, Highwater ${version}, ${day}, ${machine}, Node ${process.versions.node}.`;
 }
 
-export function writeFiguresToReport(name: string, command: string, figures: string, section = 'figures'): void {
-  const marks = { begin: `<!-- ${section} -->`, end: `<!-- end of ${section} -->` };
-  const path = resolveReportPath(name);
-  const text = readFileSync(path, 'utf8');
-  const [begin, end] = [text.indexOf(marks.begin), text.indexOf(marks.end)];
-  if (begin < 0 || end < begin) throw new Error(`${path} has no marks for its figures`);
-  const results = `${marks.begin}\n\n${formatMeasurementDetails(command)}\n\n${figures}\n\n`;
-  writeFileSync(path, text.slice(0, begin) + results + text.slice(end));
+/** Returns the page with new content between the section's markers. Throws if a marker is missing. */
+export function replaceSection(page: string, section: string, content: string): string {
+  const [opening, closing] = [`<!-- ${section} -->`, `<!-- end of ${section} -->`];
+  const [begin, end] = [page.indexOf(opening), page.indexOf(closing)];
+  if (begin < 0 || end < begin) throw new Error(`The report needs the markers ${opening} and ${closing}.`);
+  return `${page.slice(0, begin)}${opening}\n\n${content.trimEnd()}\n\n${page.slice(end)}`;
+}
+
+export function writeFiguresToReport(name: string, command: string, figures: string, section: string): void {
+  const path = join(projectRoot, 'docs/reports', `${name}.md`);
+  const content = `${formatMeasurementDetails(command)}\n\n${figures}`;
+  writeFileSync(path, replaceSection(readFileSync(path, 'utf8'), section, content));
 }

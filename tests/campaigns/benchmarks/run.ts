@@ -59,7 +59,7 @@ const usage = `usage: npm run campaign -- bench [options]
   --topics 10  --partitions 1000   size of the partitions part
   --search-records 1000000         size of the search part
   --json FILE           save every sample as JSON
-  --write-docs          write each part's figures to its table in docs/reports: benchmarks.md, stress.md or app.md`;
+  --write-docs          write each part's figures to its table in docs/reports: benchmarks.md or stress.md`;
 
 const optionTypes = {
   'kafka-libs': { type: 'string' },

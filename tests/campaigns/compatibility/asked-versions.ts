@@ -1,5 +1,5 @@
 // Reads and writes asked-versions.json, which lists the API versions that each third-party client requested. The last
-// column of docs/reports/protocol.md is generated from that list.
+// column of docs/reference/protocol.md is generated from that list.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,5 @@
-// Formats the client matrix for the terminal and for docs/reports/clients.md.
+// Formats the client matrix for the terminal and for docs/reports/compatibility.md.
 
-import { formatMeasurementDetails } from '../../support/reports.ts';
 import type { OutputDifference } from './programs/differences.ts';
 import type { ProgramResult } from './programs/program.ts';
 import { clientCompatibilitySteps, type StepOutcome, type OutcomesByStep } from './scenario.ts';
@@ -31,7 +30,7 @@ export function formatClientMatrixTable(rows: readonly ClientMatrixRow[]): strin
   return [format(head), rule, ...body.map(format)].join('\n');
 }
 
-/** The data shown in docs/reports/clients.md. */
+/** The data shown in docs/reports/compatibility.md. */
 export type ClientReportData = {
   readonly rows: readonly ClientMatrixRow[];
   readonly results: readonly ProgramResult[];
@@ -48,24 +47,20 @@ export type ClientReportData = {
 export function renderReport({ rows, results, differences, comparedCases, product }: ClientReportData): string {
   const cases = results.reduce((sum, each) => sum + ('cases' in each ? each.cases.length : 0), 0);
   const failures = [...rows.flatMap(failuresOfRow), ...results.flatMap(failuresOfProgram)];
-  return `# Clients
-
-${formatMeasurementDetails('npm run campaign -- clients --against kafka --write-docs')}
-
-On ${product}, each client runs ${clientCompatibilitySteps.length} steps, which cover topics, codecs, groups, commits and transactions. "Without" names the steps that the client does not support, or that were not tested with it.
+  return `On ${product}, each client runs ${clientCompatibilitySteps.length} steps, which cover topics, codecs, groups, commits and transactions. "Without" names the steps that the client does not support, or that were not tested with it.
 
 ${rows.map(summarizeClient).join('\n')}
 
-## Programs
+### Programs
 
 Each case asserts on record contents, offsets and error names.
 
 ${results.map(summarizeProgram).join('\n')}
 
-## Differences from Apache Kafka 4.3.1
+### Differences from Apache Kafka 4.3.1
 
 ${differences === null ? 'Not compared in this run.' : `Both products ran ${comparedCases} of the ${cases} cases.\n\n${formatDifferenceList(differences)}`}
-${failures.length === 0 ? '' : `\n## Failures\n\n${failures.join('\n')}\n`}`;
+${failures.length === 0 ? '' : `\n### Failures\n\n${failures.join('\n')}\n`}`;
 }
 
 /** Maximum number of lines shown from each cluster's output for a difference that has a known reason. */

@@ -5,7 +5,8 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { findProjectRoot, type BenchmarkCluster } from '../benchmarks/clusters/cluster.ts';
+import { writeFiguresToReport } from '../../support/reports.ts';
+import type { BenchmarkCluster } from '../benchmarks/clusters/cluster.ts';
 import { ClusterObserver } from '../benchmarks/observer.ts';
 import { brokerConfigProfiles } from '../../../main/core/broker-profiles.ts';
 import { clientsUnderTest, MissingPrerequisiteError, type InstallOptions } from './clients.ts';
@@ -40,9 +41,9 @@ const usage = `usage: npm run campaign -- clients [options]
   --schema-registry URL    use this registry for the serializers instead of Highwater's
   --cache DIR              directory for installed clients (default: highwater-clients in the temporary directory)
   --json FILE              save the outcomes as JSON after every case
-  --versions               record each client's API versions through a proxy, for docs/reports/protocol.md
+  --versions               record each client's API versions through a proxy, for docs/reference/protocol.md
   --with FILE,…            include the outcomes of earlier runs in the report
-  --write-docs             write docs/reports/clients.md`;
+  --write-docs             write the results to docs/reports/compatibility.md`;
 
 async function main(): Promise<number> {
   const { values } = parseArgs({
@@ -128,9 +129,9 @@ async function main(): Promise<number> {
   if (rows.length > 0) console.log(`\nAgainst ${values.bootstrap ?? product}:\n\n${formatClientMatrixTable(rows)}`);
   save(results, differences);
   if (values['write-docs'] === true) {
-    const report = join(findProjectRoot(), 'docs/reports/clients.md');
-    const handWritten = /\n## Public test suites$.*/ms.exec(readFileSync(report, 'utf8'))?.[0] ?? '';
-    writeFileSync(report, renderReport({ rows, results, differences, comparedCases, product }) + handWritten);
+    const report = renderReport({ rows, results, differences, comparedCases, product });
+    const command = `npm run campaign -- clients${differences === null ? '' : ' --against kafka'} --write-docs`;
+    writeFiguresToReport('compatibility', command, report, 'clients');
   }
   const areSame = differences?.every(({ reason }) => reason !== null) ?? true;
   return rows.every(allStepsPassed) && results.every(allCasesPassed) && areSame ? 0 : 1;

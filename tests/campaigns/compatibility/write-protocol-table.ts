@@ -1,4 +1,4 @@
-// `npm run campaign -- protocol-table` starts a temporary broker and writes docs/reports/protocol.md from the API
+// `npm run campaign -- protocol-table` starts a temporary broker and writes docs/reference/protocol.md from the API
 // versions that it advertises. Run it from the project root after a build.
 
 import { spawn } from 'node:child_process';
@@ -14,7 +14,7 @@ const line = await new Promise<string>((resolve, reject) => {
 const { brokers } = JSON.parse(line) as { brokers: { port: number; controllerPort: number }[] };
 const [broker] = brokers;
 writeFileSync(
-  'docs/reports/protocol.md',
+  'docs/reference/protocol.md',
   await renderProtocolTable(`127.0.0.1:${broker?.port}`, `127.0.0.1:${broker?.controllerPort}`),
 );
 child.kill('SIGTERM');

@@ -1,5 +1,6 @@
 // `npm run campaign -- engines [DRILL…]`: runs the drill library and some random drills on Highwater's brokers and on
-// Apache Kafka, and writes the outcomes side by side to docs/reports/engines.md. Needs `npm run build` and Java 17.
+// Apache Kafka, and writes the outcomes side by side to docs/reports/compatibility.md.
+// Needs `npm run build` and Java 17.
 //
 //   DRILL…          runs these drills even if they have a result; `random-N` is the random drill with seed N,
 //                   and `NAME-remedy` is a drill with its remedy
@@ -22,7 +23,7 @@ import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { findProjectRoot } from '../benchmarks/clusters/cluster.ts';
 import { planRemedy } from '../../simulated-drills/library.ts';
 import { requirePositiveNumber } from '../../support/campaign-options.ts';
-import { formatMeasurementDetails, resolveReportPath } from '../../support/reports.ts';
+import { writeFiguresToReport } from '../../support/reports.ts';
 import { explanations } from './explanations.ts';
 import { runLibraryDrill, runRandomDrill } from './run-drill.ts';
 import { formatEngineReport, listUnexplainedDrills, type EngineResult } from './table.ts';
@@ -89,13 +90,12 @@ for (const drill of positionals.length === 0 ? allDrills : positionals) {
   }
 }
 const report = formatEngineReport({
-  details: formatMeasurementDetails('npm run campaign -- engines'),
   drills: [...new Set([...allDrills, ...results.map(({ drill }) => drill)])],
   results,
   explanations,
   isSupported: (drill, column) => engineFor(drill, column) !== null,
 });
-writeFileSync(resolveReportPath('engines'), report);
+writeFiguresToReport('compatibility', 'npm run campaign -- engines', report, 'engines');
 const unexplained = listUnexplainedDrills(results, explanations);
-console.log(`Wrote docs/reports/engines.md. Unexplained: ${unexplained.join(', ') || 'none'}.`);
+console.log(`Updated docs/reports/compatibility.md. Unexplained: ${unexplained.join(', ') || 'none'}.`);
 process.exitCode = unexplained.length === 0 ? 0 : 1;

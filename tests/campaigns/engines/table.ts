@@ -1,4 +1,5 @@
-// Formats the results of the `engines` campaign as docs/reports/engines.md, and finds the rows that need an explanation.
+// Formats the results of the `engines` campaign for docs/reports/compatibility.md, and finds the rows that need an
+// explanation.
 
 export type EngineResult = {
   readonly drill: string;
@@ -24,7 +25,6 @@ export type Explanation = {
 };
 
 export type EngineReport = {
-  readonly details: string;
   readonly drills: readonly string[];
   readonly results: readonly EngineResult[];
   readonly explanations: readonly Explanation[];
@@ -48,7 +48,7 @@ export function listUnexplainedDrills(
   });
 }
 
-export function formatEngineReport({ details, drills, results, explanations, isSupported }: EngineReport): string {
+export function formatEngineReport({ drills, results, explanations, isSupported }: EngineReport): string {
   const engines = [...new Set(results.map(({ engine }) => engine))].sort().reverse();
   const runsOf = (drill: string, engine: string) =>
     results.filter((each) => each.drill === drill && each.engine === engine);
@@ -76,16 +76,12 @@ export function formatEngineReport({ details, drills, results, explanations, isS
       return `- ${code(drill)}: **not explained.** ${problems.join('; ')}`.trimEnd();
     }),
   ];
-  return `${[
-    '# Drills on both engines',
-    details,
-    `The same drill files ran on Highwater’s brokers and on [Apache Kafka](../guides/apache-kafka.md). In this run, **${totals.join(' and ')}** passed, without counting repeats. The bundled drills and their limits were designed while running on both engines, so they are not an independent test of compatibility.`,
-    'A library drill passes if it meets the expectations in its file. A random drill must also agree with an independent client that runs beside it.',
-    '## Outcomes',
+  return [
+    `In this run, **${totals.join(' and ')}** passed, without counting repeats.`,
     `A cell shows the lost or duplicated records, which some drills intend, and the longest pause in writes. The run passed unless the cell says otherwise.${rows.flat().includes('') ? ' An empty cell was not run.' : ''}`,
     rows.map((row) => `| ${row.join(' | ')} |`).join('\n'),
-    ...(notes.length === 0 ? [] : ['## Failures and differences', notes.join('\n')]),
-    '## Limits',
+    ...(notes.length === 0 ? [] : ['### Failures and differences', notes.join('\n')]),
+    '### Limits of the comparison',
     [
       ...unresolved,
       `- Pauses do not compare the engines’ speed: the load average was ${Math.min(...loads)} to ${Math.max(...loads)}, and the \`laptop\` profile fences a broker after 1 s on Highwater and after 3 s on Kafka.`,
@@ -94,7 +90,7 @@ export function formatEngineReport({ details, drills, results, explanations, isS
         .map(code)
         .join(', ')}.`,
     ].join('\n'),
-  ].join('\n\n')}\n`;
+  ].join('\n\n');
 }
 
 /** Shows the first attempt. A repeat never improves a cell, but one that failed is mentioned. */

@@ -2,7 +2,7 @@
 // and read the result. The script follows the UI's guidance: it runs the first drill, and then kills a broker manually.
 // It fails if that takes too long.
 //
-// Each step is printed with its time, and --write-docs saves the main times in docs/reports/app.md. Requires
+// Each step is printed with its time, and --write-docs saves the main times in docs/reports/benchmarks.md. Requires
 // Chromium.
 
 import { spawn } from 'node:child_process';
@@ -58,7 +58,7 @@ try {
     const summary =
       `From \`npm start\`, three brokers were ready after ${seconds(ready)}, the first drill had its verdict after ${seconds(drillMs)}, ` +
       `and a manual kill was explained after ${seconds(last.atMs)} (${seconds(last.atMs + last.readingMs)} with reading).`;
-    writeFiguresToReport('app', 'npm run campaign -- onboarding', summary, 'onboarding');
+    writeFiguresToReport('benchmarks', 'npm run campaign -- onboarding', summary, 'onboarding');
   }
 } finally {
   await browser.close();

@@ -1,4 +1,4 @@
-// Formats the comparisons as the tables of docs/reports/witness.md.
+// Formats the comparisons as tables for docs/reports/failures.md.
 
 import { isPause, toleranceMs, type Comparison } from './compare.ts';
 import { findKnownDifference } from './known-differences.ts';
@@ -79,7 +79,7 @@ export function formatComparisons(comparisons: readonly Comparison[]): string {
   return [
     `**${formatAgreeing(firm.filter(hasEffect))} effects in ${names.length} scenarios agree with Java.** An effect is a count above zero or a pause above ${toleranceMs / 1000} s, on either side. With the measures that show no effect, ${formatAgreeing(firm)} agree, and ${raceRows.length} more are races. The load average of the ${loads.length} runs on Kafka was ${formatRange('load', loads)}.`,
     formatTable(['scenario', 'runs', 'measure (client)', 'simulated', 'Java', 'librdkafka'], rows),
-    '## Races\n\nThe parentheses give the number of samples, and for a count how many of them were above zero.',
+    '### Races\n\nThe parentheses give the number of samples, and for a count how many of them were above zero.',
     formatTable(['scenario', 'measure (client)', 'simulated', 'Java', 'librdkafka', 'depends on'], raceRows),
   ].join('\n\n');
 }

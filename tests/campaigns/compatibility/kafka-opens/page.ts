@@ -1,4 +1,4 @@
-// Formats the outcomes of a run for docs/reports/kafka-opens.md.
+// Formats the outcomes of a run for docs/reports/compatibility.md.
 
 import { interoperabilityTests } from './stages.ts';
 

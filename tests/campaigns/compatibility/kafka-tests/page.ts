@@ -1,12 +1,9 @@
-// Generates docs/reports/kafka-tests.md, which reports the results of running Apache Kafka's own tests against
-// Highwater.
+// Formats the results of Apache Kafka's own tests for docs/reports/compatibility.md.
 
-import { formatMeasurementDetails } from '../../../support/reports.ts';
 import { testClassGroups } from './classes.ts';
 import { countOutcomes, simpleClassName, type KafkaTestOutcome } from './outcomes.ts';
 
-/** The section on limits is written by hand, so it is copied from `previousReport`. */
-export function renderReport(found: readonly KafkaTestOutcome[], previousReport: string): string {
+export function renderReport(found: readonly KafkaTestOutcome[]): string {
   const known = new Set(testClassGroups.flatMap(({ classes }) => classes));
   const outcomes = found.filter(({ className }) => known.has(className));
   const all = countOutcomes(outcomes);
@@ -25,13 +22,9 @@ export function renderReport(found: readonly KafkaTestOutcome[], previousReport:
     const items = [...names].map(([reason, tests]) => {
       return `- ${status === 'failed' ? `\`${reason}\`` : reason} (${[...tests].join(', ')})`;
     });
-    return items.length === 0 ? [] : [`## ${heading}`, '', ...items, ''];
+    return items.length === 0 ? [] : [`### ${heading}`, '', ...items, ''];
   };
-  return `${[
-    '# Apache Kafka’s own tests',
-    '',
-    formatMeasurementDetails('npm run campaign -- kafka-tests --write-docs'),
-    '',
+  return [
     `${known.size - notRun.length} classes of Apache Kafka 4.3.1’s integration tests ran against Highwater clusters, with Kafka’s own clients and assertions.`,
     ...(notRun.length === 0 ? [] : [`Not run: ${listNames(notRun)}.`]),
     '',
@@ -44,8 +37,5 @@ export function renderReport(found: readonly KafkaTestOutcome[], previousReport:
     '',
     ...listByReason('Failures', 'failed'),
     ...listByReason('Differences', 'differs'),
-    /^## Limits$.*/ms.exec(previousReport)?.[0] ?? '',
-  ]
-    .join('\n')
-    .trimEnd()}\n`;
+  ].join('\n');
 }

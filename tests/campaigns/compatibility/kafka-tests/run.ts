@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { findProjectRoot } from '../../benchmarks/clusters/cluster.ts';
-import { resolveReportPath } from '../../../support/reports.ts';
+import { writeFiguresToReport } from '../../../support/reports.ts';
 import { requireCommand, pinnedVersions, runCommand } from '../clients.ts';
 import { fetchJars, requireJava } from '../programs/jvm.ts';
 import { testClassGroups } from './classes.ts';
@@ -22,7 +22,7 @@ const usage = `usage: npm run campaign -- kafka-tests [options]
   --parallel N     run N classes at the same time (default 1)
   --json FILE      save the results as JSON after every class
   --with FILE,…    continue from saved results; their classes are not run again
-  --write-docs     write docs/reports/kafka-tests.md`;
+  --write-docs     write the results to docs/reports/compatibility.md`;
 
 const artifacts = [
   ...['kafka_2.13', 'kafka-tools', 'kafka-streams', 'kafka-streams-test-utils', 'kafka-test-common-runtime'],
@@ -90,8 +90,10 @@ async function main(): Promise<number> {
     rmSync(classes, { recursive: true, force: true });
   }
   const outcomes = results.map(classifyResult);
-  const report = resolveReportPath('kafka-tests');
-  if (values['write-docs']) writeFileSync(report, renderReport(outcomes, readFileSync(report, 'utf8')));
+  if (values['write-docs']) {
+    const command = 'npm run campaign -- kafka-tests --write-docs';
+    writeFiguresToReport('compatibility', command, renderReport(outcomes), 'kafka tests');
+  }
   const unexplained = outcomes.filter(({ is }) => is === 'failed');
   console.log(`${outcomes.filter(({ is }) => is === 'passed').length} passed, ${unexplained.length} failed`);
   return unexplained.length === 0 ? 0 : 1;
