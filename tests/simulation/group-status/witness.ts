@@ -1,5 +1,5 @@
 // Compares a group's status with the records that its consumers really processed.
-// The delays are those of docs/concepts/lag.md.
+// The delays are those of main/cluster/lag/README.md.
 
 import type { GroupStatus } from '../../../main/contract/views.ts';
 import { findNextRecord, transactionMs, type Cursor, type Group, type Workload } from './workload.ts';
