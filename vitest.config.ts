@@ -1,6 +1,7 @@
 // Configures the Vitest projects. A test's path decides its project, and each project is a stage of
 // build/testing/stage-plan.mjs. Browser tests are configured in playwright.config.ts.
 import { defaultExclude, defineConfig } from 'vitest/config';
+import { LongRunningFirst } from './build/testing/file-order.ts';
 
 /**
  * Options that speed up the tests:
@@ -40,6 +41,7 @@ export default defineConfig({
     onUnhandledError: (error) => error.name !== 'NodeStoppedError',
     // Use every core. By default, Vitest leaves one core idle.
     maxWorkers: '100%',
+    sequence: { sequencer: LongRunningFirst },
     projects: [
       {
         test: {

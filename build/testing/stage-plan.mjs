@@ -8,20 +8,21 @@
 /** @type {Plan} */
 const quickPlan = [
   [
-    ['build', 'smoke'],
-    ['types', 'lint', 'renderer-types', 'renderer'],
+    ['build', 'smoke', 'renderer'],
+    ['types', 'lint', 'renderer-types'],
   ],
   [['unit']],
 ];
 
 /**
- * A browser with its cluster needs a core, and uses it for as long as its test lasts. More lanes would therefore add
- * work as well as delays. The stages that judge real time have a phase to themselves.
+ * A browser with its cluster needs a core, and uses it for as long as its test lasts. More lanes of tests would
+ * therefore add work as well as delays. The static checks in the third lane have no deadlines, and run with the lowest
+ * priority while the tests wait. The stages that judge real time have a phase to themselves.
  * @type {Plan}
  */
 const remainderPlan = [
   [['timing', 'browser-timing']],
-  [['browser'], ['processes', 'desktop', 'page', 'format', 'imports', 'unused', 'package', 'slow', 'simulation']],
+  [['browser'], ['processes', 'desktop', 'page', 'package', 'slow', 'simulation'], ['format', 'imports', 'unused']],
 ];
 
 const plans = { quick: quickPlan, remainder: remainderPlan, all: [...quickPlan, ...remainderPlan] };

@@ -7,6 +7,7 @@ import { freemem, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { root } from '../root.mjs';
+import { spawnWithIdlePriority } from './idle-priority.mjs';
 import {
   readPlaywrightDurations,
   readVitestDurations,
@@ -71,11 +72,12 @@ function buildStageEnvironment(usesNetwork) {
 
 /**
  * Runs Node.js with `args` and resolves with its exit code. Each line of its output gets `label` as a prefix, because
- * two stages can run side by side.
+ * stages can run side by side. A background process uses only the CPU time that the others leave idle.
  */
-export function run(title, args, { env = {}, label = title, usesNetwork = false } = {}) {
+export function run(title, args, { env = {}, label = title, usesNetwork = false, isBackground = false } = {}) {
   console.log(`── ${title}`);
-  const child = spawn(process.execPath, args, {
+  const start = isBackground ? spawnWithIdlePriority : spawn;
+  const child = start(process.execPath, args, {
     cwd: root,
     stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...buildStageEnvironment(usesNetwork), ...env },
@@ -93,8 +95,8 @@ function fail(name) {
 }
 
 /** Runs a command. The summary counts it as one test, which passes if the exit code is 0. */
-export async function runCheckCommand(title, args) {
-  if ((await run(title, args)) === 0) passed += 1;
+export async function runCheckCommand(title, args, options = {}) {
+  if ((await run(title, args, options)) === 0) passed += 1;
   else fail(title);
 }
 

@@ -11,18 +11,25 @@ import { resolveDependencyScript, run, runCheckCommand, runPlaywright, runStages
 
 const runProject = (title, name, options) => runVitest(title, name, [`--project=${name}`], options);
 
+const inBackground = { isBackground: true };
+
 const stages = {
   ...commonCheckStages,
+  format: () => commonCheckStages.format(undefined, inBackground),
   imports: () =>
-    runCheckCommand('import rules (dependency-cruiser)', [
-      resolveDependencyScript('dependency-cruiser'),
-      '--config',
-      'build/testing/dependency-rules.cjs',
-      'main',
-      'app',
-      'renderer',
-    ]),
-  unused: () => runCheckCommand('dead code (knip)', [resolveDependencyScript('knip')]),
+    runCheckCommand(
+      'import rules (dependency-cruiser)',
+      [
+        resolveDependencyScript('dependency-cruiser'),
+        '--config',
+        'build/testing/dependency-rules.cjs',
+        'main',
+        'app',
+        'renderer',
+      ],
+      inBackground,
+    ),
+  unused: () => runCheckCommand('dead code (knip)', [resolveDependencyScript('knip')], inBackground),
   unit: () => runProject('unit and data-driven tests', 'unit'),
   renderer: () => runProject('renderer tests', 'renderer'),
   smoke: () => runProject('the main journeys on real processes', 'smoke'),
