@@ -211,9 +211,13 @@ function remove(text: string, path: YamlPath, index: number): string {
   return splice(rest, [afterColon, afterColon], ` ${formatYamlValue(empty)}`);
 }
 
+/** An edit locates several nodes in the same text. The nodes are shared, and must not be changed. */
+let lastParsed: { readonly text: string; readonly root: unknown } | null = null;
+
 /** Finds the node at a path. `entry` is its pair if the parent is a map, and otherwise the node itself. */
 function locate(text: string, path: YamlPath): { entry: unknown; node: unknown; parent: Collection | null } {
-  let node: unknown = parseDocument(text).contents;
+  if (lastParsed === null || lastParsed.text !== text) lastParsed = { text, root: parseDocument(text).contents };
+  let node: unknown = lastParsed.root;
   let entry = node;
   let parent: Collection | null = null;
   for (const part of path) {
