@@ -10,6 +10,7 @@ import { type ClusterModel, buildClusterModel, applyDelta } from './cluster-mode
 import { isUnreachable } from '../../main/contract/cluster-status.ts';
 import { FailureRecorder } from './failure-recorder.ts';
 import { ResponseCache } from './response-cache.ts';
+import { isCalm, Rest } from './rest.svelte.ts';
 import { TrafficHistory } from './traffic-history.ts';
 
 /**
@@ -17,6 +18,8 @@ import { TrafficHistory } from './traffic-history.ts';
  */
 const staleAfterMs = 3_000;
 const clockTickMs = 100;
+/** The age at which a resting diagram is redrawn. It must be less than `staleAfterMs`. */
+const restingAgeMsMax = 2_000;
 const snapshotRetryMs = 1_000;
 
 export class ClusterState {
@@ -32,6 +35,7 @@ export class ClusterState {
   snapshotProblem = $state<string | null>(null);
 
   readonly history = new TrafficHistory();
+  readonly rest = new Rest();
   readonly recorder: FailureRecorder;
   readonly bridge: PageTransport;
   readonly responses: ResponseCache;
@@ -64,7 +68,7 @@ export class ClusterState {
     });
     const clock = setInterval(() => {
       // A hidden page gets no new model either, so a running clock would only redraw the old one as stale.
-      if (!document.hidden) this.nowMs = performance.now();
+      if (!document.hidden) this.#tick();
     }, clockTickMs);
     return () => {
       this.#isFollowed = false;
@@ -123,9 +127,17 @@ export class ClusterState {
     return this.model.facts.wallMs + this.extrapolatedMs;
   }
 
+  #tick(): void {
+    this.nowMs = performance.now();
+    this.rest.tick();
+    const isUpdateHeld = this.#latest !== this.model && !this.paused && !this.#publishing;
+    if (isUpdateHeld && (!this.rest.isResting || this.ageMs >= restingAgeMsMax)) this.#publish();
+  }
+
   #execute(step: SnapshotSyncAction): void {
     if (step.do === 'request-snapshot') void this.#requestSnapshot();
     if (step.do === 'replace') {
+      this.rest.wake();
       this.#accept(step.deltas.reduce(applyDelta, buildClusterModel(step.view)));
     }
     if (step.do === 'apply' && this.#latest) this.#accept(applyDelta(this.#latest, step.delta), step.delta.events);
@@ -154,7 +166,9 @@ export class ClusterState {
     this.#latestReceivedAtMs = performance.now();
     if (model.facts.external === null) this.history.add(model);
     if (this.paused) this.heldBack += 1;
-    this.#publishSoon();
+    const isUrgent = (newEvents ?? []).length > 0 || !isCalm(model);
+    if (isUrgent) this.rest.wake();
+    if (isUrgent || !this.rest.isResting) this.#publishSoon();
   }
 
   /** Publishes the model on the next animation frame, coalescing all deltas that arrive before it. */

@@ -22,6 +22,7 @@
 
   const { cluster, router, preferences, screen } = getPage();
   const model = getModel();
+  $effect(() => cluster.rest.allow(window));
   const feed = new ProducerFeed(cluster.bridge, model);
   const rates = new CommitRates();
   const services = new FlowServices();
@@ -94,7 +95,7 @@
       <!-- The first layout waits for the producers, which would otherwise move the cards a moment later. -->
       {#if feed.isLoaded || feed.refusal || !feed.isAvailable}
         {#key JSON.stringify(filter)}
-          <FlowMap {flow} {producersNote} isStill={cluster.freshness !== 'live'} />
+          <FlowMap {flow} {producersNote} isStill={cluster.freshness !== 'live' || cluster.rest.isResting} />
         {/key}
         <footer>
           <span class:cut={isCut}>

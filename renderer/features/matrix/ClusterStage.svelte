@@ -19,6 +19,7 @@
   const { topic }: { topic: string } = $props();
   const { cluster, actions, screen, router, preferences, clusterPreferences } = getPage();
   const model = getModel();
+  $effect(() => cluster.rest.allow(window));
 
   function chooseTopic(name: string): void {
     clusterPreferences.set('stageTopic', name);
@@ -71,7 +72,7 @@
 <Stage
   {stage}
   hidesCaption
-  isStill={cluster.freshness !== 'live'}
+  isStill={cluster.freshness !== 'live' || cluster.rest.isResting}
   onpartition={(partition) => router.setQuery({ topic, partition: partition === null ? null : String(partition) })}
   {toolbar}
   onkill={model.current.facts.external === null ? (id) => void actions.broker('kill', id) : undefined}

@@ -32,7 +32,7 @@
     children?: Snippet;
     /** The playback time of a replay. If undefined, the diagram shows a live cluster. */
     clockMs?: number;
-    /** Stops the traffic animation, for use while the live data is paused or stale. */
+    /** Stops the traffic animation, for use while the live data is paused or stale, or the diagram rests. */
     isStill?: boolean;
     /** Omits the caption, for a screen that has its own headline. */
     hidesCaption?: boolean;

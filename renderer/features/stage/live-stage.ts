@@ -4,6 +4,7 @@
 import type { DrillProgress } from '../../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
+import { isCalm } from '../../state/rest.svelte.ts';
 import { buildStageState } from './build-stage.ts';
 import {
   consumptionRateWindowMs,
@@ -31,15 +32,8 @@ export function findDisplayedAgeMs({ events, facts }: ClusterModel, ageMs: numbe
  * Whether no duration or countdown is running, so that the stage need not be computed again between two samples. An
  * external cluster never counts as steady, because its samples are seconds apart.
  */
-export function isSteady({ facts, brokers }: ClusterModel): boolean {
-  return (
-    facts.external === null &&
-    facts.state === 'ready' &&
-    facts.faults.length === 0 &&
-    facts.workload.unavailableForMs === null &&
-    (facts.producers ?? []).every(({ blockedMs }) => blockedMs === 0) &&
-    brokers.every(({ process }) => process === 'running')
-  );
+export function isSteady(cluster: ClusterModel): boolean {
+  return cluster.facts.external === null && isCalm(cluster);
 }
 
 export class LiveStageBuilder {
