@@ -1,33 +1,31 @@
-// `npm run campaign -- bench-idle` measures the CPU and memory that the desktop app and its three brokers use while
-// the user does nothing, with the stage visible and with the window hidden. It needs Linux, Electron and a build. It
-// drives the app through the main process's inspector, because Playwright makes every page believe that it is visible.
+// `npm run campaign -- bench-idle` measures the CPU and memory of the desktop app and its three brokers: in use, left
+// alone with the stage visible, and with the window hidden. It needs Linux, Electron and a build.
+//
+//   --other PATH   runs the built checkout of another version at the same time; the screen must be 2,880 pixels wide
+//   --write-docs   writes the table to docs/reports/benchmarks.md
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { join } from 'node:path';
-import { WebSocket } from 'ws';
-import { findElectronBinary } from '../../../build/starting/electron-binary.mjs';
-import { assertDefined } from '../../../main/core/assert.ts';
-import { createTemporaryDirectory } from '../../support/cluster.ts';
-import { electronArguments } from '../../support/electron-double/launch.ts';
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
 import { writeFiguresToReport } from '../../support/reports.ts';
-import { findProjectRoot, pause, pollUntil } from './clusters/cluster.ts';
+import { findProjectRoot, pause } from './clusters/cluster.ts';
+import { startDesktopApp, type DesktopApp } from './desktop-app.ts';
 import { listProcessTree, readCpuSeconds, readPssBytes } from './processes.ts';
 import { formatSamples } from './report.ts';
 
-const startMs = 3000;
 const settleMs = 15_000;
+/** The last input is one sample old when this wait begins, and the stage rests 30 s after it. */
+const untilRestMs = 22_000;
 const sampleMs = 10_000;
 const sampleCount = 3;
-const electron = `process.getBuiltinModule('node:module').createRequire(process.execPath)('electron')`;
-const firstWindow = `${electron}.BrowserWindow.getAllWindows()[0]`;
+const windowSize = { width: 1440, height: 900 };
 
-/** Returns the median and range of the percentage of a core that a process and its descendants use. */
-async function measure(root: number): Promise<string> {
-  await pause(settleMs);
-  const tree = listProcessTree(root);
+/** Returns the median and range of the percentage of a core that the app's processes use. */
+async function measureCpu(app: DesktopApp, { movesPointer = false } = {}): Promise<string> {
+  const tree = listProcessTree(app.pid);
   const percentages: number[] = [];
   for (let sample = 0; sample < sampleCount; sample++) {
+    if (movesPointer) await app.callWindow(`webContents.sendInputEvent({ type: 'mouseMove', x: ${sample + 1}, y: 1 })`);
     const before = readCpuSeconds(tree);
     await pause(sampleMs);
     percentages.push(((readCpuSeconds(tree) - before) * 100_000) / sampleMs);
@@ -35,62 +33,55 @@ async function measure(root: number): Promise<string> {
   return formatSamples(percentages);
 }
 
-async function evaluateInMainProcess(inspector: WebSocket, expression: string): Promise<unknown> {
-  const params = { expression, awaitPromise: true, returnByValue: true };
-  inspector.send(JSON.stringify({ id: 1, method: 'Runtime.evaluate', params }));
-  const [message] = await once(inspector, 'message');
-  return (JSON.parse(String(message)) as { result?: { result?: { value?: unknown } } }).result?.result?.value;
+/** Returns the cells of one row. `position` places the windows side by side, so that none covers another. */
+async function measureApp(app: DesktopApp, position: number): Promise<readonly string[]> {
+  await app.callWindow(`setBounds(${JSON.stringify({ ...windowSize, x: position * windowSize.width, y: 0 })})`);
+  await pause(settleMs);
+  const inUse = await measureCpu(app, { movesPointer: true });
+  await pause(untilRestMs);
+  const leftAlone = await measureCpu(app);
+  await app.waitForPage(`!document.hidden && document.querySelector('[aria-label=Stage]') !== null`);
+  await app.callWindow('hide()');
+  await app.waitForPage('document.hidden');
+  await pause(settleMs);
+  return [inUse, leftAlone, await measureCpu(app)];
 }
 
-function waitForPage(inspector: WebSocket, condition: string): Promise<true> {
-  const expression = `${firstWindow}?.webContents.executeJavaScript(${JSON.stringify(condition)})`;
-  return pollUntil(
-    condition,
-    60_000,
-    async () => (await evaluateInMainProcess(inspector, expression)) === true || null,
-  );
+/** PSS divides shared pages among processes, so the other app must have exited. */
+async function measureMegabytes(app: DesktopApp): Promise<number> {
+  await app.callWindow('show()');
+  await pause(sampleMs);
+  return Math.round(readPssBytes(listProcessTree(app.pid)) / 1e6);
 }
 
-/** Returns the CPU figures for the visible stage and for the hidden window, and the memory with the stage visible. */
-async function measureApp(home: string, flags: readonly string[]): Promise<readonly string[]> {
-  const sandbox = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
-  const options = [`--user-data-dir=${join(home, 'user-data')}`, `--data=${join(home, 'data')}`, '--cluster-port=0'];
-  const args = ['--inspect=0', ...sandbox, ...electronArguments, findProjectRoot(), ...options, ...flags];
-  const app = spawn(assertDefined(findElectronBinary(), 'Electron’s binary'), args, { stdio: 'pipe' });
-  const exited = once(app, 'exit');
-  let stderr = '';
-  app.stderr.on('data', (chunk: Buffer) => (stderr += chunk.toString()));
-  let inspector: WebSocket | undefined;
-  try {
-    const url = await pollUntil('the inspector', 60_000, () => Promise.resolve(/ws:\S+/.exec(stderr)?.[0] ?? null));
-    inspector = new WebSocket(url);
-    await once(inspector, 'open');
-    // The inspector would interrupt the app's own start-up code.
-    await pause(startMs);
-    await waitForPage(inspector, `!document.hidden && /\\bReady\\b/.test(document.querySelector('header')?.innerText)`);
-    const root = assertDefined(app.pid, 'the process id');
-    const visible = await measure(root);
-    const megabytes = Math.round(readPssBytes(listProcessTree(root)) / 1e6);
-    await evaluateInMainProcess(inspector, `${firstWindow}.hide()`);
-    await waitForPage(inspector, 'document.hidden');
-    return [visible, await measure(root), String(megabytes)];
-  } finally {
-    // The app would not exit while an inspector is attached.
-    inspector?.terminate();
-    app.kill('SIGTERM');
-    await exited;
-  }
+function readVersion(checkout: string): string {
+  return (JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8')) as { version: string }).version;
 }
 
+const { values } = parseArgs({ options: { other: { type: 'string' }, 'write-docs': { type: 'boolean' } } });
+const checkouts = [...(values.other === undefined ? [] : [resolve(values.other)]), findProjectRoot()];
 const rows = [
-  '| all processes | % of a core, stage visible | % of a core, window hidden | memory (PSS), MB |',
-  '| - | -: | -: | -: |',
+  '| % of a core, all processes | stage in use | stage left alone | window hidden | memory (PSS), MB |',
+  '| - | -: | -: | -: | -: |',
 ];
 for (const [title, flags] of Object.entries({ 'with the demo': [], 'without the demo': ['--no-demo'] })) {
-  const home = createTemporaryDirectory();
-  const cells = await measureApp(home.path, flags).finally(() => home.remove());
-  rows.push(`| ${title} | ${cells.join(' | ')} |`);
+  const apps: { readonly app: DesktopApp; readonly version: string }[] = [];
+  try {
+    for (const checkout of checkouts)
+      apps.push({ version: readVersion(checkout), app: await startDesktopApp(checkout, flags) });
+    const cells = await Promise.all(apps.map(({ app }, position) => measureApp(app, position)));
+    for (const [position, { app, version }] of apps.entries()) {
+      const memory = position === apps.length - 1 ? await measureMegabytes(app) : 'not measured';
+      rows.push(`| ${version} ${title} | ${cells[position]?.join(' | ')} | ${memory} |`);
+      console.error(rows.at(-1));
+      await app.close();
+    }
+  } finally {
+    await Promise.all(apps.map(({ app }) => app.close()));
+  }
 }
 console.log(rows.join('\n'));
-if (process.argv.includes('--write-docs'))
-  writeFiguresToReport('benchmarks', 'npm run campaign -- bench-idle', rows.join('\n'), 'idle app');
+if (values['write-docs'] === true) {
+  const command = `npm run campaign -- bench-idle${values.other === undefined ? '' : ' --other PATH'}`;
+  writeFiguresToReport('benchmarks', command, rows.join('\n'), 'idle app');
+}
