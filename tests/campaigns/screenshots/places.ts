@@ -99,6 +99,14 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     cluster: 'services',
     height: 520,
   },
+  {
+    ...targetAt('presets', '#/producers', async (page) => {
+      await page.getByRole('button', { name: 'Node', exact: true }).click();
+      await page.getByRole('link', { name: 'Watch the loss' }).waitFor({ timeout: 60_000 });
+    }),
+    cluster: 'services',
+    height: 940,
+  },
   targetAt('quorum', '#/quorum', (page) => page.getByRole('tab', { name: 'Metadata log' }).waitFor()),
   targetAt('topics', '#/topics', (page) => row(page, /balances/)),
   targetAt('topic-partitions', '#/topics/orders?tab=partitions', (page) => row(page, /^0\b/)),

@@ -1,4 +1,5 @@
-// The clients in the picture of the Flow screen: three services, a retry topic, and a consumer of a misspelled topic.
+// The clients in the pictures of Flow and Presets: three services, one of them with acks=1, a retry topic, and a
+// consumer of a misspelled topic.
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { createKafkaJsClient, createTopic } from '../../support/kafkajs.ts';
@@ -25,7 +26,10 @@ export async function startShopServices(bootstrap: string): Promise<Stop> {
   const stopping = new AbortController();
   const sending = (async () => {
     for (let order = 1; !stopping.signal.aborted; order++)
-      await Promise.all([checkout.send({ topic: 'shop.orders', messages: [{ value: String(order) }] }), pause(100)]);
+      await Promise.all([
+        checkout.send({ topic: 'shop.orders', acks: 1, messages: [{ value: String(order) }] }),
+        pause(100),
+      ]);
   })();
   return async () => {
     stopping.abort();
