@@ -138,6 +138,10 @@ export class WorkspaceActions {
     this.#notices.warn('The imported cluster has an address for other machines', detail, null, 'import');
   }
 
+  warnOfImportRisk(risk: string): void {
+    this.#notices.warn('Use the imported cluster only if you trust its file', risk, null, 'import-risk');
+  }
+
   reportOmissions(omitted: readonly string[]): void {
     if (omitted.length > 0)
       this.#notices.warn(

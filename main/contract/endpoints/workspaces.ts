@@ -202,7 +202,13 @@ export type WorkspaceEndpointOutputs = {
   'workspaces.reset': { readonly freedBytes: number };
   'workspaces.delete': null;
   'workspaces.export': { readonly fileName: string; readonly text: string; readonly omitted: readonly string[] };
-  'workspaces.import': { readonly id: string; readonly omitted: readonly string[]; readonly advertise?: string };
+  'workspaces.import': {
+    readonly id: string;
+    readonly omitted: readonly string[];
+    readonly advertise?: string;
+    /** Says which of this machine's secrets or programs the cluster would use, if any. */
+    readonly risk: string | null;
+  };
   'workspaces.checkProject': ProjectSummary;
   'workspaces.createFromProject': { readonly id: string; readonly warnings: readonly string[] };
   'workspaces.dataSize': { readonly bytes: number };

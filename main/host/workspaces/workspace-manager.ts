@@ -33,6 +33,7 @@ import { SharedSchemaRegistrySettings } from './shared-schema-registry-settings.
 import { saveStop, StopMarks } from './stop-marks.ts';
 import { parseWorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore, type FillWorkspace, type StoredWorkspace } from './workspace-store.ts';
+import { describeImportRisk } from './import-risks.ts';
 import { exportWorkspace, importWorkspace } from './workspace-export.ts';
 import { listWorkspaceRows } from './workspace-rows.ts';
 import { readActivity } from './workspace-obstacle.ts';
@@ -374,7 +375,8 @@ export class WorkspaceManager implements AppApi {
         this.#requireValid(file.settings);
         const id = await importWorkspace(stores, { ...file, name: name ?? file.name });
         const advertise = file.settings.kind === 'local' ? file.settings.advertise : undefined;
-        return notifyChanged({ id, omitted: file.omitted ?? [], ...(advertise ? { advertise } : {}) });
+        const risk = describeImportRisk(file.settings);
+        return notifyChanged({ id, omitted: file.omitted ?? [], risk, ...(advertise ? { advertise } : {}) });
       },
       'workspaces.checkProject': async ({ fileName, text }) => (await loadProjects()).summarizeProject(fileName, text),
       'workspaces.createFromProject': async ({ name, upload }) => {

@@ -18,12 +18,13 @@
   }
 
   async function add(): Promise<void> {
-    const { id, omitted, advertise } = await workspaceActions.request('workspaces.import', {
+    const { id, omitted, advertise, risk } = await workspaceActions.request('workspaces.import', {
       text,
       name: name.trim() || null,
     });
     workspaceActions.reportOmissions(omitted);
     if (advertise !== undefined) workspaceActions.warnOfOpenNetwork(advertise);
+    if (risk !== null) workspaceActions.warnOfImportRisk(risk);
     router.setQuery({ selected: id });
     workspaceActions.close();
   }
@@ -32,7 +33,7 @@
 <Dialog
   bind:open={() => true, () => workspaceActions.close()}
   title="Import a cluster"
-  description="Use a file created by “Export as a file”. It contains settings, never data or passwords."
+  description="Use a file created by “Export as a file”. It contains settings, but no records."
   width={520}
 >
   <DialogForm
