@@ -65,9 +65,9 @@ async function run(directory: string, [program, ...args]: readonly string[]) {
   return { exitCode: child.signalCode ?? child.exitCode ?? 0, output };
 }
 
-async function follow(guide: string): Promise<string> {
+async function follow(guide: string, folder = 'docs/guides'): Promise<string> {
   const directory = createProject();
-  const steps = readGuideSteps(readFileSync(join(root, 'docs/guides', `${guide}.md`), 'utf8'));
+  const steps = readGuideSteps(readFileSync(join(root, folder, `${guide}.md`), 'utf8'));
   expect(steps.some(({ kind }) => kind === 'command')).toBe(true);
   for (const step of steps) {
     if (step.kind === 'file') {
@@ -91,6 +91,8 @@ test('an excerpt matches other figures, but not other words or a count that is n
   expect(findMissingLines(shown, 'PASSED 1,183 acknowledged in 900 ms, 0 lost\nwritten on shop')).toEqual([]);
   expect(findMissingLines(shown, 'PASSED 464 acknowledged in 1.2 s, 3 lost\nread on shop')).toEqual(shown);
 });
+
+test('the drill in the README works as written', () => follow('README', '.'));
 
 test('the guide to test suites works as written', () => follow('test-suite'));
 
