@@ -194,6 +194,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
   targetAt('drills', '#/drills', (page) => text(page, /leader/i)),
   {
     name: 'drill-run',
+    height: 900,
     cluster: 'fresh',
     show: async (page) => {
       await navigateToHash(page, '#/drills/leader-crash');
