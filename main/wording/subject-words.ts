@@ -135,7 +135,7 @@ export function listKeyNotes(verdict: DrillVerdict, harms: readonly Harm[]): rea
   const hasShortTimeouts = shortTimeouts.length > 0 || producers.some((each) => each.shortenedTimeouts !== undefined);
   const hasPause = harms.some(({ measure }) => isDurationKey(measure));
   return [
-    hasRepeatedPause(verdict) && 'A client was paused more than once, and its longest pause is stated.',
+    hasRepeatedPause(verdict) && 'A client was paused or slow more than once, and the longest period is stated.',
     ...keyAssumptions,
     unverified > 0 && `${plural(unverified, 'record')} remained ${unverifiedText}.`,
     hasShortTimeouts && hasPause && 'This run used short timeouts. With Kafka’s defaults, pauses can be longer.',
