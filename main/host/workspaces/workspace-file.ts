@@ -66,7 +66,7 @@ export function parseWorkspaceFile(text: string, sourceName: string): WorkspaceF
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw new ClusterError('WORKSPACE_DAMAGED', `${sourceName} is not JSON`, 'export the workspace again', error);
+    throw new ClusterError('WORKSPACE_DAMAGED', `${sourceName} is not JSON`, 'export the cluster again', error);
   }
   const stated = v.safeParse(headerSchema, value);
   if (!stated.success) {
