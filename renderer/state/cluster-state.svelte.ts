@@ -167,7 +167,7 @@ export class ClusterState {
     if (model.facts.external === null) this.history.add(model);
     if (this.paused) this.heldBack += 1;
     const isUrgent = (newEvents ?? []).length > 0 || !isCalm(model);
-    if (isUrgent) this.rest.wake();
+    if (!isCalm(model)) this.rest.wake();
     if (isUrgent || !this.rest.isResting) this.#publishSoon();
   }
 

@@ -3,7 +3,9 @@
 
 import type { ClusterModel } from './cluster-model.ts';
 
-const restAfterMs = 30_000;
+const afterInputMs = 30_000;
+/** This is short, because writes often pause briefly on a busy machine. */
+const afterDisturbanceMs = 2_000;
 const inputEvents = ['pointermove', 'pointerdown', 'wheel', 'keydown', 'focus'];
 
 /** Whether the cluster is ready, with no fault and no blocked producer. */
@@ -20,11 +22,11 @@ export function isCalm({ facts, brokers }: ClusterModel): boolean {
 export class Rest {
   isResting = $state(false);
   #diagramCount = 0;
-  #wokenMs = 0;
+  #awakeUntilMs = 0;
 
   /** Allows resting while `target` gets no input, until the returned function is called. */
   allow(target: EventTarget): () => void {
-    const wake = (): void => this.wake();
+    const wake = (): void => this.wake(afterInputMs);
     for (const name of inputEvents) target.addEventListener(name, wake, { capture: true, passive: true });
     this.#diagramCount++;
     wake();
@@ -35,11 +37,11 @@ export class Rest {
   }
 
   /** Ends the rest with the next tick. */
-  wake(): void {
-    this.#wokenMs = performance.now();
+  wake(durationMs = afterDisturbanceMs): void {
+    this.#awakeUntilMs = Math.max(this.#awakeUntilMs, performance.now() + durationMs);
   }
 
   tick(): void {
-    this.isResting = this.#diagramCount > 0 && performance.now() - this.#wokenMs >= restAfterMs;
+    this.isResting = this.#diagramCount > 0 && performance.now() >= this.#awakeUntilMs;
   }
 }

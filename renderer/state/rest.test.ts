@@ -52,15 +52,24 @@ test('a resting diagram shows the last update, and then becomes stale', async ()
   expect([isCurrent(), state.freshness]).toEqual([true, 'stale']);
 });
 
-test.each([
-  ['an event', { events: [{ entry: { kind: 'cluster.suspended', durationMs: 5000 }, monotonicMs: 1, wallMs: 1 }] }],
-  ['a degraded cluster', { cluster: { state: 'degraded' } }],
-])('%s is shown at once, and ends the rest', async (_name, delta) => {
+test('an event on a calm cluster is shown at once, without ending the rest', async () => {
   const { state, send, isCurrent } = await openRestingDiagram();
-  send(delta as unknown as ClusterDelta);
+  const entry = { kind: 'client.recovered', client: 'producer', unavailableMs: 300 };
+  send({ events: [{ entry, monotonicMs: 1, wallMs: 1 }] } as unknown as ClusterDelta);
   expect(isCurrent()).toBe(true);
   vi.advanceTimersByTime(100);
+  expect(state.rest.isResting).toBe(true);
+});
+
+test('a failure is shown at once, and the diagram rests again only after the recovery', async () => {
+  const { state, send, isCurrent, countRedraws } = await openRestingDiagram();
+  send({ cluster: { state: 'degraded' } });
+  expect(isCurrent()).toBe(true);
+  expect(countRedraws(60)).toBe(120);
   expect(state.rest.isResting).toBe(false);
+  send({ cluster: { state: 'ready' } });
+  countRedraws(2);
+  expect(state.rest.isResting).toBe(true);
 });
 
 test.each(['pointermove', 'keydown'])('%s ends the rest', async (name) => {
