@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { writeFiguresToReport } from '../../support/reports.ts';
 import { findProjectRoot, pause } from './clusters/cluster.ts';
 import { startDesktopApp, type DesktopApp } from './desktop-app.ts';
-import { listProcessTree, readCpuSeconds, readPssBytes } from './processes.ts';
+import { listProcessTree, readCpuSeconds, readPssBytes, trackStealTime } from './processes.ts';
 import { formatSamples } from './report.ts';
 
 const settleMs = 15_000;
@@ -60,6 +60,7 @@ function readVersion(checkout: string): string {
 
 const { values } = parseArgs({ options: { other: { type: 'string' }, 'write-docs': { type: 'boolean' } } });
 const checkouts = [...(values.other === undefined ? [] : [resolve(values.other)]), findProjectRoot()];
+const describeStealTime = trackStealTime();
 const rows = [
   '| % of a core, all processes | stage in use | stage left alone | window hidden | memory (PSS), MB |',
   '| - | -: | -: | -: | -: |',
@@ -80,6 +81,7 @@ for (const [title, flags] of Object.entries({ 'with the demo': [], 'without the 
     await Promise.all(apps.map(({ app }) => app.close()));
   }
 }
+rows.push('', describeStealTime());
 console.log(rows.join('\n'));
 if (values['write-docs'] === true) {
   const command = `npm run campaign -- bench-idle${values.other === undefined ? '' : ' --other PATH'}`;

@@ -60,14 +60,29 @@ export function readPssBytes(pids: Iterable<number>): number {
  * the background load.
  */
 export async function measureMachineCpuPercent(overMs: number): Promise<number> {
-  const before = busyTicks();
+  const before = readMachineTicks().busy;
   const startedMs = performance.now();
   await pause(overMs);
-  return (100 * (busyTicks() - before)) / ticksPerSecond / ((performance.now() - startedMs) / 1000);
+  return (100 * (readMachineTicks().busy - before)) / ticksPerSecond / ((performance.now() - startedMs) / 1000);
 }
 
-function busyTicks(): number {
+/**
+ * Returns a function that states how much CPU time a virtual machine has lost to its host since this call. No local
+ * process shows that load, but it distorts every duration.
+ */
+export function trackStealTime(): () => string {
+  const before = readMachineTicks();
+  return () => {
+    const { stolen, total } = readMachineTicks();
+    const percent = (100 * (stolen - before.stolen)) / (total - before.total);
+    return `CPU steal time was ${percent.toFixed(0)} %.`;
+  };
+}
+
+function readMachineTicks(): { readonly busy: number; readonly stolen: number; readonly total: number } {
   const [line = ''] = readFileSync('/proc/stat', 'utf8').split('\n');
-  const [user = 0, nice = 0, system = 0, , , irq = 0, softIrq = 0] = line.trim().split(/\s+/).slice(1).map(Number);
-  return user + nice + system + irq + softIrq;
+  const fields = line.trim().split(/\s+/).slice(1).map(Number);
+  const [user = 0, nice = 0, system = 0, idle = 0, ioWait = 0, irq = 0, softIrq = 0, stolen = 0] = fields;
+  const busy = user + nice + system + irq + softIrq;
+  return { busy, stolen, total: busy + idle + ioWait + stolen };
 }

@@ -25,7 +25,7 @@ import { messageSearchBenchmark } from './parts/search.ts';
 import { startupBenchmark } from './parts/start.ts';
 import { steadyLoadBenchmark } from './parts/steady.ts';
 import { throughputBenchmark } from './parts/throughput.ts';
-import { measureMachineCpuPercent } from './processes.ts';
+import { measureMachineCpuPercent, trackStealTime } from './processes.ts';
 import { formatResultsAsJson, formatResultTable } from './report.ts';
 
 // Benchmarks with the same `profile` run in the order listed here, and normally share a cluster.
@@ -93,6 +93,7 @@ const backgroundLoad: BenchmarkMetric = {
 };
 const backgroundSampleMs = 3000;
 const backgroundPercentMax = 10;
+const describeStealTime = trackStealTime();
 const mainTable: ReportSection = { page: 'benchmarks', section: 'figures' };
 
 type Configs = Readonly<Record<string, string>>;
@@ -240,7 +241,7 @@ function describeConditions(
   profile: ProfileName | null,
 ): string {
   const summary = rounds === 1 ? 'One round' : `Median and range of ${rounds} rounds`;
-  const line = `${summary}${profile === null ? '' : `, profile ${profile}`}.`;
+  const line = `${summary}${profile === null ? '' : `, profile ${profile}`}. ${describeStealTime()}`;
   const noise = Math.max(...[...results.values()].flatMap((samples) => samples.get(backgroundLoad.key) ?? []));
   if (noise <= backgroundPercentMax) return line;
   return `${line}\n**Other processes used up to ${noise.toFixed(0)} % of a core: these figures are not to be relied on.**`;
