@@ -31,7 +31,7 @@
       <strong>The engine refused this page.</strong>
       <span class="truncate"
         >{connection.reason ||
-          'Its address is from an earlier session. Open the address that “highwater app” prints.'}</span
+          'Its address lacks the token, or is from an earlier session. Open the address that “highwater app” prints.'}</span
       >
     {/if}
   </div>

@@ -4,18 +4,21 @@
 <script lang="ts">
   import type { ExternalClusterStatus } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
+  import { formatTime } from '../../text/date-time.ts';
   import { formatAge, formatTimeOfDayWithMillis, formatDuration, plural } from '../../text/format.ts';
   import Panel from '../../ui/Panel.svelte';
 
   const { external }: { external: ExternalClusterStatus } = $props();
   const { cluster } = getPage();
   const ageMs = $derived(Math.max(0, cluster.engineNowMs - external.lookedWallMs));
+  /** The cluster's clock stands still while the view is not live, so an age would then stay at "now". */
+  const lastPoll = $derived(cluster.freshness === 'live' ? formatAge(ageMs) : formatTime(external.lookedWallMs));
 </script>
 
 <Panel title="Connection" meta={external.isReadOnly ? 'read-only' : ''}>
   <div class="body">
     <p data-tip="Last poll at {formatTimeOfDayWithMillis(external.lookedWallMs)}">
-      Polled every {formatDuration(external.everyMs)} (last poll: {formatAge(ageMs)}). Polling can’t detect causes or
+      Polled every {formatDuration(external.everyMs)} (last poll: {lastPoll}). Polling can’t detect causes or
       shorter-lived changes.
     </p>
     {#if external.gaps.length > 0}

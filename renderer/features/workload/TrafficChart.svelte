@@ -70,7 +70,7 @@
     <caption>Traffic over the last {trafficSpanMs / 1000} seconds</caption>
     <tbody>
       <tr><th scope="row">Gaps in the demo’s writes</th><td>{gaps.length}</td></tr>
-      <tr><th scope="row">Longest gap</th><td>{formatDuration(longestGapMs)}</td></tr>
+      <tr><th scope="row">The demo’s longest gap</th><td>{formatDuration(longestGapMs)}</td></tr>
       <tr><th scope="row">Faults and elections marked</th><td>{marks.length}</td></tr>
     </tbody>
   </table>
