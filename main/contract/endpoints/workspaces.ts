@@ -206,7 +206,7 @@ export type WorkspaceEndpointOutputs = {
     readonly id: string;
     readonly omitted: readonly string[];
     readonly advertise?: string;
-    /** Says which of this machine's secrets or programs the cluster would use, if any. */
+    /** Describes which of this machine's secrets or programs the cluster would use, if any. */
     readonly risk: string | null;
   };
   'workspaces.checkProject': ProjectSummary;

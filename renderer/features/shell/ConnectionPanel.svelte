@@ -11,7 +11,7 @@
   const { external }: { external: ExternalClusterStatus } = $props();
   const { cluster } = getPage();
   const ageMs = $derived(Math.max(0, cluster.engineNowMs - external.lookedWallMs));
-  /** The cluster's clock stands still while the view is not live, so an age would then stay at "now". */
+  /** The cluster's clock stops while the view is not live, so an age would then stay at "now". */
   const lastPoll = $derived(cluster.freshness === 'live' ? formatAge(ageMs) : formatTime(external.lookedWallMs));
 </script>
 
