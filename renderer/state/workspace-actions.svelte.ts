@@ -133,13 +133,18 @@ export class WorkspaceActions {
     this.reportOmissions(file.omitted);
   }
 
-  warnOfOpenNetwork(address: string): void {
+  warnOfOpenNetwork(id: string, address: string): void {
     const detail = `Once it is started, every machine that reaches this one can connect to it, as ${address}. To prevent that, clear the address in Edit settings.`;
-    this.#notices.warn('The imported cluster has an address for other machines', detail, null, 'import');
+    this.#notices.warn(
+      `The imported cluster ${id} has an address for other machines`,
+      detail,
+      null,
+      `address of ${id}`,
+    );
   }
 
-  warnOfImportRisk(risk: string): void {
-    this.#notices.warn('Use the imported cluster only if you trust its file', risk, null, 'import-risk');
+  warnOfImportRisk(id: string, risk: string): void {
+    this.#notices.warn(`Use the imported cluster ${id} only if you trust its file`, risk, null, `risk of ${id}`);
   }
 
   reportOmissions(omitted: readonly string[]): void {

@@ -10,6 +10,7 @@
 
   const { external }: { external: ExternalClusterStatus } = $props();
   const { cluster } = getPage();
+  const hasPolled = $derived(external.lookedWallMs > 0);
   const ageMs = $derived(Math.max(0, cluster.engineNowMs - external.lookedWallMs));
   /** The cluster's clock stops while the view is not live, so an age would then stay at "now". */
   const lastPoll = $derived(cluster.freshness === 'live' ? formatAge(ageMs) : formatTime(external.lookedWallMs));
@@ -17,9 +18,9 @@
 
 <Panel title="Connection" meta={external.isReadOnly ? 'read-only' : ''}>
   <div class="body">
-    <p data-tip="Last poll at {formatTimeOfDayWithMillis(external.lookedWallMs)}">
-      Polled every {formatDuration(external.everyMs)} (last poll: {lastPoll}). Polling can’t detect causes or
-      shorter-lived changes.
+    <p data-tip={hasPolled ? `Last poll at ${formatTimeOfDayWithMillis(external.lookedWallMs)}` : undefined}>
+      Polled every {formatDuration(external.everyMs)} (last poll: {hasPolled ? lastPoll : 'none yet'}). Polling can’t
+      detect causes or shorter-lived changes.
     </p>
     {#if external.gaps.length > 0}
       <details>

@@ -23,8 +23,8 @@
       name: name.trim() || null,
     });
     workspaceActions.reportOmissions(omitted);
-    if (advertise !== undefined) workspaceActions.warnOfOpenNetwork(advertise);
-    if (risk !== null) workspaceActions.warnOfImportRisk(risk);
+    if (advertise !== undefined) workspaceActions.warnOfOpenNetwork(id, advertise);
+    if (risk !== null) workspaceActions.warnOfImportRisk(id, risk);
     router.setQuery({ selected: id });
     workspaceActions.close();
   }
