@@ -17,9 +17,15 @@ test(
   async () => {
     const longLives = lives(24).filter(({ steps }) => steps.length >= 16);
     const property = fc.asyncProperty(longLives, (life) => runLife(life, { cli: cliPath }));
-    await expect(
-      fc.assert(property, { seed: 1, numRuns: 1, unbiased: true, endOnFailure: true }),
-    ).resolves.toBeUndefined();
+    const { errorInstance, numRuns } = await fc.check(property, {
+      seed: 1,
+      numRuns: 1,
+      unbiased: true,
+      endOnFailure: true,
+    });
+    // The suite's summary has only the message, which must therefore name the step and the difference.
+    expect(errorInstance, String(errorInstance)).toBeNull();
+    expect(numRuns).toBe(1);
   },
   timeoutMs,
 );
@@ -49,7 +55,9 @@ test(
       { kind: 'replicate' },
       { kind: 'reset' },
     ];
-    await expect(runLife({ brokers: 1, steps }, { cli: cliPath })).resolves.toBeUndefined();
+    const checked: Step[] = [];
+    await runLife({ brokers: 1, steps }, { cli: cliPath, onStep: (step) => checked.push(step) });
+    expect(checked).toEqual(steps);
   },
   timeoutMs,
 );
