@@ -13,6 +13,8 @@ import {
   assignExternalPorts,
   assignRegistryPorts,
   assignSecuredPorts,
+  hasPickedPorts,
+  reservePickedPorts,
 } from './port-assignment.ts';
 import { logDirsMax, type Topology } from './topology.ts';
 import type { LaunchOptions } from './launch-options.ts';
@@ -42,13 +44,10 @@ export async function decideTopology(
   const ids = resolved.brokers.map(({ id }) => id);
   const controllerIds = decideControllerIds(options, ids, stored, directory.path);
   const portSources = { network: runtime.network, free };
-  const assigned = await assignBrokerPorts(
-    portSources,
-    ids,
-    options.port ?? options.ports,
-    stored,
-    options.observerIds,
-  );
+  const givenPorts = options.port ?? options.ports;
+  const keepsPickedPorts = givenPorts === undefined && stored !== null && hasPickedPorts(stored);
+  if (keepsPickedPorts) await reservePickedPorts(free, stored);
+  const assigned = await assignBrokerPorts(portSources, ids, givenPorts, stored, options.observerIds);
   const plainBrokers = assigned.map((broker) => {
     const before = stored?.brokers.find(({ id }) => id === broker.id);
     const isVoter = before === undefined ? options.votingBrokerIds?.includes(broker.id) : before.isVoter;
@@ -56,12 +55,11 @@ export async function decideTopology(
   });
   const definition: ClusterDefinition = { ...resolved, controllers: controllerIds.length, secured };
   const advertise = options.advertise ?? definition.savedAddress;
-  const picksFree = options.port === 0;
+  const picksFree = options.port === 0 || keepsPickedPorts;
   const localBrokers =
     secured === undefined ? plainBrokers : await assignSecuredPorts(portSources, plainBrokers, picksFree);
   const brokers =
     advertise === undefined ? localBrokers : await assignExternalPorts(portSources, localBrokers, advertise, picksFree);
-  const givenPorts = options.port ?? options.ports;
   const controllers = await assignControllerPorts(portSources, controllerIds, givenPorts, { brokers, stored });
   const registry = definition.schemaRegistry
     ? await assignRegistryPorts(portSources, options, stored, { brokers, secured, configs: definition.configs })

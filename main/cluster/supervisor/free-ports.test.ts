@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 
-import { NetworkError, type Clock, type Network } from '../../runtime/runtime.ts';
+import { NetworkError, type Clock, type Network, type Runtime } from '../../runtime/runtime.ts';
+import type { ClusterDirectory } from './cluster-directory.ts';
+import { decideTopology } from './decide-topology.ts';
 import { FreePortAllocator } from './free-ports.ts';
 import { assignBrokerPorts, assignRegistryPort, assignSecuredPorts } from './port-assignment.ts';
-import type { Topology } from './topology.ts';
+import { portsOf as listNodePorts, type Topology } from './topology.ts';
 
 /** Fakes a machine with the ports in `listening` in use, and a manual clock. */
 function fakeMachine(listening = new Set<number>()) {
@@ -63,6 +65,34 @@ test('a restarted cluster reserves its stored ports, so that another cluster can
   const portsOf = (assignment: typeof assignedBrokers) =>
     assignment.flatMap((each) => [each.port, each.controllerPort]);
   expect(commonPorts(portsOf(ofAnother), portsOf(assignedBrokers))).toEqual([]);
+});
+
+test('listeners that are added later get ports that no other cluster takes, and keep them', async () => {
+  const { open, network, time } = fakeMachine();
+  const directory = { existingClusterId: () => 'cluster' } as unknown as ClusterDirectory;
+  const startAndStop = async (stored: Topology | null, options: object) => {
+    const free = open();
+    const topology = await decideTopology({ network } as Runtime, free, directory, stored, options as never);
+    await free.close();
+    return topology;
+  };
+  const listPorts = ({ brokers, schemaRegistryPort, securedSchemaRegistryPort }: Topology) =>
+    [...brokers.flatMap(listNodePorts), schemaRegistryPort, securedSchemaRegistryPort].filter(
+      (port) => port !== undefined,
+    );
+
+  const plain = await startAndStop(null, { brokers: 1, port: 0 });
+  const withRegistry = await startAndStop(plain, { schemaRegistry: true });
+  const listeners = { secured: { users: { alice: 'one' } }, advertise: 'localhost' };
+  const complete = await startAndStop(withRegistry, listeners);
+  expect(new Set(listPorts(complete)).size).toBe(7);
+  expect(listPorts(complete)).toEqual(expect.arrayContaining(listPorts(withRegistry)));
+
+  for (let count = 0; count < 100; count++) {
+    time.wallMs += 1000;
+    expect(commonPorts(await open().allocate(15), listPorts(complete))).toEqual([]);
+  }
+  expect(await startAndStop(complete, listeners)).toEqual(complete);
 });
 
 test('all listeners of a cluster get distinct ports from one reserved range', async () => {

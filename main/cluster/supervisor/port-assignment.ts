@@ -2,6 +2,7 @@
 // stored topology, the user's options, the defaults, or a search for free ports.
 
 import { placeControllers } from './dedicated-controllers.ts';
+import { listNodes } from '../../core/nodes.ts';
 import { NetworkError, type Network } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { usesGeneratedCertificates } from '../security/secured-access.ts';
@@ -27,6 +28,20 @@ export const loopbackHost = '127.0.0.1';
 export type PortAssignmentContext = { readonly network: Network; readonly free: FreePortAllocator };
 
 /**
+ * Returns whether a cluster's ports were picked from the free ones. A listener that is added later must then get a free
+ * port too, because the port at the usual distance may belong to another such cluster.
+ */
+export function hasPickedPorts({ brokers: [first] }: Pick<Topology, 'brokers'>): boolean {
+  return first !== undefined && first.controllerPort === first.port + 1;
+}
+
+/** Reserves all ports of a cluster whose ports were picked, so that no search for free ports returns one of them. */
+export function reservePickedPorts(free: FreePortAllocator, topology: Topology): Promise<void> {
+  const registryPorts = [topology.schemaRegistryPort, topology.securedSchemaRegistryPort];
+  return free.reserve([...listNodes(topology).flatMap(portsOf), ...registryPorts.filter((each) => each !== undefined)]);
+}
+
+/**
  * Assigns ports to a cluster's brokers. An existing cluster's brokers come from `stored`. For a new cluster, `newIds`
  * lists the brokers and `observerIds` the non-voters among them. Throws ClusterError if a client or controller port is
  * in use.
@@ -47,7 +62,7 @@ export async function assignBrokerPorts(
   if (port === 0) {
     const ports = await free.allocate(known.length * 3);
     return known.map((each, index) => ({
-      ...each,
+      ...withoutPorts(each),
       port: ports[3 * index] ?? 0,
       controllerPort: ports[3 * index + 1] ?? 0,
       metricsPort: ports[3 * index + 2] ?? 0,
@@ -132,7 +147,7 @@ export async function assignPortsToNewBroker(
   const areConsecutive = others.every((each) => each === first);
   // A controller that is down does not hold its ports, so they would pass for free.
   const isClashing = controllers.flatMap(portsOf).some((each) => portsOf(broker).includes(each));
-  if (areConsecutive && !isClashing && (await areFree(network, broker))) return broker;
+  if (areConsecutive && !hasPickedPorts(topology) && !isClashing && (await areFree(network, broker))) return broker;
   const [port = 0, controllerPort = 0, metricsPort = 0, securedPort = 0, externalPort = 0] = await free.allocate(5);
   return {
     ...broker,
@@ -228,11 +243,12 @@ export async function assignSecuredPorts(
   assignedBrokers: TopologyBroker[],
   picksFree: boolean,
 ): Promise<TopologyBroker[]> {
-  const allocatedPorts = picksFree ? await free.allocate(assignedBrokers.length) : [];
+  const missingCount = assignedBrokers.filter(({ securedPort }) => securedPort === undefined).length;
+  const allocatedPorts = picksFree ? await free.allocate(missingCount) : [];
   const claim = createPortClaimer(assignedBrokers.flatMap(portsOf));
-  const secured = assignedBrokers.map((broker, index) => ({
+  const secured = assignedBrokers.map((broker) => ({
     ...broker,
-    securedPort: allocatedPorts[index] ?? broker.securedPort ?? claim(broker.port + securedPortOffset),
+    securedPort: broker.securedPort ?? allocatedPorts.shift() ?? claim(broker.port + securedPortOffset),
   }));
   for (const { id, securedPort } of secured) await requireFree(network, securedPort, `secured port of broker ${id}`);
   return secured;
@@ -251,8 +267,8 @@ export async function assignRegistryPort(
 ): Promise<number> {
   const first = assignedBrokers[0]?.port ?? defaultPort;
   const adjacent = plain === undefined ? first + schemaRegistryPortOffset : plain + securedPortOffset;
-  const [allocatedPort] = picksFree ? await free.allocate(1) : [];
-  const port = allocatedPort ?? known ?? createPortClaimer(assignedBrokers.flatMap(portsOf))(adjacent);
+  const [allocatedPort] = picksFree && known === undefined ? await free.allocate(1) : [];
+  const port = known ?? allocatedPort ?? createPortClaimer(assignedBrokers.flatMap(portsOf))(adjacent);
   await requireFree(network, port, 'port of the schema registry');
   return port;
 }
@@ -271,11 +287,11 @@ export async function assignRegistryPorts(
   stored: Topology | null,
   { brokers, secured, configs }: Pick<Topology, 'brokers' | 'secured' | 'configs'>,
 ): Promise<Pick<Topology, 'schemaRegistryPort' | 'securedSchemaRegistryPort'>> {
-  const picksFree = port === 0;
+  const picksFree = port === 0 || hasPickedPorts({ brokers });
   const known = port === undefined && ports === undefined ? stored : null;
   const schemaRegistryPort = await assignRegistryPort(portSources, brokers, {
     picksFree,
-    known: requested ?? known?.schemaRegistryPort,
+    known: port === 0 ? undefined : (requested ?? known?.schemaRegistryPort),
   });
   if (secured === undefined || (secured.tls !== undefined && !usesGeneratedCertificates(secured, configs))) {
     return { schemaRegistryPort };
@@ -298,11 +314,12 @@ export async function assignExternalPorts(
   advertise: string,
   picksFree: boolean,
 ): Promise<TopologyBroker[]> {
-  const allocatedPorts = picksFree ? await free.allocate(assignedBrokers.length) : [];
+  const missingCount = assignedBrokers.filter(({ externalPort }) => externalPort === undefined).length;
+  const allocatedPorts = picksFree ? await free.allocate(missingCount) : [];
   const claim = createPortClaimer(assignedBrokers.flatMap(portsOf));
-  const external = assignedBrokers.map((broker, index) => ({
+  const external = assignedBrokers.map((broker) => ({
     ...broker,
-    externalPort: allocatedPorts[index] ?? broker.externalPort ?? claim(broker.port + externalPortOffset),
+    externalPort: broker.externalPort ?? allocatedPorts.shift() ?? claim(broker.port + externalPortOffset),
   }));
   for (const { id, externalPort } of external) {
     await requireFree(network, externalPort, `port of broker ${id} for other machines`, externalBindAddress(advertise));

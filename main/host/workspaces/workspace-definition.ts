@@ -3,6 +3,8 @@
 import { describeControllerCount } from '../../cluster/supervisor/dedicated-controllers.ts';
 import type { LocalClusterSettings, LocalWorkspace } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
+import { FreePortAllocator } from '../../cluster/supervisor/free-ports.ts';
+import { hasPickedPorts, reservePickedPorts } from '../../cluster/supervisor/port-assignment.ts';
 import { schemaRegistryPortOffset, type Topology } from '../../cluster/supervisor/topology.ts';
 import { randomUuid } from '../../wire/protocol/uuid.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
@@ -102,12 +104,24 @@ export async function placeCluster(
   }
   const first = port ?? (await findFree());
   const hasMoved = known?.brokers[0]?.port !== first;
-  const registryPort = (hasMoved ? undefined : known.schemaRegistryPort) ?? first + schemaRegistryPortOffset;
+  const registryPort = hasMoved || !definition.schemaRegistry ? undefined : await findRegistryPort(runtime, known);
   const securedRegistryPort = hasMoved ? undefined : known.securedSchemaRegistryPort;
   return buildTopology(definition, {
     clusterId: known?.clusterId ?? randomUuid(runtime.random),
-    schemaRegistryPort: registryPort,
+    schemaRegistryPort: registryPort ?? first + schemaRegistryPortOffset,
     securedSchemaRegistryPort: securedRegistryPort,
     ...buildTopologyNodes(first, definition, known),
   });
+}
+
+/** Returns the registry's port for a cluster that keeps its other ports, or undefined if the default applies. */
+async function findRegistryPort(runtime: Runtime, known: Topology): Promise<number | undefined> {
+  if (known.schemaRegistryPort !== undefined || !hasPickedPorts(known)) return known.schemaRegistryPort;
+  const free = new FreePortAllocator(runtime);
+  try {
+    await reservePickedPorts(free, known);
+    return (await free.allocate(1))[0];
+  } finally {
+    await free.close();
+  }
 }
