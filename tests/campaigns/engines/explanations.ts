@@ -11,26 +11,24 @@ export const explanations: readonly Explanation[] = [
       'Neither engine lost a record written with acks=all.',
   },
   {
-    drills: ['random-1'],
-    text: 'Only the producer without idempotence wrote duplicates.',
-  },
-  {
-    drills: ['random-2', 'random-3', 'random-4'],
+    drills: ['random-2', 'random-4'],
     text: 'All lost records were written with acks=0, which may lose any record during a failover.',
   },
   {
     drills: ['outage-reassignment-remedy'],
     problem: /^writesUnavailableMs\.ingest /,
+    isUnresolved: true,
     text:
-      'The drill allows 1.5 s of slow writes, which Kafka does not meet reliably on a busy machine. In both failed runs, ' +
-      'writes were already slow in the seconds before the reassignment.',
+      'This drill can fail on Kafka on a busy machine, as it did with Highwater 0.7.0. It allows 1.5 s of slow writes, ' +
+      'and writes were already slow before the reassignment.',
   },
   {
     drills: ['zombie-fenced'],
     problem: /^the copiers did not copy all |^\S+ was unknown,/,
+    isUnresolved: true,
     text:
-      'Kafka fenced the old process, but at a load average of 24 its successor was still copying when the 30 s for ' +
-      'finishing ended. A repeat passed.',
+      'This drill can fail on Kafka on a busy machine, as it did with Highwater 0.7.0. Kafka fenced the old process, but ' +
+      'its successor was still copying when the 30 s for finishing ended.',
   },
   {
     drills: ['random-1'],
