@@ -2,14 +2,18 @@
 // build of this checkout. It does not rely on npm's lifecycle scripts, because npm 12 blocks them.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { isBuildCurrent } from '../building/build-record.mjs';
 import { root } from '../root.mjs';
 import { installDependenciesIfNeeded } from './install.mjs';
 import { runNpm } from './run-npm.mjs';
 
 installDependenciesIfNeeded(root);
 const options = { cwd: root, stdio: 'inherit' };
-const build = spawnSync(process.execPath, [join(root, 'build/building/build.mjs')], options);
-if (build.status !== 0) process.exit(build.status ?? 1);
+if (!isBuildCurrent()) {
+  console.error('Building Highwater (this can take a minute)…');
+  const build = spawnSync(process.execPath, [join(root, 'build/building/build.mjs')], options);
+  if (build.status !== 0) process.exit(build.status ?? 1);
+}
 
 const link = runNpm(['link', '--ignore-scripts', '--no-engine-strict'], options);
 if (link.status === 0) {
