@@ -123,7 +123,7 @@ export function runVitest(title, reportName, args, options = {}) {
     'run',
     ...args,
     '--reporter=default',
-    '--reporter=json',
+    '--reporter=./build/testing/json-reporter.ts',
     `--outputFile.json=${report}`,
   ];
   return runSuite(

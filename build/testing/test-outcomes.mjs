@@ -4,6 +4,7 @@ import { join, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 
 const causeLinesMax = 6;
+const diffLinesMax = 8;
 const lineLengthMax = 240;
 
 const toProjectPath = (root, path) => relative(root, path).replaceAll('\\', '/');
@@ -18,6 +19,15 @@ function causeOf(message) {
     .slice(0, causeLinesMax);
 }
 
+/** Returns the first lines of an assertion's diff that show an expected (`-`) or a received (`+`) value. */
+function changedLinesOf(diff) {
+  return stripVTControlCharacters(diff ?? '')
+    .split('\n')
+    .filter((line) => /^[-+] (?!(Expected|Received):?\s*$)/.test(line))
+    .slice(0, diffLinesMax)
+    .map((line) => line.slice(0, lineLengthMax));
+}
+
 /**
  * Summarizes a Vitest JSON report. A skipped test counts as failed, except on macOS and Windows, where some tests need
  * another system. A file that fails outside its tests, for example on import, also counts as a failure.
@@ -30,7 +40,7 @@ export function summarizeVitestReport(report, root, platform = process.platform)
       .filter((test) => test.status !== 'passed' && !(test.status === 'skipped' && maySkip))
       .map((test) => ({
         name: `${file}: ${test.fullName}`,
-        cause: causeOf(test.failureMessages?.[0] ?? (message || test.status)),
+        cause: [...causeOf(test.failureMessages?.[0] ?? (message || test.status)), ...changedLinesOf(test.meta?.diff)],
       }));
     return failed.length === 0 && status === 'failed' ? [{ name: file, cause: causeOf(message) }] : failed;
   });

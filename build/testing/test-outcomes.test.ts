@@ -23,6 +23,13 @@ test('lists a failed test with its file and cause, without library frames', () =
   });
 });
 
+test('lists the values that differ in a failed assertion', () => {
+  const diff = '- Expected\n+ Received\n\n  {\n\u001b[32m-   "most": 0,\u001b[39m\n+   "most": null,\n  }';
+  const failed = { fullName: 'counts', status: 'failed', failureMessages: ['no match'], meta: { diff } };
+  const [failure] = summarizeVitestReport(file('failed', '', failed), root).failures;
+  expect(failure?.cause).toEqual(['no match', '-   "most": 0,', '+   "most": null,']);
+});
+
 test("a test that was skipped because a hook failed reports the hook's error", () => {
   const report = file('failed', 'no cluster', { fullName: 'adds', status: 'skipped', failureMessages: [] });
   expect(summarizeVitestReport(report, root).failures).toEqual([
