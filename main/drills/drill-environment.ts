@@ -72,7 +72,7 @@ export type DrillEnvironment = {
   /** Returns a snapshot of the cluster view, and passes its later changes to `receive` until `end` is called. */
   follow(receive: (delta: ClusterDelta) => void): { readonly snapshot: ClusterView; end(): void };
   /** Observes the user's topics and clients until the returned function is called. Null means that there are none. */
-  observeUserImpact(): () => UserImpact | null;
+  observeUserImpact(): () => Promise<UserImpact | null>;
   /** Adds an entry, such as an action that the drill performed, to the cluster's event log. */
   record(entry: JournalEntry): EventId;
 };

@@ -282,7 +282,7 @@ export class DrillService {
     const record = await world
       .withoutQuickRejoin(async () => {
         const readUserImpact = temporaryCluster === null ? world.observeUserImpact() : () => null;
-        const finished = withUserImpact(await run.run(), readUserImpact());
+        const finished = withUserImpact(await run.run(), await readUserImpact());
         await runOptions.afterRun?.(finished, world, signal);
         return finished;
       })

@@ -66,7 +66,7 @@ export class ExperimentSite {
       await work(world);
     } finally {
       this.#isInUse = false;
-      impact = readUserImpact();
+      impact = await readUserImpact();
       await this.removeLeftovers();
     }
     return impact;

@@ -8,9 +8,11 @@ import { isBrokerUp } from '../contract/broker-status.ts';
 import type { PushDispatcher } from '../contract/pushes.ts';
 import type { ActiveFault, ClusterDelta, ClusterView, JournalEvent } from '../contract/views.ts';
 import type { WorkspaceMetrics } from '../contract/workspace-views.ts';
+import { pollUntil } from '../cluster/client/poll-until.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { externalBootstrapServers } from '../cluster/supervisor/topology.ts';
+import { isDrillOrLabResource } from '../core/own-clients.ts';
 import type { DrillEnvironment } from '../drills/drill-environment.ts';
 import { IncidentFilter } from '../incidents/incident-filter.ts';
 import { isRelevantToEpisodes } from '../results/episodes/episode-input.ts';
@@ -24,6 +26,8 @@ const deltaIntervalMs = 100;
 const steadyIntervalMs = 500;
 /** Without subscribers, a delta only refreshes the state with which the result of the next failure is compared. */
 const unwatchedIntervalMs = 2000;
+/** How long the result of an experiment waits for the leaders of the user's partitions. */
+const takeoverTimeoutMs = 5000;
 
 export class ClusterViewPublisher {
   /** A cluster that serves only a simulated drill needs no live results, which take about 5 % of its time. */
@@ -118,7 +122,8 @@ export class ClusterViewPublisher {
       observeUserImpact: () => {
         this.#publishDelta();
         const finish = this.#results.observeUserImpact(this.#clock.monotonicMs());
-        return () => {
+        return async () => {
+          await this.#waitForUserLeaders();
           this.#publishDelta();
           return finish();
         };
@@ -134,6 +139,16 @@ export class ClusterViewPublisher {
         },
       },
     };
+  }
+
+  /**
+   * An experiment often ends with a restart or a preferred election. The losses of the user's topics are unknown until
+   * their new leaders have reported the logs with which they took over.
+   */
+  #waitForUserLeaders(): Promise<void> {
+    const { ledger } = this.#supervisor.view.producers;
+    const haveReported = () => Promise.resolve(ledger.listTopicsAwaitingLeader().every(isDrillOrLabResource));
+    return pollUntil(this.#clock, haveReported, takeoverTimeoutMs);
   }
 
   /** Call this when the cluster's state changes. It schedules a delta with all pending changes, if one is needed. */

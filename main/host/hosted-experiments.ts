@@ -120,9 +120,10 @@ function withJournalEntry(world: DrillEnvironment, { directory, isStopping }: Ex
     observeUserImpact() {
       journal.begin({ kind: 'experiment' });
       const readImpact = world.observeUserImpact();
-      return () => {
+      return async () => {
+        const impact = await readImpact();
         if (!isStopping()) journal.end({ kind: 'experiment' });
-        return readImpact();
+        return impact;
       };
     },
   };

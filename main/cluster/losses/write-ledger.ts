@@ -173,6 +173,11 @@ export class WriteLedger {
     }
   }
 
+  /** Returns the topics whose losses cannot be counted until a partition's leader has reported its takeover. */
+  listTopicsAwaitingLeader(): readonly string[] {
+    return [...new Set([...this.#entries.values()].filter((entry) => !this.#isLed(entry)).map(({ topic }) => topic))];
+  }
+
   findHarm(query: HarmQuery): HarmCounts {
     const known = this.#latest.get(query.fromMs);
     const entries = [...this.#entries.values()].filter(({ topic }) => query.topics.has(topic));
