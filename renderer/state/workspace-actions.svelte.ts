@@ -130,24 +130,24 @@ export class WorkspaceActions {
     const file = await this.#requestOrNotify('workspaces.export', { id, withSecrets }, `${name} could not be exported`);
     if (file === undefined) return;
     saveFile(file.fileName, 'application/json', file.text);
-    this.reportOmissions(file.omitted);
+    this.#reportOmissions(file.omitted);
   }
 
-  warnOfOpenNetwork(id: string, address: string): void {
-    const detail = `Once it is started, every machine that reaches this one can connect to it, as ${address}. To prevent that, clear the address in Edit settings.`;
-    this.#notices.warn(
-      `The imported cluster ${id} has an address for other machines`,
-      detail,
-      null,
-      `address of ${id}`,
-    );
+  /** Imports a cluster, warns of what its file leaves out or exposes, and returns its id. */
+  async import(input: InputOf<'workspaces.import'>): Promise<string> {
+    const { id, name, omitted, advertise, risk } = await this.request('workspaces.import', input);
+    this.#reportOmissions(omitted);
+    if (advertise !== undefined) {
+      const title = `The imported cluster “${name}” has an address for other machines`;
+      const detail = `Once it is started, every machine that reaches this one can connect to it, as ${advertise}. To prevent that, clear the address in Edit settings.`;
+      this.#notices.warn(title, detail, null, `address of ${id}`);
+    }
+    if (risk !== null)
+      this.#notices.warn(`Use the imported cluster “${name}” only if you trust its file`, risk, null, `risk of ${id}`);
+    return id;
   }
 
-  warnOfImportRisk(id: string, risk: string): void {
-    this.#notices.warn(`Use the imported cluster ${id} only if you trust its file`, risk, null, `risk of ${id}`);
-  }
-
-  reportOmissions(omitted: readonly string[]): void {
+  #reportOmissions(omitted: readonly string[]): void {
     if (omitted.length > 0)
       this.#notices.warn(
         'The file is not a full copy of the cluster',

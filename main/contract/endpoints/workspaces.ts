@@ -204,6 +204,7 @@ export type WorkspaceEndpointOutputs = {
   'workspaces.export': { readonly fileName: string; readonly text: string; readonly omitted: readonly string[] };
   'workspaces.import': {
     readonly id: string;
+    readonly name: string;
     readonly omitted: readonly string[];
     readonly advertise?: string;
     /** Describes which of this machine's secrets or programs the cluster would use, if any. */

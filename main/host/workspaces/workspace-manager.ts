@@ -370,13 +370,14 @@ export class WorkspaceManager implements AppApi {
         return notifyChanged(null);
       },
       'workspaces.export': ({ id, withSecrets = false }) => exportWorkspace(stores, id, withSecrets),
-      'workspaces.import': async ({ text, name }) => {
+      'workspaces.import': async ({ text, name: chosenName }) => {
         const file = parseWorkspaceFile(text, 'the file');
         this.#requireValid(file.settings);
-        const id = await importWorkspace(stores, { ...file, name: name ?? file.name });
+        const name = chosenName ?? file.name;
+        const id = await importWorkspace(stores, { ...file, name });
         const advertise = file.settings.kind === 'local' ? file.settings.advertise : undefined;
         const risk = describeImportRisk(file.settings);
-        return notifyChanged({ id, omitted: file.omitted ?? [], risk, ...(advertise ? { advertise } : {}) });
+        return notifyChanged({ id, name, omitted: file.omitted ?? [], risk, ...(advertise ? { advertise } : {}) });
       },
       'workspaces.checkProject': async ({ fileName, text }) => (await loadProjects()).summarizeProject(fileName, text),
       'workspaces.createFromProject': async ({ name, upload }) => {

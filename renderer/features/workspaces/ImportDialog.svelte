@@ -18,13 +18,7 @@
   }
 
   async function add(): Promise<void> {
-    const { id, omitted, advertise, risk } = await workspaceActions.request('workspaces.import', {
-      text,
-      name: name.trim() || null,
-    });
-    workspaceActions.reportOmissions(omitted);
-    if (advertise !== undefined) workspaceActions.warnOfOpenNetwork(id, advertise);
-    if (risk !== null) workspaceActions.warnOfImportRisk(id, risk);
+    const id = await workspaceActions.import({ text, name: name.trim() || null });
     router.setQuery({ selected: id });
     workspaceActions.close();
   }
