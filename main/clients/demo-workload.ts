@@ -46,6 +46,8 @@ const backlogMsMax = 1000;
 const keyCount = 500;
 const resendPauseMs = 50;
 const disconnectMsMax = 2000;
+/** How much of that time a stop gives to the batch in flight. */
+const flushMsMax = 1000;
 /**
  * The value of metadata.max.age.ms for kafkajs. It is short because kafkajs does not refresh its metadata when a former
  * leader times out or returns no records.
@@ -81,6 +83,8 @@ export class DemoWorkload {
    * when a leader moves.
    */
   #isSending = false;
+  /** Resolves when the latest batch has been counted as acknowledged or failed. */
+  #lastBatchDone: Promise<void> = Promise.resolve();
   #lastBatchMs = 0;
   #unacknowledgedSinceMs: number | null = null;
   /** The latest error since the last acknowledged batch. */
@@ -155,13 +159,21 @@ export class DemoWorkload {
   }
 
   async #disconnect(): Promise<void> {
-    const closing = [this.#producer?.disconnect(), this.#consumer?.disconnect()].filter((each) => each !== undefined);
+    const closing: Promise<void>[] = [];
+    if (this.#producer !== null) closing.push(this.#closeProducer(this.#producer));
+    if (this.#consumer !== null) closing.push(this.#consumer.disconnect());
     this.#producer = null;
     this.#consumer = null;
     if (closing.length === 0) return;
     // kafkajs waits for its in-flight requests before it disconnects. That can take a long time if no broker responds,
     // so stop waiting after a deadline.
     await waitAtMost(this.#options.clock, disconnectMsMax, Promise.allSettled(closing));
+  }
+
+  /** kafkajs discards its metadata when it disconnects, which would fail a batch that is still finding its leaders. */
+  async #closeProducer(producer: Producer): Promise<void> {
+    await waitAtMost(this.#options.clock, flushMsMax, this.#lastBatchDone);
+    await producer.disconnect();
   }
 
   async #connectProducer({ kafka, defaultPartitioner }: KafkaJsClient): Promise<void> {
@@ -217,7 +229,7 @@ export class DemoWorkload {
     this.#isSending = true;
     this.#lastBatchMs = sentMs;
     this.#unacknowledgedSinceMs ??= sentMs;
-    void this.#send(client, messages).then(
+    this.#lastBatchDone = this.#send(client, messages).then(
       () => this.#onAcknowledged(sentMs, count),
       async (error: unknown) => {
         const acknowledged = await countAcknowledged(messages);

@@ -1,11 +1,13 @@
 // Tests the demo workload on real brokers. It must not write to a user's topic, and it must recover from faults.
 
 import { join } from 'node:path';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { Engine } from '../../main/host/engine.ts';
 import type { EngineOptions } from '../../main/host/engine-options.ts';
 import { chooseDemoNames } from '../../main/clients/demo-names.ts';
+import { DemoWorkload } from '../../main/clients/demo-workload.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
+import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { brokerScript, eventually, createTemporaryDirectory } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
@@ -63,6 +65,29 @@ test('a workload that is stopped while starting joins no group', async () => {
   await admin.connect();
   cleanUps.push(() => admin.disconnect());
   expect((await admin.listGroups()).groups).toEqual([]);
+});
+
+test('a workload that is stopped during a send finishes that batch without an error', async () => {
+  const engine = await start({ firstTopics: { topics: [{ name: 'orders' }] } });
+  // With a simulated clock, the test decides when the first batch is sent, and no deadline of the demo can expire.
+  const world = new SimulatedWorld({ seed: 1 });
+  const onChange = vi.fn();
+  const workload = new DemoWorkload({
+    clock: world.runtimeFor(1).clock,
+    bootstrap: engine.view().bootstrap,
+    resolveAddress: (broker) => broker,
+    replicationFactor: 1,
+    onChange,
+    record: vi.fn(),
+  });
+  await workload.start(100);
+  // Retries make the send outlast the requests for which kafkajs itself waits when it disconnects.
+  const fault = { api: 'Produce', code: 'NOT_LEADER_OR_FOLLOWER', count: 3 } as const;
+  await engine.supervisor.addFault({ kind: 'error', brokerId: 1, ...fault });
+  await world.runFor(200);
+  await workload.stop();
+  expect(onChange.mock.lastCall?.[0]).toMatchObject({ sent: 20, acknowledged: 20, failed: 0, lastError: null });
+  await eventually('the log has the batch', () => endOf(engine, 'orders') === 20);
 });
 
 test('the demo resumes writing while the former partition leader is still cut off from the controller', async () => {
