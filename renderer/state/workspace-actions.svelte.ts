@@ -133,7 +133,7 @@ export class WorkspaceActions {
     this.#reportOmissions(file.omitted);
   }
 
-  /** Imports a cluster, warns of what its file leaves out or exposes, and returns its id. */
+  /** Imports a cluster, warns of its omissions and risks, and returns its id. */
   async import(input: InputOf<'workspaces.import'>): Promise<string> {
     const { id, name, omitted, advertise, risk } = await this.request('workspaces.import', input);
     this.#reportOmissions(omitted);
