@@ -20,7 +20,7 @@ const verdictOf = (changes: Partial<DrillVerdict>): DrillVerdict => ({
   ...changes,
 });
 
-function cardWithUserLoss(lost: Interval) {
+function cardWithUserLoss(lost: Interval, changes: Partial<DrillVerdict> = {}) {
   const client = {
     name: 'shop',
     role: 'producer',
@@ -31,7 +31,9 @@ function cardWithUserLoss(lost: Interval) {
     lost,
     duplicated: none,
   } as const;
-  return buildDrillCard(verdictOf({ userImpact: { summary: 'The summary.', lost, topics: [], clients: [client] } }));
+  return buildDrillCard(
+    verdictOf({ ...changes, userImpact: { summary: 'The summary.', lost, topics: [], clients: [client] } }),
+  );
 }
 
 test('the user’s own clients get rows, and the card is green only if none of their records can be lost', () => {
@@ -42,6 +44,14 @@ test('the user’s own clients get rows, and the card is green only if none of t
   expect(tone).toBe('lost');
   expect(cardWithUserLoss(unknown).tone).not.toBe('ok');
   expect(cardWithUserLoss(none).remarks).toEqual([{ sentence: 'The summary.', tone: 'ok' }]);
+});
+
+test('a stopped run opens with the user’s losses, if there can be any', () => {
+  const stopped = { passed: false, isStopped: true, failure: 'the run was stopped' };
+  const stop = 'The run was stopped before it finished.';
+  expect(cardWithUserLoss(exactly(6), stopped)).toMatchObject({ headline: 'The summary.', tone: 'lost', cause: stop });
+  expect(cardWithUserLoss(unknown, stopped)).toMatchObject({ headline: 'The summary.', tone: 'degraded' });
+  expect(cardWithUserLoss(none, stopped)).toMatchObject({ headline: stop, remarks: [{ sentence: 'The summary.' }] });
 });
 
 test('a client whose losses are unknown has a gray bar, and is not folded with the unaffected ones', () => {

@@ -22,11 +22,11 @@ type CardOptions = {
 };
 
 /** The verdict records a stop by the user as a failure, but such a run has neither passed nor failed. */
-const stoppedHead = {
-  headline: 'The run was stopped before it finished.',
-  tone: 'degraded',
-  cause: null,
-} as const;
+function buildStoppedHead({ userImpact }: DrillVerdict): Pick<ResultCard, 'headline' | 'tone' | 'cause'> {
+  const stop = 'The run was stopped before it finished.';
+  if (userImpact === undefined || userImpact.lost.most === 0) return { headline: stop, tone: 'degraded', cause: null };
+  return { headline: userImpact.summary, tone: userImpact.lost.least > 0 ? 'lost' : 'degraded', cause: stop };
+}
 
 /** Runs saved by 0.8.0 or earlier record a stop only through this fixed text. */
 const wasStopped = ({ isStopped, failure }: DrillVerdict): boolean => isStopped ?? failure === 'the run was stopped';
@@ -38,7 +38,7 @@ export function buildDrillCard(verdict: DrillVerdict, { lead = null, before }: C
   const status = hasStatus ? { text: full.status, hasFailed: !verdict.passed } : undefined;
   const isStopped = wasStopped(verdict) && verdict.disturbance === undefined && verdict.violations.length === 0;
   const head = isStopped
-    ? stoppedHead
+    ? buildStoppedHead(verdict)
     : { headline: sentence, tone, cause, status, unmet: full.unmet, output: full.output };
   // A watch and a rehearsal are about a cluster's partitions, and have their own tables for them.
   if (verdict.watch || verdict.rehearsal)
