@@ -69,8 +69,10 @@
   <table class="visually-hidden">
     <caption>Traffic over the last {trafficSpanMs / 1000} seconds</caption>
     <tbody>
-      <tr><th scope="row">Gaps in the demo’s writes</th><td>{gaps.length}</td></tr>
-      <tr><th scope="row">The demo’s longest gap</th><td>{formatDuration(longestGapMs)}</td></tr>
+      {#if model.current.facts.workload.topic === topic}
+        <tr><th scope="row">Gaps in the demo’s writes</th><td>{gaps.length}</td></tr>
+        <tr><th scope="row">The demo’s longest gap</th><td>{formatDuration(longestGapMs)}</td></tr>
+      {/if}
       <tr><th scope="row">Faults and elections marked</th><td>{marks.length}</td></tr>
     </tbody>
   </table>
