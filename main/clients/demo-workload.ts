@@ -120,7 +120,7 @@ export class DemoWorkload {
       if (stops !== this.#stops) return;
       this.#isSending = false;
       this.#lastBatchMs = this.#options.clock.monotonicMs();
-      this.#unacknowledgedSinceMs = null;
+      this.#recordStoppedPause();
       this.#every(1000 / batchesPerSecond, () => this.#sendBatch(client));
       this.#every(viewIntervalMs, () => this.#publish());
       this.#publish();
@@ -155,7 +155,18 @@ export class DemoWorkload {
     for (const timer of this.#timers) timer.cancel();
     this.#timers = [];
     await this.#disconnect();
+    // If the workload has been started again meanwhile, that start records the pause.
+    if (!this.isRunning) this.#recordStoppedPause();
     this.#publish();
+  }
+
+  /** Records a pause that a stop has cut short, so that the chart and the failure's result keep it. */
+  #recordStoppedPause(): void {
+    const nowMs = this.#options.clock.monotonicMs();
+    const unavailableMs = Math.round(nowMs - (this.#unacknowledgedSinceMs ?? nowMs));
+    this.#unacknowledgedSinceMs = null;
+    if (unavailableMs >= pauseMsMin)
+      this.#options.record({ kind: 'client.stopped', client: 'producer', unavailableMs });
   }
 
   async #disconnect(): Promise<void> {

@@ -343,7 +343,9 @@ export type JournalEntry =
       readonly clientId: string;
     }
   | { readonly kind: 'client.error'; readonly client: string; readonly error: string; readonly detail: string }
-  | { readonly kind: 'client.recovered'; readonly client: string; readonly unavailableMs: number };
+  | { readonly kind: 'client.recovered'; readonly client: string; readonly unavailableMs: number }
+  /** The demo was stopped while its writes were paused. */
+  | { readonly kind: 'client.stopped'; readonly client: string; readonly unavailableMs: number };
 
 export type JournalKind = JournalEntry['kind'];
 

@@ -171,6 +171,20 @@ test('the demo workload shows the write error while it retries, and clears the e
   await eventually('the error is cleared', () => workload().acknowledged > sent && workload().lastError === null);
 }, 120_000);
 
+test('a demo that is stopped during an outage records its pause once', async () => {
+  const engine = await start();
+  const { handlers } = engine.api();
+  await engine.startWorkload(100);
+  await eventually('orders are written', () => engine.view().workload.acknowledged > 0);
+  await handlers['broker.kill']({ brokerId: 1 });
+  await eventually('writes stall', () => (engine.view().workload.unavailableForMs ?? 0) > 1000);
+  await handlers['workload.stop']({});
+  await handlers['workload.stop']({});
+  const stops = engine.view().events.flatMap(({ entry }) => (entry.kind === 'client.stopped' ? entry : []));
+  expect(stops).toHaveLength(1);
+  expect(stops[0]?.unavailableMs).toBeGreaterThan(1000);
+});
+
 function endOf(engine: Engine, topic: string): number {
   const partitions = engine.view().partitions.filter((each) => each.topic === topic);
   return partitions.reduce((sum, { logEndOffset }) => sum + (logEndOffset ?? 0), 0);

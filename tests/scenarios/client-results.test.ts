@@ -63,10 +63,13 @@ class Script {
   producers = [producer('web-shop', { acks: 1 })];
   brokers = snapshot.brokers;
   groups = [audit];
+  workload = snapshot.workload;
   fleet: ClusterResizeProgress | null = null;
-  pauses: { clientId: string; gap: Gap }[] = [];
+  pauses: { clientId: string; topic?: string; gap: Gap }[] = [];
   rejections: WriteRejection[] = [];
   loss = { atMs: NaN, records: 0 };
+  /** Topics whose only partition has the same replicas and leader as that of `pay`. */
+  otherTopics: string[] = [];
   isComplete = true;
   hasIgnoredAcknowledgements = false;
   #partition: PartitionView = {
@@ -100,7 +103,7 @@ class Script {
       findCosts: (fromMs, toMs) => ({
         gaps: this.pauses
           .filter(({ gap }) => gap.toMs > fromMs && gap.fromMs <= toMs)
-          .map((each) => ({ ...each, ...pay, scope: 'partition', timeoutMs: 5000 })),
+          .map((each) => ({ ...pay, ...each, scope: 'partition', timeoutMs: 5000 })),
         rejections: this.rejections,
         isComplete: this.isComplete,
       }),
@@ -128,10 +131,10 @@ class Script {
     const event = { id: 'broker-3:1', source: `broker-${brokerId}`, sequence: 1, wallMs: 0, cause: null } as const;
     this.#tracker.track({
       number: 0,
-      cluster: { monotonicMs: this.nowMs, producers: this.producers, fleet: this.fleet },
+      cluster: { monotonicMs: this.nowMs, producers: this.producers, fleet: this.fleet, workload: this.workload },
       brokers: this.brokers,
       groups: this.groups,
-      partitions: [this.#partition],
+      partitions: [this.#partition, ...this.otherTopics.map((topic) => ({ ...this.#partition, topic }))],
       events: entry === undefined ? [] : [{ ...event, monotonicMs: this.nowMs, entry }],
     });
   }
@@ -255,6 +258,33 @@ test('the rows include a stalled group, omit an exited producer, and are ordered
     { name: 'safe', pauseMs: exactly(22_000), pauseStartMs: 0 },
     { name: 'audit', pauseMs: atLeast(21_800), pauseStartMs: 0 },
   ]);
+});
+
+test('a producer is not charged with the pause of a drill’s producer that has the same client id', () => {
+  const script = new Script();
+  script.otherTopics = ['drill-orders'];
+  script.producers = [producer('safe'), producer('safe', { topic: 'drill-orders' })];
+  script.cut('fault.added', 'clients');
+  script.wait(2000);
+  script.cut('fault.cleared', 'clients');
+  script.pauses = [
+    { clientId: 'safe', gap: gapOf(1000, 3200) },
+    { clientId: 'safe', topic: 'drill-orders', gap: gapOf(1000, 4300) },
+  ];
+  script.wait(7000);
+  expect(script.results[0]?.clients[0]).toMatchObject({ name: 'safe', pauseMs: exactly(2200) });
+});
+
+test('the pause of a demo that is stopped before its writes resume is a lower bound', () => {
+  const script = new Script();
+  script.workload = { ...script.workload, topic: 'pay' };
+  script.cut('fault.added', 'clients');
+  script.wait(4000);
+  script.record({ kind: 'client.stopped', client: 'producer', unavailableMs: 3900 });
+  script.wait(2000);
+  script.cut('fault.cleared', 'clients');
+  script.wait(7000);
+  expect(script.results[0]?.clients[0]).toMatchObject({ role: 'workload', pauseMs: atLeast(3900) });
 });
 
 test('the pause of a group is unknown if its partition changed leaders and none of its reads was observed', () => {

@@ -25,7 +25,6 @@ export class UserImpactObserver {
   readonly fromMs: number;
   readonly #before: ClusterState;
   readonly #rows: ClientResult[] = [];
-  readonly #writerIds = new Set<string>();
   /** The topics that had a producer with acks=0. The brokers cannot count the records that never reached them. */
   readonly #unverifiable = new Set<string>();
   #hasFailure = false;
@@ -41,9 +40,7 @@ export class UserImpactObserver {
     this.#hasWrongClock ||= events.some(
       ({ entry }) => entry.kind === 'fault.added' && entry.fault.kind === 'clock-skew',
     );
-    for (const { clientId, topic, acks } of facts.producers ?? []) {
-      if (isDrillOrLabResource(topic)) continue;
-      this.#writerIds.add(clientId);
+    for (const { topic, acks } of facts.producers ?? []) {
       if (acks === 0) this.#unverifiable.add(topic);
     }
   }
@@ -70,14 +67,12 @@ export class UserImpactObserver {
     };
     const topics = names.map((topic) => {
       const harm = ledger.findHarm({ ...query, topics: new Set([topic]) });
-      for (const { clientId } of harm.clients) this.#writerIds.add(clientId);
       const unseen = this.#hasFailure && this.#unverifiable.has(topic) ? unknown : none;
       return { topic, lost: sumIntervals([harm.lost, unseen, this.#countExpired(topic, after)]) };
     });
     topics.sort((one, other) => other.lost.least - one.lost.least);
     const lost = sumIntervals(topics.map((each) => each.lost));
-    const rows = this.#rows.filter(({ role, name }) => role !== 'producer' || this.#writerIds.has(name));
-    const clients = [...groupBy(rows, ({ role, name }) => `${role} ${name}`).values()].map((each) =>
+    const clients = [...groupBy(this.#rows, ({ role, name }) => `${role} ${name}`).values()].map((each) =>
       each.reduce(addRows),
     );
     return { summary: summarize(topics, lost), lost, topics, clients: clients.sort(compareHarm) };

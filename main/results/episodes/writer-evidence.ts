@@ -5,8 +5,8 @@ import type { HarmCounts, ProducerCosts, Wait, WriteGap, WritePath } from '../..
 import { seenWait } from '../../contract/waits.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
-import type { Interval } from '../../core/interval.ts';
-import { demoClientId } from '../../core/own-clients.ts';
+import { atLeast, type Interval } from '../../core/interval.ts';
+import { demoClientId, isDrillOrLabResource } from '../../core/own-clients.ts';
 import { merge } from '../../core/merge.ts';
 import { toOpenPause, type WriterEvidence } from './client-results.ts';
 import type { ClusterState, EpisodeJournal } from './episode-journal.ts';
@@ -18,6 +18,10 @@ import { keepMeasured, overlapsAny } from './suspensions.ts';
 const groupByClient = <Item extends { readonly clientId: string }>(items: readonly Item[]) =>
   groupBy(items, ({ clientId }) => clientId);
 
+/** Omits the writes of drills and labs, whose producers can have the same client ids as the user's. */
+const onUserTopics = <Item extends { readonly topic: string }>(items: readonly Item[] = []) =>
+  items.filter(({ topic }) => !isDrillOrLabResource(topic));
+
 export function gatherWriterEvidence(
   scope: EpisodeScope,
   { journal, state }: ResultSources,
@@ -25,10 +29,11 @@ export function gatherWriterEvidence(
   clientHarms: HarmCounts['clients'],
 ): readonly WriterEvidence[] {
   const { episode, paths, unmeasured } = scope;
-  const { workload, producers = [], monotonicMs } = state.facts;
-  const writers = groupByClient(scope.baselines.flatMap((each) => [...each.writers.values()]));
-  const rejections = groupByClient(costs.rejections.filter((each) => paths.affectsWrites(each)));
-  const gaps = groupByClient(selectGaps(scope, costs.gaps));
+  const { workload, monotonicMs } = state.facts;
+  const producers = onUserTopics(state.facts.producers);
+  const writers = groupByClient(scope.baselines.flatMap((each) => onUserTopics([...each.writers.values()])));
+  const rejections = groupByClient(onUserTopics(costs.rejections).filter((each) => paths.affectsWrites(each)));
+  const gaps = groupByClient(selectGaps(scope, onUserTopics(costs.gaps)));
   const harms = groupByClient(clientHarms);
   const blocks = findBlocksOnPaths(scope, state);
   const offline = new Set(episode.outages.filter(({ toMs }) => toMs === null).map(({ partition }) => partition));
@@ -52,7 +57,7 @@ export function gatherWriterEvidence(
       hasUnacknowledgedWrites: hasAffectedAcksZero || (usesAcksZero && rejections.has(clientId)),
     });
     if (clientId !== demoClientId) return evidence;
-    const pauses = listWorkloadPauses(episode, journal, unmeasured);
+    const pauses = [...listWorkloadPauses(episode, journal, unmeasured), ...listStoppedPauses(scope, journal)];
     return {
       ...evidence,
       ...observeWorkload(pauses, scope.before, scope.after, paths.affectsWorkload(workload.topic)),
@@ -72,7 +77,7 @@ function selectGaps({ episode, paths, toMs, nextMs }: EpisodeScope, gaps: readon
 }
 
 function findBlocksOnPaths({ episode, paths }: EpisodeScope, { facts }: ClusterState): ReadonlyMap<string, Interval> {
-  const producers = (facts.producers ?? []).filter(({ clientId, topic, partitions }) =>
+  const producers = onUserTopics(facts.producers).filter(({ clientId, topic, partitions }) =>
     partitions.some((partition) => paths.affectsWrites({ clientId, topic, partition })),
   );
   const isWorkloadAffected = paths.affectsWorkload(facts.workload.topic);
@@ -98,6 +103,16 @@ function listWorkloadPauses(
       : [],
   );
   return keepMeasured(all, unmeasured).filter(({ fromMs, toMs }) => toMs > startMs && fromMs <= (endMs ?? Infinity));
+}
+
+/** A workload that was stopped during a pause did not see the end of that pause. */
+function listStoppedPauses({ fromMs, toMs, unmeasured }: EpisodeScope, { events }: EpisodeJournal): readonly Wait[] {
+  const all = events.flatMap(({ entry, monotonicMs }) =>
+    entry.kind === 'client.stopped'
+      ? { fromMs: monotonicMs - entry.unavailableMs, toMs: monotonicMs, durationMs: atLeast(entry.unavailableMs) }
+      : [],
+  );
+  return keepMeasured(all, unmeasured).filter((pause) => pause.toMs > fromMs && pause.fromMs <= toMs);
 }
 
 /** The workload measures its own pauses and failures. Its records also count if it was started or stopped meanwhile. */

@@ -127,6 +127,7 @@ const eventStyles: Readonly<Record<JournalKind, EventStyle>> = {
   'assistant.called': { family: 'client', label: 'Assistant', tone: 'plain', weight: 1 },
   'drill.step': { family: 'fault', label: 'Drill', tone: 'plain', weight: 2 },
   'client.recovered': { family: 'client', label: 'Demo recovered', tone: 'good', weight: 2 },
+  'client.stopped': { family: 'client', label: 'Demo stopped', tone: 'warn', weight: 2 },
 };
 
 const unknownEventStyle: EventStyle = { family: 'data', label: 'Event', tone: 'plain', weight: 0 };
@@ -322,6 +323,8 @@ function processSentence(entry: JournalEntry): string {
       return `An assistant called ${entry.tool}${entry.subject === '' ? '' : `: ${entry.subject}`}.`;
     case 'drill.step':
       return `Drill ${entry.drill}, step ${entry.step}: ${entry.text}.`;
+    case 'client.stopped':
+      return `The demo was stopped after its writes had been paused for ${formatDuration(entry.unavailableMs)}.`;
     case 'client.recovered':
       return `The demo’s writes resumed after ${formatDuration(entry.unavailableMs)}.`;
     default:

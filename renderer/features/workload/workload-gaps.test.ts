@@ -12,6 +12,11 @@ test('reads the end and duration of a finished write outage from the journal', (
   ]);
 });
 
+test('keeps a write outage during which the demo was stopped', () => {
+  const stopped = buildTestJournalEvent(0, 5_000, { kind: 'client.stopped', client: 'producer', unavailableMs: 4_000 });
+  expect(findWriteOutagesSince([stopped], workload, 6_000, 0)).toEqual([{ fromMs: 1_000, untilMs: 5_000 }]);
+});
+
 test('reports an ongoing write outage with no end time while `unavailableForMs` is set', () => {
   expect(findWriteOutagesSince([], { ...workload, unavailableForMs: 300 }, 6_000, 0)).toEqual([
     { fromMs: 5_700, untilMs: null },

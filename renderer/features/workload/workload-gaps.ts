@@ -1,6 +1,6 @@
 // Finds the write outages, faults and elections to show on the built-in load generator's chart. Finished outages come
-// from `client.recovered` events, so that the chart agrees with the event list. An ongoing outage comes from the
-// generator's `unavailableForMs`.
+// from `client.recovered` and `client.stopped` events, so that the chart agrees with the event list. An ongoing outage
+// comes from the generator's `unavailableForMs`.
 
 import type { JournalEvent, WorkloadView } from '../../../main/contract/views.ts';
 import { BrokerFaultTracker, eventTimeMs } from '../../state/bursts.ts';
@@ -16,7 +16,8 @@ export function findWriteOutagesSince(
 ): readonly WriteOutage[] {
   const gaps: WriteOutage[] = [];
   for (const event of events) {
-    if (event.entry.kind !== 'client.recovered' || eventTimeMs(event) < sinceMs) continue;
+    if (event.entry.kind !== 'client.recovered' && event.entry.kind !== 'client.stopped') continue;
+    if (eventTimeMs(event) < sinceMs) continue;
     gaps.push({ fromMs: eventTimeMs(event) - event.entry.unavailableMs, untilMs: eventTimeMs(event) });
   }
   if (workload.unavailableForMs !== null)
