@@ -139,6 +139,19 @@ test('userTopicMetrics() excludes internal topics from the topic count and messa
   }
 });
 
+test.for(['killed', 'paused'] as const)('the old rate does not return with a leader that was %s', (process) => {
+  const report = (monotonicMs: number, end: number) =>
+    state.applyTelemetry(1, telemetry({ monotonicMs, replicas: [replica('leader', end, end)] }), 1);
+  report(10_000, 100);
+  report(12_000, 300);
+  setProcess(1, process);
+  setProcess(1, 'running');
+  expect(state.view().partitions[0]?.messagesInPerSecond).toBe(0);
+  report(20_000, 300);
+  report(22_000, 400);
+  expect(state.view().partitions[0]?.messagesInPerSecond).toBe(50);
+});
+
 test('the rates of an unreachable broker are unknown', () => {
   setProcess(1, 'unreachable');
   const { brokers, partitions } = state.view();

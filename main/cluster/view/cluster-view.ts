@@ -202,8 +202,11 @@ export class ClusterViewBuilder {
     else {
       broker.setProcess(facts, status);
       for (const key of broker.replicas.keys()) this.#changes.partitions.touch(key);
-      for (const partition of lookUpValues(this.#partitions, broker.replicas.keys()))
+      for (const partition of lookUpValues(this.#partitions, broker.replicas.keys())) {
         inferLeaderOffsetsFromFollowers(partition, this.#brokers);
+        // The last rate would otherwise reappear with the next working leader, until that leader has reported.
+        if (partition.report.leader === id && !broker.isWorking && !broker.isUnreachable) partition.rate.reset();
+      }
     }
     this.#changes.brokers.put(id);
     this.#quorumChanged = true;

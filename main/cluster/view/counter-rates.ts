@@ -28,6 +28,13 @@ export class CounterRates {
     this.#samples.splice(0, this.#samples.length - 2);
   }
 
+  /** Sets the rates to zero, and measures any further growth from the latest sample. */
+  reset(): void {
+    const latest = this.#samples.at(-1);
+    // A single sample would make the rates unknown.
+    if (latest !== undefined) this.#samples.splice(0, Infinity, latest, { ...latest });
+  }
+
   /** Whether the samples span enough time to compute a rate. While this is false, treat a rate of 0 as unknown. */
   get isKnown(): boolean {
     return (this.#samples.at(-1)?.atMs ?? 0) > (this.#samples[0]?.atMs ?? 0);
