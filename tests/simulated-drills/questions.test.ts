@@ -111,6 +111,15 @@ describe('the consumer', () => {
 });
 
 describe('realistic failures', () => {
+  test.for([
+    ['100ms', undefined],
+    ['5s', 'No replica could take over, because the quorum had no majority.'],
+  ])('a quorum loss of %s is the cause of an outage only if it is a main part of it', async ([length, cause]) => {
+    const freeze = '{ freeze: follower of t-0, as: frozen }';
+    const { causes } = await ask(`wait: 1s, ${freeze}, kill: leader of t-0, wait: ${length}, resume: frozen, wait: 5s`);
+    expect(causes?.['offlineMs']).toBe(cause);
+  });
+
   test('clients wait for their request timeout after a silent death, and other files state that they do not', async () => {
     const steps = 'wait: 4s, powerOff: leader of t-0, wait: 35s';
     const sections = { cluster: 'profile: kafka, controllers: 1', producer: 'rate: 5', group: '' };

@@ -5,12 +5,11 @@ import type { ConsumerIncident } from '../../clients/consumer/group-member-optio
 import type { ConsumerGroupWorkload } from '../../clients/group-load.ts';
 import type { PacedProducer } from '../../clients/paced-producer.ts';
 import { formatList, formatPeriod, plural } from '../../core/format.ts';
-import { findLongestRepairWait } from '../../results/episodes/episode-words.ts';
 import { findShorterPause, formatShorterPauseKey } from '../../results/timeline/client-gaps.ts';
 import type { DrillAction } from '../drill-plan.ts';
 import {
   describePollTimeout,
-  describeRepairWait,
+  explainOfflineTime,
   explainCoordinatorWait,
   explainCopierPause,
   explainLag,
@@ -45,8 +44,7 @@ export function explainHarms(findings: Findings): Record<string, string> {
   }
   for (const [name, group] of clients.groups) add(`.${name}`, explainGroup(group, findings));
   for (const [name, copier] of clients.copiers) add(`.${name}`, explainCopier(copier, findings));
-  const wait = findLongestRepairWait(episodes);
-  add('', { offlineMs: [wait !== null && describeRepairWait(wait.reason)] });
+  add('', { offlineMs: [explainOfflineTime(episodes)] });
   return causes;
 }
 

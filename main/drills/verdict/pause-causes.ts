@@ -7,7 +7,7 @@ import type { Episode, RepairWait, EpisodeFailure } from '../../contract/episode
 import { capitalize, formatDuration, formatPeriod, plural } from '../../core/format.ts';
 import { offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
 import { pauseMsMin, stallMsMin } from '../../core/pauses.ts';
-import { formatBrokers, repairWaitReasons } from '../../results/episodes/episode-words.ts';
+import { findLongestRepairWait, formatBrokers, repairWaitReasons } from '../../results/episodes/episode-words.ts';
 import { clipPeriods, durationOf } from '../../results/episodes/periods.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import type { DrillMeasures } from './measures.ts';
@@ -28,7 +28,7 @@ export type Findings = DrillVerdictInput & {
 
 type Pause = Pick<ClientOutage, 'fromMs' | 'toMs'>;
 
-export const describeRepairWait = (reason: RepairWait['reason']): string =>
+const describeRepairWait = (reason: RepairWait['reason']): string =>
   `No replica could take over, because ${repairWaitReasons[reason]}.`;
 
 function findLongestGap(
@@ -45,6 +45,17 @@ function isMainPart(periods: Parameters<typeof clipPeriods>[0], gap: Pause): boo
   return (
     clipPeriods(periods, gap).reduce((sum, each) => sum + durationOf(each, gap.toMs), 0) >= (gap.toMs - gap.fromMs) / 3
   );
+}
+
+/** A brief wait for a repair does not explain an outage that was mostly an ordinary failover. */
+export function explainOfflineTime(episodes: readonly Episode[]): string | false {
+  const wait = findLongestRepairWait(episodes);
+  if (wait === null) return false;
+  const isMainCause = episodes
+    .flatMap(({ outages }) => outages)
+    .filter(({ waits }) => waits.includes(wait))
+    .some(({ fromMs, toMs, waits }) => toMs === null || isMainPart(waits, { fromMs, toMs }));
+  return isMainCause && describeRepairWait(wait.reason);
 }
 
 const noQuorumCause = 'The quorum had no majority, so no leader or ISR could change.';
