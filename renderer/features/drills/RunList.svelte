@@ -13,7 +13,7 @@
   const { runs }: { runs: readonly DrillRunSummary[] } = $props();
   /** The stored summary words a stop as a failure. */
   const summaryOf = ({ summary }: Row): string =>
-    summary.replace(/^The run failed: the run was stopped/, 'The run was stopped');
+    summary.replace(/The run failed: the run was stopped/, 'The run was stopped');
   const { router, appPreferences } = getPage();
   const rows = $derived([...runs, ...listBranches(appPreferences)].sort((a, b) => b.startedWallMs - a.startedWallMs));
   type Row = (typeof rows)[number];
