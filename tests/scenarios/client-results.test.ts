@@ -181,9 +181,9 @@ class Script {
   }
 
   /** Sends the consumer a Fetch response. */
-  respond(records = [Buffer.from('batch')]): void {
+  respond(records = [Buffer.from('batch')], clientId = 'reader'): void {
     const partitions = [{ partitionIndex: 0, highWatermark: 100, records }];
-    this.#traffic.recordResponse('reader', { responses: [{ topicId: 'a', partitions }] });
+    this.#traffic.recordResponse(clientId, { responses: [{ topicId: 'a', partitions }] });
     for (const delivery of this.#traffic.takeReports()) this.#deliveries.add(delivery);
   }
 }
@@ -285,6 +285,19 @@ test('the pause of a demo that is stopped before its writes resume is a lower bo
   script.cut('fault.cleared', 'clients');
   script.wait(7000);
   expect(script.results[0]?.clients[0]).toMatchObject({ role: 'workload', pauseMs: atLeast(3900) });
+});
+
+test('the pause of the demo’s group ends when the demo stops, even if its member could not leave', () => {
+  const script = new Script();
+  const clientId = 'highwater-demo';
+  script.groups = [{ ...audit, members: audit.members.map((member) => ({ ...member, clientId })) }];
+  script.workload = { ...script.workload, running: true };
+  script.respond(undefined, clientId);
+  script.cut('fault.added', 'clients');
+  script.wait(4100);
+  script.workload = { ...script.workload, running: false };
+  script.wait(10_000);
+  expect(script.results[0]?.clients.find(({ role }) => role === 'group')?.pauseMs).toEqual(atLeast(4000));
 });
 
 test('the pause of a group is unknown if its partition changed leaders and none of its reads was observed', () => {

@@ -8,13 +8,14 @@ import type { Period } from '../../contract/episode-views.ts';
 import type { GroupView, PartitionView, ProducerView } from '../../contract/views.ts';
 import type { Delivery, LatestDeliveries } from '../../core/deliveries.ts';
 import { partitionName } from '../../core/ids.ts';
-import { isDrillOrLabResource } from '../../core/own-clients.ts';
+import { demoClientId, isDrillOrLabResource } from '../../core/own-clients.ts';
 import { stallDurationMs, stallMsMin, type GroupStall } from '../../core/pauses.ts';
 import { subtractPeriods } from './periods.ts';
 
 type ReadingSample = {
   readonly nowMs: number;
   readonly groups: Iterable<GroupView>;
+  readonly isDemoRunning: boolean;
   readonly partitions: ReadonlyMap<string, PartitionView>;
   readonly producers: readonly ProducerView[];
   /** The names of the partitions that are offline. */
@@ -37,8 +38,12 @@ export class GroupStalls {
     this.#deliveries = deliveries;
   }
 
-  observe({ nowMs, groups, partitions, producers, offline }: ReadingSample): void {
-    for (const group of groups) this.#addGroup(group);
+  observe({ nowMs, groups, isDemoRunning, partitions, producers, offline }: ReadingSample): void {
+    for (const group of groups) {
+      // A demo that is stopped while its coordinator is down remains a member until its session expires.
+      const members = group.members.filter(({ clientId }) => isDemoRunning || clientId !== demoClientId);
+      this.#addGroup({ ...group, members });
+    }
     // Records that a producer cannot write, or that a former leader acknowledges, are held back from the group too.
     // A block that is only assumed does not show that the producer has anything to write.
     const heldBack = new Set(

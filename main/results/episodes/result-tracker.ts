@@ -152,6 +152,7 @@ export class FailureResultTracker {
     this.#stalls.observe({
       nowMs,
       groups,
+      isDemoRunning: facts.workload.running,
       partitions: new Map(partitions.map((each) => [partitionName(each.topic, each.partition), each])),
       producers: facts.producers ?? [],
       offline: new Set(
