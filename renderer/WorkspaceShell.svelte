@@ -60,7 +60,7 @@
   import { screens } from './features/shell/screens.ts';
   import WaitingScreen from './views/WaitingScreen.svelte';
   import { getFailureRecorder } from './state/failure-recorder.ts';
-  import { isDrillResource } from '../main/core/own-clients.ts';
+  import { ownerOf } from '../main/contract/ownership.ts';
   import { buildWorkspaceMenu } from './features/workspaces/workspace-menu.ts';
   import { countBrokerReplicas, findHiddenResources } from './state/hidden-topics.ts';
   import { restrictSelectAll } from './ui/select-content.ts';
@@ -166,11 +166,14 @@
   const hidesDrills = $derived(
     cluster.model?.facts.external === null && !page.drills.isRunning && !preferences.showInternal,
   );
+  const owned = $derived(cluster.model?.facts.owned);
+  const hidden = $derived(
+    findHiddenResources(allTopics, { hidesInternal: !preferences.showInternal, hidesDrills }, { owned }),
+  );
   const listed = $derived({
-    topics: hidesDrills ? allTopics.filter(({ topic }) => !isDrillResource(topic)) : allTopics,
-    groups: hidesDrills ? allGroups.filter(({ groupId }) => !isDrillResource(groupId)) : allGroups,
+    topics: hidesDrills ? allTopics.filter(({ topic }) => ownerOf({ owned }, 'topic', topic) !== 'drill') : allTopics,
+    groups: hidesDrills ? allGroups.filter(({ groupId }) => !hidden.hasGroup(groupId)) : allGroups,
   });
-  const hidden = $derived(findHiddenResources(allTopics, { hidesInternal: !preferences.showInternal, hidesDrills }));
   const replicaCountsOf = $derived(countBrokerReplicas(cluster.model?.partitions ?? new Map(), hidden));
 
   setModel({

@@ -63,14 +63,17 @@ function isGroupAbsentOrDemo(groups: readonly Group[], names: DemoNames): boolea
   );
 }
 
+/** Resolves with the topic's id, or with null if the topic is still unknown. */
 export async function waitForDemoTopicPropagation(
   runtime: Pick<Runtime, 'clock' | 'random' | 'network'>,
   bootstrap: readonly NodeEndpoint[],
   topic: string,
-): Promise<void> {
+): Promise<string | null> {
   const client = new ClusterClient({ runtime, bootstrap, clientId: demoClientId });
   try {
     await waitForTopicPropagation(client, runtime.clock, [topic]);
+    await client.refresh([topic]);
+    return client.topic(topic)?.topicId ?? null;
   } finally {
     client.close();
   }

@@ -29,7 +29,7 @@ export type DemoWorkloadOptions = {
    * Waits until the running brokers know the topic, because kafkajs fails if it reaches a broker that lacks the topic's
    * metadata.
    */
-  readonly untilTopicPropagated?: (topic: string) => Promise<void>;
+  readonly untilTopicPropagated?: (names: DemoNames) => Promise<void>;
   onChange(view: WorkloadView): void;
   record(entry: JournalEntry): void;
 };
@@ -114,7 +114,7 @@ export class DemoWorkload {
       const hasOwnTopic = this.#ownTopicId !== undefined && this.#ownTopicId === this.#options.topicIdOf?.(this.topic);
       if (!hasOwnTopic) this.#names = (await this.#options.names?.()) ?? defaultDemoNames;
       await createTopic(client.kafka, this.topic, this.#options.replicationFactor);
-      await this.#options.untilTopicPropagated?.(this.topic);
+      await this.#options.untilTopicPropagated?.(this.#names ?? defaultDemoNames);
       if (stops !== this.#stops) return;
       await this.#connectProducer(client);
       if (stops !== this.#stops) return;

@@ -8,6 +8,7 @@ import type { IncidentReport, OnCallView } from './incident-views.ts';
 import type { OutageRehearsalResult } from './rehearsal-result.ts';
 import type { ClusterDelta, ClusterView, ProducerView } from './views.ts';
 import type { WatchResult } from './watch-views.ts';
+import type { Ownership } from './ownership.ts';
 
 export type { ElectionRecord } from './episode-views.ts';
 
@@ -526,7 +527,7 @@ export type DrillRunView = {
  * new or changed since the previous push, except that a running step is repeated until it ends. In a `drill.runs`
  * response, they cover the whole run so far. While `onCall` is set, `steps` is empty.
  */
-export type DrillProgress = {
+export type DrillProgress = Ownership & {
   readonly runId: string;
   readonly drill: string;
   readonly title: string;
@@ -555,21 +556,22 @@ export type DrillProgress = {
 };
 
 /** A finished run, with everything needed to replay it on the timeline. */
-export type DrillRunRecord = DrillRunView & {
-  readonly source: string;
-  /** The directory in which the drill's programs ran. Absent if it was the working directory. */
-  readonly directory?: string;
-  readonly profile: string;
-  readonly brokers: number;
-  readonly snapshot: ClusterView;
-  readonly deltas: readonly { readonly atMs: number; readonly delta: ClusterDelta }[];
-  readonly events: readonly (JournalEvent & { readonly atMs: number })[];
-};
+export type DrillRunRecord = Ownership &
+  DrillRunView & {
+    readonly source: string;
+    /** The directory in which the drill's programs ran. Absent if it was the working directory. */
+    readonly directory?: string;
+    readonly profile: string;
+    readonly brokers: number;
+    readonly snapshot: ClusterView;
+    readonly deltas: readonly { readonly atMs: number; readonly delta: ClusterDelta }[];
+    readonly events: readonly (JournalEvent & { readonly atMs: number })[];
+  };
 
 /** The fields of a finished run that are needed to replay its animation. HTML reports embed them. */
 export type DrillReplayData = Pick<
   DrillRunRecord,
-  'topics' | 'originMs' | 'elapsedMs' | 'samples' | 'marks' | 'snapshot' | 'deltas' | 'events'
+  'topics' | 'owned' | 'originMs' | 'elapsedMs' | 'samples' | 'marks' | 'snapshot' | 'deltas' | 'events'
 > & {
   readonly verdict:
     | (Pick<DrillVerdict, 'failure' | 'producers' | 'lostRecords' | 'ledgers' | 'watch' | 'unresolvedMs'> &

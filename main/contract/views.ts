@@ -9,6 +9,7 @@ import type { JournalEvent } from '../core/journal.ts';
 import type { ClientLogin, Environment } from './connection-views.ts';
 import type { FailureResultView, StoredResult } from './episode-views.ts';
 import type { RegistrySettings } from './registry-settings.ts';
+import type { OwnedResource } from './ownership.ts';
 
 export type {
   ActiveFault,
@@ -490,6 +491,8 @@ export type ClusterView = {
   readonly quorum: QuorumView;
   readonly groups: readonly GroupView[];
   readonly workload: WorkloadView;
+  /** The resources of experiments and of the demo. Absent if there are none. */
+  readonly owned?: readonly OwnedResource[];
   /**
    * The recently active producers, except for Highwater's own. Only Highwater's brokers report them, so the field is
    * absent for other clusters, and in drill runs saved by earlier versions.

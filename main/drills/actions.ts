@@ -320,7 +320,6 @@ async function actOnCopier(
 export async function createDrillTopics(
   plan: Pick<DrillPlan, 'topics' | 'racks'>,
   { world, client, resolve }: Pick<DrillActionContext, 'world' | 'client' | 'resolve'>,
-  onCreated: (topicId: string) => void,
 ): Promise<ReadonlyMap<string, string>> {
   const ids = new Map<string, string>();
   // "other voter" is chosen at random, but it names the same broker for all topics.
@@ -337,7 +336,7 @@ export async function createDrillTopics(
     const name = world.prefix + topic.name;
     await removeLeftoverDrillTopic(client, world.runtime.clock, name);
     const topicId = await createTopic(client, name, topic, isPlaced ? replicas : null);
-    onCreated(topicId);
+    if (world.prefix !== '') world.ownership.addTopic('drill', name, topicId, topic.name);
     await addExtraReplicas(client, name, topic);
     ids.set(topic.name, topicId);
   }

@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { fetchProducerQuota, setQuota } from './drill-admin.ts';
-import { PersistedList, type PersistedListLocation } from './list-file.ts';
+import { PersistedList, type PersistedListLocation } from '../cluster/persisted-list.ts';
 
 /** Bytes per second, or null if the client id has no quota of its own. */
 const quotaSchema = v.nullable(v.number());

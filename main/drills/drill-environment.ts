@@ -13,6 +13,7 @@ import type { RequestDetails, RequestMonitorUpdate } from '../contract/request-v
 import type { ProgramLauncher } from '../runtime/programs.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import type { UserImpact } from '../contract/episode-views.ts';
+import type { OwnershipRecorder } from '../cluster/view/ownership-record.ts';
 
 /**
  * A feed of the requests that clients send to the brokers. The brokers report requests only while this feed or another
@@ -61,6 +62,7 @@ export type DrillEnvironment = {
   readonly requests: ClientRequestFeed;
   /** Prepended to the drill's topic names, group ids, transactional ids and schema subjects to avoid collisions. */
   readonly prefix: string;
+  readonly ownership: OwnershipRecorder;
   /** Applies Kafka's rules for failed group members until `run` has settled, even if the cluster has quick rejoin. */
   withoutQuickRejoin<Result>(run: () => Promise<Result>): Promise<Result>;
   view(): ClusterView;

@@ -19,7 +19,7 @@ import { DrillClients } from './drill-clients.ts';
 import { areTopicsReady, listDisplayedTopics, prefixedTopicName } from './drill-topics.ts';
 import type { DrillPlan, IncidentPlan, PlannedStep, TopicPlan } from './drill-plan.ts';
 import type { DrillEnvironment } from './drill-environment.ts';
-import { removeEarlierRunResources, type EarlierDrillTopicLookup } from './earlier-run.ts';
+import { removeEarlierRunResources, type EarlierDrillTopicLookup, adoptUnrecordedLeftovers } from './earlier-run.ts';
 import { createOffsetsTopic, fetchProducerQuota } from './drill-admin.ts';
 import { isCauseRemoved } from './incident-cause.ts';
 import { IncidentMonitor } from './incident-monitor.ts';
@@ -40,8 +40,10 @@ import { isDisturbance, stepKindOf, StepRunner } from './step-runner.ts';
 import { describeStep, defaultWaitTimeoutMs } from './step-text.ts';
 import { computeVerdict } from './verdict/verdict.ts';
 import { formatList } from '../core/format.ts';
+import type { OwnedResource } from '../contract/ownership.ts';
 import { DrillNetwork } from './drill-network.ts';
 import { defaultRunLimits, findReachedLimit, type RunLimits } from './run-limits.ts';
+import { listDrillResources, requireUnusedNames } from './drill-resources.ts';
 
 export type DrillRunOptions = {
   readonly plan: DrillPlan;
@@ -72,8 +74,6 @@ export type DrillRunOptions = {
    */
   readonly skipsSettlingOnAbort?: boolean;
   readonly limits?: RunLimits | undefined;
-  /** Called with the id of each created topic. */
-  readonly onTopicCreated?: (topicId: string) => void;
 };
 
 const sampleMs = 100;
@@ -115,6 +115,7 @@ export class DrillRun {
   readonly #incident: IncidentMonitor | null;
   readonly #recording: ClusterRecording;
   readonly #narrator: DrillCommentaryGenerator;
+  readonly #resources: { readonly topics: readonly string[]; readonly owned: readonly OwnedResource[] };
   readonly #progress = new RunProgress();
   #isAbortRequested = false;
   /**
@@ -142,7 +143,9 @@ export class DrillRun {
     this.#random = seededRandom(seed, 'roles');
     const runtime = { ...world.runtime, random: seededRandom(seed, 'client') };
     this.#client = new ClusterClient({ runtime, bootstrap: world.bootstrap, clientId: 'highwater-drill' });
-    this.#narrator = new DrillCommentaryGenerator(listDisplayedTopics(plan, world.prefix));
+    const owned = listDrillResources(plan, world.prefix);
+    this.#resources = { topics: listDisplayedTopics(plan, world.prefix), owned };
+    this.#narrator = new DrillCommentaryGenerator(this.#resources);
     this.#clients = new DrillClients(plan, { ...world, runtime: this.#network.runtime }, seed, originMs);
     this.#incident = plan.incident === null ? null : new IncidentMonitor(plan.incident, originMs);
     this.onCall = plan.incident !== null && options.isOnCall === true ? this.#createOnCall() : null;
@@ -192,7 +195,7 @@ export class DrillRun {
     let logs: FinalLog[] = [];
     try {
       this.#enterState('preparing', 'Creating topics and starting clients.');
-      await this.#removeLeftovers();
+      await this.#claimNames();
       const hasElr = chooseEligibleLeaderReplicas(plan);
       if (hasElr !== undefined) await setEligibleLeaderReplicas(this.#client, hasElr);
       if (plan.offsetsReplicas) await createOffsetsTopic(this.#client, plan.offsetsReplicas);
@@ -278,9 +281,9 @@ export class DrillRun {
 
   /** A topic that is created during the run may have replicas on brokers that are down, so it needs only leaders. */
   async #createTopics(topics: readonly TopicPlan[], isDuringRun = false): Promise<void> {
-    const { world, plan, onTopicCreated } = this.#options;
+    const { world, plan } = this.#options;
     const context = { world, client: this.#client, resolve: (role: BrokerRole) => this.#steps.resolve(role) };
-    const ids = await createDrillTopics({ racks: plan.racks, topics }, context, (topicId) => onTopicCreated?.(topicId));
+    const ids = await createDrillTopics({ racks: plan.racks, topics }, context);
     const awaited = {
       topics: isDuringRun ? topics.map((topic) => ({ ...topic, replicationFactor: 1, replicas: undefined })) : topics,
     };
@@ -288,17 +291,15 @@ export class DrillRun {
       throw new Error('timed out waiting for the partition leaders of the drill’s topics');
   }
 
-  async #removeLeftovers(): Promise<void> {
-    const { plan, world, earlier } = this.#options;
-    const { prefix, runtime } = world;
-    if (earlier === undefined) return;
-    const replaced = plan.topics.map(({ name }) => prefix + name);
-    await removeEarlierRunResources(this.#client, runtime.clock, {
-      prefix,
-      replaced,
-      groups: world.view().groups,
-      earlier,
-    });
+  /** Removes the leftovers of earlier runs, and records this run's names. Topics are recorded when they have an id. */
+  async #claimNames(): Promise<void> {
+    const { world, earlier } = this.#options;
+    const { topics, owned } = this.#resources;
+    if (owned.length === 0) return;
+    if (earlier !== undefined) await adoptUnrecordedLeftovers(this.#client, world, earlier);
+    requireUnusedNames(owned, world.view());
+    if (earlier !== undefined) await removeEarlierRunResources(this.#client, world, topics);
+    for (const { kind, name, alias } of owned) if (kind !== 'topic') world.ownership.add('drill', kind, name, alias);
   }
 
   /** Performs the steps in order, and then waits for those in the background. */
@@ -511,14 +512,14 @@ export class DrillRun {
   }
 
   #publishProgress(): void {
-    const { plan, runId, world, onProgress } = this.#options;
+    const { plan, runId, onProgress } = this.#options;
     if (onProgress === undefined) return;
     const onCall = this.onCall?.view() ?? null;
     const marks = this.#clients.newMarks();
     onProgress({
       runId,
       originMs: this.#clock.originMs,
-      topics: listDisplayedTopics(plan, world.prefix),
+      ...this.#resources,
       elapsedMs: Math.round(this.#clock.elapsedMs),
       ...this.#progress.takeChanges(),
       ...(onCall === null
@@ -543,7 +544,7 @@ export class DrillRun {
       steps: this.#progress.steps,
       samples: this.#progress.samples,
       marks: this.#clients.marks,
-      topics: listDisplayedTopics(plan, world.prefix),
+      ...this.#resources,
       verdict,
       source: plan.source,
       ...(plan.directory === undefined ? {} : { directory: plan.directory }),

@@ -28,7 +28,6 @@ import {
 } from './fresh-cluster.ts';
 import { drillRunFormat, isProbeTrialId } from './run-file.ts';
 import { RunStore } from './run-store.ts';
-import { CreatedTopicTracker } from './created-topics.ts';
 import { planDrill } from './plan-drill.ts';
 import { placePrograms } from './program-directory.ts';
 import { chooseIncident } from './choose-incident.ts';
@@ -66,8 +65,6 @@ export class DrillService {
   readonly #runStore: RunStore<DrillRunRecord, DrillRunSummary>;
   /** The names of the topics of all runs that have been listed or saved. A name stays after its run is deleted. */
   readonly #usedTopics = new Set<string>();
-  /** Topics that drills created on the current cluster. */
-  readonly #createdTopics: CreatedTopicTracker;
   readonly #quotas: QuotaChangeTracker;
   #onCallSession: OnCallSession | null = null;
   #incidentCluster: ClusterApi | undefined;
@@ -87,7 +84,6 @@ export class DrillService {
         return drillRunFormat.summarize(run, runId);
       },
     });
-    this.#createdTopics = new CreatedTopicTracker({ disk, directory: runsDirectory });
     this.#quotas = new QuotaChangeTracker({ disk, directory: runsDirectory });
   }
 
@@ -258,9 +254,7 @@ export class DrillService {
       runId,
       seed: seed ?? random.below(seedsMax),
       ...runOptions,
-      ...(temporaryCluster === null
-        ? { earlier: this.#earlierRuns(), quotas: this.#quotas, onTopicCreated: (id) => this.#createdTopics.add(id) }
-        : {}),
+      ...(temporaryCluster === null ? { earlier: this.#earlierRuns(), quotas: this.#quotas } : {}),
       onProgress: (update) => {
         const shown =
           temporaryCluster === null || isSecret
@@ -294,11 +288,7 @@ export class DrillService {
   #earlierRuns(): EarlierDrillTopicLookup {
     // Listing the runs fills `#usedTopics`.
     this.#runStore.list();
-    return {
-      wasCreatedByDrill: (topicId) => this.#createdTopics.has(topicId),
-      hadTopic: (name) => this.#usedTopics.has(name),
-      retainExisting: (topicIds) => this.#createdTopics.keepOnly(topicIds),
-    };
+    return { hadTopic: (name) => this.#usedTopics.has(name) };
   }
 
   #onEnd(): void {

@@ -1,23 +1,21 @@
 // Deletes the topics and groups that earlier drill runs left on a user's cluster. The `drill-` name prefix alone is not
 // enough for deletion, because the user's own topics and groups may have it too.
 
-import type { ClusterClient, TopicMetadata } from '../cluster/client/cluster-client.ts';
+import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { readFirstMessages } from '../cluster/messages/first-messages.ts';
 import type { RawMessageView } from '../contract/endpoints/messages.ts';
-import type { GroupView } from '../contract/views.ts';
 import type { Clock } from '../runtime/runtime.ts';
 import { parseSourcePartitionAndOffset } from '../clients/copier.ts';
 import { parseRecordIdPrefix } from '../delivery-checks/history.ts';
+import { ownerOf } from '../contract/ownership.ts';
 import { removeGroupIfEmpty, removeTopicIfExists, removeTopics } from './drill-admin.ts';
+import type { DrillEnvironment } from './drill-environment.ts';
 
 /** Identifies topics left over from earlier drills, so that cleanup does not delete a topic that the user created. */
 export type EarlierDrillTopicLookup = {
-  wasCreatedByDrill(topicId: string): boolean;
   /** Whether the saved results of any earlier drill list a topic with this name. */
   hadTopic(name: string): boolean;
-  /** Forgets every saved topic id that is not in `topicIds`. Pass the ids of all topics that currently exist. */
-  retainExisting(topicIds: ReadonlySet<string>): void;
 };
 
 /**
@@ -38,46 +36,46 @@ export async function removeLeftoverDrillTopic(client: ClusterClient, clock: Clo
   await removeTopicIfExists(client, name);
 }
 
+/** Highwater 0.1.0 recorded nothing, so its topics are recognized by the saved runs and by their records. */
+export async function adoptUnrecordedLeftovers(
+  client: ClusterClient,
+  world: DrillEnvironment,
+  earlier: EarlierDrillTopicLookup,
+): Promise<void> {
+  const { ownership, prefix, runtime } = world;
+  const adopted = new Set<string>();
+  await client.refresh(null);
+  for (const { name, topicId } of client.topics()) {
+    const isCandidate = ownership.ownerOfTopicId(topicId) === null && name.startsWith(prefix) && earlier.hadTopic(name);
+    if (!isCandidate || !(await holdsDrillRecords(client, runtime.clock, name))) continue;
+    ownership.addTopic('drill', name, topicId);
+    adopted.add(name);
+  }
+  for (const { groupId, members, partitions } of world.view().groups) {
+    const readsOnlyAdopted = partitions.length > 0 && partitions.every(({ topic }) => adopted.has(topic));
+    if (readsOnlyAdopted && members.length === 0 && groupId.startsWith(prefix))
+      ownership.add('drill', 'group', groupId);
+  }
+}
+
 /**
- * Deletes the topics that earlier runs created. Also deletes a group if it is empty, its id starts with `prefix`, and
- * it reads only those topics. Topics listed in `replaced` are skipped, because the new run deletes and recreates them
- * itself.
+ * Deletes the topics and the empty groups that earlier runs created. Topics listed in `replaced` are skipped, because
+ * the new run deletes and recreates them itself.
  */
 export async function removeEarlierRunResources(
   client: ClusterClient,
-  clock: Clock,
-  {
-    prefix,
-    replaced,
-    groups,
-    earlier,
-  }: {
-    readonly prefix: string;
-    readonly replaced: readonly string[];
-    readonly groups: readonly GroupView[];
-    readonly earlier: EarlierDrillTopicLookup;
-  },
+  world: DrillEnvironment,
+  replaced: readonly string[],
 ): Promise<void> {
+  const view = world.view();
+  for (const { groupId, members, partitions } of view.groups) {
+    const isLeftover = ownerOf(view, 'group', groupId) === 'drill' && members.length === 0 && partitions.length > 0;
+    if (isLeftover) await removeGroupIfEmpty(client, groupId);
+  }
   await client.refresh(null);
-  const topics = client.topics();
-  earlier.retainExisting(new Set(topics.map(({ topicId }) => topicId)));
-  const isDrillTopic = async ({ name, topicId }: TopicMetadata): Promise<boolean> => {
-    if (!name.startsWith(prefix)) return false;
-    if (earlier.wasCreatedByDrill(topicId)) return true;
-    // Highwater 0.1.0 did not save the ids of the topics that it created. Recognize its topics by their name and their
-    // records instead.
-    return earlier.hadTopic(name) && (await holdsDrillRecords(client, clock, name));
-  };
-  const proven = await Promise.all(topics.map(isDrillTopic));
-  const drillTopics = topics.filter((_, index) => proven[index]);
-  const names = new Set(drillTopics.map(({ name }) => name));
-  const isLeftoverGroup = ({ groupId, members, partitions }: GroupView): boolean =>
-    groupId.startsWith(prefix) &&
-    members.length === 0 &&
-    partitions.length > 0 &&
-    partitions.every(({ topic }) => names.has(topic));
-  for (const { groupId } of groups.filter(isLeftoverGroup)) await removeGroupIfEmpty(client, groupId);
-  const former = drillTopics.filter(({ name }) => !replaced.includes(name));
+  const former = client
+    .topics()
+    .filter(({ name, topicId }) => world.ownership.ownerOfTopicId(topicId) === 'drill' && !replaced.includes(name));
   await removeTopics(
     client,
     former.map(({ topicId }) => topicId),

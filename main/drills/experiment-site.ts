@@ -10,7 +10,8 @@ import type { Runtime } from '../runtime/runtime.ts';
 import { removeAbandonedGroup, removeTopicIfExists } from './drill-admin.ts';
 import type { DrillEnvironment } from './drill-environment.ts';
 import type { TemporaryClusterFactory } from './fresh-cluster.ts';
-import { PersistedList } from './list-file.ts';
+import { PersistedList } from '../cluster/persisted-list.ts';
+import { requireUnusedNames } from './drill-resources.ts';
 
 const resourceSchema = v.object({ kind: v.picklist(['topic', 'group']), name: v.string() });
 type Resource = v.InferOutput<typeof resourceSchema>;
@@ -57,6 +58,12 @@ export class ExperimentSite {
       await work(cluster.world).finally(() => cluster.close());
       return null;
     }
+    const isLeftover = ({ kind, name }: Resource) =>
+      this.#leftovers.all.some((each) => each.kind === kind && each.name === name);
+    requireUnusedNames(
+      experiment.resources.filter((each) => !isLeftover(each)),
+      world.view(),
+    );
     this.#isInUse = true;
     await this.#removal;
     this.#leftovers.write([...this.#leftovers.all, ...experiment.resources]);

@@ -1,4 +1,4 @@
-// Adds the typed facts that runs saved up to version 0.7.0 have only as text. No other code may read those sentences.
+// Adds the typed facts that runs of earlier versions have only in their sentences and names. No other code may read those.
 
 import type {
   ClientTimelineEvent,
@@ -6,15 +6,37 @@ import type {
   DrillStepRecord,
   ExpectationResult,
 } from '../contract/drill-views.ts';
+import { schemasTopic } from '../core/internal-topics.ts';
+import { listDrillResources } from './drill-resources.ts';
 
 export function upgradeSavedRun(run: DrillRunRecord): DrillRunRecord {
   const { steps, marks, verdict } = run;
   return {
     ...run,
+    ...inferOwnership(run),
     steps: steps.map(upgradeStep),
     marks: marks.map(upgradeMark),
     verdict: verdict && { ...verdict, expectations: verdict.expectations.map(upgradeExpectation) },
   };
+}
+
+const sharedPrefix = 'drill-';
+
+/** Up to version 0.9.0, only a prefix marked the resources of a drill that ran on the user's cluster. */
+function inferOwnership(run: DrillRunRecord): Partial<DrillRunRecord> {
+  // Run files are only partly validated when they are read.
+  const { topics = [], samples = [] }: Partial<DrillRunRecord> = run;
+  const ownTopics = topics.filter((topic) => topic !== schemasTopic);
+  const wasShared = ownTopics.length > 0 && ownTopics.every((topic) => topic.startsWith(sharedPrefix));
+  if (run.owned !== undefined || !wasShared) return {};
+  const toPlans = (names: readonly string[]) => [...new Set(names)].map((name) => ({ name }));
+  const plan = {
+    topics: toPlans(ownTopics.map((topic) => topic.slice(sharedPrefix.length))),
+    groups: toPlans(samples.flatMap(({ groups }) => Object.keys(groups))),
+    copiers: toPlans(samples.flatMap(({ copiers = {} }) => Object.keys(copiers))),
+  };
+  const owned = listDrillResources(plan, sharedPrefix);
+  return { owned, snapshot: { ...run.snapshot, owned } };
 }
 
 function upgradeStep(step: DrillStepRecord): DrillStepRecord {

@@ -13,8 +13,8 @@ import type { Topology } from '../cluster/supervisor/topology.ts';
 import type { CheckpointEndpointOutputs } from '../contract/endpoints/checkpoints.ts';
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { RequestMonitorUpdate } from '../contract/request-views.ts';
-import { isBuiltInProducerClientId } from '../core/own-clients.ts';
 import type { Clock, Runtime } from '../runtime/runtime.ts';
+import { ownerOf, type Ownership } from '../contract/ownership.ts';
 
 export type CheckpointServiceOptions = {
   readonly runtime: Runtime;
@@ -166,6 +166,7 @@ const clientListTimeoutMs = 5000;
 /** Lists the connected clients, without Highwater's own, by following the request monitor for about a second. */
 export function listConnectedClients(
   clock: Clock,
+  facts: Ownership,
   follow: (receive: (update: RequestMonitorUpdate) => void) => () => void,
 ): Promise<readonly string[] | null> {
   const startedMs = clock.monotonicMs();
@@ -182,7 +183,7 @@ export function listConnectedClients(
       const names = clients
         .filter(({ kind, connections }) => kind === 'client' && connections.length > 0)
         .map(({ clientId }) => clientId || 'a client without an id')
-        .filter((name) => !isBuiltInProducerClientId(name) && name !== 'schema-registry');
+        .filter((name) => ownerOf(facts, 'client', name) === null && name !== 'schema-registry');
       finish([...new Set(names)].sort());
     });
   });

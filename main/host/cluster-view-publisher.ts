@@ -12,12 +12,12 @@ import { pollUntil } from '../cluster/client/poll-until.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { externalBootstrapServers } from '../cluster/supervisor/topology.ts';
-import { isDrillOrLabResource } from '../core/own-clients.ts';
 import type { DrillEnvironment } from '../drills/drill-environment.ts';
 import { IncidentFilter } from '../incidents/incident-filter.ts';
 import { isRelevantToEpisodes } from '../results/episodes/episode-input.ts';
 import { FailureResultTracker } from '../results/episodes/result-tracker.ts';
 import type { Clock, Timer } from '../runtime/runtime.ts';
+import { isExperimentTopic } from '../contract/ownership.ts';
 import { ResultStore } from './result-store.ts';
 import { detectSuspensions } from './suspension-detector.ts';
 
@@ -108,10 +108,11 @@ export class ClusterViewPublisher {
    * Returns what a drill (a scripted failure scenario) needs: the unfiltered cluster view, and the means to hide
    * injected faults while the user diagnoses them.
    */
-  forDrill(): Pick<DrillEnvironment, 'view' | 'follow' | 'incidentFilter' | 'observeUserImpact'> {
+  forDrill(): Pick<DrillEnvironment, 'view' | 'ownership' | 'follow' | 'incidentFilter' | 'observeUserImpact'> {
     const { view } = this.#supervisor;
     return {
       view: () => view.view(),
+      ownership: view.ownership,
       follow: (receive) => {
         // Publish the pending delta first, so that the new subscriber does not receive changes that its snapshot
         // already includes.
@@ -147,7 +148,8 @@ export class ClusterViewPublisher {
    */
   #waitForUserLeaders(): Promise<void> {
     const { ledger } = this.#supervisor.view.producers;
-    const haveReported = () => Promise.resolve(ledger.listTopicsAwaitingLeader().every(isDrillOrLabResource));
+    const isOfExperiment = (topic: string) => isExperimentTopic(this.#supervisor.view.facts, topic);
+    const haveReported = () => Promise.resolve(ledger.listTopicsAwaitingLeader().every(isOfExperiment));
     return pollUntil(this.#clock, haveReported, takeoverTimeoutMs);
   }
 

@@ -167,7 +167,10 @@ export class Engine implements LocalOrExternalCluster {
       jobs,
       directory,
       topology: () => supervisor.topology,
-      listClients: () => listConnectedClients(runtime.clock, (receive) => this.#subscribe('requests.clients', receive)),
+      listClients: () =>
+        listConnectedClients(runtime.clock, supervisor.view.facts, (receive) =>
+          this.#subscribe('requests.clients', receive),
+        ),
       whileStopped: (activity, change) => this.#restart(activity, change).then(() => this.stopWarning),
     });
   }

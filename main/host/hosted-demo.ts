@@ -9,6 +9,7 @@ import { chooseDemoNames, waitForDemoTopicPropagation } from '../clients/demo-na
 import { DemoWorkload } from '../clients/demo-workload.ts';
 import { socketAddressResolver } from '../clients/kafkajs.ts';
 import type { Runtime } from '../runtime/runtime.ts';
+import { demoClientId } from '../core/own-clients.ts';
 import { StopMarks } from './workspaces/stop-marks.ts';
 
 export type HostedDemoOptions = {
@@ -35,7 +36,12 @@ export class HostedDemo {
       },
       topicIdOf: (name) => view.view().topics.find(({ topic }) => topic === name)?.topicId,
       names: () => chooseDemoNames(runtime, endpoints(), view.view().groups),
-      untilTopicPropagated: (topic) => waitForDemoTopicPropagation(runtime, endpoints(), topic),
+      untilTopicPropagated: async ({ topic, groupId }) => {
+        const topicId = (await waitForDemoTopicPropagation(runtime, endpoints(), topic)) ?? view.topicIdOf(topic);
+        if (topicId !== null) view.ownership.addTopic('demo', topic, topicId);
+        view.ownership.add('demo', 'group', groupId);
+        view.ownership.add('demo', 'client', demoClientId);
+      },
       onChange: (changed) => {
         view.setFacts({ workload: changed });
         onViewChange();

@@ -169,6 +169,12 @@ export class LocalClusterHandlers {
       ...this.#check.handlers(),
       ...new PresetCatalog(this.#options.directory).handlers(),
       ...this.#requests.handlers(),
+      'topic.create': async (input) => {
+        const created = await this.#admin.handlers()['topic.create'](input);
+        if (input.isForLab === true)
+          this.#options.supervisor.view.ownership.addTopic('lab', input.topic, created.topicId);
+        return created;
+      },
       'labs.checkRetention': ({ topic }) => {
         this.#options.supervisor.checkRetention(topic);
         return null;

@@ -23,11 +23,13 @@ import { increasePartitionCount, removeGroup, removeTopic } from './lab-admin.ts
 import { SlidingWindowRates } from './rates.ts';
 import { KeySkewLabProducer } from './key-skew-lab-producer.ts';
 import { resolveConsumerSettings } from '../clients/consumer-settings.ts';
+import type { OwnershipRecorder } from '../cluster/view/ownership-record.ts';
 
 export type KeySkewLabRunOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly control: FaultInjector;
+  readonly ownership: OwnershipRecorder;
   readonly setup: KeySkewLabSetup;
   onView(view: KeySkewLabRunView): void;
 };
@@ -181,7 +183,9 @@ export class KeySkewLabRun {
       rotateLeaders: true,
     };
     await removeTopicIfExists(this.#client, topic);
-    await createTopic(this.#client, topic, plan, brokers?.ids ?? null);
+    const topicId = await createTopic(this.#client, topic, plan, brokers?.ids ?? null);
+    this.#options.ownership.addTopic('lab', topic, topicId);
+    this.#options.ownership.add('lab', 'group', groupId);
     await pollUntil(this.#options.runtime.clock, () => this.#hasLeaders(partitions));
     for (let count = 0; count < members; count++) this.#group.addMember();
     const deadlineMs = this.#elapsedMs + readyTimeoutMs;

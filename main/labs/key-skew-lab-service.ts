@@ -54,8 +54,8 @@ export class KeySkewLabService {
     };
     return new Promise((resolve, reject) => {
       let started: KeySkewLabRun | null = null;
-      const work = ({ bootstrap, control }: DrillEnvironment, signal: AbortSignal): Promise<void> => {
-        const run = new KeySkewLabRun({ runtime, bootstrap, control, setup, onView });
+      const work = ({ bootstrap, control, ownership }: DrillEnvironment, signal: AbortSignal): Promise<void> => {
+        const run = new KeySkewLabRun({ runtime, bootstrap, control, ownership, setup, onView });
         this.#run = started = run;
         this.#isApart = onTemporaryCluster;
         this.#outcome = null;

@@ -22,6 +22,7 @@ import type { BenchmarkLoadOptions } from './trial-load.ts';
 import { trialTopicsOf } from './trial-topic.ts';
 import type { DrillEnvironment } from '../drills/drill-environment.ts';
 import type { ExperimentSite } from '../drills/experiment-site.ts';
+import type { OwnershipRecorder } from '../cluster/view/ownership-record.ts';
 
 export type ProducerBenchmarkServiceOptions = {
   readonly runtime: Runtime;
@@ -40,6 +41,8 @@ type MeasurementOptions = MeasurementSettings & {
   readonly runtime: Runtime;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly control: Pick<ClusterControlOperations, 'kill' | 'start'>;
+  /** Needed only on the user's cluster. */
+  readonly ownership?: OwnershipRecorder;
   readonly presets: readonly MeasuredPreset[];
   readonly signal: AbortSignal;
   readonly onPhase?: (progress: Pick<ProducerBenchmarkView, 'current' | 'waiting'>) => void;
@@ -108,6 +111,7 @@ export class ProducerBenchmarkService {
         runtime,
         bootstrap: world.bootstrap,
         control: announceKills(world),
+        ownership: world.ownership,
         ...settings,
         presets,
         signal,

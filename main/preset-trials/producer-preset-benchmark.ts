@@ -13,6 +13,7 @@ import { electLeadersApi } from '../wire/protocol/messages/elect-leaders.ts';
 import { pause } from '../runtime/pause.ts';
 import { readTopic } from '../clients/read-topic.ts';
 import { RecordLedger } from '../delivery-checks/record-ledger.ts';
+import type { OwnershipRecorder } from '../cluster/view/ownership-record.ts';
 import { LatencyRecorder } from './latency-recorder.ts';
 import { parseRecordNumber, BenchmarkLoadGenerator, type BenchmarkLoadOptions } from './trial-load.ts';
 import {
@@ -26,6 +27,8 @@ import {
 export type ProducerPresetBenchmarkOptions = BenchmarkLoadOptions & {
   readonly client: ClusterClient;
   readonly control: Pick<ClusterControlOperations, 'kill' | 'start'>;
+  /** Needed only on the user's cluster. */
+  readonly ownership?: OwnershipRecorder;
   readonly seconds: number;
   readonly withKill: boolean;
   readonly replicationFactor: number;
@@ -71,7 +74,7 @@ export class ProducerPresetBenchmark {
   async warmUp(): Promise<void> {
     this.#options.onPhase('warm-up');
     const { client, runtime, replicationFactor } = this.#options;
-    await createBenchmarkTopic(client, runtime.clock, this.#topic, replicationFactor);
+    await createBenchmarkTopic(client, runtime.clock, this.#topic, replicationFactor, this.#options.ownership);
     const load = await BenchmarkLoadGenerator.start(this.#options, this.#topic);
     await load.sendAtFullSpeed(warmUpMs);
     await load.producer.close();
@@ -159,7 +162,7 @@ async function measureKill(options: ProducerPresetBenchmarkOptions): Promise<Pro
   const { client, control, runtime, replicationFactor } = options;
   const { clock } = runtime;
   const topic = trialTopicsOf(options.preset.name).kill;
-  await createBenchmarkTopic(client, clock, topic, replicationFactor);
+  await createBenchmarkTopic(client, clock, topic, replicationFactor, options.ownership);
   const ledger = new RecordLedger(recordsMax);
   const load = await BenchmarkLoadGenerator.start(options, topic, { ledger });
   const beganMs = clock.monotonicMs();

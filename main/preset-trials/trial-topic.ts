@@ -7,6 +7,7 @@ import type { Clock } from '../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../wire/protocol/errors.ts';
 import { createTopicsApi } from '../wire/protocol/messages/create-topics.ts';
 import { deleteTopicsApi } from '../wire/protocol/messages/delete-topics.ts';
+import type { OwnershipRecorder } from '../cluster/view/ownership-record.ts';
 
 export const benchmarkPartitionCount = 6;
 const adminTimeoutMs = 10_000;
@@ -32,6 +33,7 @@ export async function createBenchmarkTopic(
   clock: Clock,
   name: string,
   replicationFactor: number,
+  ownership: OwnershipRecorder | undefined,
 ): Promise<void> {
   await deleteBenchmarkTopic(client, name);
   const configs = [{ name: 'min.insync.replicas', value: String(minInSyncReplicas(replicationFactor)) }];
@@ -40,7 +42,10 @@ export async function createBenchmarkTopic(
     const topics = [{ name, numPartitions: benchmarkPartitionCount, replicationFactor, configs }];
     const response = await client.sendToAny(createTopicsApi, { topics, timeoutMs: adminTimeoutMs }, adminTimeoutMs);
     const result = response.topics[0];
-    if (result?.errorCode === ErrorCode.NONE) break;
+    if (result?.errorCode === ErrorCode.NONE) {
+      ownership?.addTopic('trial', name, result.topicId);
+      break;
+    }
     const isBeingDeleted = result?.errorCode === ErrorCode.TOPIC_ALREADY_EXISTS && clock.monotonicMs() < deadlineMs;
     if (!isBeingDeleted)
       throw new ClusterError(

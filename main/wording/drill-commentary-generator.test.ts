@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../contract/views.ts';
+import { ownedByDrill } from '../contract/ownership.test-kit.ts';
 import { simplifyRebalanceReason, DrillCommentaryGenerator } from './drill-commentary-generator.ts';
 
 function narrate(events: readonly (readonly [atMs: number, entry: JournalEntry, cause?: string])[]): (string | null)[] {
-  const narrator = new DrillCommentaryGenerator(['drill-payments', '_schemas']);
+  const narrator = new DrillCommentaryGenerator({
+    topics: ['drill-payments', '_schemas'],
+    owned: [ownedByDrill('group', 'billing')],
+  });
   return events.map(([atMs, entry, cause = null], sequence) => {
     const event: JournalEvent = {
       id: `broker-2:${sequence}`,

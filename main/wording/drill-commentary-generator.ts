@@ -3,9 +3,9 @@
 import { nameControllers } from '../core/nodes.ts';
 import { keepsLeader } from '../core/leader-changes.ts';
 import type { JournalEntry, JournalEvent } from '../contract/views.ts';
-import { schemasTopic } from '../core/internal-topics.ts';
 import { formatDuration, plural } from '../core/format.ts';
 import { describeJournalEvent, formatFaultSentenceFragment } from '../results/timeline/journal-sentences.ts';
+import { isExperimentGroup, type OwnedResource, type Ownership } from '../contract/ownership.ts';
 
 export type DrillCommentarySentence = {
   readonly sentence: string;
@@ -13,8 +13,6 @@ export type DrillCommentarySentence = {
   readonly weight: 1 | 2 | 3;
 };
 
-/** The prefix of a drill's topics and groups on a shared cluster. */
-const drillPrefix = 'drill-';
 /** The maximum time between a fault and an event that is attributed to it. */
 const faultAttributionMsMax = 30_000;
 const faults: readonly JournalEntry['kind'][] = [
@@ -29,7 +27,7 @@ type Reason = Extract<JournalEntry, { kind: 'broker.fenced' | 'broker.controlled
 
 export class DrillCommentaryGenerator {
   readonly #topics: readonly string[];
-  readonly #groupPrefix: string;
+  readonly #owned: readonly OwnedResource[];
   readonly #reasons = new Map<string, Reason>();
   /** Transactional ids that were used in this run. */
   readonly #transactional = new Set<string>();
@@ -38,15 +36,12 @@ export class DrillCommentaryGenerator {
   readonly #faultsByBroker = new Map<number, JournalEvent>();
 
   /**
-   * The commentary ignores events about any topic that is not in `topics`. On a shared cluster, every name in `topics`
-   * except `_schemas` starts with `drill-`. In that case, the commentary also ignores groups whose ids lack that
-   * prefix.
+   * The commentary ignores events about any topic that is not in `topics`. On a shared cluster, it also ignores the
+   * groups that the drill does not own.
    */
-  constructor(topics: readonly string[]) {
+  constructor({ topics, owned = [] }: Ownership & { readonly topics: readonly string[] }) {
     this.#topics = topics;
-    this.#groupPrefix = topics.every((topic) => topic === schemasTopic || topic.startsWith(drillPrefix))
-      ? drillPrefix
-      : '';
+    this.#owned = owned;
   }
 
   /** Call once per event, in journal order. Returns null if the event is not worth narrating. */
@@ -58,7 +53,8 @@ export class DrillCommentaryGenerator {
       for (const brokerId of listAffectedBrokers(entry)) this.#faultsByBroker.set(brokerId, event);
     }
     if ('topic' in entry && !this.#topics.includes(entry.topic)) return null;
-    if ('groupId' in entry && !entry.groupId.startsWith(this.#groupPrefix)) return null;
+    const owned = this.#owned;
+    if ('groupId' in entry && owned.length > 0 && !isExperimentGroup({ owned }, entry.groupId)) return null;
     const controllerIds = event.controllerIds ?? this.#fault?.controllerIds;
     // A dedicated controller has no session that could expire.
     if (entry.kind === 'process.killed' && controllerIds?.includes(entry.brokerId) === true)

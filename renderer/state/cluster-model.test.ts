@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { packPartitionMetrics } from '../../main/contract/partition-metrics.ts';
 import { maxRetainedJournalEvents } from '../../main/contract/views.ts';
+import { ownedByDrill } from '../../main/contract/ownership.test-kit.ts';
 import { buildClusterModel, applyDelta } from './cluster-model.ts';
 import {
   buildTestJournalEvent,
@@ -10,14 +11,15 @@ import {
 } from './fixtures.test-data.ts';
 
 test('sorts partitions by number and lists user topics first', () => {
-  const names = ['drill-payments', 'lab-compaction', 'orders', 'a'];
+  const names = ['drill-payments', 'lab-compaction', 'orders', 'drill-bits'];
   const topics = [
     buildTestTopicView('__consumer_offsets', 1, true),
     ...names.map((name) => buildTestTopicView(name, 1)),
   ];
-  const model = buildClusterModel(buildTestClusterView({ topics }));
+  const owned = [ownedByDrill('topic', 'payments'), { kind: 'topic', name: 'lab-compaction', owner: 'lab' } as const];
+  const model = applyDelta(buildClusterModel(buildTestClusterView({ topics })), { number: 1, cluster: { owned } });
   expect(model.topics.map((topic) => topic.topic)).toEqual([
-    'a',
+    'drill-bits',
     'orders',
     'drill-payments',
     'lab-compaction',

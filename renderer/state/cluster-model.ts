@@ -13,8 +13,8 @@ import {
   type PartitionView,
   type TopicView,
 } from '../../main/contract/views.ts';
-import { isDrillOrLabResource } from '../../main/core/own-clients.ts';
 import { compareNames } from '../text/name-order.ts';
+import { isExperimentGroup, isExperimentTopic, type Ownership } from '../../main/contract/ownership.ts';
 import { eventTimeMs } from './bursts.ts';
 
 export type ClusterWideState = Omit<ClusterView, 'brokers' | 'topics' | 'partitions' | 'groups' | 'events'>;
@@ -44,20 +44,28 @@ export function buildClusterModel(view: ClusterView): ClusterModel {
   return {
     facts,
     brokers: brokers.toSorted(byId),
-    topics: topics.toSorted(byTopic),
+    topics: topics.toSorted(byTopic(facts)),
     partitions: replacePartitions(new Map(), partitions, []),
-    groups: groups.toSorted(byGroup),
+    groups: groups.toSorted(byGroup(facts)),
     events: mergeEvents([], events, eventsMaxOf(facts)),
   };
 }
 
 export function applyDelta(model: ClusterModel, delta: ClusterDelta): ClusterModel {
+  const { owned: knownOwned } = model.facts;
+  const owned = delta.cluster?.owned;
+  const hasNewOwners = owned !== undefined && JSON.stringify(owned) !== JSON.stringify(knownOwned);
+  // Every change of the facts repeats the list. Keeping the known one avoids filtering all topics and groups again.
+  const kept = hasNewOwners || knownOwned === undefined ? {} : { owned: knownOwned };
+  const facts = delta.cluster ? { ...model.facts, ...delta.cluster, ...kept } : model.facts;
+  const topics = hasNewOwners ? model.topics.toSorted(byTopic(facts)) : model.topics;
+  const groups = hasNewOwners ? model.groups.toSorted(byGroup(facts)) : model.groups;
   return {
-    facts: delta.cluster ? { ...model.facts, ...delta.cluster } : model.facts,
+    facts,
     brokers: merge(model.brokers, delta.brokers, delta.removedBrokers, (broker) => broker.id, byId),
-    topics: merge(model.topics, delta.topics, delta.removedTopics, (topic) => topic.topic, byTopic),
+    topics: merge(topics, delta.topics, delta.removedTopics, (topic) => topic.topic, byTopic(facts)),
     partitions: reducePartitions(model.partitions, delta),
-    groups: merge(model.groups, delta.groups, delta.removedGroups, (group) => group.groupId, byGroup),
+    groups: merge(groups, delta.groups, delta.removedGroups, (group) => group.groupId, byGroup(facts)),
     events: delta.events?.length ? mergeEvents(model.events, delta.events, eventsMaxOf(model.facts)) : model.events,
   };
 }
@@ -83,24 +91,22 @@ function byId(a: BrokerView, b: BrokerView): number {
   return a.id - b.id;
 }
 
-function byTopic(a: TopicView, b: TopicView): number {
-  return a.internal === b.internal ? byName(a.topic, b.topic) : a.internal ? 1 : -1;
+function byTopic(facts: Ownership): (a: TopicView, b: TopicView) => number {
+  const keyOf = ({ topic }: TopicView) => nameSortKey(topic, isExperimentTopic(facts, topic));
+  return (a, b) => Number(a.internal) - Number(b.internal) || compareNames(keyOf(a), keyOf(b));
 }
 
-function byGroup(a: GroupView, b: GroupView): number {
-  return byName(a.groupId, b.groupId);
+function byGroup(facts: Ownership): (a: GroupView, b: GroupView) => number {
+  const keyOf = ({ groupId }: GroupView) => nameSortKey(groupId, isExperimentGroup(facts, groupId));
+  return (a, b) => compareNames(keyOf(a), keyOf(b));
 }
 
 /**
  * Returns a sort key for a topic or group name. Names created by Highwater's own experiments (drills, labs and
  * benchmarks) sort last, so that they do not push the user's topics and groups off the screen.
  */
-export function nameSortKey(name: string): string {
-  return `${isDrillOrLabResource(name) ? '\uffff' : ''}${name}`;
-}
-
-function byName(a: string, b: string): number {
-  return compareNames(nameSortKey(a), nameSortKey(b));
+export function nameSortKey(name: string, isOfExperiment: boolean): string {
+  return `${isOfExperiment ? '\uffff' : ''}${name}`;
 }
 
 /** Returns the brokers, followed by the dedicated controllers of a local cluster. */

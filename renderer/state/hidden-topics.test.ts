@@ -5,6 +5,7 @@ import { predictBrokerLossImpact } from '../features/brokers/blast-radius.ts';
 import { describeBrokerLossImpact } from '../features/brokers/blast-sentences.ts';
 import { describeEventBurst } from '../features/events/burst-sentences.ts';
 import { buildClusterStatusSummary } from '../features/events/headline.ts';
+import { ownedByDrill } from '../../main/contract/ownership.test-kit.ts';
 import { groupEventsIntoBursts } from './bursts.ts';
 import { buildClusterModel } from './cluster-model.ts';
 import {
@@ -20,7 +21,8 @@ const topics = [
   buildTestTopicView('drill-payments', 1),
   buildTestTopicView('__consumer_offsets', 50, true),
 ];
-const hidden = findHiddenResources(topics, { hidesDrills: true });
+const owned = [ownedByDrill('topic', 'payments'), ownedByDrill('group', 'billing')];
+const hidden = findHiddenResources(topics, { hidesDrills: true }, { owned });
 const nothingHidden = findHiddenResources(topics, { hidesInternal: false });
 
 /** The demo cluster after the first drill. Broker 1 leads every partition and coordinates both groups. */

@@ -3,8 +3,8 @@
 
 import type { TopicView } from '../../main/contract/views.ts';
 import { isInternalOrSchemasTopic } from '../../main/core/internal-topics.ts';
-import { isDrillResource } from '../../main/core/own-clients.ts';
 import { formatCount, plural } from '../text/format.ts';
+import { ownerOf, type Ownership } from '../../main/contract/ownership.ts';
 import type { ClusterModel } from './cluster-model.ts';
 
 export type HiddenResources = {
@@ -19,12 +19,14 @@ export const hiddenTopicsTip = 'Internal topics and the topics of finished drill
 export function findHiddenResources(
   topics: readonly TopicView[],
   { hidesInternal = true, hidesDrills = false } = {},
+  facts: Ownership = {},
 ): HiddenResources {
   const internalTopics = new Set(topics.filter(({ internal }) => internal).map(({ topic }) => topic));
-  const isOfHiddenDrill = (name: string): boolean => hidesDrills && isDrillResource(name);
+  const isOfHiddenDrill = (kind: 'topic' | 'group', name: string): boolean =>
+    hidesDrills && ownerOf(facts, kind, name) === 'drill';
   return {
-    hasTopic: (topic) => (hidesInternal && internalTopics.has(topic)) || isOfHiddenDrill(topic),
-    hasGroup: isOfHiddenDrill,
+    hasTopic: (topic) => (hidesInternal && internalTopics.has(topic)) || isOfHiddenDrill('topic', topic),
+    hasGroup: (groupId) => isOfHiddenDrill('group', groupId),
   };
 }
 

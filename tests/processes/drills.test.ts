@@ -273,7 +273,7 @@ test('a drill replaces a topic left by an earlier drill, but not a topic with a 
   const path = join(directory(), 'short.yaml');
   writeFileSync(path, JSON.stringify(file));
   const refused = await engine.runDrill(path, 1);
-  expect(refused.verdict?.failure).toContain('drill-payments contains records that no drill wrote');
+  expect(refused.verdict?.failure).toContain('needs the name drill-payments, but you already have a topic');
   const kept = await readAllRecords(createKafkaJsClient(engine.view().bootstrap), 'drill-payments');
   expect(kept.map(({ value }) => value)).toEqual(['a payment of ours']);
   // Run the drill twice without the payments topic. The second of these runs must replace the orders topic that the
@@ -324,7 +324,7 @@ test.each([
   });
   await admin.disconnect();
   await first.stop();
-  if (left.length > 0) rmSync(join(dataDir, 'highwater/drills/made-topics.json'));
+  if (left.length > 0) rmSync(join(dataDir, 'highwater/drills/owned.json'));
 
   const second = await start();
   const groups = () => second.view().groups.map(({ groupId }) => groupId);

@@ -17,6 +17,7 @@ import { atLeast, exactly, none, unknown, upTo } from '../../main/core/interval.
 import { LatestDeliveries } from '../../main/core/deliveries.ts';
 import { parseSavedRun } from '../../main/drills/run-file.ts';
 import { FailureResultTracker } from '../../main/results/episodes/result-tracker.ts';
+import { ownedByDemo, ownedByDrill } from '../../main/contract/ownership.test-kit.ts';
 
 const file = readFileSync(new URL('recorded-runs/leader-crash.hwrun.jsonl.gz', import.meta.url));
 const { snapshot } = parseSavedRun(gunzipSync(file).toString(), 'leader-crash');
@@ -131,7 +132,13 @@ class Script {
     const event = { id: 'broker-3:1', source: `broker-${brokerId}`, sequence: 1, wallMs: 0, cause: null } as const;
     this.#tracker.track({
       number: 0,
-      cluster: { monotonicMs: this.nowMs, producers: this.producers, fleet: this.fleet, workload: this.workload },
+      cluster: {
+        owned: [...ownedByDemo('pay', 'audit'), ownedByDrill('topic', 'orders')],
+        monotonicMs: this.nowMs,
+        producers: this.producers,
+        fleet: this.fleet,
+        workload: this.workload,
+      },
       brokers: this.brokers,
       groups: this.groups,
       partitions: [this.#partition, ...this.otherTopics.map((topic) => ({ ...this.#partition, topic }))],

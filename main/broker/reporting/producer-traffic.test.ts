@@ -106,7 +106,7 @@ test('merged acknowledgements never hide a gap', () => {
   for (const gapMs of [0, 20, 900]) {
     time.nowMs += gapMs;
     // The records of a built-in client are not identified, so its acknowledgements can be merged.
-    produce({ clientId: 'highwater-demo' })(ErrorCode.NONE);
+    produce({ clientId: 'highwater-ui' })(ErrorCode.NONE);
   }
   expect(reportAfter(1)).toMatchObject([
     { outcomes: [{ atMs: 10_000, lastAtMs: 10_020, batches: 2 }, { atMs: 10_920 }] },

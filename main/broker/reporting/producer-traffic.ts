@@ -5,7 +5,7 @@
 // only if they may be sent again or may have been sent before, and only up to a limit per report.
 
 import { disconnectsOnTimeout, keepsTimestamps, splitsLargeBatches } from '../../core/client-libraries.ts';
-import { isBuiltInProducerClientId, maxObservedProducers } from '../../core/own-clients.ts';
+import { maxObservedProducers, isHighwaterClientId } from '../../core/own-clients.ts';
 import { pauseMsMin } from '../../core/pauses.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
@@ -272,7 +272,7 @@ export class ProducerTraffic implements ResponseObserver {
   #identify(write: Write): void {
     const { batch, traffic } = write;
     const used = this.#identified;
-    if (batch === null || write.ids !== null || isBuiltInProducerClientId(traffic.clientId)) return;
+    if (batch === null || write.ids !== null || isHighwaterClientId(traffic.clientId)) return;
     const [records, bytes] = [used.records + countRecords(write), used.bytes + batch.buffer.length];
     if (records > identifiedRecordsMax || bytes > identifiedBytesMax) return;
     this.#identified = { records, bytes };

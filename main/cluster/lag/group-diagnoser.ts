@@ -5,8 +5,8 @@ import { findClosestName } from '../../core/closest-name.ts';
 import type { ConsumerSignal } from '../../core/consumer-signals.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
-import { isDrillOrLabResource } from '../../core/own-clients.ts';
 import type { ClusterViewBuilder } from '../view/cluster-view.ts';
+import { isExperimentGroup } from '../../contract/ownership.ts';
 import { diagnoseAbsentGroup, diagnoseGroup, type DiagnosisEvidence } from './group-diagnosis.ts';
 import { matchSignalsWithGroups } from './group-signals.ts';
 import { findReaders } from './readers.ts';
@@ -37,7 +37,7 @@ export class GroupDiagnoser {
   update(groups: readonly GroupView[], reported: readonly ConsumerSignal[] | null, nowMs: number): boolean {
     const view = this.#view;
     const signals = reported ?? [];
-    const readers = findReaders(signals, groups);
+    const readers = findReaders(signals, groups, view.facts);
     const readersByGroup = new Map(readers.map((reader) => [reader.groupId, reader]));
     const byGroup = matchSignalsWithGroups(signals, nowMs);
     const matched = new Set([...byGroup.values()].flat());
@@ -63,13 +63,13 @@ export class GroupDiagnoser {
     });
     // A diagnosis of a drill's group would reveal the cause of an incident, which the user is meant to find.
     const changed = groups
-      .filter(({ groupId }) => !isDrillOrLabResource(groupId))
+      .filter(({ groupId }) => !isExperimentGroup(view.facts, groupId))
       .filter((group) =>
         view.updateGroupAssessment(group.groupId, { diagnosis: diagnoseGroup(group, evidenceOf(group.groupId)) }),
       );
     const existing = new Set(groups.map(({ groupId }) => groupId));
     const absentGroups = [...byGroup.keys()]
-      .filter((groupId) => !existing.has(groupId) && !isDrillOrLabResource(groupId))
+      .filter((groupId) => !existing.has(groupId) && !isExperimentGroup(view.facts, groupId))
       .sort()
       .flatMap((groupId) => diagnoseAbsentGroup(groupId, evidenceOf(groupId)) ?? []);
     const isNew = (now: unknown, before: unknown): boolean => JSON.stringify(now) !== JSON.stringify(before);

@@ -4,17 +4,25 @@ import { listGroupTopics } from '../../contract/lag-views.ts';
 import type { GroupView, ReaderView } from '../../contract/views.ts';
 import type { ConsumerSignal } from '../../core/consumer-signals.ts';
 import { groupBy } from '../../core/group-by.ts';
-import { isDrillOrLabResource } from '../../core/own-clients.ts';
+import { isDemoProducer, isExperimentTopic, type Ownership } from '../../contract/ownership.ts';
+import { isHighwaterClientId, readingToolClientIds } from '../../core/own-clients.ts';
 import { clientOf } from './group-signals.ts';
 
 /** Returns one reader for each group that such consumers name, and one for each client id that names none. */
-export function findReaders(signals: readonly ConsumerSignal[], groups: readonly GroupView[]): readonly ReaderView[] {
+export function findReaders(
+  signals: readonly ConsumerSignal[],
+  groups: readonly GroupView[],
+  facts: Ownership = {},
+): readonly ReaderView[] {
   const groupsById = new Map(groups.map((group) => [group.groupId, group]));
   const members = groups.flatMap(({ groupId, members: own }) => own.map(({ clientId }) => ({ groupId, clientId })));
   const memberships = groupBy(members, ({ clientId }) => clientId);
-  const open = signals.filter(({ closedMs, clientId }) => closedMs === null && !clientId.startsWith('highwater-'));
+  const open = signals.filter(
+    ({ closedMs, clientId }) =>
+      closedMs === null && !isHighwaterClientId(clientId) && !readingToolClientIds.has(clientId),
+  );
   const found = [...groupBy(open, clientOf).values()].flatMap((own) =>
-    findReadersOfClient(own, groupsById, memberships),
+    findReadersOfClient(own, groupsById, memberships, facts),
   );
   return [...groupBy(found, ({ groupId, clientIds }) => JSON.stringify([groupId, groupId === null && clientIds]))]
     .sort(([one], [other]) => (one < other ? -1 : 1))
@@ -34,12 +42,17 @@ function findReadersOfClient(
   signals: readonly ConsumerSignal[],
   groups: ReadonlyMap<string, GroupView>,
   memberships: ReadonlyMap<string, readonly { readonly groupId: string }[]>,
+  facts: Ownership,
 ): readonly ReaderView[] {
+  const clientId = signals[0]?.clientId ?? '';
   const fetched = signals
     .flatMap((signal) => (signal.kind === 'fetching' ? signal.topics : []))
-    .filter((topic) => !topic.startsWith('_') && !isDrillOrLabResource(topic));
+    .filter(
+      (topic) =>
+        !topic.startsWith('_') && !isExperimentTopic(facts, topic) && !isDemoProducer(facts, { clientId, topic }),
+    );
   if (fetched.length === 0) return [];
-  const clientIds = [signals[0]?.clientId ?? ''];
+  const clientIds = [clientId];
   const topicsOf = (groupId: string): readonly string[] => {
     const group = groups.get(groupId);
     return group === undefined || group.partitions.length === 0 ? fetched : listGroupTopics(group);
@@ -47,7 +60,7 @@ function findReadersOfClient(
   // A member that has reconnected sends only heartbeats, so the groups themselves are evidence too.
   const joined = new Set([
     ...signals.flatMap((signal) => (signal.kind === 'joined' ? signal.groupId : [])),
-    ...(memberships.get(clientIds[0] ?? '') ?? []).map(({ groupId }) => groupId),
+    ...(memberships.get(clientId) ?? []).map(({ groupId }) => groupId),
   ]);
   // After its last member has left, a group no longer shows the subscription that explains that member's last fetches.
   const hasLeft = [...joined].some((groupId) => groups.get(groupId)?.members.length === 0);

@@ -43,5 +43,6 @@ export function createInitialView(options: ViewOptions): ClusterViewBuilder {
       faults: [],
     },
     createBatchReader(runtime.disk, (brokerId) => directory.existingLogDirs(brokerId)),
+    { disk: runtime.disk, directory: directory.file('drills') },
   );
 }

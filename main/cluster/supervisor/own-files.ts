@@ -17,7 +17,10 @@ const logDirectoryName = /^node-\d+(-disk-\d+)?$/;
  */
 const managedFilePatterns = [
   { folder: 'highwater/logs', names: /^broker-\d+\.log(\.\d+)?$/ },
-  { folder: 'highwater/drills', names: /(\.hwrun\.jsonl|^(made-topics|changed-quotas|leftovers)\.json)(\.tmp)?$/ },
+  {
+    folder: 'highwater/drills',
+    names: /(\.hwrun\.jsonl|^(owned|made-topics|changed-quotas|leftovers)\.json)(\.tmp)?$/,
+  },
   { folder: 'highwater/probes', names: /\.(hwrun\.jsonl|hwprobe\.json)(\.tmp)?$/ },
   { folder: 'highwater/watches', names: /\.hwrun\.jsonl(\.tmp)?$/ },
   { folder: 'highwater/bin', names: /^highwater(\.cmd)?$/ },

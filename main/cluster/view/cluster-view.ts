@@ -44,8 +44,10 @@ import { ProducerUpdates } from './producer-updates.ts';
 import { activeControllerOf, buildQuorumView } from './quorum-view.ts';
 import { countReplicas, type ReplicaCounts } from './replica-counts.ts';
 import { buildTopicView } from './topic-view.ts';
-import { isDrillResource } from '../../core/own-clients.ts';
 import { merge } from '../../core/merge.ts';
+import { ownerOf } from '../../contract/ownership.ts';
+import type { PersistedListLocation } from '../persisted-list.ts';
+import { OwnershipRecord } from './ownership-record.ts';
 
 type ClusterFacts = Omit<
   ClusterView,
@@ -86,6 +88,7 @@ export class ClusterViewBuilder {
    * after `leaderReportMsMax`, because its lag may have been computed from outdated log end offsets.
    */
   readonly #recentGroups = new Map<string, number>();
+  readonly ownership: OwnershipRecord;
   readonly producers: KnownProducers;
   readonly #producerUpdates: ProducerUpdates;
   readonly deliveries = new LatestDeliveries();
@@ -118,13 +121,16 @@ export class ClusterViewBuilder {
   readonly #partitionsWithNewMetrics = new Set<string>();
   #metricsPublishedMs = -Infinity;
 
-  /** Only a local cluster has `readBatches`. */
-  constructor(facts: ClusterFacts, readBatches?: ReadStoredBatches) {
+  /** Only a local cluster has `readBatches` and `ownershipLocation`. */
+  constructor(facts: ClusterFacts, readBatches?: ReadStoredBatches, ownershipLocation?: PersistedListLocation) {
     this.#hasLogs = readBatches !== undefined;
     this.#facts = facts;
-    const listFaults = () => this.#facts.faults;
+    this.ownership = new OwnershipRecord(ownershipLocation ?? null, {
+      topicIdOf: (topic) => this.topicIdOf(topic),
+      onChange: (owned) => this.setFacts({ owned }),
+    });
     this.producers = new KnownProducers(
-      createProducerSurroundings(this.#brokers, this.#partitions, listFaults, readBatches),
+      createProducerSurroundings(this.#brokers, this.#partitions, () => this.#facts, readBatches),
     );
     this.#producerUpdates = new ProducerUpdates(this.producers);
   }
@@ -148,7 +154,9 @@ export class ClusterViewBuilder {
       messagesInPerSecond += buildPartitionView(partition, this.#brokers).messagesInPerSecond ?? 0;
     }
     const topicCount = [...this.#topics.values()].filter(({ internal }) => !internal).length;
-    const drillTopicCount = [...this.#topics.keys()].filter(isDrillResource).length;
+    const drillTopicCount = [...this.#topics.keys()].filter(
+      (name) => ownerOf(this.#facts, 'topic', name) === 'drill',
+    ).length;
     return {
       topicCount,
       ...(drillTopicCount > 0 ? { drillTopicCount } : {}),
@@ -299,6 +307,7 @@ export class ClusterViewBuilder {
       const { groupId } = group;
       this.#groups.set(groupId, mergeGroupReport(this.#groups.get(groupId), group, brokerId, this.#monotonicMs));
       this.#changes.groups.put(groupId);
+      this.ownership.observeGroup(groupId, this.#groups.get(groupId)?.topics ?? []);
       if (this.#facts.external === null) this.#recentGroups.set(groupId, this.#monotonicMs);
     }
     for (const [groupId, reportedMs] of this.#recentGroups) {
@@ -311,6 +320,7 @@ export class ClusterViewBuilder {
       // removed when the group has moved.
       if (this.#groups.get(groupId)?.coordinator !== brokerId) continue;
       this.#groups.delete(groupId);
+      this.ownership.forgetGroup(groupId);
       this.#changes.groups.remove(groupId);
     }
     for (const registration of report.controllerBrokers ?? []) {
@@ -365,6 +375,7 @@ export class ClusterViewBuilder {
     }
     this.#topics.set(topic.topic, topic);
     this.#changes.topics.put(topic.topic);
+    if (before?.topicId !== topic.topicId) this.ownership.observeTopic(topic.topic, topic.topicId);
     for (const report of topic.partitions) {
       const key = partitionName(topic.topic, report.partition);
       const known = this.#partitions.get(key);

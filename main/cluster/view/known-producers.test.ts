@@ -4,6 +4,7 @@ import { maxRememberedProducers } from '../../contract/producer-views.ts';
 import { measurePause } from '../../contract/write-gaps.ts';
 import { atLeast, between, unknown, upTo } from '../../core/interval.ts';
 import { maxObservedProducers } from '../../core/own-clients.ts';
+import { ownedByDemo } from '../../contract/ownership.test-kit.ts';
 import { KnownProducers } from './known-producers.ts';
 
 type Sent = Partial<WriteOutcome>;
@@ -18,6 +19,7 @@ function setUp({ isFrozen = false } = {}) {
       const leader = leaders[partition];
       return leader === undefined ? undefined : { leader, leaderEpoch: 0, replicas: [1, 2, 3] };
     },
+    ownership: () => ({ owned: ownedByDemo() }),
     replicaOf: () => undefined,
     readBatches: () => null,
     isReachable: (brokerId) => brokerId >= 0 && !down.has(brokerId),

@@ -14,10 +14,11 @@ import { toPublicPause } from '../../contract/waits.ts';
 import { measurePause } from '../../contract/write-gaps.ts';
 import { transactionsTopic } from '../../core/internal-topics.ts';
 import { isExact, type Interval } from '../../core/interval.ts';
-import { demoClientId, isBuiltInProducerClientId, maxObservedProducers } from '../../core/own-clients.ts';
+import { demoClientId, maxObservedProducers, isHighwaterClientId } from '../../core/own-clients.ts';
 import { aftermathMs, pauseMsMin, recentMs } from '../../core/pauses.ts';
 import { coordinatorPartition } from '../../wire/protocol/partitioning.ts';
 import { WriteLedger } from '../losses/write-ledger.ts';
+import { isDemoProducer, isExperimentTopic } from '../../contract/ownership.ts';
 import type { ObservedBrokerTelemetry } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
 import { PartitionWrites, steadyMs, type LeaderState } from './partition-writes.ts';
@@ -196,14 +197,16 @@ export class KnownProducers implements ProducerAccount {
 
   #addReport(brokerId: number, report: ProducerReport, nowMs: number): void {
     this.history.add(report, nowMs);
-    this.seen.add(brokerId, report);
+    const ownership = this.#surroundings.ownership();
+    const isDemo = isDemoProducer(ownership, report);
+    if (!isDemo && !isExperimentTopic(ownership, report.topic)) this.seen.add(brokerId, report);
     this.ledger.addReport(brokerId, report, nowMs);
-    const producer = isBuiltInProducerClientId(report.clientId) ? null : this.#producerOf(report, nowMs);
+    const producer = isDemo || isHighwaterClientId(report.clientId) ? null : this.#producerOf(report, nowMs);
     for (const reported of report.outcomes) {
       if (producer === null) {
         // The workload measures its own pauses and retries, but only the brokers know which failures were rejections.
         const { kind, partition, error, atMs, records } = reported;
-        if (report.clientId === demoClientId && kind === 'rejected' && error !== null)
+        if (isDemo && kind === 'rejected' && error !== null)
           this.#rejectionOf({ clientId: demoClientId, topic: report.topic, partition, error, atMs }).final += records;
         continue;
       }

@@ -1,14 +1,16 @@
 // Gives the account of the producers access to the state of the brokers and partitions.
 
-import type { ActiveFault } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import { computeLinkCondition } from '../../core/link-conditions.ts';
 import type { ReadStoredBatches } from '../inspection/stored-batches.ts';
 import type { LedgerSurroundings } from '../losses/write-ledger.ts';
+import type { Ownership } from '../../contract/ownership.ts';
+import type { ClusterView } from '../../contract/views.ts';
 import type { KnownBroker } from './known-broker.ts';
 import type { KnownPartition } from './partition-view.ts';
 
 export type ProducerSurroundings = LedgerSurroundings & {
+  ownership(): Ownership;
   /** Whether a broker is working and not cut off from clients. */
   isReachable(brokerId: number): boolean;
   /** Whether a broker's process is gone, so that connections to it are refused, while another broker is reachable. */
@@ -20,10 +22,12 @@ export type ProducerSurroundings = LedgerSurroundings & {
 export function createProducerSurroundings(
   brokers: ReadonlyMap<number, KnownBroker>,
   partitions: ReadonlyMap<string, KnownPartition>,
-  listFaults: () => readonly ActiveFault[],
+  readFacts: () => Pick<ClusterView, 'faults' | 'owned'>,
   readBatches: ReadStoredBatches | undefined,
 ): ProducerSurroundings {
+  const listFaults = () => readFacts().faults;
   return {
+    ownership: readFacts,
     readBatches: (replica, offset, bytesMax) => readBatches?.(replica, offset, bytesMax) ?? null,
     replicaOf: (brokerId, topic, partition) => brokers.get(brokerId)?.replicas.get(partitionName(topic, partition)),
     assignmentOf: (topic, partition) => partitions.get(partitionName(topic, partition))?.report,

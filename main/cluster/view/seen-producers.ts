@@ -5,7 +5,7 @@ import { disconnectedProducerListedMs, toProducerKey, type SeenProducer } from '
 import { maxRememberedProducers } from '../../contract/producer-views.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
-import { isBuiltInProducerClientId, isDrillOrLabResource } from '../../core/own-clients.ts';
+import { isHighwaterClientId } from '../../core/own-clients.ts';
 
 type Entry = ProducerVariant & Pick<SeenProducer, 'key' | 'clientId' | 'topic'>;
 
@@ -16,7 +16,7 @@ export class SeenProducers {
   readonly #connected = new Map<number, Set<string>>();
 
   add(brokerId: number, { clientId, topic, variants = [] }: ProducerReport): void {
-    if (isBuiltInProducerClientId(clientId) || isDrillOrLabResource(topic) || isInternalTopic(topic)) return;
+    if (isHighwaterClientId(clientId) || isInternalTopic(topic)) return;
     const connected = this.#connected.get(brokerId) ?? new Set();
     this.#connected.set(brokerId, connected);
     for (const variant of variants) {

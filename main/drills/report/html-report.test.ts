@@ -3,6 +3,7 @@ import type { DrillRunRecord, DrillVerdict } from '../../contract/drill-views.ts
 import type { IncidentReport } from '../../contract/incident-views.ts';
 import type { ClusterView, JournalEntry } from '../../contract/views.ts';
 import { nextDrillAfter } from '../../course/course.ts';
+import { ownedByDrill } from '../../contract/ownership.test-kit.ts';
 import { renderHtmlReport } from './html-report.ts';
 import { renderJunitReport } from './junit-report.ts';
 import { verdictText } from './verdict-text.ts';
@@ -160,6 +161,7 @@ it('draws a timeline lane for a transaction and marks its fencing', () => {
         [1000, { kind: 'transaction.began', ...identity, partitions }],
         [1200, { kind: 'transaction.fenced', ...identity, fencedEpoch: 0, producerEpoch: 2 }],
       ),
+      owned: [ownedByDrill('transactionalId', 'exact')],
     }),
   );
   expect(report).toContain('>txn exact</text>');

@@ -102,7 +102,7 @@ function aboutHtml({ source }: DrillRunRecord): string {
 
 /** Summarizes the run by its most important events. */
 function keyEventsHtml(run: DrillRunRecord): string {
-  const narrator = new DrillCommentaryGenerator(run.topics);
+  const narrator = new DrillCommentaryGenerator(run);
   const lines = run.events
     .flatMap((event) => {
       const narrated = narrator.narrate(event);

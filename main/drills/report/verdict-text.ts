@@ -159,7 +159,7 @@ export function formatDrillRunLog(run: DrillRunRecord): string {
     const tail = outcome === 'failed' ? `  ✗ ${detail}` : detail === '' ? '' : `  (${detail})`;
     lines.push({ atMs: startMs, text: `▶ ${text}${tail}` });
   }
-  const narrator = new DrillCommentaryGenerator(run.topics);
+  const narrator = new DrillCommentaryGenerator(run);
   for (const event of run.events) {
     const narrated = narrator.narrate(event);
     if (narrated !== null && event.atMs >= 0) lines.push({ atMs: event.atMs, text: `  ${narrated.sentence}` });

@@ -54,14 +54,15 @@ export async function simulateDrill(options: SimulatedDrillOptions): Promise<Dri
   return cluster.settle(run.run(), Infinity);
 }
 
-function createDrillEnvironment(cluster: SimulatedCluster): DrillEnvironment {
+/** With a `prefix`, the drill shares the cluster with other clients, and its resources are recorded as its own. */
+export function createDrillEnvironment(cluster: SimulatedCluster, prefix = ''): DrillEnvironment {
   const { supervisor, publisher, bootstrap } = cluster;
   return {
     runtime: cluster.createClientRuntime(),
     isSimulated: true,
     control: supervisor,
     bootstrap,
-    prefix: '',
+    prefix,
     withoutQuickRejoin: (run) => supervisor.quickRejoin.suspendDuring(run),
     record: (entry) => supervisor.record(entry),
     ...publisher.forDrill(),

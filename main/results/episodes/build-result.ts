@@ -4,8 +4,10 @@ import type { ClientResult, Episode, FailureResultView } from '../../contract/ep
 import type { HarmCounts } from '../../contract/producer-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
 import { atLeast } from '../../core/interval.ts';
-import { demoClientId, isBuiltInProducerClientId, isDrillOrLabResource } from '../../core/own-clients.ts';
 import { aftermathMs } from '../../core/pauses.ts';
+import { isExperimentGroup, isExperimentTopic, ownerOf } from '../../contract/ownership.ts';
+import { isHighwaterClientId } from '../../core/own-clients.ts';
+import { partitionName } from '../../core/ids.ts';
 import { buildWriterRow, compareHarm, listGroupRows } from './client-results.ts';
 import { nodesOf, userTopicsOf, type ClusterState } from './episode-journal.ts';
 import { describeEpisodeResult } from './episode-result.ts';
@@ -55,6 +57,7 @@ export function buildFailureResult(
     ...totals,
     episode: isOutageUnmeasured ? { ...episode, offlineMs: null } : episode,
     clients,
+    drillPartitions: listDrillPartitions(sources.state),
     storedWithError: harm.clients.reduce((sum, each) => sum + each.storedWithError, 0),
     hasUnacknowledgedWrites,
     // A producer that retries until its delivery timeout also drops records that it has never sent.
@@ -88,14 +91,17 @@ function compareWithLogs(scope: EpisodeScope, { account, state, nowMs }: ResultS
     fromMs: failures.length === 0 ? scope.fromMs - takeoverLeadMs : scope.fromMs,
     toMs: scope.nextMs,
     nowMs,
-    topics: new Set([...userTopicsOf(state)].filter((topic) => !isDrillOrLabResource(topic))),
+    topics: new Set([...userTopicsOf(state)].filter((topic) => !isExperimentTopic(state.facts, topic))),
     mayLoseCommitted: uncleanElections !== 0 || hasLostData,
     isLast: isFinal,
   });
-  const clients = harm.clients.filter(
-    ({ clientId }) => clientId === demoClientId || !isBuiltInProducerClientId(clientId),
-  );
+  const clients = harm.clients.filter(({ clientId }) => !isHighwaterClientId(clientId));
   return { ...harm, clients };
+}
+
+function listDrillPartitions({ facts, partitions }: ClusterState): ReadonlySet<string> {
+  const own = [...partitions].flatMap(([topic, views]) => (ownerOf(facts, 'topic', topic) === 'drill' ? views : []));
+  return new Set(own.map(({ topic, partition }) => partitionName(topic, partition)));
 }
 
 function buildGroupRows(scope: EpisodeScope, { stalls, nowMs }: ResultSources): readonly ClientResult[] {
@@ -104,6 +110,7 @@ function buildGroupRows(scope: EpisodeScope, { stalls, nowMs }: ResultSources): 
   const emptyIds = new Set(after.groups.filter(({ members }) => members.length === 0).map(({ groupId }) => groupId));
   // A group whose members have left is affected only if it was seen to stall before that.
   const groups = before.groups
+    .filter(({ groupId }) => !isExperimentGroup(before.facts, groupId))
     .filter(({ groupId }) => !emptyIds.has(groupId) || longestStalls.has(groupId))
     .filter((group) => paths.affectsGroup(group));
   return listGroupRows(episode, groups, longestStalls, paths, nowMs);
@@ -131,10 +138,11 @@ function areRecordsAtRisk({ failures }: Episode, harm: HarmCounts, { drillSteps 
 }
 
 /** Whether a previous leader of one of the user's partitions has been removed from it since. */
-function hasRemovedLeader({ elections }: Episode, { partitions }: ClusterState): boolean {
+function hasRemovedLeader({ elections }: Episode, { partitions, facts }: ClusterState): boolean {
   return elections.some(({ of, previousLeader }) => {
     const dash = of.lastIndexOf('-');
-    const view = isDrillOrLabResource(of) ? undefined : partitions.get(of.slice(0, dash))?.[Number(of.slice(dash + 1))];
+    const topic = of.slice(0, dash);
+    const view = isExperimentTopic(facts, topic) ? undefined : partitions.get(topic)?.[Number(of.slice(dash + 1))];
     return (previousLeader ?? -1) >= 0 && view?.replicas.every(({ brokerId }) => brokerId !== previousLeader) === true;
   });
 }

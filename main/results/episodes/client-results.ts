@@ -15,7 +15,6 @@ import {
   unknown,
   type Interval,
 } from '../../core/interval.ts';
-import { demoClientId, isDrillOrLabResource } from '../../core/own-clients.ts';
 import type { GroupStall } from '../../core/pauses.ts';
 import type { ClientPaths } from './client-paths.ts';
 import type { ProducerPauses } from './producer-pauses.ts';
@@ -23,6 +22,7 @@ import type { ProducerPauses } from './producer-pauses.ts';
 /** The evidence about one client id's writes during an episode. */
 export type WriterEvidence = ProducerPauses & {
   readonly clientId: string;
+  readonly isDemo?: true;
   readonly isBlocked: boolean;
   /** The measured parts of a block that has not ended. */
   readonly open: readonly Wait[];
@@ -69,7 +69,7 @@ export function buildWriterRow(episode: Episode, evidence: WriterEvidence): Clie
       storedRecords,
   );
   const lost = sumIntervals([...harms.map((each) => each.lost), evidence.hasUnacknowledgedWrites ? unknown : none]);
-  const isWorkload = clientId === demoClientId;
+  const isWorkload = evidence.isDemo === true;
   const row = {
     name: isWorkload ? 'Workload' : clientId,
     role: isWorkload ? 'workload' : 'producer',
@@ -98,7 +98,7 @@ export function listGroupRows(
 ): readonly ClientResult[] {
   const isPlanned = episode.failures.every(({ kind }) => kind === 'stopped');
   return groups.flatMap(({ groupId, members, partitions }): ClientResult[] => {
-    if (members.length === 0 || isDrillOrLabResource(groupId)) return [];
+    if (members.length === 0) return [];
     const row = {
       name: groupId,
       role: 'group',

@@ -36,6 +36,7 @@ type OpenBlocks = {
   readonly blocks: ReadonlyMap<string, Interval>;
   /** Whether a blocked producer still writes to other partitions. */
   readonly isPartial: boolean;
+  readonly hasDemo: boolean;
 };
 
 const limitTexts: Readonly<Record<ResultLimit, string>> = {
@@ -64,14 +65,18 @@ export function findOpenBlocks(
   );
   const workloadMs = workload.unavailableForMs ?? 0;
   if (isOpen(workloadMs)) blocks.set(demoClientId, exactly(workloadMs + ageMs));
-  return { blocks, isPartial: blocked.some(({ recordsPerSecond }) => (recordsPerSecond ?? 0) > 0) };
+  return {
+    blocks,
+    hasDemo: isOpen(workloadMs),
+    isPartial: blocked.some(({ recordsPerSecond }) => (recordsPerSecond ?? 0) > 0),
+  };
 }
 
 /** Describes the writes that are still blocked, or returns ''. It is not part of a result, because it keeps changing. */
-export function describeOpenBlocks({ blocks, isPartial }: OpenBlocks): string {
+export function describeOpenBlocks({ blocks, isPartial, hasDemo }: OpenBlocks): string {
   if (blocks.size === 0) return '';
   const clients = [...blocks.keys()].map(
-    (name) => ({ name, role: name === demoClientId ? 'workload' : 'producer' }) as const,
+    (name) => ({ name, role: hasDemo && name === demoClientId ? 'workload' : 'producer' }) as const,
   );
   const durationMs = largestInterval([...blocks.values()]);
   const verb = durationMs.least > 0 ? 'have' : 'may have';

@@ -8,13 +8,14 @@ import type { Period } from '../../contract/episode-views.ts';
 import type { GroupView, PartitionView, ProducerView } from '../../contract/views.ts';
 import type { Delivery, LatestDeliveries } from '../../core/deliveries.ts';
 import { partitionName } from '../../core/ids.ts';
-import { demoClientId, isDrillOrLabResource } from '../../core/own-clients.ts';
 import { stallDurationMs, stallMsMin, type GroupStall } from '../../core/pauses.ts';
+import { isDemoMember, isExperimentGroup, type Ownership } from '../../contract/ownership.ts';
 import { subtractPeriods } from './periods.ts';
 
 type ReadingSample = {
   readonly nowMs: number;
   readonly groups: Iterable<GroupView>;
+  readonly ownership: Ownership;
   readonly isDemoRunning: boolean;
   readonly partitions: ReadonlyMap<string, PartitionView>;
   readonly producers: readonly ProducerView[];
@@ -38,10 +39,13 @@ export class GroupStalls {
     this.#deliveries = deliveries;
   }
 
-  observe({ nowMs, groups, isDemoRunning, partitions, producers, offline }: ReadingSample): void {
+  observe({ nowMs, groups, ownership, isDemoRunning, partitions, producers, offline }: ReadingSample): void {
     for (const group of groups) {
+      if (isExperimentGroup(ownership, group.groupId)) continue;
       // A demo that is stopped while its coordinator is down remains a member until its session expires.
-      const members = group.members.filter(({ clientId }) => isDemoRunning || clientId !== demoClientId);
+      const members = group.members.filter(
+        ({ clientId }) => isDemoRunning || !isDemoMember(ownership, group.groupId, clientId),
+      );
       this.#addGroup({ ...group, members });
     }
     // Records that a producer cannot write, or that a former leader acknowledges, are held back from the group too.
@@ -106,7 +110,7 @@ export class GroupStalls {
   #addGroup({ groupId, members, partitions }: GroupView): void {
     const known = this.#readers.get(groupId);
     if (known !== undefined) known.hasMembers = members.length > 0;
-    if (members.length === 0 || isDrillOrLabResource(groupId)) return;
+    if (members.length === 0) return;
     const reader: Reader = known ?? { clientIds: new Set(), waits: new Map(), hasMembers: true };
     this.#readers.set(groupId, reader);
     for (const { clientId } of members) reader.clientIds.add(clientId);

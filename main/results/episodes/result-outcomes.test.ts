@@ -9,6 +9,13 @@ test('a count of offline partitions reports how many belong to the hidden topics
     waits: [],
   }));
   const episode = { outages, failures: [], elections: [], endMs: null };
-  const facts = { episode, clients: [], lost: none, duplicated: none, storedWithError: 0 } as unknown as ResultFacts;
+  const facts = {
+    episode,
+    drillPartitions: new Set(['drill-payments-0']),
+    clients: [],
+    lost: none,
+    duplicated: none,
+    storedWithError: 0,
+  } as unknown as ResultFacts;
   expect(listOutcomes(facts)).toContain('3 partitions (1 from drills) are offline.');
 });

@@ -13,11 +13,11 @@ import {
   type Interval,
 } from '../../core/interval.ts';
 import { findTakeovers } from './episode-words.ts';
-import { isDrillResource } from '../../core/own-clients.ts';
 
 export type ResultFacts = {
   readonly episode: Episode;
   readonly clients: readonly ClientResult[];
+  readonly drillPartitions: ReadonlySet<string>;
   /** These totals include the records of unknown clients. */
   readonly lost: Interval;
   readonly duplicated: Interval;
@@ -88,31 +88,31 @@ export const isOffline = ({ outages }: Episode): boolean => outages.some(({ toMs
 const partitionsOf = (outages: Episode['outages']): string[] => [...new Set(outages.map(({ partition }) => partition))];
 
 /** The app hides the topics of finished drills, so the count states how many of their partitions it includes. */
-function formatPartitions(partitions: readonly string[]): string {
-  const ofDrills = partitions.filter(isDrillResource).length;
+function formatPartitions(partitions: readonly string[], drillPartitions: ReadonlySet<string>): string {
+  const ofDrills = partitions.filter((name) => drillPartitions.has(name)).length;
   return `${plural(partitions.length, 'partition')}${ofDrills === 0 ? '' : ` (${ofDrills} from drills)`}`;
 }
 
-const formatLeadersOf = (partitions: readonly string[]): string =>
-  `the ${partitions.length === 1 ? 'leader' : 'leaders'} of ${formatPartitions(partitions)}`;
+const formatLeadersOf = (partitions: readonly string[], drillPartitions: ReadonlySet<string>): string =>
+  `the ${partitions.length === 1 ? 'leader' : 'leaders'} of ${formatPartitions(partitions, drillPartitions)}`;
 
-function describeOffline({ episode }: ResultFacts): string {
+function describeOffline({ episode, drillPartitions }: ResultFacts): string {
   const open = episode.outages.filter(({ toMs }) => toMs === null);
   if (open.length === 0) return '';
   const partitions = partitionsOf(open);
   return open.every(({ waits }) => waits.some(({ reason, toMs }) => reason === 'leaderUnreachable' && toMs === null))
-    ? `clients cannot reach ${formatLeadersOf(partitions)}`
-    : `${formatPartitions(partitions)} ${partitions.length === 1 ? 'is' : 'are'} offline`;
+    ? `clients cannot reach ${formatLeadersOf(partitions, drillPartitions)}`
+    : `${formatPartitions(partitions, drillPartitions)} ${partitions.length === 1 ? 'is' : 'are'} offline`;
 }
 
-function describeOutage({ episode: { outages, offlineMs } }: ResultFacts): string {
+function describeOutage({ episode: { outages, offlineMs }, drillPartitions }: ResultFacts): string {
   const partitions = partitionsOf(outages);
   const count = partitions.length;
   if (count === 0 || outages.some(({ toMs }) => toMs === null)) return '';
   const duration = offlineMs === null ? '' : ` for ${count > 1 ? 'up to ' : ''}${formatDuration(offlineMs)}`;
   return outages.every(({ waits }) => waits.some(({ reason }) => reason === 'leaderUnreachable'))
-    ? `clients could not reach ${formatLeadersOf(partitions)}${duration}`
-    : `${formatPartitions(partitions)} ${count === 1 ? 'was' : 'were'} offline${duration}`;
+    ? `clients could not reach ${formatLeadersOf(partitions, drillPartitions)}${duration}`
+    : `${formatPartitions(partitions, drillPartitions)} ${count === 1 ? 'was' : 'were'} offline${duration}`;
 }
 
 const hasRejections = ({ clients }: ResultFacts): boolean =>

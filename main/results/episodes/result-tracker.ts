@@ -152,6 +152,7 @@ export class FailureResultTracker {
     this.#stalls.observe({
       nowMs,
       groups,
+      ownership: facts,
       isDemoRunning: facts.workload.running,
       partitions: new Map(partitions.map((each) => [partitionName(each.topic, each.partition), each])),
       producers: facts.producers ?? [],

@@ -3,13 +3,14 @@ import type { FailureResultView } from '../../contract/episode-views.ts';
 import type { ProducerAccount } from '../../contract/producer-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
 import { exactly, none, unknown } from '../../core/interval.ts';
+import { ownedByDrill } from '../../contract/ownership.test-kit.ts';
 import type { ClusterState } from './episode-journal.ts';
 import { UserImpactObserver } from './user-impact.ts';
 
 function summarize({ topic = 'orders', acks = -1, fault = 'cut', deleted = 0, lost = none }) {
   const stateAt = (logStartOffset: number) =>
     ({
-      facts: { producers: [{ clientId: 'shop', topic, acks }] },
+      facts: { owned: [ownedByDrill('topic', 'orders')], producers: [{ clientId: 'shop', topic, acks }] },
       topics: [{ topic, internal: false }],
       partitions: new Map([[topic, [{ partition: 0, logStartOffset }]]]),
     }) as unknown as ClusterState;
@@ -30,6 +31,7 @@ test.for([
   [{ lost: unknown }, 'It is unknown whether your topic orders lost records.'],
   [{ acks: 0 }, 'It is unknown whether your topic orders lost records.'],
   [{ topic: 'drill-orders' }, undefined],
+  [{ topic: 'drill-bits', lost: exactly(2) }, 'Your topic drill-bits lost 2 acknowledged records.'],
 ] as const)('the summary of the user’s records follows the evidence %j', ([evidence, expected]) => {
   expect(summarize(evidence)).toBe(expected);
 });

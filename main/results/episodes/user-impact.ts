@@ -15,7 +15,7 @@ import {
   upTo,
   type Interval,
 } from '../../core/interval.ts';
-import { isDrillOrLabResource } from '../../core/own-clients.ts';
+import { isExperimentTopic } from '../../contract/ownership.ts';
 import { compareHarm } from './client-results.ts';
 import { userTopicsOf, type ClusterState } from './episode-journal.ts';
 
@@ -56,7 +56,7 @@ export class UserImpactObserver {
 
   /** Returns null if the cluster has no topic of the user. */
   finish(after: ClusterState, { ledger }: ProducerAccount, nowMs: number): UserImpact | null {
-    const names = [...userTopicsOf(after)].filter((topic) => !isDrillOrLabResource(topic));
+    const names = [...userTopicsOf(after)].filter((topic) => !isExperimentTopic(after.facts, topic));
     if (names.length === 0) return null;
     const query = {
       fromMs: this.fromMs,

@@ -6,8 +6,9 @@ import { seenWait } from '../../contract/waits.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { atLeast, type Interval } from '../../core/interval.ts';
-import { demoClientId, isDrillOrLabResource } from '../../core/own-clients.ts';
+import { demoClientId } from '../../core/own-clients.ts';
 import { merge } from '../../core/merge.ts';
+import { isExperimentTopic, ownerOf, type Ownership } from '../../contract/ownership.ts';
 import { toOpenPause, type WriterEvidence } from './client-results.ts';
 import type { ClusterState, EpisodeJournal } from './episode-journal.ts';
 import { findOpenBlocks } from './episode-result.ts';
@@ -19,8 +20,8 @@ const groupByClient = <Item extends { readonly clientId: string }>(items: readon
   groupBy(items, ({ clientId }) => clientId);
 
 /** Omits the writes of drills and labs, whose producers can have the same client ids as the user's. */
-const onUserTopics = <Item extends { readonly topic: string }>(items: readonly Item[] = []) =>
-  items.filter(({ topic }) => !isDrillOrLabResource(topic));
+const onUserTopics = <Item extends { readonly topic: string }>(facts: Ownership, items: readonly Item[] = []) =>
+  items.filter(({ topic }) => !isExperimentTopic(facts, topic));
 
 export function gatherWriterEvidence(
   scope: EpisodeScope,
@@ -30,10 +31,14 @@ export function gatherWriterEvidence(
 ): readonly WriterEvidence[] {
   const { episode, paths, unmeasured } = scope;
   const { workload, monotonicMs } = state.facts;
-  const producers = onUserTopics(state.facts.producers);
-  const writers = groupByClient(scope.baselines.flatMap((each) => onUserTopics([...each.writers.values()])));
-  const rejections = groupByClient(onUserTopics(costs.rejections).filter((each) => paths.affectsWrites(each)));
-  const gaps = groupByClient(selectGaps(scope, onUserTopics(costs.gaps)));
+  const producers = onUserTopics(state.facts, state.facts.producers);
+  const writers = groupByClient(
+    scope.baselines.flatMap((each) => onUserTopics(state.facts, [...each.writers.values()])),
+  );
+  const rejections = groupByClient(
+    onUserTopics(state.facts, costs.rejections).filter((each) => paths.affectsWrites(each)),
+  );
+  const gaps = groupByClient(selectGaps(scope, onUserTopics(state.facts, costs.gaps)));
   const harms = groupByClient(clientHarms);
   const blocks = findBlocksOnPaths(scope, state);
   const offline = new Set(episode.outages.filter(({ toMs }) => toMs === null).map(({ partition }) => partition));
@@ -56,10 +61,11 @@ export function gatherWriterEvidence(
       harms: harms.get(clientId) ?? [],
       hasUnacknowledgedWrites: hasAffectedAcksZero || (usesAcksZero && rejections.has(clientId)),
     });
-    if (clientId !== demoClientId) return evidence;
+    if (ownerOf(state.facts, 'client', clientId) !== 'demo') return evidence;
     const pauses = [...listWorkloadPauses(episode, journal, unmeasured), ...listStoppedPauses(scope, journal)];
     return {
       ...evidence,
+      isDemo: true,
       ...observeWorkload(pauses, scope.before, scope.after, paths.affectsWorkload(workload.topic)),
     };
   });
@@ -77,7 +83,7 @@ function selectGaps({ episode, paths, toMs, nextMs }: EpisodeScope, gaps: readon
 }
 
 function findBlocksOnPaths({ episode, paths }: EpisodeScope, { facts }: ClusterState): ReadonlyMap<string, Interval> {
-  const producers = onUserTopics(facts.producers).filter(({ clientId, topic, partitions }) =>
+  const producers = onUserTopics(facts, facts.producers).filter(({ clientId, topic, partitions }) =>
     partitions.some((partition) => paths.affectsWrites({ clientId, topic, partition })),
   );
   const isWorkloadAffected = paths.affectsWorkload(facts.workload.topic);

@@ -3,6 +3,7 @@
 
 import type { ClientTimelineEvent, DrillSample, DrillStepRecord, ClientOutage } from '../../contract/drill-views.ts';
 import type { JournalEvent, PartitionView } from '../../contract/views.ts';
+import type { Ownership } from '../../contract/ownership.ts';
 
 /** The colors that indicate a state: green (`ok`), amber (`degraded`), red (`lost`) and neutral (`muted`). */
 export type StatusColor = 'ok' | 'degraded' | 'lost' | 'muted';
@@ -39,7 +40,7 @@ export type TimelineLane = {
 
 export type TimedEvent = JournalEvent & { readonly atMs: number };
 
-export type TimelineInput = {
+export type TimelineInput = Ownership & {
   readonly steps: readonly DrillStepRecord[];
   readonly samples: readonly DrillSample[];
   readonly marks: readonly ClientTimelineEvent[];

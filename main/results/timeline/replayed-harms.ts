@@ -2,6 +2,7 @@
 
 import type { DrillReplayData, DrillSample } from '../../contract/drill-views.ts';
 import { capitalize, formatCount, plural } from '../../core/format.ts';
+import { aliasOf } from '../../contract/ownership.ts';
 import type { Harm } from './rank-harms.ts';
 import { chooseResultSubject } from './result-subject.ts';
 
@@ -15,11 +16,14 @@ export function listRunHarms({ verdict }: Pick<DrillReplayData, 'verdict'>): rea
   return harm === null ? others : [harm, ...others];
 }
 
-export function findClientTopic({ samples, deltas, topics }: DrillReplayData, client: string): string | undefined {
+export function findClientTopic(
+  { samples, deltas, topics, owned }: DrillReplayData,
+  client: string,
+): string | undefined {
   const written = samples.findLast(({ producers }) => client in producers)?.producers[client]?.topic;
   const read = deltas
     .flatMap(({ delta }) => delta.groups ?? [])
-    .filter(({ groupId }) => groupId === client || groupId === `drill-${client}`);
+    .filter(({ groupId }) => aliasOf({ owned }, 'group', groupId) === client);
   return (
     written ?? topics.find((name) => read.some(({ partitions }) => partitions.some(({ topic }) => topic === name)))
   );

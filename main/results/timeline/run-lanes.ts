@@ -196,6 +196,7 @@ export function timelineInputFromRun(run: DrillReplayData & Partial<Pick<DrillRu
     marks,
     events,
     topics,
+    owned: run.owned,
     brokers,
     controllers: controllerIdsOf(snapshot),
     controllerBefore: quorumLeaderAndEpoch(snapshot),

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { JournalEntry } from '../../contract/views.ts';
+import { ownedByDrill } from '../../contract/ownership.test-kit.ts';
 import type { TimedEvent } from './lane-types.ts';
 import { buildTransactionLanes, addOpenTransactionSpans } from './transaction-lanes.ts';
 
@@ -28,6 +29,7 @@ const ended = {
 it('draws each transaction as a bar from its start to its completion, and shows producer fencing', () => {
   const lanes = buildTransactionLanes({
     topics: ['drill-ledger'],
+    owned: [ownedByDrill('transactionalId', 'exact')],
     events: timed(
       // This event fences a producer from an earlier run.
       [50, { kind: 'transaction.fenced', ...identity, fencedEpoch: 0, producerEpoch: 1 }],
@@ -66,7 +68,7 @@ it('addOpenTransactionSpans adds open transactions that have no begin event in t
     { transactionalId: 'since yesterday', fromMs: -80_000 },
   ]);
   expect(lanes.map(({ label, spans }) => [label, spans.at(-1)?.fromMs, spans.at(-1)?.toMs, spans.length])).toEqual([
-    ['txn exact', 300, null, 2],
+    ['txn drill-exact', 300, null, 2],
     ['txn told', 200, null, 1],
     ['txn since yesterday', 0, null, 1],
   ]);

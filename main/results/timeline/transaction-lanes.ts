@@ -2,19 +2,21 @@
 // transactions in the journal and symbols for events such as fencing.
 
 import type { JournalEntry } from '../../contract/views.ts';
+import { aliasOf, type Ownership } from '../../contract/ownership.ts';
 import { isTransactionEntry, describeTransactionEvent, type TransactionJournalEntry } from './transaction-sentences.ts';
 import type { TimelineLane, TimelineInput, TimelineMarker, TimelineSpan } from './lane-types.ts';
 
 type TimedEntry = { readonly atMs: number; readonly wallMs: number; readonly entry: TransactionJournalEntry };
 type OpenSpan = { fromMs: number; preparedMs: number | null; text: string };
 
-type TransactionLaneInput = Pick<TimelineInput, 'events'> & {
-  /** Only transactional ids whose transactions include one of these topics get a row. Null selects all ids. */
-  readonly topics: readonly string[] | null;
-};
+type TransactionLaneInput = Pick<TimelineInput, 'events'> &
+  Ownership & {
+    /** Only transactional ids whose transactions include one of these topics get a row. Null selects all ids. */
+    readonly topics: readonly string[] | null;
+  };
 
 /** Returns the timeline rows of the transactional ids whose transactions include any of the topics, sorted by id. */
-export function buildTransactionLanes({ events, topics }: TransactionLaneInput): readonly TimelineLane[] {
+export function buildTransactionLanes({ events, topics, owned }: TransactionLaneInput): readonly TimelineLane[] {
   const byId = new Map<string, TimedEntry[]>();
   const concerned = new Set<string>();
   for (const { atMs, wallMs, entry } of events) {
@@ -25,7 +27,7 @@ export function buildTransactionLanes({ events, topics }: TransactionLaneInput):
   return [...byId]
     .filter(([id]) => concerned.has(id))
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([id, transactionEvents]) => laneOf(id, transactionEvents));
+    .map(([id, transactionEvents]) => laneOf(id, transactionEvents, aliasOf({ owned }, 'transactionalId', id)));
 }
 
 export type OpenTransaction = { readonly transactionalId: string; readonly fromMs: number };
@@ -61,7 +63,7 @@ function touches(entry: JournalEntry, topics: readonly string[]): boolean {
   return entry.partitions.some((each: { readonly topic: string }) => topics.includes(each.topic));
 }
 
-function laneOf(id: string, events: readonly TimedEntry[]): TimelineLane {
+function laneOf(id: string, events: readonly TimedEntry[], name = id): TimelineLane {
   const spans: TimelineSpan[] = [];
   const marks: TimelineMarker[] = [];
   let open: OpenSpan | null = null;
@@ -104,10 +106,5 @@ function laneOf(id: string, events: readonly TimedEntry[]): TimelineLane {
   }
   if (open !== null)
     spans.push({ fromMs: open.fromMs, toMs: null, tone: 'muted', text: `Open: ${open.text}`, label: 'open' });
-  return { id: laneIdOf(id), label: shortId(id), kind: 'transaction', spans, marks };
-}
-
-/** Returns the row's label. For example, the transactional id `drill-billing` becomes `txn billing`. */
-function shortId(id: string): string {
-  return `txn ${id.replace(/^drill-/, '')}`;
+  return { id: laneIdOf(id), label: `txn ${name}`, kind: 'transaction', spans, marks };
 }

@@ -43,7 +43,9 @@
   const latest = $derived(drills.isRunning ? null : findFailureResult(model.current, cluster.recorder, ageMs));
   const results = $derived(listResults(model.current.facts));
   const dismissedMs = $derived(clusterPreferences.get('dismissedFailure', v.number(), -1));
-  const latestConsumer = $derived(drills.isRunning ? null : findConsumerFailure(model.current.events));
+  const latestConsumer = $derived(
+    drills.isRunning ? null : findConsumerFailure(model.current.events, model.current.facts),
+  );
   /** A consumer's failure is part of the brokers' episode in which it happens, and replaces an earlier one. */
   const consumer = $derived((latestConsumer?.atMs ?? 0) >= (latest?.episode.startMs ?? 0) ? latestConsumer : null);
   const brokers = $derived(isAfterEpisode(consumer, latest?.episode.endMs ?? null) ? null : latest);

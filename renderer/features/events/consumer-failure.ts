@@ -5,6 +5,7 @@ import type { JournalEvent } from '../../../main/contract/views.ts';
 import { buildGroupHistory } from '../../../main/results/timeline/rebalances.ts';
 import { findExpiredSessionMs } from '../../state/bursts.ts';
 import { formatDuration, formatList, plural } from '../../text/format.ts';
+import { isExperimentGroup, type Ownership } from '../../../main/contract/ownership.ts';
 
 export type ConsumerFailure = {
   readonly sentences: readonly string[];
@@ -28,8 +29,8 @@ const reconnectMs = 5000;
 const namesMax = 3;
 const failures = new WeakMap<readonly JournalEvent[], ConsumerFailure | null>();
 
-export function findConsumerFailure(events: readonly JournalEvent[]): ConsumerFailure | null {
-  if (!failures.has(events)) failures.set(events, describeLatestExpiry(events));
+export function findConsumerFailure(events: readonly JournalEvent[], facts: Ownership = {}): ConsumerFailure | null {
+  if (!failures.has(events)) failures.set(events, describeLatestExpiry(events, facts));
   return failures.get(events) ?? null;
 }
 
@@ -57,11 +58,11 @@ function findExplainingSuspensionMs(
     : suspension.entry.durationMs;
 }
 
-function describeLatestExpiry(events: readonly JournalEvent[]): ConsumerFailure | null {
+function describeLatestExpiry(events: readonly JournalEvent[], facts: Ownership): ConsumerFailure | null {
   // The groups of a drill are left to its verdict.
   const event = events.findLast(
     (each) =>
-      findExpiredSessionMs(each) !== null && 'groupId' in each.entry && !each.entry.groupId.startsWith('drill-'),
+      findExpiredSessionMs(each) !== null && 'groupId' in each.entry && !isExperimentGroup(facts, each.entry.groupId),
   );
   if (event?.entry.kind !== 'group.memberRemoved') return null;
   const { groupId, memberId } = event.entry;

@@ -6,7 +6,7 @@ import { describeLastCommit, findReader } from '../../../main/wording/reader-wor
 import type { GroupDiagnosis, GroupPartitionView, GroupView, TopicView } from '../../../main/contract/views.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
 import { computeLinkCondition } from '../../../main/core/link-conditions.ts';
-import { isDrillOrLabResource, isHighwaterClientId } from '../../../main/core/own-clients.ts';
+import { isHighwaterClientId } from '../../../main/core/own-clients.ts';
 import { none } from '../../../main/core/interval.ts';
 import { pauseMsMin } from '../../../main/core/pauses.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
@@ -26,8 +26,8 @@ import {
   idleMsMin,
   type ProducerWrites,
 } from '../producers/producer-writes.ts';
-import { workloadClientId } from '../stage/stage-clients.ts';
 import { isServing } from '../stage/stage-state.ts';
+import { isDemoProducer, isExperimentGroup, isExperimentTopic } from '../../../main/contract/ownership.ts';
 import type { CommitRates } from './commit-rates.ts';
 
 /** The traffic between a client and one topic. */
@@ -93,12 +93,18 @@ export function buildFlowGraph(
 ): FlowGraph {
   const outage = findOutage(cluster);
   const current = writes.filter(({ topic }) => cluster.partitions.has(topic));
-  // A drill's client can have the same id as one of the user's.
-  const producers = [...groupBy(current, ({ clientId, topic }) => `${clientId} ${isDrillOrLabResource(topic)}`)]
+  // A client of a drill or the demo can have the same id as one of the user's.
+  const producers = [
+    ...groupBy(
+      current,
+      ({ clientId, topic }) =>
+        `${clientId} ${isExperimentTopic(cluster.facts, topic) || isDemoProducer(cluster.facts, { clientId, topic })}`,
+    ),
+  ]
     .sort(([one], [other]) => compareNames(one, other))
     .map(([id, own]) => buildProducer(id, own, cluster, outage));
   const groups = cluster.groups
-    .filter(({ groupId, members }) => members.length > 0 || !isDrillOrLabResource(groupId))
+    .filter(({ groupId, members }) => members.length > 0 || !isExperimentGroup(cluster.facts, groupId))
     .map((group) => buildGroup(group, cluster, outage, rates));
   const clients = services.join([...producers, ...groups, ...buildUngrouped(cluster)]);
   const links = clients.flatMap((client) => client.links);
@@ -178,7 +184,7 @@ function buildTopic(
   return {
     id: topicNodeId(topic),
     name: topic,
-    isInternal: internal || (isDrillOrLabResource(topic) && !isInUse),
+    isInternal: internal || (isExperimentTopic(cluster.facts, topic) && !isInUse),
     detail: plural(partitions.length, 'partition'),
     rate: formatRateSum(sumKnownRates(partitions.map(({ messagesInPerSecond }) => messagesInPerSecond))),
     problem:
@@ -217,7 +223,8 @@ function buildProducer(
   outage: Outage,
 ): FlowClient {
   const clientId = writes[0]?.clientId ?? '';
-  const isOfDrill = writes.some(({ topic }) => isDrillOrLabResource(topic));
+  const isDemo = writes.some((each) => isDemoProducer(cluster.facts, each));
+  const isOfDrill = writes.some(({ topic }) => isExperimentTopic(cluster.facts, topic));
   const links = writes
     .toSorted((one, other) => compareNames(one.topic, other.topic))
     .map((each): FlowLink => {
@@ -244,11 +251,11 @@ function buildProducer(
     clientIds: isOfDrill ? [] : [clientId],
     kind: 'producer',
     key: clientId,
-    name: clientId === workloadClientId ? 'Demo' : formatClientId(clientId),
+    name: isDemo ? 'Demo' : formatClientId(clientId),
     detail: `${origin} · ${formatProducerErrors(failed, rejected)}`,
     problem: mostSerious([
       ...links.map(({ problem }) => problem),
-      clientId === workloadClientId ? findRecentPause(cluster, 'workload') : null,
+      isDemo ? findRecentPause(cluster, 'workload') : null,
     ]),
     links,
   };
@@ -283,7 +290,9 @@ function buildGroup(group: GroupView, cluster: ClusterModel, outage: Outage, rat
     kind: 'group',
     key: groupId,
     name: groupId,
-    clientIds: isDrillOrLabResource(groupId) ? [] : (reader?.clientIds ?? members.map(({ clientId }) => clientId)),
+    clientIds: isExperimentGroup(cluster.facts, groupId)
+      ? []
+      : (reader?.clientIds ?? members.map(({ clientId }) => clientId)),
     detail: reader
       ? `reading · ${describeLastCommit(reader, cluster.facts.monotonicMs)}`
       : `${describeMemberCount(group)}${progress ? ` · ${progress.word.toLowerCase()}` : ''}`,

@@ -4,6 +4,7 @@ import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
 import { buildClusterModel } from '../../state/cluster-model.ts';
 import { buildTestClusterView, buildTestPartitionView, buildTestTopicView } from '../../state/fixtures.test-data.ts';
 import { listProducerWrites } from '../producers/producer-writes.ts';
+import { ownedByDrill } from '../../../main/contract/ownership.test-kit.ts';
 import { CommitRates } from './commit-rates.ts';
 import { type FlowFilter, selectFlow } from './flow-filter.ts';
 import { buildFlowGraph, type FlowGraph } from './flow-graph.ts';
@@ -200,8 +201,9 @@ test('a service stays one card while its group has no members', () => {
 
 test('the topics and clients of a finished drill are hidden', () => {
   const writes = [wrote('checkout', 'orders'), wrote('checkout', 'drill-orders')];
+  const owned = [ownedByDrill('topic', 'orders'), ownedByDrill('group', 'billing')];
   const groups = [{ ...group('drill-billing', ['drill-orders']), members: [] }];
-  const { topics, clients } = select(graphOf(['orders', 'drill-orders'], writes, { groups }), {});
+  const { topics, clients } = select(graphOf(['orders', 'drill-orders'], writes, { groups, owned }), {});
   expect(namesOf([...topics, ...clients])).toEqual(['orders', 'checkout']);
 });
 

@@ -20,6 +20,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import { identifyTopics } from '../../../main/contract/previewed.ts';
   import { isPreviewOutdated } from '../../state/previewed-topics.svelte.ts';
+  import { isDemoMember } from '../../../main/contract/ownership.ts';
 
   let { open = $bindable(), group }: { open: boolean; group: GroupView } = $props();
   const { actions, cluster } = getPage();
@@ -60,7 +61,8 @@
    * the dialog offers to stop the workload.
    */
   const isDemo = $derived(
-    model.current.facts.workload.running && group.members.every(({ clientId }) => clientId === 'highwater-demo'),
+    model.current.facts.workload.running &&
+      group.members.every(({ clientId }) => isDemoMember(model.current.facts, group.groupId, clientId)),
   );
   const topics = $derived([...new Set(group.partitions.map((each) => each.topic))]);
   const partitionNumbers = $derived(

@@ -65,6 +65,7 @@
           partitions: 1,
           replicationFactor,
           configs: scenario.configs,
+          isForLab: true,
         });
       }
       // Write the records in two halves, each as its own batch. A single tombstone leaves the second half empty.

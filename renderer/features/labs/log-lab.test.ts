@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { isDrillOrLabResource } from '../../../main/core/own-clients.ts';
 import {
   keyCount,
   cleanupScenarios,
@@ -21,8 +20,4 @@ test('generateKeyedSampleRecords repeats a fixed set of keys, and generates enou
 test('a tombstone has a null value and the key of an earlier update', () => {
   expect(generateKeyedSampleRecords(0).map(({ key }) => key)).toContain(tombstoneRecord(23).key);
   expect(tombstoneRecord(23).value).toBeNull();
-});
-
-test('isDrillOrLabResource recognizes the topic of every cleanup scenario', () => {
-  expect(cleanupScenarios.filter(({ topic }) => !isDrillOrLabResource(topic))).toEqual([]);
 });

@@ -4,8 +4,8 @@ import type { ProducerTotals } from '../../../main/contract/producer-views.ts';
 import type { ProducerView } from '../../../main/contract/views.ts';
 import type { ClusterWideState } from '../../state/cluster-model.ts';
 import { formatDuration } from '../../text/format.ts';
-import { workloadClientId } from '../stage/stage-clients.ts';
 import { nameLastBlockBound } from '../../../main/contract/waits.ts';
+import { isDemoProducer } from '../../../main/contract/ownership.ts';
 
 /** The writes of one client id to one topic. */
 export type ProducerWrites = ProducerTotals & {
@@ -27,14 +27,19 @@ const errorShownMs = 30_000;
 
 export function listProducerWrites(
   history: readonly ProducerTotals[],
-  { producers = [], workload, monotonicMs }: Pick<ClusterWideState, 'producers' | 'workload' | 'monotonicMs'>,
+  {
+    producers = [],
+    workload,
+    monotonicMs,
+    owned,
+  }: Pick<ClusterWideState, 'owned' | 'producers' | 'workload' | 'monotonicMs'>,
 ): readonly ProducerWrites[] {
   const active = new Map(producers.map((each) => [`${each.topic} ${each.clientId}`, each]));
   return history.map((totals) => {
     const live = active.get(`${totals.topic} ${totals.clientId}`);
     const silentMs = Math.max(0, monotonicMs - totals.lastSentMs);
     if (live) return { ...totals, silentMs, live, perSecond: live.recordsPerSecond, blockedMs: live.blockedMs };
-    if (totals.clientId === workloadClientId && workload.running && workload.topic === totals.topic) {
+    if (isDemoProducer({ owned }, totals) && workload.running && workload.topic === totals.topic) {
       const blockedMs = workload.unavailableForMs ?? 0;
       return { ...totals, silentMs, blockedMs, perSecond: blockedMs > 0 ? 0 : workload.acknowledgedPerSecond };
     }

@@ -107,9 +107,10 @@
   {/if}
   {#if shownMembers.length > 0}
     <div class="members">
-      {#each shownMembers as { name, partitions }, index (index)}
+      {#each shownMembers as member, index (index)}
+        {@const { name, partitions } = member}
         <div class="member" class:problem={name === null} class:owner={focus !== null && partitions.includes(focus)}>
-          <span class="truncate" data-tip={name}>{formatMemberName(name)}</span><b class="truncate"
+          <span class="truncate" data-tip={name}>{formatMemberName(member)}</span><b class="truncate"
             >{formatPartitions(partitions)}</b
           >
         </div>

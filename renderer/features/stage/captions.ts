@@ -207,9 +207,7 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
     return caption('ok', resumed);
   }
   if (entry.kind === 'drill.step') return caption('plain', `${entry.text}.`);
-  // Pass an extra `''` topic to turn off the generator's group filter. If all its topics start with `drill-`, the
-  // generator describes only the consumer groups with that prefix.
-  const sentence = new DrillCommentaryGenerator([scene.topic, '']).narrate(event)?.sentence;
+  const sentence = new DrillCommentaryGenerator({ topics: [scene.topic] }).narrate(event)?.sentence;
   return sentence === undefined ? null : caption(entry.kind === 'group.stable' ? 'ok' : 'degraded', sentence);
 }
 

@@ -20,6 +20,7 @@ import {
   type StageProducer,
 } from './stage-state.ts';
 import { findHarmSoFar } from '../../../main/results/timeline/replayed-harms.ts';
+import { aliasOf, isDemoMember } from '../../../main/contract/ownership.ts';
 import { findProducerTargets } from './producer-targets.ts';
 
 type Clients = Pick<StageInput, 'producers' | 'groups' | 'bandwidthShares'>;
@@ -36,8 +37,6 @@ const samplesPerSecond = 10;
 export const consumptionRateWindowMs = 10_000;
 /** Caches the bandwidth use of each run, because a replay needs it for every frame. */
 const linkLoads = new WeakMap<readonly DrillSample[], readonly BandwidthUsageByBroker[]>();
-/** The client id of the built-in workload. */
-export const workloadClientId = 'highwater-demo';
 
 export function addMonotonicTimesToClientEvents(
   marks: readonly ClientTimelineEvent[],
@@ -121,11 +120,12 @@ export function findDrillClients({
       };
     });
   const groups = Object.entries(latest?.groups ?? {}).flatMap(([name, { members, lag }]): StageConsumerGroup[] => {
-    const view = cluster.groups.find(({ groupId }) => groupId === `drill-${name}`) ?? findGroup(cluster, name);
+    const own = cluster.facts.owned?.find(({ kind, alias }) => kind === 'group' && alias === name);
+    const view = findGroup(cluster, own?.name ?? name);
     if (view !== undefined && view.partitions.length > 0 && !consumesTopic(view, topic)) return [];
     const perSecond = average((each) => each.groups[name]?.consumedPerSecond);
-    const isOwnGroup = view?.groupId === `drill-${name}` && latest?.programs === undefined;
-    const detail = describeGroup(members, view?.state ?? '', isOwnGroup ? view?.members.length : members);
+    const isOwnGroup = own !== undefined && view !== undefined && latest?.programs === undefined;
+    const detail = describeGroup(members, view?.state ?? '', isOwnGroup ? view.members.length : members);
     return [
       {
         name,
@@ -153,14 +153,23 @@ export function findDrillClients({
       : observed.producers,
     bandwidthShares: measureBandwidthShares(samples, end - 1),
     // Also show the topic's consumer groups that the drill did not measure, such as the group of a program under test.
-    groups: [...groups, ...otherGroups.map((group) => describeAsCopier(group, recent) ?? group)],
+    groups: [
+      ...groups,
+      ...otherGroups.map(
+        (group) => describeAsCopier(group, aliasOf(cluster.facts, 'group', group.groupId), recent) ?? group,
+      ),
+    ],
   };
 }
 
 /** A copier commits offsets without joining its group, so the cluster reports no members for it. */
-function describeAsCopier(group: StageConsumerGroup, recent: readonly DrillSample[]): StageConsumerGroup | null {
+function describeAsCopier(
+  group: StageConsumerGroup,
+  alias: string,
+  recent: readonly DrillSample[],
+): StageConsumerGroup | null {
   const counts = recent.flatMap(({ atMs, copiers = {} }) => {
-    const sample = copiers[group.groupId] ?? copiers[group.groupId.replace(/^drill-/, '')];
+    const sample = copiers[alias];
     return sample === undefined ? [] : { atMs, copied: sample.copied };
   });
   const [first] = counts;
@@ -168,7 +177,7 @@ function describeAsCopier(group: StageConsumerGroup, recent: readonly DrillSampl
   if (first === undefined || last === undefined) return null;
   const seconds = (last.atMs - first.atMs) / 1000;
   const perSecond = seconds > 0 ? (last.copied - first.copied) / seconds : null;
-  return { ...group, detail: 'copier', perSecond, isEstimated: false };
+  return { ...group, alias, detail: 'copier', perSecond, isEstimated: false };
 }
 
 /** Returns the chart's values for one sample, so that the brokers, the legend and the verdict agree. */
@@ -253,7 +262,7 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
       const isWorkload =
         hasWorkload &&
         group.status !== 'stalled' &&
-        group.members.some(({ clientId }) => clientId === workloadClientId);
+        group.members.some(({ clientId }) => isDemoMember(cluster.facts, group.groupId, clientId));
       const lags = group.partitions.filter((each) => each.topic === topic).map(({ lag }) => lag);
       return {
         name: group.groupId,
@@ -284,7 +293,11 @@ function listMembers(group: GroupView, cluster: ClusterModel, topic: string): re
   const numbers = (cluster.partitions.get(topic) ?? []).map(({ partition }) => partition);
   const owned = groupBy(numbers, (partition) => owners.get(partition) ?? null);
   const members = group.members
-    .map(({ memberId, clientId }) => ({ name: clientId || memberId, partitions: owned.get(memberId) ?? [] }))
+    .map(({ memberId, clientId }) => ({
+      name: clientId || memberId,
+      partitions: owned.get(memberId) ?? [],
+      ...(isDemoMember(cluster.facts, group.groupId, clientId) && { isDemo: true as const }),
+    }))
     .sort((one, other) => compareNames(one.name, other.name));
   const unassigned = owned.get(null);
   return unassigned === undefined ? members : [{ name: null, partitions: unassigned }, ...members];

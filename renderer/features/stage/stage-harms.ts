@@ -164,8 +164,8 @@ const formatPauseLabel = (lengthMs: number, isSlow = false): string =>
 const isOngoing = ({ fromMs, toMs }: Pause, atMs: number): boolean => atMs >= fromMs + pauseMsMin && atMs < toMs;
 
 /** A copier or a program appears as its consumer group, whose id has a prefix on a shared cluster. */
-const isCardOf = ({ name }: { readonly name: string }, client: string | null): boolean =>
-  name === client || name === `drill-${client}`;
+const isCardOf = ({ name, alias = name }: Pick<StageConsumerGroup, 'name' | 'alias'>, client: string | null): boolean =>
+  alias === client;
 
 /** Returns the warnings on a client's card, except for a pause that the card shows in place of its rate. */
 export function listCardWarnings(card: StageProducer | StageConsumerGroup): readonly string[] {

@@ -107,6 +107,8 @@ export type StageProducer = ClientHarms & {
 export type StageConsumerGroup = ClientHarms & {
   readonly name: string;
   readonly groupId: string;
+  /** A copier's name in its drill's file. */
+  readonly alias?: string;
   readonly detail: string;
   readonly perSecond: number | null;
   /** True if the rate was derived from committed offsets. */
@@ -116,7 +118,11 @@ export type StageConsumerGroup = ClientHarms & {
 };
 
 /** A member and its partitions of the displayed topic. An entry with a null `name` holds the unassigned partitions. */
-export type StageGroupMember = { readonly name: string | null; readonly partitions: readonly number[] };
+export type StageGroupMember = {
+  readonly name: string | null;
+  readonly partitions: readonly number[];
+  readonly isDemo?: true;
+};
 
 export type StageReplica = {
   readonly brokerId: number;

@@ -10,10 +10,10 @@ import {
   type StageReplica,
   type StageState,
   type StageStatusLabel,
+  type StageGroupMember,
 } from './stage-state.ts';
 import { nameLastBlockBound } from '../../../main/contract/waits.ts';
 import { listCardWarnings } from './stage-harms.ts';
-import { workloadClientId } from './stage-clients.ts';
 
 const processLabels: Readonly<Record<StageBrokerState['process'], StageStatusLabel | null>> = {
   running: null,
@@ -60,8 +60,8 @@ export function formatPartitions(partitions: readonly number[]): string {
 }
 
 /** The demo's consumer has the same name as its producer. */
-export function formatMemberName(name: string | null): string {
-  return name === workloadClientId ? 'Demo' : (name ?? 'unassigned');
+export function formatMemberName({ name, isDemo }: StageGroupMember): string {
+  return isDemo === true ? 'Demo' : (name ?? 'unassigned');
 }
 
 export function formatLoad({ perSecond, bandwidthShare }: StageBrokerState): string {
@@ -215,7 +215,7 @@ export function describeStageAsText(stage: StageState): readonly string[] {
         `${formatRate(group.perSecond)} records per second`,
         `lag ${formatCount(group.lag)}`,
         ...listCardWarnings(group),
-        ...group.members.map((member) => `${formatMemberName(member.name)} (${formatPartitions(member.partitions)})`),
+        ...group.members.map((member) => `${formatMemberName(member)} (${formatPartitions(member.partitions)})`),
       ]),
     ),
     ...(partitions.length > 1

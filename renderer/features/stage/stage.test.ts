@@ -15,6 +15,7 @@ import type { StageState } from './stage-state.ts';
 import { describeStageAsText, fitLabels, formatPartitions } from './stage-text.ts';
 import { createStripScale, mapOffsetsToStripCells } from './strip-cells.ts';
 import type { FaultKind, FaultOf } from '../../../main/core/faults.ts';
+import { ownedByDemo } from '../../../main/contract/ownership.test-kit.ts';
 import { captionFault } from './fault-captions.ts';
 
 const brokers = (count: number, racks = 0): BrokerView[] =>
@@ -461,6 +462,6 @@ test('the label of a producer’s link stays clear of the cards and the arrowhea
 
 test('the demo’s consumer is named Demo', () => {
   const members = [{ memberId: 'a', clientId: 'highwater-demo', host: '', partitionCount: 1 }];
-  const stage = stageOf({ groups: [{ ...group('billing', ['a']), members }] });
+  const stage = stageOf({ groups: [{ ...group('billing', ['a']), members }], owned: ownedByDemo() });
   expect(describeStageAsText(stage).join()).toContain(', Demo (');
 });

@@ -26,6 +26,7 @@
   import StartWorkload from '../workload/StartWorkload.svelte';
   import { sizeLabelAndTooltip } from './size-label.ts';
   import { formatSplitCount, hiddenTopicsTip, splitCount } from '../../state/hidden-topics.ts';
+  import { isExperimentTopic } from '../../../main/contract/ownership.ts';
 
   const { screen, preferences, router } = getPage();
   const model = getModel();
@@ -91,7 +92,14 @@
       cell: markCell,
       tip: 'x selects the topic, so that several can be moved or deleted together',
     },
-    { id: 'topic', label: 'Topic', width: 220, grow: true, cell: nameCell, sortBy: (row) => nameSortKey(row.topic) },
+    {
+      id: 'topic',
+      label: 'Topic',
+      width: 220,
+      grow: true,
+      cell: nameCell,
+      sortBy: (row) => nameSortKey(row.topic, isExperimentTopic(model.current.facts, row.topic)),
+    },
     {
       id: 'health',
       label: 'Replicas',
