@@ -1,6 +1,5 @@
 // Connects to the control port of the cluster that runs in a data directory.
 
-import { controllerIdsOf, nameControllers } from '../../main/core/nodes.ts';
 import { ClusterDirectory } from '../../main/cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import { connectToControlServer, type SupervisorConnection } from '../../main/cluster/supervisor/control-client.ts';
@@ -9,6 +8,7 @@ import type { ClusterView } from '../../main/contract/views.ts';
 import { nodeProcesses } from '../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { operationKinds, type OperationKind } from '../../main/cluster/operations/operation-kinds.ts';
+import { nodeNamerOf, type NodeNamer } from '../../main/core/nodes.ts';
 import { runBeforeTermination } from './end-signal.ts';
 
 /**
@@ -66,8 +66,7 @@ export function fetchObservedProducers(dataDir: string): Promise<OutputOf<'produ
   });
 }
 
-/** Corrects "broker ID" in a line of output if the id belongs to a dedicated controller of the cluster. */
-export function nameControllersIn(dataDir: string, text: string): string {
+export function readNodeNamer(dataDir: string): NodeNamer {
   const topology = new ClusterDirectory(dataDir, nodeRuntime().disk).readTopology();
-  return nameControllers(text, controllerIdsOf(topology ?? {}));
+  return nodeNamerOf(topology ?? {});
 }

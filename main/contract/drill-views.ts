@@ -503,7 +503,7 @@ export type DrillVerdict = {
 
 export type DrillRunState = 'preparing' | 'running' | 'settling' | 'passed' | 'failed' | 'aborted';
 
-export type DrillRunView = {
+export type DrillRunView = Ownership & {
   readonly runId: string;
   readonly drill: string;
   readonly title: string;
@@ -556,17 +556,16 @@ export type DrillProgress = Ownership & {
 };
 
 /** A finished run, with everything needed to replay it on the timeline. */
-export type DrillRunRecord = Ownership &
-  DrillRunView & {
-    readonly source: string;
-    /** The directory in which the drill's programs ran. Absent if it was the working directory. */
-    readonly directory?: string;
-    readonly profile: string;
-    readonly brokers: number;
-    readonly snapshot: ClusterView;
-    readonly deltas: readonly { readonly atMs: number; readonly delta: ClusterDelta }[];
-    readonly events: readonly (JournalEvent & { readonly atMs: number })[];
-  };
+export type DrillRunRecord = DrillRunView & {
+  readonly source: string;
+  /** The directory in which the drill's programs ran. Absent if it was the working directory. */
+  readonly directory?: string;
+  readonly profile: string;
+  readonly brokers: number;
+  readonly snapshot: ClusterView;
+  readonly deltas: readonly { readonly atMs: number; readonly delta: ClusterDelta }[];
+  readonly events: readonly (JournalEvent & { readonly atMs: number })[];
+};
 
 /** The fields of a finished run that are needed to replay its animation. HTML reports embed them. */
 export type DrillReplayData = Pick<

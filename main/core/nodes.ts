@@ -1,7 +1,7 @@
 // The nodes of a cluster are its brokers and its dedicated controllers. They share one range of ids, and events, faults
 // and commands identify either kind by a `brokerId`.
 
-import { capitalize, formatList, plural } from './format.ts';
+import { formatList, plural } from './format.ts';
 
 export const controllersMax = 9;
 
@@ -19,28 +19,27 @@ export function controllerIdsOf(cluster: {
   return cluster.controllers?.map(({ id }) => id) ?? [];
 }
 
-/** Matches "broker 2", "brokers 1 and 2", "brokers 1, 2 and 3" and "brokers 1, 2". */
-const brokerReference = /\b([Bb])roker(?: (\d+)|s (\d+(?:(?:, | and )\d+)+))\b/g;
-
 const nameGroup = (noun: string, ids: readonly number[]): string[] =>
   ids.length === 0 ? [] : [`${noun}${ids.length === 1 ? '' : 's'} ${formatList(ids)}`];
 
-/**
- * Corrects the references to dedicated controllers in a generated sentence: "broker 101" becomes "controller 101", and
- * a list with both kinds becomes "broker 1 and controller 101". Sentences are built from events and faults, which hold
- * only ids, so this is applied where the cluster is known.
- */
-export function nameControllers(text: string, controllerIds: readonly number[] = []): string {
-  if (controllerIds.length === 0) return text;
-  return text.replace(brokerReference, (reference, initial: string, one?: string, several?: string) => {
-    const ids = (one ?? several ?? '').split(/\D+/).map(Number);
-    const controllers = ids.filter((id) => controllerIds.includes(id));
-    if (controllers.length === 0) return reference;
-    const brokers = ids.filter((id) => !controllerIds.includes(id));
-    const names = [...nameGroup('broker', brokers), ...nameGroup('controller', controllers)].join(' and ');
-    return initial === 'B' ? capitalize(names) : names;
-  });
+/** Names nodes by their kind, such as "controller 101", "brokers 1 and 2" or "broker 1 and controller 101". */
+export type NodeNamer = (ids: number | readonly number[]) => string;
+
+export function createNodeNamer(controllerIds: readonly number[] = []): NodeNamer {
+  return (ids) => {
+    const unique = typeof ids === 'number' ? [ids] : [...new Set(ids)].sort((one, other) => one - other);
+    const brokers = unique.filter((id) => !controllerIds.includes(id));
+    const controllers = unique.filter((id) => controllerIds.includes(id));
+    return [...nameGroup('broker', brokers), ...nameGroup('controller', controllers)].join(' and ');
+  };
 }
+
+export const nodeNamerOf = (cluster: Parameters<typeof controllerIdsOf>[0]): NodeNamer =>
+  createNodeNamer(controllerIdsOf(cluster));
+
+/** Returns the id of the node that recorded an event, or null if the supervisor or the demo did. */
+export const sourceNodeOf = ({ source }: { readonly source: string }): number | null =>
+  source.startsWith('broker-') ? Number(source.slice('broker-'.length)) : null;
 
 /** Returns, for example, "3 brokers" or "3 brokers and 1 controller". */
 export function describeNodeCounts(brokers: number, controllers = 0): string {

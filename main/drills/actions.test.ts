@@ -21,7 +21,7 @@ test('a step with a list acts on its brokers at the same time, and on each broke
     if (started.push(id) === 2) finishStarts();
     return quorum;
   };
-  const context = { world: { control: { start } }, resolve: (role: { id?: number }) => role.id ?? 1 };
+  const context = { world: { control: { start }, view: () => ({}) }, resolve: (role: { id?: number }) => role.id ?? 1 };
   const targets = [{ kind: 'id', id: 1 }, { kind: 'controller' }, { kind: 'id', id: 3 }] as const;
   expect(
     await performDrillAction({ kind: 'broker', verb: 'start', targets }, context as unknown as DrillActionContext),

@@ -1,14 +1,14 @@
 // Performs the actions in a drill's steps, such as killing a broker or changing a producer's rate. Also creates the
 // drill's topics and starts its clients.
 
-import { controllerIdsOf, listNodes } from '../core/nodes.ts';
+import { controllerIdsOf, listNodes, nodeNamerOf } from '../core/nodes.ts';
 import { upgradeFeatures } from '../cluster/quorum/upgrade-features.ts';
 import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { makeFault, defaultPeerForFault } from '../core/fault-kinds.ts';
 import { describeFaultTarget } from '../core/fault-text.ts';
 import { alternateRacks, listBrokerIdsInRack, spreadFault } from '../core/racks.ts';
-import type { BrokerView } from '../contract/views.ts';
+import type { BrokerView, ClusterView } from '../contract/views.ts';
 import type { Fault, FaultPeer } from '../core/faults.ts';
 import { addExtraReplicas, createTopic, electLeader, setTopicConfigs } from './drill-admin.ts';
 import type { DrillClients } from './drill-clients.ts';
@@ -63,21 +63,24 @@ export async function performDrillAction(
       // A start completes only when a majority of the voters is up, so the brokers must not wait for each other.
       await Promise.all(ids.map((id) => actOnBroker(action.verb, id, world)));
       const brokerId = ids.length === 1 ? (ids[0] ?? null) : null;
-      return { detail: `${brokerId === null ? 'brokers' : 'broker'} ${ids.join(', ')}`, brokerId };
+      return { detail: listActedOn(ids, world.view()), brokerId };
     }
     case 'fault': {
       const { ids, faults } = resolveFaults(action, context);
       // The links of a rack must fail together, or its brokers would still replicate over the remaining ones.
       await Promise.all(faults.map((fault) => world.control.addFault(fault)));
-      if (ids.length > 1) return { detail: `brokers ${ids.join(', ')}`, brokerId: null };
-      return { detail: faults.map(describeFaultTarget).join(', '), brokerId: ids[0] ?? null };
+      if (ids.length > 1) return { detail: listActedOn(ids, world.view()), brokerId: null };
+      return {
+        detail: faults.map((fault) => describeFaultTarget(fault, nodeNamerOf(world.view()))).join(', '),
+        brokerId: ids[0] ?? null,
+      };
     }
     case 'upgrade': {
       const brokerId = resolve(action.target);
       const isRunning = listNodes(world.view()).some(({ id, pid }) => id === brokerId && pid !== null);
       if (isRunning) await world.control.stop(brokerId);
       await world.control.start(brokerId, action.to);
-      return { detail: `broker ${brokerId}`, brokerId };
+      return { detail: listActedOn([brokerId], world.view()), brokerId };
     }
     case 'upgradeFeatures': {
       const changes = (await upgradeFeatures(context.client, world.runtime.clock)).map(
@@ -96,6 +99,12 @@ export async function performDrillAction(
     default:
       return actOnLoad(action, context);
   }
+}
+
+/** Lists the nodes of a step for its record. Several brokers keep the order in which the step took them. */
+export function listActedOn(ids: readonly number[], view: ClusterView): string {
+  const hasController = controllerIdsOf(view).some((id) => ids.includes(id));
+  return ids.length === 1 || hasController ? nodeNamerOf(view)(ids) : `brokers ${ids.join(', ')}`;
 }
 
 function resolveFaults(

@@ -4,6 +4,7 @@
 import { formatDuration } from '../core/format.ts';
 import type { JournalEntry, JournalEvent } from '../core/journal.ts';
 import { describeFault } from '../core/fault-text.ts';
+import { createNodeNamer } from '../core/nodes.ts';
 
 const processActions = {
   'process.started': 'started',
@@ -45,9 +46,10 @@ const isProcessAction = (entry: JournalEntry): entry is JournalEntry & { kind: k
   entry.kind in processActions;
 
 function readChange({ entry, cause, controllerIds = [] }: JournalEvent): { id: OwnChange['id']; text: string } | null {
+  const nameNodes = createNodeNamer(controllerIds);
   const ofNode = (id: number, action: string) => ({
     id,
-    text: `${controllerIds.includes(id) ? 'controller' : 'broker'} ${id} was ${action}`,
+    text: `${nameNodes(id)} was ${action}`,
   });
   if (isProcessAction(entry)) return ofNode(entry.brokerId, processActions[entry.kind]);
   // A node that fails because of a fault exits with a code, so an unwanted SIGKILL came from outside Highwater.
@@ -55,5 +57,5 @@ function readChange({ entry, cause, controllerIds = [] }: JournalEvent): { id: O
     return ofNode(entry.brokerId, 'killed');
   if (entry.kind !== 'fault.added' && !(entry.kind === 'fault.cleared' && clearRequests.includes(cause))) return null;
   const action = entry.kind === 'fault.added' ? 'added' : 'cleared';
-  return { id: entry.faultId, text: `the fault “${describeFault(entry.fault)}” was ${action}` };
+  return { id: entry.faultId, text: `the fault “${describeFault(entry.fault, nameNodes)}” was ${action}` };
 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { ClusterView, Fault } from '../contract/views.ts';
 import { describeFaultTarget } from '../core/fault-text.ts';
 import { alternateRacks } from '../core/racks.ts';
+import { createNodeNamer } from '../core/nodes.ts';
 import { performDrillAction, type ClusterOrClientAction, type DrillActionContext } from './actions.ts';
 import { needsTemporaryCluster } from './fresh-cluster.ts';
 import { planDrill } from './plan-drill.ts';
@@ -16,7 +17,7 @@ const brokersIn = (racks: string) =>
 async function perform(step: string): Promise<string[]> {
   const done: string[] = [];
   const control = {
-    addFault: (fault: Fault) => done.push(describeFaultTarget(fault).replaceAll('broker ', '')),
+    addFault: (fault: Fault) => done.push(describeFaultTarget(fault, createNodeNamer()).replaceAll('broker ', '')),
     kill: (id: number) => done.push(`kill ${id}`),
     start: (id: number) => done.push(`start ${id}`),
   };

@@ -2,7 +2,7 @@
 // the end. Brokers that crashed during the run are restarted too. The user's own faults remain, and brokers that the
 // user stopped stay down.
 
-import { controllerIdsOf, listNodes, nameControllers } from '../core/nodes.ts';
+import { controllerIdsOf, listNodes, nodeNamerOf } from '../core/nodes.ts';
 import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterControlOperations } from '../cluster/supervisor/cluster-control.ts';
@@ -12,7 +12,6 @@ import { setQuota } from './drill-admin.ts';
 import type { DrillEnvironment } from './drill-environment.ts';
 import type { OwnChange } from './outside-changes.ts';
 import { plural } from '../core/format.ts';
-import { formatBrokers } from '../results/episodes/episode-words.ts';
 
 type Broker = Pick<BrokerView, 'id' | 'process'>;
 type Cluster = {
@@ -124,13 +123,14 @@ export class DrillChangeTracker {
 
   /** Returns a phrase for each thing that `restore` would do now. */
   listRepairs(): readonly string[] {
+    const nameNodes = nodeNamerOf(this.#view());
     const faultCount = this.control.listFaults().length;
     return [
       ...(faultCount === 0 ? [] : [`end ${plural(faultCount, 'fault')}`]),
-      ...(this.frozen.length === 0 ? [] : [`resume ${formatBrokers(this.frozen)}`]),
-      ...(this.#down.length === 0 ? [] : [`start ${formatBrokers(this.#down)}`]),
+      ...(this.frozen.length === 0 ? [] : [`resume ${nameNodes(this.frozen)}`]),
+      ...(this.#down.length === 0 ? [] : [`start ${nameNodes(this.#down)}`]),
       ...(this.#limitedClients.size > 0 ? ['restore the quotas'] : []),
-    ].map((text) => nameControllers(text, controllerIdsOf(this.#view())));
+    ];
   }
 
   get #down(): readonly number[] {

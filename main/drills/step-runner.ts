@@ -1,12 +1,12 @@
 // Executes the steps of a drill: resolves broker references such as "leader of orders-0", performs actions and waits
 // for conditions.
 
-import { controllerIdsOf, nameControllers } from '../core/nodes.ts';
 import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { DrillStepKind } from '../contract/drill-views.ts';
 import type { Random } from '../runtime/runtime.ts';
-import { performDrillAction, type DrillActionResult } from './actions.ts';
+import { nodeNamerOf } from '../core/nodes.ts';
+import { performDrillAction, type DrillActionResult, listActedOn } from './actions.ts';
 import { ClientProgress } from './client-progress.ts';
 import type { ClusterRecording } from './cluster-recording.ts';
 import {
@@ -70,16 +70,13 @@ export class StepRunner {
     for (const id of frozen) client.setUnresponsive(id, true);
     const done = await this.#execute(action, as, afterMs === undefined, (role, taken) => {
       const id = this.resolve(role, taken);
-      onRole(
-        roleText(role),
-        `${controllerIdsOf(this.#options.world.view()).includes(id) ? 'controller' : 'broker'} ${id}`,
-      );
+      onRole(roleText(role), nodeNamerOf(world.view())(id));
       return id;
     }).finally(() => frozen.forEach((id) => client.setUnresponsive(id, false)));
     if (afterMs === undefined && action.kind === 'broker' && ['kill', 'pause', 'powerLoss'].includes(action.verb))
       this.#lastFault = { ...this.#lastFault, effectiveMs: clock.nowMs };
     if (as !== null && done.brokerId !== null) this.#brokerAliases.set(as, done.brokerId);
-    return { ...done, detail: nameControllers(done.detail, controllerIdsOf(this.#options.world.view())) };
+    return done;
   }
 
   async #execute(
@@ -141,7 +138,7 @@ export class StepRunner {
       await clock.pollWhile(world.control.start(brokerId, engine));
       if (between !== null) await this.#wait(between);
     }
-    return { detail: `brokers ${ids.join(', ')}`, brokerId: null };
+    return { detail: listActedOn(ids, world.view()), brokerId: null };
   }
 
   /** Resolves with a description of the observed state. Throws on timeout, unless the wait is optional. */

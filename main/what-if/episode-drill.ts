@@ -2,10 +2,10 @@
 
 import type { FailureResultView } from '../contract/episode-views.ts';
 import type { JournalEvent } from '../contract/views.ts';
-import { controllerIdsOf, nameControllers } from '../core/nodes.ts';
 import { describeFailures } from '../results/episodes/episode-words.ts';
 import { isRepeatable } from '../results/episodes/repeatable-failures.ts';
 import type { YamlMap } from '../serde/yaml/edit-yaml.ts';
+import { nodeNamerOf } from '../core/nodes.ts';
 import { copyCluster, type ClusterSettings, type CopiedView, type DrillCluster } from './drill-cluster.ts';
 import {
   formatFirstNames,
@@ -91,10 +91,10 @@ export function writeEpisodeDrill(live: LiveFailure, settings: ClusterSettings, 
     addsWriter && 'No producer was observed, so the drill adds one.',
     ...clients.leftOut,
   ];
-  const [title = 'A live failure'] = describeFailures(episode.failures.filter(isRepeatable));
+  const [title = 'A live failure'] = describeFailures(episode.failures.filter(isRepeatable), nodeNamerOf(view));
   const file = {
     name,
-    title: nameControllers(title, controllerIdsOf(view)).replace(/\.$/, ''),
+    title: title.replace(/\.$/, ''),
     cluster,
     topics,
     producers: addsWriter ? { 'added-writer': { topic: topicNames[0], rate: 100 } } : toSection(producers),

@@ -6,6 +6,7 @@ import { spreadFault } from '../core/racks.ts';
 import { planDrill } from '../drills/plan-drill.ts';
 import { describeFailures } from '../results/episodes/episode-words.ts';
 import { formatYamlValue } from '../serde/yaml/edit-yaml.ts';
+import { createNodeNamer } from '../core/nodes.ts';
 import { listFailureActions, scheduleActions } from './episode-steps.ts';
 
 const episodeOf = (failures: readonly EpisodeFailure[]): Episode => ({
@@ -63,8 +64,8 @@ test('the cut of a rack is described in one sentence', () => {
     fault,
     ...times,
   }));
-  expect(describeFailures(failures)).toEqual(['Brokers 1 and 4 were cut off from brokers 2 and 3.']);
-  expect(describeFailures(failures.slice(1))).toHaveLength(3);
+  expect(describeFailures(failures, createNodeNamer())).toEqual(['Brokers 1 and 4 were cut off from brokers 2 and 3.']);
+  expect(describeFailures(failures.slice(1), createNodeNamer())).toHaveLength(3);
 });
 
 const link = { brokerId: 1, peer: 4, direction: 'both' } as const;

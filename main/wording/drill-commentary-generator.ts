@@ -1,11 +1,15 @@
 // Turns cluster events into sentences of commentary, mainly for running drills and their reports.
 
-import { nameControllers } from '../core/nodes.ts';
 import { keepsLeader } from '../core/leader-changes.ts';
 import type { JournalEntry, JournalEvent } from '../contract/views.ts';
-import { formatDuration, plural } from '../core/format.ts';
-import { describeJournalEvent, formatFaultSentenceFragment } from '../results/timeline/journal-sentences.ts';
+import { formatDuration, plural, capitalize } from '../core/format.ts';
+import {
+  describeJournalEvent,
+  formatFaultSentenceFragment,
+  processFaultVerbs,
+} from '../results/timeline/journal-sentences.ts';
 import { isExperimentGroup, type OwnedResource, type Ownership } from '../contract/ownership.ts';
+import { createNodeNamer, type NodeNamer } from '../core/nodes.ts';
 
 export type DrillCommentarySentence = {
   readonly sentence: string;
@@ -60,12 +64,13 @@ export class DrillCommentaryGenerator {
     if (entry.kind === 'process.killed' && controllerIds?.includes(entry.brokerId) === true)
       return toCommentary(`Controller ${entry.brokerId} was killed`, 3);
     if (entry.kind === 'proxy.undecodedRequest') return toCommentary(describeJournalEvent(event).replace(/\.$/, ''), 3);
-    const commentary =
+    const nameNodes = createNodeNamer(controllerIds);
+    return (
       this.#describePartitionEvent(event) ??
-      this.#describeQuorumEvent(event) ??
-      brokerCommentary(entry) ??
-      this.#describeGroupEvent(event);
-    return commentary && { ...commentary, sentence: nameControllers(commentary.sentence, controllerIds) };
+      this.#describeQuorumEvent(event, nameNodes) ??
+      brokerCommentary(entry, nameNodes) ??
+      this.#describeGroupEvent(event)
+    );
   }
 
   #describePartitionEvent(event: JournalEvent): DrillCommentarySentence | null {
@@ -112,7 +117,7 @@ export class DrillCommentaryGenerator {
     }
   }
 
-  #describeQuorumEvent(event: JournalEvent): DrillCommentarySentence | null {
+  #describeQuorumEvent(event: JournalEvent, nameNodes: NodeNamer): DrillCommentarySentence | null {
     const { entry } = event;
     switch (entry.kind) {
       case 'quorum.prospective':
@@ -124,7 +129,7 @@ export class DrillCommentaryGenerator {
       case 'quorum.leaderElected':
         return this.#narrateWithCause(
           event,
-          `Broker ${entry.leader} won the quorum election of epoch ${entry.epoch}`,
+          `${capitalize(nameNodes(entry.leader))} won the quorum election of epoch ${entry.epoch}`,
           2,
         );
       case 'controller.active':
@@ -188,12 +193,9 @@ export class DrillCommentaryGenerator {
     const sinceMs = fault === null ? Infinity : event.monotonicMs - fault.monotonicMs;
     if (fault === null || sinceMs < 0 || sinceMs > faultAttributionMsMax)
       return toCommentary(sentence + reasonSuffix, weight);
-    const clause = formatFaultSentenceFragment(fault.entry);
-    const brokerPrefix = `broker ${reason?.brokerId ?? ''} `;
-    // Avoid repeating the broker's name by writing "it". Skip this for `fault.added`, whose text is a label such as
-    // "broker 1 ↔ clients cut".
-    const isSameSubject = fault.entry.kind !== 'fault.added' && clause.startsWith(brokerPrefix);
-    const after = isSameSubject ? `it ${clause.slice(brokerPrefix.length)}` : clause;
+    const verb = processFaultVerbs[fault.entry.kind];
+    const isSameSubject = 'brokerId' in fault.entry && fault.entry.brokerId === reason?.brokerId;
+    const after = isSameSubject && verb !== undefined ? `it ${verb}` : formatFaultSentenceFragment(fault);
     return toCommentary(`${sentence}${reasonSuffix}, ${formatDuration(sinceMs)} after ${after}`, weight);
   }
 }
@@ -210,7 +212,7 @@ function reasonText(reason: Reason): string {
     : `broker ${reason.brokerId} is shutting down`;
 }
 
-function brokerCommentary(entry: JournalEntry): DrillCommentarySentence | null {
+function brokerCommentary(entry: JournalEntry, nameNodes: NodeNamer): DrillCommentarySentence | null {
   switch (entry.kind) {
     case 'process.killed':
       return toCommentary(
@@ -218,17 +220,23 @@ function brokerCommentary(entry: JournalEntry): DrillCommentarySentence | null {
         3,
       );
     case 'process.paused':
-      return toCommentary(`Broker ${entry.brokerId} is frozen: alive but not responding`, 3);
+      return toCommentary(`${capitalize(nameNodes(entry.brokerId))} is frozen: alive but not responding`, 3);
     case 'process.resumed':
-      return toCommentary(`Broker ${entry.brokerId} was resumed and is catching up`, 3);
+      return toCommentary(`${capitalize(nameNodes(entry.brokerId))} was resumed and is catching up`, 3);
     case 'process.stopping':
-      return toCommentary(`Broker ${entry.brokerId} is shutting down: leadership moves to other brokers first`, 3);
+      return toCommentary(
+        `${capitalize(nameNodes(entry.brokerId))} is shutting down: leadership moves to other brokers first`,
+        3,
+      );
     case 'process.powerLost':
-      return toCommentary(`Broker ${entry.brokerId} lost power, and its unsynced data is lost`, 3);
+      return toCommentary(`${capitalize(nameNodes(entry.brokerId))} lost power, and its unsynced data is lost`, 3);
     case 'process.wiped':
-      return toCommentary(`Broker ${entry.brokerId} has an empty disk, and must copy its partitions again`, 3);
+      return toCommentary(
+        `${capitalize(nameNodes(entry.brokerId))} has an empty disk, and must copy its partitions again`,
+        3,
+      );
     case 'process.started':
-      return toCommentary(`Broker ${entry.brokerId} was started`, 3);
+      return toCommentary(`${capitalize(nameNodes(entry.brokerId))} was started`, 3);
     case 'broker.unfenced':
       return toCommentary(`Broker ${entry.brokerId} is unfenced and may lead again`, 2);
     case 'log.directoryFailed':

@@ -3,7 +3,7 @@
 import type { DrillVerdict } from '../contract/drill-views.ts';
 import { isDurationKey } from '../contract/measures.ts';
 import { capitalize, formatDuration, plural } from '../core/format.ts';
-import { nameControllers } from '../core/nodes.ts';
+import { createNodeNamer } from '../core/nodes.ts';
 import { describeActionOf, joinCauses, listCauses } from '../results/episodes/failure-causes.ts';
 import type { StatusColor } from '../results/timeline/lane-types.ts';
 import type { ResultSubject } from '../results/timeline/result-subject.ts';
@@ -68,19 +68,28 @@ function describeTrigger(
   const contributing = episode.failures.filter(
     ({ repairedAtMs }) => harm.measure === 'lost' || (repairedAtMs ?? Infinity) >= failure.atMs,
   );
-  const clauses = namesAll ? listCauses(contributing) : [describeActionOf(failure, episode.failures)];
+  const nameNodes = createNodeNamer(episode.controllerIds);
+  const clauses = namesAll
+    ? listCauses(contributing, nameNodes)
+    : [describeActionOf(failure, episode.failures, nameNodes)];
   const isDiskLoss = harm.measure === 'lost' && episode.failures.some(({ kind }) => kind === 'wiped');
   const isInCause = clauses.some((clause) => harm.cause?.toLowerCase().includes(clause.toLowerCase()));
   if (isDiskLoss || isInCause || clauses.length > 2) return null;
-  return nameControllers(joinCauses(clauses), episode.controllerIds);
+  return joinCauses(clauses);
 }
 
 function describeUneventfulRun(verdict: DrillVerdict): Statement {
   const { producers, measures, episodes = [] } = verdict;
   const { text, tone } = describeSafety(verdict);
   const keptWriting = producers.length > 0 && measures['writesUnavailableMs'] === 0;
-  const causes = episodes.flatMap(({ failures }) => listCauses(failures.filter(({ kind }) => kind !== 'client')));
-  const cause = `During the run, ${nameControllers(joinCauses(causes), episodes[0]?.controllerIds)}.`;
+  const nameNodes = createNodeNamer(episodes[0]?.controllerIds);
+  const causes = episodes.flatMap(({ failures }) =>
+    listCauses(
+      failures.filter(({ kind }) => kind !== 'client'),
+      nameNodes,
+    ),
+  );
+  const cause = `During the run, ${joinCauses(causes)}.`;
   return {
     sentence: `${capitalize(text)}${keptWriting ? ', and writes were not paused' : ''}.`,
     tone,

@@ -7,7 +7,6 @@ import type { InputOf } from '../../main/contract/contract.ts';
 import type { BrokerAction } from '../../main/core/menu-faults.ts';
 import type { IncidentCauseKind, RepairKind } from '../../main/contract/incident-views.ts';
 import { describeFault } from '../../main/core/fault-text.ts';
-import { nameControllers } from '../../main/core/nodes.ts';
 import type { BrokerView, Fault, MessageHold, TopicView } from '../../main/contract/views.ts';
 import { plural } from '../text/format.ts';
 import type { DiskLoss } from './data-loss-prompts.ts';
@@ -15,6 +14,8 @@ import { brokerStatus } from './matrix-rows.ts';
 import { withErrorNotices, type Notifier } from './notices.svelte.ts';
 import type { FactsOf } from '../../main/contract/bindings.ts';
 import { identifyTopics } from '../../main/contract/previewed.ts';
+import { capitalize } from '../../main/core/format.ts';
+import { createNodeNamer, type NodeNamer } from '../../main/core/nodes.ts';
 
 type ActionText = { readonly label: string; readonly hint: string; readonly done: string; readonly failed: string };
 
@@ -60,7 +61,7 @@ export class ClusterActions {
   readonly #requestOrNotify: ReturnType<typeof withErrorNotices>;
   readonly #shownTopics: () => readonly TopicView[];
   readonly #hasHeadline: () => boolean;
-  readonly #name: (text: string) => string;
+  readonly #nameNodes: NodeNamer;
   readonly #confirmDiskLoss: (loss: DiskLoss, brokerIds: readonly number[]) => Promise<boolean>;
 
   /**
@@ -77,7 +78,7 @@ export class ClusterActions {
   ) {
     this.#shownTopics = shownTopics;
     this.#confirmDiskLoss = confirmDiskLoss;
-    this.#name = (text) => nameControllers(text, controllerIds());
+    this.#nameNodes = (ids) => createNodeNamer(controllerIds())(ids);
     this.#hasHeadline = hasHeadline;
     this.#bridge = bridge;
     this.#notices = notices;
@@ -89,17 +90,17 @@ export class ClusterActions {
     const reply = await this.#requestOrNotify(
       `broker.${verb}`,
       { brokerId },
-      this.#name(`Broker ${brokerId} ${text.failed}`),
+      `${capitalize(this.#nameNodes(brokerId))} ${text.failed}`,
     );
     if (reply === undefined || this.#hasHeadline()) return;
     const undoAction: BrokerAction | null =
       verb === 'kill' || verb === 'stop' ? 'start' : verb === 'pause' ? 'resume' : null;
     this.#notices.done(
-      this.#name(`Broker ${brokerId} ${text.done}.`),
+      `${capitalize(this.#nameNodes(brokerId))} ${text.done}.`,
       undoAction === null
         ? null
         : {
-            label: this.#name(`${brokerActionTexts[undoAction].label} broker ${brokerId}`),
+            label: `${brokerActionTexts[undoAction].label} ${this.#nameNodes(brokerId)}`,
             run: () => void this.broker(undoAction, brokerId),
           },
       `broker ${brokerId}`,
@@ -130,7 +131,7 @@ export class ClusterActions {
     const added = await this.#requestOrNotify('fault.add', { fault }, 'The fault could not be added');
     if (added === undefined || this.#hasHeadline()) return;
     const heal = { label: 'Heal it', run: () => void this.clearFault(added.id) };
-    this.#notices.done(this.#name(`Fault: ${describeFault(fault)}.`), heal, null, 'fault');
+    this.#notices.done(`Fault: ${describeFault(fault, this.#nameNodes)}.`, heal, null, 'fault');
   }
 
   async clearFault(faultId: string): Promise<void> {
@@ -168,21 +169,21 @@ export class ClusterActions {
   /** Restarts the broker with an empty disk. Asks first if it holds the last copy of any record. */
   async replaceDisk(brokerId: number): Promise<void> {
     if (!(await this.#confirmDiskLoss('replacement', [brokerId]))) return;
-    const failed = this.#name(`The disk of broker ${brokerId} could not be replaced`);
+    const failed = `The disk of ${this.#nameNodes(brokerId)} could not be replaced`;
     if ((await this.#requestOrNotify('broker.wipe', { brokerId }, failed)) === undefined || this.#hasHeadline()) return;
-    this.#notices.done(this.#name(`Broker ${brokerId} has restarted with an empty disk.`));
+    this.#notices.done(`${capitalize(this.#nameNodes(brokerId))} has restarted with an empty disk.`);
   }
 
   async #losePower(brokerId: number): Promise<void> {
     const reply = await this.#requestOrNotify(
       'broker.powerLoss',
       { brokerId, torn: false },
-      this.#name(`Broker ${brokerId} could not be powered off`),
+      `${capitalize(this.#nameNodes(brokerId))} could not be powered off`,
     );
     if (reply === undefined || this.#hasHeadline()) return;
-    const start = { label: this.#name(`Start broker ${brokerId}`), run: () => void this.broker('start', brokerId) };
+    const start = { label: `Start ${this.#nameNodes(brokerId)}`, run: () => void this.broker('start', brokerId) };
     this.#notices.done(
-      this.#name(`Broker ${brokerId} lost power and its recent unsynced writes.`),
+      `${capitalize(this.#nameNodes(brokerId))} lost power and its recent unsynced writes.`,
       start,
       `broker ${brokerId}`,
       'fault',

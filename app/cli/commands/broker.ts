@@ -8,7 +8,7 @@ import { listNodes } from '../../../main/core/nodes.ts';
 import { listBrokerIdsInRack, spreadFault } from '../../../main/core/racks.ts';
 import {
   fetchRunningClusterView,
-  nameControllersIn,
+  readNodeNamer,
   sendOperationToRunningCluster,
   sendRequestToRunningCluster,
 } from '../running.ts';
@@ -84,7 +84,7 @@ export async function actOnBrokers(
     console.log(
       asJson
         ? JSON.stringify({ broker: brokerId, done: verb })
-        : nameControllersIn(dataDir, `broker ${brokerId} ${resultTextByVerb[verb]}`),
+        : `${readNodeNamer(dataDir)(brokerId)} ${resultTextByVerb[verb]}`,
     );
   if (verb === 'cut-off' || verb === 'cut-clients-off' || verb === 'slow-down' || verb === 'heal') {
     const view = await fetchRunningClusterView(dataDir);
@@ -127,10 +127,7 @@ async function start(ids: readonly number[], parsed: ArgumentsOf<'broker'>): Pro
     console.log(
       parsed.values.json === true
         ? JSON.stringify({ broker: id, done: 'start', ...(isWaiting ? { waitsForQuorum: true } : {}) })
-        : nameControllersIn(
-            dataDir,
-            `broker ${id} ${isWaiting ? 'is running and waits for a quorum' : resultTextByVerb.start}`,
-          ),
+        : `${readNodeNamer(dataDir)(id)} ${isWaiting ? 'is running and waits for a quorum' : resultTextByVerb.start}`,
     );
   }
   if (missingQuorum !== null && startedIds.length > 0) {

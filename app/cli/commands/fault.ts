@@ -1,11 +1,11 @@
 // `highwater fault add|list|heal|drop …`: injects, lists and clears the faults of a running cluster.
 
 import type { ClusterView } from '../../../main/contract/views.ts';
-import { controllerIdsOf, nameControllers, listNodes } from '../../../main/core/nodes.ts';
+import { listNodes, nodeNamerOf } from '../../../main/core/nodes.ts';
 import { describeActiveFault, describeFault } from '../../../main/core/fault-text.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { buildFaultFromOptions, faultWords, parseFaultKind, withMenuDefaults } from '../fault-options.ts';
-import { nameControllersIn, sendRequestToRunningCluster, fetchRunningClusterView } from '../running.ts';
+import { readNodeNamer, sendRequestToRunningCluster, fetchRunningClusterView } from '../running.ts';
 import { selectLocalDataDir } from '../target/select-target.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
 import { parseArguments } from '../parse-options.ts';
@@ -51,7 +51,7 @@ async function add(parsed: ArgumentsOf<'fault'>, rest: readonly string[], asJson
   console.log(
     asJson
       ? JSON.stringify(active)
-      : nameControllersIn(selectLocalDataDir(parsed), `${active.id}  ${describeFault(fault)}`),
+      : `${active.id}  ${describeFault(fault, readNodeNamer(selectLocalDataDir(parsed)))}`,
   );
   return 0;
 }
@@ -83,7 +83,7 @@ async function simulatePowerLoss(parsed: ArgumentsOf<'fault'>, asJson: boolean):
   console.log(
     asJson
       ? JSON.stringify({ brokers: ids, done: 'power-loss' })
-      : ids.map((id) => nameControllersIn(directory, `broker ${id} lost power`)).join('\n'),
+      : ids.map((id) => `${readNodeNamer(directory)(id)} lost power`).join('\n'),
   );
   return 0;
 }
@@ -131,7 +131,7 @@ export function formatFaultTable(view: Pick<ClusterView, 'faults' | 'controllers
     ['fault', 'what', 'since'],
     view.faults.map((active) => [
       active.id,
-      nameControllers(describeActiveFault(active), controllerIdsOf(view)),
+      describeActiveFault(active, nodeNamerOf(view)),
       new Date(active.sinceWallMs).toISOString(),
     ]),
   );

@@ -1,16 +1,17 @@
 // Builds the scripted scenario (a DrillPlan) that tests an outage on a clone of a cluster. The scenario runs producers
 // and consumer groups on a few topics, and then kills the brokers that the outage takes down. The module does no I/O.
 
-import { controllerIdsOf, nameControllers } from '../../core/nodes.ts';
+import { controllerIdsOf, nodeNamerOf } from '../../core/nodes.ts';
 import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
 import { assertDefined } from '../../core/assert.ts';
 import type { ConsumerGroupPlan, ProducerPlan } from '../../clients/client-plans.ts';
 import { findProducerPreset } from '../../presets/producer-presets.ts';
 import type { DrillAction, DrillPlan, PlannedStep, TopicPlan } from '../../drills/drill-plan.ts';
 import { describeStep } from '../../drills/step-text.ts';
-import { formatOutageTargets } from '../../wording/rehearsal-words.ts';
 import type { OutageRehearsalPlan } from './plan-rehearsal.ts';
 import { resolveConsumerSettings } from '../../clients/consumer-settings.ts';
+import { parseOutageTarget } from '../../predictions/outage-targets.ts';
+import { formatList } from '../../core/format.ts';
 
 /**
  * Callbacks that check the cloned cluster before and during a simulated outage. Each resolves with a description of its
@@ -87,10 +88,10 @@ export function buildOutageDrillPlan(
     text: kind === 'consumed' ? `Wait until group ${clientName} is consuming` : `Wait until ${clientName} is producing`,
   });
   const reproduce = downIds.map((id) => ({ ...kill(id), text: `${kill(id).text} to match the source’s state` }));
-  const outage =
-    without.length === 0
-      ? 'Current cluster state'
-      : `Without ${nameControllers(formatOutageTargets(without), controllerIds)}`;
+  const targets = without
+    .flatMap((text) => parseOutageTarget(text) ?? [])
+    .map((target) => (target.kind === 'rack' ? `rack ${target.name}` : nodeNamerOf(plan.clone)(target.id)));
+  const outage = without.length === 0 ? 'Current cluster state' : `Without ${formatList(targets)}`;
   return {
     ...load,
     name: 'rehearsal',

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { describeActiveFault } from '../../core/fault-text.ts';
 import type { ErrorResponseFault } from '../../core/faults.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
+import { createNodeNamer } from '../../core/nodes.ts';
 import { FaultControl } from './fault-control.ts';
 import { findFaultValidationError } from './fault-plan.ts';
 
@@ -34,7 +35,7 @@ test('an error fault’s failure count survives a broker restart, and the fault 
   const { id } = await control.add({ ...fault, topic: 'orders', count: 3 });
   control.onRequestsFailed(id, 2);
   expect(control.faultsFor(1).errors).toMatchObject([{ count: 3, failed: 2, errorCode: 19 }]);
-  expect(control.all.map(describeActiveFault)).toEqual([
+  expect(control.all.map((fault) => describeActiveFault(fault, createNodeNamer()))).toEqual([
     'broker 1 fails 3 Produce requests for orders with NOT_ENOUGH_REPLICAS (2 so far)',
   ]);
   control.onRequestsFailed(id, 3);

@@ -7,7 +7,7 @@ import type { Episode, RepairWait, EpisodeFailure } from '../../contract/episode
 import { capitalize, formatDuration, formatPeriod, plural } from '../../core/format.ts';
 import { offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
 import { pauseMsMin, stallMsMin } from '../../core/pauses.ts';
-import { findLongestRepairWait, formatBrokers, repairWaitReasons } from '../../results/episodes/episode-words.ts';
+import { findLongestRepairWait, repairWaitReasons } from '../../results/episodes/episode-words.ts';
 import { clipPeriods, durationOf } from '../../results/episodes/periods.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import type { DrillMeasures } from './measures.ts';
@@ -18,6 +18,7 @@ import type { PartitionView } from '../../contract/views.ts';
 import { joinCauses, listCauses } from '../../results/episodes/failure-causes.ts';
 import { formatMeasureValue } from '../../wording/measure-words.ts';
 import { findMainGap } from '../../results/timeline/client-gaps.ts';
+import { createNodeNamer } from '../../core/nodes.ts';
 
 export type Findings = DrillVerdictInput & {
   readonly measures: DrillMeasures;
@@ -77,13 +78,12 @@ function orActiveFaults(sentences: (string | false)[], pause: Pause, { episodes 
   // A fault of a broker that is down affects no client.
   const faults = active.flatMap((each) => (each.kind === 'fault' && !downIds.includes(each.brokerId) ? each : []));
   if (faults.length === 0) return sentences;
+  const nameNodes = createNodeNamer(episodes[0]?.controllerIds);
   if (downIds.length > 0 && faults.every(({ fault }) => fault.kind === 'bandwidth')) {
-    const survivors = formatBrokers(faults.map(({ brokerId }) => brokerId));
-    return [
-      `${capitalize(survivors)} had limited bandwidth, and also carried the traffic of ${formatBrokers(downIds)}.`,
-    ];
+    const survivors = nameNodes(faults.map(({ brokerId }) => brokerId));
+    return [`${capitalize(survivors)} had limited bandwidth, and also carried the traffic of ${nameNodes(downIds)}.`];
   }
-  return [`${capitalize(joinCauses(listCauses(faults)))} at the time.`];
+  return [`${capitalize(joinCauses(listCauses(faults, nameNodes)))} at the time.`];
 }
 
 function findStateAt({ partition }: ClientOutage, atMs: number, findings: Findings): PartitionView | undefined {

@@ -5,6 +5,7 @@ import type { ClientActivity, ClientPause, Period } from '../../contract/episode
 import type { ActiveFault, BrokerView, PartitionView } from '../../contract/views.ts';
 import type { BrokerEngineView } from '../../core/broker-engine.ts';
 import type { JournalEntry, JournalEvent } from '../../core/journal.ts';
+import { sourceNodeOf } from '../../core/nodes.ts';
 
 /** All times are in milliseconds since `originMs`, except those inside `events` and `faults`. */
 export type EpisodeInput = {
@@ -124,7 +125,7 @@ export function orderJournal({ events, originMs = 0, nowMs, topics }: EpisodeInp
     .map(({ monotonicMs, entry, source }) => ({
       atMs: Math.round(monotonicMs - originMs),
       entry,
-      sourceBrokerId: source.startsWith('broker-') ? Number(source.slice('broker-'.length)) : null,
+      sourceBrokerId: sourceNodeOf({ source }),
     }))
     .filter(({ atMs }) => atMs <= Math.ceil(nowMs));
 }

@@ -6,7 +6,7 @@ import { comparedBytesMax, receiptsMax, type HarmCounts } from '../../contract/p
 import type { ClusterView } from '../../contract/views.ts';
 import { capitalize, formatCount, formatDuration, formatList, plural } from '../../core/format.ts';
 import { exactly, largestInterval, upTo, type Interval } from '../../core/interval.ts';
-import { nameControllers } from '../../core/nodes.ts';
+import { createNodeNamer } from '../../core/nodes.ts';
 import { demoClientId, maxObservedProducers } from '../../core/own-clients.ts';
 import { findTakeovers, formatBrokers, findUncleanReturns } from './episode-words.ts';
 import { joinCauses, listCauses } from './failure-causes.ts';
@@ -88,7 +88,7 @@ export function describeEpisodeResult(
   { isReassignment, wasSuspended, errors, limits }: ResultDetails,
 ): EpisodeResult {
   const { episode, lost, clients } = facts;
-  const causes = listCauses(episode.failures);
+  const causes = listCauses(episode.failures, createNodeNamer(episode.controllerIds));
   const otherCause = isReassignment ? 'a reassignment removed a leader' : 'a leader changed';
   const uncleanElections = episode.elections.filter(({ isUnclean }) => isUnclean);
   const returns = findUncleanReturns(episode);
@@ -114,12 +114,10 @@ export function describeEpisodeResult(
       ? 'A producer’s pause is a gap between its acknowledgements. Inside the client, a record may have waited longer or expired.'
       : '',
   ];
-  const name = (text: string): string => nameControllers(text, episode.controllerIds);
   const headline = writeHeadline(facts, (joinCauses(causes) || otherCause) + unclean);
   return {
     ...headline,
-    summary: name(headline.summary),
-    sentences: sentences.map(name),
+    sentences,
     caveat: caveats.filter((text) => text !== '').join(' '),
     hasLoss: lost.least > 0,
     mayHaveLoss: lost.least === 0 && (lost.most === null ? !isOffline(episode) : lost.most > 0),
@@ -149,6 +147,8 @@ function describeTakeover(episode: Episode): readonly string[] {
   const isActive =
     controller !== undefined && !hasFailedSince(controller) && episode.quorumLosses?.at(-1)?.toMs !== null;
   if (isActive && controller.leader !== controller.previousLeader)
-    sentences.push(`Broker ${controller.leader} became the ${episode.controllerIds ? 'active ' : ''}controller.`);
+    sentences.push(
+      `${capitalize(createNodeNamer(episode.controllerIds)(controller.leader))} became the ${episode.controllerIds ? 'active ' : ''}controller.`,
+    );
   return sentences;
 }

@@ -1,6 +1,6 @@
 // Describes episodes in sentences. The terminal, the reports and the page all use these, so that they agree.
 
-import { nameControllers } from '../../core/nodes.ts';
+import { createNodeNamer, type NodeNamer } from '../../core/nodes.ts';
 import type {
   ClientActivity,
   ClientCost,
@@ -67,10 +67,8 @@ const lateRecoveryMs = 1000;
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 const repeatVerbs: Readonly<Record<ClientActivity, string>> = { writes: 'wrote', reads: 'read', results: 'handled' };
 
-export function formatBrokers(ids: readonly number[]): string {
-  const unique = [...new Set(ids)].sort((one, other) => one - other);
-  return `${unique.length === 1 ? 'broker' : 'brokers'} ${formatList(unique)}`;
-}
+/** Names nodes that cannot be dedicated controllers, such as the leaders of partitions. */
+export const formatBrokers = createNodeNamer();
 
 /** Describes the episodes that had a failure, an outage or an effect on a client. Times count from the origin. */
 export function describeEpisodes(
@@ -82,10 +80,11 @@ export function describeEpisodes(
     const clients = episode.clients.flatMap((cost) => describeCost(cost, endMs, cleanUpAtMs) ?? []);
     if (failures.length + outages.length + clients.length === 0) return [];
     const period = `${seconds(startMs)} to ${endMs === null ? 'the end of the run' : seconds(endMs)}`;
-    const sentences = [...describeFailures(failures), ...describeRecovery(episode, cleanUpAtMs)];
-    return [
-      { startMs, period, cluster: sentences.map((each) => nameControllers(each, episode.controllerIds)), clients },
+    const sentences = [
+      ...describeFailures(failures, createNodeNamer(episode.controllerIds)),
+      ...describeRecovery(episode, cleanUpAtMs),
     ];
+    return [{ startMs, period, cluster: sentences, clients }];
   });
 }
 
@@ -110,19 +109,20 @@ export function findCauses(failures: readonly EpisodeFailure[]): readonly Episod
   return causes.length > 0 ? causes : failures;
 }
 
-export function describeFailures(failures: readonly EpisodeFailure[]): readonly string[] {
+export function describeFailures(failures: readonly EpisodeFailure[], nameNodes: NodeNamer): readonly string[] {
   if (failures.length === 0) return ['No broker or link was seen to fail.'];
   const split = describeSplit(
     failures.flatMap((failure) => (failure.kind === 'fault' ? failure.fault : [])),
+    nameNodes,
     1,
   );
   const sentences = failures.map((failure) => {
     if (split !== null && failure.kind === 'fault' && isLinkCut(failure.fault))
-      return `${capitalize(split.inside)} ${split.inside.startsWith('brokers') ? 'were' : 'was'} cut off from ${split.outside}.`;
+      return `${capitalize(split.inside)} ${split.insideCount > 1 ? 'were' : 'was'} cut off from ${split.outside}.`;
     if (failure.kind === 'client') return `${failure.text}.`;
-    if (failure.kind === 'fault') return describeFaultStart(failure.fault);
+    if (failure.kind === 'fault') return describeFaultStart(failure.fault, nameNodes);
     const ids = new Set(failures.flatMap(({ kind, brokerId }) => (kind === failure.kind ? (brokerId ?? []) : [])));
-    return `${capitalize(formatBrokers([...ids]))} ${failureVerbs[failure.kind][ids.size === 1 ? 0 : 1]}.`;
+    return `${capitalize(nameNodes([...ids]))} ${failureVerbs[failure.kind][ids.size === 1 ? 0 : 1]}.`;
   });
   return [...new Set(sentences)];
 }
@@ -131,12 +131,12 @@ export function describeFailures(failures: readonly EpisodeFailure[]): readonly 
  * Describes the two sides of a bidirectional network cut, such as "between brokers 1 and 2". Returns null for any other
  * fault.
  */
-export function describeCut(fault: Fault): string | null {
+export function describeCut(fault: Fault, nameNodes: NodeNamer): string | null {
   if (fault.kind !== 'cut' || fault.direction !== 'both') return null;
   const { brokerId, peer } = fault;
-  if (typeof peer === 'number') return `between ${formatBrokers([brokerId, peer])}`;
+  if (typeof peer === 'number') return `between ${nameNodes([brokerId, peer])}`;
   const peers = { brokers: 'the other brokers', clients: 'its clients', everyone: 'all other brokers and clients' };
-  return `between broker ${brokerId} and ${peers[peer]}`;
+  return `between ${nameNodes(brokerId)} and ${peers[peer]}`;
 }
 
 /** Whether a fault cuts the link between two nodes in both directions. */
@@ -149,19 +149,20 @@ export const isLinkCut = (fault: Fault): fault is Extract<Fault, { kind: 'cut' }
  */
 export function describeSplit(
   faults: readonly Fault[],
+  nameNodes: NodeNamer,
   insideMin = 2,
-): { readonly inside: string; readonly outside: string } | null {
+): { readonly inside: string; readonly outside: string; readonly insideCount: number } | null {
   const cuts = faults.filter(isLinkCut);
   const inside = new Set(cuts.map(({ brokerId }) => brokerId));
   const outside = new Set(cuts.map(({ peer }) => peer));
   const linkCount = new Set(cuts.map(({ brokerId, peer }) => `${brokerId} ${peer}`)).size;
   if (inside.size < insideMin || linkCount < 2 || linkCount !== inside.size * outside.size) return null;
-  return { inside: formatBrokers([...inside]), outside: formatBrokers([...outside]) };
+  return { inside: nameNodes([...inside]), outside: nameNodes([...outside]), insideCount: inside.size };
 }
 
-function describeFaultStart(fault: Fault): string {
-  const cut = describeCut(fault);
-  return cut === null ? `Fault: ${describeFault(fault)}.` : `The network was cut ${cut}.`;
+function describeFaultStart(fault: Fault, nameNodes: NodeNamer): string {
+  const cut = describeCut(fault, nameNodes);
+  return cut === null ? `Fault: ${describeFault(fault, nameNodes)}.` : `The network was cut ${cut}.`;
 }
 
 /**

@@ -3,16 +3,17 @@
 import type { EpisodeFailure } from '../../contract/episode-views.ts';
 import type { Fault, FaultKind, FaultOf, FaultPeer } from '../../core/faults.ts';
 import { plural } from '../../core/format.ts';
-import { describeSplit, failureVerbs, findCauses, formatBrokers } from './episode-words.ts';
+import type { NodeNamer } from '../../core/nodes.ts';
+import { describeSplit, failureVerbs, findCauses } from './episode-words.ts';
 import { findStalledFollower } from './stalled-replication.ts';
 
 /** One action can add several faults, as a split of the network does. They begin within this time of each other. */
 const actionMs = 500;
 const actionsNamedMax = 3;
 
-const formatPeer = (peer: FaultPeer): string =>
+const formatPeer = (peer: FaultPeer, nameNodes: NodeNamer): string =>
   typeof peer === 'number'
-    ? `broker ${peer}`
+    ? nameNodes(peer)
     : { brokers: 'the other brokers', clients: 'its clients', everyone: 'all brokers and clients' }[peer];
 
 /** `brokers` names the brokers of all the faults that the action added. */
@@ -32,27 +33,27 @@ const faultClauses: { readonly [Kind in FaultKind]: (brokers: string, fault: Fau
   'clock-skew': (brokers) => `the clock of ${brokers} was skewed`,
 };
 
-function describeFaults(first: Fault, faults: readonly Fault[]): string {
+function describeFaults(first: Fault, faults: readonly Fault[], nameNodes: NodeNamer): string {
   const followers = faults.flatMap((fault) => findStalledFollower(fault) ?? []);
-  if (followers.length > 0) return `broker ${first.brokerId} stopped replicating to ${formatBrokers(followers)}`;
-  const split = describeSplit(faults, 1);
-  if (split !== null)
-    return `${split.inside} ${split.inside.startsWith('brokers') ? 'were' : 'was'} cut off from ${split.outside}`;
+  if (followers.length > 0) return `${nameNodes(first.brokerId)} stopped replicating to ${nameNodes(followers)}`;
+  const split = describeSplit(faults, nameNodes, 1);
+  if (split !== null) return `${split.inside} ${split.insideCount > 1 ? 'were' : 'was'} cut off from ${split.outside}`;
   if (faults.length === 1 && first.kind === 'cut' && first.direction === 'both')
-    return `broker ${first.brokerId} was cut off from ${formatPeer(first.peer)}`;
+    return `${nameNodes(first.brokerId)} was cut off from ${formatPeer(first.peer, nameNodes)}`;
   const describe = faultClauses[first.kind] as (brokers: string, fault: Fault) => string;
-  return describe(formatBrokers(faults.map(({ brokerId }) => brokerId)), first);
+  return describe(nameNodes(faults.map(({ brokerId }) => brokerId)), first);
 }
 
-function describeAction(first: EpisodeFailure, failures: readonly EpisodeFailure[]): string {
+function describeAction(first: EpisodeFailure, failures: readonly EpisodeFailure[], nameNodes: NodeNamer): string {
   if (first.kind === 'client') return first.text.charAt(0).toLowerCase() + first.text.slice(1);
   if (first.kind === 'fault')
     return describeFaults(
       first.fault,
       failures.flatMap((each) => (each.kind === 'fault' ? each.fault : [])),
+      nameNodes,
     );
   const ids = [...new Set(failures.flatMap(({ brokerId }) => brokerId ?? []))];
-  return `${formatBrokers(ids)} ${failureVerbs[first.kind][ids.length === 1 ? 0 : 1]}`;
+  return `${nameNodes(ids)} ${failureVerbs[first.kind][ids.length === 1 ? 0 : 1]}`;
 }
 
 function isSameAction(one: EpisodeFailure, next: EpisodeFailure): boolean {
@@ -67,25 +68,29 @@ function isSameAction(one: EpisodeFailure, next: EpisodeFailure): boolean {
 }
 
 /** Returns one clause for each action, oldest first. */
-export function listCauses(failures: readonly EpisodeFailure[]): readonly string[] {
+export function listCauses(failures: readonly EpisodeFailure[], nameNodes: NodeNamer): readonly string[] {
   const actions: [EpisodeFailure, ...EpisodeFailure[]][] = [];
   for (const failure of findCauses(failures)) {
     const last = actions.at(-1);
     if (last !== undefined && isSameAction(last.at(-1) ?? last[0], failure)) last.push(failure);
     else actions.push([failure]);
   }
-  return actions.map((action) => describeAction(action[0], action));
+  return actions.map((action) => describeAction(action[0], action, nameNodes));
 }
 
 /** Describes one failure together with those of its kind that were then in effect, as in "brokers 1 and 2 were killed". */
-export function describeActionOf(failure: EpisodeFailure, failures: readonly EpisodeFailure[]): string {
+export function describeActionOf(
+  failure: EpisodeFailure,
+  failures: readonly EpisodeFailure[],
+  nameNodes: NodeNamer,
+): string {
   const together = failures.filter(
     (each) =>
       each.atMs <= failure.atMs + actionMs &&
       (each.repairedAtMs ?? Infinity) >= failure.atMs &&
       isSameAction(failure, each),
   );
-  return describeAction(failure, together);
+  return describeAction(failure, together, nameNodes);
 }
 
 export function joinCauses(causes: readonly string[]): string {

@@ -1,14 +1,14 @@
 // Turns each cluster event (`JournalEvent`) into a sentence, and defines how each kind of event is displayed: its
 // category, label, color and priority.
 
-import { nameControllers } from '../../core/nodes.ts';
 import { keepsLeader } from '../../core/leader-changes.ts';
 import { describeFault, describeHeldMessage } from '../../core/fault-text.ts';
 import type { JournalEntry, JournalEvent, JournalKind } from '../../contract/views.ts';
 import { formatPartitionsByTopic } from './partitions-text.ts';
 import { describeTransactionEvent } from './transaction-sentences.ts';
 import { describeStrayLogs } from '../../core/stray-logs.ts';
-import { formatBytes, formatDuration, isrText, formatList, plural } from '../../core/format.ts';
+import { formatBytes, formatDuration, isrText, formatList, plural, capitalize } from '../../core/format.ts';
+import { createNodeNamer, type NodeNamer, sourceNodeOf } from '../../core/nodes.ts';
 
 export type EventFamily =
   | 'process'
@@ -151,14 +151,21 @@ export function eventFamilyOf(event: JournalEvent): EventFamily {
   return eventStyleOf(event.entry).family;
 }
 
+/** What happened to a node, for each event that ends or halts its process. */
+export const processFaultVerbs: Partial<Record<JournalEntry['kind'], string>> = {
+  'process.killed': 'was killed',
+  'process.paused': 'was frozen',
+  'process.stopping': 'was asked to shut down',
+  'process.exited': 'died',
+  'process.powerLost': 'lost power',
+};
+
 /** Describes a fault as a clause that can follow a phrase such as "412 ms after", for example `broker 1 was killed`. */
-export function formatFaultSentenceFragment(entry: JournalEntry): string {
-  if (entry.kind === 'process.killed') return `broker ${entry.brokerId} was killed`;
-  if (entry.kind === 'process.paused') return `broker ${entry.brokerId} was frozen`;
-  if (entry.kind === 'process.stopping') return `broker ${entry.brokerId} was asked to shut down`;
-  if (entry.kind === 'process.exited') return `broker ${entry.brokerId} died`;
-  if (entry.kind === 'process.powerLost') return `broker ${entry.brokerId} lost power`;
-  if (entry.kind === 'fault.added') return describeFault(entry.fault);
+export function formatFaultSentenceFragment({ entry, controllerIds }: JournalEvent): string {
+  const nameNodes = createNodeNamer(controllerIds);
+  const verb = processFaultVerbs[entry.kind];
+  if (verb !== undefined && 'brokerId' in entry) return `${nameNodes(entry.brokerId)} ${verb}`;
+  if (entry.kind === 'fault.added') return describeFault(entry.fault, nameNodes);
   return eventStyleOf(entry).label.toLowerCase();
 }
 
@@ -166,40 +173,38 @@ export function describeJournalEvent(event: JournalEvent): string {
   const { entry, controllerIds } = event;
   if (entry.kind === 'process.killed' && controllerIds?.includes(entry.brokerId) === true)
     return `Controller ${entry.brokerId} was killed (SIGKILL).`;
-  return nameControllers(sentence(entry, nodeOf(event)), controllerIds);
+  const nameNodes = createNodeNamer(controllerIds);
+  return sentence(entry, nameSource(event, nameNodes), nameNodes);
 }
 
-/** Names the source of an event, such as `Broker 2`. */
-function nodeOf(event: JournalEvent): string {
-  return event.source.startsWith('broker-')
-    ? `Broker ${event.source.slice('broker-'.length)}`
-    : event.source === 'supervisor'
-      ? 'The supervisor'
-      : 'The demo';
+function nameSource(event: JournalEvent, nameNodes: NodeNamer): string {
+  const nodeId = sourceNodeOf(event);
+  if (nodeId !== null) return capitalize(nameNodes(nodeId));
+  return event.source === 'supervisor' ? 'The supervisor' : 'The demo';
 }
 
-function sentence(entry: JournalEntry, self: string): string {
+function sentence(entry: JournalEntry, self: string, nameNodes: NodeNamer): string {
   switch (entry.kind) {
     case 'quorum.prospective':
       return `${self} lost contact with the quorum leader in epoch ${entry.epoch} and requested pre-votes: ${entry.reason}.`;
     case 'quorum.candidate':
       return `${self} started an election in epoch ${entry.epoch}.`;
     case 'quorum.voteAsked':
-      return `Broker ${entry.from} requested a ${entry.preVote ? 'pre-vote' : 'vote'} from broker ${entry.to} in epoch ${entry.epoch}.`;
+      return `${capitalize(nameNodes(entry.from))} requested a ${entry.preVote ? 'pre-vote' : 'vote'} from ${nameNodes(entry.to)} in epoch ${entry.epoch}.`;
     case 'quorum.voteAnswered':
       return entry.granted
-        ? `Broker ${entry.voter} granted broker ${entry.candidate} its ${entry.preVote ? 'pre-vote' : 'vote'} in epoch ${entry.epoch}.`
-        : `Broker ${entry.voter} rejected the request of broker ${entry.candidate} in epoch ${entry.epoch}: ${entry.reason}.`;
+        ? `${capitalize(nameNodes(entry.voter))} granted ${nameNodes(entry.candidate)} its ${entry.preVote ? 'pre-vote' : 'vote'} in epoch ${entry.epoch}.`
+        : `${capitalize(nameNodes(entry.voter))} rejected the request of ${nameNodes(entry.candidate)} in epoch ${entry.epoch}: ${entry.reason}.`;
     case 'quorum.leaderElected':
-      return `Broker ${entry.leader} won the quorum election of epoch ${entry.epoch}.`;
+      return `${capitalize(nameNodes(entry.leader))} won the quorum election of epoch ${entry.epoch}.`;
     case 'quorum.following':
-      return `${self} is following broker ${entry.leader} in epoch ${entry.epoch}.`;
+      return `${self} is following ${nameNodes(entry.leader)} in epoch ${entry.epoch}.`;
     case 'quorum.resigned':
       return `${self} resigned as quorum leader in epoch ${entry.epoch}: ${entry.reason}.`;
     case 'quorum.timeoutsFitted':
       return `${self} needs ${entry.syncMs} ms to sync its disk${entry.waitMs > 0 ? `, and messages wait up to ${entry.waitMs} ms on this busy machine` : ''}. Its quorum fetch timeout is now ${entry.fetchTimeoutMs} ms.`;
     case 'quorum.votersChanged':
-      return `${self} read in the metadata log that ${votersText(entry)}.`;
+      return `${self} read in the metadata log that ${votersText(entry, nameNodes)}.`;
     case 'controller.active':
       return `${self} is now the active controller, epoch ${entry.epoch}.`;
     case 'controller.inactive':
@@ -213,11 +218,11 @@ function sentence(entry: JournalEntry, self: string): string {
     case 'broker.controlledShutdown':
       return `Broker ${entry.brokerId} requested a controlled shutdown; leadership moves to other brokers first.`;
     default:
-      return otherSentence(entry);
+      return otherSentence(entry, nameNodes);
   }
 }
 
-function otherSentence(entry: JournalEntry): string {
+function otherSentence(entry: JournalEntry, nameNodes: NodeNamer): string {
   switch (entry.kind) {
     case 'topic.created':
       return `Topic ${entry.topic} was created: ${plural(entry.partitions, 'partition')}, replication factor ${entry.replicationFactor}.`;
@@ -254,7 +259,7 @@ function otherSentence(entry: JournalEntry): string {
     case 'node.refused':
       return entry.peer === null
         ? `Rejected a node on listener ${entry.listener}: ${entry.reason}.`
-        : `Can't reach broker ${entry.peer} over ${entry.listener}: ${entry.reason}.`;
+        : `Can't reach ${nameNodes(entry.peer)} over ${entry.listener}: ${entry.reason}.`;
     case 'group.rebalancing':
       return `Group ${entry.groupId} is rebalancing (generation ${entry.generation}): ${trimReason(entry.reason)}.`;
     case 'group.stable':
@@ -278,39 +283,39 @@ function otherSentence(entry: JournalEntry): string {
     case 'coordinator.loaded':
       return `Coordinator loaded ${entry.topic}-${entry.partition}: ${plural(entry.records, 'record')} in ${formatDuration(entry.tookMs)}.`;
     default:
-      return processSentence(entry);
+      return processSentence(entry, nameNodes);
   }
 }
 
-function processSentence(entry: JournalEntry): string {
+function processSentence(entry: JournalEntry, nameNodes: NodeNamer): string {
   switch (entry.kind) {
     case 'process.started':
       // The pid is left out, because on Apache Kafka it belongs to the proxy that launches the JVM.
-      return `Broker ${entry.brokerId} was started.`;
+      return `${capitalize(nameNodes(entry.brokerId))} was started.`;
     case 'process.exited':
       return entry.wanted
-        ? `The process of broker ${entry.brokerId} ended${entry.signal === null ? ', as requested' : ` (${entry.signal})`}.`
-        : `Broker ${entry.brokerId} died: ${entry.signal ?? `exit code ${entry.code ?? 'unknown'}`}.`;
+        ? `The process of ${nameNodes(entry.brokerId)} ended${entry.signal === null ? ', as requested' : ` (${entry.signal})`}.`
+        : `${capitalize(nameNodes(entry.brokerId))} died: ${entry.signal ?? `exit code ${entry.code ?? 'unknown'}`}.`;
     case 'process.paused':
-      return `Broker ${entry.brokerId} was frozen (SIGSTOP): alive but not responding.`;
+      return `${capitalize(nameNodes(entry.brokerId))} was frozen (SIGSTOP): alive but not responding.`;
     case 'process.resumed':
-      return `Broker ${entry.brokerId} was resumed; it may have missed an election.`;
+      return `${capitalize(nameNodes(entry.brokerId))} was resumed; it may have missed an election.`;
     case 'process.killed':
-      return `Broker ${entry.brokerId} was killed (SIGKILL). The controller detects this when its session expires.`;
+      return `${capitalize(nameNodes(entry.brokerId))} was killed (SIGKILL). The controller detects this when its session expires.`;
     case 'process.wiped':
-      return `The disk of broker ${entry.brokerId} was replaced with an empty one.${entry.keptMetadata ? ' Its metadata log was kept, because the other voters could not restore it.' : ''}`;
+      return `The disk of ${nameNodes(entry.brokerId)} was replaced with an empty one.${entry.keptMetadata ? ' Its metadata log was kept, because the other voters could not restore it.' : ''}`;
     case 'process.powerLost':
-      return `Broker ${entry.brokerId} lost power${unsyncedLossText(entry)}.`;
+      return `${capitalize(nameNodes(entry.brokerId))} lost power${unsyncedLossText(entry)}.`;
     case 'fault.added':
-      return `Fault: ${describeFault(entry.fault)}.`;
+      return `Fault: ${describeFault(entry.fault, nameNodes)}.`;
     case 'fault.cleared':
-      return `Fault healed: ${describeFault(entry.fault)}.`;
+      return `Fault healed: ${describeFault(entry.fault, nameNodes)}.`;
     case 'message.held':
     case 'message.released':
     case 'message.dropped':
-      return messageSentence(entry);
+      return messageSentence(entry, nameNodes);
     case 'process.stopping':
-      return `Broker ${entry.brokerId} is shutting down.`;
+      return `${capitalize(nameNodes(entry.brokerId))} is shutting down.`;
     case 'cluster.ready':
       return `The cluster was ready after ${formatDuration(entry.readyMs)}.`;
     case 'cluster.suspended':
@@ -332,13 +337,16 @@ function processSentence(entry: JournalEntry): string {
   }
 }
 
-function messageSentence({
-  kind,
-  fault,
-  held,
-  heldMs,
-}: Extract<JournalEntry, { kind: 'message.held' | 'message.released' | 'message.dropped' }>): string {
-  const subject = `The ${describeHeldMessage(fault, held)}`;
+function messageSentence(
+  {
+    kind,
+    fault,
+    held,
+    heldMs,
+  }: Extract<JournalEntry, { kind: 'message.held' | 'message.released' | 'message.dropped' }>,
+  nameNodes: NodeNamer,
+): string {
+  const subject = `The ${describeHeldMessage(fault, held, nameNodes)}`;
   if (kind === 'message.held') return `${subject} is held.`;
   const after = formatDuration(heldMs);
   if (kind === 'message.dropped') return `${subject} was dropped after ${after}; its connection was closed.`;
@@ -346,10 +354,13 @@ function messageSentence({
   return `${subject} was released after ${after}${late}.`;
 }
 
-function votersText({ voters, added, removed }: Extract<JournalEntry, { kind: 'quorum.votersChanged' }>): string {
+function votersText(
+  { voters, added, removed }: Extract<JournalEntry, { kind: 'quorum.votersChanged' }>,
+  nameNodes: NodeNamer,
+): string {
   const changes = [
-    ...added.map((id) => `broker ${id} is a voter`),
-    ...removed.map((id) => `broker ${id} is no longer a voter`),
+    ...added.map((id) => `${nameNodes(id)} is a voter`),
+    ...removed.map((id) => `${nameNodes(id)} is no longer a voter`),
   ];
   return `${changes.join(' and ')} (voters: ${voters.join(', ')})`;
 }

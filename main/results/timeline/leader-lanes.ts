@@ -1,6 +1,6 @@
 // Builds the timeline rows that show the active controller and the leaders of up to `partitionsMax` partitions.
 
-import { listNodes, nameControllers } from '../../core/nodes.ts';
+import { listNodes, createNodeNamer, sourceNodeOf } from '../../core/nodes.ts';
 import type { JournalEntry } from '../../contract/views.ts';
 import {
   epochColors,
@@ -38,7 +38,7 @@ function controllerLane({ events, controllerBefore, controllers }: TimelineInput
     // Polls of a connected cluster show only the elections, and not when their winners took over.
     if (source === 'observer' && entry.kind === 'quorum.leaderElected')
       return [{ fromMs, leader: entry.leader, epoch: entry.epoch }];
-    const leader = nodeOf(event);
+    const leader = sourceNodeOf(event);
     return entry.kind === 'controller.active' && leader !== null ? [{ fromMs, leader, epoch: entry.epoch }] : [];
   });
   const first = terms[0]?.epoch ?? Infinity;
@@ -47,9 +47,14 @@ function controllerLane({ events, controllerBefore, controllers }: TimelineInput
   const ends = events.flatMap(({ atMs, entry }) =>
     entry.kind === 'controller.inactive' ? [{ atMs, epoch: entry.epoch }] : [],
   );
-  const spans = spansOf([...before, ...terms], ends, absences, (leader) => `Node ${leader} is the active controller`);
-  const named = spans.map((span) => (span.label ? { ...span, label: nameControllers(span.label, controllers) } : span));
-  return { id: 'controller', label: 'Controller', kind: 'leader', spans: named, marks: [] };
+  const spans = spansOf(
+    [...before, ...terms],
+    ends,
+    absences,
+    (leader) => `Node ${leader} is the active controller`,
+    createNodeNamer(controllers),
+  );
+  return { id: 'controller', label: 'Controller', kind: 'leader', spans, marks: [] };
 }
 
 /** Returns the periods in which a broker led a partition, which has a name such as `orders-0`. */
@@ -77,7 +82,7 @@ function listPartitionTerms(input: TimelineInput): { terms: Map<string, Term[]>;
     }
     const isPolled = event.source === 'observer' && entry.kind === 'partition.leaderElected';
     if (!isPolled && entry.kind !== 'replica.leading') continue;
-    const leader = isPolled ? entry.leader : (nodeOf(event) ?? -1);
+    const leader = isPolled ? entry.leader : (sourceNodeOf(event) ?? -1);
     if (leader < 0 || !topics.includes(entry.topic)) continue;
     const name = `${entry.topic}-${entry.partition}`;
     terms.set(name, [...(terms.get(name) ?? []), { fromMs: atMs, leader, epoch: entry.leaderEpoch }]);
@@ -125,6 +130,7 @@ function spansOf(
   ends: readonly TermEnd[],
   absences: Absences,
   describeLeader: (leader: number) => string,
+  nameNodes = createNodeNamer(),
 ): readonly TimelineSpan[] {
   const inOrder = [...terms].sort((one, other) => one.epoch - other.epoch || one.fromMs - other.fromMs);
   return inOrder.flatMap(({ fromMs, leader, epoch }, index) => {
@@ -135,7 +141,7 @@ function spansOf(
     const appearance = {
       tone,
       text: `${describeLeader(leader)}, epoch ${epoch}`,
-      label: `broker ${leader}, epoch ${epoch}`,
+      label: `${nameNodes(leader)}, epoch ${epoch}`,
     };
     const spans: TimelineSpan[] = [];
     let beginMs: number | null = fromMs;
@@ -168,8 +174,3 @@ function absencesOf(id: number, events: readonly TimedEvent[]): readonly Absence
 }
 
 const terminationKinds: readonly JournalEntry['kind'][] = ['process.killed', 'process.powerLost', 'process.exited'];
-
-function nodeOf({ source }: TimedEvent): number | null {
-  const id = /^broker-(\d+)$/.exec(source)?.[1];
-  return id === undefined ? null : Number(id);
-}

@@ -3,8 +3,8 @@
 
 import { type DrillRunRecord, isWaitStep } from '../../contract/drill-views.ts';
 import type { Episode } from '../../contract/episode-views.ts';
-import { controllerIdsOf, nameControllers } from '../../core/nodes.ts';
-import { failureVerbs, formatBrokers } from '../episodes/episode-words.ts';
+import { failureVerbs } from '../episodes/episode-words.ts';
+import { nodeNamerOf } from '../../core/nodes.ts';
 import { findLossMs, sampleAgeMsMax } from './loss-time.ts';
 import { findClientTopic } from './replayed-harms.ts';
 import { chooseResultSubject, type ResultSubject } from './result-subject.ts';
@@ -140,5 +140,5 @@ function describeCause(subject: ResultSubject, { verdict, steps, snapshot }: Dri
     .filter(({ kind, atMs }) => kind === failure.kind && Math.abs(atMs - failure.atMs) <= togetherMs)
     .flatMap(({ brokerId }) => brokerId ?? []);
   const verb = failureVerbs[failure.kind][new Set(brokerIds).size === 1 ? 0 : 1];
-  return nameControllers(`${formatBrokers(brokerIds)} ${verb}`, controllerIdsOf(snapshot));
+  return `${nodeNamerOf(snapshot)(brokerIds)} ${verb}`;
 }

@@ -1,6 +1,6 @@
 // Builds the timeline of a drill run, with rows ("lanes") for steps, leaders, brokers, clients and transactions.
 
-import { controllerIdsOf, nameControllers } from '../../core/nodes.ts';
+import { controllerIdsOf, createNodeNamer } from '../../core/nodes.ts';
 import {
   type ClientOutage,
   type ClientTimelineEvent,
@@ -16,7 +16,7 @@ import {
   listNamesInSamples,
   listReportedGaps,
 } from './client-gaps.ts';
-import { formatCount, formatList } from '../../core/format.ts';
+import { formatCount, formatList, capitalize } from '../../core/format.ts';
 import { describeJournalEvent } from './journal-sentences.ts';
 import type {
   TimelineLane,
@@ -104,7 +104,7 @@ export function brokerLane(id: number, { events, topics, controllers }: Timeline
     if (text !== '') spans.push({ fromMs: atMs, toMs: null, tone: down?.tone ?? 'degraded', text, label: text });
   }
   const marks = events.flatMap((event) => brokerMark(id, event, topics) ?? []);
-  return { id: `broker-${id}`, label: nameControllers(`Broker ${id}`, controllers), kind: 'broker', spans, marks };
+  return { id: `broker-${id}`, label: capitalize(createNodeNamer(controllers)(id)), kind: 'broker', spans, marks };
 }
 
 function brokerMark(id: number, event: TimedEvent, topics: readonly string[]): TimelineMarker | null {

@@ -8,8 +8,8 @@
   import Button from '../../ui/Button.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import { nodeNamerOf } from '../../../main/core/nodes.ts';
   import ReplicateNotice from './ReplicateNotice.svelte';
-  import { controllerIdsOf, nameControllers } from '../../../main/core/nodes.ts';
 
   const { actions } = getPage();
   const model = getModel();
@@ -19,10 +19,7 @@
     const { brokerId, isLeaving, replicationStage, done, of } = change;
     if (replicationStage === 'voters') return `Making broker ${brokerId} a voter`;
     if (replicationStage === 'restart')
-      return nameControllers(
-        `Restarting broker ${brokerId} with the new defaults`,
-        controllerIdsOf(model.current.facts),
-      );
+      return `Restarting ${nodeNamerOf(model.current.facts)(brokerId)} with the new defaults`;
     const move = isLeaving ? `Moving replicas off broker ${brokerId}` : `Moving replicas to broker ${brokerId}`;
     const label = replicationStage === 'replicas' ? 'Adding replicas' : move;
     return of === 0 ? label : `${label}: ${formatCount(done)} of ${plural(of, 'partition')}`;

@@ -24,7 +24,7 @@ import { predictBrokerLossImpact } from './blast-radius.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { describeBrokerLossImpact } from './blast-sentences.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
-import { buildFaultMenu, failRequestsLabel } from './fault-menu.ts';
+import { buildFaultMenu } from './fault-menu.ts';
 import type { HiddenResources } from '../../state/hidden-topics.ts';
 
 export const actionIcons: Readonly<Record<BrokerAction, Component<{ size?: number }>>> = {
@@ -50,26 +50,31 @@ export function formatBrokerLossImpact(
   return radius === null ? [] : [`Impact${scope} if it goes down:`, ...describeBrokerLossImpact(radius)];
 }
 
-/** Without a `screen`, the items that open a dialog are left out. */
+/**
+ * Without a `screen`, the items that open a dialog are left out. A menu that also has unrelated actions passes the
+ * name of the `node`, which gives labels such as "Fail requests to broker 2…".
+ */
 export function buildBrokerMenu(
   broker: BrokerView,
   actions: NodeActions,
   screen: ClusterUiState | null,
+  node?: string,
 ): readonly MenuItem[] {
+  const object = node === undefined ? '' : ` ${node}`;
   const verbs = brokerActions.map((verb): MenuItem => ({
     kind: 'action',
-    label: brokerActionTexts[verb].label,
+    label: brokerActionTexts[verb].label + object,
     hint: brokerActionTexts[verb].hint,
     icon: actionIcons[verb],
     danger: verb === 'kill',
     blocked: brokerActionDisabledReason(verb, broker),
     run: () => void actions.broker(verb, broker.id),
   }));
-  const faults = buildFaultMenu(broker, actions, screen);
+  const faults = buildFaultMenu(broker, actions, screen, node);
   if (broker.isDedicatedController === true || screen === null) return [...verbs, { kind: 'separator' }, ...faults];
   const removal: MenuItem = {
     kind: 'action',
-    label: 'Remove…',
+    label: `Remove${object}…`,
     hint: 'moves its replicas first',
     icon: LogOut,
     blocked: isExternalBroker(broker)
@@ -83,20 +88,11 @@ export function buildBrokerMenu(
   };
   const moveReplicasItem: MenuItem = {
     kind: 'action',
-    label: 'Move all replicas off…',
+    label: `Move all replicas off${object}…`,
     hint: 'shows a plan first',
     icon: ArrowRightFromLine,
     blocked: broker.replicaCount === 0 ? 'no replicas' : null,
     run: () => (screen.move = { offBroker: broker.id }),
   };
   return [...verbs, { kind: 'separator' }, ...faults, { kind: 'separator' }, moveReplicasItem, removal];
-}
-
-/**
- * Appends the broker's name to a menu item's label, as in "Fail requests to broker 2…". This is for menus that also
- * contain actions unrelated to that broker.
- */
-export function appendBrokerToLabel(label: string, brokerId: number): string {
-  const action = label === failRequestsLabel ? 'Fail requests to…' : label.replace(/the disk$/, '$& of');
-  return action.endsWith('…') ? `${action.slice(0, -1)} broker ${brokerId}…` : `${action} broker ${brokerId}`;
 }

@@ -17,10 +17,9 @@ import type { MenuItem } from '../../ui/Menu.svelte';
 
 type FaultMenuEntry = { readonly label: string; readonly hint: string; readonly icon: Component<{ size?: number }> };
 
-export const failRequestsLabel = 'Fail requests…';
-
 const commonFaults: readonly (FaultMenuEntry & {
   readonly isForClients?: true;
+  readonly isForDisk?: true;
   readonly fault: (brokerId: number) => Fault;
 })[] = [
   {
@@ -44,12 +43,14 @@ const commonFaults: readonly (FaultMenuEntry & {
   },
   {
     label: 'Fill the disk',
+    isForDisk: true,
     hint: 'no space left',
     icon: HardDrive,
     fault: (brokerId) => ({ kind: 'disk-full', brokerId, freeBytes: 0 }),
   },
   {
     label: 'Slow the disk',
+    isForDisk: true,
     hint: 'writes + 100 ms',
     icon: Gauge,
     fault: (brokerId) => ({ kind: 'slow-disk', brokerId, syncMs: 100, writeMs: 100 }),
@@ -60,13 +61,15 @@ export function buildFaultMenu(
   broker: BrokerView,
   actions: NodeActions,
   screen: ClusterUiState | null,
+  node?: string,
 ): readonly MenuItem[] {
+  const [object, ofNode] = node === undefined ? ['', ''] : [` ${node}`, ` of ${node}`];
   // These items stay enabled while the broker is down, because a fault that is added now takes effect when the broker
   // starts.
   const applicable = commonFaults.filter(({ isForClients }) => !(isForClients && broker.isDedicatedController));
-  const faultItems = applicable.map(({ label, hint, icon, fault }): MenuItem => ({
+  const faultItems = applicable.map(({ label, hint, icon, fault, isForDisk }): MenuItem => ({
     kind: 'action',
-    label,
+    label: label + (isForDisk ? ofNode : object),
     hint,
     icon,
     blocked: isExternalBroker(broker) ? 'external broker' : null,
@@ -74,7 +77,7 @@ export function buildFaultMenu(
   }));
   const powerOff: MenuItem = {
     kind: 'action',
-    label: 'Power off',
+    label: `Power off${object}`,
     hint: 'unsynced data is lost',
     icon: PlugZap,
     danger: true,
@@ -83,7 +86,7 @@ export function buildFaultMenu(
   };
   const replaceDisk: MenuItem = {
     kind: 'action',
-    label: 'Replace the disk',
+    label: `Replace the disk${ofNode}`,
     hint: 'restarts empty',
     icon: Eraser,
     danger: true,
@@ -93,7 +96,7 @@ export function buildFaultMenu(
   if (broker.isDedicatedController === true || screen === null) return [...faultItems, replaceDisk, powerOff];
   const failRequests: MenuItem = {
     kind: 'action',
-    label: failRequestsLabel,
+    label: node === undefined ? 'Fail requests…' : `Fail requests to ${node}…`,
     hint: 'with an error code',
     icon: CircleX,
     blocked: isExternalBroker(broker) ? 'external broker' : null,

@@ -4,7 +4,6 @@
 import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
 import { isInternalOrSchemasTopic } from '../../../main/core/internal-topics.ts';
 import { keepsLeader } from '../../../main/core/leader-changes.ts';
-import { nameControllers } from '../../../main/core/nodes.ts';
 import type { EventBurst } from '../../state/bursts.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../text/format.ts';
 import {
@@ -14,6 +13,8 @@ import {
 } from '../../../main/results/timeline/journal-sentences.ts';
 import { nameHiddenPartition } from '../../state/hidden-topics.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
+import { capitalize } from '../../../main/core/format.ts';
+import { createNodeNamer } from '../../../main/core/nodes.ts';
 
 /** A pause this long is an outage even if no failure preceded it. */
 export const outageMsMin = 2000;
@@ -48,9 +49,7 @@ export function describeEventBurst(burst: EventBurst, isHidden: TopicTest = isIn
   // broker.
   const isIsrChange = kind === 'partition.isrShrunk' || kind === 'partition.isrExpanded';
   const [first = burst.events[0], ...rest] = isIsrChange ? burst.events : keepLatestPerPartition(burst.events);
-  return rest.length === 0
-    ? describeJournalEvent(first)
-    : nameControllers(summarizeBurst([first, ...rest], isHidden), first.controllerIds);
+  return rest.length === 0 ? describeJournalEvent(first) : summarizeBurst([first, ...rest], isHidden);
 }
 
 /** Removes each event that is followed by another for the same partition. Events without a partition are all kept. */
@@ -109,10 +108,11 @@ function describeIsrChanges(events: EventBurst['events'], verb: string, noun: st
 }
 
 function summarizeOtherBurst(events: EventBurst['events']): string {
-  const [{ entry: first }] = events;
+  const [{ entry: first, controllerIds }] = events;
+  const nameNodes = createNodeNamer(controllerIds);
   switch (first.kind) {
     case 'process.started':
-      return `${brokerListText(brokerIds(events))} were started.`;
+      return `${capitalize(nameNodes(brokerIds(events)))} were started.`;
     case 'broker.registered':
       return `${brokerListText(brokerIds(events))} registered; they stay fenced until they have caught up.`;
     case 'broker.unfenced':
@@ -128,12 +128,11 @@ function summarizeOtherBurst(events: EventBurst['events']): string {
         events.flatMap(({ entry }) => (entry.kind === 'quorum.voteAsked' ? [entry.to] : [])),
       );
       const wanted = first.preVote ? 'pre-vote' : 'vote';
-      return requestedVoters.length === 1
-        ? `Broker ${first.from} requested a ${wanted} from broker ${requestedVoters[0] ?? ''} in epoch ${first.epoch}.`
-        : `Broker ${first.from} requested ${wanted}s from brokers ${formatList(requestedVoters)} in epoch ${first.epoch}.`;
+      const votes = requestedVoters.length === 1 ? `a ${wanted}` : `${wanted}s`;
+      return `${capitalize(nameNodes(first.from))} requested ${votes} from ${nameNodes(requestedVoters)} in epoch ${first.epoch}.`;
     }
     case 'quorum.voteAnswered':
-      return `Broker ${first.voter} rejected broker ${first.candidate} ${formatCount(events.length)} times in epoch ${first.epoch}: ${first.reason}.`;
+      return `${capitalize(nameNodes(first.voter))} rejected ${nameNodes(first.candidate)} ${formatCount(events.length)} times in epoch ${first.epoch}: ${first.reason}.`;
     case 'client.error':
       return `The ${first.client} got ${first.error} ${formatCount(events.length)} times: ${first.detail}`;
     default:

@@ -1,7 +1,7 @@
 // Determines which broker a group of cluster events is about.
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
-import { nameControllers } from '../../../main/core/nodes.ts';
+import { createNodeNamer, sourceNodeOf } from '../../../main/core/nodes.ts';
 
 /** An event of these kinds that has no `brokerId` is attributed to the broker that recorded it. */
 const brokerEventPattern = /^(quorum|controller|coordinator|replica|log|node)\./;
@@ -18,10 +18,10 @@ export function formatAffectedBroker(
 ): string {
   const subjects = new Set(
     events.map(({ source, entry }) => {
-      if ('brokerId' in entry && entry.brokerId !== null) return `broker ${entry.brokerId}`;
-      return brokerEventPattern.test(entry.kind) && source.startsWith('broker-') ? source.replace('-', ' ') : '';
+      if ('brokerId' in entry && entry.brokerId !== null) return entry.brokerId;
+      return brokerEventPattern.test(entry.kind) ? sourceNodeOf({ source }) : null;
     }),
   );
-  const [subject = ''] = subjects;
-  return subjects.size === 1 ? nameControllers(subject, events[0]?.controllerIds) : '';
+  const [subject = null] = subjects;
+  return subjects.size === 1 && subject !== null ? createNodeNamer(events[0]?.controllerIds)(subject) : '';
 }

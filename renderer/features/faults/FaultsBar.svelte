@@ -7,8 +7,7 @@
   import X from '@lucide/svelte/icons/x';
   import { innerWidth } from 'svelte/reactivity/window';
   import { describeActiveFault } from '../../../main/core/fault-text.ts';
-  import { controllerIdsOf, nameControllers } from '../../../main/core/nodes.ts';
-  import { describeSplit, formatBrokers, isLinkCut } from '../../../main/results/episodes/episode-words.ts';
+  import { describeSplit, isLinkCut } from '../../../main/results/episodes/episode-words.ts';
   import { brokerActionDisabledReason, brokerActionTexts } from '../../state/actions.ts';
   import { listClusterNodes } from '../../state/cluster-model.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -17,6 +16,7 @@
   import IconButton from '../../ui/IconButton.svelte';
   import Menu from '../../ui/Menu.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import { nodeNamerOf } from '../../../main/core/nodes.ts';
 
   /** The width of the sidebar, the title, the tabs and the Heal button, and the estimated widths of a letter and of a chip's frame. */
   const widths = { taken: 760, letter: 6.4, frame: 50 };
@@ -24,14 +24,14 @@
   const { actions } = getPage();
   const model = getModel();
   const active = $derived(model.current.facts.faults);
-  const name = (text: string): string => nameControllers(text, controllerIdsOf(model.current.facts));
+  const nameNodes = $derived(nodeNamerOf(model.current.facts));
   const faults = $derived.by(() => {
     // The cut of a rack consists of many faults, which are shown as one.
     const all = active.map(({ fault }) => fault);
-    const split = all.length > 0 && all.every(isLinkCut) ? describeSplit(all) : null;
-    if (split !== null) return [{ text: name(`${split.inside} ↔ ${split.outside} cut`), heal: healAll }];
+    const split = all.length > 0 && all.every(isLinkCut) ? describeSplit(all, nameNodes) : null;
+    if (split !== null) return [{ text: `${split.inside} ↔ ${split.outside} cut`, heal: healAll }];
     return active.map((each) => ({
-      text: name(describeActiveFault(each)),
+      text: describeActiveFault(each, nameNodes),
       heal: () => void actions.clearFault(each.id),
     }));
   });
@@ -40,7 +40,7 @@
       const nodes = listClusterNodes(model.current).filter((each) => !brokerActionDisabledReason(verb, each));
       if (nodes.length === 0 || model.current.facts.state === 'stopping') return [];
       const ids = nodes.map(({ id }) => id);
-      const subject = ids.length > 3 ? plural(ids.length, 'broker') : name(formatBrokers(ids));
+      const subject = ids.length > 3 ? plural(ids.length, 'broker') : nameNodes(ids);
       return [{ verb, ids, text: `${brokerActionTexts[verb].label} ${subject}` }];
     }),
   );

@@ -18,7 +18,7 @@
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import { overscanRows, computeScrollTopForRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import BrokerCard from '../brokers/BrokerCard.svelte';
-  import { buildBrokerMenu, formatBrokerLossImpact, appendBrokerToLabel } from '../brokers/broker-menu.ts';
+  import { buildBrokerMenu, formatBrokerLossImpact } from '../brokers/broker-menu.ts';
   import QuorumCell from '../quorum/QuorumCell.svelte';
   import MatrixEmpty from './MatrixEmpty.svelte';
   import PartitionRow from './PartitionRow.svelte';
@@ -149,9 +149,7 @@
     if (!broker || !partition) return [];
     const preferred = preferredLeader(partition);
     return [
-      ...buildBrokerMenu(broker, actions, screen).map((item) =>
-        item.kind === 'action' ? { ...item, label: appendBrokerToLabel(item.label, brokerId) } : item,
-      ),
+      ...buildBrokerMenu(broker, actions, screen, `broker ${brokerId}`),
       { kind: 'separator' },
       {
         kind: 'action',

@@ -9,6 +9,7 @@ import { affectsLink, isNetworkFault } from '../../../main/core/link-conditions.
 import type { NodeActions } from '../../state/actions.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
 import { peerToLinkEnd, type StageLink } from '../stage/stage-state.ts';
+import { createNodeNamer } from '../../../main/core/nodes.ts';
 
 export function buildNetworkLinkMenu(
   link: StageLink,
@@ -42,7 +43,7 @@ export function buildNetworkLinkMenu(
     ...linkFaults.map(({ id, fault }): MenuItem => ({
       kind: 'action',
       label: 'Heal',
-      hint: describeFault(fault),
+      hint: describeFault(fault, createNodeNamer()),
       icon: Link,
       run: () => void actions.clearFault(id),
     })),

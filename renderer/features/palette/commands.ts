@@ -22,17 +22,17 @@ import Trash from '@lucide/svelte/icons/trash';
 import Users from '@lucide/svelte/icons/users';
 import type { WorkloadView } from '../../../main/contract/views.ts';
 import { toDisplayableError } from '../../engine/engine-link.ts';
-import { controllerIdsOf, nameControllers } from '../../../main/core/nodes.ts';
 import { listClusterNodes, type ClusterModel } from '../../state/cluster-model.ts';
 import type { ClusterPageState } from '../../state/context.ts';
 import { preferredLeader } from '../../state/matrix-rows.ts';
 import { drillPreviewText } from '../../text/drill-preview.ts';
 import { plural } from '../../text/format.ts';
 import { screenIcons, screens } from '../shell/screens.ts';
-import { buildBrokerMenu, appendBrokerToLabel } from '../brokers/broker-menu.ts';
+import { buildBrokerMenu } from '../brokers/broker-menu.ts';
 import { notableLagStyle } from '../../state/status-styles.ts';
 import { groupStatusStyle } from '../groups/group-rows.ts';
 import { buildRackMenu } from '../brokers/rack-menu.ts';
+import { nodeNamerOf } from '../../../main/core/nodes.ts';
 import type { PaletteCommand } from './command.ts';
 import { buildSavedMessageCommands } from './saved-message-commands.ts';
 import { addScreenButtons, buildFailureCommands } from './screen-buttons.ts';
@@ -150,14 +150,14 @@ function groupAndBrokerCommands({ router }: ClusterPageState, model: ClusterMode
 /** One command for each enabled action in each broker's menu, such as "Kill broker 2". */
 function brokerCommands({ actions, screen }: ClusterPageState, model: ClusterModel): PaletteCommand[] {
   return listClusterNodes(model).flatMap((broker) =>
-    buildBrokerMenu(broker, actions, screen).flatMap((item): PaletteCommand[] => {
+    buildBrokerMenu(broker, actions, screen, nodeNamerOf(model.facts)(broker.id)).flatMap((item): PaletteCommand[] => {
       if (item.kind !== 'action' || item.blocked) return [];
       const hint = item.hint ?? '';
       return [
         {
-          id: `${item.label}-${broker.id}`,
+          id: item.label,
           group: 'Brokers',
-          label: nameControllers(appendBrokerToLabel(item.label, broker.id), controllerIdsOf(model.facts)),
+          label: item.label,
           hint: broker.id === model.facts.quorum.leaderId ? `${hint} · active controller` : hint,
           icon: item.icon ?? Server,
           isDangerous: item.danger === true,

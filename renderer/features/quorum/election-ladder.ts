@@ -3,6 +3,7 @@
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { eventTimeMs } from '../../state/bursts.ts';
 import { describeJournalEvent } from '../../../main/results/timeline/journal-sentences.ts';
+import { sourceNodeOf } from '../../../main/core/nodes.ts';
 
 export type ElectionStep = {
   readonly id: string;
@@ -105,7 +106,7 @@ function belongsToElection({ entry }: JournalEvent, epoch: number): boolean {
 
 function stepOf(event: JournalEvent): ElectionStep | null {
   const { id, entry } = event;
-  const self = Number(event.source.replace('broker-', ''));
+  const self = sourceNodeOf(event) ?? -1;
   const base = { id, wallMs: eventTimeMs(event), sentence: describeJournalEvent(event), reason: null };
   switch (entry.kind) {
     case 'quorum.voteAsked':

@@ -155,7 +155,7 @@
       >
         {#each faults as event (event.id)}
           <option value={event.id}
-            >{formatFaultSentenceFragment(event.entry)}, {formatTimeOfDayWithMillis(eventTimeMs(event))}</option
+            >{formatFaultSentenceFragment(event)}, {formatTimeOfDayWithMillis(eventTimeMs(event))}</option
           >
         {/each}
         <option value="all">the first request</option>

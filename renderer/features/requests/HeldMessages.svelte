@@ -18,6 +18,7 @@
   import Button from '../../ui/Button.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import { nodeNamerOf } from '../../../main/core/nodes.ts';
   import { summarizeRequests } from './client-behavior.ts';
   import MessageTree from './MessageTree.svelte';
 
@@ -118,7 +119,7 @@
     ? endedHold === null
       ? ''
       : describeJournalEvent(endedHold.event)
-    : `Held: ${describeHeldMessage(activeHold.fault, activeHold.held)}`}
+    : `Held: ${describeHeldMessage(activeHold.fault, activeHold.held, nodeNamerOf(model.current.facts))}`}
 </p>
 {#if holds.length > 0 || shownHold !== null}
   <section aria-label="Held messages" tabindex="-1" bind:this={region}>
@@ -127,7 +128,9 @@
         <li>
           {#if isTriggered(hold)}
             <StateGlyph shape="square" tone="degraded" />
-            <strong class="what truncate">{describeHeldMessage(hold.fault, hold.held)}</strong>
+            <strong class="what truncate"
+              >{describeHeldMessage(hold.fault, hold.held, nodeNamerOf(model.current.facts))}</strong
+            >
             <span class="time"
               >held for {seconds(heldMs(hold))}, released automatically in {seconds(
                 hold.fault.forMs - heldMs(hold),
@@ -144,7 +147,9 @@
             >
           {:else}
             <StateGlyph shape="clock" tone="muted" />
-            <span class="what truncate">Waiting for the {describeMessageToHold(hold.fault)}</span>
+            <span class="what truncate"
+              >Waiting for the {describeMessageToHold(hold.fault, nodeNamerOf(model.current.facts))}</span
+            >
             <Button size="small" onclick={() => void focusAfterAction(actions.clearFault(hold.id))}>Cancel</Button>
           {/if}
         </li>

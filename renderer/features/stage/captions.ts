@@ -4,10 +4,15 @@ import { stopsTraffic } from '../../../main/core/link-conditions.ts';
 import { keepsLeader } from '../../../main/core/leader-changes.ts';
 import type { Episode } from '../../../main/contract/episode-views.ts';
 import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
-import { controllerIdsOf, listNodes, nameControllers } from '../../../main/core/nodes.ts';
+import { listNodes, nodeNamerOf, type NodeNamer } from '../../../main/core/nodes.ts';
 import { announcedPauseMsMin } from '../../../main/core/pauses.ts';
 import { DrillCommentaryGenerator } from '../../../main/wording/drill-commentary-generator.ts';
-import { describeSplit, formatBrokers, quorumLostText } from '../../../main/results/episodes/episode-words.ts';
+import {
+  describeSplit,
+  formatBrokers,
+  quorumLostText,
+  failureVerbs,
+} from '../../../main/results/episodes/episode-words.ts';
 import { findLongestPauseMs } from '../../../main/results/episodes/episodes.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../text/format.ts';
 import { deriveClusterStateFromEvents, sourceBrokerOf } from './state-from-events.ts';
@@ -42,8 +47,7 @@ type Picture = Omit<StageState, 'caption' | 'links'>;
 type Scene = Picture & { readonly episode: Episode | undefined };
 
 export function buildStageCaption(input: StageInput, scene: Scene): StageCaption {
-  const { tone, text } = input.ending ?? addNote(chooseCaption(input, scene), input.subjectNote);
-  return { tone, text: nameControllers(text, controllerIdsOf(scene)) };
+  return input.ending ?? addNote(chooseCaption(input, scene), input.subjectNote);
 }
 
 function addNote(main: StageCaption, note: StageCaption | undefined): StageCaption {
@@ -148,7 +152,7 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
   const event = events.at(-1);
   if (event === undefined) return null;
   const { entry } = event;
-  if (entry.kind === 'process.started') return describeStart(events, input);
+  if (entry.kind === 'process.started') return describeStart(events, input, nodeNamerOf(scene));
   if (moment.kind === 'process') return describeProcess(events, controllerBefore(events[0] ?? event, input), scene);
   if (moment.kind === 'failover') return describeFailover(events, episodeEvents(input, scene), scene);
   if (moment.kind === 'truncation') return describeTruncation(events, scene);
@@ -161,8 +165,10 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
       return caption('ok', `Broker ${entry.brokerId} is sending heartbeats again, so the controller unfenced it.`);
     return caption('ok', describeIsrChanges('grew', expanded, scene));
   }
+  const nameNodes = nodeNamerOf(scene);
   const split = describeSplit(
     events.flatMap((each) => (each.entry.kind === entry.kind && 'fault' in each.entry ? each.entry.fault : [])),
+    nameNodes,
   );
   if (split !== null) {
     return entry.kind === 'fault.added'
@@ -177,22 +183,22 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
     if (stalledIds.length > 0)
       return caption(
         'degraded',
-        `Replication from broker ${fault.brokerId} to ${formatBrokers(stalledIds)} is stalled.`,
+        `Replication from ${nameNodes(fault.brokerId)} to ${nameNodes(stalledIds)} is stalled.`,
       );
     if (!stopsTraffic(fault) || listNodes(scene).find(({ id }) => id === fault.brokerId)?.isIsolated !== true)
-      return caption('degraded', captionFault(fault).active);
+      return caption('degraded', captionFault(fault, nameNodes).active);
     const others = scene.controllers.length === 0 ? 'brokers' : 'nodes';
-    return caption('lost', `The network cut broker ${fault.brokerId} off from the other ${others}.`);
+    return caption('lost', `The network cut ${nameNodes(fault.brokerId)} off from the other ${others}.`);
   }
-  if (entry.kind === 'fault.cleared') return caption('ok', captionFault(entry.fault).ended);
+  if (entry.kind === 'fault.cleared') return caption('ok', captionFault(entry.fault, nameNodes).ended);
   if (entry.kind === 'quorum.candidate') {
     const cause = scene.controllers.length === 0 ? 'No controller is responding' : 'No controller is active';
-    return caption('degraded', `${cause}, so broker ${sourceBrokerOf(event)} is requesting votes.`);
+    return caption('degraded', `${cause}, so ${nameNodes(sourceBrokerOf(event))} is requesting votes.`);
   }
   if (entry.kind === 'quorum.leaderElected')
     return caption(
       'accent',
-      `Broker ${entry.leader} won a majority of the votes and is the active controller.`,
+      `${capitalize(nameNodes(entry.leader))} won a majority of the votes and is the active controller.`,
       // The view can still show the winner as starting.
       (listNodes(scene).some((node) => node.id === scene.controllerId && isServing(node)) && describeWait(scene)) ||
         describeBlocked(scene),
@@ -227,7 +233,7 @@ function describeDown(scene: Scene): string {
   const down = listNodes(scene)
     .filter(isDown)
     .map(({ id }) => id);
-  return down.length === 0 ? '' : `${capitalize(formatBrokers(down))} ${down.length === 1 ? 'is' : 'are'} down.`;
+  return down.length === 0 ? '' : `${capitalize(nodeNamerOf(scene)(down))} ${down.length === 1 ? 'is' : 'are'} down.`;
 }
 
 /**
@@ -241,7 +247,7 @@ function controllerBefore({ monotonicMs }: JournalEvent, input: StageInput): num
   return activeController(deriveClusterStateFromEvents({ ...input, cluster, nowMs }));
 }
 
-function describeStart(events: readonly JournalEvent[], input: StageInput): StageCaption {
+function describeStart(events: readonly JournalEvent[], input: StageInput, nameNodes: NodeNamer): StageCaption {
   const ids = [...new Set(entriesOf(events, 'process.started').map(({ brokerId }) => brokerId))];
   const earlier = input.events.filter(
     (each) => each.monotonicMs <= input.nowMs && !(events.includes(each) && each.entry.kind === 'process.started'),
@@ -252,8 +258,7 @@ function describeStart(events: readonly JournalEvent[], input: StageInput): Stag
         /^process\.(started|wiped|powerLost)$/.test(entry.kind) && 'brokerId' in entry && entry.brokerId === id,
     )?.entry.kind;
   const sentences = [...groupBy(ids, (id) => startDetails[findLastEnd(id) ?? ''] ?? '')].map(
-    ([detail, each]) =>
-      `${capitalize(formatBrokers(each))} ${each.length === 1 ? 'is' : 'are'} starting again${detail}.`,
+    ([detail, each]) => `${capitalize(nameNodes(each))} ${each.length === 1 ? 'is' : 'are'} starting again${detail}.`,
   );
   return caption('plain', ...sentences);
 }
@@ -270,7 +275,8 @@ function describeProcess(
 ): StageCaption | null {
   const entry = events.at(-1)?.entry;
   if (entry === undefined || !('brokerId' in entry)) return null;
-  const brokerName = `Broker ${entry.brokerId}`;
+  const nameNodes = nodeNamerOf(scene);
+  const brokerName = capitalize(nameNodes(entry.brokerId));
   if (entry.kind === 'process.stopping') return caption('degraded', `${brokerName} is shutting down.`);
   if (entry.kind === 'process.resumed') {
     const wait = describeWait(scene);
@@ -280,25 +286,23 @@ function describeProcess(
     const frozen = listNodes(scene)
       .filter(({ process }) => process === 'paused')
       .map(({ id }) => id);
-    const subject = frozen.length > 1 ? `${capitalize(formatBrokers(frozen))} are` : `${brokerName} is`;
+    const subject = frozen.length > 1 ? `${capitalize(nameNodes(frozen))} are` : `${brokerName} is`;
     const blocksCommits = scene.partitions.some(({ inSyncReplicas }) => inSyncReplicas.includes(entry.brokerId));
     const isLeader = scene.partitions.some(({ leader }) => frozen.includes(leader));
     const effect = 'New records are not copied to every in-sync replica, so they stay uncommitted.';
     return caption('frozen', `${subject} frozen.`, isLeader || !blocksCommits ? describeWait(scene) : effect);
   }
-  const verbPhrase =
-    entry.kind === 'process.killed' ? 'was killed' : entry.kind === 'process.exited' ? 'crashed' : 'lost power';
+  const [singularVerb, pluralVerb] =
+    failureVerbs[
+      entry.kind === 'process.killed' ? 'killed' : entry.kind === 'process.exited' ? 'crashed' : 'powerLost'
+    ];
   const ids = events.flatMap((each) =>
     each.entry.kind === entry.kind && 'brokerId' in each.entry ? each.entry.brokerId : [],
   );
   if (new Set(ids).size > 1)
-    return caption(
-      'lost',
-      `${capitalize(formatBrokers(ids))} ${verbPhrase.replace('was', 'were')}.`,
-      describeWait(scene),
-    );
+    return caption('lost', `${capitalize(nameNodes(ids))} ${pluralVerb}.`, describeWait(scene));
   const role = entry.brokerId === formerControllerId ? ', the active controller,' : '';
-  return caption('lost', `${brokerName}${role} ${verbPhrase}.`, describeWait(scene));
+  return caption('lost', `${brokerName}${role} ${singularVerb}.`, describeWait(scene));
 }
 
 /** Describes the wait for a leader or a controller, and adds the other partitions that then wait for a follower. */
@@ -449,7 +453,8 @@ function describeState(scene: Scene): StageCaption {
       `Replicas of ${partitionsText(scene, incomplete)} on ${formatBrokers(behind)} are out of sync.`,
     );
   const failures = (scene.episode?.failures ?? []).filter(({ repairedAtMs }) => repairedAtMs === null);
-  if (failures.length > 0) return caption('degraded', `${capitalize(joinCauses(listCauses(failures)))}.`);
+  if (failures.length > 0)
+    return caption('degraded', `${capitalize(joinCauses(listCauses(failures, nodeNamerOf(scene))))}.`);
   const followers = first.replicas.length - 1;
   const leaders = [...new Set(partitions.map(({ leader }) => leader))];
   const leadersText =

@@ -2,7 +2,6 @@
 // vote.
 
 import { listClusterNodes } from '../../state/cluster-model.ts';
-import { controllerIdsOf, nameControllers } from '../../../main/core/nodes.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
 import { affectsLink, computeLinkCondition, stopsTraffic } from '../../../main/core/link-conditions.ts';
 import { formatList } from '../../text/format.ts';
@@ -19,6 +18,7 @@ import {
 } from './stage-state.ts';
 import { failureLabels, labelFault } from './stage-faults.ts';
 import type { EpisodeFailure } from '../../../main/contract/episode-views.ts';
+import { nodeNamerOf, type NodeNamer } from '../../../main/core/nodes.ts';
 
 /**
  * How long the diagram shows the votes of a controller election. The election itself takes only milliseconds, too short
@@ -48,7 +48,7 @@ export function buildStageBrokers(
   failures: readonly EpisodeFailure[],
 ): readonly StageBrokerState[] {
   const brokers = listClusterNodes(input.cluster);
-  const name = (text: string): string => nameControllers(text, controllerIdsOf(input.cluster.facts));
+  const nameNodes = nodeNamerOf(input.cluster.facts);
   const counts = new Map(brokers.map(({ id }) => [id, { leaders: 0, replicas: 0, outOfSync: 0 }]));
   const staleLeaderIds = new Set<number>();
   for (const { replicas } of partitions) {
@@ -84,13 +84,10 @@ export function buildStageBrokers(
       isDedicatedController,
       isIsolated: isIsolated(id),
       session: isDedicatedController ? null : estimateSession(id, input, facts),
-      vote: describeVote(id, facts, input.nowMs, name),
+      vote: describeVote(id, facts, input.nowMs, nameNodes),
       faults: [
         ...labelProblems(id, failures, facts),
-        ...labelUndrawnLinkFaults(id, isIsolated(id) ? [] : connected, links, input, facts).map((label) => ({
-          ...label,
-          text: name(label.text),
-        })),
+        ...labelUndrawnLinkFaults(id, isIsolated(id) ? [] : connected, links, input, facts, nameNodes),
       ],
       // The rate of a partition does not include what a replaced leader still accepts.
       perSecond: staleLeaderIds.has(id) ? null : sumLeaderRates(id, input),
@@ -122,6 +119,7 @@ function labelUndrawnLinkFaults(
   links: readonly StageLink[],
   { bandwidthShares }: StageInput,
   facts: ClusterStateFromEvents,
+  nameNodes: NodeNamer,
 ): StageStatusLabel[] {
   const drawn = links.flatMap((link) =>
     link.brokerId === id ? [peerToLinkEnd(link)] : link.peer === id ? [link.brokerId] : [],
@@ -132,7 +130,7 @@ function labelUndrawnLinkFaults(
     return fault === null || isShownAsLoad ? [] : [{ ...fault, peer }];
   });
   return [...groupBy(faults, ({ label }) => label)].map(([label, same]) => ({
-    text: `${label}: ${formatList(same.map(({ peer }) => (peer === 'clients' ? peer : `broker ${peer}`)))}`,
+    text: `${label}: ${formatList(same.map(({ peer }) => (peer === 'clients' ? peer : nameNodes(peer))))}`,
     tone: same[0]?.state === 'cut' ? 'lost' : 'degraded',
   }));
 }
@@ -159,17 +157,12 @@ function estimateSession(
   return { leftMs: Math.max(0, Math.max(silentMs, facts.controllerSinceMs) + timeoutMs - nowMs), timeoutMs };
 }
 
-function describeVote(
-  id: number,
-  facts: ClusterStateFromEvents,
-  nowMs: number,
-  name: (text: string) => string,
-): string | null {
+function describeVote(id: number, facts: ClusterStateFromEvents, nowMs: number, nameNodes: NodeNamer): string | null {
   if (facts.processes.get(id) !== 'running') return null;
   if (nowMs - (facts.preVotesMs.get(id) ?? -Infinity) < votesShownMs) return 'Pre-vote for controller';
   const election = recentElection(facts, nowMs);
   if (election === null) return null;
-  if (election.candidate !== id) return election.voters.has(id) ? name(`Voted for broker ${election.candidate}`) : null;
+  if (election.candidate !== id) return election.voters.has(id) ? `Voted for ${nameNodes(election.candidate)}` : null;
   const voters = [...new Set([id, ...election.voters])].sort((one, other) => one - other);
   if (!election.isWon) return 'Candidate for controller';
   // A poll of a connected cluster shows the winner, but no votes.

@@ -16,6 +16,7 @@ import { describeStageAsText, fitLabels, formatPartitions } from './stage-text.t
 import { createStripScale, mapOffsetsToStripCells } from './strip-cells.ts';
 import type { FaultKind, FaultOf } from '../../../main/core/faults.ts';
 import { ownedByDemo } from '../../../main/contract/ownership.test-kit.ts';
+import { createNodeNamer } from '../../../main/core/nodes.ts';
 import { captionFault } from './fault-captions.ts';
 
 const brokers = (count: number, racks = 0): BrokerView[] =>
@@ -444,7 +445,7 @@ test.each(Object.entries(faultExamples))('the stage shows a fault of the kind %s
 });
 
 test.each(Object.entries(faultExamples))('a fault of the kind %s is captioned in words', (_, [fault]) => {
-  const { active, ended } = captionFault(fault);
+  const { active, ended } = captionFault(fault, createNodeNamer());
   expect(ended).toMatch(/no longer|again|healed/);
   for (const text of [active, ended]) expect(text).toMatch(/^[A-Z][^:→←↔]+\.$/);
 });

@@ -3,6 +3,7 @@
 
 import { listClusterNodes } from '../../state/cluster-model.ts';
 import type { ActiveFault, BrokerView, JournalEvent, PartitionView } from '../../../main/contract/views.ts';
+import { sourceNodeOf } from '../../../main/core/nodes.ts';
 import type { StageInput } from './stage-state.ts';
 
 /**
@@ -112,7 +113,7 @@ export function deriveClusterStateFromEvents({ cluster, events, nowMs, topic }: 
 
 /** Returns the id of the broker that recorded the event, or −1 for any other source. */
 export function sourceBrokerOf({ source }: JournalEvent): number {
-  return source.startsWith('broker-') ? Number(source.slice('broker-'.length)) : -1;
+  return sourceNodeOf({ source }) ?? -1;
 }
 
 function applySupervisorEvent(facts: ClusterStateFromEvents, { entry, monotonicMs, wallMs }: JournalEvent): void {
