@@ -37,7 +37,7 @@ const layers = {
     'operations client inspection security losses view admin groups messages copy lag quorum requests faults topics external shape moves supervisor',
   'main/registry': 'formats client server',
   'main/registry/server': 'state log operations http',
-  'main/results': 'episodes timeline',
+  'main/results': 'claims episodes timeline',
   app: 'browser cli electron simulator',
   renderer: 'theme engine text ui state features views dev',
   'renderer/features': `result stage shell access faults incidents schemas messages probe producers quorum requests settings workload workspaces

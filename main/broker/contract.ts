@@ -409,16 +409,19 @@ export type ProducerReport = {
   readonly outcomes: readonly WriteOutcome[];
   readonly receipts: readonly WriteReceipt[];
   readonly isConnected: boolean;
-  readonly variants?: readonly ProducerVariant[];
+  /** The open connections, and those that have closed since the previous report. */
+  readonly connections: readonly ProducerConnection[];
 };
 
-/** The connections of one client id that write to a topic with the same settings. */
-export type ProducerVariant = {
+export type ProducerConnection = {
+  /** It is unique among the broker's connections with the same client id and topic. */
+  readonly id: number;
   readonly acks: number;
-  readonly isIdempotent: boolean;
+  /** Null unless the producer is idempotent. */
+  readonly producerId: number | null;
   readonly software?: string | undefined;
   readonly timeoutMs: number;
-  /** The time of the first request on the newest connection. */
+  /** The time of the first request. */
   readonly connectedMs: number;
   readonly lastRequestMs: number;
   readonly isConnected: boolean;
@@ -474,6 +477,7 @@ export type WriteOutcome = {
    * - `abandoned`: the connection was closed before the response left, or so soon after it that it may not have been read
    */
   readonly kind: 'accepted' | 'rejected' | 'retriable' | 'waiting' | 'sent' | 'abandoned';
+  readonly connectionId: number;
   readonly partition: number;
   readonly records: number;
   /** The arrival of the first batch, and the time of its response. */

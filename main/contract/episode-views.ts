@@ -3,6 +3,7 @@
 
 import type { Fault } from '../core/faults.ts';
 import type { Interval } from '../core/interval.ts';
+import type { Claim } from './claims.ts';
 
 /** A period of time. `toMs` is null if the period had not ended when the observation did. */
 export type Period = { readonly fromMs: number; readonly toMs: number | null };
@@ -231,10 +232,14 @@ export type PublicClientResult = Omit<ClientResult, IntervalName | 'lostByTopic'
   };
 
 export type EpisodeResult = {
-  /** One sentence: the worst outcomes first, then their causes. `sentences` has the whole account. */
+  /** One sentence: the worst fact about one subject, and the failure. `sentences` has the whole account. */
   readonly summary: string;
   readonly sentences: readonly string[];
-  /** Set if the summary states only that nothing was lost. */
+  /** The losses of all producers together. Absent if the summary states them. */
+  readonly lossNote?: string | undefined;
+  /** The outage and the takeover that explain the summary. Absent in results that earlier versions stored. */
+  readonly explanation?: string | undefined;
+  /** Set if the summary states only that no acknowledged record was lost. */
   readonly isUneventful?: true | undefined;
   /** The basis of the claims, and the remaining unknowns. */
   readonly caveat: string;
@@ -247,6 +252,8 @@ export type EpisodeResult = {
 export type FailureResultView = EpisodeResult & {
   readonly episode: Episode;
   readonly startWallMs: number;
+  /** Absent in results that earlier versions stored. */
+  readonly claims?: readonly Claim[] | undefined;
   readonly clients: readonly ClientResult[];
   /** These totals include the records of unknown clients. Absent in recordings of earlier versions. */
   readonly totals?: { readonly lost: Interval; readonly duplicated: Interval };

@@ -32,13 +32,29 @@ export const maxRememberedProducers = 2000;
 /** One client id and a partition that it writes to. */
 export type WritePath = { readonly clientId: string; readonly topic: string; readonly partition: number };
 
-/** A period in which a write waited, or may have. */
-export type Wait = {
-  readonly fromMs: number;
-  readonly toMs: number;
-  /** It is exact if a broker saw the wait. Its `most` is null if the wait may have begun earlier or ended later. */
-  readonly durationMs: Interval;
+/** An idempotent producer has a producer id. The connections of any other are linked by their library and `acks`. */
+export type ProducerIdentity =
+  | { readonly kind: 'producerId'; readonly producerId: number }
+  | { readonly kind: 'connections'; readonly software: string | undefined; readonly acks: number };
+
+/** `instance` numbers the processes that have written to a topic with one client id. */
+export type InstanceKey = { readonly clientId: string; readonly topic: string; readonly instance: number };
+
+/** The writes of one process to one topic, as far as the brokers can tell processes apart. */
+export type ProducerInstance = InstanceKey & {
+  readonly identity: ProducerIdentity;
+  readonly acks: readonly number[];
+  readonly partitions: readonly number[];
+  readonly firstSeenMs: number;
+  readonly lastSeenMs: number;
+  /** The last time at which its connections were seen to belong to several processes, or −Infinity. */
+  readonly sharedMs: number;
+  /** When it closed a healthy connection, or null if it has not or has written since. */
+  readonly exitedMs: number | null;
 };
+
+/** A result covers the producers that wrote within this time before its failure. */
+export const activeProducerMs = 10_000;
 
 export type Span = { readonly fromMs: number; readonly toMs: number };
 
@@ -49,6 +65,8 @@ export type Gap = Span & {
   readonly certain: Span;
   /** The usual time between two acknowledgements before the gap, or null if there were too few. */
   readonly usualIntervalMs: number | null;
+  /** The longest time for which the producer rests by itself, or null if it is irregular. */
+  readonly restMsMax: number | null;
   /** The first sign that writes could not succeed promptly, and whether the producer was writing as usual until then. */
   readonly obstacle: { readonly atMs: number; readonly wasWriting: boolean } | null;
   /** The time from the first to the last request that failed or was overdue. */
@@ -59,15 +77,16 @@ export type Gap = Span & {
   readonly lastError: string | null;
 };
 
-export type WriteGap = WritePath & {
-  /** For a gap on the whole topic, `partition` is that of the write that ended it. */
-  readonly scope: 'partition' | 'topic';
-  /** The timeout in the producer's requests, if it is known. */
-  readonly timeoutMs: number | undefined;
-  readonly gap: Gap;
-  /** The time since the latest acknowledgement on any partition. Set for an open gap of a producer that uses several. */
-  readonly topicGap?: Gap;
-};
+export type WriteGap = WritePath &
+  InstanceKey & {
+    /** For a gap on the whole topic or on one connection, `partition` is that of the write that ended it. */
+    readonly scope: 'partition' | 'topic' | 'connection';
+    /** The timeout in the producer's requests, if it is known. */
+    readonly timeoutMs: number | undefined;
+    readonly gap: Gap;
+    /** The time since the latest acknowledgement on any partition. Set for an open gap of a producer that uses several. */
+    readonly topicGap?: Gap;
+  };
 
 /** The records that were first rejected with one error at about the same time. */
 export type WriteRejection = WritePath & {
@@ -83,6 +102,7 @@ export type WriteRejection = WritePath & {
 };
 
 export type ProducerCosts = {
+  readonly instances: readonly ProducerInstance[];
   readonly gaps: readonly WriteGap[];
   readonly rejections: readonly WriteRejection[];
   /** False if some producers were not observed, because there were more than `maxObservedProducers`. */

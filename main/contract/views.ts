@@ -346,6 +346,8 @@ export type ProducerView = {
   readonly topic: string;
   /** The `acks` of the latest request. −1 means all. */
   readonly acks: number;
+  /** Set if processes with this client id write with different `acks`. */
+  readonly hasMixedAcks?: true;
   /** The timeout in the latest request, which most clients set to their `request.timeout.ms`. */
   readonly timeoutMs?: number;
   /** The name of the client library, if the client reported it. */

@@ -2,7 +2,7 @@
 
 import { between, type Interval } from '../core/interval.ts';
 import { pauseMsMin, recentMs } from '../core/pauses.ts';
-import type { Gap, Span } from './producer-views.ts';
+import { activeProducerMs, type Gap, type ProducerInstance, type Span, type WriteGap } from './producer-views.ts';
 
 /** An interval of up to this many usual ones is normal jitter. */
 const jitterFactor = 1.5;
@@ -20,23 +20,33 @@ export const intersect = (one: Span, other: Span): Span => ({
 export const findOverdueMs = (usualIntervalMs: number | null): number =>
   usualIntervalMs === null ? recentMs : Math.max(jitterFactor * usualIntervalMs, usualIntervalMs + noticeMsMax);
 
-export const isUnusual = ({ certain, usualIntervalMs }: Gap): boolean =>
-  usualIntervalMs !== null && lengthOf(certain) >= jitterFactor * usualIntervalMs + pauseMsMin;
+/** Returns the instances that were several processes at any time since shortly before `sinceMs`. */
+export const listShared = (instances: readonly ProducerInstance[], sinceMs: number): readonly ProducerInstance[] =>
+  instances.filter(({ sharedMs }) => sharedMs >= sinceMs - activeProducerMs);
+
+/** Keeps the gaps that belong to one process. Where several cannot be told apart, only those of a connection do. */
+export function keepAttributable(gaps: readonly WriteGap[], shared: readonly ProducerInstance[]): readonly WriteGap[] {
+  return gaps.filter(({ topic, instance, scope }) => {
+    const isShared = shared.some((each) => each.topic === topic && each.instance === instance);
+    return isShared === (scope === 'connection');
+  });
+}
 
 /** Whether the producer had stopped writing before the obstacle arose, and no request of it met the obstacle. */
 export const wasIdle = ({ obstacle, requests }: Gap): boolean => obstacle?.wasWriting === false && requests === null;
 
 /**
  * A pause lasts at most as long as its gap. It lasts at least as long as requests failed or waited, and as the gap
- * exceeded the usual interval. The latter needs a producer that was writing before and after, since it may have ended.
+ * exceeded the longest rest of a steady producer. The latter needs an obstacle, and a producer that was writing before
+ * and after it, since it may have ended.
  */
 export function measurePause(gap: Gap): Interval {
   const certain = intersect(gap.certain, gap);
   // A request can outlast a producer that never returns.
   const witnessed = gap.hasEnded ? certain : intersect(certain, { fromMs: gap.fromMs, toMs: gap.presentMs });
   const troubledMs = gap.requests === null ? 0 : lengthOf(intersect(gap.requests, witnessed));
-  const isInterruption = gap.hasEnded && gap.obstacle?.wasWriting !== false && isUnusual(gap);
-  const excessMs = isInterruption ? lengthOf(certain) - (gap.usualIntervalMs ?? 0) : 0;
+  const isInterruption = gap.hasEnded && gap.obstacle?.wasWriting === true;
+  const excessMs = isInterruption ? lengthOf(certain) - (gap.restMsMax ?? Infinity) : 0;
   const leastMs = dropShort(Math.max(troubledMs, excessMs));
   return between(leastMs, gap.hasEnded ? dropShort(lengthOf(gap)) : null);
 }

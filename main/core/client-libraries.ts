@@ -16,3 +16,11 @@ export const splitsLargeBatches = (software: string | undefined): boolean => sof
 /** Whether a producer closes the connection when it gives up on a request. Java and KafkaJS can keep it open. */
 export const disconnectsOnTimeout = (software: string | undefined): boolean =>
   /rdkafka|confluent-kafka/.test(software ?? '');
+
+/** Whether a producer closes a connection whose request has timed out. An open connection then shows that it waits. */
+export const closesTimedOutConnections = (software: string | undefined): boolean =>
+  software === 'apache-kafka-java' || disconnectsOnTimeout(software);
+
+/** Whether a library uses this client id if the application sets none, so that unrelated programs share it. */
+export const isDefaultClientId = (clientId: string): boolean =>
+  /^(|rdkafka|kafkajs|kgo|sarama|console-producer|(kafka-python-|aiokafka-)?producer-\d+)$/.test(clientId);

@@ -66,6 +66,10 @@ export class ClusterViewPublisher {
     return { ...view, results: this.#results.results, earlierResults: this.#store.earlier };
   }
 
+  get evidence(): FailureResultTracker['evidence'] {
+    return this.#results.evidence;
+  }
+
   /** Returns the current view and the number of the last delta that it includes. */
   snapshot(): { readonly number: number; readonly view: ClusterView } {
     this.#publishDelta();

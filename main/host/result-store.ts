@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import { claimSchema, type Claim } from '../contract/claims.ts';
 import type { ClientResult, FailureResultView, StoredResult } from '../contract/episode-views.ts';
 import { listResults, resultsMax, toPublicRow } from '../contract/stored-results.ts';
 import { atLeast, unknown, type Interval } from '../core/interval.ts';
@@ -60,6 +61,9 @@ const resultsSchema = v.array(
     startWallMs: v.number(),
     summary: v.string(),
     sentences: v.array(v.string()),
+    lossNote: v.optional(v.string()),
+    explanation: v.optional(v.string()),
+    claims: v.optional(v.array(claimSchema)),
     isUneventful: v.optional(v.literal(true)),
     caveat: v.string(),
     hasLoss: v.boolean(),
@@ -86,7 +90,11 @@ function interrupt(result: StoredResult): StoredResult {
     duplicated: widen(row.duplicated),
     lostByTopic: row.lostByTopic?.map(({ topic, lost }) => ({ topic, lost: atLeast(lost.least) })),
   }));
-  return { ...result, clients, isFinal: true, caveat: `${interruptedCaveat} ${result.caveat}`.trim() };
+  const claims = result.claims?.map((claim): Claim => {
+    const isCounted = claim.coverage === 'complete' && (claim.measure === 'lost' || claim.measure === 'duplicated');
+    return isCounted ? { ...claim, bounds: atLeast(claim.bounds.least), coverage: 'notObserved' } : claim;
+  });
+  return { ...result, clients, claims, isFinal: true, caveat: `${interruptedCaveat} ${result.caveat}`.trim() };
 }
 
 export class ResultStore {

@@ -1,19 +1,20 @@
 import { expect, test } from 'vitest';
-import { ProducerVariants } from '../broker/reporting/producer-variants.ts';
+import { ProducerConnections } from '../broker/reporting/producer-connections.ts';
 import { SeenProducers } from '../cluster/view/seen-producers.ts';
 import { disconnectedProducerListedMs } from '../contract/observed-producers.ts';
 import { judgeProducer } from './judge-producer.ts';
 
-function setUp() {
-  const [variants, seen] = [new ProducerVariants(), new SeenProducers()];
-  const report = { clientId: 'shop', topic: 'orders', acks: 1, failedRequests: 0, outcomes: [], receipts: [] };
+function setUp(clientId = 'shop') {
+  const [connections, seen] = [new ProducerConnections(), new SeenProducers()];
+  const report = { clientId, topic: 'orders', acks: 1, failedRequests: 0, outcomes: [], receipts: [] };
   const connect = (acks: number) => {
     const path = { isOpen: true, isReading: true, writtenBytes: 0, unsentBytes: 0 };
-    const write = (atMs: number) => variants.add({ acks, isIdempotent: acks === -1, timeoutMs: 1 }, path, atMs);
+    const write = (atMs: number) =>
+      connections.add({ acks, producerId: acks === -1 ? 1 : null, timeoutMs: 1 }, path, atMs);
     return { write, exit: () => (path.isOpen = false) };
   };
   const list = (nowMs: number) => {
-    seen.add(1, { ...report, isConnected: true, variants: variants.take() });
+    seen.add(1, { ...report, isConnected: true, connections: connections.take() });
     return seen.list(nowMs).map(({ acks, isConnected }) => [acks, isConnected]);
   };
   return { unsafe: connect(1), safe: connect(-1), list };
@@ -38,6 +39,14 @@ test('a producer that restarts with the fix replaces its earlier entry', () => {
   expect(list(2)).toEqual([[1, false]]);
   safe.write(3);
   expect(list(4)).toEqual([[-1, true]]);
+});
+
+test('a safe script does not replace an unsafe one that also had the default client id', () => {
+  const { unsafe, safe, list } = setUp('rdkafka');
+  unsafe.write(1);
+  unsafe.exit();
+  safe.write(3);
+  expect(list(4)).toContainEqual([1, false]);
 });
 
 test.each([

@@ -16,7 +16,7 @@ const client = (name: string, changes: Partial<ClientResult>): ClientResult => (
   ...changes,
 });
 const group = { role: 'group', failed: null, rejected: null, retried: null, lost: null, duplicated: null } as const;
-const rowsOf = (clients: readonly ClientResult[]) => buildFailureTables(clients, false).flatMap(({ rows }) => rows);
+const rowsOf = (clients: readonly ClientResult[]) => buildFailureTables(clients).flatMap(({ rows }) => rows);
 
 test('the rows keep the bounds of their figures', () => {
   const clients = [
@@ -36,5 +36,5 @@ test('the rows keep the bounds of their figures', () => {
 test('an unknown figure is never shown as zero, and has its reason', () => {
   const [row] = rowsOf([client('a', { pauseMs: unknown, lost: unknown, duplicated: null })]);
   expect(row?.figures.map(formatFigure)).toEqual(['unknown', 'unknown', '0', 'unknown']);
-  expect(row?.figures[0]?.cause).toBe('No broker can tell yet which records survived.');
+  expect(row?.figures[0]?.cause).toBe('No broker could see all of this.');
 });

@@ -1,71 +1,67 @@
 // Builds the rows of the result card for the user's own clients. The brokers observe these from outside, so a figure is
 // an interval, and the card shows its bounds.
 
+import type { Claim, ClaimMeasure } from '../contract/claims.ts';
 import type { ClientResult } from '../contract/episode-views.ts';
-import { toPublicPause } from '../contract/waits.ts';
 import { formatCount, formatDuration, plural } from '../core/format.ts';
-import { isUnknown, mayBePositive, none, type Interval } from '../core/interval.ts';
+import { mayBePositive, none, unknown, type Interval } from '../core/interval.ts';
 import { describeGaps, formatTarget } from '../results/episodes/gap-sentences.ts';
-import { countFigure, unknownFigure, type CardFigure, type CardRow, type CardTable } from './result-card.ts';
+import { toFigure } from './claim-figures.ts';
+import type { CardFigure, CardRow, CardTable } from './result-card.ts';
 
-const pauseColumn = { label: 'Longest pause', tip: 'The longest period in which the client waited' };
+const producerColumns = [
+  { label: 'Lost', tip: 'Records that were acknowledged, and are not in the log' },
+  { label: 'Duplicated', tip: 'Additional copies of a record in the log' },
+  { label: 'Rejected', tip: 'Records that got an error from a broker, and are not in the log' },
+  { label: 'Longest pause', tip: 'The longest period in which the producer waited without an acknowledgement' },
+];
+const groupColumns = [
+  { label: 'Could not fetch', tip: 'The longest period in which a failure kept records from the group' },
+];
 
-export function buildFailureTables(clients: readonly ClientResult[], isFinal: boolean): CardTable[] {
-  const producers = clients.filter(({ role }) => role !== 'group');
-  const groups = clients.filter(({ role }) => role === 'group');
+/** `claims` explain the figures without an upper bound. The results of earlier versions have none. */
+export function buildFailureTables(clients: readonly ClientResult[], claims: readonly Claim[] = []): CardTable[] {
+  const listRows = (areGroups: boolean): CardRow[] =>
+    clients.filter(({ role }) => (role === 'group') === areGroups).map((client) => toRow(client, claims));
   const tables = [
-    {
-      title: 'Producer',
-      barTitle: '',
-      columns: [
-        { label: 'Lost', tip: 'Records that were acknowledged, and are not in the log' },
-        { label: 'Duplicated', tip: 'Additional copies of a record in the log' },
-        { label: 'Rejected', tip: 'Records that got an error, and are not in the log' },
-        {
-          ...pauseColumn,
-          tip: `${pauseColumn.tip}. Producers that share a client id count as one, and each may have waited longer.`,
-        },
-      ],
-      rows: producers.map((client) => toRow(client, listRecordFigures(client, isFinal))),
-    },
-    { title: 'Group', barTitle: '', columns: [pauseColumn], rows: groups.map((client) => toRow(client, [])) },
+    { title: 'Producer', barTitle: '', columns: producerColumns, rows: listRows(false) },
+    { title: 'Group', barTitle: '', columns: groupColumns, rows: listRows(true) },
   ];
   return tables.filter(({ rows }) => rows.length > 0);
 }
 
 /** A result lists only the clients that its failure may have affected. */
-function toRow(client: ClientResult, recordFigures: readonly CardFigure[]): CardRow {
+function toRow(client: ClientResult, claims: readonly Claim[]): CardRow {
+  const { role, name } = client;
+  const own = claims.filter(({ subject }) =>
+    role === 'workload' ? subject.kind === 'demo' : subject.kind === role && subject.name === name,
+  );
+  const select = (measure: ClaimMeasure, stored: Interval | null, tone: CardFigure['tone']): CardFigure => {
+    const bounds = stored ?? unknown;
+    const coverage = bounds.most === null ? 'notObserved' : 'complete';
+    return toFigure(own.find((claim) => claim.measure === measure) ?? { measure, bounds, coverage }, tone);
+  };
+  const figures =
+    role === 'group'
+      ? [select('readsUnavailableMs', client.pauseMs, 'plain')]
+      : [
+          select('lost', client.lost, 'lost'),
+          select('duplicated', client.duplicated, 'degraded'),
+          select('rejected', client.rejected, 'degraded'),
+          explainPause(select('writesUnavailableMs', client.pauseMs, 'plain'), client),
+        ];
   return {
-    client: client.role === 'workload' ? 'Demo' : client.name || 'No client id',
+    client: role === 'workload' ? 'Demo' : name || 'No client id',
     detail: [...listErrors(client), ...listObservations(client)].join(', '),
     bar: null,
-    figures: [...recordFigures, toPauseFigure(client)],
+    figures,
     isUnaffected: false,
   };
 }
 
-function listRecordFigures({ lost, duplicated, rejected }: ClientResult, isFinal: boolean): CardFigure[] {
-  return [
-    toCountFigure(lost, 'lost', `No broker can tell ${isFinal ? '' : 'yet '}which records survived.`),
-    toCountFigure(duplicated, 'degraded', 'The logs were not read to their end.'),
-    toCountFigure(rejected, 'degraded', 'The rejected records were not counted.'),
-  ];
-}
-
-function toCountFigure(count: Interval | null, tone: CardFigure['tone'], unknownCause: string): CardFigure {
-  if (count === null || isUnknown(count)) return unknownFigure(unknownCause);
-  const { least, most } = count;
-  if (most === null) return { ...countFigure(least, tone), bound: 'at least' };
-  if (least === most) return countFigure(most, tone);
-  return { ...countFigure(most, tone), bound: least === 0 ? 'up to' : `${formatCount(least)} to` };
-}
-
-function toPauseFigure(client: ClientResult): CardFigure {
-  const { pauseMs, isPauseMinimum, isPauseMaximum } = toPublicPause(client.pauseMs);
-  if (pauseMs === null) return unknownFigure('No broker could see whether the client waited.');
-  if (pauseMs === 0) return { text: 'none', tone: 'muted' };
-  const bound = isPauseMinimum ? 'at least' : isPauseMaximum ? 'up to' : undefined;
-  return { text: formatDuration(pauseMs), bound, tone: 'plain', cause: describeGaps([client]).join(' ') || undefined };
+function explainPause(figure: CardFigure, client: ClientResult): CardFigure {
+  if (client.pauseMs.most === 0) return { text: 'none', tone: 'muted' };
+  return { ...figure, cause: [...describeGaps([client]), figure.cause ?? ''].join(' ').trim() || undefined };
 }
 
 function listErrors({ role, failed, rejected, retried }: ClientResult): string[] {

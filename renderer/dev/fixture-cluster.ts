@@ -37,7 +37,7 @@ export class FixtureCluster {
     this.#views = new FixtureViews(this.#world);
     this.#traffic = new FixtureTraffic(this.#world, this.#views);
     this.#data = new FixtureTopicEndpoints(this.#world);
-    this.#results = new FailureResultTracker(this.#views.snapshot().view);
+    this.#results = new FailureResultTracker(this.#views.snapshot().view, undefined, this.#traffic.account);
   }
 
   /** Advances the simulated clock by `stepMs` and returns the cluster state update to send to the UI. */

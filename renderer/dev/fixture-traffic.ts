@@ -1,5 +1,6 @@
 // Simulates the fixture cluster's traffic: the workload's records, replication, catching up and offset commits.
 
+import { FixtureAccount } from './fixture-account.ts';
 import type { FixtureViews } from './fixture-views.ts';
 import {
   type FixtureClusterState,
@@ -10,6 +11,7 @@ import {
 } from './fixture-world.ts';
 
 export class FixtureTraffic {
+  readonly account = new FixtureAccount();
   readonly #world: FixtureClusterState;
   readonly #views: FixtureViews;
 
@@ -52,6 +54,7 @@ export class FixtureTraffic {
           },
           null,
         );
+        this.account.addPause({ fromMs: workload.stalledSinceMs, toMs: this.#world.nowMs });
         workload.stalledSinceMs = null;
       }
       const wanted = workload.stalledSinceMs === null ? workload.target * (0.96 + 0.08 * this.#world.nextRandom()) : 0;

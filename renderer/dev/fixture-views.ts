@@ -8,6 +8,7 @@ import type {
   QuorumView,
   WorkloadView,
 } from '../../main/contract/views.ts';
+import { demoClientId } from '../../main/core/own-clients.ts';
 import {
   type FixtureBroker,
   electionTimeoutMs,
@@ -211,6 +212,10 @@ export class FixtureViews {
       quorum: this.quorum(),
       groups: this.#world.groups.map((group) => this.groupView(group)),
       workload: this.workloadView(),
+      owned: [
+        { kind: 'topic', name: workloadTopic, owner: 'demo' },
+        { kind: 'client', name: demoClientId, owner: 'demo' },
+      ],
       faults: this.#world.faults,
       events: this.#world.events.slice(-2000),
       monotonicMs: this.#world.nowMs,

@@ -26,8 +26,12 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
   await expect(clusterPage.workloadCounts()).toHaveAttribute('data-tip', /acknowledged [\d,]{3}/, eventually);
 
   await clusterPage.brokerAction(1, 'Kill');
-  await expect(headline).toContainText(/broker 1 was killed, but nothing [a-z ]*lost so far\./, eventually);
-  await expect(headline).toContainText(/Writes paused for [^?≤≥]*\d m?s/, eventually);
+  await expect(headline).toContainText(
+    /broker 1 was killed\. No acknowledged record has been lost so far\./,
+    eventually,
+  );
+  // The brokers state the outage until they know the demo's rhythm. A timing test checks the demo's pause.
+  await expect(headline).toContainText(/(The demo paused|of orders were offline) for [^?≤≥]*\d m?s/, eventually);
   await expect(headline.locator('time')).toHaveText(/^\d\d:\d\d:\d\d$/);
   await expect(
     page.getByText('Broker 1 was killed.', { exact: true }).and(page.locator('[aria-label="Notices"] *')),
@@ -90,7 +94,7 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
   // The engine keeps the result, so it is still listed after a reload.
   await page.reload();
   await headline.getByRole('button', { name: 'Earlier results' }).click();
-  await expect(dialog).toContainText(/Broker 1 was killed\. .* Writes paused for .* lost\./);
+  await expect(dialog).toContainText(/Broker 1 was killed\. .* offline for .* No acknowledged record was lost\./);
   await expect(dialog.getByRole('row', { name: /^Demo/ })).toBeVisible();
   await expect(dialog.getByRole('button', { name: 'Replay' })).toHaveCount(0);
   await expectAccessible(page, 'recent results', 'dialog, [role=dialog]');

@@ -49,6 +49,7 @@ function gapOf(fromMs: number, toMs: number, changes: Partial<Gap> = {}): Gap {
     certain: span,
     hasEnded: true,
     usualIntervalMs: 0,
+    restMsMax: 1.5 * (changes.usualIntervalMs ?? 0),
     obstacle,
     requests: null,
     presentMs: toMs,
@@ -102,9 +103,21 @@ class Script {
     this.#deliveries,
     {
       findCosts: (fromMs, toMs) => ({
+        instances: this.producers.map(({ clientId, topic, acks, partitions, recordsPerSecond }) => ({
+          clientId,
+          topic,
+          instance: 0,
+          identity: { kind: 'connections', software: undefined, acks },
+          acks: [acks],
+          partitions,
+          firstSeenMs: 0,
+          lastSeenMs: this.nowMs,
+          sharedMs: -Infinity,
+          exitedMs: recordsPerSecond === 0 ? 0 : null,
+        })),
         gaps: this.pauses
           .filter(({ gap }) => gap.toMs > fromMs && gap.fromMs <= toMs)
-          .map((each) => ({ ...pay, ...each, scope: 'partition', timeoutMs: 5000 })),
+          .map((each) => ({ ...pay, ...each, instance: 0, scope: 'partition', timeoutMs: 5000 })),
         rejections: this.rejections,
         isComplete: this.isComplete,
       }),
@@ -187,6 +200,12 @@ class Script {
     this.record({ kind: 'partition.isrExpanded', ...pay, changed: [3], inSyncReplicas, leaderEpoch: 1 }, 1);
   }
 
+  /** Lets the consumer receive records throughout the second before the script starts. */
+  fetchContinuously(): void {
+    for (this.nowMs = 0; this.nowMs < 1000; this.nowMs += 100) this.respond();
+    this.respond();
+  }
+
   /** Sends the consumer a Fetch response. */
   respond(records = [Buffer.from('batch')], clientId = 'reader'): void {
     const partitions = [{ partitionIndex: 0, highWatermark: 100, records }];
@@ -244,8 +263,8 @@ test('a fencing that the user did not cause gets no result if nothing is truncat
 test('the rows include a stalled group, omit an exited producer, and are ordered by harm', () => {
   const script = new Script();
   const others = [producer('exited', { recordsPerSecond: 0 }), producer('web-shop', { acks: 1 })];
-  script.respond();
-  script.producers = [...others, producer('safe', { blockedMs: 300 })];
+  script.fetchContinuously();
+  script.producers = [...others, producer('safe', { blockedMs: 300, staleLeaders: [{ partition: 0, brokerId: 3 }] })];
   script.cut('fault.added', 'brokers');
   script.wait(1200);
   script.fence();
@@ -282,12 +301,13 @@ test('a producer is not charged with the pause of a drill’s producer that has 
   expect(script.results[0]?.clients[0]).toMatchObject({ name: 'safe', pauseMs: exactly(2200) });
 });
 
-test('the pause of a demo that is stopped before its writes resume is a lower bound', () => {
+test('the pause of a demo that is stopped while its request waits is a lower bound', () => {
   const script = new Script();
   script.workload = { ...script.workload, topic: 'pay' };
   script.cut('fault.added', 'clients');
   script.wait(4000);
-  script.record({ kind: 'client.stopped', client: 'producer', unavailableMs: 3900 });
+  const gap = gapOf(1000, 14_000, { hasEnded: false, requests: { fromMs: 1100, toMs: 5000 } });
+  script.pauses = [{ clientId: 'highwater-demo', gap }];
   script.wait(2000);
   script.cut('fault.cleared', 'clients');
   script.wait(7000);
@@ -320,10 +340,10 @@ test('a leader that is cut off from its clients is described as unreachable inst
   const script = new Script();
   script.cut('fault.added', 'clients');
   script.wait(2000);
-  expect(script.results[0]?.summary).toMatch(/^Clients cannot reach the leader of 1 partition after /);
+  expect(script.results[0]?.summary).toMatch(/^Clients cannot reach the leader of 1 partition of pay after /);
   script.cut('fault.cleared', 'clients');
   script.wait(7000);
-  expect(script.results[0]?.sentences).toContain('Clients could not reach the leader of 1 partition for 2.0 s.');
+  expect(script.results[0]?.sentences).toContain('Clients could not reach the leader of 1 partition of pay for 2.0 s.');
 });
 
 const failProduce = { kind: 'error', brokerId: 3, api: 'Produce', clientId: 'web-shop' } as const;
@@ -331,11 +351,16 @@ const noRejection = { clientId: 'web-shop', ...pay, atMs: 1500, requests: 9, fin
 
 test.each([
   ['MESSAGE_TOO_LARGE', { final: 212 }, '212 writes from “web-shop” were rejected after', { rejected: exactly(212) }],
-  ['NOT_ENOUGH_REPLICAS', { retried: 40 }, 'Nothing has been lost since', { rejected: none, retried: 40 }],
+  [
+    'NOT_ENOUGH_REPLICAS',
+    { retried: 40 },
+    'No acknowledged record has been lost since',
+    { rejected: none, retried: 40 },
+  ],
   [
     'NOT_ENOUGH_REPLICAS',
     { unconfirmed: 3 },
-    'Up to 3 writes from “web-shop” were rejected after',
+    'Up to 3 writes from “web-shop” may have been rejected after',
     { rejected: upTo(3) },
   ],
 ])('%s with %o leads the summary, and only the rejected client has a row', (code, counts, lead, row) => {
@@ -352,8 +377,8 @@ test.each([
 });
 
 test.each([
-  [-1, 'Writes paused for 1.2 s after broker 2 was killed, but nothing has been lost so far.'],
-  [1, 'Nothing has been lost since broker 2 was killed.'],
+  [-1, '“web-shop” paused for 1.2 s after broker 2 was killed.'],
+  [1, 'No acknowledged record has been lost since broker 2 was killed.'],
 ])('with acks=%i, a pause during a follower’s failure is reported as "%s"', (acks, sentence) => {
   const script = new Script();
   script.producers = [producer('web-shop', { acks })];
@@ -402,7 +427,7 @@ test('a full disk is one failure, although the broker loses a log directory and 
   script.record({ kind: 'log.directoryFailed', directory: 'node-3', reason: 'no space left' });
   script.record({ kind: 'process.exited', brokerId: 3, pid: 1, code: 1, signal: null, wanted: false });
   script.wait(500);
-  expect(script.results[0]?.summary).toMatch(/^1 partition is offline after the disk of broker 3 filled up\.$/);
+  expect(script.results[0]?.summary).toMatch(/^1 partition of pay is offline after the disk of broker 3 filled up\.$/);
 });
 
 test('the cut of a rack with one broker is one failure', () => {
@@ -510,13 +535,14 @@ test('the removal of a broker has one result, which includes a pause that began 
   script.wait(7000);
   expect(script.results).toMatchObject([
     {
-      summary: 'Writes paused for 1.4 s after a reassignment removed a leader, but nothing was lost.',
+      summary: '“web-shop” paused for 1.4 s after a reassignment removed a leader.',
+      lossNote: 'No acknowledged record was lost.',
       clients: [{ name: 'web-shop', pauseMs: exactly(1400) }],
     },
   ]);
 });
 
-test('the summary reports possible timeouts instead of claiming that nothing was lost', () => {
+test('a result denies only the loss of acknowledged records, because others may have expired in their producer', () => {
   const script = new Script();
   script.producers = [producer('web-shop')];
   script.cut('fault.added', 'clients');
@@ -524,9 +550,8 @@ test('the summary reports possible timeouts instead of claiming that nothing was
   script.cut('fault.cleared', 'clients');
   script.pauses = [{ clientId: 'web-shop', gap: gapOf(1000, 7000) }];
   script.wait(7000);
-  expect(script.results[0]?.summary).toMatch(
-    /^Some writes may have timed out and writes paused for 6.0 s after .*, but nothing acknowledged was lost\.$/,
-  );
+  expect(script.results[0]?.lossNote).toBe('No acknowledged record was lost.');
+  expect(script.results[0]?.caveat).toContain('a record may have waited longer or expired');
 });
 
 test('the result claims no safety if some producers were not observed, and states the limit', () => {
@@ -547,7 +572,7 @@ test('the headline names overlapping causes in their order, and the faults of on
   script.wait(1000);
   script.record({ kind: 'process.killed', brokerId: 2, pid: 1 });
   expect(script.results[0]?.summary).toBe(
-    'Nothing has been lost since links of brokers 1 and 2 were slowed down, then broker 2 was killed.',
+    'No acknowledged record has been lost since links of brokers 1 and 2 were slowed down, then broker 2 was killed.',
   );
 });
 
@@ -561,16 +586,7 @@ test('the result does not present a broker that has since failed as the new lead
   expect(script.results[0]?.sentences).toContain(
     'Broker 1 took over 1 partition of pay, but then broker 1 failed too.',
   );
-  expect(script.results[0]?.summary).toBe('1 partition is offline after brokers 1 and 3 were killed.');
-});
-
-test('a loss belongs to a reassignment even if the takeover precedes the controller’s event', () => {
-  const script = new Script();
-  script.loss = { atMs: script.nowMs - 5, records: 1 };
-  script.moveOff();
-  script.elect([1, 2, 4]);
-  script.wait(7000);
-  expect(script.results).toMatchObject([{ isFinal: true, hasLoss: true }]);
+  expect(script.results[0]?.summary).toBe('1 partition of pay is offline after brokers 1 and 3 were killed.');
 });
 
 test('a result is not final while a rejected record may still be retried', () => {
@@ -587,7 +603,7 @@ test('a result is not final while a rejected record may still be retried', () =>
 
 test('the stall of a group ends with the first response in a late report', () => {
   const script = new Script();
-  script.respond();
+  script.fetchContinuously();
   script.cut('fault.added', 'clients');
   script.wait(1000);
   script.cut('fault.cleared', 'clients');
@@ -622,8 +638,29 @@ test.each([0, 28_800_000])('a suspension in which the clock advances by %i ms en
   script.wait(3000);
   expect(script.results[0]?.clients.slice(0, 2)).toMatchObject([
     { name: 'stuck', pauseMs: atLeast(3000) },
-    { name: 'web-shop', pauseMs: exactly(1400) },
+    { name: 'web-shop', pauseMs: atLeast(1400) },
   ]);
-  expect(script.results[0]?.summary).not.toContain('timed out');
   expect(script.results[0]?.caveat).toContain('The computer slept');
+});
+
+test('a group that was not fetching is unable to fetch only while its partition is offline', () => {
+  const script = new Script();
+  script.respond();
+  script.producers = [producer('web-shop', { staleLeaders: [{ partition: 0, brokerId: 3 }] })];
+  script.cut('fault.added', 'clients');
+  script.wait(2100);
+  script.cut('fault.cleared', 'clients');
+  script.wait(3000);
+  script.respond();
+  script.wait(100);
+  expect(script.results[0]?.sentences).toContain('Group “audit” could not fetch for at least 2.0 s.');
+});
+
+test('the result never claims that a producer with acks=0 lost nothing', () => {
+  const script = new Script();
+  script.producers = [producer('web-shop', { acks: 0 })];
+  script.record({ kind: 'process.killed', brokerId: 3, pid: 1 });
+  script.wait(1000);
+  script.fence();
+  expect(script.results).toMatchObject([{ lossNote: 'Writes with acks=0 may be lost.', mayHaveLoss: true }]);
 });

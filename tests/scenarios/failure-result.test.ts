@@ -66,9 +66,9 @@ test.each([9, 43, 54, 57, 62, 69])('in random drill %i, the headline agrees with
 
 test('without the brokers’ receipts, the result makes no claim that nothing was lost', () => {
   const { result } = watch(load('leader-crash'));
-  expect(result?.summary).toMatch(/^Losses are unknown after broker \d was killed\.$/);
+  expect(result).toMatchObject({ lossNote: 'Losses are unknown.', mayHaveLoss: true });
   expect(result?.sentences.join(' ')).toMatch(
-    /took over 1 partition of payments\. .*1 partition was offline for [\d.]+ m?s\./,
+    /took over 1 partition of payments\. .*1 partition of payments was offline for [\d.]+ m?s\./,
   );
 });
 
@@ -171,9 +171,4 @@ test('the replay and the drill are about the affected topic that was being writt
   expect(plan.producers).toMatchObject([{ name: 'shop', topic: 'payments', rate: 10, settings: { acks: 1 } }]);
   expect(plan.configs).toEqual({ 'replica.lag.time.max.ms': '7000' });
   expect(plan.topics).toMatchObject([{ configs: { 'flush.messages': '1' } }]);
-});
-
-test('the result never claims that a producer with acks=0 lost nothing', () => {
-  const { result } = watch(withProducer(load('leader-crash'), () => ({ acks: 0 })));
-  expect([result?.sentences.at(-1), result?.mayHaveLoss]).toEqual(['Writes with acks=0 may be lost.', true]);
 });

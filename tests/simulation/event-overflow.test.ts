@@ -38,7 +38,9 @@ test('results stay the same and the headline stays green after more kills than t
   );
   await killAndRestart(partitions[0]?.leader ?? NaN);
   const [first] = finalResultsOf(await until('the result is final', (view) => finalResultsOf(view).length === 1));
-  expect(first?.sentences.join(' ')).toMatch(/took over 30 partitions of orders\. .* Nothing was lost\.$/);
+  expect(first?.sentences.join(' ')).toMatch(
+    /took over 30 partitions of orders\. .* No acknowledged record was lost\.$/,
+  );
   const brokerIds = [1, 2, 1, 2, 3];
   for (const brokerId of brokerIds) await killAndRestart(brokerId);
   const view = await until('every result is final', ({ results }) => results?.every(({ isFinal }) => isFinal) === true);
@@ -47,6 +49,8 @@ test('results stay the same and the headline stays green after more kills than t
   const [stored, ...later] = finalResultsOf(view);
   expect(stored).toEqual(first);
   expect(later.map(({ sentences }) => sentences[0])).toEqual(brokerIds.map((id) => `Broker ${id} was killed.`));
-  expect(later.map(({ sentences }) => sentences.at(-1))).toEqual(brokerIds.map(() => 'Nothing was lost.'));
+  expect(later.map(({ sentences }) => sentences.at(-1))).toEqual(
+    brokerIds.map(() => 'No acknowledged record was lost.'),
+  );
   expect(buildClusterStatusSummary(buildClusterModel(view), 0).tone).toBe('good');
 });

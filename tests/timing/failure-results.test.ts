@@ -58,7 +58,7 @@ test('partitions that are added after a kill do not change its result', async ()
   await kill(leader);
   const { results } = await restart(leader);
   const sentences = results?.[0]?.sentences;
-  expect(sentences?.join(' ')).toContain('1 partition was offline');
+  expect(sentences?.join(' ')).toContain('1 partition of orders was offline');
   await sendRequestToRunningCluster(cluster.ready.dataDir, 'topic.addPartitions', {
     topic: 'orders',
     count: 7,
@@ -128,7 +128,8 @@ test('injected errors lead the result of the client that got them, and the resul
   await producer.disconnect();
   expect(producers).toMatchObject([{ clientId: 'tracker', failedRequests: 3, lastError: 'MESSAGE_TOO_LARGE' }]);
   const { results } = await cluster.status();
-  expect(results[0]?.summary).toMatch(/^Writes paused for .* with NOT_ENOUGH_REPLICAS, but nothing was lost\.$/);
+  expect(results[0]?.summary).toMatch(/^“tracker” paused for .* with NOT_ENOUGH_REPLICAS\.$/);
+  expect(results[0]?.lossNote).toBe('No acknowledged record was lost.');
   expect(results[1]?.summary).toMatch(/^2 writes from “tracker” were rejected after .* with MESSAGE_TOO_LARGE/);
   expect(results[0]?.clients).toMatchObject([
     { name: 'tracker', failed: 2, rejected: 0, retried: 3, lost: 0, duplicated: 0 },
@@ -143,4 +144,17 @@ test('injected errors lead the result of the client that got them, and the resul
   expect([first, others]).toEqual([results[0], []]);
   expect(interrupted).toMatchObject({ summary: results[1]?.summary, isFinal: true });
   expect(interrupted?.caveat).toMatch(/^The cluster was stopped before this result was complete\./);
+}, 120_000);
+
+test('the brokers measure the demo’s pause within half a second of its own count', async () => {
+  await sendRequestToRunningCluster(cluster.ready.dataDir, 'workload.start', { messagesPerSecond: 200 });
+  await until('the demo has shown its rhythm', ({ workload }) => workload.acknowledged > 1200);
+  await kill(1);
+  const { events, results } = await until('the demo has resumed', (view) => {
+    const isStated = view.results?.[0]?.summary.startsWith('The demo paused for') === true;
+    return isStated && view.workload.unavailableForMs === null;
+  });
+  const ownMs = Math.max(...events.map(({ entry }) => (entry.kind === 'client.recovered' ? entry.unavailableMs : 0)));
+  const row = results?.[0]?.clients.find(({ role }) => role === 'workload');
+  expect(Math.abs((row?.pauseMs.least ?? NaN) - ownMs)).toBeLessThan(500);
 }, 120_000);

@@ -18,8 +18,15 @@ import type { ProduceRequest, ProduceResponse } from '../../wire/protocol/messag
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import { identifyRecords } from '../../wire/records/record-ids.ts';
-import type { ProducerObservation, TransactionEnd, UnobservedWrite, WriteOutcome, WriteReceipt } from '../contract.ts';
-import { ProducerVariants } from './producer-variants.ts';
+import type {
+  ProducerConnection,
+  ProducerObservation,
+  TransactionEnd,
+  UnobservedWrite,
+  WriteOutcome,
+  WriteReceipt,
+} from '../contract.ts';
+import { ProducerConnections } from './producer-connections.ts';
 
 type Context = Pick<RequestContext, 'apiKey' | 'clientId' | 'clientSoftware' | 'receivedMs'>;
 type Mutable<Type> = { -readonly [Name in keyof Type]: Type[Name] };
@@ -29,7 +36,8 @@ type PartitionTraffic = {
   requestMs: number;
   /** The time until which a write may be a retry. */
   retryUntilMs: number;
-  latest: Outcome | null;
+  /** The latest outcome of each connection in the next report. */
+  readonly latest: Map<number, Outcome>;
   receipt: Receipt | null;
 };
 
@@ -37,8 +45,7 @@ type PartitionTraffic = {
 type Traffic = {
   readonly clientId: string;
   readonly topic: string;
-  readonly paths: Set<ResponsePath>;
-  readonly variants: ProducerVariants;
+  readonly connections: ProducerConnections;
   readonly partitions: Map<number, PartitionTraffic>;
   outcomes: Outcome[];
   receipts: WriteReceipt[];
@@ -54,6 +61,7 @@ type Traffic = {
 /** One partition's batch in a request. `errorCode` is null until the response has been written. */
 type Write = {
   readonly traffic: Traffic;
+  readonly connection: ProducerConnection;
   readonly partition: number;
   readonly state: PartitionTraffic;
   readonly batch: RecordBatch | null;
@@ -148,12 +156,13 @@ export class ProducerTraffic implements ResponseObserver {
     for (const topic of request.topicData) {
       const traffic = this.#trafficOf(context, request, topic);
       if (traffic === null) continue;
-      traffic.paths.add(path);
-      for (const { index, records } of topic.partitionData)
-        writes.push(this.#beginWrite(traffic, index, records, context.receivedMs));
       const { acks, timeoutMs, software } = traffic;
-      const isIdempotent = writes.at(-1)?.batch?.hasProducerId === true;
-      traffic.variants.add({ acks, isIdempotent, software, timeoutMs }, path, context.receivedMs);
+      for (const { index, records } of topic.partitionData) {
+        const batch = readBatchHeader(records);
+        const producerId = batch?.hasProducerId === true ? batch.producerId : null;
+        const connection = traffic.connections.add({ acks, producerId, software, timeoutMs }, path, context.receivedMs);
+        writes.push(this.#beginWrite(traffic, connection, index, batch));
+      }
     }
     const exchange = {
       path,
@@ -189,12 +198,11 @@ export class ProducerTraffic implements ResponseObserver {
     this.#unobserved = null;
     this.#identified = { records: 0, bytes: 0 };
     for (const [key, traffic] of this.#traffic) {
-      const { clientId, topic, acks, timeoutMs, software, failedRequests, outcomes, receipts, paths } = traffic;
-      for (const path of paths) if (!path.isOpen) paths.delete(path);
-      const isConnected = paths.size > 0;
-      const variants = traffic.variants.take();
+      const { clientId, topic, acks, timeoutMs, software, failedRequests, outcomes, receipts } = traffic;
+      const connections = traffic.connections.take();
+      const isConnected = connections.some((each) => each.isConnected);
       if (!isConnected) this.#traffic.delete(key);
-      else if (outcomes.length === 0 && !pending.has(traffic) && variants.every((each) => each.isConnected)) {
+      else if (outcomes.length === 0 && !pending.has(traffic) && connections.every((each) => each.isConnected)) {
         if (this.#traffic.size > idleProducersMax && nowMs - traffic.lastRequestMs > silentMsMax)
           this.#traffic.delete(key);
         continue;
@@ -209,10 +217,10 @@ export class ProducerTraffic implements ResponseObserver {
         outcomes,
         receipts,
         isConnected,
-        variants,
+        connections,
       });
       for (const partition of traffic.partitions.values()) {
-        partition.latest = null;
+        partition.latest.clear();
         partition.receipt = null;
       }
       traffic.outcomes = [];
@@ -240,20 +248,19 @@ export class ProducerTraffic implements ResponseObserver {
     this.#onChange();
   }
 
-  #beginWrite(traffic: Traffic, partition: number, records: Buffer | null, receivedMs: number): Write {
-    const unchecked = records === null || records.length < recordBatchOverheadBytes ? null : new RecordBatch(records);
-    // The broker rejects other formats, and reading their offsets can throw.
-    const batch = unchecked?.magic === 2 ? unchecked : null;
+  #beginWrite(traffic: Traffic, connection: ProducerConnection, partition: number, batch: RecordBatch | null): Write {
+    const receivedMs = connection.lastRequestMs;
     const createdWallMs = batch?.baseTimestamp ?? -1;
     const state = traffic.partitions.get(partition) ?? {
       requestMs: -Infinity,
       retryUntilMs: 0,
-      latest: null,
+      latest: new Map<number, Outcome>(),
       receipt: null,
     };
     traffic.partitions.set(partition, state);
     const write: Write = {
       traffic,
+      connection,
       partition,
       state,
       batch,
@@ -276,7 +283,7 @@ export class ProducerTraffic implements ResponseObserver {
     const [records, bytes] = [used.records + countRecords(write), used.bytes + batch.buffer.length];
     if (records > identifiedRecordsMax || bytes > identifiedBytesMax) return;
     this.#identified = { records, bytes };
-    write.ids = identifyRecords(batch, keepsTimestamps(traffic.software, traffic.clientId));
+    write.ids = identifyRecords(batch, keepsTimestamps(write.connection.software, traffic.clientId));
   }
 
   #onWritten(exchange: Exchange, response: Encodable<ProduceResponse> | null): void {
@@ -366,19 +373,21 @@ export class ProducerTraffic implements ResponseObserver {
     kind: WriteOutcome['kind'],
     atMs: number,
   ): WriteReceipt['state'] {
-    const { traffic, errorCode, createdWallMs } = write;
+    const { traffic, connection, errorCode, createdWallMs } = write;
     if (acks === 0) return kind === 'accepted' ? 'acknowledged' : 'uncertain';
     if (errorCode !== ErrorCode.NONE) return errorCode === null ? 'unanswered' : 'failed';
     if (kind !== 'accepted') return 'uncertain';
     // KafkaJS sends a whole request again if any of its partitions has failed.
     const isPartial = writes.length > 1 && writes.some((each) => each.errorCode !== ErrorCode.NONE);
-    if (isPartial && !keepsTimestamps(traffic.software, traffic.clientId)) return 'uncertain';
+    if (isPartial && !keepsTimestamps(connection.software, traffic.clientId)) return 'uncertain';
     const ageMs = Math.max(0, this.#clock.wallMs() - (this.#clock.monotonicMs() - atMs) - createdWallMs);
     const delayMs = ageMs - (traffic.usualAgeMs ?? 0);
     traffic.usualAgeMs = Math.min(traffic.usualAgeMs ?? ageMs, ageMs);
     if (delayMs < resendMsMin) return 'acknowledged';
     // Java fails a batch in flight at its delivery timeout, which is at least its request timeout, and keeps the connection.
-    return delayMs + lateMs >= traffic.timeoutMs && !disconnectsOnTimeout(traffic.software) ? 'uncertain' : 'late';
+    return delayMs + lateMs >= connection.timeoutMs && !disconnectsOnTimeout(connection.software)
+      ? 'uncertain'
+      : 'late';
   }
 
   #addReceipt(
@@ -425,7 +434,8 @@ export class ProducerTraffic implements ResponseObserver {
     const isInterim = kind === 'waiting' || kind === 'sent';
     const records = isInterim ? 0 : countRecords(write);
     const ids = isInterim || kind === 'rejected' ? null : write.ids;
-    const { latest } = state;
+    const connectionId = write.connection.id;
+    const latest = state.latest.get(connectionId);
     // The oldest write without a final outcome represents the others.
     if (latest?.kind === kind && isInterim) return;
     // Plain acknowledgements are merged, but only over a time that is too short to hide a pause.
@@ -443,8 +453,9 @@ export class ProducerTraffic implements ResponseObserver {
     const mayBeClosed = kind === 'waiting' && (!path.isReading || wasSuspended);
     const details = { error, ...flags, ...(mayBeClosed && { mayBeClosed }), ids };
     const stored = kind === 'abandoned' && errorCode === ErrorCode.NONE ? ({ isStored: true } as const) : {};
-    state.latest = { kind, partition, records, receivedMs, atMs, ...details, ...stored };
-    traffic.outcomes.push(state.latest);
+    const outcome = { kind, connectionId, partition, records, receivedMs, atMs, ...details, ...stored };
+    state.latest.set(connectionId, outcome);
+    traffic.outcomes.push(outcome);
   }
 
   #trafficOf(
@@ -466,8 +477,7 @@ export class ProducerTraffic implements ResponseObserver {
       traffic = {
         clientId,
         topic,
-        paths: new Set(),
-        variants: new ProducerVariants(),
+        connections: new ProducerConnections(),
         partitions: new Map(),
         outcomes: [],
         receipts: [],
@@ -506,6 +516,12 @@ function extendReceipt(latest: Receipt, { from, to, lastMs, ids, isIdempotent, t
   return true;
 }
 
+function readBatchHeader(records: Buffer | null): RecordBatch | null {
+  const batch = records === null || records.length < recordBatchOverheadBytes ? null : new RecordBatch(records);
+  // The broker rejects other formats, and reading their offsets can throw.
+  return batch?.magic === 2 ? batch : null;
+}
+
 /** The count comes from a header that may not have been validated, so it can be negative. */
 const countRecords = ({ batch }: Write): number => Math.max(0, batch?.recordCount ?? 0);
 
@@ -518,12 +534,12 @@ function findBaseOffset({ baseOffset, batch }: Write): number {
 }
 
 function classify(write: Write, acks: number, isDelivered: boolean): WriteOutcome['kind'] {
-  const { errorCode, traffic } = write;
+  const { errorCode, connection } = write;
   // With acks=0, a broker reports an error by closing the connection, which does not show which partition has failed.
   if (errorCode === null) return acks === 0 ? 'retriable' : 'abandoned';
   if (errorCode === ErrorCode.NONE) return isDelivered ? 'accepted' : 'abandoned';
   const isSplit =
-    errorCode === ErrorCode.MESSAGE_TOO_LARGE && countRecords(write) > 1 && splitsLargeBatches(traffic.software);
+    errorCode === ErrorCode.MESSAGE_TOO_LARGE && countRecords(write) > 1 && splitsLargeBatches(connection.software);
   if (!isRetriable(errorCode) && !sequenceErrors.has(errorCode) && !isSplit) return 'rejected';
   return isDelivered ? 'retriable' : 'abandoned';
 }

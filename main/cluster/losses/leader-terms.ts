@@ -20,6 +20,8 @@ const takeoverSlackMs = 50;
 export class LeaderTerms {
   /** Ordered by epoch. */
   #terms: Term[] = [];
+  /** When the controller recorded the election of each epoch. */
+  readonly #electedMs = new Map<number, number>();
 
   get first(): Term | undefined {
     return this.#terms[0];
@@ -62,9 +64,19 @@ export class LeaderTerms {
     term.parent = this.#terms.find((each) => each.epoch === epoch) ?? null;
   }
 
-  /** Returns the newest term that had begun by a time. */
+  addElection(epoch: number, atMs: number): void {
+    if (!this.#electedMs.has(epoch)) this.#electedMs.set(epoch, atMs);
+  }
+
+  /**
+   * Returns the newest term that had begun by a time. A leader can record its takeover before the controller records
+   * the election, with which the episode of an unprovoked failover starts. The term counts from the later of the two.
+   * Otherwise, the records that this leader lacks would seem to have been lost before the episode.
+   */
   latestAt(atMs: number): Term | undefined {
-    return this.#terms.findLast(({ sinceMs }) => sinceMs <= atMs);
+    return this.#terms.findLast(
+      ({ epoch, sinceMs }) => Math.max(sinceMs, this.#electedMs.get(epoch) ?? sinceMs) <= atMs,
+    );
   }
 
   /** Returns the term in which a broker appended a request that it received at a time. `offset` is −1 if it is unknown. */
@@ -81,6 +93,7 @@ export class LeaderTerms {
   release(beforeMs: number): void {
     const epochMin = this.latestAt(beforeMs)?.epoch ?? -1;
     this.#terms = this.#terms.filter(({ epoch }) => epoch >= epochMin);
+    for (const epoch of this.#electedMs.keys()) if (epoch < epochMin) this.#electedMs.delete(epoch);
     for (const term of this.#terms) if ((term.parent?.epoch ?? epochMin) < epochMin) term.parent = null;
   }
 }

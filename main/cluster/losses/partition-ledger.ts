@@ -29,7 +29,12 @@ type Scan = { from: number; to: number; term: Term; batches: StoredBatch[] };
 
 export type ReadLog = (brokerId: number, offset: number, bytesMax: number) => readonly StoredBatch[] | null;
 type Period = Pick<HarmQuery, 'fromMs' | 'toMs'>;
-type Writer = { readonly acks: number; readonly isIdempotent: boolean; readonly atMs: number };
+type Writer = {
+  readonly clientId: string;
+  readonly acks: number;
+  readonly isIdempotent: boolean;
+  readonly atMs: number;
+};
 
 /** Consecutive acknowledgements of one client share a receipt for this long. */
 const mergedMsMax = 1000;
@@ -45,7 +50,7 @@ export const mayResend = ({ acks, isIdempotent }: Writer): boolean => acks !== 0
 
 export class PartitionLedger {
   readonly terms = new LeaderTerms();
-  /** The `acks` of each client that has written here. */
+  /** The settings with which each client id has written here. Processes that share an id can have different ones. */
   readonly writers = new Map<string, Writer>();
   /** The time of the latest takeover. A restarted leader reports one even if its epoch has not changed. */
   ledMs = -Infinity;
@@ -79,15 +84,12 @@ export class PartitionLedger {
     if (this.terms.first !== first) this.#releasedEnd = this.terms.first?.startOffset ?? 0;
   }
 
+  addWriter(writer: Writer): void {
+    this.writers.set(`${writer.acks} ${writer.isIdempotent} ${writer.clientId}`, writer);
+  }
+
   /** No receipt is extended across `failureMs`, because each belongs to the result of one failure. */
-  add(
-    brokerId: number,
-    clientId: string,
-    acks: number,
-    reported: WriteReceipt,
-    failureMs: number,
-    nowMs: number,
-  ): void {
+  add(brokerId: number, clientId: string, reported: WriteReceipt, failureMs: number, nowMs: number): void {
     const { state, partition, from, to, firstMs, lastMs, lastFrom, isIdempotent, ids, gaps, transactionalId } =
       reported;
     // Each retry of an idempotent batch must replace the receipt of its first attempt.
@@ -106,11 +108,10 @@ export class PartitionLedger {
           gaps: undefined,
           ids: null,
         };
-        this.add(brokerId, clientId, acks, run, failureMs, nowMs);
+        this.add(brokerId, clientId, run, failureMs, nowMs);
       });
     }
     this.#gapBoundaries += gaps?.length ?? 0;
-    this.writers.set(clientId, { acks, isIdempotent, atMs: lastMs });
     const key = `${from} ${clientId}`;
     const doubt = this.#doubts.size === 0 ? undefined : this.#doubts.get(key);
     const isSameWrite = doubt?.brokerId === brokerId && doubt.firstMs === firstMs;
@@ -249,7 +250,8 @@ export class PartitionLedger {
     const addRemoved = (term: Term, atMs: number, offsets: ReceiptOffsets, copies: Omit<Copies, 'records'>): void => {
       const { from, to } = offsets;
       const start = Math.max(from, findCommonEnd(term, after));
-      const end = atMs >= fromMs ? to : Math.min(to, findCommonEnd(term, before));
+      const isNew = atMs >= fromMs || term.epoch > before.epoch;
+      const end = isNew ? to : Math.min(to, findCommonEnd(term, before));
       if (start >= end || atMs > toMs) return;
       const [first, last] = [countBelow(offsets, start), countBelow(offsets, end)];
       removed.push({
@@ -296,7 +298,7 @@ export class PartitionLedger {
       if (suspects.length > 0 && this.#receipts.findLast(covers) === undefined)
         addRemoved(term, atMs, tail, { ...unowned, ids, isIdempotent, suspects });
     }
-    const old = { ...unowned, ids: null, isIdempotent: false, suspects: [...this.writers.keys()] };
+    const old = { ...unowned, ids: null, isIdempotent: false, suspects: this.listWriters() };
     addRemoved(this.terms.first ?? before, -Infinity, { from: 0, to: this.#releasedEnd }, old);
     return removed;
   }
@@ -438,8 +440,8 @@ export class PartitionLedger {
     return last.to > to && last.lastMs >= own.sinceMs ? { from: last.to, to, leaderEpoch: latest.epoch } : null;
   }
 
-  listWriters(isIncluded: (writer: Writer) => boolean): string[] {
-    return [...this.writers].flatMap(([clientId, writer]) => (isIncluded(writer) ? [clientId] : []));
+  listWriters(isIncluded: (writer: Writer) => boolean = () => true): string[] {
+    return [...new Set([...this.writers.values()].filter(isIncluded).map(({ clientId }) => clientId))];
   }
 
   /** Returns the offset below which the log of a term has the records of a receipt's leader. */

@@ -45,9 +45,20 @@ function setUp({ batchBytes = 100, hasEqualRecords = false } = {}) {
     const [from, atMs] = [state.endOffset, (state.nowMs += 100)];
     const range = { partition: 0, from, to: (state.endOffset += records), lastFrom: from, firstMs: atMs, lastMs: atMs };
     const receipts = [{ state: 'acknowledged', ...range, isIdempotent: false, ids: null, ...changes } as const];
+    const times = { timeoutMs: 30_000, connectedMs: 0, lastRequestMs: atMs };
+    const connections = [{ id: 0, acks: 1, producerId: changes.isIdempotent ? 1 : null, ...times, isConnected: true }];
     ledger.addReport(
       state.leader,
-      { clientId: 'shop', topic: 'orders', acks: 1, failedRequests: 0, outcomes: [], receipts, isConnected: true },
+      {
+        clientId: 'shop',
+        topic: 'orders',
+        acks: 1,
+        failedRequests: 0,
+        outcomes: [],
+        receipts,
+        connections,
+        isConnected: true,
+      },
       atMs,
     );
   };
@@ -161,3 +172,13 @@ test.each(['late', 'uncertain', 'failed', 'unanswered'] as const)(
     expect([0, 1, 2, 9].map(countDuplicates)).toEqual([upTo(2), upTo(1), none, none]);
   },
 );
+
+test('a loss belongs to the period of its election, even if the new leader recorded its takeover first', () => {
+  const { state, record, lead, write, findHarm } = setUp();
+  lead(1, 0, 0);
+  write(10);
+  lead(2, 1, 4);
+  const election = { topic: 'orders', partition: 0, leader: 2, previousLeader: 1, leaderEpoch: 1 };
+  record(3, { kind: 'partition.leaderElected', ...election, inSyncReplicas: [2, 3], unclean: false });
+  expect([findHarm(state.nowMs - 1).lost, findHarm(state.nowMs + 1).lost]).toEqual([exactly(6), none]);
+});

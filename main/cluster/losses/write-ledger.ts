@@ -83,6 +83,10 @@ export class WriteLedger {
     if (entry.kind === 'process.killed' || entry.kind === 'process.exited') this.#downIds.add(entry.brokerId);
     if (entry.kind === 'process.started') this.#downIds.delete(entry.brokerId);
     if (/^(process|fault)\./.test(entry.kind)) this.#failureMs = sinceMs;
+    if (entry.kind === 'partition.leaderElected') {
+      this.#entries.get(`${entry.topic}-${entry.partition}`)?.ledger.terms.addElection(entry.leaderEpoch, sinceMs);
+      this.#latest.clear();
+    }
     if (entry.kind !== 'replica.leading' || entry.topic.startsWith('__')) return;
     this.#latest.clear();
     const brokerId = Number(source.slice('broker-'.length));
@@ -91,19 +95,22 @@ export class WriteLedger {
   }
 
   addReport(brokerId: number, report: ProducerReport, nowMs: number): void {
-    const { clientId, topic, acks, receipts } = report;
+    const { clientId, topic, connections, receipts } = report;
     if (report.isConnected || receipts.length > 0)
       setBounded(this.#activeMs, `${topic} ${clientId}`, nowMs, maxObservedProducers);
     this.#aliveMs.set(brokerId, nowMs);
     for (const receipt of receipts) {
-      const { partition, from: startOffset, firstMs: sinceMs } = receipt;
+      const { partition, from: startOffset, firstMs: sinceMs, lastMs, isIdempotent } = receipt;
       const assignment = this.#surroundings.assignmentOf(topic, partition);
       if (assignment === undefined && startOffset < 0) continue;
       const ledger = this.#ledgerOf(topic, partition);
       // The takeover is missing if it was reported before the deletion of an earlier topic with the same name.
       if (ledger.terms.first === undefined && assignment?.leader === brokerId && receipt.state === 'acknowledged')
         ledger.addTakeover({ brokerId, epoch: assignment.leaderEpoch, startOffset, sinceMs });
-      ledger.add(brokerId, clientId, acks, receipt, this.#failureMs, nowMs);
+      // A receipt does not name its connection, so it counts for the settings of each one that can have sent it.
+      for (const { acks, producerId } of connections)
+        if ((producerId !== null) === isIdempotent) ledger.addWriter({ clientId, acks, isIdempotent, atMs: lastMs });
+      ledger.add(brokerId, clientId, receipt, this.#failureMs, nowMs);
     }
   }
 
@@ -241,7 +248,7 @@ export class WriteLedger {
     const resenders = entries.flatMap(({ ledger }, index) =>
       (isAtLimit || (!isRead && query.isLast)) && doubtsMs[index] !== Infinity ? ledger.listWriters(mayResend) : [],
     );
-    const atRisk = unchecked.flatMap((ledger) => [...ledger.writers.keys()]);
+    const atRisk = unchecked.flatMap((ledger) => ledger.listWriters());
     // A write that was in flight during the failure does not belong to a client that was idle throughout.
     const isActive = (clientId: string): boolean =>
       (this.#activeMs.get(`${topic} ${clientId}`) ?? Infinity) >= query.fromMs - recentMs;

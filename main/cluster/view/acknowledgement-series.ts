@@ -115,7 +115,8 @@ export class AcknowledgementSeries {
     const span = { fromMs: this.#latestMs, toMs: Math.max(nowMs, this.#latestMs) };
     const certain = this.#doubtfulTimesMs.reduce((rest: Span, atMs) => keepLongerSide(rest, atMs, atMs), span);
     const { fromMs, toMs } = span;
-    return { fromMs, toMs, ...this.#open, certain, usualIntervalMs: this.usualInterval.find(), hasEnded: false };
+    const rhythm = { usualIntervalMs: this.usualInterval.find(), restMsMax: this.usualInterval.findLongestRestMs() };
+    return { fromMs, toMs, ...this.#open, ...rhythm, certain, hasEnded: false };
   }
 
   #correct(firstMs: number, lastMs: number): void {

@@ -60,6 +60,10 @@ export class KnownBroker {
     return this.isAlive && this.#status.process !== 'paused';
   }
 
+  get isServing(): boolean {
+    return this.#status.process === 'running' && !this.isOffline;
+  }
+
   /** Whether this is an external broker that does not respond. It may be dead, frozen or busy. */
   get isUnreachable(): boolean {
     return this.#status.process === 'unreachable';

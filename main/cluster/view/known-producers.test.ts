@@ -23,19 +23,27 @@ function setUp({ isFrozen = false } = {}) {
     replicaOf: () => undefined,
     readBatches: () => null,
     isReachable: (brokerId) => brokerId >= 0 && !down.has(brokerId),
+    isAlive: (brokerId) => isFrozen || !down.has(brokerId),
+    isHealthy: (brokerId) => !down.has(brokerId),
     isRefusing: () => !isFrozen,
     hasClientFault: () => false,
   });
+  let connectedMs: number | undefined;
   const at = (nowMs: number) => producers.update(nowMs)[0];
   const apply = (monotonicMs: number, brokerId: number, changes: Partial<Parameters<KnownProducers['apply']>[1]>) =>
     producers.apply(brokerId, { monotonicMs, producers: [], removedReplicas: [], ...changes });
   const send = (atMs: number, brokerId: number, { sent = [], ...changes }: Changes) => {
-    const plain = { kind: 'accepted', partition: 0, records: 1, error: null, ids: null } as const;
+    const plain = { kind: 'accepted', connectionId: 0, partition: 0, records: 1, error: null, ids: null } as const;
     const times = { receivedMs: atMs, atMs };
     const outcomes = sent.map((each) => ({ ...plain, ...times, isFirstError: 'error' in each, ...each }));
     const failedRequests = outcomes.filter(({ isFirstError }) => isFirstError).length;
     const client = { clientId: 'checkout', topic: 'orders', acks: -1, isConnected: true };
-    apply(atMs, brokerId, { producers: [{ ...client, failedRequests, outcomes, receipts: [], ...changes }] });
+    if (sent.length > 0) connectedMs ??= atMs;
+    const connection = { id: 0, acks: -1, producerId: null, timeoutMs: 30_000, lastRequestMs: atMs };
+    const connections = [{ ...connection, connectedMs: connectedMs ?? atMs, isConnected: changes.isConnected ?? true }];
+    apply(atMs, brokerId, {
+      producers: [{ ...client, connections, failedRequests, outcomes, receipts: [], ...changes }],
+    });
   };
   const report = (nowMs: number, brokerId: number, changes: Changes) => {
     send(nowMs, brokerId, changes);
@@ -77,7 +85,7 @@ test('a steady producer is blocked from the death of its leader until the new le
   expect(report(2000, 2, { sent: [{ partition: 1 }] })?.blockedMs).toBe(1000);
   leaders[0] = 2;
   expect(at(2500)?.blockedMs).toBe(1500);
-  expect(report(2800, 2, { sent: [{}] })).toMatchObject({ blockedMs: 0, lastBlockedMs: 1800 });
+  expect(report(2800, 2, { sent: [{}] })).toMatchObject({ blockedMs: 0, lastBlockedMs: 1700 });
 });
 
 test('a producer stays blocked until its request to a frozen leader times out', () => {
@@ -87,7 +95,7 @@ test('a producer stays blocked until its request to a frozen leader times out', 
   at(1000);
   leaders[0] = 2;
   expect(report(40_000, 2, { sent: [{ partition: 1 }] })?.blockedMs).toBe(39_000);
-  expect(report(61_000, 2, { sent: [{}] })).toMatchObject({ blockedMs: 0, lastBlockedMs: 60_000 });
+  expect(report(61_000, 2, { sent: [{}] })).toMatchObject({ blockedMs: 0, lastBlockedMs: 59_900 });
 });
 
 test('the producers of a deleted topic are not listed for a new topic with the same name', () => {
@@ -154,12 +162,12 @@ test('a short block after a resume does not replace the longest block of the fai
   down.delete(1);
   report(30_000, 1, { sent: [{}] });
   report(30_100, 1, { sent: [refusal([1])] });
-  expect(report(31_100, 2, { sent: [{ partition: 0 }] })?.lastBlockedMs).toBe(29_000);
+  expect(report(31_100, 2, { sent: [{ partition: 0 }] })?.lastBlockedMs).toBe(28_900);
   report(31_200, 2, { sent: [{ partition: 0 }] });
   down.add(2);
   at(31_200);
   leaders[0] = 1;
-  expect(report(32_000, 1, { sent: [{}] })?.lastBlockedMs).toBe(800);
+  expect(report(32_000, 1, { sent: [{}] })?.lastBlockedMs).toBe(700);
 });
 
 test('reports a replaced leader that still acknowledges writes, until the producer finds the new one', () => {
@@ -232,11 +240,11 @@ test('a producer that turns to another partition for a while has no gap', () => 
   expect(costs().pauses).toEqual([]);
 });
 
-test('a silence on all partitions is a gap of the topic, even without an obstacle', () => {
+test('a silence on all partitions is no pause without an obstacle', () => {
   const { report, writeSteadily, costs } = setUp();
   writeSteadily();
   report(4000, 1, { sent: [{}] });
-  expect(costs().pauses).toMatchObject([{ scope: 'topic', durationMs: between(2900, 3000) }]);
+  expect(costs().pauses).toEqual([]);
 });
 
 test('the gap of a producer that dies of an error has no end, until its client id writes again', () => {
@@ -381,4 +389,13 @@ test.each([true, false])('the batches of a producer show whether it is idempoten
   const range = { partition: 0, from: 0, to: 1, lastFrom: 0, firstMs: 0, lastMs: 0 };
   const receipts = [{ ...range, state: 'acknowledged', ids: null, isIdempotent } as const];
   expect(setUp().report(0, 1, { sent: [{}], receipts })).toMatchObject({ isIdempotent });
+});
+
+test('producers that have exited make room for a new one', () => {
+  const { producers, send, costs } = setUp();
+  for (let index = 0; index < 1200; index++)
+    send(100, 1, { clientId: `test-${index}`, sent: [{}], isConnected: false });
+  send(200, 1, { sent: [{}] });
+  expect(producers.update(200).map(({ clientId }) => clientId)).toContain('checkout');
+  expect(costs().isComplete).toBe(true);
 });

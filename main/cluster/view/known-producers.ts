@@ -1,28 +1,27 @@
 // The account of the responses to each producer, by client id and topic. It combines the reports of all brokers, and the
 // stage, Flow, the Producers screen and the results of failures all read it. No clock is read.
 
-import type { ProducerReport, WriteOutcome } from '../../broker/contract.ts';
+import type { ProducerConnection, ProducerReport, WriteOutcome } from '../../broker/contract.ts';
 import {
+  activeProducerMs,
   maxRememberedProducers,
   type ProducerAccount,
   type ProducerCosts,
-  type Wait,
   type WriteGap,
 } from '../../contract/producer-views.ts';
 import type { ProducerView } from '../../contract/views.ts';
-import { toPublicPause } from '../../contract/waits.ts';
-import { measurePause } from '../../contract/write-gaps.ts';
 import { transactionsTopic } from '../../core/internal-topics.ts';
 import { isExact, type Interval } from '../../core/interval.ts';
-import { demoClientId, maxObservedProducers, isHighwaterClientId } from '../../core/own-clients.ts';
-import { aftermathMs, pauseMsMin, recentMs } from '../../core/pauses.ts';
+import { maxObservedProducers, isHighwaterClientId } from '../../core/own-clients.ts';
+import { pauseMsMin, recentMs } from '../../core/pauses.ts';
 import { coordinatorPartition } from '../../wire/protocol/partitioning.ts';
 import { WriteLedger } from '../losses/write-ledger.ts';
 import { isDemoProducer, isExperimentTopic } from '../../contract/ownership.ts';
 import type { ObservedBrokerTelemetry } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
 import { PartitionWrites, steadyMs, type LeaderState } from './partition-writes.ts';
-import { ProducerGaps } from './producer-gaps.ts';
+import { LastPause } from './last-pause.ts';
+import { ProducerInstances } from './producer-instances.ts';
 import { ProducerHistory } from './producer-history.ts';
 import type { ProducerSurroundings } from './producer-surroundings.ts';
 import type { CountedRejection } from './rejected-records.ts';
@@ -35,7 +34,7 @@ type KnownProducer = {
   /** The brokers to which the producer has an open connection. It is empty once the producer has exited. */
   readonly brokerIds: Set<number>;
   readonly rates: CounterRates;
-  readonly gaps: ProducerGaps;
+  readonly instances: ProducerInstances;
   /** The partitions of `__transaction_state` whose leaders coordinate the producer's transactions. */
   readonly transactionPartitions: Set<number>;
   latest: Pick<ProducerReport, 'clientId' | 'topic' | 'acks' | 'timeoutMs' | 'software'>;
@@ -46,8 +45,7 @@ type KnownProducer = {
   failedRequests: number;
   rejectedRecords: number;
   lastError: string | null;
-  /** The pauses of the latest failure. */
-  lastPauses: readonly Wait[];
+  readonly lastPause: LastPause;
 };
 
 /** A silent producer, and the duration of its last block, stay listed for this long. */
@@ -65,7 +63,7 @@ export class KnownProducers implements ProducerAccount {
   readonly #producers = new Map<string, KnownProducer>();
   readonly #surroundings: ProducerSurroundings;
   /** These outlive the listing of a silent producer, so that its return still ends its gap. */
-  readonly #gapsByProducer = new Map<string, ProducerGaps>();
+  readonly #instances = new Map<string, ProducerInstances>();
   readonly #endedGaps: WriteGap[] = [];
   readonly #rejections: CountedRejection[] = [];
   /** The last time at which a producer's writes were left out, because there were too many producers. */
@@ -99,19 +97,28 @@ export class KnownProducers implements ProducerAccount {
     this.history.forgetTopic(topic);
     this.seen.forgetTopic(topic);
     this.ledger.forgetTopic(topic);
-    for (const [key, gaps] of this.#gapsByProducer) if (gaps.topic === topic) this.#gapsByProducer.delete(key);
+    for (const [key, each] of this.#instances) if (each.topic === topic) this.#instances.delete(key);
     for (const [key, { latest }] of this.#producers) if (latest.topic === topic) this.#producers.delete(key);
   }
 
   findCosts(fromMs: number, toMs: number): ProducerCosts {
-    const openGaps = [...this.#gapsByProducer.values()].flatMap((each) => each.listOpen(this.#nowMs));
+    const all = [...this.#instances.values()];
+    const instances = all
+      .flatMap((each) => each.listSince(fromMs - activeProducerMs))
+      .filter(({ firstSeenMs }) => firstSeenMs <= toMs);
+    const openGaps = all.flatMap((each) => each.listOpenGaps(this.#nowMs));
     const gaps = [...this.#endedGaps, ...openGaps].filter(({ gap }) => gap.toMs > fromMs && gap.fromMs <= toMs);
     const rejections = new Map(
       this.#rejections.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs).map((each) => [each, { ...each }]),
     );
     for (const { partitions } of this.#producers.values())
       for (const writes of partitions.values()) writes.rejected.addPending(rejections, this.#nowMs, writes.isBlocked);
-    return { gaps, rejections: [...rejections.values()], isComplete: this.#unobservedMs < fromMs - recentMs };
+    return {
+      instances,
+      gaps,
+      rejections: [...rejections.values()],
+      isComplete: this.#unobservedMs < fromMs - recentMs,
+    };
   }
 
   /** Advances every producer to `nowMs`, and returns the views sorted by client id. */
@@ -127,19 +134,20 @@ export class KnownProducers implements ProducerAccount {
         this.#producers.delete(key);
         continue;
       }
+      // The page shows the demo from the view of the workload.
+      if (isDemoProducer(this.#surroundings.ownership(), latest)) continue;
       rates.add(nowMs, { records: producer.records });
       const staleLeaders = [...partitions].flatMap(([partition, { staleLeader: brokerId, seenMs }]) =>
         brokerId !== null && nowMs - seenMs <= recentMs ? [{ partition, brokerId }] : [],
       );
       const blockedMs = block?.most ?? 0;
-      const [lastPause] = producer.lastPauses.filter(({ toMs }) => nowMs - toMs < listedMs).sort(longestFirst);
-      const lastBlocked = lastPause && toPublicPause(lastPause.durationMs);
       const recordsPerSecond = rates.isKnown ? rates.perSecond('records') : null;
       const averagePerSecond = recordsPerSecond === 0 ? findAverageRate(producer, nowMs) : null;
       views.push({
         clientId: latest.clientId,
         topic: latest.topic,
         acks: latest.acks,
+        ...(producer.instances.hasMixedAcks && { hasMixedAcks: true }),
         ...(latest.timeoutMs === undefined ? {} : { timeoutMs: latest.timeoutMs }),
         ...(latest.software === undefined ? {} : { software: latest.software }),
         recordsPerSecond,
@@ -150,9 +158,7 @@ export class KnownProducers implements ProducerAccount {
         lastError,
         blockedMs: blockedMs < pauseMsMin ? 0 : blockedMs,
         ...(block !== null && !isExact(block) ? { isBlockAssumed: true } : {}),
-        lastBlockedMs: lastBlocked?.pauseMs ?? null,
-        ...(lastBlocked?.isPauseMaximum ? { isLastBlockMaximum: true } : {}),
-        ...(lastBlocked?.isPauseMinimum ? { isLastBlockMinimum: true } : {}),
+        ...producer.lastPause.view(nowMs - listedMs, producer.instances),
         partitions: [...partitions.keys()].sort((one, other) => one - other),
         ...(transactionPartitions.size === 0 ? {} : { transactionPartitions: [...transactionPartitions] }),
         ...(staleLeaders.length === 0 ? {} : { staleLeaders }),
@@ -165,6 +171,7 @@ export class KnownProducers implements ProducerAccount {
   #updatePartitions(producer: KnownProducer, nowMs: number): Interval | null {
     const { assignmentOf, hasClientFault } = this.#surroundings;
     const isConnected = producer.brokerIds.size > 0;
+    producer.instances.checkBrokers(nowMs);
     const coordinators = [...producer.transactionPartitions].flatMap(
       (partition) => assignmentOf(transactionsTopic, partition)?.leader ?? [],
     );
@@ -173,7 +180,7 @@ export class KnownProducers implements ProducerAccount {
       const neededIds = leader === undefined ? [] : [leader, ...coordinators];
       const state = this.#findLeaderState(neededIds);
       const hasObstacle = state !== 'reachable' || neededIds.some(hasClientFault);
-      if (hasObstacle && isConnected) producer.gaps.obstruct(partition, nowMs);
+      if (hasObstacle) producer.instances.obstruct(partition, nowMs);
       const block = writes.update(nowMs, state, isConnected);
       const change = writes.rejected.takeUnconfirmedChange(nowMs, writes.isBlocked);
       producer.rejectedRecords += change;
@@ -201,23 +208,23 @@ export class KnownProducers implements ProducerAccount {
     const isDemo = isDemoProducer(ownership, report);
     if (!isDemo && !isExperimentTopic(ownership, report.topic)) this.seen.add(brokerId, report);
     this.ledger.addReport(brokerId, report, nowMs);
-    const producer = isDemo || isHighwaterClientId(report.clientId) ? null : this.#producerOf(report, nowMs);
+    const producer = isHighwaterClientId(report.clientId) ? null : this.#producerOf(report, nowMs);
+    if (producer !== null) this.#addWrites(brokerId, producer, report, nowMs);
+    this.#instances.get(`${report.topic} ${report.clientId}`)?.updateConnections(brokerId, report.connections, nowMs);
+  }
+
+  #addWrites(brokerId: number, producer: KnownProducer, report: ProducerReport, nowMs: number): void {
+    const connections = new Map(report.connections.map((each) => [each.id, each]));
     for (const reported of report.outcomes) {
-      if (producer === null) {
-        // The workload measures its own pauses and retries, but only the brokers know which failures were rejections.
-        const { kind, partition, error, atMs, records } = reported;
-        if (isDemo && kind === 'rejected' && error !== null)
-          this.#rejectionOf({ clientId: demoClientId, topic: report.topic, partition, error, atMs }).final += records;
-        continue;
-      }
       const writes = this.#writesOf(producer, reported.partition);
       writes.touch(nowMs);
       producer.latest = report;
       producer.seenMs = nowMs;
-      this.#addToGaps(brokerId, producer, reported);
+      // A broker can finish a request after it has reported the end of its connection.
+      const connection = connections.get(reported.connectionId);
+      if (connection !== undefined) this.#addToGaps(brokerId, producer, connection, reported);
       if (reported.kind !== 'sent') this.#addOutcome(brokerId, producer, writes, reported);
     }
-    if (producer === null) return;
     this.#addTransactions(producer, report);
     producer.isIdempotent = report.receipts.at(-1)?.isIdempotent ?? producer.isIdempotent;
     producer.failedRequests += report.failedRequests;
@@ -239,11 +246,10 @@ export class KnownProducers implements ProducerAccount {
     }
   }
 
-  #addToGaps(brokerId: number, producer: KnownProducer, outcome: WriteOutcome): void {
-    producer.gaps.timeoutMs = producer.latest.timeoutMs;
-    for (const ended of producer.gaps.add(brokerId, outcome, this.ledger.failureMs)) {
+  #addToGaps(brokerId: number, producer: KnownProducer, connection: ProducerConnection, outcome: WriteOutcome): void {
+    for (const ended of producer.instances.add(brokerId, connection, outcome, this.ledger.failureMs)) {
       if (this.#endedGaps.push(ended) > gapsMax) this.#endedGaps.shift();
-      if (ended.scope === 'partition') addToLastFailure(producer, ended);
+      producer.lastPause.add(ended);
     }
   }
 
@@ -298,24 +304,34 @@ export class KnownProducers implements ProducerAccount {
     return writes;
   }
 
+  /** Makes room for a new producer. Returns false if every known one is connected or has records in doubt. */
+  #dropExitedProducer(): boolean {
+    for (const [key, { brokerIds, partitions }] of this.#producers) {
+      const isFinished = brokerIds.size === 0 && [...partitions.values()].every(({ rejected }) => rejected.isEmpty);
+      if (isFinished) return this.#producers.delete(key);
+    }
+    return false;
+  }
+
   #producerOf(report: ProducerReport, nowMs: number): KnownProducer | null {
     const key = `${report.topic} ${report.clientId}`;
     const known = this.#producers.get(key);
     if (known !== undefined) return known;
     // The closing of an idle connection does not bring back a producer that is no longer listed.
     if (report.outcomes.length === 0) return null;
-    if (this.#producers.size >= maxObservedProducers) {
+    if (this.#producers.size >= maxObservedProducers && !this.#dropExitedProducer()) {
       this.#unobservedMs = nowMs;
       return null;
     }
     const firstSeenMs = report.outcomes[0]?.receivedMs ?? nowMs;
-    const gaps = this.#gapsByProducer.get(key) ?? new ProducerGaps(report.clientId, report.topic, firstSeenMs);
-    this.#gapsByProducer.set(key, gaps);
+    const instances =
+      this.#instances.get(key) ?? new ProducerInstances(report.clientId, report.topic, this.#surroundings);
+    this.#instances.set(key, instances);
     const producer: KnownProducer = {
       partitions: new Map(),
       brokerIds: new Set(),
       rates: new CounterRates(),
-      gaps,
+      instances,
       transactionPartitions: new Set(),
       latest: report,
       isIdempotent: undefined,
@@ -325,12 +341,12 @@ export class KnownProducers implements ProducerAccount {
       failedRequests: 0,
       rejectedRecords: 0,
       lastError: null,
-      lastPauses: [],
+      lastPause: new LastPause(),
     };
     this.#producers.set(key, producer);
-    for (const oldest of this.#gapsByProducer.keys()) {
-      if (this.#gapsByProducer.size <= maxRememberedProducers) break;
-      if (!this.#producers.has(oldest)) this.#gapsByProducer.delete(oldest);
+    for (const oldest of this.#instances.keys()) {
+      if (this.#instances.size <= maxRememberedProducers) break;
+      if (!this.#producers.has(oldest)) this.#instances.delete(oldest);
     }
     return producer;
   }
@@ -338,26 +354,11 @@ export class KnownProducers implements ProducerAccount {
 
 /** Returns null if the producer has exited, or is not expected to write again. */
 function findAverageRate(
-  { brokerIds, gaps, records, firstSeenMs, seenMs }: KnownProducer,
+  { brokerIds, instances, records, firstSeenMs, seenMs }: KnownProducer,
   nowMs: number,
 ): number | null {
-  const intervalMs = brokerIds.size === 0 ? null : gaps.findCurrentIntervalMs(nowMs);
+  const intervalMs = brokerIds.size === 0 ? null : instances.findCurrentIntervalMs(nowMs);
   if (intervalMs === null) return null;
   const observedMs = seenMs - firstSeenMs + intervalMs;
   return (records * 1000) / observedMs;
-}
-
-const longestFirst = (one: Wait, other: Wait): number => other.toMs - other.fromMs - (one.toMs - one.fromMs);
-
-/**
- * Overlapping pauses of several partitions belong to the same failure. So does a pause in its aftermath without the loss
- * of a leader, as when a resumed broker rejects the waiting requests. Only the longest and the latest pause are kept.
- */
-function addToLastFailure(producer: KnownProducer, { gap }: WriteGap): void {
-  const pause = { fromMs: gap.fromMs, toMs: gap.toMs, durationMs: measurePause(gap) };
-  if (pause.durationMs.least === 0) return;
-  const hasLostLeader = gap.requests === null;
-  const known = producer.lastPauses.toSorted(longestFirst);
-  const isSameFailure = known.some(({ toMs }) => pause.fromMs - toMs < (hasLostLeader ? 0 : aftermathMs));
-  producer.lastPauses = [...(isSameFailure ? known.slice(0, 1) : []), pause];
 }

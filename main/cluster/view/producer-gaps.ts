@@ -1,29 +1,39 @@
-// Collects the gaps between the acknowledgements of one client id's writes to one topic. No clock is read.
+// Collects the gaps between the acknowledgements of one producer's writes to one topic. No clock is read.
 //
 // An idle client and one whose records wait inside it send the same bytes, so nothing here estimates such a wait. A gap
 // on one partition counts only if the brokers saw an obstacle, because the producer may just have chosen other
-// partitions. A gap on the whole topic needs none: it also reveals a wait for a coordinator or for metadata.
+// partitions. A gap on the whole topic without one can still hide a wait for a coordinator or for metadata.
 
 import type { WriteOutcome } from '../../broker/contract.ts';
-import type { Gap, WriteGap } from '../../contract/producer-views.ts';
-import { findOverdueMs, isUnusual, wasIdle } from '../../contract/write-gaps.ts';
+import type { Gap, InstanceKey, WriteGap } from '../../contract/producer-views.ts';
+import { findOverdueMs, measurePause, wasIdle } from '../../contract/write-gaps.ts';
 import { aftermathMs, pauseMsMin } from '../../core/pauses.ts';
 import { AcknowledgementSeries } from './acknowledgement-series.ts';
 
 export class ProducerGaps {
-  readonly topic: string;
   /** The timeout in the producer's latest request. */
   timeoutMs: number | undefined;
-  readonly #clientId: string;
+  readonly #key: InstanceKey;
   readonly #firstSeenMs: number;
   readonly #ofTopic: AcknowledgementSeries;
   readonly #ofPartitions = new Map<number, AcknowledgementSeries>();
 
-  constructor(clientId: string, topic: string, firstSeenMs: number) {
-    this.#clientId = clientId;
-    this.topic = topic;
+  constructor(key: InstanceKey, firstSeenMs: number) {
+    this.#key = key;
     this.#firstSeenMs = firstSeenMs;
     this.#ofTopic = new AcknowledgementSeries(firstSeenMs);
+  }
+
+  get instance(): number {
+    return this.#key.instance;
+  }
+
+  hasPartition(partition: number): boolean {
+    return this.#ofPartitions.has(partition);
+  }
+
+  listPartitions(): readonly number[] {
+    return [...this.#ofPartitions.keys()];
   }
 
   /** Records that a write to the partition could not have succeeded promptly at this time. */
@@ -64,14 +74,17 @@ export class ProducerGaps {
     const isUndisturbed = !series.isObstructed;
     const ofPartition = series.acknowledge(brokerId, outcome, isUndisturbed);
     const ofTopic = this.#ofTopic.acknowledge(brokerId, outcome, isUndisturbed);
-    const obstructed = ofPartition?.obstacle ? [this.#locate(ofPartition, partition, 'partition')] : [];
-    // A gap of the topic lies within that of the partition, so it adds nothing if the obstacle explains that one. An
-    // obstacle that arose late does not, because the producer may already have been waiting for its coordinator.
-    const isExplained = obstructed.some(({ gap }) => !wasIdle(gap));
-    if (isExplained || ofTopic === null) return obstructed;
-    const isNearFailure = ofTopic.fromMs <= failureMs + aftermathMs;
-    if (!isNearFailure && !isUnusual(ofTopic)) return obstructed;
-    return [...obstructed, this.#locate(ofTopic, partition, 'topic')];
+    const obstructed = ofPartition?.obstacle ? [this.locate(ofPartition, partition, 'partition')] : [];
+    if (ofTopic === null) return obstructed;
+    // An obstacle that arose late does not explain a gap, because the producer may already have been waiting.
+    if (!ofPartition?.obstacle || wasIdle(ofPartition)) {
+      const isNearFailure = ofTopic.fromMs <= failureMs + aftermathMs;
+      return isNearFailure ? [...obstructed, this.locate(ofTopic, partition, 'topic')] : obstructed;
+    }
+    // A producer that spreads few keys over many partitions can be steady only on the whole topic.
+    const explained = { ...ofTopic, obstacle: ofPartition.obstacle };
+    const provesMore = measurePause(explained).least > measurePause(ofPartition).least;
+    return provesMore ? [...obstructed, this.locate(explained, partition, 'topic')] : obstructed;
   }
 
   /** Returns the usual interval of a producer whose next write is not overdue, and otherwise null. */
@@ -86,15 +99,15 @@ export class ProducerGaps {
     let topicGap: Gap | null = null;
     for (const [partition, series] of this.#ofPartitions) {
       if (!series.isObstructed) continue;
-      const located = this.#locate(series.describeOpenGap(nowMs), partition, 'partition');
+      const located = this.locate(series.describeOpenGap(nowMs), partition, 'partition');
       if (this.#ofPartitions.size > 1) topicGap ??= this.#ofTopic.describeOpenGap(nowMs);
       open.push(topicGap === null ? located : { ...located, topicGap });
     }
     return open;
   }
 
-  #locate(gap: Gap, partition: number, scope: WriteGap['scope']): WriteGap {
-    return { clientId: this.#clientId, topic: this.topic, partition, scope, timeoutMs: this.timeoutMs, gap };
+  locate(gap: Gap, partition: number, scope: WriteGap['scope']): WriteGap {
+    return { ...this.#key, partition, scope, timeoutMs: this.timeoutMs, gap };
   }
 
   #seriesOf(partition: number): AcknowledgementSeries {

@@ -5,6 +5,7 @@ test('counts the stored record of a client that exits right after its write, but
   const history = new ProducerHistory();
   const batch = {
     kind: 'abandoned',
+    connectionId: 0,
     partition: 0,
     receivedMs: 0,
     atMs: 1,
@@ -22,6 +23,7 @@ test('counts the stored record of a client that exits right after its write, but
       software: undefined,
       failedRequests: 0,
       outcomes,
+      connections: [],
       receipts: [],
       isConnected: false,
     },

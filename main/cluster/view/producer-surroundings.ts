@@ -11,6 +11,9 @@ import type { KnownPartition } from './partition-view.ts';
 
 export type ProducerSurroundings = LedgerSurroundings & {
   ownership(): Ownership;
+  isAlive(brokerId: number): boolean;
+  /** Whether a broker is running, is not fenced and has no fault, so that it gives no client a reason to disconnect. */
+  isHealthy(brokerId: number): boolean;
   /** Whether a broker is working and not cut off from clients. */
   isReachable(brokerId: number): boolean;
   /** Whether a broker's process is gone, so that connections to it are refused, while another broker is reachable. */
@@ -31,6 +34,9 @@ export function createProducerSurroundings(
     readBatches: (replica, offset, bytesMax) => readBatches?.(replica, offset, bytesMax) ?? null,
     replicaOf: (brokerId, topic, partition) => brokers.get(brokerId)?.replicas.get(partitionName(topic, partition)),
     assignmentOf: (topic, partition) => partitions.get(partitionName(topic, partition))?.report,
+    isAlive: (brokerId) => brokers.get(brokerId)?.isAlive === true,
+    isHealthy: (brokerId) =>
+      brokers.get(brokerId)?.isServing === true && listFaults().every(({ fault }) => fault.brokerId !== brokerId),
     isReachable: (brokerId) =>
       brokers.get(brokerId)?.isWorking === true &&
       !computeLinkCondition(listFaults(), 'clients', brokerId).isCut &&

@@ -5,6 +5,23 @@ import { burstMs } from '../../core/pauses.ts';
 const samplesMax = 50;
 /** With fewer samples, the longest one cannot be recognized as an exception. */
 const samplesForOutlierMin = 3;
+/** A rhythm is judged from the latest samples, which are at least this many and cover at least this time. */
+const recent = { samples: 20, durationMs: 5000 };
+/** A timer is recognized from this many samples, which vary by at most this share of their mean. */
+const timer = { samples: 5, durationMs: 400, deviationShare: 0.25 };
+/** A busy machine delays a timer now and then. Such samples are left out while they are at most this share of the time. */
+const delayedShareMax = 0.2;
+/** Writes at random times are frequent enough if their intervals vary by at most this much. */
+const frequentDeviationMsMax = 250;
+/** Fewer than one in a hundred intervals between random arrivals exceed their mean by this many standard deviations. */
+const restDeviations = 4;
+
+const sum = (values: readonly number[]): number => values.reduce((total, each) => total + each, 0);
+
+function summarize(samplesMs: readonly number[]): { readonly meanMs: number; readonly deviationMs: number } {
+  const meanMs = sum(samplesMs) / samplesMs.length;
+  return { meanMs, deviationMs: Math.sqrt(sum(samplesMs.map((each) => (each - meanMs) ** 2)) / samplesMs.length) };
+}
 
 export class UsualInterval {
   readonly #samplesMs: number[] = [];
@@ -26,11 +43,32 @@ export class UsualInterval {
   find(): number | null {
     const samplesMs = this.#samplesMs.toSorted((one, other) => one - other);
     if (samplesMs.length >= samplesForOutlierMin) samplesMs.pop();
-    let remainingMs = samplesMs.reduce((sum, each) => sum + each, 0) / 2;
+    let remainingMs = sum(samplesMs) / 2;
     for (const sampleMs of samplesMs) {
       remainingMs -= sampleMs;
       if (remainingMs <= 0) return Math.round(sampleMs);
     }
     return null;
+  }
+
+  /**
+   * Returns the longest time for which a steady producer rests by itself. It is null for an irregular producer, whose
+   * silence shows nothing, however long it is.
+   */
+  findLongestRestMs(): number | null {
+    const samplesMs = [...this.#samplesMs];
+    while (samplesMs.length > recent.samples && sum(samplesMs) > recent.durationMs) samplesMs.shift();
+    const totalMs = sum(samplesMs);
+    if (samplesMs.length < timer.samples || totalMs < timer.durationMs) return null;
+
+    const punctualMs = samplesMs.toSorted((one, other) => one - other);
+    while (sum(punctualMs) >= (1 - delayedShareMax) * totalMs) {
+      const { meanMs, deviationMs } = summarize(punctualMs);
+      if (deviationMs <= timer.deviationShare * meanMs) return Math.round(Math.max(...punctualMs));
+      punctualMs.pop();
+    }
+    const { meanMs, deviationMs } = summarize(samplesMs);
+    const isFrequent = samplesMs.length >= recent.samples && deviationMs <= frequentDeviationMsMax;
+    return isFrequent ? Math.round(meanMs + restDeviations * deviationMs) : null;
   }
 }

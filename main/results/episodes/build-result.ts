@@ -1,25 +1,22 @@
 // Gathers the evidence about one episode, and builds its result.
 
-import type { ClientResult, Episode, FailureResultView } from '../../contract/episode-views.ts';
+import type { Episode, FailureResultView } from '../../contract/episode-views.ts';
+import { isExperimentTopic } from '../../contract/ownership.ts';
 import type { HarmCounts } from '../../contract/producer-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
-import { atLeast } from '../../core/interval.ts';
-import { aftermathMs } from '../../core/pauses.ts';
-import { isExperimentGroup, isExperimentTopic, ownerOf } from '../../contract/ownership.ts';
-import { isHighwaterClientId } from '../../core/own-clients.ts';
-import { partitionName } from '../../core/ids.ts';
-import { buildWriterRow, compareHarm, listGroupRows } from './client-results.ts';
+import { hasLostStorage } from '../claims/loss-cause.ts';
+import { arrangeClaims } from './client-results.ts';
+import { makeEpisodeClaims } from './episode-claims.ts';
+import { gatherEvidence, type EpisodeEvidence } from './episode-evidence.ts';
 import { nodesOf, userTopicsOf, type ClusterState } from './episode-journal.ts';
-import { describeEpisodeResult } from './episode-result.ts';
+import { describeEpisodeResult, selectTotal } from './episode-result.ts';
 import { findEpisodeScope, type EpisodeScope, type ResultSources } from './episode-scope.ts';
 import { isRepeatable } from './repeatable-failures.ts';
-import { overlapsAny } from './suspensions.ts';
-import { gatherWriterEvidence } from './writer-evidence.ts';
+
+export type BuiltResult = { readonly result: FailureResultView; readonly evidence: EpisodeEvidence };
 
 /** A failure that follows a drill's step within this time was caused by it. */
 const stepEffectMs = 2000;
-/** An episode without a failure starts at the controller's event, which the takeover can precede by this long. */
-const takeoverLeadMs = 1000;
 
 /**
  * Returns null if the user caused none of the episode's failures, none of the user's records were at risk, and no
@@ -30,7 +27,7 @@ export function buildFailureResult(
   sources: ResultSources,
   isFinal: boolean,
   { isRequested = false } = {},
-): FailureResultView | null {
+): BuiltResult | null {
   const scope = findEpisodeScope(episode, sources);
   if (scope === null) return null;
   const harm = compareWithLogs(scope, sources, isFinal);
@@ -38,41 +35,15 @@ export function buildFailureResult(
   const isReassignment = isCausedByReassignment(episode, sources);
   if (!isAlwaysReported && !isReassignment) return null;
 
-  // A client learns of a change only with its next request, so errors can follow the recovery.
-  const costs = sources.account.findCosts(scope.fromMs, Math.min(scope.toMs + aftermathMs, scope.nextMs));
-  const writers = gatherWriterEvidence(scope, sources, costs, harm.clients);
-  const writerRows = writers.flatMap((each) => buildWriterRow(episode, each) ?? []);
-  if (!isAlwaysReported && writerRows.length === 0) return null;
-  const clients = [...writerRows, ...buildGroupRows(scope, sources)].sort(compareHarm);
+  const evidence = gatherEvidence(scope, sources, harm);
+  const { clients, claims } = arrangeClaims(evidence, makeEpisodeClaims(evidence));
+  if (!isAlwaysReported && clients.every(({ role }) => role === 'group')) return null;
 
-  const hasUnacknowledgedWrites = writers.some((each) => each.hasUnacknowledgedWrites);
-  const totals = {
-    lost: costs.isComplete && !hasUnacknowledgedWrites ? harm.lost : atLeast(harm.lost.least),
-    duplicated: costs.isComplete ? harm.duplicated : atLeast(harm.duplicated.least),
-  };
-  const rejections = writers.flatMap((each) => each.rejections);
-  const hasUnconfirmedRecords = rejections.some(({ unconfirmed }) => unconfirmed > 0);
-  const isOutageUnmeasured = episode.outages.some((each) => overlapsAny(each, scope.unmeasured));
-  const facts = {
-    ...totals,
-    episode: isOutageUnmeasured ? { ...episode, offlineMs: null } : episode,
-    clients,
-    drillPartitions: listDrillPartitions(sources.state),
-    storedWithError: harm.clients.reduce((sum, each) => sum + each.storedWithError, 0),
-    hasUnacknowledgedWrites,
-    // A producer that retries until its delivery timeout also drops records that it has never sent.
-    mayHaveTimedOut: hasUnconfirmedRecords || writers.some((each) => each.exceedsTimeout),
-    isBlocked: writers.some((each) => each.isBlocked),
-  };
-  const description = describeEpisodeResult(facts, {
-    isReassignment,
-    wasSuspended: scope.unmeasured.length > 0,
-    errors: [...new Set(rejections.map(({ error }) => error))],
-    limits: costs.isComplete ? harm.limits : [...harm.limits, 'producers'],
-  });
+  const description = describeEpisodeResult(evidence, claims, clients, isReassignment);
+  const totals = { lost: selectTotal(claims, 'lost').bounds, duplicated: selectTotal(claims, 'duplicated').bounds };
   const { wallMs, monotonicMs } = scope.before.facts;
   const startWallMs = Math.round(wallMs + episode.startMs - monotonicMs);
-  return { ...description, episode, startWallMs, clients, totals, isFinal };
+  return { result: { ...description, episode, startWallMs, claims, clients, totals, isFinal }, evidence };
 }
 
 /** Whether a retry can still change the counts, because a record has got an error or no response and no acknowledgement since. */
@@ -83,37 +54,16 @@ export function awaitsRetry(episode: Episode, sources: ResultSources): boolean {
   return scope !== null && compareWithLogs(scope, sources, false).awaitsRetry === true;
 }
 
-/** Counts the lost and duplicated records of the user's topics. The demo is the only built-in client listed. */
+/** Counts the lost and duplicated records of the user's topics. */
 function compareWithLogs(scope: EpisodeScope, { account, state, nowMs }: ResultSources, isFinal: boolean): HarmCounts {
-  const { failures, uncleanElections } = scope.episode;
-  const hasLostData = failures.some(({ kind }) => kind === 'powerLost' || kind === 'wiped');
-  const harm = account.ledger.findHarm({
-    fromMs: failures.length === 0 ? scope.fromMs - takeoverLeadMs : scope.fromMs,
+  return account.ledger.findHarm({
+    fromMs: scope.fromMs,
     toMs: scope.nextMs,
     nowMs,
     topics: new Set([...userTopicsOf(state)].filter((topic) => !isExperimentTopic(state.facts, topic))),
-    mayLoseCommitted: uncleanElections !== 0 || hasLostData,
+    mayLoseCommitted: scope.episode.uncleanElections !== 0 || hasLostStorage(scope.episode),
     isLast: isFinal,
   });
-  const clients = harm.clients.filter(({ clientId }) => !isHighwaterClientId(clientId));
-  return { ...harm, clients };
-}
-
-function listDrillPartitions({ facts, partitions }: ClusterState): ReadonlySet<string> {
-  const own = [...partitions].flatMap(([topic, views]) => (ownerOf(facts, 'topic', topic) === 'drill' ? views : []));
-  return new Set(own.map(({ topic, partition }) => partitionName(topic, partition)));
-}
-
-function buildGroupRows(scope: EpisodeScope, { stalls, nowMs }: ResultSources): readonly ClientResult[] {
-  const { episode, before, after, paths } = scope;
-  const longestStalls = stalls.findLongest(scope.fromMs, scope.toMs, scope.unmeasured);
-  const emptyIds = new Set(after.groups.filter(({ members }) => members.length === 0).map(({ groupId }) => groupId));
-  // A group whose members have left is affected only if it was seen to stall before that.
-  const groups = before.groups
-    .filter(({ groupId }) => !isExperimentGroup(before.facts, groupId))
-    .filter(({ groupId }) => !emptyIds.has(groupId) || longestStalls.has(groupId))
-    .filter((group) => paths.affectsGroup(group));
-  return listGroupRows(episode, groups, longestStalls, paths, nowMs);
 }
 
 function isCausedByUser({ failures }: Episode, { state, drillSteps }: ResultSources): boolean {

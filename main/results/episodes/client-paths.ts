@@ -2,11 +2,10 @@
 // client that is slow or rejected for reasons of its own is no victim of a failure elsewhere.
 
 import type { Episode, EpisodeFailure } from '../../contract/episode-views.ts';
-import type { WritePath } from '../../contract/producer-views.ts';
+import type { ProducerInstance, WritePath } from '../../contract/producer-views.ts';
 import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import { transactionsTopic } from '../../core/internal-topics.ts';
-import { demoClientId } from '../../core/own-clients.ts';
 import type { ClusterState } from './episode-journal.ts';
 
 type Route = {
@@ -45,7 +44,7 @@ export class ClientPaths {
 
   affectsWrites({ clientId, topic, partition }: WritePath): boolean {
     const own = this.#producers.filter((each) => each.clientId === clientId && each.topic === topic);
-    const needsReplication = own.length === 0 || own.some(({ acks }) => acks === -1);
+    const needsReplication = own.length === 0 || own.some(({ acks, hasMixedAcks }) => acks === -1 || hasMixedAcks);
     const route = { clientIds: [clientId], topic, apis: producerApis, needsReplication };
     return (
       this.#affects(route, partition) ||
@@ -66,9 +65,25 @@ export class ClientPaths {
     });
   }
 
-  affectsWorkload(topic: string): boolean {
-    const partitions = this.#states.flatMap((state) => state.partitions.get(topic) ?? []);
-    return partitions.some(({ partition }) => this.affectsWrites({ clientId: demoClientId, topic, partition }));
+  /** A producer that started or exited during the failure may have waited for a partition that it never reached. */
+  affectsInstance({ clientId, topic, partitions, firstSeenMs, exitedMs }: ProducerInstance): boolean {
+    const isPassing = this.#failures.some(({ atMs }) => atMs < (exitedMs ?? firstSeenMs));
+    const all = this.#states.flatMap((state) => state.partitions.get(topic) ?? []).map(({ partition }) => partition);
+    return (isPassing ? all : partitions).some((partition) => this.affectsWrites({ clientId, topic, partition }));
+  }
+
+  /**
+   * Whether a write can have waited without any sign of it. A transaction also waits for its coordinator, and a broker
+   * that is frozen or has a fault can hold any request. One that has exited refuses connections at once.
+   */
+  mayHideObstacle(path: WritePath): boolean {
+    const isTransactional = this.#producers.some(
+      (each) => each.clientId === path.clientId && each.transactionPartitions,
+    );
+    const holdsRequests = this.#failures.some(
+      ({ kind }) => kind === 'frozen' || kind === 'unresponsive' || kind === 'fault',
+    );
+    return (isTransactional || holdsRequests) && this.affectsWrites(path);
   }
 
   affectsGroup({ members, partitions, coordinator }: GroupView): boolean {

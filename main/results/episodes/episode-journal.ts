@@ -27,16 +27,8 @@ export const nodesOf = ({ brokers, facts }: ClusterState) => listNodes({ brokers
 export const userTopicsOf = ({ topics }: ClusterState): ReadonlySet<string> =>
   new Set(topics.flatMap(({ topic, internal }) => (internal ? [] : topic)));
 
-/** A producer's `acks` and partitions, as observed from one failure until the next. */
-export type ObservedWriter = {
-  readonly clientId: string;
-  readonly topic: string;
-  readonly partition: number;
-  readonly acks: number;
-};
-
-/** The cluster just before a failure, and the producers that were observed from then until the next failure. */
-export type Baseline = ClusterState & { readonly failureMs: number; readonly writers: Map<string, ObservedWriter> };
+/** The cluster just before a failure. */
+export type Baseline = ClusterState & { readonly failureMs: number };
 
 /** An episode can last for days. Beyond these limits its oldest observations are dropped. */
 const eventsMax = 50_000;
@@ -50,24 +42,13 @@ export class EpisodeJournal {
   readonly #createdAtMs = new Map<string, number>();
 
   addBaseline(failureMs: number, state: ClusterState): void {
-    this.baselines.push({ ...state, failureMs, writers: new Map() });
-    // The oldest baseline is the start of the journal, so the next two are merged instead.
-    if (this.baselines.length <= baselinesMax) return;
-    for (const [key, writer] of this.baselines.splice(1, 1)[0]?.writers ?? [])
-      this.baselines[0]?.writers.set(key, writer);
+    this.baselines.push({ ...state, failureMs });
+    // The oldest baseline is the start of the journal, so the next one is dropped instead.
+    if (this.baselines.length > baselinesMax) this.baselines.splice(1, 1);
   }
 
   /** Takes a delta with its relevant events, and the state before it. Returns whether the episodes may have changed. */
   add(delta: ClusterDelta, events: readonly JournalEvent[], before: ClusterState): boolean {
-    for (const { clientId, topic, acks, partitions, recordsPerSecond, blockedMs } of delta.cluster?.producers ??
-      before.facts.producers ??
-      []) {
-      // A producer stays listed for a minute after it has exited.
-      for (const partition of recordsPerSecond === 0 && blockedMs === 0 ? [] : partitions)
-        this.baselines
-          .at(-1)
-          ?.writers.set(`${topic} ${partition} ${acks} ${clientId}`, { clientId, topic, partition, acks });
-    }
     if (events.length > 0) {
       const all = [...this.events, ...events].sort((one, other) => one.monotonicMs - other.monotonicMs);
       this.events = all.slice(-eventsMax);

@@ -4,7 +4,7 @@ import type { Episode, Period } from '../../contract/episode-views.ts';
 import type { ProducerAccount } from '../../contract/producer-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
 import { ClientPaths } from './client-paths.ts';
-import type { Baseline, ClusterState, EpisodeJournal } from './episode-journal.ts';
+import type { ClusterState, EpisodeJournal } from './episode-journal.ts';
 import type { GroupStalls } from './group-stalls.ts';
 import type { Suspensions } from './suspensions.ts';
 
@@ -27,8 +27,6 @@ export type EpisodeScope = {
   readonly toMs: number;
   /** The time just before the next failure or episode, or Infinity. Late effects count until then. */
   readonly nextMs: number;
-  /** The cluster before each of the episode's failures. */
-  readonly baselines: readonly Baseline[];
   readonly before: ClusterState;
   /** The cluster before the next failure, or at present. */
   readonly after: ClusterState;
@@ -45,13 +43,12 @@ export function findEpisodeScope(episode: Episode, sources: ResultSources): Epis
   const fromMs = episode.startMs - roundingMs;
   const toMs = (episode.endMs ?? Infinity) + roundingMs;
   const firstIndex = journal.baselines.findLastIndex(({ failureMs }) => failureMs <= episode.startMs + roundingMs);
-  const baselines = journal.baselines.slice(Math.max(0, firstIndex)).filter(({ failureMs }) => failureMs <= toMs);
-  const [before] = baselines;
-  if (before === undefined) return null;
+  const before = journal.baselines[Math.max(0, firstIndex)];
+  if (before === undefined || before.failureMs > toMs) return null;
 
   const next = journal.baselines.find(({ failureMs }) => failureMs > toMs);
   const nextMs = Math.min(next?.failureMs ?? Infinity, nextEpisodeMs) - 2 * roundingMs;
   const paths = new ClientPaths(episode, before, state);
   const unmeasured = suspensions.findUnmeasured(episode, nextMs);
-  return { episode, fromMs, toMs, nextMs, baselines, before, after: next ?? state, paths, unmeasured };
+  return { episode, fromMs, toMs, nextMs, before, after: next ?? state, paths, unmeasured };
 }

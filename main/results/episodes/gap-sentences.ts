@@ -4,7 +4,8 @@ import type { ClientResult, GapStart, Silence } from '../../contract/episode-vie
 import { capitalize, formatDuration } from '../../core/format.ts';
 import { partitionName } from '../../core/ids.ts';
 import { burstMs } from '../../core/pauses.ts';
-import { formatClient } from './result-outcomes.ts';
+import { formatSubject } from '../claims/claim-words.ts';
+import { subjectOf } from './client-results.ts';
 
 /** The other producers have only their rows. */
 const describedProducersMax = 3;
@@ -19,7 +20,7 @@ export function describeGaps(clients: readonly ClientResult[]): readonly string[
 function describeGap(client: ClientResult): string | null {
   const { gap } = client;
   if (gap === undefined) return null;
-  const subject = `No write of ${formatClient(client)} to ${formatTarget(gap)}`;
+  const subject = `No write of ${formatSubject(subjectOf(client))} to ${formatTarget(gap)}`;
   return `${subject} was acknowledged for ${formatDuration(gap.durationMs)}${formatRhythm(gap)}.`;
 }
 
@@ -28,7 +29,7 @@ function describeSilence(client: ClientResult): string | null {
   if (silence === undefined) return null;
   const since = silence.startMs <= 0 ? 'the failure' : `${formatDuration(silence.startMs)} after the failure`;
   const detail = silence.lastError === null ? formatRhythm(silence) : `; its last error was ${silence.lastError}`;
-  return `${capitalize(formatClient(client))} has not written to ${formatTarget(silence)} since ${since}${detail}.`;
+  return `${capitalize(formatSubject(subjectOf(client)))} has not written to ${formatTarget(silence)} since ${since}${detail}.`;
 }
 
 export function formatTarget({ topic, partition, partitions }: Omit<Silence, 'lastError'>): string {

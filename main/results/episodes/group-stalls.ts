@@ -3,7 +3,11 @@
 // A group is stalled on a partition from the first sample that shows work for it until it next receives records. If the
 // work disappears first, the group may or may not be able to read again, so the stall is only a lower bound. A
 // group without members is not trying to read, so it has no work.
+//
+// A consumer that is busy, or whose buffer is full, does not fetch either. A stall therefore needs an obstacle. It counts
+// beyond the time in which its partition was offline only if the group had been fetching continuously.
 
+import type { ClaimCause } from '../../contract/claims.ts';
 import type { Period } from '../../contract/episode-views.ts';
 import type { GroupView, PartitionView, ProducerView } from '../../contract/views.ts';
 import type { Delivery, LatestDeliveries } from '../../core/deliveries.ts';
@@ -23,17 +27,40 @@ type ReadingSample = {
   readonly offline: ReadonlySet<string>;
 };
 
-/** `workMs` is the latest time at which there was work. */
-type Wait = { readonly fromMs: number; workMs: number };
+/** Without an obstacle, a stall shows only that the group may have been affected. */
+export type FetchStall = GroupStall & { readonly obstacle: ClaimCause | null };
+
+type Wait = {
+  fromMs: number;
+  /** The latest time at which there was work. */
+  workMs: number;
+  readonly wasFetching: boolean;
+  readonly leaderEpoch: number | undefined;
+  obstacle: ClaimCause | null;
+  /** The partition was offline from `fromMs` until this time. */
+  offlineUntilMs: number | null;
+};
 /** A failure can remove members from a group, so client ids and partitions stay until the measurement ends. */
 type Reader = { readonly clientIds: Set<string>; readonly waits: Map<string, Wait | null>; hasMembers: boolean };
 
 const stallsMax = 2000;
+/** A group fetches continuously once it has received records without a stall for this long. */
+const continuousMsMin = 1000;
+
+function toStall(groupId: string, wait: Wait, untilMs: number, hasResumed: boolean): FetchStall {
+  const { fromMs, wasFetching, obstacle, offlineUntilMs } = wait;
+  const stall = { groupId, fromMs, untilMs, hasResumed, obstacle };
+  if (wasFetching) return stall;
+  return offlineUntilMs === null
+    ? { ...stall, obstacle: null }
+    : { ...stall, untilMs: Math.min(untilMs, offlineUntilMs) };
+}
 
 export class GroupStalls {
   readonly #deliveries: LatestDeliveries;
   readonly #readers = new Map<string, Reader>();
-  #stalls: GroupStall[] = [];
+  #stalls: FetchStall[] = [];
+  #sampledMs = -Infinity;
 
   constructor(deliveries: LatestDeliveries) {
     this.#deliveries = deliveries;
@@ -48,45 +75,74 @@ export class GroupStalls {
       );
       this.#addGroup({ ...group, members });
     }
-    // Records that a producer cannot write, or that a former leader acknowledges, are held back from the group too.
-    // A block that is only assumed does not show that the producer has anything to write.
+    // Records that a former leader acknowledges are held back from the group too.
     const heldBack = new Set(
-      producers.flatMap(({ topic, blockedMs, isBlockAssumed, partitions: written, staleLeaders = [] }) =>
-        (blockedMs > 0 && !isBlockAssumed ? written : staleLeaders.map((each) => each.partition)).map((id) =>
-          partitionName(topic, id),
-        ),
+      producers.flatMap(({ topic, staleLeaders = [] }) =>
+        staleLeaders.map(({ partition }) => partitionName(topic, partition)),
       ),
     );
     for (const [groupId, reader] of this.#readers) {
-      for (const [name, wait] of reader.waits) {
-        const latest = this.#findLatest(reader, name);
+      for (const [name, known] of reader.waits) {
+        const [latest, view] = [this.#findLatest(reader, name), partitions.get(name)];
         if (latest === undefined) continue;
-        const hasRecords =
-          offline.has(name) || heldBack.has(name) || (partitions.get(name)?.logEndOffset ?? 0) > latest.highWatermark;
-        const hasWork = reader.hasMembers && hasRecords;
-        if (wait === null) {
-          if (hasWork) reader.waits.set(name, { fromMs: nowMs, workMs: nowMs });
-          continue;
-        }
-        if (hasWork) wait.workMs = nowMs;
-        const hasRead = latest.atMs > wait.fromMs;
-        if (!hasRead && nowMs - wait.workMs <= stallMsMin) continue;
-        reader.waits.set(name, hasWork ? { fromMs: nowMs, workMs: nowMs } : null);
-        // A report can arrive late and cover many responses, of which the first one ended the stall.
-        const toMs = hasRead ? (latest.sinceMs ?? latest.atMs) : wait.workMs;
-        if (toMs - wait.fromMs < stallMsMin) continue;
-        const stall = { groupId, fromMs: wait.fromMs, untilMs: toMs, hasResumed: hasRead };
-        this.#stalls = [...this.#stalls, stall].slice(-stallsMax);
+        const isUnusable = offline.has(name) || heldBack.has(name);
+        const hasWork = reader.hasMembers && (isUnusable || (view?.logEndOffset ?? 0) > latest.highWatermark);
+        if (known !== null && hasWork) known.workMs = nowMs;
+        const continued = known !== null && !this.#finish(groupId, known, latest, nowMs) ? known : null;
+        const wait = continued ?? (hasWork ? this.#startWait(reader, latest, view, nowMs) : null);
+        reader.waits.set(name, wait);
+        if (wait === null || !hasWork) continue;
+        if (offline.has(name) && wait.offlineUntilMs !== this.#sampledMs) this.#restart(groupId, wait, nowMs);
+        if (offline.has(name)) wait.offlineUntilMs = nowMs;
+        const isUncommitted = view?.highWatermark === latest.highWatermark && nowMs - wait.fromMs >= stallMsMin;
+        if (isUnusable || view?.leaderEpoch !== wait.leaderEpoch) wait.obstacle = { kind: 'unusableLeader' };
+        else if (isUncommitted) wait.obstacle ??= { kind: 'heldRequest' };
       }
     }
+    this.#sampledMs = nowMs;
+  }
+
+  /** A fetch names only its client id, so it shows nothing about a group that shares that id with another. */
+  #startWait(reader: Reader, latest: Delivery, view: PartitionView | undefined, nowMs: number): Wait {
+    const { clientId, partition, atMs, sinceMs = atMs } = latest;
+    const isShared = [...this.#readers.values()].some(
+      (other) => other !== reader && other.clientIds.has(clientId) && other.waits.has(partition),
+    );
+    const wasFetching = !isShared && atMs - sinceMs >= continuousMsMin;
+    return {
+      fromMs: nowMs,
+      workMs: nowMs,
+      wasFetching,
+      leaderEpoch: view?.leaderEpoch,
+      obstacle: null,
+      offlineUntilMs: null,
+    };
+  }
+
+  /** Stores a wait that has ended, and returns whether it has. */
+  #finish(groupId: string, wait: Wait, latest: Delivery, nowMs: number): boolean {
+    const hasRead = latest.atMs > wait.fromMs;
+    if (!hasRead && nowMs - wait.workMs <= stallMsMin) return false;
+    // A report can arrive late and cover many responses, of which the first one ended the stall.
+    const toMs = hasRead ? (latest.sinceMs ?? latest.atMs) : wait.workMs;
+    this.#store(toStall(groupId, wait, toMs, hasRead));
+    return true;
+  }
+
+  /** A leader that fails has not reported its last responses, so no wait is known to continue across its failure. */
+  #restart(groupId: string, wait: Wait, nowMs: number): void {
+    this.#store(toStall(groupId, wait, this.#sampledMs, false));
+    wait.fromMs = nowMs;
+  }
+
+  #store(stall: FetchStall): void {
+    if (stallDurationMs(stall) >= stallMsMin) this.#stalls = [...this.#stalls, stall].slice(-stallsMax);
   }
 
   /** Returns each group's longest stall among those that overlap a period. */
-  findLongest(fromMs: number, toMs: number, unmeasured: readonly Period[]): ReadonlyMap<string, GroupStall> {
+  findLongest(fromMs: number, toMs: number, unmeasured: readonly Period[]): ReadonlyMap<string, FetchStall> {
     const open = [...this.#readers].flatMap(([groupId, { waits }]) =>
-      [...waits.values()].flatMap((wait) =>
-        wait === null ? [] : { groupId, fromMs: wait.fromMs, untilMs: wait.workMs, hasResumed: false },
-      ),
+      [...waits.values()].flatMap((wait) => (wait === null ? [] : toStall(groupId, wait, wait.workMs, false))),
     );
     const stalls = [...this.#stalls, ...open]
       .flatMap((stall) =>
@@ -97,7 +153,11 @@ export class GroupStalls {
         })),
       )
       .filter((stall) => stall.untilMs > fromMs && stall.fromMs <= toMs && stallDurationMs(stall) >= stallMsMin)
-      .sort((one, other) => stallDurationMs(one) - stallDurationMs(other));
+      .sort(
+        (one, other) =>
+          Number(one.obstacle !== null) - Number(other.obstacle !== null) ||
+          stallDurationMs(one) - stallDurationMs(other),
+      );
     return new Map(stalls.map((stall) => [stall.groupId, stall]));
   }
 

@@ -1,49 +1,82 @@
 // Selects the gaps between a producer's acknowledgements that belong to an episode, and derives its pause from them.
 
+import type { BlindSpot, ClaimCause } from '../../contract/claims.ts';
 import type { ClientResult, Period, Silence } from '../../contract/episode-views.ts';
-import type { Gap, Wait, WriteGap } from '../../contract/producer-views.ts';
-import { findOverdueMs, intersect, isUnusual, lengthOf, measurePause, wasIdle } from '../../contract/write-gaps.ts';
-import { atLeast } from '../../core/interval.ts';
+import type { Gap, WriteGap } from '../../contract/producer-views.ts';
+import {
+  findOverdueMs,
+  intersect,
+  keepAttributable,
+  lengthOf,
+  listShared,
+  measurePause,
+  wasIdle,
+} from '../../contract/write-gaps.ts';
 import { announcedPauseMsMin, pauseMsMin } from '../../core/pauses.ts';
+import type { Reading } from '../claims/make-claim.ts';
+import type { WriterEvidence } from './episode-evidence.ts';
 import { subtractPeriods } from './periods.ts';
 import { overlapsAny } from './suspensions.ts';
 
-export type ProducerPauses = {
-  readonly pauses: readonly Wait[];
-  readonly observations: Pick<ClientResult, 'gap' | 'silence' | 'slowestRequestMs'>;
-  /** Whether a pause outlasted the timeout in the producer's requests. */
-  readonly exceedsTimeout: boolean;
-};
+type MeasuredGap = WriteGap & Reading & { readonly blindSpot: BlindSpot | false };
+type Writes = Pick<WriterEvidence, 'gaps' | 'instances'>;
 
-type MeasuredGap = WriteGap & { readonly pause: Wait };
-
-/** `gaps` are those of one client id on the paths that the episode touched. */
-export function findProducerPauses(
-  gaps: readonly WriteGap[],
+/** Returns the gaps in which a write waited or may have, longest first. */
+export function measureGaps(
+  { gaps, instances }: Writes,
   startMs: number,
   unmeasured: readonly Period[],
-): ProducerPauses {
-  const measured = gaps
+): readonly MeasuredGap[] {
+  const awaitsResponses = ({ topic, instance }: WriteGap): boolean =>
+    !instances.some((each) => each.topic === topic && each.instance === instance && each.acks.includes(0));
+  const measured = keepAttributable(gaps, listShared(instances, startMs))
     .map((each) => ({ ...each, gap: startAtFailure(each.gap, startMs) }))
     .filter(({ gap }) => isWorthStating(gap))
-    .flatMap((each) => measure(each, unmeasured));
-  // The gap of a partition that the producer was not using must not blur a pause that was measured elsewhere.
-  const hasCertainPause = measured.some(({ pause }) => pause.durationMs.least > 0);
-  const counted = measured.filter(({ gap }) => !hasCertainPause || !wasIdle(gap)).sort(longestFirst);
+    // With acks=0, records can be late although no send has waited, so nothing is an obstacle.
+    .flatMap((each) => measure(each, awaitsResponses(each) ? findCause(each.gap) : null, unmeasured));
+  // The gap of a partition that a steady producer was not using must not blur a pause that was measured elsewhere.
+  const isSuperseded = ({ gap, topic, instance }: MeasuredGap): boolean =>
+    wasIdle(gap) &&
+    measured.some(
+      (each) =>
+        each.topic === topic && each.instance === instance && each.bounds.least > 0 && each.gap.restMsMax !== null,
+    );
+  return measured.filter((each) => !isSuperseded(each)).sort(longestFirst);
+}
 
-  const longest = counted.find(({ gap }) => gap.hasEnded && lengthOf(gap.certain) >= pauseMsMin);
-  const unended = counted.filter(({ gap }) => !gap.hasEnded && isOverdue(gap));
+/** Returns where and when the gaps were. Only one that no other process interrupted holds for the whole client id. */
+export function locateGaps(
+  writes: Writes,
+  startMs: number,
+  unmeasured: readonly Period[],
+): Pick<ClientResult, 'pauseStartMs' | 'gap' | 'silence' | 'slowestRequestMs'> {
+  const all = measureGaps(writes, startMs, unmeasured);
+  const isAlone = ({ topic, instance, scope }: WriteGap): boolean =>
+    scope !== 'connection' && writes.instances.every((each) => each.topic !== topic || each.instance === instance);
+  const stated = all.filter((each) => each.gap.obstacle !== null && isAlone(each));
+  const longest = stated.find(({ gap }) => gap.hasEnded && lengthOf(gap.certain) >= pauseMsMin);
+  const unended = stated.filter(({ gap }) => !gap.hasEnded && isOverdue(gap));
   const silent = unended.find(({ gap }) => gap.lastError !== null) ?? unended[0];
-  const slowestRequestMs = counted.reduce((slowest, { gap }) => Math.max(slowest, gap.slowestRequestMs), 0);
+  const slowestRequestMs = all.reduce((slowest, { gap }) => Math.max(slowest, gap.slowestRequestMs), 0);
+  const pause = all.find(({ bounds }) => bounds.most !== 0);
   return {
-    pauses: counted.map(({ pause }) => pause).filter(({ durationMs }) => durationMs.most !== 0),
-    observations: {
-      ...(longest && { gap: { ...locate(longest, startMs), durationMs: lengthOf(longest.gap.certain) } }),
-      ...(silent && { silence: locateSilence(silent, unended, startMs) }),
-      ...(slowestRequestMs >= pauseMsMin && { slowestRequestMs: Math.round(slowestRequestMs) }),
-    },
-    exceedsTimeout: counted.some(({ pause, timeoutMs = Infinity }) => pause.durationMs.least > timeoutMs),
+    ...(pause && { pauseStartMs: Math.round(pause.gap.fromMs - startMs) || 0 }),
+    ...(longest && { gap: { ...locate(longest, startMs), durationMs: lengthOf(longest.gap.certain) } }),
+    ...(silent && { silence: locateSilence(silent, unended, startMs) }),
+    ...(slowestRequestMs >= pauseMsMin && { slowestRequestMs: Math.round(slowestRequestMs) }),
   };
+}
+
+/** An error that only ended a longer wait, as NOT_LEADER_OR_FOLLOWER does after a freeze, is not its cause. */
+function findCause(gap: Gap): ClaimCause | null {
+  const { obstacle, requests, lastError, slowestRequestMs, hasEnded } = gap;
+  if (obstacle === null) return null;
+  const halfMs = lengthOf(gap) / 2;
+  if (lastError !== null && !hasEnded) return { kind: 'error', error: lastError };
+  if (requests === null || lengthOf(requests) < halfMs) return { kind: 'unusableLeader' };
+  return lastError === null || slowestRequestMs >= halfMs
+    ? { kind: 'heldRequest' }
+    : { kind: 'error', error: lastError };
 }
 
 /** Extends the silence on one partition to all the silent ones of its topic. It starts when the last of them fell silent. */
@@ -66,12 +99,12 @@ function startAtFailure(gap: Gap, startMs: number): Gap {
   if (startMs - gap.fromMs <= findOverdueMs(gap.usualIntervalMs)) return gap;
   const span = { fromMs: startMs, toMs: gap.toMs };
   const hasLaterRequests = gap.requests !== null && gap.requests.toMs >= startMs;
-  const hasLaterObstacle = gap.obstacle !== null && gap.obstacle.atMs >= startMs - pauseMsMin;
+  const hasOldObstacle = gap.obstacle !== null && gap.obstacle.atMs < startMs - pauseMsMin;
   return {
     ...gap,
     ...span,
     certain: intersect(gap.certain, span),
-    obstacle: hasLaterObstacle ? gap.obstacle : { atMs: startMs, wasWriting: false },
+    obstacle: hasOldObstacle ? { atMs: startMs, wasWriting: false } : gap.obstacle,
     requests: hasLaterRequests ? gap.requests : null,
     slowestRequestMs: hasLaterRequests ? gap.slowestRequestMs : 0,
   };
@@ -84,40 +117,37 @@ function isWorthStating(gap: Gap): boolean {
   const isLong = lengthOf(gap) >= announcedPauseMsMin;
   if (!gap.hasEnded) return isLong && !wasIdle(gap);
   const hasMetObstacle = gap.obstacle !== null && !wasIdle(gap) && lengthOf(gap) >= pauseMsMin;
-  return isLong || hasMetObstacle || gap.requests !== null || isUnusual(gap);
+  const exceedsRest = lengthOf(gap) >= (gap.restMsMax ?? 0) + pauseMsMin;
+  return isLong || hasMetObstacle || gap.requests !== null || exceedsRest;
 }
 
 /** Whether the producer should have written again by now, and certainly got no acknowledgement. */
 const isOverdue = ({ certain, toMs, usualIntervalMs }: Gap): boolean =>
   certain.toMs === toMs && lengthOf(certain) > findOverdueMs(usualIntervalMs);
 
-/** Whether a slow response ended the gap after a request had outlasted its timeout, so the producer may have ignored it. */
-const mayHaveMissedEnd = ({ gap, timeoutMs = Infinity }: WriteGap): boolean =>
-  gap.requests?.toMs === gap.toMs && gap.slowestRequestMs > timeoutMs;
+/** A producer may have ignored a response that came after the timeout of its request. */
+function findBlindSpot({ gap, timeoutMs = Infinity }: WriteGap): BlindSpot | false {
+  if (!gap.hasEnded) return 'notResumed';
+  return gap.requests?.toMs === gap.toMs && gap.slowestRequestMs > timeoutMs && 'ignoredResponse';
+}
 
-/** Returns the parts of a gap outside the suspensions. A part that was cut short has no upper bound. */
-function measure(located: WriteGap, unmeasured: readonly Period[]): readonly MeasuredGap[] {
+/** Returns the parts of a gap outside the suspensions. */
+function measure(located: WriteGap, cause: ClaimCause | null, unmeasured: readonly Period[]): readonly MeasuredGap[] {
   const { gap } = located;
-  if (!overlapsAny(gap, unmeasured)) {
-    const measuredMs = measurePause(gap);
-    const durationMs = mayHaveMissedEnd(located) ? atLeast(measuredMs.least) : measuredMs;
-    return [{ ...located, pause: { fromMs: gap.fromMs, toMs: gap.toMs, durationMs } }];
-  }
+  if (!overlapsAny(gap, unmeasured))
+    return [{ ...located, cause, bounds: measurePause(gap), blindSpot: findBlindSpot(located) }];
   return subtractPeriods(gap, unmeasured)
     .map((part) => ({ ...part, certain: intersect(part.certain, part), slowestRequestMs: 0 }))
     .filter(isWorthStating)
-    .map((part) => {
-      const pause = { fromMs: part.fromMs, toMs: part.toMs, durationMs: atLeast(measurePause(part).least) };
-      return { ...located, gap: part, pause };
-    });
+    .map((part) => ({ ...located, gap: part, cause, bounds: measurePause(part), blindSpot: 'suspended' }));
 }
 
 const longestFirst = (one: MeasuredGap, other: MeasuredGap): number =>
-  other.pause.durationMs.least - one.pause.durationMs.least || lengthOf(other.gap) - lengthOf(one.gap);
+  other.bounds.least - one.bounds.least || lengthOf(other.gap) - lengthOf(one.gap);
 
 const locate = ({ topic, partition, scope, gap }: WriteGap, startMs: number) => ({
   topic,
   partition: scope === 'topic' ? null : partition,
   startMs: Math.round(gap.certain.fromMs - startMs) || 0,
-  usualIntervalMs: gap.usualIntervalMs,
+  usualIntervalMs: gap.restMsMax === null ? null : gap.usualIntervalMs,
 });

@@ -15,9 +15,10 @@ import { partitionName } from '../../core/ids.ts';
 import { none, unknown } from '../../core/interval.ts';
 import { aftermathMs } from '../../core/pauses.ts';
 import { buildFailureResult, awaitsRetry } from './build-result.ts';
+import type { EpisodeEvidence } from './episode-evidence.ts';
 import { isRelevantToEpisodes } from './episode-input.ts';
 import { advanceState, EpisodeJournal, nodesOf, type ClusterState } from './episode-journal.ts';
-import { findOpenBlocks } from './episode-result.ts';
+import { findOpenBlocks } from './open-blocks.ts';
 import { GroupStalls } from './group-stalls.ts';
 import { Suspensions } from './suspensions.ts';
 import type { ResultSources } from './episode-scope.ts';
@@ -34,11 +35,13 @@ const lossKinds = /^(broker\.fenced|partition\.leaderElected|replica\.(truncated
 
 /** Without the brokers' reports, nothing is known about the producers. */
 const emptyAccount: ProducerAccount = {
-  findCosts: () => ({ gaps: [], rejections: [], isComplete: true }),
+  findCosts: () => ({ instances: [], gaps: [], rejections: [], isComplete: true }),
   ledger: { findHarm: () => ({ clients: [], lost: unknown, duplicated: none, limits: [] }), release: () => undefined },
 };
 
 export class FailureResultTracker {
+  /** The evidence behind each final result, from which its claims can be made again. */
+  readonly evidence = new WeakMap<FailureResultView, EpisodeEvidence>();
   #state: ClusterState;
   readonly #journal = new EpisodeJournal();
   readonly #stalls: GroupStalls;
@@ -88,7 +91,9 @@ export class FailureResultTracker {
   }
 
   #addToExperiment(episode: Episode): void {
-    this.#experiment?.addResult(buildFailureResult(episode, this.#sourcesOf(episode), true, { isRequested: true }));
+    this.#experiment?.addResult(
+      buildFailureResult(episode, this.#sourcesOf(episode), true, { isRequested: true })?.result ?? null,
+    );
   }
 
   /** Takes the next delta, and returns it with the results if they have changed. */
@@ -197,7 +202,7 @@ export class FailureResultTracker {
     const hasNextFailure = this.#journal.baselines.some(({ failureMs }) => failureMs > endMs);
     if (hasNextFailure) return true;
     const isBackingOff = this.#nowMs <= endMs + backoffMsMax && awaitsRetry(episode, this.#sourcesOf(episode));
-    return !isBackingOff && findOpenBlocks(episode, this.#state.facts).blocks.size === 0;
+    return !isBackingOff && findOpenBlocks(episode, this.#state.facts).length === 0;
   }
 
   /** Stores the results of the oldest episodes, and drops the observations that only they needed. */
@@ -224,7 +229,9 @@ export class FailureResultTracker {
   }
 
   #describe(episode: Episode, isFinal: boolean): FailureResultView | null {
-    return buildFailureResult(episode, this.#sourcesOf(episode), isFinal);
+    const built = buildFailureResult(episode, this.#sourcesOf(episode), isFinal);
+    if (built !== null && isFinal) this.evidence.set(built.result, built.evidence);
+    return built?.result ?? null;
   }
 
   #sourcesOf(episode: Episode): ResultSources {

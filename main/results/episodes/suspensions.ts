@@ -2,10 +2,8 @@
 // clients reconnect afterwards, and none of that is an effect of the failure.
 
 import type { Episode, Period } from '../../contract/episode-views.ts';
-import type { Wait } from '../../contract/producer-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
-import { isSeen, possibleWait, seenWait } from '../../contract/waits.ts';
-import { clipPeriods, subtractPeriods } from './periods.ts';
+import { clipPeriods } from './periods.ts';
 
 /** A suspension is recorded at most this long after its end. */
 const detectionMsMax = 2500;
@@ -42,14 +40,3 @@ export class Suspensions {
 
 export const overlapsAny = (period: Period, others: readonly Period[]): boolean =>
   clipPeriods(others, period).length > 0;
-
-/** Returns the measured parts of waits. A wait that was cut short has no upper bound. */
-export function keepMeasured(waits: readonly Wait[], unmeasured: readonly Period[]): readonly Wait[] {
-  return waits.flatMap((wait) =>
-    overlapsAny(wait, unmeasured)
-      ? subtractPeriods(wait, unmeasured).map(({ fromMs, toMs }) =>
-          (isSeen(wait) ? seenWait : possibleWait)(Math.round(fromMs), Math.round(toMs), false),
-        )
-      : wait,
-  );
-}

@@ -15,7 +15,7 @@ function summarize({ topic = 'orders', acks = -1, fault = 'cut', deleted = 0, lo
       partitions: new Map([[topic, [{ partition: 0, logStartOffset }]]]),
     }) as unknown as ClusterState;
   const account: ProducerAccount = {
-    findCosts: () => ({ gaps: [], rejections: [], isComplete: true }),
+    findCosts: () => ({ instances: [], gaps: [], rejections: [], isComplete: true }),
     ledger: { findHarm: () => ({ clients: [], lost, duplicated: none, limits: [] }), release: () => undefined },
   };
   const observer = new UserImpactObserver(stateAt(0), 0);

@@ -30,7 +30,7 @@
   import { buildClusterStatusSummary } from './headline.ts';
   import RecentResults from './RecentResults.svelte';
   import { eventToneStyles } from './tone-styles.ts';
-  import { isFaded, joinResultSentence } from './result-band.ts';
+  import { arrangeBand, isFaded } from './result-band.ts';
   import { formatTime } from '../../text/date-time.ts';
   import { findEpisodeFocus, openBefore, type ReplayOpening } from '../../../main/results/timeline/replay-opening.ts';
 
@@ -73,10 +73,10 @@
     return result && hasProblem && status.tone === 'good' ? 'warn' : status.tone;
   });
 
-  const sentence = $derived(
+  const band = $derived(
     result
-      ? joinResultSentence(result.title, brokers?.ongoing || (status.unfelt ?? ''), brokers?.isUneventful)
-      : status.sentence,
+      ? arrangeBand(brokers ?? { summary: result.title }, brokers?.ongoing || (status.unfelt ?? ''))
+      : { headline: status.sentence, note: '' },
   );
   /** A longer sentence gets smaller type, so that it fits in the reserved lines. */
   const largeSentenceLengthMax = 130;
@@ -123,11 +123,14 @@
 
 <section class="headline panel-surface {tone}" class:result class:faded={result?.isFaded} aria-label="Headline">
   <StateGlyph {...eventToneStyles[tone]} size={14} />
-  <p class:long={sentence.length > largeSentenceLengthMax}>
-    <span aria-hidden="true">{sentence}</span>
+  <p class:long={band.headline.length + band.note.length > largeSentenceLengthMax}>
+    <span aria-hidden="true"
+      >{band.headline}{#if band.note}<span class="note">{` ${band.note}`}</span>{/if}</span
+    >
     <!-- The visible sentence can contain a running duration, which a screen reader would announce at every change. -->
     <span class="visually-hidden" role="status"
-      >{result?.title} <span class="state">{status.screenReaderText ?? status.sentence}</span></span
+      >{result?.title}
+      {result && brokers?.lossNote} <span class="state">{status.screenReaderText ?? status.sentence}</span></span
     >
   </p>
   {#if result}
@@ -223,6 +226,7 @@
       line-height: 16px;
     }
   }
+  .note,
   .faded p {
     font-weight: 400;
     color: var(--text-2);

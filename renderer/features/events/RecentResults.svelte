@@ -41,12 +41,8 @@
   const toCard = (result: StoredResult) => ({
     headline: result.summary,
     tone: cardTones[findResultTone(result)],
-    // The outage and the takeover are the parts of the full account that explain the headline.
-    cause:
-      [/ offline for /, / took over /]
-        .flatMap((words) => result.sentences.find((each) => words.test(each)) ?? [])
-        .join(' ') || null,
-    tables: buildFailureTables(result.clients, result.isFinal),
+    cause: `${result.lossNote ?? ''} ${result.explanation ?? ''}`.trim() || null,
+    tables: buildFailureTables(result.clients, result.claims),
     caveats: result.caveat === '' ? [] : [{ label: 'caveats', text: result.caveat }],
   });
 </script>

@@ -4,7 +4,7 @@ import type { Episode, FailureResultView, StoredResult } from '../../../main/con
 import { eventsMaxOf, withoutPartialHistory } from '../../../main/contract/event-retention.ts';
 import { mayBePositive, none } from '../../../main/core/interval.ts';
 import type { LiveFailure } from '../../../main/what-if/episode-drill.ts';
-import { describeOpenBlocks, findOpenBlocks } from '../../../main/results/episodes/episode-result.ts';
+import { describeOpenBlocks, findOpenBlocks } from '../../../main/results/episodes/open-blocks.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import type { FailureRecorder } from '../../state/failure-recorder.ts';
 

@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest';
-import { joinResultSentence } from './result-band.ts';
+import { arrangeBand } from './result-band.ts';
 
-test('blocked writes follow a loss, and precede the statement that nothing has been lost', () => {
-  const blocked = 'Writes have been paused for 9.1 s.';
-  expect(joinResultSentence('“pay” lost 3 records after broker 1 was frozen.', blocked)).toBe(
-    '“pay” lost 3 records after broker 1 was frozen; writes have been paused for 9.1 s.',
-  );
-  expect(joinResultSentence('Nothing has been lost since broker 1 was frozen.', blocked, true)).toBe(
-    'Writes have been paused for 9.1 s; nothing has been lost since broker 1 was frozen.',
-  );
+test('blocked writes are a note to a loss, and lead if no acknowledged record has been lost', () => {
+  const blocked = 'Writes from “web” have been paused for 9.1 s.';
+  const loss = '“shop” lost 3 acknowledged records so far after broker 1 was frozen.';
+  expect(arrangeBand({ summary: loss }, blocked)).toEqual({ headline: loss, note: blocked });
+  const summary = 'No acknowledged record has been lost since broker 1 was frozen.';
+  expect(arrangeBand({ summary, isUneventful: true }, blocked)).toEqual({ headline: blocked, note: summary });
 });

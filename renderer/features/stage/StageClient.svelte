@@ -124,11 +124,7 @@
       class="losses truncate"
       data-tip={producer?.lostPeriod && `Acknowledged, then lost ${producer.lostPeriod}: ${count}`}
     >
-      {lost.most === 0
-        ? '✓ none lost'
-        : isUnknown(lost)
-          ? 'losses unknown'
-          : `${count} lost${producer?.isLostTotal ? ' in total' : ''}`}
+      {lost.most === 0 ? '✓ none lost' : isUnknown(lost) ? 'losses unknown' : `${count} lost`}
     </div>
   {/if}
 </div>

@@ -188,9 +188,8 @@ function measureBandwidthShares(samples: readonly DrillSample[], index: number):
 }
 
 function toStageProducer(view: ProducerView, { facts }: ClusterModel): StageProducer {
-  const { results = [] } = facts;
-  const losses = results
-    .flatMap(({ clients }) => clients)
+  // An earlier loss may have been that of other settings, so the card shows only the latest result.
+  const losses = (facts.results?.at(-1)?.clients ?? [])
     .flatMap(({ role, name, lostByTopic = [] }) => (role === 'producer' && name === view.clientId ? lostByTopic : []))
     .flatMap(({ topic, lost }) => (topic === view.topic ? lost : []));
   const lost = sumIntervals(losses);
@@ -201,8 +200,7 @@ function toStageProducer(view: ProducerView, { facts }: ClusterModel): StageProd
     backlog: null,
     stalledMs: view.blockedMs,
     lost: (lost.most ?? lost.least) === 0 ? null : lost,
-    lostPeriod: `in the last ${results.length === 1 ? 'failure' : plural(results.length, 'failure')}`,
-    isLostTotal: results.length > 1,
+    lostPeriod: 'in the last failure',
     staleLeaders: view.staleLeaders,
     observed: view,
   };

@@ -86,10 +86,8 @@ export type StageProducer = ClientHarms & {
    * counted them by reading the logs back, or the result of a failure reports a loss.
    */
   readonly lost: Interval | null;
-  /** The period that `lost` covers in a live cluster, such as `in the last 3 failures`. */
+  /** The period that `lost` covers in a live cluster, such as `in the last failure`. */
   readonly lostPeriod?: string;
-  /** Whether `lost` is the sum of several failures. */
-  readonly isLostTotal?: boolean;
   readonly staleLeaders?: ProducerView['staleLeaders'];
   /** The brokers' observations of one of the user's own producers. Absent for any other producer. */
   readonly observed?: Pick<

@@ -191,8 +191,8 @@ test('a producer that still writes to the replaced leader is linked to that brok
 });
 
 test.each([
-  ['orders', 201, ', 402 acknowledged records lost in the last 2 failures.'],
-  ['orders', 0, ', up to 402 acknowledged records lost in the last 2 failures.'],
+  ['orders', 201, ', 201 acknowledged records lost in the last failure.'],
+  ['orders', 0, ', up to 201 acknowledged records lost in the last failure.'],
   ['orders-eu', 201, '.'],
 ])('after two losses on %s of at least %i records, the producer’s description ends in "%s"', (topic, least, ending) => {
   const clients = [{ name: 'shop', role: 'producer', lostByTopic: [{ topic, lost: { least, most: 201 } }] }];

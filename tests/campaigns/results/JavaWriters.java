@@ -28,9 +28,9 @@ public class JavaWriters {
         long sentMs = System.currentTimeMillis();
         thread.execute(() -> {
           try {
-            producer.send(new ProducerRecord<>(spec[1], value, value), (metadata, error) -> report(value, sentMs, error));
+            producer.send(new ProducerRecord<>(spec[1], value, value), (metadata, error) -> report(value, sentMs, metadata.partition(), error));
           } catch (RuntimeException error) {
-            report(value, sentMs, new TimeoutException(error));
+            report(value, sentMs, -1, new TimeoutException(error));
           }
         });
       });
@@ -40,9 +40,9 @@ public class JavaWriters {
     Runtime.getRuntime().halt(0);
   }
 
-  static void report(String value, long sentMs, Exception error) {
+  static void report(String value, long sentMs, int partition, Exception error) {
     boolean isLocal = error instanceof TimeoutException || error instanceof NetworkException || error instanceof DisconnectException;
     String outcome = error == null ? "acknowledged" : isLocal ? "abandoned" : "rejected";
-    System.out.println("WRITE " + value + " " + sentMs + " " + System.currentTimeMillis() + " " + outcome);
+    System.out.println("WRITE " + value + " " + sentMs + " " + System.currentTimeMillis() + " " + outcome + " " + partition);
   }
 }

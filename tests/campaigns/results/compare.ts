@@ -100,15 +100,16 @@ export function compareResults(
   affectsAll: boolean,
 ): readonly Check[] {
   const [result] = results;
-  const summary = results.map((each) => each.summary).join(' | ');
+  const summary = results.map((each) => `${each.summary} ${each.lossNote ?? ''}`).join(' | ');
+  const account = results.flatMap(({ sentences }) => sentences).join(' ');
   const has = (name: 'lost' | 'duplicated' | 'rejected'): boolean => witnesses.some((each) => each[name][0] > 0);
   const rules = {
     'one action is one failure': results.length <= 1 && !/, then /.test(summary),
-    'a loss is in the headline':
+    'a loss is in the headline or its note':
       !has('lost') || /\d acknowledged record|lost at least [\d,]+ record|\d records? (was|were) lost/.test(summary),
     'a loss that did not happen is stated only as a bound': has('lost') || !result?.hasLoss,
-    'duplicates are in the headline': !has('duplicated') || /\d duplicate/.test(summary),
-    'rejected writes are in the headline': !has('rejected') || /rejected/.test(summary),
+    'duplicates are stated': !has('duplicated') || /\d duplicate/.test(account),
+    'rejected writes are stated': !has('rejected') || /rejected/.test(account),
   };
   const rowOf = ({ clientId }: Writer) => result?.clients.find(({ name }) => name === clientId);
   return [

@@ -27,12 +27,13 @@ def serve(producer, pending):
 def send(producer, pending, topic, value):
     sent_ms = now_ms()
 
-    def report(error, _message):
+    def report(error, message):
         if pending.pop(value, None) is None:
             return
         # librdkafka's own errors have negative codes.
         outcome = "acknowledged" if error is None else "rejected" if error.code() > 0 else "abandoned"
-        os.write(1, f"WRITE {value} {sent_ms} {now_ms()} {outcome}\n".encode())
+        partition = -1 if message is None else message.partition()
+        os.write(1, f"WRITE {value} {sent_ms} {now_ms()} {outcome} {partition}\n".encode())
 
     pending[value] = report
     try:

@@ -8,16 +8,12 @@
 //   --kafka-libs DIR   Kafka's jars (default: those of the apache-kafka engine)
 //   --verbose          also prints the checks that agree
 
-import { execFileSync } from 'node:child_process';
-import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { installApacheKafka } from '../../../main/host/apache-kafka/installation.ts';
-import { createTemporaryDirectory } from '../../support/cluster.ts';
 import type { Check } from './compare.ts';
+import { prepareLibrary } from './libraries.ts';
 import { runScenario } from './run-scenario.ts';
 import { scenarios } from './scenarios.ts';
-import { kafkaJs, sourcePath, type Library } from './writers.ts';
 
 const { values } = parseArgs({
   options: {
@@ -29,18 +25,6 @@ const { values } = parseArgs({
   },
 });
 
-async function prepareLibrary(name: string): Promise<Library> {
-  if (name === 'kafkajs') return kafkaJs;
-  if (name === 'librdkafka') return { name, command: [values.python, sourcePath('librdkafka_writers.py')] };
-  if (name !== 'java') throw new Error(`--clients must name librdkafka, java or kafkajs, not "${name}"`);
-  const jars = join(values['kafka-libs'] ?? (await installApacheKafka('apache-kafka')).libs, '*');
-  const classes = createTemporaryDirectory();
-  process.on('exit', classes.remove);
-  execFileSync('javac', ['-proc:none', '-cp', jars, '-d', classes.path, sourcePath('JavaWriters.java')]);
-  const flags = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', `${classes.path}:${jars}`];
-  return { name, command: ['java', ...flags, 'JavaWriters'] };
-}
-
 function tally(checks: readonly Check[]): string {
   const count = (outcome: Check['outcome']) => `${checks.filter((each) => each.outcome === outcome).length} ${outcome}`;
   return (['exact', 'bound', 'unknown', 'wrong'] as const).map(count).join(', ');
@@ -49,7 +33,7 @@ function tally(checks: readonly Check[]): string {
 const wanted = values.only?.split(',');
 const selected = scenarios.filter(({ name }) => wanted?.some((each) => `${name}:`.startsWith(`${each}:`)) ?? true);
 if (selected.length === 0) throw new Error(`--only must name some of ${scenarios.map(({ name }) => name).join(', ')}`);
-const libraries = await Promise.all(values.clients.split(',').map(prepareLibrary));
+const libraries = await Promise.all(values.clients.split(',').map((name) => prepareLibrary(name, values)));
 const all: Check[] = [];
 for (const scenario of selected) {
   try {

@@ -2,8 +2,8 @@
 //
 // All three programs take one argument per producer, `CLIENT_ID,TOPIC,ACKS,TIMEOUTS`, after the bootstrap servers. For
 // each input line `CLIENT_ID NUMBER` they send that text as a record, and later print
-// `WRITE CLIENT_ID NUMBER SENT_MS DONE_MS OUTCOME`. They exit when their input ends. Java and librdkafka also accept
-// settings as further fields of an argument, in the form `NAME=VALUE`.
+// `WRITE CLIENT_ID NUMBER SENT_MS DONE_MS OUTCOME PARTITION`. They exit when their input ends. They also accept settings
+// as further fields of an argument, in the form `NAME=VALUE`. KafkaJS reads only `client.id` from those.
 
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';

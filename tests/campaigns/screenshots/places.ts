@@ -60,7 +60,7 @@ async function showFailover(page: Page): Promise<void> {
   await chooseBrokerAction(page, 'Kill');
   await page
     .getByRole('region', { name: 'Headline' })
-    .filter({ hasText: /Writes paused for \d/ })
+    .filter({ hasText: /paused for \d.* after / })
     .waitFor();
 }
 

@@ -1,6 +1,8 @@
 // Compares the results of an act with the truth: the outcomes that each simulated producer saw, and the contents of the logs.
 
-import type { ClientResult, FailureResultView } from '../../../main/contract/episode-views.ts';
+import type { ClientResult, Episode, FailureResultView } from '../../../main/contract/episode-views.ts';
+import { assertDefined } from '../../../main/core/assert.ts';
+import { groupBy } from '../../../main/core/group-by.ts';
 import type { Interval } from '../../../main/core/interval.ts';
 import { checkWriterPauses } from './check-pauses.ts';
 import type { Failure, WriterPlan } from './scenario.ts';
@@ -28,7 +30,12 @@ export type Truth = {
 
 /** `width` is null if the stated interval has no upper bound. */
 export type Count = { readonly figure: 'lost' | 'duplicated'; readonly truth: number; readonly width: number | null };
+/** A producer's longest wait without any acknowledgement, and the bounds that were stated for it. */
+export type Pause = { readonly isSteady: boolean; readonly truthMs: number; readonly stated: Interval };
+/** The effect of a drill on the user's clients has no episode. */
+export type Row = ClientResult & { readonly episode?: Episode };
 export type Findings = {
+  readonly pauses: Pause[];
   readonly problems: string[];
   readonly counts: Count[];
   needlessRows: number;
@@ -42,8 +49,15 @@ const reportIntervalMs = 100;
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-function checkClient(truth: Truth, rows: readonly ClientResult[], findings: Findings): void {
-  const { plan, writes } = truth;
+/** `truths` are those of all processes with one client id. */
+function checkClient(truths: readonly Truth[], rows: readonly Row[], findings: Findings): void {
+  const { plan } = assertDefined(truths[0], 'a producer');
+  const writes = truths.flatMap((each) => each.writes);
+  const truth = {
+    lost: sum(truths.map(({ lost }) => lost)),
+    duplicated: sum(truths.map(({ duplicated }) => duplicated)),
+    hasRetried: truths.some(({ hasRetried }) => hasRetried),
+  };
   const check = (figure: string, intervals: readonly (Interval | null)[], [least, most]: readonly [number, number]) => {
     const stated = [
       sum(intervals.map((each) => each?.least ?? 0)),
@@ -69,7 +83,7 @@ function checkClient(truth: Truth, rows: readonly ClientResult[], findings: Find
   check(
     'rejected',
     rows.map((row) => row.rejected),
-    [rejected, failed.length + (plan.acks === 0 ? truth.lost : 0)],
+    [rejected, failed.length + sum(truths.map((each) => (each.plan.acks === 0 ? each.lost : 0)))],
   );
   const slowestMs = Math.max(0, ...writes.map(({ sentMs, doneMs }) => doneMs - sentMs));
   const isHarmed =
@@ -117,7 +131,8 @@ const faultPatterns = {
   'clock-skew': /skewed/,
 };
 
-function checkHeadlines(
+/** `failures` are the actions that were carried out. */
+export function checkHeadlines(
   truths: readonly Truth[],
   results: readonly FailureResultView[],
   failures: readonly Failure[],
@@ -125,25 +140,27 @@ function checkHeadlines(
 ): void {
   const summaries = results.map(({ summary }) => summary);
   const text = summaries.join(' ');
+  // A headline has only the worst fact, and the result's sentences have the others.
+  const accounts = results.map(({ sentences }) => sentences.join(' '));
+  const account = accounts.join(' ');
   // With acks=0, the count is a lower bound, and its records are not called acknowledged.
   const lostRecords = /(?:acknowledged records?|(?<=lost at least [\d,]+ )records?|records? (?:was|were) lost)/;
   for (const [figure, noun, unknown] of [
     ['lost', lostRecords.source, /acks=0 may be lost|losses are unknown/i],
     ['duplicated', 'duplicates?', /duplicates are unknown/i],
   ] as const) {
-    const counts = summaries.map((summary) => readCount(summary, noun) ?? [0, unknown.test(summary) ? Infinity : 0]);
+    const counts = accounts.map((each) => readCount(each, noun) ?? [0, unknown.test(each) ? Infinity : 0]);
     const [least, most] = [sum(counts.map(([value = 0]) => value)), sum(counts.map(([, value = 0]) => value))];
     const truth = sum(truths.map((each) => each[figure]));
     if (truth < least || truth > most) problems.push(`headline: ${truth} ${figure}`);
   }
   const writes = truths.flatMap((truth) => truth.writes);
-  if (writes.some(({ outcome, copies }) => outcome === 'rejected' && copies === 0) && !/rejected/.test(text))
+  if (writes.some(({ outcome, copies }) => outcome === 'rejected' && copies === 0) && !/rejected/.test(account))
     problems.push('headline: the rejected writes are missing');
   const lost = sum(truths.map((each) => each.lost));
   if (lost > 0 && !results.some(({ hasLoss, mayHaveLoss }) => hasLoss || mayHaveLoss))
     problems.push('headline: the loss has no warning color');
   if (lost === 0 && results.some(({ hasLoss }) => hasLoss)) problems.push('headline: it is red without a loss');
-  const account = results.flatMap(({ sentences }) => sentences).join(' ');
   const patterns = failures.map((each) =>
     each.kind === 'faults' ? faultPatterns[each.faults[0]?.kind ?? 'cut'] : causePatterns[each.kind],
   );
@@ -153,28 +170,26 @@ function checkHeadlines(
   const causes = sum(summaries.map((summary) => summary.split(', then ').length));
   if (causes > failures.length && failures.every(({ kind }) => kind !== 'move'))
     problems.push(`headline: ${causes} causes for ${failures.length} actions`);
-  for (const summary of summaries)
-    if (
-      /nothing( acknowledged)? was lost/i.test(summary) &&
-      /\d acknowledged|may be lost|losses are unknown/i.test(summary)
-    )
-      problems.push('headline: it contradicts itself');
+  if (accounts.some((each) => /no acknowledged record/i.test(each) && /\d acknowledged|losses are unknown/i.test(each)))
+    problems.push('headline: it contradicts itself');
+  if (/nothing (was|has been) lost/i.test(account) && writes.some(({ copies }) => copies === 0))
+    problems.push('headline: it denies the records that expired in their producer');
+  for (const { summary, hasLoss, clients } of results) {
+    if (hasLoss && !lostRecords.test(summary)) problems.push('headline: it omits the loss');
+    if (!summary.includes('paused')) continue;
+    const named = clients.filter(({ name }) => summary.includes(`“${name}”`));
+    if (named.length > 1 || named[0]?.pauseMs.least === 0) problems.push('headline: the pause is not its subject’s');
+  }
 }
 
-/** `failures` are the actions that were carried out. */
-export function checkStatements(
-  truths: readonly Truth[],
-  results: readonly FailureResultView[],
-  failures: readonly Failure[],
-  findings: Findings,
-): void {
-  for (const truth of truths)
-    checkClient(
-      truth,
-      results.flatMap(({ clients }) => clients.filter(({ name }) => name === truth.plan.clientId)),
-      findings,
-    );
-  // With acks=0, a client gets no acknowledgements to compare with.
-  for (const truth of truths) if (truth.plan.acks !== 0) checkWriterPauses(truth, results, findings);
-  checkHeadlines(truths, results, failures, findings.problems);
+export function checkRows(truths: readonly Truth[], rows: readonly Row[], findings: Findings): void {
+  const byClientId = groupBy(truths, ({ plan }) => plan.clientId);
+  for (const { role, name } of rows)
+    if (role !== 'group' && !byClientId.has(name))
+      findings.problems.push(`row of ${name}: it is not the user’s client`);
+  for (const [clientId, own] of byClientId) {
+    const ownRows = rows.filter(({ role, name }) => role === 'producer' && name === clientId);
+    checkClient(own, ownRows, findings);
+    checkWriterPauses(own, ownRows, findings);
+  }
 }

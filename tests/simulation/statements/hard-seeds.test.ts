@@ -21,3 +21,7 @@ test.each([657, 1142])('the results of seed %i are true', async (seed) => {
 test('a pause has no upper bound if the response that ends it comes after the producer’s timeout', async () => {
   expect((await runScenario(973_487, generateScenario(973_487))).problems).toEqual([]);
 });
+
+test('a rare producer that exits while it waits for a frozen leader has a row', async () => {
+  expect((await runScenario(70_005, generateScenario(70_005))).problems).toEqual([]);
+});

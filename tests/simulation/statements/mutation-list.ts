@@ -38,7 +38,7 @@ export const statementMutations: readonly SourceMutation[] = [
     name: 'earlier-loss-counts-again',
     bug: 'a result includes the losses of the previous failure',
     file: 'main/cluster/losses/partition-ledger.ts',
-    from: 'atMs >= fromMs ? to : Math.min(to, findCommonEnd(term, before));',
+    from: 'isNew ? to : Math.min(to, findCommonEnd(term, before));',
     to: 'to;',
   },
   {
@@ -58,9 +58,9 @@ export const statementMutations: readonly SourceMutation[] = [
   {
     name: 'acks-zero-is-safe',
     bug: 'a producer with acks=0 is said to have lost only what a broker saw',
-    file: 'main/results/episodes/writer-evidence.ts',
-    from: 'each.acks === 0 && paths.affectsWrites(each)',
-    to: 'false',
+    file: 'main/results/episodes/episode-evidence.ts',
+    from: 'writer.acks.push(...instance.acks);',
+    to: '',
   },
   {
     name: 'gap-is-halved',
@@ -70,10 +70,10 @@ export const statementMutations: readonly SourceMutation[] = [
     to: 'const span = { fromMs: (this.#latestMs + nowMs) / 2,',
   },
   {
-    name: 'duplicates-not-in-headline',
-    bug: 'the headline omits duplicates',
-    file: 'main/results/episodes/result-outcomes.ts',
-    from: 'isCounted(facts.duplicated) ? describeCount',
-    to: 'false ? describeCount',
+    name: 'duplicates-not-stated',
+    bug: 'the result omits duplicates',
+    file: 'main/results/episodes/result-headline.ts',
+    from: "measure === 'lost' || bounds.most !== 0",
+    to: "measure === 'lost'",
   },
 ];

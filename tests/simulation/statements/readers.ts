@@ -12,32 +12,35 @@ const ignore = (): void => undefined;
 export class Reader {
   readonly plan: ReaderPlan;
   readonly reads: Progress[] = [];
+  /** A busy consumer processes its records long after it has fetched them. */
+  readonly fetches: Progress[] = [];
   /** When the application began to close the consumer. */
   closingMs = Infinity;
   readonly #runtime: Runtime;
   readonly #member: GroupMember;
 
   constructor(plan: ReaderPlan, runtime: Runtime, bootstrap: readonly NodeEndpoint[]) {
-    const { groupId, protocol } = plan;
+    const { groupId, protocol, topic = 'orders', workPerRecordMs = 0, offsetReset = 'earliest' } = plan;
     this.plan = plan;
     this.#runtime = runtime;
+    let fetchedBytes = 0;
     this.#member = new GroupMember({
       runtime,
       random: runtime.random,
       bootstrap,
       groupId,
-      topic: 'orders',
-      name: `${groupId}-1`,
+      topic,
+      name: plan.clientId ?? `${groupId}-1`,
       plan: {
         name: groupId,
-        topic: 'orders',
+        topic,
         members: 1,
         protocol,
         assignor: 'range',
         settings: resolveConsumerSettings('laptop', {}),
-        workPerRecordMs: 0,
+        workPerRecordMs,
         isolation: 'read_uncommitted',
-        offsetReset: 'earliest',
+        offsetReset,
         worksInBackground: false,
         deadLetters: null,
       },
@@ -45,17 +48,19 @@ export class Reader {
       read: (partition, offsets) => {
         if (offsets.length > 0) this.reads.push({ partition, atMs: runtime.clock.monotonicMs() });
       },
-      workPerRecordMs: () => 0,
+      workPerRecordMs: () => workPerRecordMs,
       firstUnhandled: () => null,
       deadLetterTopic: () => null,
       addMark: ignore,
       owns: ignore,
       sought: ignore,
-      fetched: ignore,
+      fetched: (_brokerId, bytes) => (fetchedBytes = bytes),
       sawBounds: ignore,
       observed: ignore,
       awaitsFetch: ignore,
-      wasServed: ignore,
+      wasServed: (partition) => {
+        if (fetchedBytes > 0) this.fetches.push({ partition, atMs: runtime.clock.monotonicMs() });
+      },
       waitedForCoordinator: ignore,
       working: ignore,
       died: ignore,

@@ -2,22 +2,26 @@
 
 import { ClusterClient } from '../../../main/cluster/client/cluster-client.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import type { FailureResultView } from '../../../main/contract/episode-views.ts';
+import type { ClientResult, FailureResultView } from '../../../main/contract/episode-views.ts';
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { SimulatedCluster } from '../../../main/host/simulation/simulated-cluster.ts';
 import { pause } from '../../../main/runtime/pause.ts';
 import type { Runtime } from '../../../main/runtime/runtime.ts';
 import { alterPartitionReassignmentsApi } from '../../../main/wire/protocol/messages/alter-partition-reassignments.ts';
+import { checkClaims } from './check-claims.ts';
 import { checkReaderPauses } from './check-pauses.ts';
-import { checkStatements, type Findings, type Truth } from './check-statements.ts';
+import { checkHeadlines, checkRows, type Findings, type Truth } from './check-statements.ts';
 import { countNewDuplicates, listCopiesBetween, type StartedFailure } from './count-duplicates.ts';
 import { LogWitness } from './log-witness.ts';
 import { Reader } from './readers.ts';
 import type { Act, Failure, Scenario } from './scenario.ts';
+import { createLeftoverGroup, repeatScript, runDrillBeside } from './scenario-clients.ts';
 import { Writer } from './writers.ts';
 
 export type ScenarioOutcome = Findings & {
   readonly results: readonly FailureResultView[];
+  /** The rows of the results, and those of a drill's effect on the user's clients. */
+  readonly clients: readonly ClientResult[];
   readonly truths: readonly Truth[];
   /** The latest events of the cluster's last launch. */
   readonly events: readonly JournalEvent[];
@@ -30,6 +34,7 @@ async function cause(
   cluster: SimulatedCluster,
   runtime: Runtime,
   failure: Failure,
+  topic: string,
   onStart: () => void,
 ): Promise<void> {
   const { supervisor } = cluster;
@@ -45,7 +50,7 @@ async function cause(
   await pause(runtime.clock, failure.afterMs);
   if (failure.kind === 'move') {
     const client = new ClusterClient({ runtime, bootstrap: cluster.bootstrap, clientId: 'operator' });
-    const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, replicas: [...failure.replicas] }] }];
+    const topics = [{ name: topic, partitions: [{ partitionIndex: 0, replicas: [...failure.replicas] }] }];
     if (await attempt(() => client.sendToAny(alterPartitionReassignmentsApi, { topics }))) onStart();
     return client.close();
   }
@@ -100,10 +105,12 @@ function scheduleEnds(clients: readonly (Writer | Reader)[], { clock }: Runtime)
 }
 
 export async function runScenario(seed: number, scenario: Scenario): Promise<ScenarioOutcome> {
-  const { brokers, topics, hasRetention } = scenario;
+  const { brokers, topics, hasRetention, leftoverGroupIds = [] } = scenario;
+  const mainTopic = topics[0]?.name ?? '';
   const configs = hasRetention ? { 'log.retention.check.interval.ms': '1000', 'log.initial.task.delay.ms': '0' } : {};
   // Fifty partitions of offsets would take most of the simulation's time.
-  const groupConfigs = scenario.readers?.length ? { 'offsets.topic.num.partitions': '1' } : {};
+  const groupCount = (scenario.readers ?? []).length + leftoverGroupIds.length;
+  const groupConfigs = groupCount > 0 ? { 'offsets.topic.num.partitions': '1' } : {};
   const cluster = new SimulatedCluster({
     seed,
     brokers,
@@ -114,8 +121,13 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
   await cluster.settle(cluster.start());
   const runtime = cluster.createClientRuntime();
   const witness = new LogWitness(cluster);
-  const writers = scenario.writers.map((plan) => new Writer(plan, cluster.createClientRuntime(), cluster.bootstrap));
+  const writers = scenario.writers
+    .filter(({ script }) => script === undefined)
+    .map((plan) => new Writer(plan, cluster.createClientRuntime(), cluster.bootstrap));
   await cluster.settle(Promise.all(writers.map((writer) => writer.start())));
+  for (const groupId of leftoverGroupIds) await cluster.settle(createLeftoverGroup(cluster, groupId, mainTopic));
+  for (const plan of scenario.writers)
+    if (plan.script !== undefined) void repeatScript(cluster, plan, (writer) => writers.push(writer));
   const readers = (scenario.readers ?? []).map(
     (plan) => new Reader(plan, cluster.createClientRuntime(), cluster.bootstrap),
   );
@@ -126,6 +138,8 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
     rows: 0,
     waits: 0,
     results: [] as FailureResultView[],
+    pauses: [],
+    clients: [] as ClientResult[],
     truths: [] as Truth[],
   };
   const watchLogs = (): void => {
@@ -173,7 +187,10 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
     const noteStart = (failure: Failure): void => {
       started.push({ failure, atMs: runtime.clock.monotonicMs(), copies: witness.countCopies() });
     };
-    await cluster.settle(Promise.all(act.failures.map((each) => cause(cluster, runtime, each, () => noteStart(each)))));
+    await cluster.settle(
+      Promise.all(act.failures.map((each) => cause(cluster, runtime, each, mainTopic, () => noteStart(each)))),
+    );
+    const verdict = act.drill === undefined ? null : await cluster.settle(runDrillBeside(cluster, act.drill, seed));
     if (!(await recover(cluster))) {
       outcome.problems.push('the cluster did not recover, or a result did not become final');
       break;
@@ -183,28 +200,39 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
     await recover(cluster);
     const results = cluster.view().results?.slice(known) ?? [];
     const periodEnds = [...listCopiesBetween(results, started), copies];
-    const truths = writers.map(({ plan, writes, hasRetried, acknowledgements, exitedMs }, index): Truth => {
-      const [before, after] = [start.stocks[index], stocks[index]];
-      const duplicated = countNewDuplicates(writes, start.copies, periodEnds);
-      return {
-        plan,
-        hasRetried,
-        acknowledgements,
-        exitedMs,
-        partitions: plan.partition === null ? [...(topics[0]?.replicaAssignment?.keys() ?? [])] : [plan.partition],
-        sinceMs,
-        untilMs: runtime.clock.monotonicMs(),
-        lost: (after?.lost ?? NaN) - (before?.lost ?? NaN),
-        duplicated,
-        destroyedDuplicates: duplicated - countNewDuplicates(writes, start.copies, [copies]),
-        writes: writes
-          .slice(before?.sent, after?.sent)
-          .map((write) => ({ copies: copies.get(write.id) ?? 0, ...write })),
-      };
-    });
+    const truths = writers
+      .slice(0, stocks.length)
+      .map(({ plan, writes, hasRetried, acknowledgements, exitedMs }, index): Truth => {
+        const [before = { sent: 0, lost: 0 }, after] = [start.stocks[index], stocks[index]];
+        const assignment = topics.find(({ name }) => name === plan.topic)?.replicaAssignment ?? [];
+        const duplicated = countNewDuplicates(writes, start.copies, periodEnds);
+        return {
+          plan,
+          hasRetried,
+          acknowledgements,
+          exitedMs,
+          partitions: plan.partition === null ? [...assignment.keys()] : [plan.partition],
+          sinceMs,
+          untilMs: runtime.clock.monotonicMs(),
+          lost: (after?.lost ?? NaN) - before.lost,
+          duplicated,
+          destroyedDuplicates: duplicated - countNewDuplicates(writes, start.copies, [copies]),
+          writes: writes
+            .slice(before.sent, after?.sent)
+            .map((write) => ({ copies: copies.get(write.id) ?? 0, ...write })),
+        };
+      });
     const failures = started.map(({ failure }) => failure);
-    checkStatements(truths, results, failures, outcome);
-    for (const reader of readers) checkReaderPauses(reader, cluster.view().events, truths, results, outcome);
+    const rows =
+      verdict === null
+        ? results.flatMap(({ clients, episode }) => clients.map((row) => ({ ...row, episode })))
+        : (verdict.userImpact?.clients ?? []);
+    if (verdict === null) checkHeadlines(truths, results, failures, outcome.problems);
+    else if (verdict.failure !== null) outcome.problems.push(`the drill failed: ${verdict.failure}`);
+    for (const result of results) outcome.problems.push(...checkClaims(result, cluster.publisher.evidence.get(result)));
+    checkRows(truths, rows, outcome);
+    for (const reader of readers) checkReaderPauses(reader, cluster.view().events, truths, rows, outcome);
+    outcome.clients.push(...rows);
     outcome.results.push(...results);
     outcome.truths.push(...truths);
   }

@@ -1,17 +1,25 @@
-// `npm run campaign -- statements [--seeds 1..200] [--show] [--stop-at-first] [--wipes]` generates clusters, clients and
-// overlapping failures, runs them on the simulated engine, and compares each result with the truth. `--show` prints the
-// scenario, the results and the truth of each seed. `--wipes` replaces a disk instead of each kill or power loss.
+// `npm run campaign -- statements [--seeds 1..200] [--show] [--stop-at-first] [--untidy] [--wipes]` generates clusters,
+// clients and overlapping failures, runs them on the simulated engine, and compares each result with the truth. `--show`
+// prints the scenario, the results and the truth of each seed. `--wipes` replaces a disk instead of each kill or power
+// loss. `--untidy` takes the topics and clients from the untidy world, where a drill causes every fifth failure.
+// `--rename` then runs each seed again with other names, which must change no figure.
 
 import { parseArgs } from 'node:util';
+import type { Claim } from '../../../main/contract/claims.ts';
+import { groupBy } from '../../../main/core/group-by.ts';
+import { isUnknown } from '../../../main/core/interval.ts';
 import { NodeStoppedError } from '../../../main/runtime/simulated/node-life.ts';
 import { chooseNewSeeds, requireSeedRange } from '../../support/campaign-options.ts';
-import type { Count } from './check-statements.ts';
+import type { Count, Pause } from './check-statements.ts';
 import { runScenario } from './run-scenario.ts';
 import { generateScenario, withWipes } from './scenario.ts';
+import { checkRenaming, generateUntidyScenario } from './untidy-scenario.ts';
 
 const { values } = parseArgs({
   options: {
     seeds: { type: 'string' },
+    untidy: { type: 'boolean', default: false },
+    rename: { type: 'boolean', default: false },
     wipes: { type: 'boolean', default: false },
     show: { type: 'boolean', default: false },
     'stop-at-first': { type: 'boolean', default: false },
@@ -23,16 +31,22 @@ process.on('unhandledRejection', (error) => {
 });
 
 const counts: Count[] = [];
+const claims: Claim[] = [];
+const pauses: Pause[] = [];
 const totals = { seeds: 0, failed: 0, results: 0, rows: 0, waits: 0, needlessRows: 0 };
 const seeds = (values.seeds ?? chooseNewSeeds(200)).split(',').flatMap((range) => {
   const { first, last } = requireSeedRange('--seeds', range);
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 });
 for (const seed of seeds) {
-  const scenario = values.wipes ? withWipes(generateScenario(seed)) : generateScenario(seed);
+  const generated = values.untidy ? generateUntidyScenario(seed) : generateScenario(seed);
+  const scenario = values.wipes ? withWipes(generated) : generated;
   const outcome = await runScenario(seed, scenario);
   const { problems, results, truths } = outcome;
+  if (values.rename) problems.push(...(await checkRenaming(seed, scenario, outcome)));
+  claims.push(...results.flatMap((result) => result.claims ?? []));
   counts.push(...outcome.counts);
+  pauses.push(...outcome.pauses);
   totals.seeds += 1;
   totals.results += results.length;
   totals.waits += outcome.waits;
@@ -62,6 +76,34 @@ function describeCounts(label: string, list: readonly Count[]): string {
   return `${label}: ${exact} of ${list.length} exact (${share} %), ${unbounded} without an upper bound, ${widths.length} with a width of ${at(0.5)} (median), ${at(0.9)} (90th percentile), ${at(1)} (largest)`;
 }
 
+function describePauses(label: string, list: readonly Pause[]): string {
+  const narrow = list.filter(({ stated }) => (stated.most ?? Infinity) - stated.least <= 500).length;
+  const close = list.filter(({ stated, truthMs }) => stated.least >= truthMs - 500).length;
+  const unbounded = list.filter(({ stated }) => stated.most === null);
+  const unknown = unbounded.filter(({ stated }) => stated.least === 0).length;
+  return `${label}: ${close} of ${list.length} with a lower bound within 0.5 s, ${narrow} with bounds at most 0.5 s apart, ${unbounded.length} without an upper bound, of which ${unknown} unknown`;
+}
+
+const ofClients = claims.filter(({ subject }) => 'name' in subject);
+for (const [measure, own] of groupBy(ofClients, (claim) => claim.measure)) {
+  const unknown = own.filter(({ bounds }) => isUnknown(bounds));
+  const reasons = [...groupBy(unknown, ({ coverage }) => coverage)].map(
+    ([reason, each]) => `, ${each.length} ${reason}`,
+  );
+  console.log(`Claims of ${measure}: ${unknown.length} of ${own.length} unknown${reasons.join('')}`);
+}
+console.log(
+  describePauses(
+    'Pauses of the steady service',
+    pauses.filter(({ isSteady }) => isSteady),
+  ),
+);
+console.log(
+  describePauses(
+    'Pauses of other producers',
+    pauses.filter(({ isSteady }) => !isSteady),
+  ),
+);
 console.log(describeCounts('All counts', counts));
 for (const name of ['lost', 'duplicated'])
   console.log(

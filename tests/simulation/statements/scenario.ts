@@ -3,8 +3,9 @@
 import type { Fault, FaultTarget } from '../../../main/core/faults.ts';
 import type { FirstTopic } from '../../../main/cluster/topics/first-topic.ts';
 import { seededRandom } from '../../../main/runtime/simulated/seeded-random.ts';
+import type { UntidyGroup, UntidyProducer } from '../../support/untidy-world.ts';
 
-export type WriterPlan = {
+export type WriterPlan = Partial<Pick<UntidyProducer, 'application' | 'rhythm' | 'script'>> & {
   readonly clientId: string;
   readonly library: 'java' | 'librdkafka' | 'kafkajs';
   readonly topic: string;
@@ -28,10 +29,11 @@ export type WriterPlan = {
   readonly endsAfterMs?: number;
 };
 
-export type ReaderPlan = Pick<WriterPlan, 'endsAfterMs'> & {
-  readonly groupId: string;
-  readonly protocol: 'classic' | 'consumer';
-};
+export type ReaderPlan = Pick<WriterPlan, 'endsAfterMs'> &
+  Partial<UntidyGroup> & {
+    readonly groupId: string;
+    readonly protocol: 'classic' | 'consumer';
+  };
 
 export type Failure = { readonly afterMs: number; readonly forMs: number } & (
   | { readonly kind: 'kill' | 'stop' | 'freeze' | 'power' | 'torn' | 'wipe'; readonly brokerIds: readonly number[] }
@@ -40,7 +42,12 @@ export type Failure = { readonly afterMs: number; readonly forMs: number } & (
 );
 
 /** The failures of an act can overlap. The cluster recovers completely between two acts. */
-export type Act = { readonly before: 'nothing' | 'relaunch' | 'restore'; readonly failures: readonly Failure[] };
+export type Act = {
+  readonly before: 'nothing' | 'relaunch' | 'restore';
+  readonly failures: readonly Failure[];
+  /** The file of a drill that causes the act's failures instead. */
+  readonly drill?: string;
+};
 
 export type Scenario = {
   readonly brokers: number;
@@ -48,6 +55,7 @@ export type Scenario = {
   readonly hasRetention: boolean;
   readonly writers: readonly WriterPlan[];
   readonly readers?: readonly ReaderPlan[];
+  readonly leftoverGroupIds?: readonly string[];
   readonly acts: readonly Act[];
 };
 

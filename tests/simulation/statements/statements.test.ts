@@ -4,11 +4,21 @@ import { expect, test } from 'vitest';
 import { formatDuration } from '../../../main/core/format.ts';
 import { runScenario } from './run-scenario.ts';
 import { generateScenario, quickSeeds, withWipes, type Failure, type WriterPlan } from './scenario.ts';
+import { checkRenaming, generateUntidyScenario } from './untidy-scenario.ts';
 
 test.each(quickSeeds)('the results of seed %i make no false statement', async (seed) => {
   const { problems, results } = await runScenario(seed, generateScenario(seed));
   expect(problems, `npm run campaign -- statements --seeds ${seed} --show`).toEqual([]);
   expect(results.length).toBeGreaterThan(0);
+});
+
+// The user's topic is named like one of Highwater's in seed 3, and a drill runs beside it in seed 5.
+test.each([3, 5])('the results of untidy world %i are true, and do not depend on names', async (seed) => {
+  const scenario = generateUntidyScenario(seed);
+  const outcome = await runScenario(seed, scenario);
+  expect(outcome.problems, `npm run campaign -- statements --untidy --seeds ${seed} --show`).toEqual([]);
+  expect(outcome.waits).toBeGreaterThan(0);
+  expect(await checkRenaming(seed, scenario, outcome)).toEqual([]);
 });
 
 test('the quorum survives when the disks of all brokers are replaced at the same time', async () => {
@@ -52,7 +62,14 @@ async function runOn(
     acts: [{ before: 'nothing', failures }],
   });
   expect([problems, results.length]).toEqual([[], resultCount]);
-  return { summary: results[0]?.summary, sentences: results[0]?.sentences, rows: results[0]?.clients ?? [], truths };
+  return {
+    summary: results[0]?.summary,
+    lossNote: results[0]?.lossNote,
+    claims: results[0]?.claims ?? [],
+    sentences: results[0]?.sentences,
+    rows: results[0]?.clients ?? [],
+    truths,
+  };
 }
 
 const failResponses: Failure = {
@@ -66,7 +83,7 @@ test('retries after failed responses are counted as duplicates, unless the produ
   const { summary, rows, truths } = await run([failResponses], {}, { clientId: 'safe', isIdempotent: true });
   const count = truths[0]?.duplicated ?? 0;
   expect(count).toBeGreaterThan(5);
-  expect(summary).toMatch(new RegExp(`^“pay” wrote ${count} duplicates and writes paused for [\\d.]+ s after`));
+  expect(summary).toMatch(new RegExp(`^“pay” wrote ${count} duplicates after`));
   expect(rows.map(({ duplicated }) => duplicated)).toEqual([
     { least: count, most: count },
     { least: 0, most: 0 },
@@ -81,8 +98,9 @@ test('a result keeps its duplicates if a power loss destroys them before the res
 });
 
 test('the duplicates of an application that writes equal records are only an upper bound', async () => {
-  const { summary } = await run([failResponses], { hasEqualRecords: true });
-  expect(summary).toMatch(/^“pay” may have written up to \d+ duplicates/);
+  const { rows } = await run([failResponses], { hasEqualRecords: true });
+  expect(rows[0]?.duplicated?.least).toBe(0);
+  expect(rows[0]?.duplicated?.most).toBeGreaterThan(0);
 });
 
 test('a power loss of all brokers is counted for each client, also with acks=all', async () => {
@@ -99,11 +117,11 @@ test('a power loss of all brokers is counted for each client, also with acks=all
 });
 
 test('a record that was sent again to the new leader is not lost with the log of the frozen one', async () => {
-  const { summary } = await run([{ kind: 'freeze', brokerIds: [1], afterMs: 0, forMs: 6000 }], {
+  const { lossNote } = await run([{ kind: 'freeze', brokerIds: [1], afterMs: 0, forMs: 6000 }], {
     acks: 1,
     requestTimeoutMs: 2000,
   });
-  expect(summary).toMatch(/after broker 1 was frozen, but nothing acknowledged was lost\.$/);
+  expect(lossNote).toBe('No acknowledged record was lost.');
 });
 
 test('a power loss after failed responses is still counted exactly', async () => {
@@ -128,8 +146,8 @@ test('the last acknowledgement before a kill is counted exactly', async () => {
   expect(rows[0]?.lost).toEqual({ least: lost, most: lost });
 });
 
-test('producers that set their own timestamps get a bounded pause and a warning about timeouts', async () => {
-  const { summary, rows } = await runOn(
+test('producers that set their own timestamps get a bounded pause, and their expired records are not denied', async () => {
+  const { lossNote, rows, truths } = await runOn(
     [1],
     [{ kind: 'kill', brokerIds: [1], afterMs: 0, forMs: 6000 }],
     [
@@ -137,7 +155,8 @@ test('producers that set their own timestamps get a bounded pause and a warning 
       { eventAgeMs: 1000, isIdempotent: true, clientId: 'web', library: 'librdkafka' },
     ],
   );
-  expect(summary).toMatch(/some writes may have timed out/i);
+  expect(truths[0]?.writes.some(({ copies }) => copies === 0)).toBe(true);
+  expect(lossNote).toBe('No acknowledged record was lost.');
   expect(rows.map(({ pauseMs }) => (pauseMs.most ?? Infinity) < 10_000)).toEqual([true, true]);
 });
 
@@ -184,6 +203,52 @@ test('the headline states the pause of the longest row, although another produce
     { intervalMs: 200, isIdempotent: true },
     { clientId: 'batch', library: 'librdkafka', endsAfterMs: 1500 },
   );
-  const rowMs = rows.find(({ name }) => name === 'pay')?.pauseMs.most ?? NaN;
-  expect(summary).toContain(`paused for at least ${formatDuration(rowMs)} after`);
+  const rowMs = rows.find(({ name }) => name === 'pay')?.pauseMs.least ?? NaN;
+  expect(summary).toContain(`“pay” paused for ${formatDuration(rowMs)} after`);
+});
+
+const service = {
+  application: 'service',
+  clientId: 'rdkafka',
+  library: 'librdkafka',
+  requestTimeoutMs: 30_000,
+} as const;
+const script = { ...service, application: 'script', script: { runMs: 300, restMs: 1500 } };
+
+test.each([false, true])(
+  'a script does not hide the pause of a service with its client id (idempotent: %s)',
+  async (isIdempotent) => {
+    const freeze: Failure = { kind: 'freeze', brokerIds: [2], afterMs: 0, forMs: 8000 };
+    const { summary, rows } = await runOn(
+      [2, 1, 3],
+      [freeze],
+      [
+        { ...service, isIdempotent },
+        { ...script, isIdempotent },
+      ],
+    );
+    expect(rows[0]?.pauseMs.least).toBeGreaterThan(7500);
+    expect(summary).toMatch(/“rdkafka” paused for at least [78]\.\d s after broker 2 was frozen\.$/);
+  },
+);
+
+test('the headline states the outage if the producers with one client id cannot be told apart', async () => {
+  const kill: Failure = { kind: 'kill', brokerIds: [1], afterMs: 0, forMs: 3000 };
+  const { summary, claims } = await run([kill], service, { ...service, application: 'replica' });
+  expect(summary).toMatch(/^1 partition of orders was offline for [\d.]+ m?s after broker 1 was killed\.$/);
+  expect(claims.find(({ measure }) => measure === 'writesUnavailableMs')?.coverage).toBe('sharedIdentity');
+});
+
+test('the rests of an irregular producer are no pause while a follower restarts', async () => {
+  const stop: Failure = { kind: 'stop', brokerIds: [2], afterMs: 8000, forMs: 12_000 };
+  const { summary, rows } = await run([stop], { rhythm: 'random', intervalMs: 1000 });
+  expect([summary, rows]).toEqual(['No acknowledged record was lost after broker 2 was shut down.', []]);
+});
+
+test('a headline does not join one producer’s loss to another’s pause', async () => {
+  const faults = [{ kind: 'cut', brokerId: 1, peer: 'brokers', direction: 'both' }] as const;
+  const cut: Failure = { kind: 'faults', faults, afterMs: 0, forMs: 4000 };
+  const { summary, truths } = await run([cut], { acks: 1 }, { clientId: 'safe', isIdempotent: true });
+  const lost = `“pay” lost ${truths[0]?.lost} acknowledged records`;
+  expect(summary).toBe(`${lost} after broker 1 was cut off from the other brokers.`);
 });

@@ -10,6 +10,7 @@ import type { NodeEndpoint } from '../../../main/wire/net/node-connections.ts';
 import { isRetriable } from '../../../main/wire/protocol/errors.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch, type NewRecord } from '../../../main/wire/records/batch-builder.ts';
+import { findNextIntervalMs } from '../../support/untidy-world.ts';
 import type { WriterPlan } from './scenario.ts';
 import { TransactionSender } from './transaction-sender.ts';
 
@@ -20,6 +21,7 @@ export type Write = {
   readonly sentMs: number;
   /** Null if each attempt chooses its partition again. */
   partition: number | null;
+  rejectedPartition?: number;
   doneMs: number;
   /** A write is `rejected` if its last attempt got a final error from a broker, and `abandoned` after any other failure. */
   outcome: 'pending' | 'acknowledged' | 'rejected' | 'abandoned';
@@ -80,7 +82,8 @@ export class Writer {
       // With acks=0, a real client refreshes its metadata when a broker closes the connection. This one does so regularly.
       if (this.plan.acks === 0 && (this.plan.intervalMs > 1000 || random.next() < 0.2))
         void this.#client.refreshAfterFailure([this.plan.topic]).catch(() => undefined);
-      clock.at(clock.monotonicMs() + this.plan.intervalMs * (0.8 + 0.4 * random.next()), tick);
+      const { rhythm = 'steady', intervalMs } = this.plan;
+      clock.at(clock.monotonicMs() + findNextIntervalMs(rhythm, intervalMs, this.writes.length, random.next()), tick);
     };
     this.isSending = true;
     tick();
@@ -107,7 +110,7 @@ export class Writer {
   #send(): void {
     const { clock, random } = this.#runtime;
     const { clientId, topic, hasEqualRecords, library, deliveryTimeoutMs, eventAgeMs } = this.plan;
-    const id = `${clientId}:${this.writes.length}`;
+    const id = `${this.plan.application ?? clientId}:${this.writes.length}`;
     const write: Write = {
       id,
       partition: this.plan.partition,
@@ -132,7 +135,7 @@ export class Writer {
       return void this.#transactions
         .send(this.#choosePartition(), record)
         .then((isCommitted) => finish(isCommitted ? 'acknowledged' : 'abandoned'));
-    if (this.#producer === null) return void this.#sendLikeKafkajs(record).then(finish);
+    if (this.#producer === null) return void this.#sendLikeKafkajs(record, write).then(finish);
     const timestamp = clock.wallMs() - (eventAgeMs === undefined ? 0 : Math.round(eventAgeMs * random.next()));
     const partition = this.#choosePartition();
     write.partition = partition;
@@ -149,7 +152,7 @@ export class Writer {
   }
 
   /** Each send retries by itself, with a new timestamp and a newly chosen partition, after it has refreshed the metadata. */
-  async #sendLikeKafkajs(record: Omit<NewRecord, 'timestamp'>): Promise<Write['outcome']> {
+  async #sendLikeKafkajs(record: Omit<NewRecord, 'timestamp'>, write: Write): Promise<Write['outcome']> {
     const { clock, random } = this.#runtime;
     const { topic, acks, requestTimeoutMs } = this.plan;
     for (let attempt = 0; attempt <= kafkajsRetries; attempt++) {
@@ -163,7 +166,10 @@ export class Writer {
       if (errorCode === 0) this.#acknowledge(index);
       if (errorCode === 0) return 'acknowledged';
       this.hasRetried = true;
-      if (errorCode !== undefined && !isRetriable(errorCode)) return 'rejected';
+      if (errorCode !== undefined && !isRetriable(errorCode)) {
+        write.rejectedPartition = index;
+        return 'rejected';
+      }
       await this.#client.refreshAfterFailure([topic]).catch(() => undefined);
       if (attempt < kafkajsRetries) await pause(clock, 300 * 2 ** attempt * (0.8 + 0.4 * random.next()));
     }

@@ -1,0 +1,108 @@
+// Words claims. A clause has one subject and one fact, and its words name the measure: a count from the logs covers only
+// acknowledged records, and brokers see only whether a group could fetch.
+
+import type { BlindSpot, Claim, ClaimMeasure, ClaimSubject } from '../../contract/claims.ts';
+import { toPublicPause } from '../../contract/waits.ts';
+import { formatCount, formatDuration, formatList, plural } from '../../core/format.ts';
+import { exactly, formatInterval, isUnknown, type Interval } from '../../core/interval.ts';
+
+export const noLossText = 'no acknowledged record was lost';
+export const noLossYetText = 'no acknowledged record has been lost';
+
+/** Explains why a figure has no upper bound. */
+export const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
+  notObserved: 'No broker could see all of this.',
+  inProgress: 'This has not ended yet.',
+  notResumed: 'The producer has not written there again, so it may have exited or may still be waiting.',
+  endedByCleanUp: 'Only the end of the drill ended this.',
+  sharedIdentity:
+    'Several producers share a client id, and the brokers cannot tell their pauses apart. Give each its own client.id.',
+  startedDuringFailure: 'A producer that started during the failure may have waited before it reached a broker.',
+  ignoredResponse: 'The producer may have given up on a request before its response arrived.',
+  acksZero: 'With acks=0, no broker knows about a record that did not reach it.',
+  anonymousFetch: 'The brokers see only fetches. A group can keep processing records that it had already fetched.',
+  suspended: 'The computer slept or Highwater was suspended, which ended the measurement of pauses.',
+  overLimit: 'There were more producers or writes than Highwater follows.',
+};
+
+export function formatSubject(subject: ClaimSubject): string {
+  if (subject.kind === 'producers') return 'producers';
+  if (subject.kind === 'quorum') return 'the quorum';
+  if (subject.kind === 'demo') return 'the demo';
+  if (subject.kind === 'partitions') {
+    const { count, topics, topicCount } = subject;
+    const place = topicCount > topics.length ? plural(topicCount, 'topic') : formatList(topics);
+    return `${plural(count, 'partition')} of ${place}`;
+  }
+  if (subject.kind !== 'producer') return `${subject.kind} “${subject.name}”`;
+  return subject.name === '' ? 'a producer without a client id' : `“${subject.name}”`;
+}
+
+/** Returns the bounds with which a pause is stated, which are one value if they are close. */
+export function toStatedPause(bounds: Interval): Interval {
+  return bounds.most === null || toPublicPause(bounds).isPauseMaximum ? bounds : exactly(bounds.least);
+}
+
+export const formatPause = (bounds: Interval): string => formatInterval(toStatedPause(bounds), formatDuration);
+
+const formatAmount = (count: Interval, noun: string): string =>
+  formatInterval(count, (value) => plural(value, noun), formatCount);
+
+const chooseVerb = ({ least, most }: Interval): string =>
+  least === 0 ? 'may have been' : (most ?? least) === 1 ? 'was' : 'were';
+
+/** Returns a predicate such as "lost 3 acknowledged records". With acks=0, no record is acknowledged. */
+export function formatLoss(bounds: Interval, areAcknowledged: boolean): string {
+  const records = formatAmount(bounds, areAcknowledged ? 'acknowledged record' : 'record');
+  return `${bounds.least > 0 ? 'lost' : 'may have lost'} ${records}`;
+}
+
+export const formatDuplicates = (bounds: Interval): string =>
+  `${bounds.least > 0 ? 'wrote' : 'may have written'} ${formatAmount(bounds, 'duplicate')}`;
+
+function describeLoss({ subject, bounds, coverage }: Claim): string {
+  if (bounds.most === 0) return noLossText;
+  if (isUnknown(bounds) && coverage === 'inProgress') return 'losses are unknown while a partition is offline';
+  if (isUnknown(bounds)) return coverage === 'acksZero' ? 'writes with acks=0 may be lost' : 'losses are unknown';
+  return `${formatSubject(subject)} ${formatLoss(bounds, coverage !== 'acksZero')}`;
+}
+
+function describeWritePause({ subject, bounds, coverage }: Claim): string {
+  const name = formatSubject(subject);
+  if (coverage === 'notResumed' && isUnknown(bounds)) return `some writes from ${name} have not resumed`;
+  const producer = coverage === 'sharedIdentity' ? `one of the producers named ${name}` : name;
+  return `${producer} paused for ${formatPause(bounds)}`;
+}
+
+function describeOutage({ subject, bounds, coverage, cause }: Claim): string {
+  const name = formatSubject(subject);
+  if (subject.kind !== 'partitions')
+    return coverage === 'inProgress' ? `${name} is lost` : `${name} was lost for ${formatPause(bounds)}`;
+  const [is, was, leader] = subject.count === 1 ? ['is', 'was', 'leader'] : ['are', 'were', 'leaders'];
+  const isUnreachable = cause?.kind === 'leaderUnreachable';
+  if (coverage === 'inProgress')
+    return isUnreachable ? `clients cannot reach the ${leader} of ${name}` : `${name} ${is} offline`;
+  // The claim is about the longest outage, and the other partitions may have returned sooner.
+  const length = bounds.most === null ? '' : ` for ${subject.count > 1 ? 'up to ' : ''}${formatDuration(bounds.most)}`;
+  return isUnreachable
+    ? `clients could not reach the ${leader} of ${name}${length}`
+    : `${name} ${was} offline${length}`;
+}
+
+const clauses = {
+  lost: describeLoss,
+  duplicated: ({ subject, bounds }) =>
+    isUnknown(bounds) ? 'duplicates are unknown' : `${formatSubject(subject)} ${formatDuplicates(bounds)}`,
+  rejected: ({ subject, bounds }) =>
+    `${formatAmount(bounds, 'write')} from ${formatSubject(subject)} ${chooseVerb(bounds)} rejected`,
+  failedButWritten: ({ bounds }) => `${formatAmount(bounds, 'write')} ${chooseVerb(bounds)} stored despite an error`,
+  writesUnavailableMs: describeWritePause,
+  readsUnavailableMs: ({ subject, bounds }) => `${formatSubject(subject)} could not fetch for ${formatPause(bounds)}`,
+  offlineMs: describeOutage,
+} satisfies Partial<Record<ClaimMeasure, (claim: Claim) => string>>;
+
+/** A claim about one of the measures that brokers can observe. */
+export type LiveClaim = Claim & { readonly measure: keyof typeof clauses };
+
+/** Returns a clause without a capital letter or a period. */
+export const describeClaim = (claim: LiveClaim): string => clauses[claim.measure](claim);

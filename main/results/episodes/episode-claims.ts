@@ -1,0 +1,170 @@
+// Makes the claims of a live result from its evidence. This is a pure function.
+
+import type { ClaimCause } from '../../contract/claims.ts';
+import type { Episode, PartitionOutage } from '../../contract/episode-views.ts';
+import type { ProducerInstance } from '../../contract/producer-views.ts';
+import { partitionName } from '../../core/ids.ts';
+import { listShared } from '../../contract/write-gaps.ts';
+import { atLeast, between, exactly, type Interval } from '../../core/interval.ts';
+import { recentMs, stallDurationMs } from '../../core/pauses.ts';
+import type { LiveClaim } from '../claims/claim-words.ts';
+import { findLossCause } from '../claims/loss-cause.ts';
+import { makeClaim, type Reading } from '../claims/make-claim.ts';
+import { topicOf, toPartitionSubject } from '../claims/partition-subject.ts';
+import type { EpisodeEvidence, ReaderEvidence, WriterEvidence } from './episode-evidence.ts';
+import { durationOf } from './periods.ts';
+import { measureGaps } from './producer-pauses.ts';
+import { overlapsAny } from './suspensions.ts';
+
+const retry: ClaimCause = { kind: 'retry' };
+
+/** The claims about a client have the very `subject` object of its evidence. */
+export function makeEpisodeClaims(evidence: EpisodeEvidence): readonly LiveClaim[] {
+  return [
+    ...claimTotals(evidence),
+    ...claimQuorumLoss(evidence.episode),
+    ...[true, false].flatMap((areUsed) => claimOutage(evidence, areUsed)),
+    ...evidence.writers.flatMap((writer) => [...claimRecords(writer, evidence), claimWritePause(writer, evidence)]),
+    ...evidence.readers.map(claimFetchPause),
+  ];
+}
+
+const isOffline = ({ outages }: Episode): boolean => outages.some(({ toMs }) => toMs === null);
+
+function claimTotals({ episode, totals, writers, areAllProducersObserved }: EpisodeEvidence): LiveClaim[] {
+  const subject = { kind: 'producers' } as const;
+  const storedWithError = writers.flatMap(({ harms }) => harms.map((each) => exactly(each.storedWithError)));
+  return [
+    makeClaim(subject, 'lost', {
+      readings: [{ bounds: totals.lost, cause: null }],
+      blindSpots: [
+        writers.some(({ acks }) => acks.includes(0)) && 'acksZero',
+        !areAllProducersObserved && 'overLimit',
+        (totals.lost.most ?? 0) === 0 && isOffline(episode) && 'inProgress',
+      ],
+    }),
+    makeClaim(subject, 'duplicated', {
+      readings: [{ bounds: totals.duplicated, cause: retry }],
+      blindSpots: [!areAllProducersObserved && 'overLimit'],
+    }),
+    // Only the writes in doubt are looked up in the logs.
+    makeClaim(subject, 'failedButWritten', {
+      readings: storedWithError.map((bounds) => ({ bounds, cause: null })),
+      blindSpots: ['notObserved'],
+    }),
+  ];
+}
+
+function claimQuorumLoss({ quorumLosses }: Episode): LiveClaim[] {
+  const loss = quorumLosses?.at(-1);
+  if (loss === undefined) return [];
+  const readings = [{ bounds: exactly(durationOf(loss, loss.fromMs)), cause: { kind: 'noQuorum' } } as const];
+  return [makeClaim({ kind: 'quorum' }, 'offlineMs', { readings, blindSpots: [loss.toMs === null && 'inProgress'] })];
+}
+
+/** While any partition is offline, the claim is about those that still are. */
+function claimOutage({ episode, usedTopics, unmeasured }: EpisodeEvidence, areUsed: boolean): LiveClaim[] {
+  const all = episode.outages.filter(({ partition }) => usedTopics.has(topicOf(partition)) === areUsed);
+  const open = all.filter(({ toMs }) => toMs === null);
+  const outages = open.length > 0 ? open : all;
+  if (outages.length === 0) return [];
+  const cause = findOutageCause(outages);
+  const measured = outages.filter((each) => episode.offlineMs !== null && !overlapsAny(each, unmeasured));
+  const claim = makeClaim(toPartitionSubject(outages, areUsed), 'offlineMs', {
+    readings: measured.map((each) => ({ bounds: exactly(durationOf(each, each.fromMs)), cause })),
+    blindSpots: [open.length > 0 && 'inProgress', measured.length < outages.length && 'notObserved'],
+  });
+  return [{ ...claim, cause }];
+}
+
+/** Returns the repair for which all the outages waited, or else only that their leaders failed. */
+function findOutageCause(outages: readonly PartitionOutage[]): ClaimCause {
+  const reasons = ['leaderUnreachable', 'noQuorum', 'noInSyncReplica'] as const;
+  const common = reasons.find((reason) =>
+    outages.every(({ waits, toMs }) =>
+      waits.some((wait) => wait.reason === reason && (toMs !== null || wait.toMs === null)),
+    ),
+  );
+  return { kind: common ?? 'unusableLeader' };
+}
+
+function claimRecords(writer: WriterEvidence, { episode, areAllProducersObserved }: EpisodeEvidence): LiveClaim[] {
+  const { subject, harms, acks, rejections } = writer;
+  const overLimit = !areAllProducersObserved && 'overLimit';
+  const lossCause = findLossCause(
+    [episode],
+    acks.every((each) => each === -1),
+  );
+  const error = rejections.findLast(({ final, unconfirmed }) => final + unconfirmed > 0)?.error;
+  return [
+    makeClaim(subject, 'lost', {
+      readings: harms.map(({ lost }) => ({ bounds: lost, cause: lossCause })),
+      blindSpots: [acks.includes(0) && 'acksZero', overLimit],
+    }),
+    makeClaim(subject, 'duplicated', {
+      readings: harms.map(({ duplicated }) => ({ bounds: duplicated, cause: retry })),
+      blindSpots: [overLimit],
+    }),
+    makeClaim(subject, 'rejected', {
+      readings: error === undefined ? [] : [{ bounds: countRejected(writer), cause: { kind: 'error', error } }],
+      blindSpots: [overLimit],
+    }),
+  ];
+}
+
+/** A record that is in the log does not count as rejected, even if it got only errors. */
+function countRejected({ rejections, harms }: WriterEvidence): Interval {
+  const stored = harms.reduce((sum, each) => sum + each.storedOnlyWithError, 0);
+  const final = rejections.reduce((sum, each) => sum + each.final, 0);
+  const unconfirmed = rejections.reduce((sum, each) => sum + each.unconfirmed, 0);
+  return between(Math.max(0, final - stored), Math.max(0, final + unconfirmed - stored));
+}
+
+function claimWritePause(writer: WriterEvidence, evidence: EpisodeEvidence): LiveClaim {
+  const { episode, unmeasured, areAllProducersObserved } = evidence;
+  const { subject, instances, harms } = writer;
+  const gaps = measureGaps(writer, episode.startMs, unmeasured);
+  const startedDuringFailure = instances.some(({ firstSeenMs }) => firstSeenMs > episode.startMs);
+  return makeClaim(subject, 'writesUnavailableMs', {
+    readings: writer.isHidden && gaps.length === 0 ? null : gaps,
+    blindSpots: [
+      writer.isBlocked && 'inProgress',
+      listShared(instances, episode.startMs).length > 0 && 'sharedIdentity',
+      ...gaps.map(({ blindSpot }) => blindSpot),
+      unmeasured.length > 0 && instances.length > 0 && 'suspended',
+      harms.some((each) => each.hasIgnoredAcknowledgements) && 'ignoredResponse',
+      startedDuringFailure && 'startedDuringFailure',
+      instances.some((each) => mayHaveGivenUp(each, writer, episode)) && 'notResumed',
+      !areAllProducersObserved && 'overLimit',
+    ],
+  });
+}
+
+/** Whether an active producer exited before it had written to a partition of its topic that went offline. */
+function mayHaveGivenUp(
+  { topic, instance, lastSeenMs, exitedMs }: ProducerInstance,
+  { gaps }: WriterEvidence,
+  { outages, startMs }: Episode,
+): boolean {
+  if (exitedMs === null || lastSeenMs < startMs - recentMs) return false;
+  const resumed = gaps.filter((each) => each.topic === topic && each.instance === instance && each.gap.hasEnded);
+  return outages
+    .filter(({ partition, fromMs }) => topicOf(partition) === topic && fromMs < exitedMs)
+    .some(
+      ({ partition, fromMs }) =>
+        !resumed.some((each) => partitionName(topic, each.partition) === partition && each.gap.toMs > fromMs),
+    );
+}
+
+function claimFetchPause({ subject, stall }: ReaderEvidence): LiveClaim {
+  const readings: Reading[] = [];
+  if (stall !== undefined) {
+    const durationMs = Math.round(stallDurationMs(stall));
+    readings.push({ bounds: stall.hasResumed ? atLeast(durationMs) : toOpenBounds(durationMs), cause: stall.obstacle });
+  }
+  return makeClaim(subject, 'readsUnavailableMs', { readings, blindSpots: ['anonymousFetch'] });
+}
+
+/** A stall that has not ended is rounded down, so that the result is not published again for every sample. */
+const toOpenBounds = (durationMs: number): Interval =>
+  atLeast(durationMs < 1000 ? durationMs : durationMs - (durationMs % 1000));

@@ -1,0 +1,146 @@
+// Gathers what the observers saw during one episode. The evidence is plain data, and draws no conclusion.
+
+import type { ClientSubject } from '../../contract/claims.ts';
+import type { Episode, Period } from '../../contract/episode-views.ts';
+import { isDemoProducer, isExperimentGroup, isExperimentTopic } from '../../contract/ownership.ts';
+import type {
+  HarmCounts,
+  ProducerCosts,
+  ProducerInstance,
+  WriteGap,
+  WritePath,
+  WriteRejection,
+} from '../../contract/producer-views.ts';
+import { partitionName } from '../../core/ids.ts';
+import { isHighwaterClientId } from '../../core/own-clients.ts';
+import { aftermathMs, recentMs } from '../../core/pauses.ts';
+import type { EpisodeScope, ResultSources } from './episode-scope.ts';
+import type { FetchStall } from './group-stalls.ts';
+import { findOpenBlocks } from './open-blocks.ts';
+
+/** The writes with one client id, on the paths that the episode touched. */
+export type WriterEvidence = {
+  subject: ClientSubject;
+  instances: ProducerInstance[];
+  acks: number[];
+  gaps: WriteGap[];
+  rejections: WriteRejection[];
+  harms: HarmCounts['clients'][number][];
+  isBlocked: boolean;
+  /** Whether it writes to an offline partition or over a slow link, where no broker sees a write wait. */
+  isHidden: boolean;
+};
+
+/** A group that stalled, or whose partitions failed so that a stall may have gone unobserved. */
+export type ReaderEvidence = { readonly subject: ClientSubject; readonly stall: FetchStall | undefined };
+
+export type EpisodeEvidence = {
+  readonly episode: Episode;
+  readonly writers: readonly Readonly<WriterEvidence>[];
+  readonly readers: readonly ReaderEvidence[];
+  /** These totals include the records of unknown clients. */
+  readonly totals: Pick<HarmCounts, 'lost' | 'duplicated' | 'limits'>;
+  readonly usedTopics: ReadonlySet<string>;
+  /** The periods in which the computer slept. */
+  readonly unmeasured: readonly Period[];
+  readonly areAllProducersObserved: boolean;
+  /** The demo's own count. It is null if the demo was restarted, which resets its counters. */
+  readonly demoFailedRecords: number | null;
+};
+
+export function gatherEvidence(scope: EpisodeScope, sources: ResultSources, harm: HarmCounts): EpisodeEvidence {
+  const { episode, unmeasured, before } = scope;
+  // A client learns of a change only with its next request, so errors can follow the recovery.
+  const costs = sources.account.findCosts(scope.fromMs, Math.min(scope.toMs + aftermathMs, scope.nextMs));
+  const read = before.groups.flatMap(({ members, partitions }) => (members.length > 0 ? partitions : []));
+  const [earlier, later] = [before.facts.workload, scope.after.facts.workload];
+  return {
+    episode,
+    writers: gatherWriters(scope, sources, costs, harm),
+    readers: gatherReaders(scope, sources),
+    totals: harm,
+    usedTopics: new Set([...costs.instances, ...read].map(({ topic }) => topic)),
+    unmeasured,
+    areAllProducersObserved: costs.isComplete,
+    demoFailedRecords: later.sent < earlier.sent ? null : Math.max(0, later.failed - earlier.failed),
+  };
+}
+
+function gatherWriters(
+  scope: EpisodeScope,
+  { state }: ResultSources,
+  costs: ProducerCosts,
+  harm: HarmCounts,
+): WriterEvidence[] {
+  const { episode, paths } = scope;
+  const writers = new Map<string, WriterEvidence>();
+  /** Returns null for a client of Highwater or of an experiment, which can have the same id as one of the user's. */
+  const writerOf = (client: Omit<WritePath, 'partition'>): WriterEvidence | null => {
+    if (isExperimentTopic(state.facts, client.topic) || isHighwaterClientId(client.clientId)) return null;
+    const subject = { kind: isDemoProducer(state.facts, client) ? 'demo' : 'producer', name: client.clientId } as const;
+    const key = `${subject.kind} ${subject.name}`;
+    const writer = writers.get(key) ?? createWriter(subject);
+    writers.set(key, writer);
+    return writer;
+  };
+
+  const offline = new Set(episode.outages.filter(({ toMs }) => toMs === null).map(({ partition }) => partition));
+  for (const instance of costs.instances) {
+    const { clientId, topic, exitedMs } = instance;
+    const used = instance.partitions.map((partition) => ({ clientId, topic, partition }));
+    const hadExited = (exitedMs ?? Infinity) < scope.fromMs;
+    const writer = !hadExited && paths.affectsInstance(instance) ? writerOf(instance) : null;
+    if (writer === null) continue;
+    writer.instances.push(instance);
+    writer.acks.push(...instance.acks);
+    const hidesWaits = (path: WritePath): boolean =>
+      offline.has(partitionName(topic, path.partition)) || paths.hasSlowLink(path);
+    writer.isHidden ||= instance.lastSeenMs >= scope.fromMs - recentMs && used.some(hidesWaits);
+  }
+  for (const each of selectGaps(scope, costs.gaps)) writerOf(each)?.gaps.push(each);
+  for (const each of costs.rejections) if (paths.affectsWrites(each)) writerOf(each)?.rejections.push(each);
+  for (const each of harm.clients) writerOf(each)?.harms.push(each);
+  for (const { subject } of findOpenBlocks(episode, state.facts)) {
+    const writer = writers.get(`${subject.kind} ${subject.name}`);
+    if (writer !== undefined && writer.instances.length > 0) writer.isBlocked = true;
+  }
+  return [...writers.values()];
+}
+
+function createWriter(subject: ClientSubject): WriterEvidence {
+  return { subject, instances: [], acks: [], gaps: [], rejections: [], harms: [], isBlocked: false, isHidden: false };
+}
+
+/** A gap that begins after the episode still belongs to it if the producer had to find a new leader. */
+function selectGaps({ episode, paths, toMs, nextMs }: EpisodeScope, gaps: readonly WriteGap[]): readonly WriteGap[] {
+  const moved = new Set(episode.elections.map(({ of }) => of));
+  return gaps.filter((each) => {
+    const { gap, topic, partition } = each;
+    if (gap.obstacle === null) return gap.fromMs <= toMs && paths.mayHideObstacle(each);
+    const followsMove = gap.toMs <= nextMs && moved.has(partitionName(topic, partition));
+    return gap.obstacle.atMs <= nextMs && (gap.fromMs <= toMs || followsMove) && paths.affectsWrites(each);
+  });
+}
+
+function gatherReaders(scope: EpisodeScope, { stalls }: ResultSources): ReaderEvidence[] {
+  const { episode, before, after, paths } = scope;
+  const longestStalls = stalls.findLongest(scope.fromMs, scope.toMs, scope.unmeasured);
+  const activeIds = new Set(after.groups.filter(({ members }) => members.length > 0).map(({ groupId }) => groupId));
+  const isPlanned = episode.failures.every(({ kind }) => kind === 'stopped');
+  const failed = new Set([
+    ...episode.outages.map(({ partition }) => partition),
+    ...(isPlanned ? [] : episode.elections.map(({ of }) => of)),
+  ]);
+  return before.groups.flatMap((group) => {
+    const { groupId, members, partitions } = group;
+    if (members.length === 0 || isExperimentGroup(before.facts, groupId) || !paths.affectsGroup(group)) return [];
+    const stall = longestStalls.get(groupId);
+    const mayHaveStalled = partitions.some(
+      (each) => failed.has(partitionName(each.topic, each.partition)) || paths.hasSlowLink(each),
+    );
+    // A group whose members have left is affected only if it was seen to stall before that.
+    return stall !== undefined || (mayHaveStalled && activeIds.has(groupId))
+      ? { subject: { kind: 'group', name: groupId }, stall }
+      : [];
+  });
+}

@@ -1,0 +1,74 @@
+// Checks that a result's rows are its claims, and that removing evidence only widens their bounds.
+
+import { isDeepStrictEqual } from 'node:util';
+import type { Claim } from '../../../main/contract/claims.ts';
+import type { FailureResultView } from '../../../main/contract/episode-views.ts';
+import type { Gap } from '../../../main/contract/producer-views.ts';
+import { unknown } from '../../../main/core/interval.ts';
+import { makeEpisodeClaims } from '../../../main/results/episodes/episode-claims.ts';
+import type { EpisodeEvidence, WriterEvidence } from '../../../main/results/episodes/episode-evidence.ts';
+
+type Removal = (evidence: EpisodeEvidence) => EpisodeEvidence;
+
+const changeWriters =
+  (change: (writer: WriterEvidence) => Partial<WriterEvidence>): Removal =>
+  (evidence) => ({ ...evidence, writers: evidence.writers.map((writer) => ({ ...writer, ...change(writer) })) });
+
+const changeGaps = (changes: Partial<Gap>): Removal =>
+  changeWriters(({ gaps }) => ({ gaps: gaps.map((each) => ({ ...each, gap: { ...each.gap, ...changes } })) }));
+
+const removals: Readonly<Record<string, Removal>> = {
+  'the rhythms': changeGaps({ restMsMax: null }),
+  'the presence of the producers': changeGaps({ presentMs: -Infinity }),
+  'the identities': changeWriters(({ instances, gaps }) => ({
+    instances: instances.map((each) => ({ ...each, sharedMs: Infinity })),
+    gaps: gaps.filter(({ scope }) => scope !== 'connection'),
+  })),
+  'the logs': (evidence) => ({
+    ...changeWriters(({ harms }) => ({
+      harms: harms.map((each) => ({ ...each, lost: unknown, duplicated: unknown })),
+    }))(evidence),
+    totals: { lost: unknown, duplicated: unknown, limits: [] },
+  }),
+  'the responses': (evidence) => ({
+    ...changeWriters(() => ({ gaps: [], rejections: [] }))(evidence),
+    areAllProducersObserved: false,
+  }),
+  'the fetches': (evidence) => ({
+    ...evidence,
+    readers: evidence.readers.map((each) => ({ ...each, stall: undefined })),
+  }),
+  'all but the first second': (evidence) => ({
+    ...evidence,
+    unmeasured: [{ fromMs: evidence.episode.startMs + 1000, toMs: null }],
+  }),
+};
+
+const contains = ({ bounds: wide }: Claim, { bounds: narrow }: Claim): boolean =>
+  wide.least <= narrow.least && (wide.most ?? Infinity) >= (narrow.most ?? Infinity);
+
+export function checkClaims(
+  { claims = [], clients }: FailureResultView,
+  evidence: EpisodeEvidence | undefined,
+): string[] {
+  if (evidence === undefined) return ['a final result has no evidence'];
+  const problems: string[] = [];
+  for (const { subject, measure, bounds, cause } of claims) {
+    if (!('name' in subject)) continue;
+    const row = clients.find(({ name, role }) => name === subject.name && role === subject.kind);
+    const isCount = measure === 'lost' || measure === 'duplicated' || measure === 'rejected';
+    if (!isDeepStrictEqual(row?.[isCount ? measure : 'pauseMs'], bounds))
+      problems.push(`${measure} of ${subject.name}: its row differs from its claim`);
+    if (!isCount && bounds.least > 0 && cause === null) problems.push(`pause of ${subject.name}: it has no obstacle`);
+  }
+  const all = makeEpisodeClaims(evidence);
+  for (const [name, remove] of Object.entries(removals)) {
+    const weaker = makeEpisodeClaims(remove(evidence));
+    for (const [index, claim] of all.entries()) {
+      const other = weaker[index];
+      if (other === undefined || !contains(other, claim))
+        problems.push(`without ${name}, ${JSON.stringify(claim)} narrows to ${JSON.stringify(other?.bounds)}`);
+    }
+  }
+  return problems;
+}
