@@ -169,6 +169,10 @@ export const campaigns = {
     summary: "responses during starts, failovers and moves, compared with Kafka's",
   },
   'ui-scale': { file: 'tests/campaigns/ui-scale/run.ts', summary: 'the app on 10,000 partitions' },
+  untidy: {
+    file: 'tests/campaigns/untidy/run.ts',
+    summary: 'the app with the untidy names and clients that users have',
+  },
   watch: { file: 'tests/campaigns/watch/run.ts', summary: 'a watch of Apache Kafka beside third-party clients' },
   'watch-scale': { file: 'tests/campaigns/watch/scale.ts', summary: 'memory and requests of an eight-hour watch' },
   windows: {
