@@ -12,6 +12,10 @@ export const campaigns = {
     file: 'tests/campaigns/benchmarks/run.ts',
     summary: 'start, memory, throughput and failover, beside Apache Kafka',
   },
+  'bench-aged': {
+    file: 'tests/campaigns/benchmarks/aged/run.ts',
+    summary: 'a cluster with leftover topics, groups and producers, beside Apache Kafka',
+  },
   'bench-first-screen': { file: 'tests/campaigns/benchmarks/first-screen.ts', summary: 'the time to the first screen' },
   'bench-idle': {
     file: 'tests/campaigns/benchmarks/idle-app.ts',

@@ -1,12 +1,13 @@
 // Inspects a cluster over the Kafka protocol, as a client would: live brokers, leaders, ISRs and high watermarks.
 
-import { RpcClient } from '../../../main/wire/net/rpc-client.ts';
+import { RpcClient, type RequestBody } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { createTopicsApi } from '../../../main/wire/protocol/messages/create-topics.ts';
 import { deleteTopicsApi } from '../../../main/wire/protocol/messages/delete-topics.ts';
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
 import { listOffsetsApi } from '../../../main/wire/protocol/messages/list-offsets.ts';
 import { metadataApi, type MetadataResponse } from '../../../main/wire/protocol/messages/metadata.ts';
+import type { Api } from '../../../main/wire/protocol/schema.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { pollUntil, type NodeAddress } from './clusters/cluster.ts';
 
@@ -151,6 +152,11 @@ export class ClusterObserver {
       }
     }
     return ends;
+  }
+
+  /** Sends a request to node `to`, or to the first reachable node if that is undefined. */
+  send<Q, P>(to: number | undefined, api: Api<Q, P>, body: RequestBody<Q>): Promise<P> {
+    return this.#request(to, (connection) => connection.send(api, body));
   }
 
   async #request<T>(from: number | undefined, request: (connection: RpcClient) => Promise<T>): Promise<T> {

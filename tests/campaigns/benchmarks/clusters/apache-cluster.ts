@@ -4,6 +4,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { isKafkaNodeFormatted } from '../../../../main/host/apache-kafka/kafka-jvm.ts';
 import { KafkaNode, type BrokerProperties } from '../../../support/kafka-node.ts';
 import { ClusterObserver } from '../observer.ts';
 import { findFreePorts, pollUntil, type BenchmarkCluster, type ClusterOptions, type NodeAddress } from './cluster.ts';
@@ -27,7 +28,8 @@ type Member = NodeAddress & {
 export async function startApacheKafka(jars: string, options: ClusterOptions): Promise<BenchmarkCluster> {
   const { nodeCount = 3, heapMegabytes = 1024 } = options;
   const heap = [`-Xmx${heapMegabytes}m`, `-Xms${heapMegabytes}m`];
-  const directory = mkdtempSync(join(tmpdir(), 'apache-kafka-'));
+  const isKept = options.directory !== undefined;
+  const directory = options.directory ?? mkdtempSync(join(tmpdir(), 'apache-kafka-'));
   const ports = await findFreePorts(3 * nodeCount);
   const controllerPorts = ports.slice(nodeCount, 2 * nodeCount);
   const loginPorts = options.users === undefined ? [] : ports.slice(2 * nodeCount);
@@ -51,20 +53,22 @@ export async function startApacheKafka(jars: string, options: ClusterOptions): P
   };
   const killAll = (): void => {
     for (const member of members) void member.process?.kill();
-    rmSync(directory, { recursive: true, force: true });
+    if (!isKept) rmSync(directory, { recursive: true, force: true });
   };
   process.on('exit', killAll);
 
   const stop = async (): Promise<void> => {
-    // The data is deleted next, so skip the controlled shutdown.
-    await Promise.all(members.map((member) => killMember(member)));
+    // Data that is deleted next needs no clean shutdown.
+    await Promise.all(members.map((member) => (isKept && member.process ? member.process.stop() : killMember(member))));
     process.off('exit', killAll);
-    rmSync(directory, { recursive: true, force: true });
+    if (!isKept) rmSync(directory, { recursive: true, force: true });
   };
   try {
     const formatStartedMs = performance.now();
     await Promise.all(
-      members.map((member) => KafkaNode.format(jars, member.directory, member.properties, 'highwaterBenchmarks000')),
+      members
+        .filter(({ properties }) => !isKafkaNodeFormatted(properties))
+        .map((member) => KafkaNode.format(jars, member.directory, member.properties, 'highwaterBenchmarks000')),
     );
     const formatMs = performance.now() - formatStartedMs;
     const startedMs = performance.now();
@@ -147,7 +151,7 @@ async function killMember(member: Member): Promise<void> {
 
 async function waitUntilReady(members: readonly Member[]): Promise<void> {
   for (const member of members) {
-    await pollUntil(`node ${member.id} to see all`, 90_000, async () => {
+    await pollUntil(`node ${member.id} to see all`, 300_000, async () => {
       member.process?.check();
       return (await ClusterObserver.listsAllBrokers(member, members.length)) ? true : null;
     });

@@ -26,6 +26,8 @@ export type ClusterOptions = {
   readonly users?: Readonly<Record<string, string>>;
   /** Heap size of each Apache Kafka node. Defaults to 1024. */
   readonly heapMegabytes?: number;
+  /** A data directory that may already hold the cluster. `stop` then shuts down cleanly, and keeps the files. */
+  readonly directory?: string;
 };
 
 export type BenchmarkCluster = {

@@ -4,6 +4,7 @@
 import { execFile, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { ProfileName } from '../../../../main/core/broker-profiles.ts';
 import {
   killAndWait,
   findProjectRoot,
@@ -23,18 +24,26 @@ type ReadyLine = {
   readonly brokers: readonly BrokerLine[];
 };
 
-const readyTimeoutMs = 60_000;
+type HighwaterOptions = ClusterOptions & {
+  /** The folder of another built copy of Highwater. */
+  readonly root?: string;
+  readonly profile?: ProfileName;
+};
+
+const readyTimeoutMs = 300_000;
 
 export async function startHighwater(
-  options: ClusterOptions,
+  options: HighwaterOptions,
 ): Promise<BenchmarkCluster & { readonly dataDir: string }> {
-  const cli = join(findProjectRoot(), 'dist/cli/main.js');
+  const cli = join(options.root ?? findProjectRoot(), 'dist/cli/main.js');
   if (!existsSync(cli)) throw new Error('dist/cli/main.js is missing: run `npm run build` first');
   // The `kafka` profile gives Highwater the same timeouts as Apache Kafka, unless the given configs override them.
   const configs = Object.entries(options.configs).flatMap(([name, value]) => ['--config', `${name}=${value}`]);
   const brokers = String(options.nodeCount ?? 3);
   const users = Object.entries(options.users ?? {}).flatMap(([name, password]) => ['--user', `${name}:${password}`]);
-  const args = ['up', '--json', '--ephemeral', '--port', '0', '--brokers', brokers, '--profile', 'kafka', ...configs];
+  const { directory, profile = 'kafka' } = options;
+  const storage = directory === undefined ? ['--ephemeral'] : ['--data', directory];
+  const args = ['up', '--json', ...storage, '--port', '0', '--brokers', brokers, '--profile', profile, ...configs];
   if (users.length > 0) args.push('--sasl', ...users);
   const startedMs = performance.now();
   const supervisor = spawn(process.execPath, [cli, ...args], { stdio: ['ignore', 'pipe', 'pipe'] });

@@ -2,27 +2,26 @@
 // partitions with three replicas. Each shutdown must be clean and take at most 10 s, and no records may be missing
 // after a restart. Requires Linux and a C compiler.
 
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { writeFiguresToReport } from '../../../support/reports.ts';
 import { findProjectRoot } from '../clusters/cluster.ts';
+import { SlowSyncs } from './slow-syncs.ts';
 
 const topic = 'slow-stop';
 const partitionCount = 100;
 const brokerCount = 3;
 const recordsPerPartition = 20;
-const syncMs = 20;
 const stopSecondsMax = 10;
 
 const root = findProjectRoot();
 const directory = mkdtempSync(join(tmpdir(), 'highwater-slow-stop-'));
-const library = join(directory, 'slow-syncs.so');
-const counter = join(directory, 'syncs');
+const slowSyncs = new SlowSyncs(directory);
 const data = join(directory, 'data');
 
 type Stop = { readonly seconds: number; readonly syncs: number; readonly isClean: boolean };
@@ -32,15 +31,7 @@ type Stop = { readonly seconds: number; readonly syncs: number; readonly isClean
  * and whether it was clean.
  */
 async function measureStop(work: (kafka: Kafka) => Promise<void>): Promise<Stop> {
-  // Set an invalid PATH so that the brokers cannot run Linux's `sync -f`, which syncs many files at once. This mimics a
-  // Mac, which has no such command.
-  const env = {
-    HOME: directory,
-    PATH: '/nonexistent',
-    LD_PRELOAD: library,
-    SYNC_COUNTER: counter,
-    SYNC_MS: `${syncMs}`,
-  };
+  const env = { HOME: directory, ...slowSyncs.environment };
   const args = [join(root, 'dist/cli/main.js'), 'up', '--json', '--port', '0', '--data', data];
   const cluster = spawn(process.execPath, args, { env, cwd: directory, stdio: ['ignore', 'pipe', 'inherit'] });
   const exited = once(cluster, 'exit');
@@ -51,13 +42,13 @@ async function measureStop(work: (kafka: Kafka) => Promise<void>): Promise<Stop>
   } finally {
     cluster.kill('SIGTERM');
   }
-  const [startedMs, syncsBefore] = [performance.now(), statSync(counter).size];
+  const [startedMs, syncsBefore] = [performance.now(), slowSyncs.count];
   const [exitCode] = await exited;
   const seconds = (performance.now() - startedMs) / 1000;
   const markers = readdirSync(data, { recursive: true }).filter((path) => `${path}`.endsWith('.kafka_cleanshutdown'));
   return {
     seconds,
-    syncs: statSync(counter).size - syncsBefore,
+    syncs: slowSyncs.count - syncsBefore,
     isClean: exitCode === 0 && markers.length === brokerCount,
   };
 }
@@ -96,14 +87,6 @@ const cases: Readonly<Record<string, (kafka: Kafka) => Promise<void>>> = {
 };
 
 try {
-  execFileSync('cc', [
-    '-shared',
-    '-fPIC',
-    '-o',
-    library,
-    join(root, 'tests/campaigns/benchmarks/slow-stop/slow-syncs.c'),
-  ]);
-  writeFileSync(counter, '');
   const rows = ['| before the stop | stop | syncs per replica | clean |', '| - | -: | -: | - |'];
   for (const [title, work] of Object.entries(cases)) {
     const { seconds, syncs, isClean } = await measureStop(work);
