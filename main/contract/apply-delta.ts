@@ -7,6 +7,10 @@ import type { ClusterDelta, PartitionView } from './views.ts';
 /** Each topic's partitions, sorted by partition number. */
 export type PartitionsByTopic = ReadonlyMap<string, readonly PartitionView[]>;
 
+/** The position of each key in a list. Lists that have the same keys share one index. */
+const positionsByList = new WeakMap<readonly unknown[], ReadonlyMap<unknown, number>>();
+
+/** `items` must be sorted by `order`, and an item's place in that order must depend only on its key. */
 export function merge<Item, Key>(
   items: readonly Item[],
   changed: readonly Item[] | undefined,
@@ -15,10 +19,29 @@ export function merge<Item, Key>(
   order: (a: Item, b: Item) => number = () => 0,
 ): readonly Item[] {
   if (!changed?.length && !removed?.length) return items;
+  const replaced = removed?.length ? null : replaceKnown(items, changed ?? [], keyOf);
+  if (replaced !== null) return replaced;
   const byKey = new Map(items.map((item) => [keyOf(item), item]));
   for (const key of removed ?? []) byKey.delete(key);
   for (const item of changed ?? []) byKey.set(keyOf(item), item);
   return [...byKey.values()].sort(order);
+}
+
+/** Replaces items without reading the unchanged ones. Returns null if one of `changed` is new. */
+function replaceKnown<Item>(
+  items: readonly Item[],
+  changed: readonly Item[],
+  keyOf: (item: Item) => unknown,
+): readonly Item[] | null {
+  const positions = positionsByList.get(items) ?? new Map(items.map((item, index) => [keyOf(item), index]));
+  const replaced = items.slice();
+  for (const item of changed) {
+    const position = positions.get(keyOf(item));
+    if (position === undefined) return null;
+    replaced[position] = item;
+  }
+  positionsByList.set(replaced, positions);
+  return replaced;
 }
 
 export function reducePartitions(partitions: PartitionsByTopic, delta: ClusterDelta): PartitionsByTopic {

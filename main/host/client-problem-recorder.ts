@@ -28,11 +28,16 @@ export class ClientProblemRecorder {
   observe(): void {
     if (this.#problems === null) return;
     const { view, consumerSignals } = this.#supervisor;
-    const current = view.view();
+    const signals = [...consumerSignals.values()].flat();
+    const topics = view.topicViews();
+    const partitions = this.#problems
+      .listTopicsToInspect(topics, signals)
+      .flatMap((topic) => view.partitionViews(topic));
+    const current = { ...view.samplingView(), topics, partitions };
     for (const { id, process } of current.brokers)
       if (process === 'killed' || process === 'crashed') this.#killed.add(id);
     view.producers.update(current.monotonicMs);
-    this.#problems.observe(current, [...consumerSignals.values()].flat(), view.producers.history.view().producers);
+    this.#problems.observe(current, signals, view.producers.history.view().producers);
   }
 
   async list(isFinal: boolean): Promise<EndpointOutputs['clients.problems']> {

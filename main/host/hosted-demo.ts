@@ -34,7 +34,7 @@ export class HostedDemo {
       get replicationFactor() {
         return Math.min(3, supervisor.topology.brokers.length);
       },
-      topicIdOf: (name) => view.view().topics.find(({ topic }) => topic === name)?.topicId,
+      topicIdOf: (name) => view.topicIdOf(name) ?? undefined,
       names: () => chooseDemoNames(runtime, endpoints(), view.view().groups),
       untilTopicPropagated: async ({ topic, groupId }) => {
         const topicId = (await waitForDemoTopicPropagation(runtime, endpoints(), topic)) ?? view.topicIdOf(topic);
@@ -50,8 +50,8 @@ export class HostedDemo {
     });
     const knownTopicBytes = (): number =>
       view
-        .view()
-        .partitions.flatMap(({ topic, replicas }) => (topic === workload.topic ? replicas : []))
+        .partitionViews(workload.topic)
+        .flatMap(({ replicas }) => replicas)
         .reduce((total, { sizeBytes }) => total + (sizeBytes ?? 0), 0);
     this.governor = new DemoGovernor({ clock: runtime.clock, workload, knownTopicBytes });
     this.#stopMarks = new StopMarks(runtime.disk, directory.path, view.facts.ephemeral);

@@ -258,7 +258,7 @@ export class LocalClusterHandlers {
     const { runtime, supervisor, onSample } = this.#options;
     const { clock } = runtime;
     this.#timer = clock.at(nextAlignedTickMs(clock.monotonicMs(), sampleIntervalMs), () => {
-      const sampled = supervisor.view.samplingView();
+      const sampled = supervisor.view.samplingView(this.#samples.openedGroups);
       this.#lag.observe(sampled);
       this.#problems.observe();
       onSample(this.#samples.add(sampled, clock.wallMs(), clock.monotonicMs()));

@@ -47,6 +47,12 @@ export class ClientProblems {
     this.#deliveries = deliveries;
   }
 
+  /** Returns the topics whose partitions `observe` needs. Those that are known to have records can be left out. */
+  listTopicsToInspect(topics: ObservedCluster['topics'], signals: readonly ConsumerSignal[]): readonly string[] {
+    const started = new Set(signals.flatMap((each) => (each.kind === 'startedAtEnd' ? topicOf(each.partition) : [])));
+    return topics.map(({ topic }) => topic).filter((topic) => started.has(topic) || !this.#everWritten.has(topic));
+  }
+
   observe(view: ObservedCluster, signals: readonly ConsumerSignal[], producers: readonly ProducerTotals[]): void {
     this.#topics = view.topics.flatMap(({ topic, internal }) => (internal ? [] : topic));
     for (const { topic } of view.topics) this.#everExisted.add(topic);

@@ -1,10 +1,9 @@
 // Gathers the evidence for group-diagnosis.ts, and publishes the diagnoses in the cluster view.
 
-import type { GroupView, ReaderView } from '../../contract/views.ts';
+import type { GroupView, JournalEvent, ReaderView } from '../../contract/views.ts';
 import { findClosestName } from '../../core/closest-name.ts';
 import type { ConsumerSignal } from '../../core/consumer-signals.ts';
 import { groupBy } from '../../core/group-by.ts';
-import { partitionName } from '../../core/ids.ts';
 import type { ClusterViewBuilder } from '../view/cluster-view.ts';
 import { isExperimentGroup } from '../../contract/ownership.ts';
 import { diagnoseAbsentGroup, diagnoseGroup, type DiagnosisEvidence } from './group-diagnosis.ts';
@@ -18,6 +17,10 @@ const lengthDifferenceMax = 2;
 /** On a cluster with more topics, a name is compared only with those that start with the same two characters. */
 const comparedTopicsMax = 500;
 
+/** Every short-lived group leaves these signals. They only show to which group the other signals belong. */
+const routineKinds = new Set<ConsumerSignal['kind']>(['groupLookup', 'joined', 'offsetsRead', 'committed']);
+const isEvidence = ({ kind }: ConsumerSignal): boolean => !routineKinds.has(kind);
+
 type TopicNames = {
   readonly atMs: number;
   readonly count: number;
@@ -28,18 +31,28 @@ type TopicNames = {
 export class GroupDiagnoser {
   readonly #view: ClusterViewBuilder;
   #topics: TopicNames | null = null;
+  #events: ReadonlyMap<string, readonly JournalEvent[]> = new Map();
+  #lastEvent: JournalEvent | undefined;
 
   constructor(view: ClusterViewBuilder) {
     this.#view = view;
   }
 
   /** Returns true if the view changed. `reported` is null if the brokers report no signals. */
-  update(groups: readonly GroupView[], reported: readonly ConsumerSignal[] | null, nowMs: number): boolean {
+  update(all: readonly GroupView[], reported: readonly ConsumerSignal[] | null, nowMs: number): boolean {
     const view = this.#view;
-    const signals = reported ?? [];
-    const readers = findReaders(signals, groups, view.facts);
+    const signals = reported?.some(isEvidence) === true ? reported : [];
+    const readers = findReaders(signals, all, view.facts);
     const readersByGroup = new Map(readers.map((reader) => [reader.groupId, reader]));
     const byGroup = matchSignalsWithGroups(signals, nowMs);
+    // A group that has no consumer, evidence or new events cannot get a diagnosis, but it can lose one.
+    const suspects = [...byGroup].flatMap(([groupId, own]) =>
+      readersByGroup.has(groupId) || own.some(isEvidence) ? groupId : [],
+    );
+    const dueIds = new Set([...suspects, ...readersByGroup.keys(), ...this.#updateEvents()]);
+    const groups = all.filter(
+      ({ groupId, state, diagnosis }) => state !== 'Empty' || diagnosis !== undefined || dueIds.has(groupId),
+    );
     const matched = new Set([...byGroup.values()].flat());
     const unmatchedDenials = signals.flatMap((each) =>
       each.kind === 'topicDenied' && each.closedMs === null && !matched.has(each) ? each : [],
@@ -47,14 +60,13 @@ export class GroupDiagnoser {
     const byPartition = groupBy(signals, (each) =>
       'partition' in each && each.closedMs === null ? `${each.partition} ${each.clientId}` : '',
     );
-    const events = groupBy(view.rareEvents('group'), ({ entry }) => ('groupId' in entry ? entry.groupId : ''));
     const evidenceOf = (groupId: string): DiagnosisEvidence => ({
       monotonicMs: nowMs,
       signals: byGroup.get(groupId) ?? [],
       unmatchedDenials,
       partitionSignals: (clientId, partition) => byPartition.get(`${partition} ${clientId}`) ?? [],
       readPartitions: this.#listReadPartitions(readersByGroup.get(groupId)),
-      events: events.get(groupId) ?? [],
+      events: this.#events.get(groupId) ?? [],
       seesAllTopics: view.facts.external === null && view.topicCount > 0,
       hasTopic: (topic) => view.topicIdOf(topic) !== null,
       likelyTopic: (topic) => this.#likelyTopic(topic, nowMs),
@@ -68,7 +80,7 @@ export class GroupDiagnoser {
         view.updateGroupAssessment(group.groupId, { diagnosis: diagnoseGroup(group, evidenceOf(group.groupId)) }),
       );
     const existing = new Set(groups.map(({ groupId }) => groupId));
-    const absentGroups = [...byGroup.keys()]
+    const absentGroups = suspects
       .filter((groupId) => !existing.has(groupId) && !isExperimentGroup(view.facts, groupId))
       .sort()
       .flatMap((groupId) => diagnoseAbsentGroup(groupId, evidenceOf(groupId)) ?? []);
@@ -82,15 +94,21 @@ export class GroupDiagnoser {
     return true;
   }
 
+  /** Sorts the retained events by group if there are new ones, and returns the groups of the new ones. */
+  #updateEvents(): readonly string[] {
+    const all = this.#view.rareEvents('group');
+    const added = all.slice(all.findLastIndex((event) => event === this.#lastEvent) + 1);
+    const groupIdOf = ({ entry }: JournalEvent): string => ('groupId' in entry ? entry.groupId : '');
+    if (added.length > 0) this.#events = groupBy(all, groupIdOf);
+    this.#lastEvent = all.at(-1);
+    return added.map(groupIdOf);
+  }
+
   #listReadPartitions(reader: ReaderView | undefined): DiagnosisEvidence['readPartitions'] {
     if (reader === undefined) return [];
-    const names: string[] = [];
-    for (const topic of reader.topics)
-      for (let partition = 0; this.#view.replicasOf(topic, partition).length > 0; partition++)
-        names.push(partitionName(topic, partition));
-    return this.#view
-      .partialView(names)
-      .partitions.flatMap(({ topic, partition, logStartOffset }) =>
+    return reader.topics
+      .flatMap((topic) => this.#view.partitionViews(topic))
+      .flatMap(({ topic, partition, logStartOffset }) =>
         reader.clientIds.map((clientId) => ({ clientId, topic, partition, logStartOffset })),
       );
   }
@@ -108,7 +126,7 @@ export class GroupDiagnoser {
   #likelyTopic(topic: string, nowMs: number): string | null {
     const count = this.#view.topicCount;
     if (this.#topics?.count !== count || nowMs - this.#topics.atMs > topicNamesTtlMs) {
-      const names = this.#view.view().topics.flatMap((each) => (each.internal ? [] : each.topic));
+      const names = this.#view.topicViews().flatMap((each) => (each.internal ? [] : each.topic));
       this.#topics = { atMs: nowMs, count, names, likely: new Map() };
     }
     const { names, likely } = this.#topics;

@@ -45,6 +45,15 @@ export class GroupStatusTracker {
   /** The total length of the interruptions. All stored times except `#observedAtMs` leave it out. */
   #interruptedMs = 0;
   #waiting: GroupPartitionView[] = [];
+  #steadyUntilMs = -Infinity;
+
+  /**
+   * Before this time, further observations of the same view and the same lookup results would change neither the
+   * verdict nor `waitingPartitions`. Only an abandoned group is ever steady.
+   */
+  get steadyUntilMs(): number {
+    return this.#steadyUntilMs + this.#interruptedMs;
+  }
 
   /**
    * The lagging partitions that have made no progress for a while. The caller should check whether each has an unread
@@ -69,6 +78,14 @@ export class GroupStatusTracker {
   interrupt(): void {
     this.#isInterrupted = true;
     this.#waiting = [];
+  }
+
+  /** Records that the group was still unchanged at `readMs`, in place of the observations that the caller skipped. */
+  skipTo(readMs: number): void {
+    if (this.#isInterrupted || this.#observedAtMs === null || readMs <= this.#observedAtMs) return;
+    for (const { partitions } of this.#members.values())
+      for (const progress of partitions) progress.skip(readMs - this.#observedAtMs, readMs - this.#interruptedMs);
+    this.#observedAtMs = readMs;
   }
 
   /** Adds an observation of the group, which was read at `readMs`, and judges the group. */
@@ -120,13 +137,24 @@ export class GroupStatusTracker {
       isTopicVisible !== undefined && (subscribed.size === 0 || ![...subscribed].every(isTopicVisible));
     // Kafka does not describe the subscriptions of a classic group during a rebalance.
     const isSubscriptionUnknown = group.members.length > 0 && group.state !== 'Stable' && subscribed.size === 0;
+    const abandonedMs = this.#trackAbandonment(isEmpty, nowMs);
+    this.#steadyUntilMs =
+      abandonedMs === undefined || isRead ? -Infinity : this.#findNextDeadlineMs(nowMs, abandonedMs, lookUpAfterMs);
     return judgeGroup({
       partitions,
       coverage: mayHideTopics || areMembersHidden ? 'partial' : 'complete',
       hasUnlistedPartitions: isSubscriptionUnknown || (group.uncommittedPartitions ?? 0) > 0,
-      abandonedMs: this.#trackAbandonment(isEmpty, nowMs),
+      abandonedMs,
       isReadWithoutMembership: isRead,
     });
+  }
+
+  /** Returns when an abandoned group next reaches one of the durations on which its verdict and its lookups depend. */
+  #findNextDeadlineMs(nowMs: number, abandonedMs: number, lookUpAfterMs: number): number {
+    let nextMs = abandonedMs < stoppedAfterMs ? nowMs - abandonedMs + stoppedAfterMs : Infinity;
+    for (const progress of this.#members.get(null)?.partitions ?? [])
+      nextMs = Math.min(nextMs, progress.findNextDeadlineMs(nowMs, lookUpAfterMs));
+    return nextMs;
   }
 
   /**

@@ -51,3 +51,11 @@ test('when the lag history exceeds the size limit, serialization keeps the group
   expect(bytes.length).toBeLessThanOrEqual(lagHistoryBytesMax);
   expect(bytes.includes('"billing"')).toBe(true);
 });
+
+test('a full history makes room for an active group, and not for another abandoned one', () => {
+  const history = new LagHistory();
+  const sample = { lag: 1, isLowerBound: false, isWatched: false };
+  for (let index = 0; index <= 5000; index++) history.add(`test-${index}`, 0, sample);
+  for (const groupId of ['billing', 'audit']) history.add(groupId, 0, { ...sample, isActive: true });
+  expect(['test-5000', 'billing', 'audit'].map((groupId) => history.points(groupId, 0).length)).toEqual([0, 1, 1]);
+});

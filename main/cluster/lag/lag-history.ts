@@ -24,11 +24,21 @@ export const storedLagHistorySchema = v.object({
   groups: v.array(v.tuple([v.string(), v.array(runSchema)])),
 });
 
+type LagSample = {
+  readonly lag: number;
+  readonly isLowerBound: boolean;
+  readonly isWatched: boolean;
+  /** True if the group has a consumer. */
+  readonly isActive?: boolean;
+};
+
 const minuteOf = (wallMs: number): number => Math.floor(wallMs / lagHistoryIntervalMs);
 const endOf = ([first, minutes]: Run): number => first + minutes;
 
 export class LagHistory {
   readonly #groups: Map<string, Run[]>;
+  /** The groups that were active or watched in this minute or the last. */
+  readonly #lastUsedMinutes = new Map<string, number>();
   #minute: number | null = null;
 
   constructor(groups: Iterable<[string, Run[]]> = []) {
@@ -36,13 +46,18 @@ export class LagHistory {
   }
 
   /**
-   * Adds a lag sample for a group. Once the history has `groupsMax` groups, samples of further groups are ignored
-   * unless the user watches the group.
+   * Adds a lag sample for a group. Once the history has `groupsMax` groups, an active group replaces one that has not
+   * been active in this minute or the last. Samples of further groups are ignored unless the user watches the group.
    */
-  add(groupId: string, wallMs: number, sample: { lag: number; isLowerBound: boolean; isWatched: boolean }): void {
+  add(groupId: string, wallMs: number, sample: LagSample): void {
     const minute = minuteOf(wallMs);
     this.#advanceTo(minute);
-    if (!this.#groups.has(groupId) && this.#groups.size >= groupsMax && !sample.isWatched) return;
+    const isInUse = sample.isWatched || sample.isActive === true;
+    if (!this.#groups.has(groupId) && this.#groups.size >= groupsMax) {
+      const hasRoom = isInUse && this.#evictIdleGroup();
+      if (!hasRoom && !sample.isWatched) return;
+    }
+    if (isInUse) this.#lastUsedMinutes.set(groupId, minute);
     const runs = this.#groups.get(groupId) ?? [];
     this.#groups.set(groupId, runs);
     const run: Run = [minute, 1, sample.lag, sample.isLowerBound ? 1 : 0];
@@ -58,6 +73,14 @@ export class LagHistory {
     if (previous !== undefined && endOf(previous) === minute && previous[2] === run[2] && previous[3] === run[3]) {
       previous[1] += 1;
     } else runs.push(run);
+  }
+
+  /** Returns false if every group is in use. */
+  #evictIdleGroup(): boolean {
+    if (this.#lastUsedMinutes.size >= this.#groups.size) return false;
+    // A saved history begins with the watched groups, which may not have been sampled since it was loaded.
+    const idle = [...this.#groups.keys()].findLast((groupId) => !this.#lastUsedMinutes.has(groupId));
+    return idle !== undefined && this.#groups.delete(idle);
   }
 
   points(groupId: string, wallMs: number): LagHistoryView['points'] {
@@ -93,6 +116,8 @@ export class LagHistory {
   #advanceTo(minute: number): void {
     if (minute === this.#minute) return;
     this.#minute = minute;
+    for (const [groupId, used] of this.#lastUsedMinutes)
+      if (Math.abs(minute - used) > 1) this.#lastUsedMinutes.delete(groupId);
     const oldest = minute - spanMinutes + 1;
     // Give each group an equal share of the history entry limit. Subtract one, because the group's next sample may add
     // an entry.

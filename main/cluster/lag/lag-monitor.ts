@@ -1,11 +1,14 @@
 // Monitors the consumer groups of a local or external cluster. It determines each group's status, stores its lag
 // history, and raises alerts for the groups that the user watches. On request, it also computes the age of a group's
 // oldest unread record.
+//
+// An abandoned group is judged only when its view changes, a deadline of its status passes, or a lookup expires.
 
 import { coverageOf } from '../../contract/coverage.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import {
   isGapOfGroup,
+  lagHistoryIntervalMs,
   listGroupTopics,
   sumKnownLag,
   type GroupAlert,
@@ -63,6 +66,9 @@ export class LagMonitor {
   #unsavedSinceMs: number | null = null;
   /** The last poll of an external cluster, and the monotonic time at which the monitor first saw it. */
   #lastPoll: { readonly wallMs: number | null; readonly atMs: number } | null = null;
+  /** The facts of the cluster on which every group's assessment depended at the last observation. */
+  #clusterKey = '';
+  #historyInterval: number | null = null;
   #isRefreshing = false;
   #isStopped = false;
 
@@ -94,16 +100,16 @@ export class LagMonitor {
     if (this.#isStopped) return;
     const { clock, view, onViewChange } = this.#options;
     const nowMs = clock.monotonicMs();
+    const signals = this.#options.consumerSignals?.() ?? null;
+    let hasChanged = this.#diagnoser.update(groups, signals, nowMs);
+    this.#wakeAffectedGroups(brokers);
     const assess = this.#createAssessor(brokers);
-    const waiting: GroupPartitionView[][] = [];
-    let hasChanged = this.#diagnoser.update(groups, this.#options.consumerSignals?.() ?? null, nowMs);
-    for (const [group, state] of this.#groups.update(groups, nowMs)) {
-      const { groupId, members } = group;
-      if (view.updateGroupAssessment(groupId, assess(group, state))) hasChanged = true;
-      waiting.push(
-        state.progress.waitingPartitions.filter(({ lag }) => members.length > 0 || (lag ?? 0) <= markerLagMax),
-      );
+    const waiting: (readonly GroupPartitionView[])[] = [];
+    for (const [group, state] of this.#groups.update(groups, nowMs, this.#readingTimeMs())) {
+      if (view.updateGroupAssessment(group.groupId, assess(group, state))) hasChanged = true;
+      waiting.push(this.#scheduleLookups(group, state, nowMs));
     }
+    this.#extendHistories();
     if (hasChanged) onViewChange();
     if (nowMs - (this.#unsavedSinceMs ?? nowMs) >= saveIntervalMs) this.#save();
     if (this.#isRefreshing) return;
@@ -111,6 +117,38 @@ export class LagMonitor {
     void Promise.all([this.#refreshShareOffsets(groups), this.#oldestUnreadRecords.lookUp(waiting.flat())]).finally(
       () => (this.#isRefreshing = false),
     );
+  }
+
+  /** Wakes the unchanged groups whose assessment depends on a fact of the cluster that has changed. */
+  #wakeAffectedGroups(brokers: ClusterView['brokers']): void {
+    const { facts } = this.#options.view;
+    const { gaps, brokersRejectingLogin, loginScope } = facts.external ?? {};
+    const runningIds = brokers.filter(({ process }) => process === 'running').map(({ id }) => id);
+    const key = JSON.stringify([runningIds, coverageOf(facts, 'topics'), gaps, brokersRejectingLogin, loginScope]);
+    if (key !== this.#clusterKey) this.#groups.wake();
+    this.#clusterKey = key;
+    this.#groups.wake((facts.readers ?? []).flatMap(({ groupId }) => groupId ?? []));
+  }
+
+  /** Returns the partitions whose oldest unread record must be looked up. The group is due until it has the results. */
+  #scheduleLookups({ members }: GroupView, state: MonitoredGroup, nowMs: number): readonly GroupPartitionView[] {
+    const due = [];
+    for (const partition of state.progress.waitingPartitions) {
+      if (members.length === 0 && (partition.lag ?? 0) > markerLagMax) continue;
+      const expiresMs = this.#oldestUnreadRecords.expiresMs(partition);
+      state.dueMs = Math.min(state.dueMs, expiresMs);
+      if (expiresMs <= nowMs) due.push(partition);
+    }
+    return due;
+  }
+
+  /** Repeats each group's last lag once in every interval of the history, because an unchanged group adds no sample. */
+  #extendHistories(): void {
+    const interval = Math.floor(this.#options.clock.wallMs() / lagHistoryIntervalMs);
+    if (interval === this.#historyInterval) return;
+    this.#historyInterval = interval;
+    for (const group of this.#options.view.samplingView().groups)
+      if (group.judgment?.cause !== 'old-offsets') this.#recordLag(group, group.isWatched === true);
   }
 
   stop(): void {
@@ -148,6 +186,7 @@ export class LagMonitor {
       const { status, judgment } = isOld
         ? judgeGroup({ partitions: [], coverage: 'old' })
         : state.progress.observe(group, readMs, { lookUp, isRead, isTopicVisible });
+      state.dueMs = isOld ? Infinity : state.progress.steadyUntilMs;
       const isRejected = judgment.coverage === 'old' && brokersRejectingLogin.length > 0;
       const isWatched = this.#store.watched.has(group.groupId);
       const hiddenTopics = isTopicVisible
@@ -186,7 +225,13 @@ export class LagMonitor {
     const { clock } = this.#options;
     const lag = sumKnownLag(group);
     if (lag === null) return;
-    this.#store.history.add(group.groupId, clock.wallMs(), { lag, isLowerBound: group.totalLag === null, isWatched });
+    const isActive = group.members.length > 0 || findReader(this.#options.view.facts, group.groupId) !== undefined;
+    this.#store.history.add(group.groupId, clock.wallMs(), {
+      lag,
+      isLowerBound: group.totalLag === null,
+      isWatched,
+      isActive,
+    });
     this.#unsavedSinceMs ??= clock.monotonicMs();
   }
 
@@ -199,6 +244,8 @@ export class LagMonitor {
       const state = this.#groups.get(group.groupId);
       return state === undefined ? [] : [[group.groupId, assess(group, state)] as const];
     });
+    // Only `observe` schedules the lookups that these assessments may need.
+    this.#groups.wake(groupIds);
     const changed = assessments.filter(([groupId, each]) => view.updateGroupAssessment(groupId, each));
     if (changed.length > 0) onViewChange();
     return new Map(assessments);

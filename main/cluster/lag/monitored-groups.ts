@@ -2,9 +2,15 @@
 // it before the new one reports it, so the state outlives the group's entry in the view.
 
 import type { GroupStatus, GroupView } from '../../contract/views.ts';
+import { isSameReading } from '../view/known-groups.ts';
 import { GroupStatusTracker } from './group-progress.ts';
 
-export type MonitoredGroup = { progress: GroupStatusTracker; lastStatus: GroupStatus | null };
+export type MonitoredGroup = {
+  progress: GroupStatusTracker;
+  lastStatus: GroupStatus | null;
+  /** Before this time, the group's assessment can change only if its view or the state of the cluster does. */
+  dueMs: number;
+};
 
 type Entry = { readonly state: MonitoredGroup; view: GroupView; listedAtMs: number; isMissing: boolean };
 
@@ -12,29 +18,54 @@ const missingMsMax = 5 * 60_000;
 
 export class MonitoredGroups {
   readonly #entries = new Map<string, Entry>();
+  #lastReadMs = -Infinity;
 
-  /** Returns the state of a group that the last `update` listed. */
+  /** Returns the state of a group that the last `update` listed, ready for another observation. */
   get(groupId: string): MonitoredGroup | undefined {
     const entry = this.#entries.get(groupId);
-    return entry?.isMissing === false ? entry.state : undefined;
+    if (entry?.isMissing !== false) return undefined;
+    entry.state.progress.skipTo(this.#lastReadMs);
+    return entry.state;
   }
 
-  /** Takes all groups of the view, and returns each with its state. */
-  update(groups: readonly GroupView[], nowMs: number): (readonly [GroupView, MonitoredGroup])[] {
-    const listed = new Set(groups.map(({ groupId }) => groupId));
+  /**
+   * Takes all groups of the view. Returns those that are new, have changed or are due at `readMs`, each with its state.
+   */
+  update(groups: readonly GroupView[], nowMs: number, readMs = nowMs): (readonly [GroupView, MonitoredGroup])[] {
+    const due: (readonly [GroupView, MonitoredGroup])[] = [];
+    for (const view of groups) {
+      const known = this.#entries.get(view.groupId);
+      if (known?.isMissing === false && readMs < known.state.dueMs && isSameReading(known.view, view)) {
+        known.listedAtMs = nowMs;
+        continue;
+      }
+      const isSame = known !== undefined && (!known.isMissing || isSameGroup(known.view, view));
+      const state = isSame ? known.state : { progress: new GroupStatusTracker(), lastStatus: null, dueMs: -Infinity };
+      state.progress.skipTo(this.#lastReadMs);
+      this.#entries.set(view.groupId, { state, view, listedAtMs: nowMs, isMissing: false });
+      due.push([view, state]);
+    }
+    if (this.#entries.size > groups.length) this.#markMissing(new Set(groups.map(({ groupId }) => groupId)), nowMs);
+    this.#lastReadMs = readMs;
+    return due;
+  }
+
+  /** Makes the given groups, or all of them, due at the next `update`. */
+  wake(groupIds: Iterable<string> = this.#entries.keys()): void {
+    for (const groupId of groupIds) {
+      const entry = this.#entries.get(groupId);
+      if (entry !== undefined) entry.state.dueMs = -Infinity;
+    }
+  }
+
+  #markMissing(listed: ReadonlySet<string>, nowMs: number): void {
     for (const [groupId, entry] of this.#entries) {
       if (listed.has(groupId)) continue;
       entry.isMissing = true;
+      entry.state.progress.skipTo(this.#lastReadMs);
       entry.state.progress.interrupt();
       if (nowMs - entry.listedAtMs > missingMsMax) this.#entries.delete(groupId);
     }
-    return groups.map((view) => {
-      const known = this.#entries.get(view.groupId);
-      const isSame = known !== undefined && (!known.isMissing || isSameGroup(known.view, view));
-      const state = isSame ? known.state : { progress: new GroupStatusTracker(), lastStatus: null };
-      this.#entries.set(view.groupId, { state, view, listedAtMs: nowMs, isMissing: false });
-      return [view, state];
-    });
   }
 }
 

@@ -67,6 +67,18 @@ export class PartitionProgress {
     return nowMs - (this.#wait?.atMs ?? nowMs);
   }
 
+  /** Returns when the wait reaches `waitMs` or the partition ceases to count as rewound, or Infinity if neither will. */
+  findNextDeadlineMs(nowMs: number, waitMs: number): number {
+    const ifAhead = (atMs: number): number => (atMs > nowMs ? atMs : Infinity);
+    return Math.min(ifAhead((this.#wait?.atMs ?? Infinity) + waitMs), ifAhead(this.#rewoundAtMs + rewoundForMs));
+  }
+
+  /** Records that nothing changed in the last `durationMs`. The next commit must not be compared with an older end. */
+  skip(durationMs: number, nowMs: number): void {
+    if (durationMs < recentEndIntervalMs || this.#position === null || this.#recentEnds.length === 0) return;
+    this.#recentEnds = [{ atMs: nowMs - recentEndIntervalMs, end: this.#position + this.backlog }];
+  }
+
   /** Discards the trend after a gap in the observations, and also the current wait unless `keepsWait` is set. */
   resume(keepsWait: boolean): void {
     this.#trend = null;

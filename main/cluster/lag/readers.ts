@@ -11,13 +11,18 @@ import { clientOf } from './group-signals.ts';
 /** Returns one reader for each group that such consumers name, and one for each client id that names none. */
 export function findReaders(
   signals: readonly ConsumerSignal[],
-  groups: readonly GroupView[],
+  all: readonly GroupView[],
   facts: Ownership = {},
 ): readonly ReaderView[] {
+  const fetchers = new Set(signals.filter(({ kind }) => kind === 'fetching').map(({ clientId }) => clientId));
+  if (fetchers.size === 0) return [];
+  const ofFetchers = signals.filter(({ clientId }) => fetchers.has(clientId));
+  const named = new Set(ofFetchers.flatMap((signal) => ('groupId' in signal ? signal.groupId : [])));
+  const groups = all.filter(({ groupId, members }) => members.length > 0 || named.has(groupId));
   const groupsById = new Map(groups.map((group) => [group.groupId, group]));
   const members = groups.flatMap(({ groupId, members: own }) => own.map(({ clientId }) => ({ groupId, clientId })));
   const memberships = groupBy(members, ({ clientId }) => clientId);
-  const open = signals.filter(
+  const open = ofFetchers.filter(
     ({ closedMs, clientId }) =>
       closedMs === null && !isHighwaterClientId(clientId) && !readingToolClientIds.has(clientId),
   );

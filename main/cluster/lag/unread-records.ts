@@ -39,6 +39,7 @@ const responseBytesMax = 1024 * 1024;
  */
 const lookupMsMax = 5000;
 
+type CachedResult = { readonly result: UnreadRecordLookupResult; readonly expiresMs: number };
 type Search = { readonly key: string; readonly topic: string; readonly partition: number; offset: number };
 
 export class OldestUnreadRecordCache {
@@ -49,7 +50,7 @@ export class OldestUnreadRecordCache {
    * The oldest unread record by topic, partition and group position. Groups at the same position share one entry. The
    * map's insertion order is the eviction order.
    */
-  readonly #results = new Map<string, { readonly result: UnreadRecordLookupResult; readonly expiresMs: number }>();
+  readonly #results = new Map<string, CachedResult>();
 
   /**
    * `topicIdOf` returns a topic's current id. Pass it if the cache is long-lived, so that the cache notices when a
@@ -66,8 +67,18 @@ export class OldestUnreadRecordCache {
    * is cached. Also returns null if the lookup found no record and the log has grown since.
    */
   get(partition: GroupPartitionView): UnreadRecordLookupResult | null {
-    const result = this.#results.get(this.#buildSearch(partition).key)?.result ?? null;
-    return result?.kind === 'none' && result.untilOffset < (partition.logEndOffset ?? 0) ? null : result;
+    return this.#findValid(partition)?.result ?? null;
+  }
+
+  /** Returns when the partition must be looked up again, or -Infinity if it has no valid result. */
+  expiresMs(partition: GroupPartitionView): number {
+    return this.#findValid(partition)?.expiresMs ?? -Infinity;
+  }
+
+  #findValid(partition: GroupPartitionView): CachedResult | undefined {
+    const cached = this.#results.get(this.#buildSearch(partition).key);
+    const hasGrown = cached?.result.kind === 'none' && cached.result.untilOffset < (partition.logEndOffset ?? 0);
+    return hasGrown ? undefined : cached;
   }
 
   /**
@@ -76,10 +87,7 @@ export class OldestUnreadRecordCache {
    */
   async lookUp(partitions: readonly GroupPartitionView[]): Promise<void> {
     const startedMs = this.#clock.monotonicMs();
-    const due = partitions.filter((partition) => {
-      const expiresMs = this.#results.get(this.#buildSearch(partition).key)?.expiresMs ?? -Infinity;
-      return expiresMs <= startedMs || this.get(partition) === null;
-    });
+    const due = partitions.filter((partition) => this.expiresMs(partition) <= startedMs);
     if (due.length === 0) return;
     const problem = await this.#client
       .refresh([...new Set(due.map(({ topic }) => topic))])

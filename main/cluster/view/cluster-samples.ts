@@ -39,12 +39,26 @@ type StoredGroupSample = Omit<GroupMetricsSample, 'partitionLags'> & {
   readonly lags: readonly number[];
 };
 
-type GroupState = { readonly samples: StoredGroupSample[]; readonly rates: GroupRateTracker };
+type GroupState = {
+  readonly samples: StoredGroupSample[];
+  readonly rates: GroupRateTracker;
+  /** Set while further samples of the same view would be equal. They are added to `samples` only when needed. */
+  steady: { readonly view: GroupView; readonly sample: GroupMetricsSample } | null;
+  /** The number of the last round that `samples` includes. */
+  storedRound: number;
+};
 
 export class ClusterSampler {
   readonly #brokers = new Map<number, (BrokerSample & { wallMs: number })[]>();
   readonly #groups = new Map<string, GroupState>();
   #openedGroups: readonly string[] = [];
+  /** The number of calls of `add`, and the times of the latest ones. */
+  #round = 0;
+  readonly #roundsWallMs: number[] = [];
+
+  get openedGroups(): readonly string[] {
+    return this.#openedGroups;
+  }
 
   brokerHistory(brokerId: number): readonly (BrokerSample & { readonly wallMs: number })[] {
     return this.#brokers.get(brokerId) ?? [];
@@ -52,7 +66,10 @@ export class ClusterSampler {
 
   groupHistory(groupId: string): readonly (GroupMetricsSample & { readonly wallMs: number })[] {
     this.#openedGroups = [...this.#openedGroups.filter((id) => id !== groupId), groupId].slice(-openedGroupsMax);
-    return this.#groups.get(groupId)?.samples.map(unpackSample) ?? [];
+    const state = this.#groups.get(groupId);
+    if (state === undefined) return [];
+    this.#repeatSteadySample(state);
+    return state.samples.map(unpackSample);
   }
 
   add(view: Pick<ClusterView, 'brokers' | 'groups'>, wallMs: number, monotonicMs: number): ClusterMetricsSample {
@@ -75,20 +92,43 @@ export class ClusterSampler {
 
   #addGroups(views: readonly GroupView[], wallMs: number, monotonicMs: number): Record<string, GroupMetricsSample> {
     const groups: Record<string, GroupMetricsSample> = {};
-    const present = new Set<string>();
-    const rank = ({ groupId, members }: GroupView): number =>
-      this.#openedGroups.includes(groupId) ? 0 : members.length > 0 ? 1 : 2;
-    const sampled = views.length <= groupsMax ? views : views.toSorted((a, b) => rank(a) - rank(b)).slice(0, groupsMax);
-    for (const view of sampled) {
-      present.add(view.groupId);
-      const state = this.#groups.get(view.groupId) ?? { samples: [], rates: new GroupRateTracker() };
-      this.#groups.set(view.groupId, state);
-      const sample = groupSample(view, state.rates, monotonicMs);
-      groups[view.groupId] = sample;
-      appendSample(state.samples, packSample(sample, wallMs, state.samples.at(-1)?.names ?? []));
-    }
-    for (const groupId of this.#groups.keys()) if (!present.has(groupId)) this.#groups.delete(groupId);
+    const sampled = this.#chooseGroups(views);
+    for (const view of sampled) groups[view.groupId] = this.#sampleGroup(view, wallMs, monotonicMs);
+    if (this.#groups.size > sampled.length)
+      for (const groupId of this.#groups.keys()) if (!Object.hasOwn(groups, groupId)) this.#groups.delete(groupId);
+    this.#round += 1;
+    appendSample(this.#roundsWallMs, wallMs);
     return groups;
+  }
+
+  /** Prefers the opened groups, then those with members, and then the first of the others. */
+  #chooseGroups(views: readonly GroupView[]): readonly GroupView[] {
+    if (views.length <= groupsMax) return views;
+    const openedIds = new Set(this.#openedGroups);
+    const opened = openedIds.size === 0 ? [] : views.filter(({ groupId }) => openedIds.has(groupId));
+    const joined = views.filter(({ members }) => members.length > 0);
+    return [...new Set([...opened, ...joined, ...views.slice(0, groupsMax)])].slice(0, groupsMax);
+  }
+
+  #sampleGroup(view: GroupView, wallMs: number, monotonicMs: number): GroupMetricsSample {
+    const known = this.#groups.get(view.groupId);
+    if (known?.steady?.view === view) return known.steady.sample;
+    const state = known ?? { samples: [], rates: new GroupRateTracker(), steady: null, storedRound: this.#round };
+    this.#groups.set(view.groupId, state);
+    this.#repeatSteadySample(state);
+    const sample = groupSample(view, state.rates, monotonicMs);
+    appendSample(state.samples, packSample(sample, wallMs, state.samples.at(-1)?.names ?? []));
+    state.storedRound += 1;
+    const isStill = view.partitions.length === 0 || (sample.consumedPerSecond === 0 && sample.producedPerSecond === 0);
+    state.steady = view.members.length === 0 && isStill ? { view, sample } : null;
+    return sample;
+  }
+
+  #repeatSteadySample(state: GroupState): void {
+    const [last, skipped] = [state.samples.at(-1), this.#round - state.storedRound];
+    if (last === undefined || skipped === 0) return;
+    for (const wallMs of this.#roundsWallMs.slice(-skipped)) appendSample(state.samples, { ...last, wallMs });
+    state.storedRound = this.#round;
   }
 }
 

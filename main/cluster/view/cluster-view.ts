@@ -15,19 +15,21 @@ import type {
   GroupView,
   JournalEvent,
   PackedPartitionMetrics,
+  PartitionView,
   QuorumView,
+  TopicView,
   PackedTopicMetrics,
 } from '../../contract/views.ts';
 import type { WorkspaceMetrics } from '../../contract/workspace-views.ts';
 import { packPartitionMetrics } from '../../contract/partition-metrics.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { ReadStoredBatches } from '../inspection/stored-batches.ts';
-import { buildGroupView, type PartitionLogRange } from './group-view.ts';
 import { ChangedKeys } from './changed-keys.ts';
 import type { ObservedBrokerTelemetry, ObservedReplica, SharePartitionOffsets } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
 import { EventBuffer, type EventHistoryCategory } from './event-buffer.ts';
-import { findReadersOfLeaders, mergeGroupReport, type KnownOffsetCommit, type KnownGroup } from './known-group.ts';
+import type { KnownGroup } from './known-group.ts';
+import { KnownGroups } from './known-groups.ts';
 import { LatestDeliveries } from '../../core/deliveries.ts';
 import { KnownProducers } from './known-producers.ts';
 import { KnownBroker, type BrokerIdentity, type BrokerProcessStatus } from './known-broker.ts';
@@ -64,12 +66,6 @@ type ClusterFacts = Omit<
 >;
 
 /**
- * How long to wait for the partition leader's telemetry before flagging a committed offset as beyond the log end. In a
- * local cluster, the coordinator can report a commit before the leader reports the records.
- */
-const leaderReportMsMax = 1500;
-
-/**
  * The rate limit for partition metric updates, per second. With 10,000 active partitions, each partition is therefore
  * updated every two seconds.
  */
@@ -82,12 +78,13 @@ export class ClusterViewBuilder {
   readonly #brokers = new Map<number, KnownBroker>();
   readonly #topics = new Map<string, TopicReport>();
   readonly #partitions = new Map<string, KnownPartition>();
-  readonly #groups = new Map<string, KnownGroup>();
-  /**
-   * In a local cluster, maps each recently changed group to the time of its last report. The group is published again
-   * after `leaderReportMsMax`, because its lag may have been computed from outdated log end offsets.
-   */
-  readonly #recentGroups = new Map<string, number>();
+  readonly #groups = new KnownGroups({
+    brokers: this.#brokers,
+    topics: this.#topics,
+    partitions: this.#partitions,
+    isLocal: () => this.#facts.external === null,
+    nowMs: () => this.#monotonicMs,
+  });
   readonly ownership: OwnershipRecord;
   readonly producers: KnownProducers;
   readonly #producerUpdates: ProducerUpdates;
@@ -104,6 +101,8 @@ export class ClusterViewBuilder {
    * mentioning them.
    */
   readonly #activePartitions = new Set<string>();
+  /** The cached conditions of all partitions, with the revision of the partitions from which they were computed. */
+  #conditions: { readonly revision: number; readonly all: ClusterReading['conditions'] } | null = null;
   #monotonicMs = 0;
   #wallMs = 0;
   #sequenceNumber = 0;
@@ -115,7 +114,7 @@ export class ClusterViewBuilder {
     brokers: new ChangedKeys<number>(),
     topics: new ChangedKeys<string>(),
     partitions: new ChangedKeys<string>(),
-    groups: new ChangedKeys<string>(),
+    groups: this.#groups.changes,
   };
   /** Partitions whose offsets, sizes or rates may have changed. */
   readonly #partitionsWithNewMetrics = new Set<string>();
@@ -168,8 +167,17 @@ export class ClusterViewBuilder {
   /** Returns the input of `judgeCluster`. */
   reading(): ClusterReading {
     const { state, external } = this.#facts;
-    const conditions = new Set([...this.#partitions.values()].map((each) => judgeKnownPartition(each, this.#brokers)));
+    const conditions = this.#judgePartitions();
     return { facts: { state, external, quorum: this.#quorumView() }, brokers: this.brokerViews(), conditions };
+  }
+
+  #judgePartitions(): ClusterReading['conditions'] {
+    const { revision } = this.#changes.partitions;
+    if (this.#conditions?.revision !== revision) {
+      const all = new Set([...this.#partitions.values()].map((each) => judgeKnownPartition(each, this.#brokers)));
+      this.#conditions = { revision, all };
+    }
+    return this.#conditions.all;
   }
 
   get #hasUnreachableLeader(): boolean {
@@ -206,6 +214,7 @@ export class ClusterViewBuilder {
   setProcess(facts: BrokerIdentity, status: BrokerProcessStatus): void {
     const { id } = facts;
     const broker = this.#brokers.get(id);
+    const wasWorking = broker?.isWorking;
     if (broker === undefined) this.#brokers.set(id, new KnownBroker(facts, status));
     else {
       broker.setProcess(facts, status);
@@ -216,6 +225,7 @@ export class ClusterViewBuilder {
         if (partition.report.leader === id && !broker.isWorking && !broker.isUnreachable) partition.rate.reset();
       }
     }
+    if (wasWorking !== true || broker?.isWorking !== true) this.#groups.invalidateAll();
     this.#changes.brokers.put(id);
     this.#quorumChanged = true;
     this.#touchReplicasOf(id);
@@ -233,6 +243,8 @@ export class ClusterViewBuilder {
   /** Removes a broker that has permanently left the cluster. */
   removeBroker(brokerId: number): void {
     if (!this.#brokers.delete(brokerId)) return;
+    this.#groups.invalidateAll();
+    this.#conditions = null;
     this.#changes.brokers.remove(brokerId);
     this.#quorumChanged = true;
   }
@@ -258,28 +270,17 @@ export class ClusterViewBuilder {
    * if the view changed.
    */
   updateGroupAssessment(groupId: string, change: KnownGroup['assessment']): boolean {
-    const group = this.#groups.get(groupId);
-    if (group === undefined) return false;
-    const [before, after] = [group.assessment, { ...group.assessment, ...change }];
-    if (JSON.stringify(before) === JSON.stringify(after)) return false;
-    group.assessment = after;
-    this.#changes.groups.touch(groupId);
-    return true;
+    return this.#groups.assess(groupId, change);
   }
 
   /** Sets a share group's offsets. Returns whether the view changed. */
   setShareOffsets(groupId: string, shareOffsets: readonly SharePartitionOffsets[]): boolean {
-    const group = this.#groups.get(groupId);
-    if (group === undefined || JSON.stringify(group.report.shareOffsets) === JSON.stringify(shareOffsets)) return false;
-    const report = { ...group.report, shareOffsets };
-    this.#groups.set(groupId, mergeGroupReport(group, report, group.coordinator, this.#monotonicMs));
-    this.#changes.groups.touch(groupId);
-    return true;
+    return this.#groups.setShareOffsets(groupId, shareOffsets);
   }
 
   /** Returns the views of the given groups, skipping ids that do not exist. */
   groupViews(groupIds: Iterable<string>): readonly GroupView[] {
-    return lookUpValues(this.#groups, groupIds).map((group) => this.#groupView(group));
+    return this.#groups.views(groupIds);
   }
 
   /** Applies one broker's report to the view. `wallMs` is the wall-clock time at which the report arrived. */
@@ -296,33 +297,21 @@ export class ClusterViewBuilder {
     for (const topic of report.topics) this.#applyTopic(topic);
     for (const topic of report.removedTopics) this.#removeTopic(topic);
     for (const replica of report.replicas) this.#applyReplica(broker, replica, report.monotonicMs);
-    for (const id of findReadersOfLeaders(this.#groups, report.replicas)) this.#changes.groups.touch(id);
+    const ledTopics = new Set(report.replicas.flatMap(({ role, topic }) => (role === 'leader' ? topic : [])));
+    for (const topic of ledTopics) this.#groups.onLogChange(topic);
     this.#decayIdleRates(brokerId, broker, report);
     for (const delivery of report.deliveries ?? []) this.deliveries.add(delivery);
     for (const key of report.removedReplicas) {
+      const topic = broker.replicas.get(key)?.topic;
+      if (topic !== undefined) this.#groups.invalidateTopic(topic);
       broker.replicas.delete(key);
       this.#changes.partitions.touch(key);
     }
-    for (const group of report.groups) {
-      const { groupId } = group;
-      this.#groups.set(groupId, mergeGroupReport(this.#groups.get(groupId), group, brokerId, this.#monotonicMs));
-      this.#changes.groups.put(groupId);
-      this.ownership.observeGroup(groupId, this.#groups.get(groupId)?.topics ?? []);
-      if (this.#facts.external === null) this.#recentGroups.set(groupId, this.#monotonicMs);
-    }
-    for (const [groupId, reportedMs] of this.#recentGroups) {
-      if (this.#monotonicMs - reportedMs < leaderReportMsMax) continue;
-      this.#recentGroups.delete(groupId);
-      if (this.#groups.has(groupId)) this.#changes.groups.touch(groupId);
-    }
-    for (const groupId of report.removedGroups) {
-      // Accept the removal of a group only from its current coordinator. A former coordinator also reports a group as
-      // removed when the group has moved.
-      if (this.#groups.get(groupId)?.coordinator !== brokerId) continue;
-      this.#groups.delete(groupId);
-      this.ownership.forgetGroup(groupId);
-      this.#changes.groups.remove(groupId);
-    }
+    for (const group of report.groups)
+      this.ownership.observeGroup(group.groupId, this.#groups.apply(group, brokerId).topics);
+    this.#groups.releaseDue();
+    for (const groupId of report.removedGroups)
+      if (this.#groups.remove(groupId, brokerId)) this.ownership.forgetGroup(groupId);
     for (const registration of report.controllerBrokers ?? []) {
       const registered = this.#brokers.get(registration.brokerId);
       if (registered?.setRegistration(registration) !== true) continue;
@@ -334,14 +323,25 @@ export class ClusterViewBuilder {
   #applyReplica(broker: KnownBroker, replica: ObservedReplica, monotonicMs: number): void {
     const key = partitionName(replica.topic, replica.partition);
     if (broker.replicas.get(key)?.inSyncMin !== replica.inSyncMin) this.#changes.partitions.touch(key);
+    if (broker.replicas.get(key)?.topicId !== replica.topicId) this.#conditions = null;
     broker.replicas.set(key, replica);
     this.#partitionsWithNewMetrics.add(key);
     const partition = this.#partitions.get(key);
     if (partition !== undefined) inferLeaderOffsetsFromFollowers(partition, this.#brokers);
-    if (replica.role !== 'leader') return;
+    if (replica.role !== 'leader') {
+      if (partition !== undefined && !this.#isLedByAnother(partition, broker))
+        this.#groups.invalidateTopic(replica.topic);
+      return;
+    }
     partition?.rate.add(monotonicMs, { messages: replica.logEndOffset ?? undefined });
     if (partition !== undefined) partition.lastEnd = replica.highWatermark ?? partition.lastEnd;
     this.#activePartitions.add(key);
+  }
+
+  /** Whether another broker reports the partition's log end, so that the offsets of `broker` affect no group's lag. */
+  #isLedByAnother(partition: KnownPartition, broker: KnownBroker): boolean {
+    const leader = this.#brokers.get(partition.report.leader);
+    return leader !== broker && leader?.isWorking === true && leaderHighWatermark(partition, this.#brokers) !== null;
   }
 
   /**
@@ -374,6 +374,7 @@ export class ClusterViewBuilder {
         if (!kept.has(partition)) this.#removePartition(topic.topic, partition);
     }
     this.#topics.set(topic.topic, topic);
+    this.#groups.invalidateTopic(topic.topic);
     this.#changes.topics.put(topic.topic);
     if (before?.topicId !== topic.topicId) this.ownership.observeTopic(topic.topic, topic.topicId);
     for (const report of topic.partitions) {
@@ -395,6 +396,7 @@ export class ClusterViewBuilder {
     this.#replicaCounts = null;
     this.#topics.delete(name);
     this.producers.forgetTopic(name);
+    this.#groups.invalidateTopic(name);
     this.#changes.topics.remove(name);
     for (const { partition } of topic.partitions) this.#removePartition(name, partition);
   }
@@ -416,9 +418,10 @@ export class ClusterViewBuilder {
     return merge(producers ? merge(this.#facts, { producers }) : this.#facts, {
       monotonicMs: this.#monotonicMs,
       wallMs: this.#wallMs,
-      ...this.samplingView(),
+      brokers: this.brokerViews(),
+      groups: this.#groups.views(),
       ...this.#controllerViews(),
-      topics: [...this.#topics.values()].map(buildTopicView),
+      topics: this.topicViews(),
       partitions: [...this.#partitions.values()].map((partition) => buildPartitionView(partition, this.#brokers)),
       quorum: this.#quorumView(),
       events: [...this.#events.newest],
@@ -427,13 +430,22 @@ export class ClusterViewBuilder {
 
   /** Returns the given partitions and the groups that read them. On a large cluster it costs far less than `view`. */
   partialView(keys: readonly string[]): Pick<ClusterView, 'brokers' | 'quorum' | 'partitions' | 'groups'> {
-    const readers = [...this.#groups.values()].filter(({ partitions }) => keys.some((key) => partitions.has(key)));
     return {
       brokers: this.brokerViews(),
       quorum: this.#quorumView(),
       partitions: lookUpValues(this.#partitions, keys).map((each) => buildPartitionView(each, this.#brokers)),
-      groups: readers.map((group) => this.#groupView(group)),
+      groups: this.#groups.viewsOfReaders(keys),
     };
+  }
+
+  topicViews(): readonly TopicView[] {
+    return [...this.#topics.values()].map(buildTopicView);
+  }
+
+  /** Returns an empty list if the topic is unknown. */
+  partitionViews(topic: string): readonly PartitionView[] {
+    const keys = this.#topics.get(topic)?.partitions.map(({ partition }) => partitionName(topic, partition)) ?? [];
+    return lookUpValues(this.#partitions, keys).map((each) => buildPartitionView(each, this.#brokers));
   }
 
   /** Returns a partition's highest known high watermark, even if it has no leader now, or null if none is known. */
@@ -457,13 +469,11 @@ export class ClusterViewBuilder {
 
   /**
    * Returns only the brokers and groups, for periodic metrics sampling. Building the full view with all partitions
-   * would be too expensive.
+   * would be too expensive. The lag of a stopped group can be some seconds old, unless it is one of `openedGroupIds`.
    */
-  samplingView(): Pick<ClusterView, 'brokers' | 'groups'> {
-    return {
-      brokers: this.brokerViews(),
-      groups: [...this.#groups.values()].map((group) => this.#groupView(group)),
-    };
+  samplingView(openedGroupIds: readonly string[] = []): Pick<ClusterView, 'brokers' | 'groups' | 'monotonicMs'> {
+    this.#groups.views(openedGroupIds);
+    return { brokers: this.brokerViews(), groups: this.#groups.sample(), monotonicMs: this.#monotonicMs };
   }
 
   /**
@@ -546,46 +556,6 @@ export class ClusterViewBuilder {
 
   #quorumView(): QuorumView {
     return this.#describedQuorum ?? buildQuorumView(this.#brokers, this.#monotonicMs);
-  }
-
-  #groupView(group: KnownGroup): GroupView {
-    const { report, coordinator, commits, assessment, isSettled } = group;
-    const unclaimed = this.#listUnclaimed(group);
-    const rangeOf = (key: string) => this.#logRange(key, commits.get(key));
-    const view = buildGroupView(report, coordinator, rangeOf, isSettled ? unclaimed : []);
-    const uncommittedPartitions = (isSettled ? [] : unclaimed)
-      .map(({ topic, partition }) => rangeOf(partitionName(topic, partition)))
-      .filter(({ start, end, freshness }) => freshness === 'unreadable' || (end ?? 0) > (start ?? 0)).length;
-    return Object.assign(view, uncommittedPartitions > 0 ? { uncommittedPartitions } : {}, assessment);
-  }
-
-  /** Lists the partitions of the group's topics that have neither a member nor an offset. */
-  #listUnclaimed({ topics, partitions }: KnownGroup): { topic: string; partition: number }[] {
-    const unclaimed = [];
-    for (const topic of topics)
-      for (const { partition } of this.#topics.get(topic)?.partitions ?? [])
-        if (!partitions.has(partitionName(topic, partition))) unclaimed.push({ topic, partition });
-    return unclaimed;
-  }
-
-  #logRange(key: string, commit: KnownOffsetCommit | undefined): PartitionLogRange {
-    const partition = this.#partitions.get(key);
-    if (partition === undefined) return { start: null, end: null, freshness: 'stale' };
-    const leader = this.#brokers.get(partition.report.leader);
-    const current = leaderHighWatermark(partition, this.#brokers);
-    // In a local cluster, the coordinator can report a commit before the leader reports the records, so the known log
-    // end may be outdated for a short time after a commit. This cannot happen with an external cluster, where each poll
-    // reads the log end offsets after the committed offsets.
-    const commitAgeMs = this.#monotonicMs - (commit?.seenMs ?? -Infinity);
-    const isPending = this.#facts.external === null && commitAgeMs < leaderReportMsMax;
-    const isReported = current !== null && leader?.isWorking === true;
-    const settled = isReported ? 'current' : 'unreadable';
-    const pending = commit?.isFromConsumer === true ? 'pending' : 'stale';
-    return {
-      start: leader?.replica(key, partition.topic.topicId)?.logStartOffset ?? null,
-      end: current ?? lastKnownHighWatermark(partition, this.#brokers),
-      freshness: isPending && isReported ? pending : settled,
-    };
   }
 }
 

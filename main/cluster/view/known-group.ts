@@ -2,7 +2,7 @@
 
 import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
-import type { ObservedGroup, ObservedReplica } from './cluster-report.ts';
+import type { ObservedGroup } from './cluster-report.ts';
 
 export type KnownOffsetCommit = {
   readonly offset: number;
@@ -68,22 +68,7 @@ export function mergeGroupReport(
   };
 }
 
-/** Returns the ids of the groups whose lag depends on one of the leaders among `replicas`. */
-export function findReadersOfLeaders(
-  groups: ReadonlyMap<string, KnownGroup>,
-  replicas: readonly ObservedReplica[],
-): readonly string[] {
-  const leaders = replicas.filter(({ role }) => role === 'leader');
-  const keys = new Set(leaders.map(({ topic, partition }) => partitionName(topic, partition)));
-  const groupIds: string[] = [];
-  const names = new Set(leaders.map(({ topic }) => topic));
-  for (const [groupId, { partitions, topics }] of groups)
-    if (intersects(topics, names) || intersects(partitions, keys)) groupIds.push(groupId);
-  return groupIds;
-}
-
-function intersects(one: ReadonlySet<string>, other: ReadonlySet<string>): boolean {
-  if (one.size > other.size) return intersects(other, one);
-  for (const key of one) if (other.has(key)) return true;
-  return false;
+/** Returns the topics on which the group's view depends, including those that it no longer subscribes to. */
+export function listTopicsRead({ topics, report }: KnownGroup): ReadonlySet<string> {
+  return new Set([...topics, ...[...report.offsets, ...(report.shareOffsets ?? [])].map(({ topic }) => topic)]);
 }
