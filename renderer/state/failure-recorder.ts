@@ -2,6 +2,7 @@
 
 import type { DrillReplayData } from '../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../main/contract/views.ts';
+import { findTopicsInUse, isGroupInUse, RecentlyUsed } from './activity.ts';
 import { findExpiredSessionMs } from './bursts.ts';
 import type { ClusterModel } from './cluster-model.ts';
 
@@ -11,6 +12,7 @@ const afterMs = 10_000;
 const sampleIntervalMsMin = 90;
 const samplesMax = 1200;
 const topicsMax = 50;
+const groupsMax = 200;
 const notableKinds = /^(process\.|fault\.|broker\.(un)?fenced|partition\.isr|client\.recovered)/;
 
 const timeOf = ({ facts }: ClusterModel): number => facts.monotonicMs;
@@ -20,6 +22,8 @@ export class FailureRecorder {
   /** The latest samples. They are dropped unless a notable event follows. */
   #recent: ClusterModel[] = [];
   #keepUntilMs = -Infinity;
+  readonly #usedTopics = new RecentlyUsed(topicsMax);
+  readonly #usedGroups = new RecentlyUsed(groupsMax);
 
   add(model: ClusterModel, newEvents: readonly JournalEvent[] = []): void {
     const nowMs = timeOf(model);
@@ -29,9 +33,12 @@ export class FailureRecorder {
     if (newEvents.some((event) => notableKinds.test(event.entry.kind) || findExpiredSessionMs(event) !== null))
       this.#keepUntilMs = nowMs + afterMs;
     if (last !== undefined && nowMs - timeOf(last) < sampleIntervalMsMin) return;
-    const topics = model.topics.filter(({ internal }) => !internal).slice(0, topicsMax);
+    const ownTopics = model.topics.filter(({ internal }) => !internal);
+    const topics = this.#usedTopics.keep(ownTopics, ({ topic }) => topic, findTopicsInUse(model));
+    const groupsInUse = model.groups.filter(isGroupInUse).map(({ groupId }) => groupId);
+    const groups = this.#usedGroups.keep(model.groups, ({ groupId }) => groupId, groupsInUse);
     const partitions = new Map(topics.map(({ topic }) => [topic, model.partitions.get(topic) ?? []]));
-    this.#recent.push({ ...model, topics, partitions, events: [] });
+    this.#recent.push({ ...model, topics, partitions, groups, events: [] });
     if (nowMs <= this.#keepUntilMs) this.#kept = [...this.#kept, ...this.#recent.splice(0)].slice(-samplesMax);
     else while (timeOf(this.#recent[1] ?? model) < nowMs - beforeMs) this.#recent.shift();
   }

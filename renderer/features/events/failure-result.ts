@@ -82,7 +82,7 @@ export function findReplayTopic({ episode, before }: FailureResult, model: Clust
 
 export function toLiveFailure(shown: FailureResult, model: ClusterModel): LiveFailure {
   const { facts, brokers, groups, topics, partitions } = shown.before ?? model;
-  // A recording has no internal topics, and only the first of the others.
+  // A recording has no internal topics, and only some of the others.
   const unrecorded = model.topics.filter(({ topic }) => !partitions.has(topic));
   const allPartitions = [...new Map([...model.partitions, ...partitions]).values()].flat();
   return {

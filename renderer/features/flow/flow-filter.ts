@@ -1,11 +1,15 @@
 // Chooses the part of the flow graph that is drawn. The limits keep the map readable and its layout fast.
 
 import { containsEveryWord } from '../../text/word-search.ts';
-import type { FlowClient, FlowGraph, FlowTopic } from './flow-graph.ts';
+import type { FlowClient, FlowGraph, FlowLink, FlowTopic } from './flow-graph.ts';
 
 const topicsShownMax = 40;
 const clientsShownMax = 80;
 const linksShownMax = 240;
+/** All producers that wrote within this time are equally active, so that they do not displace each other. */
+const activeForMs = 15_000;
+/** A consumer keeps a topic on the map as a write of this age would. */
+const readerAgeMs = 5 * 60_000;
 
 export type FlowFilter = {
   readonly text: string;
@@ -24,10 +28,11 @@ export type FlowSelection = FlowGraph & {
 
 /**
  * Selects the topics that match or have a matching client, together with all clients of those topics. If there are too
- * many, the `preferred` topics are kept first.
+ * many, those that were used last are kept. The `preferred` topics count as in use.
  */
 export function selectFlow(graph: FlowGraph, filter: FlowFilter, preferred: ReadonlySet<string>): FlowSelection {
   const matches = (node: FlowClient | FlowTopic): boolean =>
+    filter.text === '' ||
     [node.name, ...('kind' in node && node.kind === 'service' ? node.clientIds : [])].some((name) =>
       containsEveryWord(name, filter.text),
     );
@@ -46,20 +51,31 @@ export function selectFlow(graph: FlowGraph, filter: FlowFilter, preferred: Read
     clients = affected;
     topics = topics.filter(({ name, problem }) => used.has(name) || problem?.tone === 'lost');
   }
-  // The order ignores rates, so that changing figures never change which topics are shown.
+  const agesMs = new Map([...preferred].map((topic) => [topic, activeForMs + 1]));
+  for (const link of clients.flatMap(({ links }) => links))
+    agesMs.set(link.topic, Math.min(agesMs.get(link.topic) ?? Infinity, ageOf(link)));
+  // The order ignores rates and times, so that changing figures never move the cards.
   const connected = topicsOf(clients);
   const rank = (topic: FlowTopic): number =>
     (matches(topic) ? 0 : 4) + (preferred.has(topic.name) ? 0 : 2) + (connected.has(topic.name) ? 0 : 1);
-  const shownTopics = topics.toSorted((one, other) => rank(one) - rank(other)).slice(0, topicsShownMax);
+  const ranked = topics.toSorted((one, other) => rank(one) - rank(other));
+  const keptTopics = new Set(
+    sortByUse(ranked, matches, ({ name }) => agesMs.get(name) ?? Infinity).slice(0, topicsShownMax),
+  );
+  const shownTopics = ranked.filter((topic) => keptTopics.has(topic));
   const candidates = [...restrict(clients, shownTopics), ...clients.filter(({ links }) => links.length === 0)];
   // Each column has its own share of the limits, so that many producers cannot displace all groups.
   const shownClients = [true, false].flatMap((isProducer) => {
     let links = 0;
-    return candidates
+    const column = candidates
       .filter((client) => (client.kind === 'producer') === isProducer)
-      .sort((one, other) => Number(matches(other)) - Number(matches(one)))
+      .sort((one, other) => Number(matches(other)) - Number(matches(one)));
+    const kept = sortByUse(column, matches, (client) =>
+      client.links.length === 0 && client.clientIds.length > 0 ? readerAgeMs : Math.min(...client.links.map(ageOf)),
+    )
       .slice(0, clientsShownMax / 2)
       .filter((client) => (links += client.links.length) <= linksShownMax / 2);
+    return column.filter((client) => kept.includes(client));
   });
   return {
     topics: shownTopics,
@@ -69,13 +85,28 @@ export function selectFlow(graph: FlowGraph, filter: FlowFilter, preferred: Read
   };
 }
 
+const ageOf = ({ silentMs = readerAgeMs }: FlowLink): number => Math.max(activeForMs, silentMs);
+
+/** Puts the matching nodes first, and within each part those that were used last. */
+function sortByUse<Node>(
+  nodes: readonly Node[],
+  matches: (node: Node) => boolean,
+  ageMsOf: (node: Node) => number,
+): readonly Node[] {
+  return nodes
+    .map((node) => ({ node, isMatch: matches(node), ageMs: Math.min(ageMsOf(node), Number.MAX_SAFE_INTEGER) }))
+    .sort((one, other) => Number(other.isMatch) - Number(one.isMatch) || one.ageMs - other.ageMs)
+    .map(({ node }) => node);
+}
+
 const topicsOf = (clients: readonly FlowClient[]): ReadonlySet<string> =>
   new Set(clients.flatMap(({ links }) => links.map(({ topic }) => topic)));
 
 /** Returns the clients of the given topics, without their links to other topics. */
 function restrict(clients: readonly FlowClient[], topics: readonly FlowTopic[]): readonly FlowClient[] {
   const names = new Set(topics.map(({ name }) => name));
+  const isKept = ({ topic }: FlowLink): boolean => names.has(topic);
   return clients
-    .map((client) => ({ ...client, links: client.links.filter(({ topic }) => names.has(topic)) }))
-    .filter(({ links }) => links.length > 0);
+    .filter(({ links }) => links.some(isKept))
+    .map((client) => (client.links.every(isKept) ? client : { ...client, links: client.links.filter(isKept) }));
 }

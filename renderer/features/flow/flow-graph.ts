@@ -9,6 +9,7 @@ import { computeLinkCondition } from '../../../main/core/link-conditions.ts';
 import { isHighwaterClientId } from '../../../main/core/own-clients.ts';
 import { none } from '../../../main/core/interval.ts';
 import { pauseMsMin } from '../../../main/core/pauses.ts';
+import { isGroupInUse } from '../../state/activity.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { isUnderReplicated } from '../../../main/contract/partition-health.ts';
 import { isLeaderless, isOnlineButUnderMinIsr } from '../../state/matrix-rows.ts';
@@ -37,6 +38,8 @@ export type FlowLink = {
   readonly isWrite: boolean;
   readonly topic: string;
   readonly perSecond: number | null;
+  /** The time since a producer's last write, or Infinity for a group without a consumer. Absent for other readers. */
+  readonly silentMs?: number;
   readonly figures: string;
   readonly problem: ClientProblem | null;
 };
@@ -235,6 +238,7 @@ function buildProducer(
         isWrite: true,
         topic,
         perSecond: isIdle ? 0 : perSecond,
+        silentMs: isIdle ? silentMs : 0,
         figures: isIdle ? formatAge(silentMs) : formatLinkRate(perSecond),
         problem: mostSerious([
           findProducerProblem(each, cluster.facts.monotonicMs),
@@ -272,6 +276,7 @@ function buildGroup(group: GroupView, cluster: ClusterModel, outage: Outage, rat
       isWrite: false,
       topic,
       perSecond,
+      ...(!isGroupInUse(group) && findReader(cluster.facts, groupId) === undefined && { silentMs: Infinity }),
       figures: `${perSecond ? '≈ ' : ''}${formatLinkRate(perSecond)} · lag ${lagText({ partitions, totalLag })}`,
       problem: findUnavailable(topic, used, outage, 'read'),
     };

@@ -233,3 +233,16 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])('cards never overlap in the random graph of 
   );
   expect(overlapping).toEqual([]);
 });
+
+test('leftover topics, groups and producers do not displace those that were used last', () => {
+  const abandoned = manyTopics.map((topic) => ({ ...group(`a-${topic}`, [topic, 'z']), state: 'Empty', members: [] }));
+  const history = [
+    ...manyTopics.map((topic) => wrote(`a-${topic}`, topic)),
+    wrote('checkout', 'z', { lastSentMs: nowMs - 60_000 }),
+  ];
+  const { topics, clients } = select(
+    graphOf([...manyTopics, 'z'], history, { groups: [...abandoned, group('billing', ['z'])] }),
+    {},
+  );
+  expect(namesOf([...topics, ...clients])).toEqual(expect.arrayContaining(['z', 'checkout', 'billing']));
+});

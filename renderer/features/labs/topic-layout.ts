@@ -1,6 +1,7 @@
 // Reads the partition and consumer counts of a real topic, so that the key-skew simulation can copy them.
 
 import type { TopicView } from '../../../main/contract/views.ts';
+import { keepActive, writeRateOf } from '../../state/activity.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { keySkewParameterRanges } from './key-setup.ts';
 
@@ -8,11 +9,10 @@ import { keySkewParameterRanges } from './key-setup.ts';
 const topicsMax = 500;
 
 /** Returns up to `topicsMax` non-internal topics that have few enough partitions for the key-skew experiment. */
-export function selectableTopics({ topics }: Pick<ClusterModel, 'topics'>): readonly TopicView[] {
+export function selectableTopics(model: Pick<ClusterModel, 'topics' | 'partitions'>): readonly TopicView[] {
   const [, partitionsMax] = keySkewParameterRanges.partitions;
-  return topics
-    .filter(({ internal, partitionCount }) => !internal && partitionCount <= partitionsMax)
-    .slice(0, topicsMax);
+  const fitting = model.topics.filter(({ internal, partitionCount }) => !internal && partitionCount <= partitionsMax);
+  return keepActive(fitting, topicsMax, ({ topic }) => writeRateOf(model, topic) > 0);
 }
 
 /**

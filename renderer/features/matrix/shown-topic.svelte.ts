@@ -1,6 +1,5 @@
 // Chooses the topic that the Cluster screen's stage and chart show.
 
-import { untrack } from 'svelte';
 import * as v from 'valibot';
 import { getModel, getPage } from '../../state/context.ts';
 import { findAffectedTopic } from '../events/failure-result.ts';
@@ -11,14 +10,8 @@ export function followShownTopic(): { readonly topic: string } {
   const { cluster, router, clusterPreferences } = getPage();
   const model = getModel();
   const topics = $derived(model.listed.topics);
-  const workloadTopic = $derived(model.current.facts.workload.running ? model.current.facts.workload.topic : null);
   const chooseDefaultTopic = createDefaultTopicChooser();
-  // Depend only on the topics and the workload's topic. Otherwise `chooseDefaultTopic` would compare the topic names on
-  // every cluster update.
-  const defaultTopic = $derived.by(() => {
-    void [topics, workloadTopic];
-    return untrack(() => chooseDefaultTopic({ ...model.current, topics }));
-  });
+  const defaultTopic = $derived(chooseDefaultTopic({ ...model.current, topics }));
   const rememberedTopic = $derived(clusterPreferences.get('stageTopic', v.string(), ''));
   const affectedTopic = $derived.by(() => {
     const episode = model.current.facts.results?.at(-1)?.episode;

@@ -1,5 +1,6 @@
 // Narrows thousands of topics and groups to those that match the typed text, since the palette cannot list them all.
 
+import { activeFirst, findTopicsInUse, isGroupInUse } from '../../state/activity.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 
 /** Words from command labels. They are ignored when matching names, unless the user typed nothing else. */
@@ -33,8 +34,17 @@ export function filterTopicsAndGroups(model: ClusterModel, typed: string, max: n
     }
     return [...directMatches, ...others];
   };
-  const topics = ranked(model.topics, ({ topic }) => topic);
+  const inUse = findTopicsInUse(model);
+  const topics = ranked(
+    activeFirst(model.topics, ({ topic }) => inUse.has(topic)),
+    ({ topic }) => topic,
+  );
   const partitions = new Map(topics.map(({ topic }) => [topic, model.partitions.get(topic) ?? []]));
   if (fitsPalette) return { ...model, partitions: new Map([...partitions, ...model.partitions]) };
-  return { ...model, topics, partitions, groups: ranked(model.groups, ({ groupId }) => groupId) };
+  return {
+    ...model,
+    topics,
+    partitions,
+    groups: ranked(activeFirst(model.groups, isGroupInUse), ({ groupId }) => groupId),
+  };
 }

@@ -3,6 +3,7 @@
 
 import type { DrillProgress } from '../../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../../main/contract/views.ts';
+import { writeRateOf } from '../../state/activity.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { isCalm } from '../../state/rest.svelte.ts';
 import { buildStageState } from './build-stage.ts';
@@ -16,6 +17,8 @@ import type { StageInput, StageState } from './stage-state.ts';
 
 /** The minimum interval between the cluster samples that are kept for computing rates. */
 const sampleIntervalMsMin = 200;
+/** The default topic gives way to one with traffic after this long without writes in a healthy cluster. */
+const idleTopicMs = 30_000;
 
 export type LiveStageOptions = Pick<StageInput, 'topic' | 'chosenPartition'> & {
   /** How far to advance the displayed time past the cluster sample: the sample's age, or 0 to disable extrapolation. */
@@ -82,16 +85,25 @@ export class LiveStageBuilder {
 
 /**
  * Returns a function that chooses the topic to show by default. The choice is kept until the workload starts, stops or
- * changes its topic, or the list of non-internal topics changes. A change in write rates does not trigger a new choice,
- * because rates fluctuate, and they drop while the user is watching a failover.
+ * changes its topic, or the list of non-internal topics changes. Write rates fluctuate, and they drop while the user is
+ * watching a failover. They therefore replace only a topic that has had no writes since it was chosen, or for long.
  */
 export function createDefaultTopicChooser(): (cluster: ClusterModel) => string {
-  let last: { readonly key: string; readonly topic: string } | null = null;
+  let topics: ClusterModel['topics'] | null = null;
+  let names = '';
+  let last: { readonly key: string; readonly topic: string; usedMs: number | null } | null = null;
   return (cluster) => {
-    const { workload } = cluster.facts;
-    const names = cluster.topics.filter(({ internal }) => !internal).map(({ topic }) => topic);
-    const key = [workload.running ? workload.topic : '', ...names].join();
-    if (last?.key !== key) last = { key, topic: findDefaultStageTopic(cluster) };
+    const { workload, monotonicMs } = cluster.facts;
+    if (cluster.topics !== topics)
+      names = cluster.topics.flatMap(({ topic, internal }) => (internal ? [] : topic)).join();
+    topics = cluster.topics;
+    const key = `${workload.running ? workload.topic : ''},${names}`;
+    if (last?.key !== key) last = { key, topic: findDefaultStageTopic(cluster), usedMs: null };
+    else if (monotonicMs - (last.usedMs ?? -Infinity) >= idleTopicMs) {
+      const topic = findDefaultStageTopic(cluster);
+      if (writeRateOf(cluster, topic) > 0) last = { key, topic, usedMs: null };
+    }
+    if (writeRateOf(cluster, last.topic) > 0 || (last.usedMs !== null && !isCalm(cluster))) last.usedMs = monotonicMs;
     return last.topic;
   };
 }
@@ -102,7 +114,7 @@ function findDefaultStageTopic({ topics, partitions, facts }: ClusterModel): str
   let best = { topic: '', rate: -1 };
   for (const { topic, internal } of topics) {
     if (internal) continue;
-    const rate = (partitions.get(topic) ?? []).reduce((sum, each) => sum + (each.messagesInPerSecond ?? 0), 0);
+    const rate = writeRateOf({ partitions }, topic);
     if (rate > best.rate) best = { topic, rate };
   }
   return best.topic;

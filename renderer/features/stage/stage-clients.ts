@@ -8,6 +8,7 @@ import { groupBy } from '../../../main/core/group-by.ts';
 import { exactly, sumIntervals } from '../../../main/core/interval.ts';
 import { pauseMsMin } from '../../../main/core/pauses.ts';
 import { type BandwidthUsageByBroker, computeLinkLoads } from '../../../main/results/timeline/link-load.ts';
+import { isGroupInUse } from '../../state/activity.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { plural } from '../../text/format.ts';
 import { compareNames } from '../../text/name-order.ts';
@@ -268,6 +269,7 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
         detail: describeObservedGroup(group, cluster),
         perSecond: isWorkload ? workload.consumedPerSecond : commitRate(group, cluster, before, topic),
         isEstimated: !isWorkload,
+        ...(!isGroupInUse(group) && { isIdle: true }),
         lag: lags.includes(null) ? null : lags.reduce<number>((sum, lag) => sum + (lag ?? 0), 0),
         members: listMembers(group, cluster, topic),
       };
@@ -275,8 +277,14 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
   return { producers, groups };
 }
 
-const findGroup = ({ groups }: ClusterModel, id: string): GroupView | undefined =>
-  groups.find(({ groupId }) => groupId === id);
+/** A topic can have thousands of abandoned groups, each of which is looked up in an earlier sample. */
+const groupIndexes = new WeakMap<readonly GroupView[], ReadonlyMap<string, GroupView>>();
+
+function findGroup({ groups }: ClusterModel, id: string): GroupView | undefined {
+  const index = groupIndexes.get(groups) ?? new Map(groups.map((group) => [group.groupId, group]));
+  groupIndexes.set(groups, index);
+  return index.get(id);
+}
 
 const consumesTopic = ({ partitions }: GroupView, topic: string): boolean =>
   partitions.some((each) => each.topic === topic);

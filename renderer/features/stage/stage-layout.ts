@@ -5,6 +5,7 @@
 // a lane of their own. The link to the consumers leaves between them and turns only beyond that lane. Links of different
 // kinds therefore never cross, and each label has a straight piece of its own link to sit on.
 
+import { keepActive } from '../../state/activity.ts';
 import type { StageConsumerGroup, StageLink, StageProducer, StageState } from './stage-state.ts';
 import { listCardWarnings } from './stage-harms.ts';
 
@@ -149,8 +150,20 @@ export function computeStageLayout(
     columns,
     brokers,
     middle,
-    producers: layOutClients(producerHeights, columns.producers, height, middle),
-    groups: layOutClients(groupHeights, columns.groups, height, middle),
+    producers: layOutClients(
+      producerHeights,
+      stage.producers.filter(isProducerActive),
+      columns.producers,
+      height,
+      middle,
+    ),
+    groups: layOutClients(
+      groupHeights,
+      stage.groups.filter(({ isIdle }) => isIdle !== true),
+      columns.groups,
+      height,
+      middle,
+    ),
   };
   const links = stage.links.flatMap((link): [string, LinkGeometry][] => {
     const geometry = routeLink(link, stage, boxes, replicationLane);
@@ -167,12 +180,19 @@ export function computeStageLayout(
 }
 
 /** Stacks client cards around `middle`. Cards shrink if their preferred heights do not fit. */
-function layOutClients(preferred: ReadonlyMap<string, number>, column: Box, height: number, middle: number) {
+function layOutClients(
+  preferred: ReadonlyMap<string, number>,
+  active: readonly { readonly name: string }[],
+  column: Box,
+  height: number,
+  middle: number,
+) {
   const gap = 8;
   const countUpTo = (y: number): number => Math.max(1, Math.floor((y - top + gap) / (clientHeights.least + gap)));
   // Reserve 16 px for the line "and N more" if some clients do not fit.
   const bottom = height - margin - (preferred.size > countUpTo(height - margin) ? 16 : 0);
-  const shown = [...preferred].slice(0, countUpTo(bottom));
+  const activeNames = new Set(active.map(({ name }) => name));
+  const shown = keepActive([...preferred], countUpTo(bottom), ([name]) => activeNames.has(name));
   const gaps = gap * (shown.length - 1);
   const fits = sum(shown.map(([, each]) => each)) + gaps <= bottom - top;
   const heightMax = fits ? Infinity : Math.floor((bottom - top - gaps) / shown.length);
@@ -185,6 +205,10 @@ function layOutClients(preferred: ReadonlyMap<string, number>, column: Box, heig
       { ...column, y: y + sum(heights.slice(0, index)) + index * gap, height: heights[index] ?? 0 },
     ]),
   );
+}
+
+function isProducerActive({ observed, perSecond, stalledMs, lost }: StageState['producers'][number]): boolean {
+  return observed === undefined || perSecond !== 0 || stalledMs > 0 || lost !== null;
 }
 
 function routeLink(

@@ -111,6 +111,8 @@ export type StageConsumerGroup = ClientHarms & {
   readonly perSecond: number | null;
   /** True if the rate was derived from committed offsets. */
   readonly isEstimated: boolean;
+  /** True if the group has no consumer. Such groups are the first to be left out. */
+  readonly isIdle?: boolean;
   readonly lag: number | null;
   readonly members: readonly StageGroupMember[];
 };

@@ -6,6 +6,7 @@
   import type { TimelineLane } from '../../../main/results/timeline/lane-types.ts';
   import { formatPartitionsByTopic } from '../../../main/results/timeline/partitions-text.ts';
   import { buildTransactionLanes, addOpenTransactionSpans } from '../../../main/results/timeline/transaction-lanes.ts';
+  import { keepActive } from '../../state/activity.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { pollWhileVisible } from '../../state/polled.svelte.ts';
   import { formatCount, formatDuration, formatPeriod, formatList, unknownValueText } from '../../text/format.ts';
@@ -124,7 +125,7 @@
 {#if lanes.length > 0}
   <div class="lanes">
     <Lanes
-      lanes={lanes.slice(0, lanesMax)}
+      lanes={keepActive(lanes, lanesMax, ({ spans }) => spans.some(({ toMs }) => toMs === null))}
       toMs={windowMs}
       atMs={null}
       tickText={(second) => (second === windowMs / 1000 ? 'now' : `${windowMs / 1000 - second} s ago`)}

@@ -1,0 +1,64 @@
+// Decides what a capped list keeps. A cluster collects leftover topics and groups, which must not displace those in use.
+
+import type { GroupView } from '../../main/contract/views.ts';
+import { setBounded } from '../../main/core/set-bounded.ts';
+import type { ClusterModel } from './cluster-model.ts';
+import { summarizePartitions } from './matrix-rows.ts';
+
+/** Whether a group has a consumer, with or without membership, or is watched by the user. */
+export function isGroupInUse({ members, state, status, judgment, diagnosis, isWatched }: GroupView): boolean {
+  if (members.length > 0 || state === 'Stable' || diagnosis !== undefined || isWatched === true) return true;
+  return (
+    status === 'reading' || status === 'catching-up' || status === 'falling-behind' || judgment?.cause === 'keeping-up'
+  );
+}
+
+export function writeRateOf({ partitions }: Pick<ClusterModel, 'partitions'>, topic: string): number {
+  return summarizePartitions(partitions.get(topic) ?? []).messagesIn.perSecond ?? 0;
+}
+
+/** Returns the topics in use: first the demo's, then those that are written, and then those that have a client. */
+export function findTopicsInUse(model: ClusterModel): ReadonlySet<string> {
+  const { workload, producers = [], readers = [] } = model.facts;
+  return new Set([
+    ...(workload.running ? [workload.topic] : []),
+    ...producers.filter(({ blockedMs }) => blockedMs > 0).map(({ topic }) => topic),
+    ...model.topics
+      .filter(({ topic, internal }) => !internal && writeRateOf(model, topic) > 0)
+      .map(({ topic }) => topic),
+    ...producers.map(({ topic }) => topic),
+    ...model.groups.filter(isGroupInUse).flatMap(({ partitions }) => partitions.map(({ topic }) => topic)),
+    ...readers.flatMap(({ topics }) => topics),
+  ]);
+}
+
+export function activeFirst<Item>(items: readonly Item[], isActive: (item: Item) => boolean): readonly Item[] {
+  return [...items.filter(isActive), ...items.filter((item) => !isActive(item))];
+}
+
+/** Returns at most `max` items in their order. An active item is left out only if no idle one is kept. */
+export function keepActive<Item>(
+  items: readonly Item[],
+  max: number,
+  isActive: (item: Item) => boolean,
+): readonly Item[] {
+  if (items.length <= max) return items;
+  let idleRoom = max - items.filter(isActive).length;
+  return items.filter((item) => isActive(item) || idleRoom-- > 0).slice(0, max);
+}
+
+/** Remembers the names that were last in use, because a failure stops the traffic that made them matter. */
+export class RecentlyUsed {
+  readonly #names = new Map<string, true>();
+  readonly #max: number;
+
+  constructor(max: number) {
+    this.#max = max;
+  }
+
+  /** Caps a list. `inUse` has the names that are in use now, with the most important first. */
+  keep<Item>(items: readonly Item[], nameOf: (item: Item) => string, inUse: Iterable<string>): readonly Item[] {
+    for (const name of [...inUse].slice(0, this.#max).reverse()) setBounded(this.#names, name, true, this.#max);
+    return keepActive(items, this.#max, (item) => this.#names.has(nameOf(item)));
+  }
+}
