@@ -35,6 +35,7 @@ export const bindings = {
   'topic.create': [],
   'broker.setLogLevel': [],
   'groups.delete': [],
+  'groups.deleteMany': [],
   'groups.undoOffsetChange': [],
   'transactions.fence': [],
   'access.createAcls': [],

@@ -62,6 +62,7 @@ const effects = {
   'groups.previewReset': 'none',
   'groups.reset': 'loss',
   'groups.delete': 'loss',
+  'groups.deleteMany': 'loss',
   'groups.deleteOffsets': 'loss',
   'groups.lastOffsetChange': 'none',
   'groups.undoOffsetChange': 'loss',

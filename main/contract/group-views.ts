@@ -69,3 +69,8 @@ export type OffsetChangeView = {
   /** Why the change cannot be undone, or null if it can. */
   readonly problem: string | null;
 };
+
+export const groupsPerDeleteRequestMax = 10_000;
+
+/** A group whose deletion was refused, or was not confirmed by its coordinator. */
+export type RefusedGroup = { readonly groupId: string; readonly code: string; readonly message: string };

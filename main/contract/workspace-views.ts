@@ -167,3 +167,5 @@ export type WorkspaceList = {
 export const workspacesMax = 64;
 export const workspaceBrokersMax = 32;
 export const maxRackNameLength = 60;
+
+export type DiskUse = { readonly totalBytes: number; readonly checkpointBytes: number };

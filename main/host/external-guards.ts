@@ -24,7 +24,7 @@ type GuardOptions = ConnectionPermissions & {
   readonly route: SocketRoute | undefined;
   readonly refreshView: () => Promise<void>;
 };
-type Handler = (input: BoundInput) => unknown;
+type Handler = (input: BoundInput & { readonly skipsPoll?: boolean }) => unknown;
 
 /**
  * Matches the changes that need no Metadata request to verify the cluster's id first. A registry and Connect workers
@@ -79,7 +79,7 @@ export function guardHandlers(implementedHandlers: Partial<EndpointHandlers>, op
         return handler(checked);
       };
       const result = blameRoute(verifiesCluster || input.previewed !== undefined ? verifyAndRun() : handler(input));
-      if (!isChange || !viewChangingEndpoint.test(endpoint)) return result;
+      if (!isChange || !viewChangingEndpoint.test(endpoint) || input.skipsPoll === true) return result;
       return Promise.resolve(result).then(
         (response) => refreshView().then(() => response),
         (error: unknown) => {

@@ -81,6 +81,7 @@ export class FixtureCluster {
       return { number, view: { ...view, results: this.#results.results } };
     }
     if (endpoint === 'workspaces.list') return buildFixtureWorkspaceList(this.#views.snapshot().view);
+    if (endpoint === 'workspaces.diskUse') return { totalBytes: 48_000_000, checkpointBytes: 0 };
     if (endpoint.startsWith('preferences.')) return this.#preferences.request(endpoint, input);
     if (endpoint === 'broker.kill') return this.#kill(brokerId);
     if (endpoint === 'broker.pause') return this.#pause(brokerId);

@@ -293,6 +293,21 @@ export class ClusterActions {
     }
   }
 
+  /** Returns the groups that were deleted. Throws if the whole request fails, so that the dialog can show the error. */
+  async deleteGroups(groupIds: readonly string[]): Promise<readonly string[]> {
+    const { refused } = await this.#bridge.request('groups.deleteMany', { groupIds: [...groupIds] });
+    const refusedIds = new Set(refused.map(({ groupId }) => groupId));
+    const deleted = groupIds.filter((groupId) => !refusedIds.has(groupId));
+    if (deleted.length > 1) this.#notices.done(`${plural(deleted.length, 'group')} were deleted.`);
+    else if (deleted[0] !== undefined) await this.offsetsChanged(deleted[0], `Group ${deleted[0]} was deleted.`);
+    if (refused[0] !== undefined) {
+      const { groupId, code, message } = refused[0];
+      const others = refused.length === 1 ? '' : ` and ${refused.length - 1} more`;
+      this.#notices.refused(`Group ${groupId}${others} could not be deleted`, { code, message, advice: null });
+    }
+    return deleted;
+  }
+
   /** Creates a topic. Throws if the request is refused, so that the dialog can show the error beside its fields. */
   async createTopic(input: InputOf<'topic.create'>): Promise<void> {
     await this.#bridge.request('topic.create', input);

@@ -11,7 +11,8 @@
   import PageBody from '../ui/PageBody.svelte';
   import ScreenHead from '../features/shell/ScreenHead.svelte';
   import { getModel, getPage } from '../state/context.ts';
-  import { formatCount, formatList, plural } from '../text/format.ts';
+  import { formatCount, plural } from '../text/format.ts';
+  import { formatShortList } from '../text/short-list.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
   import RefusalBox from '../ui/RefusalBox.svelte';
@@ -88,7 +89,7 @@
         ]}
         onchange={(show) => router.setQuery({ show: show === 'all' ? null : show })}
       />
-      <span class="affected truncate">{affectedNames.length > 0 ? formatList(affectedNames) : ''}</span>
+      <span class="affected truncate">{affectedNames.length > 0 ? formatShortList(affectedNames) : ''}</span>
     </Toolbar>
     {#if feed.refusal}<RefusalBox refusal={feed.refusal} />{/if}
     {#if flow.topics.length + flow.clients.length > 0}

@@ -3,6 +3,7 @@
   import Cable from '@lucide/svelte/icons/cable';
   import Plus from '@lucide/svelte/icons/plus';
   import Upload from '@lucide/svelte/icons/upload';
+  import { followDiskUse } from '../features/workspaces/disk-use.svelte.ts';
   import WorkspaceDetails from '../features/workspaces/WorkspaceDetails.svelte';
   import WorkspaceTable from '../features/workspaces/WorkspaceTable.svelte';
   import { getPage } from '../state/context.ts';
@@ -18,6 +19,7 @@
   import Toolbar from '../ui/Toolbar.svelte';
 
   const { router, workspaces, workspaceActions } = getPage();
+  const diskUseOf = followDiskUse();
   let detailWidth = $state(332);
 
   const list = $derived(workspaces.list?.workspaces ?? []);
@@ -86,7 +88,7 @@
         second={selected ? details : undefined}
       >
         {#snippet first()}
-          <WorkspaceTable workspaces={shown} total={list.length} selected={selected?.id ?? null} />
+          <WorkspaceTable workspaces={shown} total={list.length} selected={selected?.id ?? null} {diskUseOf} />
         {/snippet}
       </SplitPane>
     {/if}
@@ -94,7 +96,7 @@
 </main>
 
 {#snippet details()}
-  {#if selected}<WorkspaceDetails workspace={selected} />{/if}
+  {#if selected}<WorkspaceDetails workspace={selected} {diskUseOf} />{/if}
 {/snippet}
 
 <style>

@@ -2,6 +2,7 @@
 
 import { coverageOf, visibleTopicsPhrase, warnAboutUnseenOffsets } from '../../../main/contract/coverage.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import { groupsPerDeletionBatch } from '../../../main/cluster/groups/group-deletion.ts';
 import type { OffsetResetTarget } from '../../../main/contract/endpoints/groups.ts';
 import { describeReader, findReader, warnAboutReaders } from '../../../main/wording/reader-words.ts';
 import { describeMemberCount, explainGroupStatus } from '../../../main/wording/group-status-words.ts';
@@ -64,8 +65,13 @@ function noteReaders(
   }
 }
 
-function warnAboutChange(io: CommandConsole, view: ClusterView, groupId: string): void {
-  const group = view.groups.find((each) => each.groupId === groupId) ?? {
+function warnAboutChange(
+  io: CommandConsole,
+  view: ClusterView,
+  groupId: string,
+  polled = view.groups.find((each) => each.groupId === groupId),
+): void {
+  const group = polled ?? {
     groupId,
     members: [],
     protocolType: 'consumer',
@@ -306,9 +312,16 @@ function resetTable(rows: readonly OffsetResetRow[]): string {
 async function remove(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>, io: CommandConsole): Promise<number> {
   const { client, target } = opened;
   const view = await fetchViewWithStatuses(opened);
-  const groups: GroupDescription[] = [];
-  for (const name of new Set(parsed.positionals)) groups.push(await describeGroup(client.request, view, name));
-  for (const { groupId } of groups) warnAboutChange(io, view, groupId);
+  const names = [...new Set(parsed.positionals)];
+  const polled = new Map(view.groups.map((group) => [group.groupId, group]));
+  // Only the JSON of a dry run prints the whole descriptions, each of which takes several requests.
+  const needsDetails = parsed.values['dry-run'] === true && parsed.values.json === true;
+  const groups: (GroupDescription | GroupView)[] = [];
+  for (const name of names) {
+    io.progress(`Describing group ${groups.length + 1} of ${names.length}`);
+    groups.push((needsDetails ? undefined : polled.get(name)) ?? (await describeGroup(client.request, view, name)));
+  }
+  for (const groupId of names) warnAboutChange(io, view, groupId, polled.get(groupId));
   const lines = groups.map((group) => {
     const { groupId, coordinator, partitions } = group;
     const gap = view.external?.gaps.find((each) => isGapOfGroup(each, { groupId, coordinator }));
@@ -328,11 +341,15 @@ async function remove(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>
   if (!(await confirmChange(io, parsed, target, preview))) return 0;
   const deleted: string[] = [];
   const refused: { groupId: string; message: string }[] = [];
-  for (const { groupId } of groups) {
-    await client.request('groups.delete', { groupId }).then(
-      () => deleted.push(groupId),
-      (error: unknown) => refused.push({ groupId, message: errorMessage(error) }),
+  for (let from = 0; from < names.length; from += groupsPerDeletionBatch) {
+    io.progress(`Deleted ${deleted.length} of ${names.length} groups`);
+    const groupIds = names.slice(from, from + groupsPerDeletionBatch);
+    const failures = await client.request('groups.deleteMany', { groupIds, skipsPoll: true }).then(
+      (response) => response.refused.map(({ groupId, message }) => ({ groupId, message })),
+      (error: unknown) => groupIds.map((groupId) => ({ groupId, message: errorMessage(error) })),
     );
+    refused.push(...failures);
+    deleted.push(...groupIds.filter((id) => !failures.some(({ groupId }) => groupId === id)));
   }
   for (const { groupId, message } of refused) io.note(`highwater: ${groupId} was not deleted: ${message}`);
   const text = `Deleted ${plural(deleted.length, 'group')} on ${target.name}.`;

@@ -1,16 +1,17 @@
 // Describes and deletes groups, and resets, deletes and restores their offsets.
 
 import type { OffsetResetInput, OffsetResetTarget } from '../../contract/endpoints/groups.ts';
-import type { GroupDetail, OffsetResetPlan, OffsetResetResult } from '../../contract/group-views.ts';
+import type { GroupDetail, OffsetResetPlan, OffsetResetResult, RefusedGroup } from '../../contract/group-views.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
+import { errorMessage } from '../../core/error-message.ts';
 import { partitionName } from '../../core/ids.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
-import { deleteGroupsApi } from '../../wire/protocol/messages/delete-groups.ts';
 import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { GroupCoordinatorClient, requireGroupOk, type CommittedOffsets } from './group-coordinator.ts';
+import { deleteGroups, type DeletionFailure } from './group-deletion.ts';
 import { describeGroup } from './group-description.ts';
 import { planOffsetReset, type PartitionOffsetsForReset, planPreviewedReset } from './offset-reset.ts';
 import { OffsetUndoHistory, type OffsetChangeStore } from './offset-undo-history.ts';
@@ -23,6 +24,7 @@ type GroupHandlers = Pick<
   | 'groups.previewReset'
   | 'groups.reset'
   | 'groups.delete'
+  | 'groups.deleteMany'
   | 'groups.deleteOffsets'
   | 'groups.lastOffsetChange'
   | 'groups.undoOffsetChange'
@@ -59,6 +61,9 @@ export class GroupAdmin {
       'groups.previewReset': (input) => this.previewReset(input),
       'groups.reset': (input) => this.reset(input, input.previewed?.offsets),
       'groups.delete': ({ groupId }) => this.delete(groupId).then(() => null),
+      'groups.deleteMany': async ({ groupIds }) => ({
+        refused: (await this.#deleteMany(groupIds)).map(toRefusedGroup),
+      }),
       'groups.deleteOffsets': ({ groupId, topic }) => this.deleteOffsets(groupId, topic).then(() => null),
       'groups.lastOffsetChange': ({ groupId }) => this.#undo.describeLastChange(groupId),
       'groups.undoOffsetChange': ({ groupId, number }) => this.#undo.undo(groupId, number),
@@ -98,33 +103,18 @@ export class GroupAdmin {
   }
 
   async delete(groupId: string): Promise<void> {
-    const committed = await this.#fetchCommittedOrEmpty(groupId);
-    const change = this.#undo.recordChange(groupId, 'deletion', committed);
-    if (this.#mayHideTopics()) this.#undo.markAsPartial(change);
-    const body = { groupsNames: [groupId] };
-    const response = await this.#coordinator.send(groupId, deleteGroupsApi, body, (each) => each.results[0]);
-    const errorCode = response.results[0]?.errorCode;
-    // If the response to a successful deletion is lost, the retry gets GROUP_ID_NOT_FOUND. If the group had committed
-    // offsets, it existed just before the request, so treat that error as success and keep the undo entry.
-    const isAlreadyDeleted = errorCode === ErrorCode.GROUP_ID_NOT_FOUND && committed.size > 0;
-    if (errorCode !== ErrorCode.NONE && !isAlreadyDeleted) {
-      this.#undo.removeChange(change);
-      requireGroupOk(errorCode);
-    }
-    this.#client.forgetCoordinator(groupId);
+    const [failure] = await this.#deleteMany([groupId]);
+    if (failure !== undefined) throw failure.error;
   }
 
-  /**
-   * Fetches a group's committed offsets, so that deleting the group can be undone. Returns an empty map if that fails
-   * with a ClusterError, because deletion must also work for a user who may not read the offsets.
-   */
-  async #fetchCommittedOrEmpty(groupId: string): Promise<CommittedOffsets> {
-    try {
-      return await this.#coordinator.fetchCommittedOffsets(groupId, { requireStable: false });
-    } catch (error) {
-      if (error instanceof ClusterError) return new Map();
-      throw error;
-    }
+  #deleteMany(groupIds: readonly string[]): Promise<readonly DeletionFailure[]> {
+    const context = {
+      client: this.#client,
+      coordinator: this.#coordinator,
+      undo: this.#undo,
+      mayHideTopics: this.#mayHideTopics(),
+    };
+    return deleteGroups(context, [...new Set(groupIds)]);
   }
 
   async deleteOffsets(groupId: string, topic: string): Promise<void> {
@@ -205,4 +195,12 @@ export class GroupAdmin {
     for (const { errorCode } of listed) requireGroupOk(errorCode);
     return new Map(listed.map(({ topic, partition, offset }) => [partitionName(topic, partition), offset]));
   }
+}
+
+function toRefusedGroup({ groupId, error }: DeletionFailure): RefusedGroup {
+  return {
+    groupId,
+    code: error instanceof ClusterError ? error.code : 'CLUSTER_UNREACHABLE',
+    message: errorMessage(error),
+  };
 }

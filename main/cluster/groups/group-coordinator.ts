@@ -6,7 +6,7 @@ import type { RequestBody } from '../../wire/net/rpc-client.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { offsetCommitApi } from '../../wire/protocol/messages/offset-commit.ts';
 import { offsetDeleteApi } from '../../wire/protocol/messages/offset-delete.ts';
-import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
+import { offsetFetchApi, type OffsetFetchResponse } from '../../wire/protocol/messages/offset-fetch.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
@@ -70,10 +70,30 @@ export class GroupCoordinatorClient {
    * commit is pending.
    */
   async fetchCommittedOffsets(groupId: string, { requireStable = true } = {}): Promise<CommittedOffsets> {
+    const response = await this.#sendOffsetFetch(groupId, requireStable);
+    return this.#extractOffsets(response, await this.#fetchTopicNames());
+  }
+
+  /** Fetches the offsets of several groups, in input order, with one refresh of the metadata for all of them. */
+  fetchOffsetsOfEach(groupIds: readonly string[]): readonly Promise<CommittedOffsets>[] {
+    let names: Promise<ReadonlyMap<string, string>> | undefined;
+    return groupIds.map(async (groupId) => {
+      const response = await this.#sendOffsetFetch(groupId, false);
+      return this.#extractOffsets(response, await (names ??= this.#fetchTopicNames()));
+    });
+  }
+
+  #sendOffsetFetch(groupId: string, requireStable: boolean): Promise<OffsetFetchResponse> {
     const request = buildOffsetFetchRequest(groupId, requireStable);
-    const response = await this.send(groupId, offsetFetchApi, request, (each) => each.groups[0] ?? each);
+    return this.send(groupId, offsetFetchApi, request, (each) => each.groups[0] ?? each);
+  }
+
+  async #fetchTopicNames(): Promise<ReadonlyMap<string, string>> {
     await this.#client.refresh(null);
-    const nameOf = new Map(this.#client.topics().map(({ topicId, name }) => [topicId, name]));
+    return new Map(this.#client.topics().map(({ topicId, name }) => [topicId, name]));
+  }
+
+  #extractOffsets(response: OffsetFetchResponse, nameOf: ReadonlyMap<string, string>): CommittedOffsets {
     const { errorCode, offsets } = extractCommittedOffsets(
       response.groups[0] ?? response,
       (topicId) => nameOf.get(topicId) ?? null,

@@ -35,7 +35,7 @@ export const offsetChangesSchema = v.array(offsetChange);
 export type ChangedOffset = Readonly<v.InferOutput<typeof changedOffset>>;
 export type OffsetChange = Readonly<v.InferOutput<typeof offsetChange>>;
 
-const changesMax = 100;
+export const changesMax = 100;
 const offsetsMax = 20_000;
 
 /**

@@ -183,3 +183,37 @@ test('the undo of a deletion by a narrow login is reported as partial, even afte
   recreateAdmin();
   expect(await undo()).toEqual({ partitions: 2, isPartial: true });
 });
+
+async function leaveGroups(count: number): Promise<string[]> {
+  const groupIds = Array.from({ length: count }, (_, index) => `test-${index}`);
+  const offset = { topic: 'orders', partition: 0, committedOffset: 1, committedLeaderEpoch: 0, metadata: '' };
+  await settle(Promise.all(groupIds.map((id) => coordinator.commit(id, [offset]))));
+  return groupIds;
+}
+
+test('deleting many groups takes one request per coordinator, reports each refusal, and can be undone', async () => {
+  const groupIds = [...(await leaveGroups(30)), 'never-was', groupId];
+  const [send, refresh] = [vi.spyOn(client, 'send'), vi.spyOn(client, 'refresh')];
+  const { refused } = await settle(admin['groups.deleteMany']({ groupIds }));
+  expect(refused).toMatchObject([{ groupId: 'never-was', code: 'GROUP_ID_NOT_FOUND' }]);
+  expect(send.mock.calls.filter(([, api]) => api.key === deleteGroupsApi.key)).toHaveLength(cluster.ids.length);
+  expect(refresh).toHaveBeenCalledOnce();
+  expect([await fetchCommitted(), stored.length]).toEqual([[], 31]);
+  await undo();
+  expect(await fetchCommitted()).toEqual(before);
+});
+
+test('deleting more groups than the undo history holds leaves the earlier changes in it', async () => {
+  await settle(admin['groups.reset'](resetToEarliest));
+  expect(await settle(admin['groups.deleteMany']({ groupIds: await leaveGroups(120) }))).toEqual({ refused: [] });
+  expect((await settle(coordinator.fetchCommittedOffsets('test-119'))).size).toBe(0);
+  expect(await undo()).toEqual({ partitions: 3 });
+});
+
+test('if no coordinator responds, every group is reported and the later batches are not attempted', async () => {
+  const groupIds = await leaveGroups(120);
+  vi.spyOn(client, 'send').mockRejectedValue(new NetworkError('unreachable', 'the connection closed'));
+  const { refused } = await settle(admin['groups.deleteMany']({ groupIds }));
+  expect(refused.map((each) => each.groupId)).toEqual(groupIds);
+  expect(refused.filter(({ message }) => message.includes('not attempted'))).toHaveLength(20);
+});

@@ -34,6 +34,7 @@ const blockedChangeShownMs = 3_600_000;
 export class OffsetUndoHistory {
   readonly #options: OffsetUndoHistoryOptions;
   #changes: readonly OffsetChange[] | null = null;
+  #isBatching = false;
 
   constructor(options: OffsetUndoHistoryOptions) {
     this.#options = options;
@@ -85,6 +86,18 @@ export class OffsetUndoHistory {
       each.number === number ? { ...each, offsets: [...acceptedOffsets(each)] } : each,
     );
     this.#write(changes.filter(({ offsets }) => offsets.length > 0));
+  }
+
+  /** Calls `update`, and saves all of its changes with one write. */
+  batch<Result>(update: () => Result): Result {
+    const before = this.#read();
+    this.#isBatching = true;
+    try {
+      return update();
+    } finally {
+      this.#isBatching = false;
+      if (this.#read() !== before) this.#write(this.#read());
+    }
   }
 
   /** Notes that the change may also delete offsets that the login cannot read, which an undo cannot restore. */
@@ -204,6 +217,7 @@ export class OffsetUndoHistory {
    */
   #write(changes: readonly OffsetChange[]): void {
     this.#changes = changes;
+    if (this.#isBatching) return;
     try {
       this.#options.store.write(changes);
     } catch (error) {

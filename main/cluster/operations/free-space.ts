@@ -22,15 +22,19 @@ export function requireFreeSpace(disk: Disk, path: string, copiedBytes: number):
 
 /** Estimates the size of a copy of log directories. It leaves out the indexes, which are preallocated but sparse. */
 export function estimateCopyBytes(disk: Disk, paths: readonly string[]): number {
-  const measure = (path: string): number => {
-    try {
-      if (!disk.isDirectory(path)) return /\.(time)?index$/.test(path) ? 0 : directorySizeBytes(disk, path);
-      return disk.list(path).reduce((sum, name) => sum + measure(`${path}/${name}`), 0);
-    } catch (error) {
-      // A running broker may delete a segment at any time.
-      if (error instanceof DiskError && error.code === 'not-found') return 0;
-      throw error;
-    }
-  };
-  return paths.reduce((sum, path) => sum + measure(path), 0);
+  let total = 0;
+  for (const path of paths) for (const { bytes } of listFileSizes(disk, path)) total += bytes;
+  return total;
+}
+
+/** Lists the files under a path, except for the indexes and the locks' guard files, which Windows refuses to open. */
+export function* listFileSizes(disk: Disk, path: string): Generator<{ readonly path: string; readonly bytes: number }> {
+  if (/\.(time)?index$|lock\.guard\.[0-9a-f]+$/.test(path)) return;
+  try {
+    if (!disk.isDirectory(path)) yield { path, bytes: directorySizeBytes(disk, path) };
+    else for (const name of disk.list(path)) yield* listFileSizes(disk, `${path}/${name}`);
+  } catch (error) {
+    // A running broker may delete a segment at any time.
+    if (!(error instanceof DiskError && error.code === 'not-found')) throw error;
+  }
 }

@@ -2,7 +2,14 @@
 
 import * as v from 'valibot';
 import type { ConsumerSignal } from '../../core/consumer-signals.ts';
-import type { GroupDetail, OffsetChangeView, OffsetResetPlan, OffsetResetResult } from '../group-views.ts';
+import {
+  groupsPerDeleteRequestMax,
+  type GroupDetail,
+  type OffsetChangeView,
+  type OffsetResetPlan,
+  type OffsetResetResult,
+  type RefusedGroup,
+} from '../group-views.ts';
 import { maxGroupsPerLagRequest, type GroupLagTimes, type LagHistoryView } from '../lag-views.ts';
 import type { JournalEvent } from '../views.ts';
 
@@ -57,6 +64,14 @@ export const groupEndpointInputs = {
   'groups.previewReset': reset,
   'groups.reset': reset,
   'groups.delete': v.object({ groupId }),
+  /**
+   * Deletes each group that can be deleted. A connection then polls its whole cluster, unless `skipsPoll` is set by a
+   * caller that does not read the view afterwards.
+   */
+  'groups.deleteMany': v.object({
+    groupIds: v.pipe(v.array(groupId), v.minLength(1), v.maxLength(groupsPerDeleteRequestMax)),
+    skipsPoll: v.optional(v.boolean()),
+  }),
   'groups.deleteOffsets': v.object({ groupId, topic: v.string() }),
   /**
    * Returns the group's newest offset change (a reset or deletion) that can be undone. If there is none, returns a
@@ -93,6 +108,7 @@ export type GroupEndpointOutputs = {
   'groups.previewReset': OffsetResetPlan;
   'groups.reset': OffsetResetResult;
   'groups.delete': null;
+  'groups.deleteMany': { readonly refused: readonly RefusedGroup[] };
   'groups.deleteOffsets': null;
   'groups.lastOffsetChange': OffsetChangeView | null;
   /** `isPartial` is true if the change may also have deleted offsets that the login could not see. */

@@ -15,7 +15,7 @@ import {
 import { projectFileSchemaFields, projectUploadSchema, type ProjectSummary } from '../project-source.ts';
 import { registryAuthMethods } from '../registry-settings.ts';
 import { isHostName } from '../../core/host-name.ts';
-import { maxRackNameLength, workspaceBrokersMax, type WorkspaceList } from '../workspace-views.ts';
+import { type DiskUse, maxRackNameLength, workspaceBrokersMax, type WorkspaceList } from '../workspace-views.ts';
 
 const id = v.pipe(v.string(), v.regex(/^[\w.-]{1,64}$/, 'is not a valid workspace id'));
 const name = v.pipe(v.string(), v.trim(), v.minLength(1, 'a workspace needs a name'), v.maxLength(60));
@@ -159,6 +159,8 @@ export const workspaceEndpointInputs = {
   'workspaces.createFromProject': v.object({ name, upload: projectUploadSchema }),
   /** Returns the disk space that a reset would free. A deletion frees at least as much. */
   'workspaces.dataSize': v.object({ id }),
+  /** Measures a cluster's files, without the sparse indexes. `totalBytes` includes the checkpoints and saved runs. */
+  'workspaces.diskUse': v.object({ id }),
   /** Validates broker configs as Kafka would, and rejects configs that Highwater sets itself. */
   'workspaces.checkConfigs': v.object({ configs }),
   /** Looks for Kafka on the usual ports of this machine's loopback address. */
@@ -212,6 +214,7 @@ export type WorkspaceEndpointOutputs = {
   };
   'workspaces.checkProject': ProjectSummary;
   'workspaces.createFromProject': { readonly id: string; readonly warnings: readonly string[] };
+  'workspaces.diskUse': DiskUse;
   'workspaces.dataSize': { readonly bytes: number };
   'workspaces.testConnection': { readonly testId: string };
   'workspaces.openKeyStore': {

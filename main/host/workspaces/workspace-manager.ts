@@ -386,6 +386,7 @@ export class WorkspaceManager implements AppApi {
         const usedPorts = () => store.list().workspaces.flatMap(({ ports }) => ports);
         return notifyChanged(await createWorkspaceFromProjectFile(upload, { create, usedPorts }));
       },
+      'workspaces.diskUse': ({ id }) => store.diskUse(id),
       'workspaces.dataSize': ({ id }) => ({ bytes: store.dataBytes(id) }),
       'workspaces.testConnection': ({ id, settings, secrets: given = {}, withoutTls = false }) => {
         const secrets = this.#secretsFor(id, settings, given, withoutTls);

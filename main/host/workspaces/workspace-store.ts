@@ -12,6 +12,7 @@ import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts'
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { formatBootstrapServers, parseBootstrap } from '../../cluster/external/connection-settings.ts';
 import { plaintextBootstrapServers, type Topology } from '../../cluster/supervisor/topology.ts';
+import { measureDiskUse } from './disk-use.ts';
 import { estimateCopyBytes, requireFreeSpace } from '../../cluster/operations/free-space.ts';
 import type { LockedDirectory } from '../../cluster/supervisor/locked-directory.ts';
 import { finishReset, withLockedDirectory, type Machine } from '../../cluster/supervisor/recover-directory.ts';
@@ -318,6 +319,10 @@ export class WorkspaceStore {
         resolve(previous.then(() => change(admitNext)).finally(admitNext)),
       );
     });
+  }
+
+  diskUse(id: string): ReturnType<typeof measureDiskUse> {
+    return measureDiskUse(this.#runtime, this.requireListed(id));
   }
 
   /** Returns the number of bytes that a reset would free, without the indexes. */

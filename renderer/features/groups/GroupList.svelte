@@ -1,6 +1,7 @@
 <!-- The table of all groups, with their topics, status, members, lag, time behind and time to drain. -->
 <script lang="ts">
   import { coverageOf } from '../../../main/contract/coverage.ts';
+  import { groupsPerDeleteRequestMax } from '../../../main/contract/group-views.ts';
   import { explainGroupStatus } from '../../../main/wording/group-status-words.ts';
   import {
     maxGroupsPerLagRequest,
@@ -12,8 +13,10 @@
   import type { GroupMetricsSample } from '../../../main/contract/sample-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { quickRejoinDescription } from '../../../main/core/quick-rejoin.ts';
+  import { isGroupInUse } from '../../state/activity.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { lagStatusStyles } from '../../state/status-styles.ts';
+  import { withItemToggled } from '../../state/toggled.ts';
   import { formatCount, formatRate, plural, unknownValueText } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -21,10 +24,13 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import PageBody from '../../ui/PageBody.svelte';
   import PageHead from '../../ui/PageHead.svelte';
+  import RowCheckbox from '../../ui/RowCheckbox.svelte';
+  import SelectionToolbar from '../../ui/SelectionToolbar.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Switch from '../../ui/Switch.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
+  import DeleteGroupsDialog from './DeleteGroupsDialog.svelte';
   import GroupProblems from './GroupProblems.svelte';
   import GroupReaders from './GroupReaders.svelte';
   import { formatTimeToDrain, groupTypeBadge, groupStatusStyle, lagText } from './group-rows.ts';
@@ -53,20 +59,31 @@
   const perSecond = (value: number | null | undefined): string =>
     typeof value === 'number' ? formatRate(value) : unknownValueText;
 
-  const feed = new TimeLagPoller();
-  const lagTimes = $derived(
-    new Map(rows.map((group) => [group.groupId, reconcileLagTimes(group, feed.byGroup.get(group.groupId))])),
+  let marked = $state.raw<ReadonlySet<string>>(new Set());
+  const markedGroups = $derived(
+    marked.size === 0 ? [] : model.current.groups.filter(({ groupId }) => marked.has(groupId)),
   );
+  const toggleMark = ({ groupId }: GroupView): void => void (marked = withItemToggled(marked, groupId));
+  let groupsToDelete = $state.raw<readonly GroupView[] | null>(null);
+
+  /** A consumer may create a deleted group again, and that group must not be selected. */
+  function unmark(groupIds: readonly string[]): void {
+    const deleted = new Set(groupIds);
+    marked = new Set([...marked].filter((groupId) => !deleted.has(groupId)));
+  }
+
+  const feed = new TimeLagPoller();
+  const lagTimesOf = (group: GroupView) => reconcileLagTimes(group, feed.byGroup.get(group.groupId));
   const lagTimesIntervalMs = $derived(model.current.facts.external === null ? 3000 : 15_000);
   /**
-   * Returns the ids of the listed groups that have the most lag. "Time behind" is measured only for these groups,
-   * because it requires fetching records from every lagging partition.
+   * Returns the ids of the listed groups that have the most lag, with those in use first. "Time behind" is measured
+   * only for these groups, because it requires fetching records from every lagging partition.
    */
   const measuredIds = (): readonly string[] =>
     rows
-      .map((group) => ({ groupId: group.groupId, lag: sumKnownLag(group) ?? 0 }))
+      .map((group) => ({ groupId: group.groupId, lag: sumKnownLag(group) ?? 0, isInUse: isGroupInUse(group) }))
       .filter(({ lag }) => lag > 0)
-      .sort((a, b) => b.lag - a.lag)
+      .sort((a, b) => Number(b.isInUse) - Number(a.isInUse) || b.lag - a.lag)
       .slice(0, maxGroupsPerLagRequest)
       .map(({ groupId }) => groupId);
   $effect(() => {
@@ -74,12 +91,16 @@
     return cluster.connected ? feed.follow(cluster.bridge, measuredIds, lagTimesIntervalMs) : undefined;
   });
 
-  function timeBehindText({ groupId, totalLag, judgment }: GroupView): string {
+  function timeBehindText(group: GroupView): string {
+    const { totalLag, judgment } = group;
     if (judgment?.cause === 'old-offsets') return unknownValueText;
-    return totalLag === 0 ? '0 s' : formatTimeBehind(lagTimes.get(groupId));
+    return totalLag === 0 ? '0 s' : formatTimeBehind(lagTimesOf(group));
   }
 </script>
 
+{#snippet markCell(group: GroupView)}
+  <RowCheckbox name={group.groupId} checked={marked.has(group.groupId)} onchange={() => toggleMark(group)} />
+{/snippet}
 {#snippet statusCell(group: GroupView)}
   {#if group.status}
     {@const style = lagStatusStyles[group.status]}
@@ -139,6 +160,21 @@
   {/snippet}
 </PageHead>
 <PageBody>
+  <SelectionToolbar
+    count={markedGroups.length}
+    noun="group"
+    onall={() => (marked = new Set(rows.map(({ groupId }) => groupId)))}
+    onnone={() => (marked = new Set())}
+  >
+    {@const isTooMany = markedGroups.length > groupsPerDeleteRequestMax}
+    <Button
+      size="small"
+      look="danger"
+      disabled={isTooMany}
+      tip={isTooMany ? `At most ${formatCount(groupsPerDeleteRequestMax)} at once` : undefined}
+      onclick={() => (groupsToDelete = markedGroups)}>Delete…</Button
+    >
+  </SelectionToolbar>
   <Toolbar label="Filter groups">
     <SearchBox value={router.query('q')} label="Filter groups" oninput={(value) => router.setQuery({ q: value })} />
   </Toolbar>
@@ -149,11 +185,27 @@
     {rows}
     bind:sort
     keyOf={(group) => group.groupId}
-    menu={({ groupId }) => [
-      { kind: 'action', label: 'Reset offsets…', run: () => router.go('groups', [groupId], { reset: 'open' }) },
+    onmark={toggleMark}
+    menu={(group) => [
+      { kind: 'action', label: 'Reset offsets…', run: () => router.go('groups', [group.groupId], { reset: 'open' }) },
+      {
+        kind: 'action',
+        label: 'Delete group…',
+        danger: true,
+        blocked: group.members.length > 0 ? 'has members' : null,
+        run: () => (groupsToDelete = [group]),
+      },
     ]}
     onopen={(group) => router.go('groups', [group.groupId])}
     columns={[
+      {
+        id: 'mark',
+        label: 'Select',
+        hidesLabel: true,
+        width: 36,
+        cell: markCell,
+        tip: 'x selects the group, so that several can be deleted together',
+      },
       { id: 'name', label: 'Group', width: 170, grow: true, cell: nameCell, sortBy: (group) => group.groupId },
       {
         id: 'topics',
@@ -202,9 +254,9 @@
         label: 'Time behind',
         width: 104,
         align: 'end',
-        tip: `${timeLagTooltip}; measured for the ${maxGroupsPerLagRequest} listed groups with the most lag`,
+        tip: `${timeLagTooltip}; measured for the ${maxGroupsPerLagRequest} listed groups with the most lag, and first for those with a consumer`,
         text: timeBehindText,
-        sortBy: (group) => (group.totalLag === 0 ? 0 : (lagTimes.get(group.groupId)?.timeBehindMs ?? null)),
+        sortBy: (group) => (group.totalLag === 0 ? 0 : (lagTimesOf(group)?.timeBehindMs ?? null)),
       },
       {
         id: 'consumed',
@@ -276,3 +328,6 @@
     {/snippet}
   </DataTable>
 </PageBody>
+{#if groupsToDelete !== null}
+  <DeleteGroupsDialog groups={groupsToDelete} onclose={() => (groupsToDelete = null)} ondeleted={unmark} />
+{/if}

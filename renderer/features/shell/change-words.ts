@@ -7,6 +7,7 @@ type Change = {
   readonly topics?: readonly string[];
   readonly groupId?: string;
   readonly subject?: string;
+  readonly groupIds?: readonly string[];
   readonly name?: string;
   readonly brokerId?: number | null;
 };
@@ -17,6 +18,7 @@ export function describeRequestEffect(endpoint: string, input: unknown): string 
     topics = [],
     topic = '',
     groupId = '',
+    groupIds = [],
     subject = '',
     name = '',
     brokerId = null,
@@ -35,6 +37,7 @@ export function describeRequestEffect(endpoint: string, input: unknown): string 
     'groups.reset': `resets the offsets of group ${groupId}`,
     'groups.undoOffsetChange': `restores the previous offsets of group ${groupId}`,
     'groups.delete': `deletes group ${groupId} with its offsets`,
+    'groups.deleteMany': `deletes ${groupIds.length === 1 ? `group ${groupIds[0]}` : `${groupIds.length} groups`} with all offsets`,
     'transactions.fence': `ends the transaction of ${transactionalId} and fences its producer`,
     'transactions.abortHanging': `ends a hanging transaction in ${topic}`,
     'access.createAcls': 'changes access control lists',

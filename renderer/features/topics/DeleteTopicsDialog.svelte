@@ -3,7 +3,8 @@
   import { describeUnseenGroups } from '../../../main/contract/coverage.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { totalBytesText, totalRecordsText } from './deletion-sums.ts';
-  import { formatList, plural } from '../../text/format.ts';
+  import { plural } from '../../text/format.ts';
+  import { formatShortList } from '../../text/short-list.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import FormWarning from '../../ui/FormWarning.svelte';
@@ -11,7 +12,6 @@
 
   const { screen, actions } = getPage();
   const model = getModel();
-  const namesMax = 12;
   const topics = $derived(screen.topicsToDelete);
   const preview = new PreviewedTopics(() => topics);
   const partitions = $derived(topics.flatMap((topic) => model.current.partitions.get(topic) ?? []));
@@ -23,10 +23,6 @@
       .map((group) => group.groupId);
   });
   const unseenGroups = $derived(describeUnseenGroups(model.current.facts));
-  const formatShortList = (names: readonly string[]): string =>
-    names.length <= namesMax
-      ? formatList(names)
-      : `${names.slice(0, namesMax).join(', ')} and ${names.length - namesMax} more`;
   const close = (): void => void (screen.topicsToDelete = []);
 </script>
 

@@ -18,6 +18,8 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import PageBody from '../../ui/PageBody.svelte';
   import PageHead from '../../ui/PageHead.svelte';
+  import RowCheckbox from '../../ui/RowCheckbox.svelte';
+  import SelectionToolbar from '../../ui/SelectionToolbar.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import Segmented, { type SegmentedControlOption } from '../../ui/Segmented.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -166,17 +168,7 @@
 </script>
 
 {#snippet markCell(row: TopicRow)}
-  <!-- Stop the click here, because a click on the row opens the topic. -->
-  <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
-  <span class="mark" onclick={(event) => event.stopPropagation()}
-    ><input
-      type="checkbox"
-      tabindex="-1"
-      aria-label="Select {row.topic}"
-      checked={marked.has(row.topic)}
-      onchange={() => toggleMark(row)}
-    /></span
-  >
+  <RowCheckbox name={row.topic} checked={marked.has(row.topic)} onchange={() => toggleMark(row)} />
 {/snippet}
 
 {#snippet nameCell(row: TopicRow)}
@@ -224,23 +216,23 @@
   {/snippet}
 </PageHead>
 <PageBody>
-  {#if markedTopics.length > 0}
-    <Toolbar label="Selected topics">
-      <span class="selected" role="status">{plural(markedTopics.length, 'topic')} selected</span>
-      <Button size="small" onclick={() => (screen.move = { topics: markedTopics })}>Move replicas…</Button>
-      <Button
-        size="small"
-        look="danger"
-        disabled={deletable.length === 0 || deletable.length > topicsPerDeleteRequestMax}
-        tip={deletable.length > topicsPerDeleteRequestMax
-          ? `At most ${formatCount(topicsPerDeleteRequestMax)} at once`
-          : undefined}
-        onclick={() => (screen.topicsToDelete = deletable)}>Delete…</Button
-      >
-      <Button size="small" onclick={() => (marked = new Set(shown.map((row) => row.topic)))}>Select all shown</Button>
-      <Button size="small" look="quiet" onclick={() => (marked = new Set())}>Select none</Button>
-    </Toolbar>
-  {/if}
+  <SelectionToolbar
+    count={markedTopics.length}
+    noun="topic"
+    onall={() => (marked = new Set(shown.map((row) => row.topic)))}
+    onnone={() => (marked = new Set())}
+  >
+    <Button size="small" onclick={() => (screen.move = { topics: markedTopics })}>Move replicas…</Button>
+    <Button
+      size="small"
+      look="danger"
+      disabled={deletable.length === 0 || deletable.length > topicsPerDeleteRequestMax}
+      tip={deletable.length > topicsPerDeleteRequestMax
+        ? `At most ${formatCount(topicsPerDeleteRequestMax)} at once`
+        : undefined}
+      onclick={() => (screen.topicsToDelete = deletable)}>Delete…</Button
+    >
+  </SelectionToolbar>
   <Toolbar label="Topic filters">
     <SearchBox label="Filter topics" value={filter} oninput={(value) => router.setQuery({ filter: value })} />
     <Segmented
@@ -301,17 +293,6 @@
 </PageBody>
 
 <style>
-  .mark {
-    display: grid;
-    place-items: center;
-    flex: 1;
-    align-self: stretch;
-  }
-  .selected {
-    padding: 0 8px;
-    font-size: var(--size-table);
-    font-weight: 550;
-  }
   .quiet {
     color: var(--text-3);
   }

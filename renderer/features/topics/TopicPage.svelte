@@ -92,6 +92,12 @@
   let addOpen = $state(false);
   let truncateOpen = $state(false);
   let uncleanOpen = $state(false);
+  // A link can open the dialog. The parameter is removed at once, so that a reload does not open it again.
+  $effect(() => {
+    if (router.query('delete') !== 'records') return;
+    truncateOpen = view !== undefined;
+    router.setQuery({ delete: null });
+  });
 
   // The tabs and dialogs belong to the topic's id, because a recreated topic shares only its name with the old one.
   // Typed input is kept outside of them.

@@ -12,7 +12,7 @@
   import { formatRateSum } from '../../state/rate-sum.ts';
 
   const { topic }: { topic: string } = $props();
-  const { actions: clusterActions } = getPage();
+  const { actions: clusterActions, router } = getPage();
   const model = getModel();
   const workload = $derived(model.current.facts.workload);
   const written = $derived(summarizePartitions(model.current.partitions.get(topic) ?? []).messagesIn);
@@ -68,6 +68,9 @@
   </div>
   {#if pauseNotice !== null}<p class="pause caption" role="status" data-tip={pauseNotice.tip}>
       {pauseNotice.text}
+      {#if workload.pause?.reason === 'disk-budget' && model.current.partitions.has(workload.topic)}
+        <a href={router.href('topics', [workload.topic], { tab: 'partitions', delete: 'records' })}>Delete records…</a>
+      {/if}
     </p>{/if}
 </Panel>
 

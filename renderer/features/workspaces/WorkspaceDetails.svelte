@@ -10,7 +10,7 @@
   import { usesSasl, type ExternalSettings } from '../../../main/contract/connection-views.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';
-  import { formatByteRate, formatBytes } from '../../text/format.ts';
+  import { formatByteRate, formatBytes, unknownValueText } from '../../text/format.ts';
   import { formatRateSum } from '../../state/rate-sum.ts';
   import { timingProfileDescriptions } from '../../state/status-styles.ts';
   import { protocolDescriptions } from '../../text/external-words.ts';
@@ -29,9 +29,10 @@
   import PanelHead from '../../ui/PanelHead.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import WayOut from './WayOut.svelte';
+  import { diskUseTip, type DiskUseLookup } from './disk-use.svelte.ts';
   import { buildWorkspaceMenu } from './workspace-menu.ts';
 
-  const { workspace }: { workspace: WorkspaceView } = $props();
+  const { workspace, diskUseOf }: { workspace: WorkspaceView; diskUseOf: DiskUseLookup } = $props();
   const { router, workspaceActions } = getPage();
   const statusStyle = $derived(workspaceStatusStyle(workspace));
   const environment = $derived(environmentBadge(workspace));
@@ -55,8 +56,17 @@
     ];
   }
 
+  const diskRows = $derived.by<KeyValue[]>(() => {
+    const use = diskUseOf(workspace.id);
+    if (use === undefined) return [];
+    if (use.refusal !== null || use.value === null)
+      return [{ key: 'Disk', value: unknownValueText, tip: use.refusal?.message ?? diskUseTip }];
+    const { totalBytes, checkpointBytes } = use.value;
+    const checkpoints = checkpointBytes === 0 ? [] : [{ key: 'In checkpoints', value: formatBytes(checkpointBytes) }];
+    return [{ key: 'Disk', value: formatBytes(totalBytes), tip: diskUseTip }, ...checkpoints];
+  });
   const statusRows = $derived.by<KeyValue[]>(() => {
-    if (figures === null) return [];
+    if (figures === null) return diskRows;
     const { brokersUp, brokerCount, topicCount, messagesInPerSecond, bytesInPerSecond, residentBytes } = figures;
     const rates: KeyValue[] =
       messagesInPerSecond === null
@@ -82,6 +92,7 @@
       ...(residentBytes === null
         ? []
         : [{ key: 'Memory', value: formatBytes(residentBytes), tip: 'Resident memory of all broker processes' }]),
+      ...diskRows,
       ...(figures.externalBootstrap === undefined
         ? []
         : [{ key: 'For other machines', value: figures.externalBootstrap, mono: true }]),

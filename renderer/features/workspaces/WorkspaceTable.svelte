@@ -10,11 +10,17 @@
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import { diskUseTip, totalBytesOf, type DiskUseLookup } from './disk-use.svelte.ts';
   import { buildWorkspaceMenu } from './workspace-menu.ts';
   import { formatTime } from '../../text/date-time.ts';
 
-  type Props = { workspaces: readonly WorkspaceView[]; total: number; selected: string | null };
-  const { workspaces, total, selected }: Props = $props();
+  type Props = {
+    workspaces: readonly WorkspaceView[];
+    total: number;
+    selected: string | null;
+    diskUseOf: DiskUseLookup;
+  };
+  const { workspaces, total, selected, diskUseOf }: Props = $props();
   const { router, workspaceActions } = getPage();
   let sort = $state<TableSortOrder | null>(null);
 
@@ -55,6 +61,16 @@
         formatRateSum({ perSecond: figures?.messagesInPerSecond ?? null, isPartial: figures?.isRatePartial === true }),
       sortBy: (row) => row.figures?.messagesInPerSecond ?? null,
       tip: 'Records written per second, without internal topics (sampled over 2 s)',
+    },
+    {
+      id: 'disk',
+      hideable: true,
+      label: 'Disk',
+      width: 76,
+      align: 'end',
+      text: (row) => orUnknown(totalBytesOf(diskUseOf(row.id)), formatBytes),
+      sortBy: (row) => totalBytesOf(diskUseOf(row.id)),
+      tip: diskUseTip,
     },
     {
       id: 'memory',

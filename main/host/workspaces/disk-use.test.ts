@@ -1,0 +1,24 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
+import { measureDiskUse } from './disk-use.ts';
+
+test('disk use counts logs, checkpoints and runs, but neither sparse indexes nor the user’s files', async () => {
+  const root = mkdtempSync(join(tmpdir(), 'highwater-disk-use-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const sizes = {
+    'node-1/meta.properties': 1,
+    'node-1/orders-0/0.log': 20,
+    'node-1/orders-0/0.timeindex': 50_000,
+    'highwater/checkpoints/1.hwcheckpoint/node-1/orders-0/0.log': 300,
+    'highwater/drills/one.hwrun.jsonl': 4000,
+    'notes.txt': 50_000,
+  };
+  for (const [name, bytes] of Object.entries(sizes)) {
+    mkdirSync(dirname(join(root, name)), { recursive: true });
+    writeFileSync(join(root, name), Buffer.alloc(bytes));
+  }
+  expect(await measureDiskUse(nodeRuntime(), root)).toEqual({ totalBytes: 4321, checkpointBytes: 300 });
+});
