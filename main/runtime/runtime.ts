@@ -106,6 +106,10 @@ export type OpenMode =
 export type Disk = {
   /** True if extending a file takes disk space even where nothing is written, as on NTFS. */
   readonly lacksSparseFiles?: boolean | undefined;
+  /** True on macOS, where `volume` reports some space on a full disk, and omits the space that the system can purge. */
+  readonly hasInexactFreeSpace?: boolean;
+  /** Gives a file a second name, which can work on a disk that has no room for another file. */
+  link?(from: string, to: string): void;
   open(path: string, mode: OpenMode): File;
   exists(path: string): boolean;
   isDirectory(path: string): boolean;

@@ -10,14 +10,27 @@ const reserveBytes = 4 * 1024 * 1024;
 
 export const freeSpaceAdvice = 'free some disk space, for example by deleting a checkpoint';
 
-export const isDiskFull = (disk: Disk, path: string): boolean => disk.volume(path).usableBytes < reserveBytes;
+/** A full APFS disk can still report about 200 MB. The share keeps a small volume, such as a RAM disk, usable. */
+const unwritable = { bytesMax: 256 * 1024 * 1024, shareMax: 0.01 };
+
+function readWritableBytes(disk: Disk, path: string): number {
+  const { totalBytes, usableBytes } = disk.volume(path);
+  if (disk.hasInexactFreeSpace !== true) return usableBytes;
+  return Math.max(0, usableBytes - Math.min(unwritable.bytesMax, totalBytes * unwritable.shareMax));
+}
+
+export const isDiskFull = (disk: Disk, path: string): boolean => readWritableBytes(disk, path) < reserveBytes;
 
 export function requireFreeSpace(disk: Disk, path: string, copiedBytes: number): void {
-  const { usableBytes } = disk.volume(path);
+  const writableBytes = readWritableBytes(disk, path);
   const neededBytes = copiedBytes + reserveBytes;
-  if (usableBytes >= neededBytes) return;
-  const message = `the copy needs ${formatBytes(neededBytes)} of disk space, but only ${formatBytes(usableBytes)} is free`;
-  throw new ClusterError('NO_SPACE', `${message}, so it was not started`, freeSpaceAdvice);
+  if (writableBytes >= neededBytes) return;
+  const message = `the copy needs ${formatBytes(neededBytes)} of disk space, but only ${formatBytes(writableBytes)} is free`;
+  const note =
+    disk.hasInexactFreeSpace === true
+      ? '; the Finder may show more, because it counts purgeable space that macOS has not freed yet'
+      : '';
+  throw new ClusterError('NO_SPACE', `${message}, so it was not started`, freeSpaceAdvice + note);
 }
 
 /** Estimates the size of a copy of log directories. It leaves out the indexes, which are preallocated but sparse. */

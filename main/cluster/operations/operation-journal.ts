@@ -5,7 +5,7 @@
 // - `scratch.KIND.NAME` is a file or directory that the operation builds or keeps aside. It is deleted afterwards.
 // - `recovered.KIND.OUTCOME` is an interrupted operation whose outcome has yet to be reported.
 
-import type { Disk } from '../../runtime/runtime.ts';
+import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import {
   describeInterruption,
   describeOutcome,
@@ -57,7 +57,14 @@ export class OperationJournal {
   }
 
   begin(operation: Operation): void {
-    this.#disk.open(this.#pathOf(operation), 'create').close();
+    const path = this.#pathOf(operation);
+    try {
+      this.#disk.open(path, 'create').close();
+    } catch (error) {
+      if (!(error instanceof DiskError) || error.code !== 'no-space' || this.#disk.link === undefined) throw error;
+      // Some full disks refuse even an empty file. Only the entry's name matters, and the caller holds the lock.
+      this.#disk.link(`${this.#folder}/lock`, path);
+    }
     this.#disk.syncDirectory(this.#folder);
   }
 
@@ -66,8 +73,11 @@ export class OperationJournal {
     const { kind } = operation;
     const path = this.#pathOf(operation);
     if (!this.#disk.exists(path)) return;
+    // A rename onto another link to the same file would do nothing, and leave the operation in the journal.
+    const notePath = `${this.#folder}/recovered.${kind}.${outcome}`;
     if (outcome === undefined || describeOutcome(kind, outcome) === undefined) this.#disk.remove(path);
-    else this.#disk.rename(path, `${this.#folder}/recovered.${kind}.${outcome}`);
+    else if (this.#disk.exists(notePath)) this.#disk.remove(path);
+    else this.#disk.rename(path, notePath);
     // An entry that returned after a power loss would repeat a reset on the records that were written since.
     this.#disk.syncDirectory(this.#folder);
     for (const entry of this.#list('scratch')) if (entry.kind === kind) this.#disk.removeTree(entry.path);

@@ -6,10 +6,11 @@
 // - a `node-N` or `node-N-disk-M` directory that contains Kafka's `meta.properties`, or nothing but a lock file
 // - a `highwater/checkpoints/N.hwcheckpoint` directory
 // - an entry of the operations' journal (see operation-journal.ts)
-// - an empty directory
+// - a directory that is empty, apart from the files that the Finder and Explorer add to the folders that they show
 
 import type { Disk } from '../../runtime/runtime.ts';
 
+const fileManagerFiles: ReadonlySet<string> = new Set(['.DS_Store', 'Thumbs.db']);
 const logDirectoryName = /^node-\d+(-disk-\d+)?$/;
 /**
  * For each folder, the pattern that matches the names of Highwater's own files. Subfolders come before their parent, so
@@ -56,7 +57,10 @@ export const isFormattedLogDirectory = (disk: Disk, path: string): boolean => di
  * contains at most a `.lock` file.
  */
 function isLogDirectory(disk: Disk, path: string): boolean {
-  return isFormattedLogDirectory(disk, path) || disk.list(path).every((name) => name === '.lock');
+  return (
+    isFormattedLogDirectory(disk, path) ||
+    disk.list(path).every((name) => name === '.lock' || fileManagerFiles.has(name))
+  );
 }
 
 /** Replaces the cluster id of a copied log directory. */
@@ -109,6 +113,8 @@ function listManagedFiles(disk: Disk, path: string, { folder, names }: (typeof m
 export function removeIfEmpty(disk: Disk, path: string): void {
   const isEmpty = (): boolean => disk.isDirectory(path) && disk.list(path).length === 0;
   try {
+    const names = disk.isDirectory(path) ? disk.list(path) : [];
+    if (names.every((name) => fileManagerFiles.has(name))) for (const name of names) disk.remove(`${path}/${name}`);
     if (isEmpty()) disk.remove(path);
   } catch (error) {
     // Another process may have created its lock in the directory since the check.

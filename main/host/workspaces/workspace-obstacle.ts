@@ -63,7 +63,7 @@ export function findObstacle(
     if (failure instanceof ClusterError && failure.code === 'NO_SPACE')
       return {
         kind: 'interrupted',
-        text: 'The last start failed on a full disk. It has space again, so start the cluster.',
+        text: 'The last start failed on a full disk. The disk now reports free space, so try again.',
       };
     if (state !== 'stopped') return undefined;
     const pending = directory.journal

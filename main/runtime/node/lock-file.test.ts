@@ -57,3 +57,21 @@ test('on a full disk, the lock is exclusive and replaces that of a dead process'
   lock.release();
   expect(readdirSync(directory)).toEqual([]);
 });
+
+test('on a disk that refuses empty files, the lock is exclusive and leaves the file that it borrows unchanged', () => {
+  const write = () => {
+    throw Object.assign(new Error('no space left'), { code: 'ENOSPC' });
+  };
+  const borrowed = join(directory, 'cluster.json');
+  writeFileSync(borrowed, '{}');
+  for (const name of [path, `${path}.holder.2147483646%201%0A`]) linkSync(borrowed, name);
+  const lock = acquireLockFile(path, { write });
+  // A contender that was killed has left its link, which is listed before the holder's.
+  const leftover = `${path}.holder.02147483645%201%0A`;
+  linkSync(borrowed, leftover);
+  for (const replaced of [{ write }, {}]) expect(() => acquireLockFile(path, replaced)).toThrow('locked by process');
+  expect(readLockHolderPid(path)).toBe(process.pid);
+  lock.release();
+  rmSync(leftover);
+  expect([readdirSync(directory), readFileSync(borrowed, 'utf8')]).toEqual([['cluster.json'], '{}']);
+});

@@ -2,9 +2,11 @@
 // (lock-holder.ts decides which locks are stale). This file is not Kafka's `.lock` file, which stays empty.
 //
 // A full disk has no room for that content. The lock is then an empty file with a second hard link, whose name holds it.
+// If the disk refuses even an empty file, both names are links to a JSON file beside the lock, which is never written
+// through them.
 
 import { linkSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { DiskError, LockHeldError } from '../runtime.ts';
 import { blockProcess } from './block.ts';
 import { systemErrorCode, toDiskError } from './disk-errors.ts';
@@ -30,18 +32,25 @@ const holderInfix = '.holder.';
 
 const holderPathOf = (path: string, content: string): string => `${path}${holderInfix}${encodeURIComponent(content)}`;
 
-/** Returns the content in the name of an empty lock file's second link, or an empty string if there is no such link. */
+/**
+ * Returns the content in the name of a lock file's second link, or an empty string if there is no such link. A borrowed
+ * file can also have the links of dead processes, which must not make a live holder's lock look stale.
+ */
 function readFromHolderLink(path: string): string {
   const { ino } = statSync(path, { bigint: true });
   const isLink = (name: string) =>
     statSync(join(dirname(path), name), { bigint: true, throwIfNoEntry: false })?.ino === ino;
-  const link = readdirSync(dirname(path)).find((name) => name.includes(holderInfix) && isLink(name));
-  return decodeURIComponent(link?.split(holderInfix)[1] ?? '');
+  const prefix = basename(path).replace(/\.stale\.\d+$/, '') + holderInfix;
+  const links = readdirSync(dirname(path)).filter((name) => name.startsWith(prefix) && isLink(name));
+  const contents = links.map((link) => decodeURIComponent(link.split(holderInfix)[1] ?? ''));
+  const isLive = (content: string): boolean => liveLockHolderPid(content, path, systemOperations) !== null;
+  return (contents.length > 1 ? contents.find(isLive) : undefined) ?? contents[0] ?? '';
 }
 
 function readIfPresent(path: string): string | null {
   try {
-    return retryWhileInUse(() => readFileSync(path, 'utf8')) || readFromHolderLink(path);
+    const text = retryWhileInUse(() => readFileSync(path, 'utf8'));
+    return /^\d/.test(text) ? text : readFromHolderLink(path) || text;
   } catch (error) {
     if (systemErrorCode(error) === 'ENOENT') return null;
     throw toDiskError(error, path, 'read lock');
@@ -94,7 +103,7 @@ export function acquireLockFile(path: string, replaced: Partial<LockFileDependen
       if (toDiskError(error, path, 'lock').code !== 'no-space') throw error;
       // If this process holds the lock already, the link below exists and must not be replaced.
       removeIfStale(path, operations);
-      operations.write(temporaryPath, '');
+      createWithoutSpace(temporaryPath, operations);
       holderPath = holderPathOf(path, content);
       operations.link(temporaryPath, holderPath);
     }
@@ -109,6 +118,18 @@ export function acquireLockFile(path: string, replaced: Partial<LockFileDependen
     throw toDiskError(error, path, 'lock');
   } finally {
     remove(temporaryPath);
+  }
+}
+
+/** Creates an empty file or, if that is refused too, another name for an existing file. Nothing may be written to it. */
+function createWithoutSpace(path: string, operations: LockFileDependencies): void {
+  try {
+    operations.write(path, '');
+  } catch (error) {
+    const borrowed = readdirSync(dirname(path)).find((name) => name.endsWith('.json'));
+    if (borrowed === undefined || toDiskError(error, path, 'lock').code !== 'no-space') throw error;
+    remove(path);
+    operations.link(join(dirname(path), borrowed), path);
   }
 }
 
@@ -163,7 +184,7 @@ function removeIfStale(path: string, operations: LockFileDependencies): void {
     throw error;
   }
   if (readIfPresent(stalePath) !== content) linkIfFree(stalePath, path, operations);
-  else if (statSync(stalePath).size === 0) remove(holderPathOf(path, content));
+  else if (readFromHolderLink(stalePath) === content) remove(holderPathOf(path, content));
   remove(stalePath);
   const guard = parseGuardFilePath(content, path);
   if (guard !== null) remove(guard);

@@ -10,6 +10,7 @@ import {
   fsync,
   fsyncSync,
   ftruncateSync,
+  linkSync,
   openSync,
   readdirSync,
   readFileSync,
@@ -41,7 +42,7 @@ const openFlags: Readonly<Record<OpenMode, number>> = {
   create: constants.O_RDWR | constants.O_CREAT,
 };
 
-/** Node's built-in retry options for files that are in use on Windows. */
+/** Node's built-in retry options for files that are in use on Windows. Before Node.js 24.21, `rmSync` can ignore them. */
 const fileInUseRetries = { maxRetries: process.platform === 'win32' ? 8 : 0, retryDelay: 20 };
 
 /** The file mode that gives access only to the owner, because the files hold records, tokens and configs. */
@@ -68,6 +69,8 @@ export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
   const pendingSyncs = new PendingSyncTracker();
   return {
     lacksSparseFiles: isWindows,
+    hasInexactFreeSpace: process.platform === 'darwin',
+    link: (from, to) => run(to, 'link', () => linkSync(from, to)),
     open: (path, mode) =>
       new NodeFile(
         path,
@@ -81,7 +84,7 @@ export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
     makeDirectory: (path) => run(path, 'make directory', () => makeDirectories(path, privateDirectory)),
     remove: (path) => run(path, 'remove', () => retryWhileInUse(() => remove(path))),
     removeTree: (path) =>
-      run(path, 'remove', () => rmSync(path, { recursive: true, force: true, ...fileInUseRetries })),
+      run(path, 'remove', () => retryWhileInUse(() => rmSync(path, { recursive: true, force: true }), isWindows)),
     discard: (path) => runAsync(path, 'remove', () => discard(path, isWindows)),
     rename: (from, to, mode) => {
       if (isWindows) pendingSyncs.abandonUnder(from);

@@ -217,5 +217,8 @@ process.on('disconnect', () => exit({ code: 0, signal: null }));
 if (!process.connected) process.exit(0);
 process.on('SIGINT', () => undefined);
 process.on('SIGTERM', shutDown);
+// The output goes to a file. On a full disk, a failed write would otherwise be an uncaught error, whose handler writes
+// again, and that loop would hide the JVM's exit. Kafka's problems still reach the supervisor in the reports.
+for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
 process.on('uncaughtException', failUnexpectedly);
 runNode(earlyCommands).catch(failUnexpectedly);
