@@ -58,7 +58,10 @@ export class RecentlyUsed {
 
   /** Caps a list. `inUse` has the names that are in use now, with the most important first. */
   keep<Item>(items: readonly Item[], nameOf: (item: Item) => string, inUse: Iterable<string>): readonly Item[] {
-    for (const name of [...inUse].slice(0, this.#max).reverse()) setBounded(this.#names, name, true, this.#max);
+    for (const name of [...inUse].slice(0, this.#max).reverse()) {
+      this.#names.delete(name);
+      setBounded(this.#names, name, true, this.#max);
+    }
     return keepActive(items, this.#max, (item) => this.#names.has(nameOf(item)));
   }
 }

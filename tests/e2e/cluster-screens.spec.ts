@@ -111,8 +111,8 @@ test('labels a share group as “share”, and shows no lag before the group has
   const row = app.getByRole('grid', { name: 'Consumer groups' }).getByRole('row', { name: /couriers/ });
   await expect(row).toContainText('share');
   await expect(row).toContainText('1');
-  // The cells at indexes 5 and 6 are "Lag" and "Time behind".
-  for (const column of [5, 6]) await expect(row.getByRole('gridcell').nth(column)).toHaveText('—');
+  // The cells at indexes 6 and 7 are "Lag" and "Time behind".
+  for (const column of [6, 7]) await expect(row.getByRole('gridcell').nth(column)).toHaveText('—');
   await app.getByRole('link', { name: 'couriers' }).click();
   await expect(app.getByRole('button', { name: 'Reset offsets…' })).toBeDisabled();
   await app.getByRole('tab', { name: 'Members' }).click();

@@ -141,4 +141,20 @@ describe.skipIf(process.platform === 'win32')('the apache-kafka engine', () => {
     expect(stderr).toContain('Apache Kafka 4.3.1 (broker 1) exited with code 1: Invalid value');
     expect(stderr).not.toContain('broker-1.log');
   });
+
+  test('reports the exit of Kafka although a full disk refuses every line of its log', async () => {
+    const preload = join(home.path, 'full-log.cjs');
+    writeFileSync(
+      preload,
+      `if (process.argv[1].includes('sidecar'))
+        for (const output of [process.stdout, process.stderr]) {
+          output._write = (_chunk, _encoding, done) => done(new Error('ENOSPC'));
+          setInterval(() => output.write('a line'), 5).unref();
+        }`,
+    );
+    vi.stubEnv('NODE_OPTIONS', `--require "${preload}"`);
+    const options = ['--ephemeral', '--port', '0', '--brokers', '1', '--config', 'fake.crash=No space left'];
+    const { stderr } = await runHighwaterCli('up', '--engine', engine, ...options);
+    expect(stderr).toContain('exited with code 1: No space left');
+  });
 });

@@ -46,7 +46,13 @@ function crashingDisk(disk: Disk, changesMax: number): Disk {
   return new Proxy(disk, {
     get: (target, name: keyof Disk) => {
       if (name === 'open') return (...args: Parameters<Disk['open']>) => dying(target.open(...args));
-      if (name === 'lacksSparseFiles' || name === 'isSameDirectory') return Reflect.get(target, name) as unknown;
+      if (
+        name === 'lacksSparseFiles' ||
+        name === 'hasInexactFreeSpace' ||
+        name === 'link' ||
+        name === 'isSameDirectory'
+      )
+        return Reflect.get(target, name) as unknown;
       const method = target[name].bind(target) as (...args: unknown[]) => unknown;
       return (...args: unknown[]) => {
         if (name === 'remove' || name === 'rename') change();

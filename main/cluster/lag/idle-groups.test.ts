@@ -100,7 +100,6 @@ function createCluster(abandonedCount: number) {
     view.applyTelemetry(
       brokerId,
       {
-        type: 'telemetry',
         monotonicMs: nowMs,
         quorum: null,
         counters: {},

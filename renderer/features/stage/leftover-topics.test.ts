@@ -11,7 +11,7 @@ import {
   buildTestTopicView,
 } from '../../state/fixtures.test-data.ts';
 import { createDefaultTopicChooser, LiveStageBuilder } from './live-stage.ts';
-import { layOutStage } from './stage-layout.ts';
+import { computeStageLayout } from './stage-layout.ts';
 
 const names = [...Array.from({ length: 250 }, (_, index) => `it-${index}`), 'orders'];
 
@@ -59,5 +59,5 @@ test('the default topic follows traffic that starts later, but stays during a sh
 
 test('the stage has room for the group with a consumer', () => {
   const stage = new LiveStageBuilder().at(clusterAt(0, 'orders'), { topic: 'orders', chosenPartition: null, ageMs: 0 });
-  expect([...layOutStage(stage, 1000, 500).groups.keys()]).toContain('orders');
+  expect([...computeStageLayout(stage, 1000, 500).groups.keys()]).toContain('orders');
 });
