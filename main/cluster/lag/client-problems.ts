@@ -47,7 +47,7 @@ export class ClientProblems {
     this.#deliveries = deliveries;
   }
 
-  /** Returns the topics whose partitions `observe` needs. Those that are known to have records can be left out. */
+  /** Returns the topics whose partitions `observe` needs. A topic that is known to have records is usually left out. */
   listTopicsToInspect(topics: ObservedCluster['topics'], signals: readonly ConsumerSignal[]): readonly string[] {
     const started = new Set(signals.flatMap((each) => (each.kind === 'startedAtEnd' ? topicOf(each.partition) : [])));
     return topics.map(({ topic }) => topic).filter((topic) => started.has(topic) || !this.#everWritten.has(topic));
