@@ -170,9 +170,14 @@
   const hidden = $derived(
     findHiddenResources(allTopics, { hidesInternal: !preferences.showInternal, hidesDrills }, { owned }),
   );
+  const hasHiddenDrills = $derived(hidesDrills && (owned ?? []).some(({ owner }) => owner === 'drill'));
+  // The topics are derived separately, so that a group's commit leaves their list unchanged.
+  const listedTopics = $derived(
+    hasHiddenDrills ? allTopics.filter(({ topic }) => ownerOf({ owned }, 'topic', topic) !== 'drill') : allTopics,
+  );
   const listed = $derived({
-    topics: hidesDrills ? allTopics.filter(({ topic }) => ownerOf({ owned }, 'topic', topic) !== 'drill') : allTopics,
-    groups: hidesDrills ? allGroups.filter(({ groupId }) => !hidden.hasGroup(groupId)) : allGroups,
+    topics: listedTopics,
+    groups: hasHiddenDrills ? allGroups.filter(({ groupId }) => !hidden.hasGroup(groupId)) : allGroups,
   });
   const replicaCountsOf = $derived(countBrokerReplicas(cluster.model?.partitions ?? new Map(), hidden));
 

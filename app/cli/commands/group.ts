@@ -37,8 +37,12 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   if (subcommand === 'wait') return wait(parsed, io);
   const action = { list, describe, reset, delete: remove }[subcommand];
   const readOnly = subcommand === 'list' || subcommand === 'describe';
-  return withCluster(selectTarget(parsed), { readOnly }, (opened) => action(opened, parsed, io));
+  const target = selectTarget(parsed);
+  const needsView = subcommand !== 'delete' || target.kind !== 'local' || !isConfirmed(parsed);
+  return withCluster(target, { readOnly, needsView }, (opened) => action(opened, parsed, io));
 }
+
+const isConfirmed = ({ values }: ArgumentsOf<'group'>): boolean => values.yes === true && values['dry-run'] !== true;
 
 async function fetchViewWithStatuses({ client, target }: CliClusterConnection): Promise<ClusterView> {
   const { view } = await client.request('cluster.snapshot', {});
@@ -311,7 +315,10 @@ function resetTable(rows: readonly OffsetResetRow[]): string {
 
 async function remove(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>, io: CommandConsole): Promise<number> {
   const { client, target } = opened;
-  const view = await fetchViewWithStatuses(opened);
+  // A preview on which the user decides needs a new poll. Otherwise a local cluster's own view is recent enough.
+  const view = await (target.kind === 'local' && isConfirmed(parsed)
+    ? fetchRunningClusterView(target.dataDir)
+    : fetchViewWithStatuses(opened));
   const names = [...new Set(parsed.positionals)];
   const polled = new Map(view.groups.map((group) => [group.groupId, group]));
   // Only the JSON of a dry run prints the whole descriptions, each of which takes several requests.

@@ -52,17 +52,17 @@ export function selectFlow(graph: FlowGraph, filter: FlowFilter, preferred: Read
     topics = topics.filter(({ name, problem }) => used.has(name) || problem?.tone === 'lost');
   }
   const agesMs = new Map([...preferred].map((topic) => [topic, activeForMs + 1]));
-  for (const link of clients.flatMap(({ links }) => links))
-    agesMs.set(link.topic, Math.min(agesMs.get(link.topic) ?? Infinity, ageOf(link)));
-  // The order ignores rates and times, so that changing figures never move the cards.
+  for (const { links } of clients)
+    for (const link of links) agesMs.set(link.topic, Math.min(agesMs.get(link.topic) ?? Infinity, ageOf(link)));
+  // The order ignores rates, so that changing figures never change which topics are shown.
   const connected = topicsOf(clients);
   const rank = (topic: FlowTopic): number =>
     (matches(topic) ? 0 : 4) + (preferred.has(topic.name) ? 0 : 2) + (connected.has(topic.name) ? 0 : 1);
   const ranked = topics.toSorted((one, other) => rank(one) - rank(other));
-  const keptTopics = new Set(
-    sortByUse(ranked, matches, ({ name }) => agesMs.get(name) ?? Infinity).slice(0, topicsShownMax),
-  );
-  const shownTopics = ranked.filter((topic) => keptTopics.has(topic));
+  const shownTopics =
+    ranked.length <= topicsShownMax
+      ? ranked
+      : sortByUse(ranked, matches, ({ name }) => agesMs.get(name) ?? Infinity).slice(0, topicsShownMax);
   const candidates = [...restrict(clients, shownTopics), ...clients.filter(({ links }) => links.length === 0)];
   // Each column has its own share of the limits, so that many producers cannot displace all groups.
   const shownClients = [true, false].flatMap((isProducer) => {
@@ -99,8 +99,11 @@ function sortByUse<Node>(
     .map(({ node }) => node);
 }
 
-const topicsOf = (clients: readonly FlowClient[]): ReadonlySet<string> =>
-  new Set(clients.flatMap(({ links }) => links.map(({ topic }) => topic)));
+function topicsOf(clients: readonly FlowClient[]): ReadonlySet<string> {
+  const topics = new Set<string>();
+  for (const { links } of clients) for (const { topic } of links) topics.add(topic);
+  return topics;
+}
 
 /** Returns the clients of the given topics, without their links to other topics. */
 function restrict(clients: readonly FlowClient[], topics: readonly FlowTopic[]): readonly FlowClient[] {

@@ -2,7 +2,7 @@
 
 import { describeMemberCount } from '../../../main/wording/group-status-words.ts';
 import { hasUnknownLag, sumKnownLag } from '../../../main/contract/lag-views.ts';
-import { describeLastCommit, findReader } from '../../../main/wording/reader-words.ts';
+import { describeLastCommit, findReader, listReadGroups } from '../../../main/wording/reader-words.ts';
 import type { GroupDiagnosis, GroupPartitionView, GroupView, TopicView } from '../../../main/contract/views.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
 import { computeLinkCondition } from '../../../main/core/link-conditions.ts';
@@ -106,15 +106,35 @@ export function buildFlowGraph(
   ]
     .sort(([one], [other]) => compareNames(one, other))
     .map(([id, own]) => buildProducer(id, own, cluster, outage));
+  const idleCards = findIdleCards(cluster);
   const groups = cluster.groups
     .filter(({ groupId, members }) => members.length > 0 || !isExperimentGroup(cluster.facts, groupId))
-    .map((group) => buildGroup(group, cluster, outage, rates));
+    .map((group) => {
+      const card = idleCards.get(group) ?? buildGroup(group, cluster, outage, rates);
+      const isIdle = group.members.length === 0 && card.clientIds.length === 0 && card.problem === null;
+      if (isIdle && card.links.every(({ perSecond }) => perSecond === 0)) idleCards.set(group, card);
+      return card;
+    });
   const clients = services.join([...producers, ...groups, ...buildUngrouped(cluster)]);
-  const links = clients.flatMap((client) => client.links);
-  const inUse = new Set(links.flatMap(({ topic, isWrite, perSecond }) => (!isWrite || perSecond !== 0 ? topic : [])));
-  const missing = new Set(links.flatMap(({ topic }) => (cluster.partitions.has(topic) ? [] : topic)));
+  const [inUse, missing] = [new Set<string>(), new Set<string>()];
+  for (const { links } of clients) {
+    for (const { topic, isWrite, perSecond } of links) {
+      if (!isWrite || perSecond !== 0) inUse.add(topic);
+      if (!cluster.partitions.has(topic)) missing.add(topic);
+    }
+  }
   const topics = cluster.topics.map((topic) => buildTopic(topic, cluster, outage, inUse.has(topic.topic)));
   return { topics: [...topics, ...[...missing].map(buildMissingTopic)], clients };
+}
+
+let idleCardCache = { inputs: [] as readonly unknown[], cards: new WeakMap<GroupView, FlowClient>() };
+
+/** Returns the reusable cards of abandoned groups. Beside its group, such a card depends only on the inputs below. */
+function findIdleCards({ topics, brokers, facts }: ClusterModel): WeakMap<GroupView, FlowClient> {
+  const inputs = [topics, facts.results, listReadGroups(facts)?.join(), brokers.map(({ process }) => process).join()];
+  if (inputs.some((input, index) => input !== idleCardCache.inputs[index]))
+    idleCardCache = { inputs, cards: new WeakMap() };
+  return idleCardCache.cards;
 }
 
 function buildMissingTopic(name: string): FlowTopic {
@@ -132,6 +152,7 @@ function buildUngrouped({
   groups,
   partitions,
 }: ClusterModel): readonly FlowClient[] {
+  if (readers.length + absentGroups.length === 0) return [];
   const known = new Set<string | null>(groups.map(({ groupId }) => groupId));
   const reading = readers
     .filter(({ groupId }) => !known.has(groupId))

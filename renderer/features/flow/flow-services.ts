@@ -26,11 +26,13 @@ export class FlowServices {
     const aliases = new Map<string, string>();
     for (const group of clients.filter(({ kind }) => kind === 'group')) {
       if (group.clientIds.length > 0) this.#applications.set(group.id, new Set(namesOf(group)));
+      if (!this.#applications.has(group.id)) continue;
       const shared = [...(this.#applications.get(group.id) ?? [])].filter((name) => written.has(name)).sort();
       const service = shared.map((name) => aliases.get(name)).find((id) => id !== undefined) ?? group.id;
       for (const name of shared) aliases.set(name, aliases.get(name) ?? service);
       if (shared.length > 0) serviceOf.set(group, service);
     }
+    if (serviceOf.size === 0) return clients;
     const keyOf = (client: FlowClient): string =>
       (client.kind === 'producer' ? aliases.get(namesOf(client)[0] ?? '') : serviceOf.get(client)) ?? client.id;
     return [...groupBy(clients, keyOf).values()].flatMap((parts) => (parts.length === 1 ? parts : merge(parts)));

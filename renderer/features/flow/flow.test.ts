@@ -1,7 +1,7 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { ProducerTotals } from '../../../main/contract/producer-views.ts';
 import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
-import { buildClusterModel } from '../../state/cluster-model.ts';
+import { applyDelta, buildClusterModel } from '../../state/cluster-model.ts';
 import { buildTestClusterView, buildTestPartitionView, buildTestTopicView } from '../../state/fixtures.test-data.ts';
 import { listProducerWrites } from '../producers/producer-writes.ts';
 import { ownedByDrill } from '../../../main/contract/ownership.test-kit.ts';
@@ -245,4 +245,16 @@ test('leftover topics, groups and producers do not displace those that were used
     {},
   );
   expect(namesOf([...topics, ...clients])).toEqual(expect.arrayContaining(['z', 'checkout', 'billing']));
+});
+
+test('a commit rebuilds only the card of its own group', () => {
+  const groups = manyTopics.map((name) => ({ ...group(name, ['orders']), state: 'Empty', members: [] }));
+  const model = buildClusterModel(buildTestClusterView({ groups }));
+  const [rates, services] = [new CommitRates(), new FlowServices()];
+  for (const atMs of [0, 6000]) rates.add(atMs, groups);
+  buildFlowGraph(model, [], rates, services);
+  const perSecond = vi.spyOn(rates, 'perSecond');
+  const next = applyDelta(model, { number: 1, groups: [group('topic-0', ['orders'], 96)] });
+  expect(buildFlowGraph(next, [], rates, services).clients[0]?.links[0]?.perSecond).toBe(1);
+  expect(perSecond).toHaveBeenCalledOnce();
 });
