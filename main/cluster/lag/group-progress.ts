@@ -48,8 +48,8 @@ export class GroupStatusTracker {
   #steadyUntilMs = -Infinity;
 
   /**
-   * Before this time, further observations of the same view and the same lookup results would change neither the
-   * verdict nor `waitingPartitions`. Only an abandoned group is ever steady.
+   * Before this time, further observations of the same view and the same lookup results would neither change
+   * the verdict nor need a new lookup. Only an abandoned group is ever steady.
    */
   get steadyUntilMs(): number {
     return this.#steadyUntilMs + this.#interruptedMs;
@@ -139,7 +139,7 @@ export class GroupStatusTracker {
     const isSubscriptionUnknown = group.members.length > 0 && group.state !== 'Stable' && subscribed.size === 0;
     const abandonedMs = this.#trackAbandonment(isEmpty, nowMs);
     this.#steadyUntilMs =
-      abandonedMs === undefined || isRead ? -Infinity : this.#findNextDeadlineMs(nowMs, abandonedMs, lookUpAfterMs);
+      abandonedMs === undefined || isRead ? -Infinity : this.#findNextDeadlineMs(context, abandonedMs, lookUpAfterMs);
     return judgeGroup({
       partitions,
       coverage: mayHideTopics || areMembersHidden ? 'partial' : 'complete',
@@ -150,10 +150,14 @@ export class GroupStatusTracker {
   }
 
   /** Returns when an abandoned group next reaches one of the durations on which its verdict and its lookups depend. */
-  #findNextDeadlineMs(nowMs: number, abandonedMs: number, lookUpAfterMs: number): number {
-    let nextMs = abandonedMs < stoppedAfterMs ? nowMs - abandonedMs + stoppedAfterMs : Infinity;
-    for (const progress of this.#members.get(null)?.partitions ?? [])
-      nextMs = Math.min(nextMs, progress.findNextDeadlineMs(nowMs, lookUpAfterMs));
+  #findNextDeadlineMs({ nowMs, lookUp }: ProgressContext, abandonedMs: number, lookUpAfterMs: number): number {
+    const isStopped = abandonedMs >= stoppedAfterMs;
+    let nextMs = isStopped ? Infinity : nowMs - abandonedMs + stoppedAfterMs;
+    for (const progress of this.#members.get(null)?.partitions ?? []) {
+      // The early lookup is unnecessary if that of another group at the same position has already found a record.
+      const isKnown = !isStopped && lookUp(progress.searched)?.kind === 'record';
+      nextMs = Math.min(nextMs, progress.findNextDeadlineMs(nowMs, isKnown ? Infinity : lookUpAfterMs));
+    }
     return nextMs;
   }
 

@@ -58,9 +58,9 @@ export class LagHistory {
       if (!hasRoom && !sample.isWatched) return;
     }
     if (isInUse) this.#lastUsedMinutes.set(groupId, minute);
-    const runs = this.#groups.get(groupId) ?? [];
-    this.#groups.set(groupId, runs);
     const run: Run = [minute, 1, sample.lag, sample.isLowerBound ? 1 : 0];
+    const runs = this.#groups.get(groupId);
+    if (runs === undefined) return void this.#groups.set(groupId, [run]);
     const last = runs.at(-1);
     if (last !== undefined && endOf(last) > minute) {
       if (sample.lag <= last[2]) return;

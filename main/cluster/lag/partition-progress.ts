@@ -115,7 +115,7 @@ export class PartitionProgress {
       const first = (hasAdvanced ? this.#recentEnds[0] : undefined) ?? now;
       this.#trend ??= new CommitTrend(first.atMs, first.end);
       if (nowMs - (this.#recentEnds.at(-1)?.atMs ?? -Infinity) >= recentEndIntervalMs)
-        this.#recentEnds = [...this.#recentEnds.slice(-1), now];
+        this.#recentEnds = this.#recentEnds.slice(-1).concat(now);
       if (this.#unread === 'none') this.#trend.add(nowMs, due, due);
       else if (hasAdvanced) this.#trend.add(nowMs, position, due);
     } else this.#recentEnds = [];

@@ -9,6 +9,7 @@ import {
   type GroupMetricsSample,
 } from '../../contract/sample-views.ts';
 import { getGroupPosition } from '../../contract/lag-views.ts';
+import { merge } from '../../core/merge.ts';
 import { SteppedCounterRateEstimator } from './step-rate.ts';
 
 const groupsMax = 500;
@@ -153,7 +154,7 @@ function packSample(
   const names = Object.keys(partitionLags);
   const isSame = names.length === earlierNames.length && names.every((name, index) => name === earlierNames[index]);
   const lags = names.map((name) => partitionLags[name] ?? NaN);
-  return { ...totals, wallMs, names: isSame ? earlierNames : names, lags };
+  return merge(totals, { wallMs, names: isSame ? earlierNames : names, lags });
 }
 
 function unpackSample({ names, lags, ...totals }: StoredGroupSample): GroupMetricsSample & { readonly wallMs: number } {

@@ -2,6 +2,7 @@
 
 import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
+import { merge } from '../../core/merge.ts';
 import type { ObservedGroup } from './cluster-report.ts';
 
 export type KnownOffsetCommit = {
@@ -24,7 +25,7 @@ export type KnownGroup = {
    * The partitions that have a committed offset or a share group start offset, or are assigned to a member, as
    * `topic-partition` keys. When a log grows, this set shows whether the group's lag is affected.
    */
-  readonly partitions: ReadonlySet<string>;
+  readonly partitions: Pick<ReadonlySet<string>, 'has'>;
   /** The topics that the members subscribe to or, if those are unknown, the topics for which the group has offsets. */
   readonly topics: ReadonlySet<string>;
   /** True if the group is stable and its subscription is known, so every partition of `topics` should have a member. */
@@ -60,10 +61,13 @@ export function mergeGroupReport(
   return {
     topics,
     isSettled,
-    report: { ...report, shareOffsets: shareOffsets ?? [] },
+    report: merge(report, { shareOffsets: shareOffsets ?? [] }),
     coordinator,
     commits,
-    partitions: new Set([...commits.keys(), ...others.map(({ topic, partition }) => partitionName(topic, partition))]),
+    partitions:
+      others.length === 0
+        ? commits
+        : new Set([...commits.keys(), ...others.map(({ topic, partition }) => partitionName(topic, partition))]),
     assessment: before?.assessment ?? {},
   };
 }

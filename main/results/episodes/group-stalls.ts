@@ -68,6 +68,7 @@ export class GroupStalls {
 
   observe({ nowMs, groups, ownership, isDemoRunning, partitions, producers, offline }: ReadingSample): void {
     for (const group of groups) {
+      if (group.members.length === 0 && !this.#readers.has(group.groupId)) continue;
       if (isExperimentGroup(ownership, group.groupId)) continue;
       // A demo that is stopped while its coordinator is down remains a member until its session expires.
       const members = group.members.filter(
