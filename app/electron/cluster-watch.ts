@@ -5,6 +5,10 @@ import { describeStrayLogs } from '../../main/core/stray-logs.ts';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { ClusterView, JournalEvent } from '../../main/contract/views.ts';
 import type { WorkspaceList, WorkspaceView } from '../../main/contract/workspace-views.ts';
+import { isOutageReason, type ClusterReason } from '../../main/contract/cluster-reasons.ts';
+import { describeClusterReason } from '../../main/contract/cluster-reason-words.ts';
+import { capitalize } from '../../main/core/format.ts';
+import { createNodeNamer } from '../../main/core/nodes.ts';
 
 export type ClusterStatus = {
   readonly state: ClusterView['state'] | 'stopped';
@@ -37,11 +41,12 @@ export function countRunningBrokers({ workspaces }: Pick<WorkspaceList, 'workspa
  * Returns the desktop alerts for a journal event. Only an unexpected broker exit, a log directory failure or stray logs
  * raise one.
  */
-export function alertsForEvent({ entry }: JournalEvent): DesktopAlert[] {
+export function alertsForEvent({ entry, controllerIds }: JournalEvent): DesktopAlert[] {
   if (entry.kind === 'process.exited' && !entry.wanted) {
     const exitDescription =
       entry.signal === null ? `exited with code ${entry.code}` : `was terminated by ${entry.signal}`;
-    return [{ title: `Broker ${entry.brokerId} died`, body: `Its process ${exitDescription}.`, hash: '#/events' }];
+    const node = capitalize(createNodeNamer(controllerIds)(entry.brokerId));
+    return [{ title: `${node} died`, body: `Its process ${exitDescription}.`, hash: '#/events' }];
   }
   if (entry.kind === 'log.directoryFailed') {
     return [{ title: 'A log directory failed', body: `${entry.directory}: ${entry.reason}`, hash: '#/events' }];
@@ -49,6 +54,14 @@ export function alertsForEvent({ entry }: JournalEvent): DesktopAlert[] {
   if (entry.kind === 'log.stray')
     return [{ title: 'Stray logs were kept', body: describeStrayLogs(entry), hash: '#/events' }];
   return [];
+}
+
+/** Adds the most serious reason why the cluster is unavailable, if it is. */
+export function addOutage(alert: DesktopAlert, reasons: readonly ClusterReason[] = []): DesktopAlert {
+  const outage = reasons.find(isOutageReason);
+  return outage === undefined
+    ? alert
+    : { ...alert, body: `${alert.body}\n${capitalize(describeClusterReason(outage))}.` };
 }
 
 /** Returns the alert for a drill that has ended, or null while it is running. */

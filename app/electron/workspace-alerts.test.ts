@@ -75,3 +75,11 @@ test('raises one alert when a cluster fails, and no alert for a cluster that had
     { title: 'HOME: The cluster failed', body: 'port 19093 is taken', hash: '#/cluster', workspaceId: 'home' },
   ]);
 });
+
+test('the alert about a broker’s death names the topic that has lost its leader', () => {
+  const { app, told: alerts } = watchWorkspaces(['home', 'running']);
+  const reasons = [{ kind: 'offline', scope: 'shown', partitionCount: 5, topicCount: 3, topics: ['orders', 'pay'] }];
+  app.workspaces = app.workspaces.map((each) => ({ ...each, figures: { reasons } }) as unknown as WorkspaceView);
+  app.push('cluster.delta', 'home', { number: 1, events: [{ entry: exitEntry }] });
+  expect(alerts[0]?.body).toContain('5 partitions of orders and 2 other topics have no leader.');
+});

@@ -3,7 +3,7 @@
 
 import type { PushChannel, PushChannelPayloads } from '../../main/contract/contract.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
-import { type DesktopAlert, alertsForEvent, alertForFinishedDrill } from './cluster-watch.ts';
+import { type DesktopAlert, alertsForEvent, alertForFinishedDrill, addOutage } from './cluster-watch.ts';
 
 export type WorkspaceAlert = DesktopAlert & { readonly workspaceId: string };
 
@@ -64,7 +64,15 @@ export class WorkspaceAlerts {
     if (settings.kind === 'external') return endGroupAlerts;
     const ends = [
       endGroupAlerts,
-      this.#source.subscribe('cluster.delta', id, ({ events = [] }) => this.#raise(id, events.flatMap(alertsForEvent))),
+      this.#source.subscribe('cluster.delta', id, ({ events = [] }) => {
+        const alerts = events.flatMap(alertsForEvent);
+        if (alerts.length === 0) return;
+        const reasons = this.#source.list().workspaces.find((each) => each.id === id)?.figures?.reasons;
+        this.#raise(
+          id,
+          alerts.map((alert) => addOutage(alert, reasons)),
+        );
+      }),
       this.#source.subscribe('drill.progress', id, (progress) => {
         const alert = alertForFinishedDrill(progress);
         if (alert !== null) this.#raise(id, [alert]);
@@ -77,7 +85,6 @@ export class WorkspaceAlerts {
 
   /** Prefixes each alert's title with the cluster name if there are several clusters. */
   #raise(workspaceId: string, alerts: readonly DesktopAlert[]): void {
-    if (alerts.length === 0) return;
     const { workspaces } = this.#source.list();
     const name = workspaces.length > 1 ? workspaces.find(({ id }) => id === workspaceId)?.name : undefined;
     for (const alert of alerts) {

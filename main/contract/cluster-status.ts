@@ -1,14 +1,22 @@
 // Decides the status of a cluster. The header, the list of clusters, the tray, `status` and MCP all show this decision.
 
-import { isBrokerUp } from './broker-status.ts';
-import { coverageOf, describeRejectedLogin, visibleTopicsPhrase, worstCoverage, type Coverage } from './coverage.ts';
-import { conditionOf, type PartitionCondition } from './partition-health.ts';
-import type { BrokerView, ClusterView } from './views.ts';
+import { coverageOf, worstCoverage, type Coverage } from './coverage.ts';
+import { conditionOf } from './partition-health.ts';
+import type { ClusterView, PartitionView } from './views.ts';
+import {
+  findClusterReasons,
+  isOutageReason,
+  type ClusterReading,
+  type ClusterReason,
+  type PartitionTally,
+} from './cluster-reasons.ts';
+import { describeClusterReason } from './cluster-reason-words.ts';
 
 /**
  * The states of `ClusterView`, which cover only the processes or the connection, and these:
  * - `visiblyReady`: nothing is wrong, but ACLs may hide topics from the login.
- * - `unavailable`: the controller or a leader is missing, or a partition has too few in-sync replicas for acks=all.
+ * - `unavailable`: the controller or a leader is missing, clients cannot reach a leader, or a partition has too few
+ *   in-sync replicas for acks=all.
  * - `loginRejected`: a broker rejects the login, so the offsets and groups that it reports are old.
  * - `unreachable`: no broker of an external cluster responds.
  * - `routeDown`: the connection's tunnel, proxy or port forwards are down.
@@ -23,33 +31,39 @@ export type ClusterStatus =
   | 'routeDown'
   | 'unknown';
 
-export type ClusterReading = {
-  readonly facts: Pick<ClusterView, 'state' | 'quorum' | 'external'>;
-  readonly brokers: readonly BrokerView[];
-  /** The conditions that occur among the partitions. */
-  readonly conditions: ReadonlySet<PartitionCondition>;
+export type ClusterVerdict = {
+  readonly status: ClusterStatus;
+  /** The most serious reason comes first. If the cluster cannot be read, they describe its last known state. */
+  readonly reasons: readonly ClusterReason[];
 };
 
-export function judgeCluster({ facts, brokers, conditions }: ClusterReading): ClusterStatus {
+export function judgeCluster(reading: ClusterReading): ClusterVerdict {
+  const reasons = findClusterReasons(reading);
+  return { status: chooseStatus(reading, reasons), reasons };
+}
+
+function chooseStatus({ facts, brokers }: ClusterReading, reasons: readonly ClusterReason[]): ClusterStatus {
   const { state, external } = facts;
   if (external?.isRouteDown === true) return 'routeDown';
   if (isUnreachable({ facts, brokers })) return 'unreachable';
   if (state !== 'ready' && state !== 'degraded') return state;
-  const coverage = coverageOf(facts, 'topics');
-  const isLoginRejected = (external?.brokersRejectingLogin ?? []).length > 0;
-  if (coverage === 'old') return isLoginRejected ? 'loginRejected' : 'unknown';
-  if (lacksController(facts) || conditions.has('offline') || conditions.has('below-minimum')) return 'unavailable';
-  if (isLoginRejected) return 'loginRejected';
-  if (state === 'degraded' || !brokers.every(isBrokerUp) || conditions.has('under-replicated')) return 'degraded';
-  return coverage === 'partial' ? 'visiblyReady' : 'ready';
+  const has = (kind: ClusterReason['kind']): boolean => reasons.some((reason) => reason.kind === kind);
+  if (coverageOf(facts, 'topics') === 'old') return has('login-rejected') ? 'loginRejected' : 'unknown';
+  if (reasons.some(isOutageReason)) return 'unavailable';
+  if (has('login-rejected')) return 'loginRejected';
+  if (state === 'degraded' || has('node-down') || has('under-replicated')) return 'degraded';
+  return has('partial-coverage') ? 'visiblyReady' : 'ready';
 }
 
-/**
- * Whether the cluster is known to have no active controller. For an external cluster, an unknown quorum leader is not
- * enough, because the user may lack permission to describe the quorum.
- */
-export function lacksController({ quorum, external }: Pick<ClusterView, 'quorum' | 'external'>): boolean {
-  return external === null ? quorum.leaderId === null : external.isControllerSilent === true;
+export function tallyPartitions(partitions: readonly PartitionView[]): readonly PartitionTally[] {
+  const tallies = new Map<string, PartitionTally>();
+  for (const partition of partitions) {
+    const { topic, leader } = partition;
+    const condition = conditionOf(partition);
+    const key = `${topic} ${leader} ${condition}`;
+    tallies.set(key, { topic, leader, condition, count: (tallies.get(key)?.count ?? 0) + 1 });
+  }
+  return [...tallies.values()];
 }
 
 export function isUnreachable({ facts, brokers }: Pick<ClusterReading, 'facts' | 'brokers'>): boolean {
@@ -82,26 +96,18 @@ type StatusReport = {
 
 /** Returns the status as `status` and MCP print it. */
 export function reportClusterStatus(view: ClusterView): StatusReport {
-  const conditions = new Set(view.partitions.map(conditionOf));
-  const status = judgeCluster({ facts: view, brokers: view.brokers, conditions });
-  const rejecting = view.external?.brokersRejectingLogin ?? [];
-  const coverage = coverageOf(view, 'topics');
-  const down = [...view.brokers, ...(view.controllers ?? [])].filter((node) => !isBrokerUp(node));
-  const notes = [
-    view.problem,
-    ...down.map(
-      ({ id, isDedicatedController }) => `${isDedicatedController ? 'controller' : 'broker'} ${id} is not up`,
-    ),
-    lacksController(view) && 'no controller is active',
-    conditions.has('offline') && 'at least one partition is offline',
-    conditions.has('below-minimum') && 'at least one partition refuses writes with acks=all',
-    conditions.has('under-replicated') && 'at least one partition is under-replicated',
-    rejecting.length > 0 && describeRejectedLogin(rejecting),
-    coverage === 'partial' && `this covers only ${visibleTopicsPhrase}`,
-  ];
+  const { status, reasons } = judgeCluster({
+    facts: view,
+    brokers: view.brokers,
+    partitions: tallyPartitions(view.partitions),
+  });
+  const isLoginRejected = reasons.some(({ kind }) => kind === 'login-rejected');
+  // A node that is down usually explains the other reasons. Faults are listed separately.
+  const causes = reasons.filter(({ kind }) => kind === 'node-down');
+  const effects = reasons.filter(({ kind }) => kind !== 'node-down' && kind !== 'faults');
   return {
     state: reportedStates[status],
-    coverage: worstCoverage(coverage, rejecting.length > 0 ? 'partial' : 'complete'),
-    notes: notes.filter((note) => typeof note === 'string'),
+    coverage: worstCoverage(coverageOf(view, 'topics'), isLoginRejected ? 'partial' : 'complete'),
+    notes: [view.problem, ...[...causes, ...effects].map(describeClusterReason)].filter((note) => note !== null),
   };
 }

@@ -8,22 +8,25 @@ export type PartitionCondition = 'offline' | 'below-minimum' | 'under-replicated
 type PartitionReading = {
   readonly hasLiveLeader: boolean;
   readonly inSyncCount: number;
+  /** An unresponsive follower stays in the ISR until the leader or the controller notices, but copies nothing. */
+  readonly silentInSyncCount?: number;
   /** Excludes the replicas that a reassignment is adding. */
   readonly replicaCount: number;
   /** The effective `min.insync.replicas`, or null if it is unknown. */
   readonly inSyncMin: number | null;
 };
 
-/** Returns the worst condition that applies. A cluster's status, `check` and `watch` are all based on it. */
+/** Returns the worst condition that applies. A cluster's status, the stage, `check` and `watch` are all based on it. */
 export function judgePartition({
   hasLiveLeader,
   inSyncCount,
+  silentInSyncCount = 0,
   replicaCount,
   inSyncMin,
 }: PartitionReading): PartitionCondition {
   if (!hasLiveLeader) return 'offline';
   if (inSyncCount < (inSyncMin ?? 0)) return 'below-minimum';
-  return inSyncCount < replicaCount ? 'under-replicated' : 'healthy';
+  return inSyncCount - silentInSyncCount < replicaCount ? 'under-replicated' : 'healthy';
 }
 
 /** A partition is offline as soon as its leader is, even while the metadata still names that leader. */

@@ -4,6 +4,7 @@ import type { ClusterStatus } from './cluster-status.ts';
 import type { ConnectSecrets, ConnectSettings } from './connect-views.ts';
 import type { ConnectionSecrets, ExternalSettings } from './connection-views.ts';
 import type { ClusterView } from './views.ts';
+import type { ClusterReason } from './cluster-reasons.ts';
 
 /** Settings of a local cluster. They correspond to the options of `highwater up`. */
 export type LocalClusterSettings = {
@@ -125,6 +126,8 @@ export type WorkspaceMetrics = {
   /** Bootstrap servers for containers and other machines. Absent if the cluster accepts only local connections. */
   readonly externalBootstrap?: string;
   readonly status: ClusterStatus;
+  /** The reasons for the status of a local cluster. */
+  readonly reasons?: readonly ClusterReason[];
   /** The status, reduced by `reportedStates`. */
   readonly state: ClusterView['state'];
   /** True while an external connection's route is down. */

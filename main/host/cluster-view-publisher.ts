@@ -85,12 +85,15 @@ export class ClusterViewPublisher {
     const sum = (name: 'bytesInPerSecond' | 'residentBytes') =>
       brokers.reduce((total, broker) => total + (broker[name] ?? 0), 0);
     const state = this.#incidentFilter.filterState(view.facts.state);
-    const status = judgeCluster({ ...reading, facts: { ...reading.facts, state }, brokers });
+    const controllers = (reading.facts.controllers ?? []).map((node) => this.#incidentFilter.filterBroker(node));
+    const facts = { ...reading.facts, state, controllers, faults: this.faults() };
+    const { status, reasons } = judgeCluster({ ...reading, facts, brokers });
     return {
       clusterId: view.facts.clusterId,
       bootstrap: view.facts.bootstrap,
       ...(externalBootstrap === null ? {} : { externalBootstrap }),
       status,
+      reasons,
       state: reportedStates[status],
       brokersUp: brokers.filter(isBrokerUp).length,
       brokerCount: brokers.length,

@@ -329,7 +329,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
     const { view } = this.#watcher;
     const reading = view.reading();
     const { brokers } = reading;
-    const status = judgeCluster(reading);
+    const { status } = judgeCluster(reading);
     const users = view.userTopicMetrics();
     return {
       clusterId: view.facts.clusterId,

@@ -1,17 +1,28 @@
-// Passes the page's model to the judge of a cluster, using the cached summary of each topic.
+// Passes the page's model to the judge of a cluster, using a cached tally of each topic.
 
-import { judgeCluster, type ClusterStatus } from '../../main/contract/cluster-status.ts';
-import type { PartitionCondition } from '../../main/contract/partition-health.ts';
+import type { PartitionTally } from '../../main/contract/cluster-reasons.ts';
+import {
+  judgeCluster,
+  tallyPartitions,
+  type ClusterStatus,
+  type ClusterVerdict,
+} from '../../main/contract/cluster-status.ts';
+import type { PartitionView } from '../../main/contract/views.ts';
 import type { ClusterModel } from './cluster-model.ts';
-import { summarizePartitions } from './matrix-rows.ts';
 
-export function clusterStatus({ facts, brokers, partitions }: ClusterModel): ClusterStatus {
-  const conditions = new Set<PartitionCondition>();
-  for (const ofTopic of partitions.values()) {
-    const { offline, refusing, underReplicated } = summarizePartitions(ofTopic);
-    if (offline > 0) conditions.add('offline');
-    if (refusing > 0) conditions.add('below-minimum');
-    if (underReplicated > 0) conditions.add('under-replicated');
-  }
-  return judgeCluster({ facts, brokers, conditions });
+const tallies = new WeakMap<readonly PartitionView[], readonly PartitionTally[]>();
+
+function tallyTopic(partitions: readonly PartitionView[]): readonly PartitionTally[] {
+  const tally = tallies.get(partitions) ?? tallyPartitions(partitions);
+  tallies.set(partitions, tally);
+  return tally;
 }
+
+export function judgeModel(
+  { facts, brokers, partitions }: ClusterModel,
+  isHidden?: (topic: string) => boolean,
+): ClusterVerdict {
+  return judgeCluster({ facts, brokers, partitions: [...partitions.values()].flatMap(tallyTopic), isHidden });
+}
+
+export const clusterStatus = (model: ClusterModel): ClusterStatus => judgeModel(model).status;

@@ -55,7 +55,7 @@ test('the headline counts the visible partitions, and still reports a problem of
   expect(buildClusterStatusSummary(shrunk, 0, hidden).sentence).toMatch(/^6 partitions have fewer/);
   const offline = buildModel((topic) => (topic === 'drill-payments' ? { leader: -1 } : {}));
   expect(buildClusterStatusSummary(offline, 0, hidden)).toEqual({
-    sentence: '1 hidden partition without a leader: no reads, no writes.',
+    sentence: '1 hidden partition of drill-payments has no leader: no reads, no writes.',
     tone: 'bad',
   });
 });

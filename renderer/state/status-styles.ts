@@ -144,7 +144,8 @@ export const clusterStatusStyles: Readonly<Record<ClusterStatus, StatusStyle>> =
     word: 'Unavailable',
     shape: 'cross',
     tone: 'lost',
-    meaning: 'No active controller, or partitions without a leader or without enough replicas in sync for writes.',
+    meaning:
+      'No active controller, or partitions without a reachable leader or without enough replicas in sync for writes.',
   },
   unreachable: {
     word: 'Unreachable',

@@ -309,7 +309,11 @@ test('a report from a single poll shows a dead broker as unreachable, although K
   await cluster.world.settle(watch.confirmBrokers(), 30_000);
   expect(processesOf({ watch })).toEqual(['running', 'running', 'unreachable']);
   const { state, notes } = reportClusterStatus(watch.view.view());
-  expect([state, judgeCluster(watch.view.reading()), notes[0]]).toEqual(['degraded', 'degraded', 'broker 3 is not up']);
+  expect([state, judgeCluster(watch.view.reading()).status, notes[0]]).toEqual([
+    'degraded',
+    'degraded',
+    'broker 3 is not up',
+  ]);
   watch.stop();
 });
 

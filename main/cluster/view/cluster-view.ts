@@ -6,7 +6,7 @@
 // replicas, and the supervisor reports the state of the processes. For an external cluster, the reports are built by
 // polling.
 
-import type { ClusterReading } from '../../contract/cluster-status.ts';
+import type { ClusterReading } from '../../contract/cluster-reasons.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import type {
   BrokerView,
@@ -34,7 +34,7 @@ import { LatestDeliveries } from '../../core/deliveries.ts';
 import { KnownProducers } from './known-producers.ts';
 import { KnownBroker, type BrokerIdentity, type BrokerProcessStatus } from './known-broker.ts';
 import {
-  judgeKnownPartition,
+  tallyKnownPartition,
   inferLeaderOffsetsFromFollowers,
   lastKnownHighWatermark,
   buildPartitionView,
@@ -102,7 +102,7 @@ export class ClusterViewBuilder {
    */
   readonly #activePartitions = new Set<string>();
   /** The cached conditions of all partitions, with the revision of the partitions from which they were computed. */
-  #conditions: { readonly revision: number; readonly all: ClusterReading['conditions'] } | null = null;
+  #conditions: { readonly revision: number; readonly all: ClusterReading['partitions'] } | null = null;
   #monotonicMs = 0;
   #wallMs = 0;
   #sequenceNumber = 0;
@@ -166,15 +166,14 @@ export class ClusterViewBuilder {
 
   /** Returns the input of `judgeCluster`. */
   reading(): ClusterReading {
-    const { state, external } = this.#facts;
-    const conditions = this.#judgePartitions();
-    return { facts: { state, external, quorum: this.#quorumView() }, brokers: this.brokerViews(), conditions };
+    const facts = { ...this.#facts, ...this.#controllerViews(), quorum: this.#quorumView() };
+    return { facts, brokers: this.brokerViews(), partitions: this.#judgePartitions() };
   }
 
-  #judgePartitions(): ClusterReading['conditions'] {
+  #judgePartitions(): ClusterReading['partitions'] {
     const { revision } = this.#changes.partitions;
     if (this.#conditions?.revision !== revision) {
-      const all = new Set([...this.#partitions.values()].map((each) => judgeKnownPartition(each, this.#brokers)));
+      const all = [...this.#partitions.values()].map((each) => tallyKnownPartition(each, this.#brokers));
       this.#conditions = { revision, all };
     }
     return this.#conditions.all;

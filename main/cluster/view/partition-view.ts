@@ -3,10 +3,11 @@
 // Brokers report at different times. To keep the offsets consistent, an in-sync follower's log end offset is clamped
 // between the leader's high watermark and the leader's log end offset.
 
-import { judgePartition, type PartitionCondition } from '../../contract/partition-health.ts';
+import { judgePartition } from '../../contract/partition-health.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import { clampIsrOffsetsToLeader } from '../../contract/partition-metrics.ts';
 import type { PartitionView, ReplicaView } from '../../contract/views.ts';
+import type { PartitionTally } from '../../contract/cluster-reasons.ts';
 import type { ObservedReplica } from './cluster-report.ts';
 import type { CounterRates } from './counter-rates.ts';
 import type { KnownBroker } from './known-broker.ts';
@@ -93,13 +94,14 @@ function messagesIn(leader: KnownBroker | undefined, rate: CounterRates): number
 }
 
 /** Equals `conditionOf` for the partition's view, which is too expensive to build for every partition each second. */
-export function judgeKnownPartition({ key, topic, report }: KnownPartition, brokers: Brokers): PartitionCondition {
-  return judgePartition({
+export function tallyKnownPartition({ key, topic, report }: KnownPartition, brokers: Brokers): PartitionTally {
+  const condition = judgePartition({
     hasLiveLeader: replicaState(report.leader, report, brokers) !== 'offline',
     inSyncCount: report.inSyncReplicas.length,
     replicaCount: report.replicas.length - (report.move?.adding.length ?? 0),
     inSyncMin: brokers.get(report.leader)?.replica(key, topic.topicId)?.inSyncMin ?? null,
   });
+  return { topic: topic.topic, leader: report.leader, condition, count: 1 };
 }
 
 function replicaState(id: number, report: KnownPartition['report'], brokers: Brokers): ReplicaView['state'] {

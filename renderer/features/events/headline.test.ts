@@ -38,11 +38,11 @@ test('the cluster headline reports a healthy cluster, a killed broker and a lead
   const killed = [broker(1, { process: 'killed' }), broker(2), broker(3)];
   const short = [buildTestPartitionView('orders', 0, { inSyncReplicas: [2, 3], leader: 2 })];
   expect(headlineOf({ brokers: killed, partitions: short })).toEqual({
-    sentence: 'Broker 1 is down. 1 partition has fewer in-sync replicas than configured.',
+    sentence: 'Broker 1 is down. 1 partition of orders has fewer in-sync replicas than configured.',
     tone: 'warn',
   });
   expect(headlineOf({ partitions: [buildTestPartitionView('orders', 0, { leader: -1 })] })).toMatchObject({
-    sentence: '1 partition without a leader: no reads, no writes.',
+    sentence: '1 partition of orders has no leader: no reads, no writes.',
     tone: 'bad',
   });
 });
@@ -50,9 +50,10 @@ test('the cluster headline reports a healthy cluster, a killed broker and a lead
 test('reports a problem while writes are rejected or the workload is blocked', () => {
   const refusing = [buildTestPartitionView('orders', 0, { inSyncReplicas: [1], inSyncMin: 2 })];
   expect(headlineOf({ partitions: refusing })).toEqual({
-    sentence: '1 partition refuses writes with acks=all: fewer replicas are in sync than min.insync.replicas.',
+    sentence:
+      '1 partition of orders refuses writes with acks=all: fewer replicas are in sync than min.insync.replicas.',
     tone: 'bad',
-    unfelt: '1 partition refuses writes with acks=all.',
+    unfelt: '1 partition of orders refuses writes with acks=all.',
   });
   expect(clusterStatus(buildClusterModel(buildTestClusterView({ brokers, partitions: refusing })))).toBe('unavailable');
   const workload = { ...buildTestClusterView().workload, running: true, unavailableForMs: 900 };

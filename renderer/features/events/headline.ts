@@ -1,25 +1,19 @@
 // Summarizes the cluster's state in one headline, which leads with the most serious problem.
 
 import { describeRejectedLogin, visibleTopicsPhrase } from '../../../main/contract/coverage.ts';
-import { lacksController } from '../../../main/contract/cluster-status.ts';
-import { isBrokerUp } from '../../../main/contract/broker-status.ts';
-import type { BrokerView, PartitionView } from '../../../main/contract/views.ts';
+import type { BrokerView } from '../../../main/contract/views.ts';
 import { capitalize } from '../../../main/core/format.ts';
-import { computeLinkCondition, type LinkEnd } from '../../../main/core/link-conditions.ts';
 import { announcedPauseMsMin } from '../../../main/core/pauses.ts';
 import type { EventTone } from '../../../main/results/timeline/journal-sentences.ts';
 import { quorumLostText } from '../../../main/results/episodes/episode-words.ts';
-import { formatDuration, formatList, plural } from '../../text/format.ts';
-import { clusterStatus } from '../../state/cluster-status.ts';
+import { formatDuration, formatList } from '../../text/format.ts';
+import { judgeModel } from '../../state/cluster-status.ts';
 import { listClusterNodes, type ClusterModel } from '../../state/cluster-model.ts';
 import { computeReassignmentProgress, describeReassignmentProgress } from '../topics/partition-moves.ts';
-import {
-  type BrokerStatus,
-  brokerStatus,
-  summarizePartitions,
-  type TopicHealthSummary,
-} from '../../state/matrix-rows.ts';
-import { findHiddenResources, type HiddenResources, nameHiddenPartition } from '../../state/hidden-topics.ts';
+import { type BrokerStatus, brokerStatus, summarizePartitions } from '../../state/matrix-rows.ts';
+import { findHiddenResources } from '../../state/hidden-topics.ts';
+import type { ClusterReason } from '../../../main/contract/cluster-reasons.ts';
+import { describeClusterReason } from '../../../main/contract/cluster-reason-words.ts';
 
 export type ClusterStatusSummary = {
   readonly sentence: string;
@@ -58,7 +52,7 @@ export function buildClusterStatusSummary(
   hidden = findHiddenResources(model.topics),
 ): ClusterStatusSummary {
   const { facts, brokers } = model;
-  const status = clusterStatus(model);
+  const { status, reasons } = judgeModel(model, hidden.hasTopic);
   if (status === 'routeDown')
     return errorSummary('The tunnel is down, not necessarily the cluster. The page shows the last known state.');
   if (status === 'unreachable') return errorSummary('No broker is responding. The page shows the last known state.');
@@ -67,30 +61,20 @@ export function buildClusterStatusSummary(
     const rejection = capitalize(describeRejectedLogin(facts.external?.brokersRejectingLogin ?? []));
     return warningSummary(`${rejection}, so some figures are old. Check the connection’s settings.`);
   }
-  if (facts.state === 'starting') return { sentence: 'The cluster is starting.', tone: 'plain' };
-  if (facts.state === 'stopping') return { sentence: 'The cluster is shutting down.', tone: 'plain' };
-  if (facts.state === 'failed') return errorSummary('The cluster is not running.');
-  const counts = countPartitions(model.partitions.values());
-  const { offline, underReplicated, refusing } = counts;
-  // Hidden partitions are mentioned only if no visible one is affected.
-  const partitionsThatAre = (state: keyof typeof counts, one = '', many = one): string => {
-    const affected = [...model.partitions].filter(([, list]) => summarizePartitions(list)[state] > 0);
-    const shown = affected.filter(([topic]) => !hidden.hasTopic(topic));
-    const own = countPartitions(shown.map(([, list]) => list))[state];
-    const noun = own > 0 ? 'partition' : nameHiddenPartition(affected.map(([topic]) => topic));
-    const subject = plural(own || counts[state], noun);
-    return `${subject} ${(own || counts[state]) === 1 ? one : many}`;
-  };
-  const down = listClusterNodes(model).filter((broker) => !isBrokerUp(broker));
+  if (status === 'starting') return { sentence: 'The cluster is starting.', tone: 'plain' };
+  if (status === 'stopping') return { sentence: 'The cluster is shutting down.', tone: 'plain' };
+  if (status === 'failed') return errorSummary('The cluster is not running.');
+  const [worst] = reasons;
+  const down = listClusterNodes(model).filter(({ id }) =>
+    reasons.some((each) => each.kind === 'node-down' && each.id === id),
+  );
   const downBrokersText = down.length === 0 ? '' : ` ${brokersText(down)}`;
-  if (isQuorumLost(model)) return errorSummary(`${quorumLostText}${downBrokersText}`);
-  if (offline > 0)
-    return errorSummary(`${partitionsThatAre('offline', 'without')} a leader: no reads, no writes.${downBrokersText}`);
-  if (refusing > 0) {
-    const rejectedWritesText = `${partitionsThatAre('refusing', 'refuses', 'refuse')} writes with acks=all`;
+  if (worst?.kind === 'quorum-lost') return errorSummary(`${quorumLostText}${downBrokersText}`);
+  if (worst?.kind === 'offline') return errorSummary(`${describe(worst)}: no reads, no writes.${downBrokersText}`);
+  if (worst?.kind === 'below-minimum') {
     return {
-      ...errorSummary(`${rejectedWritesText}: fewer replicas are in sync than min.insync.replicas.${downBrokersText}`),
-      unfelt: `${rejectedWritesText}.`,
+      ...errorSummary(`${describe(worst)}: fewer replicas are in sync than min.insync.replicas.${downBrokersText}`),
+      unfelt: `${describe(worst)}.`,
     };
   }
   const { unavailableForMs } = facts.workload;
@@ -100,19 +84,14 @@ export function buildClusterStatusSummary(
       ...errorSummary(`The demo has written nothing for ${formatDuration(blockedMs)}.${downBrokersText}`),
       screenReaderText: `The demo can’t write.${downBrokersText}`,
     };
-  const waiting = countUnreachablePartitions(model, hidden);
-  if (waiting > 0)
-    return errorSummary(`Clients cannot reach the leader of ${plural(waiting, 'partition')}.${downBrokersText}`);
-  if (lacksController(facts)) {
+  if (worst?.kind === 'leader-unreachable') return errorSummary(`${describe(worst)}.${downBrokersText}`);
+  if (worst?.kind === 'no-controller') {
     return errorSummary(`No active controller: nothing can be created, changed or elected.${downBrokersText}`);
   }
-  const short = `${partitionsThatAre('underReplicated', 'has', 'have')} fewer in-sync replicas than configured.`;
-  if (down.length > 0) return warningSummary(`${brokersText(down)}${underReplicated > 0 ? ` ${short}` : ''}`);
-  if (underReplicated > 0) return warningSummary(short);
-  if (facts.faults.length > 0)
-    return warningSummary(
-      `${plural(facts.faults.length, 'fault')} ${facts.faults.length === 1 ? 'is' : 'are'} active.`,
-    );
+  const lagging = reasons.find(({ kind }) => kind === 'under-replicated');
+  if (worst?.kind === 'node-down')
+    return warningSummary(`${brokersText(down)}${lagging ? ` ${describe(lagging)}.` : ''}`);
+  if (worst?.kind === 'under-replicated' || worst?.kind === 'faults') return warningSummary(`${describe(worst)}.`);
   // The journal reports a failure before the next sample does.
   const episode = facts.results?.at(-1)?.episode;
   if (episode?.endMs === null && (model.events.at(-1)?.monotonicMs ?? 0) > facts.monotonicMs - sampleDelayMsMax)
@@ -134,33 +113,7 @@ export function buildClusterStatusSummary(
   return { sentence: `${all} up, and every replica${scope} is in sync.`, tone: 'good' };
 }
 
-function isCut({ facts }: ClusterModel, one: LinkEnd, other: LinkEnd): boolean {
-  return computeLinkCondition(facts.faults, one, other).isCut || computeLinkCondition(facts.faults, other, one).isCut;
-}
-
-/** Whether a local node's process is dead or frozen. A broker keeps serving during a controlled shutdown. */
-function isSilent({ process }: BrokerView): boolean {
-  return process !== 'running' && process !== 'stopping';
-}
-
-/** Whether no voter of a local cluster can reach a majority of the voters. */
-function isQuorumLost(model: ClusterModel): boolean {
-  const { voterIds = [] } = model.facts.quorum;
-  if (model.facts.external !== null || voterIds.length === 0) return false;
-  const running = voterIds.filter((id) => !listClusterNodes(model).some((node) => node.id === id && isSilent(node)));
-  const reachedBy = (id: number) => running.filter((other) => other === id || !isCut(model, id, other));
-  return !running.some((id) => reachedBy(id).length > voterIds.length / 2);
-}
-
-/** Counts the visible partitions whose leader is dead, frozen or cut off from the clients, and not yet replaced. */
-function countUnreachablePartitions(model: ClusterModel, hidden: HiddenResources): number {
-  if (model.facts.external !== null) return 0;
-  const unreachable = model.brokers.filter((broker) => isSilent(broker) || isCut(model, broker.id, 'clients'));
-  if (unreachable.length === 0) return 0;
-  return model.topics
-    .flatMap(({ topic }) => (hidden.hasTopic(topic) ? [] : (model.partitions.get(topic) ?? [])))
-    .filter(({ leader }) => unreachable.some(({ id }) => id === leader)).length;
-}
+const describe = (reason: ClusterReason): string => capitalize(describeClusterReason(reason));
 
 function errorSummary(sentence: string): ClusterStatusSummary {
   return { sentence, tone: 'bad' };
@@ -171,20 +124,7 @@ function warningSummary(sentence: string): ClusterStatusSummary {
 }
 
 function brokersText(brokers: readonly BrokerView[]): string {
-  const describe = (node: BrokerView): string =>
+  const describeNode = (node: BrokerView): string =>
     `${node.isDedicatedController ? 'controller' : 'broker'} ${node.id} ${brokerStatusPhrases[brokerStatus(node)]}`;
-  return `${capitalize(formatList(brokers.map(describe)))}.`;
-}
-
-function countPartitions(
-  topics: Iterable<readonly PartitionView[]>,
-): Pick<TopicHealthSummary, 'offline' | 'underReplicated' | 'refusing'> {
-  const sum = { offline: 0, underReplicated: 0, refusing: 0 };
-  for (const list of topics) {
-    const { offline, underReplicated, refusing } = summarizePartitions(list);
-    sum.offline += offline;
-    sum.underReplicated += underReplicated;
-    sum.refusing += refusing;
-  }
-  return sum;
+  return `${capitalize(formatList(brokers.map(describeNode)))}.`;
 }

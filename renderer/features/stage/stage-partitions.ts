@@ -2,6 +2,7 @@
 // change.
 
 import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
+import { judgePartition } from '../../../main/contract/partition-health.ts';
 import type { ClusterStateFromEvents, PartitionHistory } from './state-from-events.ts';
 import { isDown, isServing, type StagePartition, type StageReplica } from './stage-state.ts';
 
@@ -55,14 +56,17 @@ export function buildStagePartition(view: PartitionView, facts: ClusterStateFrom
 }
 
 function assessHealth(
-  { leader, replicas, inSyncReplicas, inSyncMin = 0 }: PartitionView,
+  { leader, replicas, inSyncReplicas, inSyncMin, move }: PartitionView,
   facts: ClusterStateFromEvents,
 ): StagePartition['health'] {
-  if (!isResponsive(facts, leader)) return 'offline';
-  if (inSyncReplicas.length < inSyncMin) return 'below-minimum';
-  // An unresponsive follower stays in the ISR until the leader or the controller notices, but copies nothing.
-  const copies = inSyncReplicas.filter((brokerId) => isResponsive(facts, brokerId)).length;
-  return copies < replicas.length ? 'under-replicated' : 'in-sync';
+  const condition = judgePartition({
+    hasLiveLeader: isResponsive(facts, leader),
+    inSyncCount: inSyncReplicas.length,
+    silentInSyncCount: inSyncReplicas.filter((brokerId) => !isResponsive(facts, brokerId)).length,
+    replicaCount: replicas.length - (move?.adding.length ?? 0),
+    inSyncMin: inSyncMin ?? null,
+  });
+  return condition === 'healthy' ? 'in-sync' : condition;
 }
 
 export function isResponsive({ processes }: ClusterStateFromEvents, brokerId: number): boolean {

@@ -466,3 +466,12 @@ test('the demo’s consumer is named Demo', () => {
   const stage = stageOf({ groups: [{ ...group('billing', ['a']), members }], owned: ownedByDemo() });
   expect(describeStageAsText(stage).join()).toContain(', Demo (');
 });
+
+test('a replica that a move is adding does not make its partition under-replicated', () => {
+  const moving = buildTestPartitionView('orders', 0, {
+    leader: 1,
+    inSyncReplicas: [1, 2],
+    move: { adding: [3], removing: [] },
+  });
+  expect(stageOf({ partitions: [moving] }).partitions[0]?.health).toBe('in-sync');
+});
