@@ -19,7 +19,7 @@ import { FailureResultTracker } from '../results/episodes/result-tracker.ts';
 import type { Clock, Timer } from '../runtime/runtime.ts';
 import { isExperimentTopic } from '../contract/ownership.ts';
 import { ResultStore } from './result-store.ts';
-import { detectSuspensions } from './suspension-detector.ts';
+import { detectSuspensions, type SuspensionDetector } from './suspension-detector.ts';
 
 const deltaIntervalMs = 100;
 /** Each delta makes the page lay out and paint the stage, so offsets and rates alone are published less often. */
@@ -42,7 +42,7 @@ export class ClusterViewPublisher {
   #timer: Timer | null = null;
   /** The time for which the timer is set. */
   #dueMs = Infinity;
-  #suspensions: Pick<Timer, 'cancel'> | null = null;
+  #suspensions: SuspensionDetector | null = null;
   #publishedMs = -Infinity;
   /** The newest event that `scheduleDelta` has checked. */
   #checkedEvent: JournalEvent | undefined;
@@ -167,15 +167,19 @@ export class ClusterViewPublisher {
       this.#suspensions ??= detectSuspensions(this.#clock, (durationMs) =>
         this.#supervisor.record({ kind: 'cluster.suspended', durationMs }),
       );
+    this.#suspensions?.noteActivity();
     const dueMs = this.#nextDeltaMs();
-    if (dueMs >= this.#dueMs) return;
-    this.#timer?.cancel();
-    this.#dueMs = dueMs;
-    this.#timer = this.#clock.at(dueMs, () => {
+    // While the system delays timers, the brokers' reports must drive the deltas, from which results are measured.
+    const isOverdue = this.#clock.monotonicMs() > this.#dueMs + deltaIntervalMs;
+    if (dueMs >= this.#dueMs && !isOverdue) return;
+    const publish = (): void => {
       this.#timer = null;
       this.#dueMs = Infinity;
       this.#publishDelta();
-    });
+    };
+    this.#timer?.cancel();
+    this.#dueMs = isOverdue ? this.#clock.monotonicMs() : dueMs;
+    this.#timer = isOverdue ? this.#clock.soon(publish) : this.#clock.at(dueMs, publish);
   }
 
   /** Returns when the pending changes must be published, or Infinity if they can wait for the next change. */
