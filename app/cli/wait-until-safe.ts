@@ -7,7 +7,6 @@ import {
   type CheckVerdict,
   type OutageSummary,
 } from '../../main/check/check-summary.ts';
-import { notOfferedReason } from '../../main/cluster/client/service-differences.ts';
 import { withRoute } from '../../main/cluster/external/routes.ts';
 import type { ClusterShape } from '../../main/contract/cluster-shape.ts';
 import type { ControllerRacks } from '../../main/contract/controller-racks.ts';
@@ -123,9 +122,8 @@ function assessOutage(shape: ClusterShape, targets: readonly OutageTarget[]): As
 /** Returns why no later read can be safe either: it needs data that the service or the user's permissions withhold. */
 function findPermanentObstacle({ gaps }: ClusterShape, row: OutageTableRow): string | null {
   if (row.isCatchUpUnknown) return 'only Redpanda’s own tools can tell; use rpk cluster health';
-  const isDenied = (wanted: string): boolean =>
-    gaps.some(({ part, reason }) => part === wanted && /authoriz|permission/i.test(reason));
-  if (gaps.some(({ part, reason }) => part === 'quorum' && reason === notOfferedReason))
+  const isDenied = (wanted: string): boolean => gaps.some(({ part, cause }) => part === wanted && cause === 'denied');
+  if (gaps.some(({ part, cause }) => part === 'quorum' && cause === 'not-offered'))
     return 'the service does not describe its controller quorum';
   if (isDenied('quorum')) return 'this user may not describe the quorum, which needs Describe on the cluster';
   if (isDenied('topics')) return 'this user may not describe every topic';

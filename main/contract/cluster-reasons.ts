@@ -112,7 +112,7 @@ function buildPartitionReasons(
 
 function isCut({ faults }: ClusterReading['facts'], one: LinkEnd, other: LinkEnd): boolean {
   const directions = [computeLinkCondition(faults, one, other), computeLinkCondition(faults, other, one)];
-  return directions.some((link) => link.isCut || link.isRefused);
+  return directions.some((link) => link.isCut);
 }
 
 /** Whether a local node's process is dead or frozen. A broker keeps serving during a controlled shutdown. */

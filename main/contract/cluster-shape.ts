@@ -188,6 +188,8 @@ export type ClusterShapeSection =
 export type MissingClusterData<Part extends string = ClusterShapeSection> = {
   readonly part: Part;
   readonly reason: string;
+  /** Set if another read cannot succeed either, because the user lacks a permission or the service lacks the data. */
+  readonly cause?: 'denied' | 'not-offered' | undefined;
   /**
    * The topics, groups or brokers whose data could not be read, such as `orders` or `broker 2`. Empty if the failure is
    * not tied to specific resources.

@@ -443,7 +443,12 @@ export type ExternalClusterStatus = {
 export type MissingGroups = { readonly coordinator: number } | { readonly groupId: string };
 
 /** `what` and `reason` are for display. Decisions use the other fields. */
-export type PollGap = { readonly what: string; readonly reason: string; readonly groups?: MissingGroups };
+export type PollGap = {
+  readonly what: string;
+  readonly reason: string;
+  readonly groups?: MissingGroups;
+  readonly part?: 'partition-offsets' | 'quorum';
+};
 
 export type ClusterView = {
   readonly clusterId: string;

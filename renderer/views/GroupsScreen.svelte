@@ -21,7 +21,7 @@
    * The reason why some of an external cluster's groups could not be read, if any. In that case, a group that is not
    * listed may still exist.
    */
-  const gap = $derived(model.current.facts.external?.gaps.find(({ what }) => what.startsWith('groups')));
+  const gap = $derived(model.current.facts.external?.gaps.find(({ groups }) => groups && 'coordinator' in groups));
 </script>
 
 <main>

@@ -18,7 +18,7 @@
   const quorumText = $derived(describeQuorum(model.current.facts));
   const external = $derived(model.current.facts.external !== null);
   const unavailableReason = $derived(
-    model.current.facts.external?.gaps.find(({ what }) => what === 'the metadata quorum')?.reason ??
+    model.current.facts.external?.gaps.find(({ part }) => part === 'quorum')?.reason ??
       'Without KRaft, ZooKeeper stores the metadata and one of the brokers is the controller.',
   );
   const uid = $props.id();

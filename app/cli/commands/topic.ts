@@ -78,7 +78,7 @@ async function list(opened: CliClusterConnection, parsed: ArgumentsOf<'topic'>, 
   printResult(io, parsed, topics, formatTable(['topic', 'partitions', 'replicas', 'offsets', 'health'], rows));
   // Print a note if some partition offsets could not be fetched. The command still succeeds, because the list of topics
   // is complete without them.
-  reportMissingData(io, view, ({ what, groups }) => groups === undefined && what.startsWith('offsets of '));
+  reportMissingData(io, view, ({ part }) => part === 'partition-offsets');
   return 0;
 }
 

@@ -16,19 +16,18 @@ export async function findRecordNameSubjects(
   subjects: readonly string[],
 ): Promise<readonly string[]> {
   if (subjects.length === 0) return [];
-  const notes: string[] = [];
+  const used = new Set<string | undefined>();
   const isRead = await visitNewestRecords(
     request,
     { topic, count: sampledRecords, previewBytes: 64 },
     ({ decoded }) => {
-      if (decoded.value !== null) notes.push(decoded.value.note ?? '');
+      if (decoded.value !== null) used.add(decoded.value.subject);
     },
   ).then(
     () => true,
     // A user who may write to a topic need not have the right to read it.
     () => false,
   );
-  if (!isRead || notes.length === 0) return subjects.filter((name) => qualifiedTypeName.test(name));
-  const words = new Set(notes.flatMap((note) => note.split(/[\s,;()]+/)));
-  return subjects.filter((name) => words.has(name));
+  if (!isRead || used.size === 0) return subjects.filter((name) => qualifiedTypeName.test(name));
+  return subjects.filter((name) => used.has(name));
 }

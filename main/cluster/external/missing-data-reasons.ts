@@ -14,20 +14,30 @@ export class MissingDataReasons extends Map<string, string> {
   hasUnansweredRequest = false;
   /** The names of the data that is missing because the user lacks a permission. */
   readonly denied = new Set<string>();
-  readonly #groups = new Map<string, MissingGroups>();
+  readonly #subjects = new Map<string, Pick<PollGap, 'groups' | 'part'>>();
 
   /** Returns the name under which missing groups are recorded, and remembers which groups it represents. */
   nameGroups(groups: MissingGroups): string {
     const name = 'groupId' in groups ? `offsets of group ${groups.groupId}` : `groups of broker ${groups.coordinator}`;
-    this.#groups.set(name, groups);
+    this.#subjects.set(name, { groups });
+    return name;
+  }
+
+  /** Returns the name under which missing offsets of partitions are recorded. */
+  nameOffsets(topic?: string): string {
+    const name = `offsets of ${topic ?? 'some partitions'}`;
+    this.#subjects.set(name, { part: 'partition-offsets' });
+    return name;
+  }
+
+  nameQuorum(): string {
+    const name = 'the metadata quorum';
+    this.#subjects.set(name, { part: 'quorum' });
     return name;
   }
 
   list(): PollGap[] {
-    return [...this].map(([what, reason]) => {
-      const groups = this.#groups.get(what);
-      return { what, reason, ...(groups && { groups }) };
-    });
+    return [...this].map(([what, reason]) => ({ what, reason, ...this.#subjects.get(what) }));
   }
 
   add(dataName: string, reason: string, isDenied: boolean): void {

@@ -239,12 +239,13 @@ export class ExternalClusterPoller {
               for (const listed of topic.partitions) {
                 const { partitionIndex, errorCode } = listed;
                 if (errorCode === ErrorCode.NONE) offsets.set(partitionName(topic.name, partitionIndex), listed);
-                else if (!transientErrors.has(errorCode)) gaps.refuse(`offsets of ${topic.name}`, errorName(errorCode));
+                else if (!transientErrors.has(errorCode))
+                  gaps.refuse(gaps.nameOffsets(topic.name), errorName(errorCode));
               }
             }
           }
         })
-        .map((pending) => pending.catch((error: unknown) => gaps.fail('offsets of some partitions', error))),
+        .map((pending) => pending.catch((error: unknown) => gaps.fail(gaps.nameOffsets(), error))),
     );
     return offsets;
   }
@@ -306,7 +307,7 @@ export class ExternalClusterPoller {
       const view = { leaderId: nodeIdOrNull(leaderId), epoch, highWatermark, voterIds, nodes };
       return { ...view, voters: listVoters(description), isControllerSilent: false };
     } catch (error) {
-      gaps.fail('the metadata quorum', error);
+      gaps.fail(gaps.nameQuorum(), error);
       const isControllerSilent = error instanceof ClusterError && error.code === 'CONTROLLER_UNREACHABLE';
       return { ...emptyQuorum, leaderId: null, isControllerSilent };
     }

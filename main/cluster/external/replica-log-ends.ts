@@ -28,7 +28,7 @@ export async function fetchReplicaLogEnds(
       try {
         logEnds.set(brokerId, await fetchReplicaOffsets(client, brokerId, wanted, 'logEnd'));
       } catch (error) {
-        gaps.fail('offsets of some partitions', error);
+        gaps.fail(gaps.nameOffsets(), error);
       }
     }),
   );

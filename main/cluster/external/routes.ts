@@ -5,7 +5,12 @@ import { addressKeyOf, describeRoute, type RouteSettings } from '../../contract/
 import { errorMessage } from '../../core/error-message.ts';
 import { buildPerAddressTimeoutOptions } from '../../runtime/node/address-attempts.ts';
 import { connectError } from '../../runtime/node/node-network.ts';
-import { RouteError, type RouteDestination, type SocketRoute } from '../../runtime/node/socket-route.ts';
+import {
+  RouteError,
+  type RouteDestination,
+  type SocketRoute,
+  RouteDownError,
+} from '../../runtime/node/socket-route.ts';
 import { SshTunnel } from '../../runtime/node/ssh-tunnel.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -107,7 +112,7 @@ class SocksProxy implements SocketRoute {
   #fail(reason: string): NetworkError {
     const problem = `${this.#description} is down: ${reason}`;
     this.#setProblem(problem);
-    return new RouteError('unreachable', problem);
+    return new RouteDownError('unreachable', problem);
   }
 
   #setProblem(problem: string | null): void {

@@ -6,7 +6,6 @@ import {
   type ClusterShapeBroker,
   type ClusterShapeLogDir,
 } from '../../contract/cluster-shape.ts';
-import { errorMessage } from '../../core/error-message.ts';
 import { partitionName } from '../../core/ids.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -104,7 +103,7 @@ export async function readLogDirs(
   const read = async (id: number): Promise<void> => {
     const subject = `broker ${id}`;
     const request = describeLogDirsIfOffered(client, id).then((offered) => {
-      if (offered === null) gaps.add('log-dirs', notOfferedReason, [subject]);
+      if (offered === null) gaps.add('log-dirs', notOfferedReason, [subject], 'not-offered');
       return offered;
     });
     const response = await gaps.attempt('log-dirs', [subject], request);
@@ -154,7 +153,7 @@ export async function readQuorum(
   } catch (error) {
     if (error instanceof ClusterError && error.cause instanceof UnsupportedVersionError) {
       const isZooKeeper = await gaps.attempt('quorum', [], usesZooKeeper(client));
-      if (isZooKeeper === false) gaps.add('quorum', notOfferedReason);
+      if (isZooKeeper === false) gaps.add('quorum', notOfferedReason, [], 'not-offered');
       if (isZooKeeper !== true) return { quorum: null };
       const hasController = controllerId >= 0;
       const reason = hasController ? 'a Kafka client cannot inspect ZooKeeper' : 'no broker is the active controller';
@@ -162,10 +161,8 @@ export async function readQuorum(
       return { quorum: null, zooKeeper: { hasController } };
     }
     const isUnreachable = error instanceof ClusterError && leaderlessErrors.has(error.code);
-    gaps.add(
-      'quorum',
-      isUnreachable ? 'brokers are reachable, but no active controller is responding' : errorMessage(error),
-    );
+    if (isUnreachable) gaps.add('quorum', 'brokers are reachable, but no active controller is responding');
+    else gaps.addError('quorum', error);
     return isUnreachable ? { quorum: null, isQuorumUnreachable: true } : { quorum: null };
   }
 }

@@ -133,6 +133,6 @@ export async function detectGroupsHiddenByAcls(
   gaps: MissingClusterDataCollector,
 ): Promise<void> {
   if ((await gaps.attempt('groups', [], mayHideGroups(client))) === true) {
-    gaps.add('groups', 'this user is not authorized to describe every group');
+    gaps.add('groups', 'this user is not authorized to describe every group', [], 'denied');
   }
 }

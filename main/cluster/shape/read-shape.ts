@@ -70,7 +70,8 @@ export async function refreshClusterSnapshot(
   earlier: ClusterShape,
 ): Promise<ClusterSnapshot> {
   const gaps = new MissingClusterDataCollector();
-  for (const { part, reason, subjects } of earlier.gaps) if (!sampledParts.has(part)) gaps.add(part, reason, subjects);
+  for (const { part, reason, subjects, cause } of earlier.gaps)
+    if (!sampledParts.has(part)) gaps.add(part, reason, subjects, cause);
   // Check again whether ACLs hide groups. The loop above does not carry over the earlier `groups` gaps, which include
   // that warning.
   await detectGroupsHiddenByAcls(client, gaps);

@@ -194,9 +194,9 @@ export async function detectTopicsHiddenByAcls(
 ): Promise<void> {
   const denied = await gaps.attempt('topics', [], findDeniedTopics(client, unlisted));
   if (denied === null) return;
-  if (denied.isDeniedByDefault) gaps.add('topics', 'this user is not authorized to describe every topic');
+  if (denied.isDeniedByDefault) gaps.add('topics', 'this user is not authorized to describe every topic', [], 'denied');
   else if (denied.names.length > 0)
-    gaps.add('topics', 'this user is not authorized to describe these topics', denied.names);
+    gaps.add('topics', 'this user is not authorized to describe these topics', denied.names, 'denied');
 }
 
 /**

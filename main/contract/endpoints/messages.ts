@@ -374,6 +374,8 @@ export type DecodedKeyOrValue = {
   readonly guess: string | null;
   /** Extra information, such as the schema's subject and version. */
   readonly note: string | null;
+  /** Set if a schema from the registry was used. */
+  readonly subject?: string | undefined;
 };
 
 export type MessageView = RawMessageView & {

@@ -60,9 +60,7 @@ export function explainWhyProgramNotReady(
             'If the results do carry the id, specify where with --match',
     );
   }
-  const unread = plan.inputs.find(
-    (topic) => !requests.some(({ api, subject }) => api.endsWith('Fetch') && subject.includes(topic)),
-  );
+  const unread = plan.inputs.find((topic) => !requestLog.fetchedTopics.has(topic));
   if (unread !== undefined) {
     return new ProgramNotReadyError(
       `the program connected but read nothing from ${unread}${output}`,

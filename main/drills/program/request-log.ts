@@ -39,6 +39,8 @@ export class RequestLog {
   /** The producer settings seen in the program's Produce requests, by topic. */
   readonly writes = new Map<string, ProducerSettings>();
   readonly clientIds = new Set<string>();
+  /** The topics whose records or committed offsets the program has requested. */
+  readonly fetchedTopics = new Set<string>();
   readonly fetchPositions = new FetchPositions();
   /** Whether the program has joined a group, as opposed to assigning partitions to itself. */
   hasJoinedGroup = false;
@@ -198,6 +200,7 @@ export class RequestLog {
       else this.#inFlight.delete(id);
       if (api === 'InitProducerId' && request.subject !== '') this.transactionalId = request.subject;
       if (known === undefined) this.#noteTopics(request);
+      if (known === undefined) this.#noteFetchedTopics(request);
       if (known === undefined) this.#noteLeaderEpoch(request);
       if (known === undefined) this.#noteOffsetQuery(request);
       if (commitApis.includes(api) && isAccepted(request) && known?.state !== state) this.#noteCommits(request);
@@ -228,6 +231,16 @@ export class RequestLog {
     for (const groupFields of [fields, ...findNestedFields(fields, 'groups').map((each) => each.fields)]) {
       const group = fieldValue(groupFields, 'groupId');
       for (const topic of findNestedFields(groupFields, 'topics').map(topicName)) this.#noteReader(api, group, topic);
+    }
+  }
+
+  #noteFetchedTopics({ id, api, client, subject }: RequestView): void {
+    const key = `topics of ${api} ${client} ${subject}`;
+    if (!['Fetch', 'OffsetFetch', 'ShareFetch'].includes(api) || this.#decoded.has(key)) return;
+    const fields = this.#fieldsOf(id);
+    if (fields.length > 0) this.#decoded.add(key);
+    for (const holder of [fields, ...findNestedFields(fields, 'groups').map((each) => each.fields)]) {
+      for (const topic of findNestedFields(holder, 'topics')) this.fetchedTopics.add(topicName(topic));
     }
   }
 

@@ -3,11 +3,12 @@
 import { errorMessage } from '../../core/error-message.ts';
 import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import type { HttpTlsCertificates } from '../../runtime/node/node-http.ts';
-import { selectProxy } from '../../runtime/node/proxy-settings.ts';
+import { selectProxy, ProxyError } from '../../runtime/node/proxy-settings.ts';
 import { readTrustedCaCertificates } from '../../runtime/node/system-authorities.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { explainCertificateFailure, type FailureExplanation } from '../../cluster/external/failure-explanations.ts';
 import { tlsHandshake } from '../../cluster/external/tls-handshake.ts';
+import { RouteDownError } from '../../runtime/node/socket-route.ts';
 
 export type { FailureExplanation } from '../../cluster/external/failure-explanations.ts';
 
@@ -24,7 +25,7 @@ export async function explainUnreachableServer(
   server = 'registry',
 ): Promise<FailureExplanation> {
   const message = errorMessage(error);
-  if (/^the proxy |^HTTPS?_PROXY /.test(message)) {
+  if (error instanceof ProxyError) {
     return {
       message,
       advice: `check ${url.protocol === 'https:' ? 'HTTPS' : 'HTTP'}_PROXY, or add ${url.hostname} to NO_PROXY`,
@@ -49,7 +50,7 @@ export async function explainUnreachableServer(
     case 'timeout':
       return { message, advice: 'a firewall drops the packets, or the address belongs to another network (VPN?)' };
     default: {
-      if (/ (is|are) down: /.test(message)) return { message, advice: 'repair the connection’s route first' };
+      if (error instanceof RouteDownError) return { message, advice: 'repair the connection’s route first' };
       const isClosed = url.protocol === 'http:' && /hang up|ECONNRESET|Parse Error/i.test(message);
       const advice = isClosed ? `use https://${url.host}` : `check the host name of the ${server}’s address`;
       return { message, advice };

@@ -4,6 +4,9 @@
 import { BlockList, isIP } from 'node:net';
 import { NetworkError } from '../runtime.ts';
 
+/** The proxy is misconfigured, cannot be reached or refuses the request. The server was not contacted. */
+export class ProxyError extends NetworkError {}
+
 /** If `NO_PROXY` contains this entry, loopback requests use the proxy too, as in Chromium. */
 const proxyLoopback = '<-loopback>';
 
@@ -26,7 +29,7 @@ export function selectProxy(url: URL, environment: NodeJS.ProcessEnv = process.e
   const text = given.includes('://') ? given : `http://${given}`;
   if (URL.canParse(text) && /^https?:\/\//i.test(text)) return new URL(text);
   // Leave the proxy URL out of the error message, because it may contain a password.
-  throw new NetworkError('unreachable', `${name} is not the address of an HTTP proxy: set it to http://host:port`);
+  throw new ProxyError('unreachable', `${name} is not the address of an HTTP proxy: set it to http://host:port`);
 }
 
 /** Returns the host name without the brackets of an IPv6 address or the trailing dot of an absolute name. */

@@ -7,9 +7,8 @@ import type { LookupFunction, Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import type { Duplex } from 'node:stream';
 import type { ConnectionOptions } from 'node:tls';
-import { NetworkError } from '../runtime.ts';
 import { loadTlsModule, tlsErrorMessage } from './node-tls-context.ts';
-import { normalizeHostName } from './proxy-settings.ts';
+import { normalizeHostName, ProxyError } from './proxy-settings.ts';
 import type { SocketRoute } from './socket-route.ts';
 import { readTrustedCaCertificates } from './system-authorities.ts';
 
@@ -72,12 +71,12 @@ function openTunnel(proxy: URL, authority: string, lookup: LookupFunction): Prom
   });
 }
 
-export function proxyUnreachableError({ host }: URL, cause: Error): NetworkError {
-  return new NetworkError('unreachable', `the proxy ${host} can't be reached: ${tlsErrorMessage(cause)}`, cause);
+export function proxyUnreachableError({ host }: URL, cause: Error): ProxyError {
+  return new ProxyError('unreachable', `the proxy ${host} can't be reached: ${tlsErrorMessage(cause)}`, cause);
 }
 
-export function proxyRefusedError({ host }: URL, target: string, status: number): NetworkError {
+export function proxyRefusedError({ host }: URL, target: string, status: number): ProxyError {
   const reason =
     status === 407 ? `requires a valid login (http://user:password@${host})` : `returns ${status} for ${target}`;
-  return new NetworkError('refused', `the proxy ${host} ${reason}`);
+  return new ProxyError('refused', `the proxy ${host} ${reason}`);
 }

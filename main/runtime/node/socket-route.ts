@@ -7,6 +7,9 @@ import { NodeConnection } from './node-connection.ts';
 /** The route is down, or could not reach the address. The failure is unrelated to a broker's protocol. */
 export class RouteError extends NetworkError {}
 
+/** The whole route is down, and not only its path to one address. */
+export class RouteDownError extends RouteError {}
+
 /** Connections wrap the errors of their sockets, so the causes are searched too. */
 export function isRouteFailure(error: unknown): boolean {
   return error instanceof RouteError || (error instanceof Error && isRouteFailure(error.cause));

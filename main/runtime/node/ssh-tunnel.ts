@@ -15,7 +15,7 @@ import { createInterface } from 'node:readline';
 import type { Duplex } from 'node:stream';
 import { setTimeout as pause } from 'node:timers/promises';
 import { NetworkError } from '../runtime.ts';
-import { RouteError, type RouteDestination, type SocketRoute } from './socket-route.ts';
+import { RouteError, type RouteDestination, type SocketRoute, RouteDownError } from './socket-route.ts';
 import {
   endProcess,
   isSshRejection,
@@ -272,7 +272,7 @@ export class SshTunnel implements SocketRoute {
       const reason = login.kind === 'borrowed' ? 'the shared login (ControlMaster) has ended' : message;
       // Highwater's own master reports its exit itself, with a better reason.
       if (login.kind !== 'own' && this.#login === login) this.#onBroken(reason);
-      return new RouteError('closed', `${description} is down: ${reason}`);
+      return new RouteDownError('closed', `${description} is down: ${reason}`);
     }
     // The master does not log the address, so connections that fail together cannot be distinguished.
     const logged = new Set(this.#refusalReasons.filter(({ atMs }) => atMs >= startedMs).map(({ reason }) => reason));
@@ -297,7 +297,7 @@ export class SshTunnel implements SocketRoute {
   }
 
   #brokenError(): NetworkError {
-    return new RouteError('unreachable', this.problem ?? `${this.#options.description} was closed`);
+    return new RouteDownError('unreachable', this.problem ?? `${this.#options.description} was closed`);
   }
 
   #setProblem(problem: string | null): void {

@@ -60,6 +60,8 @@ export type DecodeResult = {
   readonly value?: unknown;
   /** Extra information found in the bytes, such as the schema id. */
   readonly note?: string | null;
+  /** The subject of the registry's schema with which the bytes were decoded. */
+  readonly subject?: string;
   /**
    * Returns a variant of `text` in which the values of ambiguous unions are labeled with their type. It is used for
    * display and text search. Absent if the schema has no ambiguous union.

@@ -84,7 +84,10 @@ export function decodeWithSchema(schema: RegisteredSchema & { readonly id: numbe
     schema.kind === 'JSON' ? decodeAs(bytes.subarray(confluentFramingBytes), 'json') : compile(schema).decode(bytes);
   // Use Object.assign instead of a spread. A spread would call the lazy `text` getter, and so serialize the value even
   // if only a filter reads it.
-  return Object.assign(decoded, { note: `${schema.subject} version ${schema.version}, schema id ${schema.id}` });
+  return Object.assign(decoded, {
+    subject: schema.subject,
+    note: `${schema.subject} version ${schema.version}, schema id ${schema.id}`,
+  });
 }
 
 /** Whether the subject is named after the topic, as TopicNameStrategy and TopicRecordNameStrategy do. */
