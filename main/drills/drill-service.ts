@@ -35,6 +35,8 @@ import type { OnCallSession } from '../incidents/on-call.ts';
 import { exportRun } from './report/export-run.ts';
 import { incidentLimits, type Placement, type PlacementLimits } from '../contract/placement.ts';
 import type { UserImpact } from '../contract/episode-views.ts';
+import type { FileProblem } from '../core/file-problems.ts';
+import { DrillFileError } from './parse-drill-file.ts';
 
 export type DrillServiceOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>;
@@ -181,7 +183,7 @@ export class DrillService {
   }
 
   #check(source: string): {
-    readonly problems: readonly string[];
+    readonly problems: readonly FileProblem[];
     readonly summary: DrillSummary | null;
     readonly canSimulate?: boolean;
   } {
@@ -189,8 +191,8 @@ export class DrillService {
       const plan = planDrill(source, 'the file');
       return { problems: [], summary: summarizeDrillPlan(plan), canSimulate: findSimulationProblem(plan) === null };
     } catch (error) {
-      const { problems } = error as { problems?: readonly string[] };
-      return { problems: problems ?? [errorMessage(error)], summary: null };
+      const problems = error instanceof DrillFileError ? error.located : [{ path: [], message: errorMessage(error) }];
+      return { problems, summary: null };
     }
   }
 

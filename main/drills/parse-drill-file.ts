@@ -3,13 +3,14 @@
 import { resolveTopicSize } from '../contract/drill-defaults.ts';
 import { drillFileCharactersMax } from '../contract/drill-source.ts';
 import { InvalidFileError, parseYamlFile, type ParsedYamlFile } from '../serde/yaml/yaml-file.ts';
+import type { FileProblem } from '../core/file-problems.ts';
 import { drillFileSchema, type DrillFile } from './drill-file.ts';
 
 /** An invalid drill file. The error lists the problems that were found. */
 export class DrillFileError extends InvalidFileError {
   readonly code = 'BAD_DRILL';
   readonly advice = 'highwater drill new writes a commented example';
-  constructor(sourceName: string, problems: readonly string[]) {
+  constructor(sourceName: string, problems: readonly FileProblem[]) {
     super(`${sourceName} is not a valid drill file`, problems);
   }
 }

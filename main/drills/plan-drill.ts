@@ -3,6 +3,7 @@
 import { replicationDefaults } from '../cluster/supervisor/topology.ts';
 import { rackOfBroker } from '../contract/drill-defaults.ts';
 import { incidentCauses, type IncidentTargetKind } from '../contract/incident-views.ts';
+import type { FileProblem } from '../core/file-problems.ts';
 import { DrillFileError, parseDrillFile } from './parse-drill-file.ts';
 import type { DrillPlan, IncidentPlan } from './drill-plan.ts';
 import { listVoterIds } from './drill-quorum.ts';
@@ -23,9 +24,9 @@ const linkDelayMsMax = 200;
 export function planDrill(text: string, sourceName: string): DrillPlan {
   const located = parseDrillFile(text, sourceName);
   const { file } = located;
-  const problems: string[] = [];
-  const problem: DrillProblemReporter = (path, message) =>
-    void problems.push(`${located.at(path)}: ${path.join('.')}: ${message}`);
+  const problems: FileProblem[] = [];
+  const problem: DrillProblemReporter = (path, message, facts) =>
+    void problems.push({ line: located.lineOf(path), path, message, ...facts });
   const names = new DrillReferenceValidator(file, problem);
   const planning = { file, names, problem };
   const { cluster, predict, name, title, teaches, story, level, tags, registrars } = file;

@@ -14,6 +14,7 @@ import { createMessageWriter } from '../serde/schemas/message-writer.ts';
 import { detectSchemaLanguage, schemaFileBytesMax, schemaFileLimitMessage } from '../serde/schemas/schema-files.ts';
 import type { YamlPath } from '../serde/yaml/yaml-documents.ts';
 import { checkBrokerConfigs } from '../cluster/supervisor/check-broker-configs.ts';
+import type { FileProblem } from '../core/file-problems.ts';
 import {
   parseProjectFile,
   ProjectFileError,
@@ -42,14 +43,14 @@ const schemaKinds = { avro: 'AVRO', protobuf: 'PROTOBUF', json: 'JSON' } as cons
 
 /** Throws ProjectFileError, which lists the problems found. */
 export function loadProject({ where, text, read }: ProjectSource): Project {
-  const { file, at } = parseProjectFile(text, where);
-  const problems: string[] = [];
+  const { file, lineOf } = parseProjectFile(text, where);
+  const problems: FileProblem[] = [];
   const warnings: string[] = [];
   const locate: Project['locate'] = (path, message) =>
-    Object.hasOwn(file, path[0] ?? '') ? `${where}, ${at(path)}: ${message}` : `${where}: ${message}`;
+    Object.hasOwn(file, path[0] ?? '') ? `${where}, line ${lineOf(path)}: ${message}` : `${where}: ${message}`;
   const context: LoadContext = {
     read,
-    problem: (path, message) => void problems.push(`${at(path)}: ${path.join('.')}: ${message}`),
+    problem: (path, message) => void problems.push({ line: lineOf(path), path, message }),
     warning: (path, message) => void warnings.push(locate(path, message)),
   };
   const cluster = loadCluster(file, context);

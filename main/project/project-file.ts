@@ -19,6 +19,7 @@ import {
 import { presetDefinitionsSchema } from '../presets/preset-definition.ts';
 import { keyDistributions } from '../serde/generator/key-skews.ts';
 import { InvalidFileError, parseYamlFile, type ParsedYamlFile } from '../serde/yaml/yaml-file.ts';
+import type { FileProblem } from '../core/file-problems.ts';
 import { checkProjectFileStructure } from './project-shape.ts';
 
 /** An optional setting, with the description that code editors show through the generated JSON Schema. */
@@ -157,7 +158,7 @@ export type ProjectFileAcl = v.InferOutput<typeof acl>;
 export class ProjectFileError extends InvalidFileError {
   readonly code = 'BAD_PROJECT_FILE';
   readonly advice = '"highwater init" writes an example, and docs/highwater.schema.json lists every setting';
-  constructor(sourceName: string, problems: readonly string[]) {
+  constructor(sourceName: string, problems: readonly FileProblem[]) {
     super(`${sourceName} is not a valid project file`, problems);
   }
 }

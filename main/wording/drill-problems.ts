@@ -2,19 +2,18 @@
 
 import type { DrillField } from '../contract/drill-grammar.ts';
 import { capitalize } from '../core/format.ts';
+import { describeFileProblem, type FileProblem } from '../core/file-problems.ts';
 
-const isAt = (problem: string, path: string): boolean =>
-  problem.startsWith(path) && /^[.: ]/.test(problem.slice(path.length));
-
-/** Returns the problems at or below a path, such as `steps.2`, without that path. */
-export const problemsAt = (all: readonly string[], path: string): string[] =>
+/** Returns the problems at or below a path, such as `['steps', 2]`, without that path. */
+export const problemsAt = (all: readonly FileProblem[], path: FileProblem['path']): FileProblem[] =>
   all
-    .map((problem) => problem.replace(/^line \d+: /, ''))
-    .filter((problem) => isAt(problem, path))
-    .map((problem) => problem.slice(path.length + 1).trim());
+    .filter((problem) => path.every((key, index) => problem.path[index] === key))
+    .map((problem) => ({ ...problem, path: problem.path.slice(path.length) }));
 
-export const formatProblems = (problems: readonly string[]): string =>
-  problems.map((each) => (/^is missing$|, not ""$/.test(each) ? 'Enter a value.' : capitalize(each))).join(' ');
+export const formatProblems = (problems: readonly FileProblem[]): string =>
+  problems
+    .map((each) => (each.absence && each.path.length === 0 ? 'Enter a value.' : capitalize(describeFileProblem(each))))
+    .join(' ');
 
 /**
  * Assigns the problems of a map to its fields, by key. A problem of the whole map goes to its only field, or to its
@@ -23,17 +22,19 @@ export const formatProblems = (problems: readonly string[]): string =>
 export function assignProblems(
   fields: readonly DrillField[],
   map: Readonly<Record<string, unknown>>,
-  problems: readonly string[],
-): (key: string) => string[] {
+  problems: readonly FileProblem[],
+): (key: string) => FileProblem[] {
   const oneOf = fields.filter((field) => field.isOneOf);
-  const assigned = problems.map((problem): { key: string; text: string } => {
-    const own = fields.find(({ key }) => isAt(problem, key));
-    if (own) return { key: own.key, text: problem.slice(own.key.length + 1).trim() };
-    if (oneOf[0] && !oneOf.some(({ key }) => key in map))
-      return { key: oneOf[0].key, text: `Fill in ${oneOf.map(({ label }) => `“${label}”`).join(' or ')}.` };
+  const assigned = problems.map((problem): { key: string; problem: FileProblem } => {
+    const own = fields.find(({ key }) => key === problem.path[0]);
+    if (own) return { key: own.key, problem: { ...problem, path: problem.path.slice(1) } };
+    if (oneOf[0] && !oneOf.some(({ key }) => key in map)) {
+      const message = `Fill in ${oneOf.map(({ label }) => `“${label}”`).join(' or ')}.`;
+      return { key: oneOf[0].key, problem: { path: [], message } };
+    }
     const given = fields.filter(({ key }) => key in map);
     const [only, other] = given;
-    return { key: (other ? given.find(({ group }) => group) : only)?.key ?? '', text: problem };
+    return { key: (other ? given.find(({ group }) => group) : only)?.key ?? '', problem };
   });
-  return (key: string): string[] => assigned.filter((each) => each.key === key).map(({ text }) => text);
+  return (key: string): FileProblem[] => assigned.filter((each) => each.key === key).map(({ problem }) => problem);
 }

@@ -4,12 +4,13 @@
 import { drillFileCharactersMax } from '../../main/contract/drill-source.ts';
 import type { DrillSummary } from '../../main/contract/drill-views.ts';
 import { formatCount } from '../text/format.ts';
+import type { FileProblem } from '../../main/core/file-problems.ts';
 
 export type DrillDraft = {
   readonly source: string;
   /** The summary of the last `source` that passed validation since the page was loaded, or null if none has. */
   readonly summary: DrillSummary | null;
-  readonly problems: readonly string[];
+  readonly problems: readonly FileProblem[];
 };
 
 /** The store for drafts, which outlives a `DrillDrafts` instance. */
@@ -19,8 +20,8 @@ type Check = (source: string) => Promise<Pick<DrillDraft, 'problems' | 'summary'
 /** Returns a validation result with a size error if the drill source exceeds the engine's limit, otherwise null. */
 function checkLengthLimit({ length }: string): Pick<DrillDraft, 'problems' | 'summary'> | null {
   if (length <= drillFileCharactersMax) return null;
-  const problem = `the file has ${formatCount(length)} characters, ${formatCount(drillFileCharactersMax)} are allowed`;
-  return { problems: [problem], summary: null };
+  const message = `the file has ${formatCount(length)} characters, ${formatCount(drillFileCharactersMax)} are allowed`;
+  return { problems: [{ path: [], message }], summary: null };
 }
 
 export class DrillDrafts {

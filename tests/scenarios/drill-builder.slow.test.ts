@@ -36,6 +36,7 @@ import {
 } from '../../renderer/features/drills/builder/drill-forms.ts';
 import { listNames, memberShape, renameEverywhere } from '../../renderer/features/drills/builder/drill-names.ts';
 import { actionNames } from '../../main/drills/drill-file.ts';
+import { describeFileProblem, type FileProblem } from '../../main/core/file-problems.ts';
 
 const grammar = buildDrillGrammar();
 const catalog = new URL('../../main/drills/catalog/', import.meta.url);
@@ -143,12 +144,12 @@ steps:
 const everyScope = scopeOf(everyClient);
 const withStep = (step: unknown) => insertYamlItem(everyClient, 'steps', 0, step);
 
-function findProblems(source: string): readonly string[] {
+function findProblems(source: string): readonly FileProblem[] {
   try {
     planDrill(source, 'the drill');
     return [];
   } catch (error) {
-    if (error instanceof DrillFileError) return error.problems;
+    if (error instanceof DrillFileError) return error.located;
     throw error;
   }
 }
@@ -225,8 +226,16 @@ test.each([
   ['rate', { of: 'nobody', perSecond: 1 }, 'of', 'there is no producer'],
 ])('the problem of %s: %j is shown at the field %s', (action, value, key, text) => {
   const shape = shapeAt('steps', 0, action);
-  const problems = problemsAt(findProblems(withStep({ [action]: value })), `steps.0.${action}`);
-  expect(assignProblems(shape.kind === 'fields' ? shape.fields : [], value, problems)(key).join()).toContain(text);
+  const problems = problemsAt(findProblems(withStep({ [action]: value })), ['steps', 0, action]);
+  expect(
+    assignProblems(
+      shape.kind === 'fields' ? shape.fields : [],
+      value,
+      problems,
+    )(key)
+      .map(describeFileProblem)
+      .join(),
+  ).toContain(text);
 });
 
 test.each([[[null]], [[null, null, null]], [['1', '2', '3', '1']], [['eu: a', 'eu: a', 'true']], [['a', null, 'b']]])(
@@ -300,4 +309,10 @@ test.each(drillScenarios)('the new drill "$title" lists an advanced setting only
   const shape = memberShape(grammar.file, 'cluster');
   expect(describeSettings(shape, cluster)).toBe('Brokers: 3 · Racks: a, b, c');
   expect(describeSettings(shape, { ...cluster, deadHosts: 'closing' })).toContain('Connections after a power loss');
+});
+
+test('a problem of the topic orders.eu is not shown at the topic orders', () => {
+  const problems = findProblems('topics:\n  orders: {}\n  orders.eu: { partitions: many }');
+  expect(problemsAt(problems, ['topics', 'orders'])).toEqual([]);
+  expect(problemsAt(problems, ['topics', 'orders.eu'])).toMatchObject([{ line: 3, path: ['partitions'] }]);
 });

@@ -5,6 +5,7 @@ import * as v from 'valibot';
 import type { DrillGrammar } from '../drill-grammar.ts';
 import type { DrillProgress, DrillRunRecord, DrillRunSummary, DrillSummary } from '../drill-views.ts';
 import { placementInputs, type PlacementLimits } from '../placement.ts';
+import type { FileProblem } from '../../core/file-problems.ts';
 
 const source = v.pipe(v.string(), v.maxLength(262_144));
 const runId = v.pipe(v.string(), v.regex(/^[a-z0-9.-]+$/));
@@ -42,7 +43,7 @@ export const drillEndpointInputs = {
 export type DrillEndpointOutputs = {
   'drill.list': readonly DrillSummary[];
   'drill.check': {
-    readonly problems: readonly string[];
+    readonly problems: readonly FileProblem[];
     readonly summary: DrillSummary | null;
     readonly canSimulate?: boolean;
   };

@@ -9,7 +9,11 @@ import { drillMeasures, isDrillMeasure, parseMeasureKey } from '../../contract/m
 import { findClosestRole, parseBrokerRole, type BrokerRole } from '../roles.ts';
 
 /** Reports a problem without stopping the planning, so that all problems are found in one pass. */
-export type DrillProblemReporter = (path: DrillFileValuePath, message: string) => void;
+export type DrillProblemReporter = (
+  path: DrillFileValuePath,
+  message: string,
+  facts?: { readonly isAboutKey: boolean },
+) => void;
 
 type ClientKind = 'producer' | 'group' | 'copier' | 'program' | 'registrar';
 
@@ -173,7 +177,7 @@ export class DrillReferenceValidator {
       known.includes(name) && client !== null && clients.length > 0 && !clients.includes(client)
         ? `there is no client "${client}" (known: ${clients.join(', ')})`
         : suggestName(name, known);
-    this.#problem(path, `there is no measure "${measure}"; ${advice}`);
+    this.#problem(path, `there is no measure "${measure}"; ${advice}`, { isAboutKey: path.at(-1) === measure });
     return false;
   }
 

@@ -240,7 +240,9 @@ export class RequestLog {
     const fields = this.#fieldsOf(id);
     if (fields.length > 0) this.#decoded.add(key);
     for (const holder of [fields, ...findNestedFields(fields, 'groups').map((each) => each.fields)]) {
-      for (const topic of findNestedFields(holder, 'topics')) this.fetchedTopics.add(topicName(topic));
+      // Before version 13, Fetch has the name in a field called `topic`.
+      for (const topic of findNestedFields(holder, 'topics'))
+        this.fetchedTopics.add(topicName(topic) || fieldValue(topic.fields, 'topic'));
     }
   }
 

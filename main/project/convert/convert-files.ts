@@ -5,6 +5,7 @@ import { brokersMax } from '../../cluster/supervisor/topology.ts';
 import { maxProjectFileLength } from '../../contract/project-source.ts';
 import { parseYamlDocuments } from '../../serde/yaml/yaml-documents.ts';
 import { InvalidFileError } from '../../serde/yaml/yaml-file.ts';
+import type { FileProblem } from '../../core/file-problems.ts';
 import type { ComposeFile } from './compose-merge.ts';
 import { isComposeFile } from './compose-services.ts';
 import { convertDockerComposeToProject } from './compose.ts';
@@ -38,8 +39,9 @@ export function convertFilesToProjectFile(sources: readonly SourceFile[]): Proje
   const composeFiles: ComposeFile[] = [];
   let topicsBeforeCompose = 0;
   for (const [file, { where, text }] of sources.entries()) {
-    const toError = (problems: readonly string[]) => new SourceFileError(`${where} can't be converted`, problems);
-    if (text.length > maxProjectFileLength) throw toError([`it has more than ${maxProjectFileLength} characters`]);
+    const toError = (problems: readonly FileProblem[]) => new SourceFileError(`${where} can't be converted`, problems);
+    if (text.length > maxProjectFileLength)
+      throw toError([{ path: [], message: `it has more than ${maxProjectFileLength} characters` }]);
     const skipAtLine =
       (line: number): SkippedItemReporter =>
       (message) =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { JsonParseError, parseJson, printJson } from './json-tree.ts';
+import { parseJson, printJson } from './json-tree.ts';
 
 test('round-trips numbers, key order and strings', () => {
   const text = '{"b":9007199254740993,"1":[-0.50,1e3,true,null],"a":"ä\\u0001\\u001F\\n\\"/"}';
@@ -20,7 +20,7 @@ test.each([
   ['', 'line 1, column 1: a JSON value is missing'],
   ['1 // one', 'line 1, column 3: unexpected text after the JSON value'],
 ])('rejects %j with the line and column', (text, message) => {
-  expect(() => parseJson(text)).toThrow(new JsonParseError(message));
+  expect(() => parseJson(text)).toThrow(expect.objectContaining({ name: 'JsonParseError', message }));
 });
 
 test('skips comments when they are enabled', () => {

@@ -17,6 +17,12 @@ export type JsonObject = ReadonlyMap<string, Json>;
 
 export class JsonParseError extends Error {
   override readonly name = 'JsonParseError';
+  /** The position in the text at which parsing failed. */
+  readonly offset: number;
+  constructor(message: string, offset: number) {
+    super(message);
+    this.offset = offset;
+  }
 }
 
 /** The default nesting limit, which prevents a stack overflow in the parser. No real schema is this deep. */
@@ -166,7 +172,10 @@ class Parser {
 
   #fail(message: string): never {
     const before = this.#text.slice(0, this.#position).split('\n');
-    throw new JsonParseError(`line ${before.length}, column ${(before.at(-1) ?? '').length + 1}: ${message}`);
+    throw new JsonParseError(
+      `line ${before.length}, column ${(before.at(-1) ?? '').length + 1}: ${message}`,
+      this.#position,
+    );
   }
 }
 

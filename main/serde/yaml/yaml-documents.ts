@@ -14,6 +14,7 @@ import {
   type YAMLMap,
 } from 'yaml';
 import { errorMessage } from '../../core/error-message.ts';
+import type { FileProblem } from '../../core/file-problems.ts';
 import { YamlAliasExpander } from './yaml-aliases.ts';
 
 /** The location of a value in a document, such as `['steps', 3, 'kill']`. */
@@ -33,13 +34,18 @@ const aliasGrowthMax = 128;
 const tabProblem = 'there is a tab in the indentation: YAML allows only spaces';
 
 /** Returns the documents that are not empty. For invalid YAML, throws the error that `toError` creates. */
-export function parseYamlDocuments(source: string, toError: (problems: readonly string[]) => Error): YamlDocument[] {
+export function parseYamlDocuments(
+  source: string,
+  toError: (problems: readonly FileProblem[]) => Error,
+): YamlDocument[] {
   // Converts exceptions of the YAML library with `toError`. The library throws on unresolved aliases and deep nesting.
   const attempt = <Result>(read: () => Result): Result => {
     try {
       return read();
     } catch (error) {
-      throw toError([error instanceof RangeError ? 'it is nested too deeply' : errorMessage(error)]);
+      throw toError([
+        { path: [], message: error instanceof RangeError ? 'it is nested too deeply' : errorMessage(error) },
+      ]);
     }
   };
   const text = normalizeYamlSource(source);
@@ -52,15 +58,18 @@ export function parseYamlDocuments(source: string, toError: (problems: readonly 
     .flatMap(({ errors }) => errors)
     .map((error) => {
       const { line } = lines.linePos(error.pos[0]);
-      return `line ${line}: ${syntaxText(error, textLines.slice(line - 1, line + 1))}`;
+      return { line, path: [], message: syntaxText(error, textLines.slice(line - 1, line + 1)) };
     });
   // If a line is indented with a tab, report only the tab errors. A tab causes misleading errors on the following
   // lines.
-  const tabs = problems.filter((problem) => problem.endsWith(tabProblem));
+  const tabs = problems.filter(({ message }) => message === tabProblem);
   if (problems.length > 0) throw toError(tabs.length > 0 ? tabs : problems);
   for (const document of documents) attempt(() => preserveNumberText(document));
   const repeats = attempt(() => documents.flatMap(findRepeatedKeys));
-  if (repeats.length > 0) throw toError(repeats.map((at) => `line ${lines.linePos(at).line}: Map keys must be unique`));
+  if (repeats.length > 0)
+    throw toError(
+      repeats.map((at) => ({ line: lines.linePos(at).line, path: [], message: 'Map keys must be unique' })),
+    );
   const aliases = new YamlAliasExpander(Math.min(aliasCharactersMax, aliasGrowthMax * text.length));
   return documents
     .map((document) => ({

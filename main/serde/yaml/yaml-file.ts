@@ -3,6 +3,7 @@
 
 import * as v from 'valibot';
 import { findClosestName, suggestName } from '../../core/closest-name.ts';
+import { formatFileProblem, type FileProblem } from '../../core/file-problems.ts';
 import { parseYamlDocuments, type YamlPath } from './yaml-documents.ts';
 
 const problemsShownMax = 20;
@@ -13,14 +14,19 @@ const problemsShownMax = 20;
  */
 export abstract class InvalidFileError extends Error {
   override readonly name = 'ClusterError';
+  readonly located: readonly FileProblem[];
+  /** One line of text for each of `located`. */
   readonly problems: readonly string[];
-  constructor(headline: string, found: readonly string[]) {
+  constructor(headline: string, found: readonly FileProblem[]) {
     // Remove duplicates, because one typo can produce the same syntax error several times.
-    const problems = [...new Set(found)];
-    const omittedCount = problems.length - problemsShownMax;
-    const shown = omittedCount <= 0 ? problems : [...problems.slice(0, problemsShownMax), `… and ${omittedCount} more`];
-    super(`${headline}:\n${shown.map((problem) => `  ${problem}`).join('\n')}`);
-    this.problems = shown;
+    const distinct = [...new Map(found.map((problem) => [formatFileProblem(problem), problem])).values()];
+    const omittedCount = distinct.length - problemsShownMax;
+    const rest = omittedCount > 0 ? [{ path: [], message: `… and ${omittedCount} more` }] : [];
+    const located = [...distinct.slice(0, problemsShownMax), ...rest];
+    const problems = located.map(formatFileProblem);
+    super(`${headline}:\n${problems.map((problem) => `  ${problem}`).join('\n')}`);
+    this.located = located;
+    this.problems = problems;
   }
 }
 
@@ -30,7 +36,7 @@ export type YamlFormat<Output> = {
   readonly subject: string;
   /** The maximum length of the file, which bounds parsing time. */
   readonly charactersMax: number;
-  readonly toError: (problems: readonly string[]) => Error;
+  readonly toError: (problems: readonly FileProblem[]) => Error;
   /**
    * An optional check that runs before schema validation. Use it for structural mistakes that would get a misleading
    * error message from the schema.
@@ -40,8 +46,7 @@ export type YamlFormat<Output> = {
 
 export type ParsedYamlFile<Output> = {
   readonly file: Output;
-  /** Returns `line N` for a path in the document. */
-  readonly at: (path: YamlPath) => string;
+  readonly lineOf: (path: YamlPath) => number;
 };
 
 /**
@@ -51,24 +56,30 @@ export type ParsedYamlFile<Output> = {
 export function parseYamlFile<Output>(source: string, format: YamlFormat<Output>): ParsedYamlFile<Output> {
   const { schema, charactersMax, toError } = format;
   if (source.length > charactersMax) {
-    throw toError([`it has ${source.length} characters, ${charactersMax} are allowed`]);
+    throw toError([{ path: [], message: `it has ${source.length} characters, ${charactersMax} are allowed` }]);
   }
   const [document, second] = parseYamlDocuments(source, toError);
-  if (second !== undefined) throw toError([`line ${second.lineOf([])}: the file must have only one YAML document`]);
-  const at = (path: YamlPath) => `line ${document?.lineOf(path) ?? 1}`;
+  if (second !== undefined)
+    throw toError([{ line: second.lineOf([]), path: [], message: 'the file must have only one YAML document' }]);
+  const lineOf = (path: YamlPath) => document?.lineOf(path) ?? 1;
   const value = document?.value ?? null;
   const shapeProblems = format.checkShape?.(value) ?? [];
   if (shapeProblems.length > 0) {
-    throw toError(shapeProblems.map(({ path, message }) => `${at(path)}: ${path.join('.')}: ${message}`));
+    throw toError(shapeProblems.map(({ path, message }) => ({ line: lineOf(path), path, message })));
   }
   const parsed = v.safeParse(schema, value);
   const problems = (parsed.issues ?? [])
     .flatMap((issue) => locateIssues(issue, []))
-    .map(({ issue, path }) => `${at(path)}: ${path.join('.') || 'the file'}${explain(issue, path, format)}`);
+    .map((located) => ({ line: lineOf(located.path), ...toProblem(located, format) }));
   if (!parsed.success) throw toError(problems);
-  const reserved = findReservedKeys(value, []).map((path) => `${at(path)}: ${path.join('.')}: this name is reserved`);
+  const reserved = findReservedKeys(value, []).map((path) => ({
+    line: lineOf(path),
+    path,
+    message: 'this name is reserved',
+    isAboutKey: true,
+  }));
   if (reserved.length > 0) throw toError(reserved);
-  return { file: parsed.output, at };
+  return { file: parsed.output, lineOf };
 }
 
 type LocatedIssue = { readonly issue: v.BaseIssue<unknown>; readonly path: YamlPath };
@@ -96,25 +107,37 @@ function findReservedKeys(value: unknown, path: YamlPath): YamlPath[] {
   );
 }
 
+function toProblem({ issue, path }: LocatedIssue, { schema, subject }: YamlFormat<unknown>): FileProblem {
+  const isCheck = issue.type === 'check';
+  if (path.length === 0) {
+    const settings = `the file must have the settings of ${subject}: ${settingsAt(schema, []).join(', ')}`;
+    return { path, message: isCheck ? `the file: ${issue.message}` : settings };
+  }
+  if (!isCheck && issue.received === 'undefined') return { path, message: 'is missing', absence: 'missing' };
+  return {
+    path,
+    message: explain(issue, path, schema),
+    absence: !isCheck && issue.input === '' ? 'empty' : undefined,
+    isAboutKey: issue.path?.at(-1)?.origin === 'key',
+  };
+}
+
 /** Returns the part of an error message that follows the setting's name. */
-function explain(issue: v.BaseIssue<unknown>, path: YamlPath, format: YamlFormat<unknown>): string {
-  const { schema, subject } = format;
+function explain(issue: v.BaseIssue<unknown>, path: YamlPath, schema: unknown): string {
   if (issue.type === 'strict_object' && issue.expected === 'never') {
     const known = settingsAt(schema, path.slice(0, -1));
     const hint = `; ${suggestName(String(path.at(-1)), known)}`;
-    return `: there is no such setting here${known.length === 0 ? '' : hint}`;
+    return `there is no such setting here${known.length === 0 ? '' : hint}`;
   }
-  if (issue.type === 'check') return `: ${issue.message}`;
-  if (issue.received === 'undefined') return ' is missing';
-  if (path.length === 0) return ` must have the settings of ${subject}: ${settingsAt(schema, []).join(', ')}`;
+  if (issue.type === 'check') return issue.message;
   const wanted = issue.message.startsWith('Invalid') ? `must be ${describeType(issue.expected)}` : issue.message;
   // Do not quote the rejected value if it may be a password.
-  if (path.length > 1 && /^users\.|password|secret/i.test(path.join('.'))) return `: ${wanted}`;
+  if (path.length > 1 && /^users\.|password|secret/i.test(path.join('.'))) return wanted;
   const isQuotedNumber = /\bnumber\b/.test(issue.expected ?? '') && /^"-?\d+(?:\.\d+)?"$/.test(issue.received);
   const choices = issue.type === 'picklist' ? (issue.expected?.match(/[^"|() ]+/g) ?? []) : [];
   const near = typeof issue.input === 'string' ? findClosestName(issue.input, choices) : null;
   const hint = isQuotedNumber ? '; remove the quotes' : near === null ? '' : `; did you mean "${near}"?`;
-  return `: ${wanted}, not ${issue.received === 'null' ? 'empty' : describeType(issue.received)}${hint}`;
+  return `${wanted}, not ${issue.received === 'null' ? 'empty' : describeType(issue.received)}${hint}`;
 }
 
 /** Translates valibot's type descriptions into plain English. */

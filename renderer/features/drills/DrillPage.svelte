@@ -21,6 +21,7 @@
   import DrillPreview from './DrillPreview.svelte';
   import { openSimulation } from './open-drill.ts';
   import RunButton from '../shell/RunButton.svelte';
+  import { describeFileProblem } from '../../../main/core/file-problems.ts';
 
   type Props = {
     name: string;
@@ -64,9 +65,10 @@
     const checked = await feed.drafts.write(name, text);
     const lines = text.split(/\r?\n/);
     return checked.problems.map((problem) => {
-      const [, line = '1', message = problem] = /^line (\d+): (.*)$/s.exec(problem) ?? [];
-      const from = lines.slice(0, Number(line) - 1).reduce((sum, each) => sum + each.length + 1, 0);
-      const text = lines[Number(line) - 1] ?? '';
+      const { line = 1 } = problem;
+      const message = describeFileProblem(problem);
+      const from = lines.slice(0, line - 1).reduce((sum, each) => sum + each.length + 1, 0);
+      const text = lines[line - 1] ?? '';
       return { from: from + text.length - text.trimStart().length, to: from + text.length, message };
     });
   }

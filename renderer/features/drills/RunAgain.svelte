@@ -14,6 +14,7 @@
   import ConfirmPrograms from './ConfirmPrograms.svelte';
   import { openSimulation } from './open-drill.ts';
   import RunButton from '../shell/RunButton.svelte';
+  import { formatFileProblem } from '../../../main/core/file-problems.ts';
   import type { WhatIfOffer } from './WhatIfList.svelte';
 
   const { run, onedit }: { run: DrillRunRecord; onedit: () => void } = $props();
@@ -64,7 +65,7 @@
   async function confirmOrStart(variant: string | null, placement: Placement): Promise<void> {
     next = { variant, placement };
     const { summary, problems } = await cluster.bridge.request('drill.check', { source: variant ?? run.source });
-    if (summary === null && variant !== null) throw new Error(problems.join('\n'));
+    if (summary === null && variant !== null) throw new Error(problems.map(formatFileProblem).join('\n'));
     // A file that an earlier version accepted may be invalid now. The editor shows why.
     if (summary === null) return onedit();
     commands = summary.programs;

@@ -85,7 +85,7 @@ export class ParsedHttpRequest {
     try {
       const value = parseJson(this.#body);
       if (isObject(value)) return value;
-      throw new JsonParseError('an object in braces is expected');
+      throw new JsonParseError('an object in braces is expected', 0);
     } catch (error) {
       if (!(error instanceof JsonParseError)) throw error;
       throw new RegistryError('badRequest', `the body of the request is not valid JSON: ${error.message}`, error);

@@ -34,6 +34,7 @@
   import Menu from '../../../ui/Menu.svelte';
   import DrillLayout from '../DrillLayout.svelte';
   import StepsPanel from '../StepsPanel.svelte';
+  import { describeFileProblem, type FileProblem } from '../../../../main/core/file-problems.ts';
   import { describeLimit, describeSettings, initialValue, limitShape, withSection } from './drill-forms.ts';
   import { listNames, memberShape, renameEverywhere, replaceEntry } from './drill-names.ts';
   import EntryFields, { type EntryForm } from './EntryFields.svelte';
@@ -44,7 +45,7 @@
     source: string;
     /** The summary of the last valid text, which has a sentence for each step. */
     summary: DrillSummary | undefined;
-    problems: readonly string[];
+    problems: readonly FileProblem[];
     stage: Snippet;
     onchange: (source: string) => void;
   };
@@ -91,10 +92,14 @@
     onchange(after);
   }
 
-  /** Commits an edit, unless `select` finds problems in the edited entry. Problems elsewhere do not block it. */
-  async function commitIfValid(after: string, select: string | RegExp): Promise<readonly string[]> {
+  /** Commits an edit, unless the entry at `path` has problems. With `keys`, only those of its fields count. */
+  async function commitIfValid(
+    after: string,
+    path: FileProblem['path'],
+    keys?: FileProblem['path'],
+  ): Promise<readonly FileProblem[]> {
     const { problems: all } = await cluster.bridge.request('drill.check', { source: after });
-    const own = typeof select === 'string' ? problemsAt(all, select) : all.flatMap((each) => select.exec(each) ?? []);
+    const own = problemsAt(all, path).filter((each) => keys?.includes(each.path[0] ?? '') ?? true);
     if (own.length === 0) commit(after);
     return own;
   }
@@ -125,7 +130,7 @@
       label: 'Drill',
       shape: { kind: 'fields', fields },
       value: file,
-      save: (value) => commitIfValid(updateYaml(source, asYamlMap(value)), /(?<=^line \d+: )(?:name|title)\b.*/),
+      save: (value) => commitIfValid(updateYaml(source, asYamlMap(value)), [], ['name', 'title']),
     };
   }
 
@@ -137,10 +142,9 @@
       shape: shapeOf('cluster'),
       value: file['cluster'],
       save: (value) =>
-        commitIfValid(
-          value === undefined ? source : updateYaml(source, withSection(scope, 'cluster', value)),
+        commitIfValid(value === undefined ? source : updateYaml(source, withSection(scope, 'cluster', value)), [
           'cluster',
-        ),
+        ]),
     };
   }
 
@@ -163,8 +167,9 @@
       shape: isLimit ? (name) => limitShape(scope, name) : shape.value,
       value: oldName === null ? initial : entries[oldName],
       async save(value, name) {
-        if (name === '') return [`the ${noun} needs a name, not ""`];
-        if (name !== oldName && Object.hasOwn(entries, name)) return [`the drill already has the ${noun} "${name}"`];
+        if (name === '') return [{ path: [], message: 'is missing', absence: 'missing', isAboutKey: true }];
+        if (name !== oldName && Object.hasOwn(entries, name))
+          return [{ path: [], message: `the drill already has the ${noun} "${name}"`, isAboutKey: true }];
         let next = withSection(scope, section, replaceEntry(entries, oldName, oldName ?? name, value));
         if (oldName !== null && name !== oldName)
           next = renameEverywhere({ grammar, file: next }, section, oldName, name);
@@ -174,7 +179,7 @@
           chosen?.name === asYamlMap(entries[oldName ?? ''])['preset'] &&
           (chosen?.name ?? '') in asYamlMap(file['presets']);
         if (chosen !== undefined && !isCopied) next = withPresetDefinition(next, chosen.name, chosen.definition);
-        return commitIfValid(updateYaml(source, next), `${section}.${name}`);
+        return commitIfValid(updateYaml(source, next), [section, name]);
       },
     };
   }
@@ -195,7 +200,7 @@
           isNew
             ? insertYamlItem(source, 'steps', index, step)
             : updateYaml(source, { ...file, steps: steps.with(index, step) }),
-          `steps.${index}`,
+          ['steps', index],
         ),
     };
   }
@@ -230,13 +235,15 @@
 {#snippet entry(
   title: string,
   detail: string,
-  path: string,
+  path: FileProblem['path'],
   onclick: () => void,
   onkeydown?: (event: KeyboardEvent) => void,
 )}
   <button type="button" class="entry" {onclick} {onkeydown}>
     <span>{title}</span> <span class="detail">{detail}</span>
-    {#each problemsAt(problems, path) as problem, index (index)}<span class="problem">{problem}</span>{/each}
+    {#each problemsAt(problems, path) as problem, index (index)}<span class="problem"
+        >{describeFileProblem(problem)}</span
+      >{/each}
   </button>
 {/snippet}
 
@@ -246,7 +253,7 @@
     {@const detail =
       section === 'expect' ? describeLimit(name, value) : describeSettings(memberShape(shapeOf(section), name), value)}
     <li>
-      {@render entry(title, detail, `${section}.${name}`, () => editEntry(section, name))}
+      {@render entry(title, detail, [section, name], () => editEntry(section, name))}
       <IconButton label="Remove {nounOf(section)} {name}" onclick={() => removeEntry(section, name)}
         ><X size={14} /></IconButton
       >
@@ -277,12 +284,12 @@
             </Menu>
           </header>
           <ul aria-label="Setup">
-            <li>{@render entry('Name and title', describe(file['name'] ?? ''), 'name', editBasics)}</li>
+            <li>{@render entry('Name and title', describe(file['name'] ?? ''), ['name'], editBasics)}</li>
             <li>
               {@render entry(
                 'Cluster',
                 describeSettings(shapeOf('cluster'), file['cluster']) || `${plural(3, 'broker')}, no racks`,
-                'cluster',
+                ['cluster'],
                 editCluster,
               )}
             </li>
@@ -330,7 +337,7 @@
                 {@render entry(
                   sentence ?? describe(step),
                   sentence !== undefined && typeof alias === 'string' ? `as “${alias}”` : '',
-                  `steps.${index}`,
+                  ['steps', index],
                   () => editStep(index),
                   (event) => onStepKey(event, index),
                 )}

@@ -15,6 +15,7 @@
   import type { EditorCompletions } from '../../../ui/editor-completions.ts';
   import RefusalBox from '../../../ui/RefusalBox.svelte';
   import PlannedStage from '../../stage/PlannedStage.svelte';
+  import { formatFileProblem, type FileProblem } from '../../../../main/core/file-problems.ts';
   import { completeDrill } from './complete-drill.ts';
   import DrillBuilder from './DrillBuilder.svelte';
   import DrillReference from './DrillReference.svelte';
@@ -22,7 +23,7 @@
   type Props = {
     source: string;
     summary: DrillSummary | undefined;
-    problems: readonly string[];
+    problems: readonly FileProblem[];
     check: (text: string) => Promise<readonly EditorDiagnostic[]>;
     onchange: (text: string) => void;
     actions: Snippet;
@@ -83,7 +84,7 @@
 {#if problems.length > 0}
   <div class="problems" role="alert">
     <ul>
-      {#each problems as problem, index (index)}<li>{problem}</li>{/each}
+      {#each problems as problem, index (index)}<li>{formatFileProblem(problem)}</li>{/each}
     </ul>
   </div>
 {/if}

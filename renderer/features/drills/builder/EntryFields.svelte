@@ -14,7 +14,7 @@
     readonly shape: DrillShape | ((name: string) => DrillShape);
     readonly value: unknown;
     /** Writes the entry to the file. If the entry is invalid, returns its problems instead. */
-    save(value: unknown, name: string): Promise<readonly string[]>;
+    save(value: unknown, name: string): Promise<readonly FileProblem[]>;
   };
 </script>
 
@@ -22,6 +22,7 @@
   import { tick } from 'svelte';
   import Button from '../../../ui/Button.svelte';
   import DialogForm from '../../../ui/DialogForm.svelte';
+  import type { FileProblem } from '../../../../main/core/file-problems.ts';
   import { initialValue } from './drill-forms.ts';
   import type { DrillScope } from './drill-names.ts';
   import ValueField, { type EditedValue } from './ValueField.svelte';
@@ -29,11 +30,12 @@
   const { scope, form, onclose }: { scope: DrillScope; form: EntryForm; onclose: () => void } = $props();
   let name = $derived(form.name ?? '');
   let value = $derived(form.value);
-  let problems = $state.raw<readonly string[]>([]);
+  let problems = $state.raw<readonly FileProblem[]>([]);
   let showsAll = $state(false);
   const shape = $derived(typeof form.shape === 'function' ? form.shape(name) : form.shape);
   const isLimit = $derived(typeof form.shape === 'function');
-  const isAboutName = (problem: string): boolean => form.nameShape !== undefined && problem.includes(`"${name}"`);
+  const isAboutName = ({ path, isAboutKey }: FileProblem): boolean =>
+    form.nameShape !== undefined && path.length === 0 && isAboutKey === true;
 
   async function submit(): Promise<void> {
     problems = await form.save(value, name);

@@ -6,7 +6,7 @@
     readonly hint?: string | undefined;
     readonly value: unknown;
     /** The problems at or below this value, without its path. */
-    readonly problems: readonly string[];
+    readonly problems: readonly FileProblem[];
     readonly isRequired?: boolean;
     /** True for a whole step, which has too many alternatives for a drop-down list. */
     readonly isStep?: boolean;
@@ -25,6 +25,7 @@
   import Button from '../../../ui/Button.svelte';
   import Field from '../../../ui/Field.svelte';
   import IconButton from '../../../ui/IconButton.svelte';
+  import type { FileProblem } from '../../../../main/core/file-problems.ts';
   import {
     describeAlternative,
     describeOption,
@@ -147,7 +148,7 @@
   {/each}
 {/snippet}
 
-{#snippet failure(own: readonly string[])}
+{#snippet failure(own: readonly FileProblem[])}
   {#if own.length > 0}<p role="alert">{formatProblems(own)}</p>{/if}
 {/snippet}
 
@@ -200,7 +201,7 @@
           shape: shape.item,
           label: `${shape.itemLabel} ${index + 1}`,
           value: item,
-          problems: problemsAt(problems, String(index)),
+          problems: problemsAt(problems, [index]),
           onchange: (next) => onchange(items.with(index, next ?? '')),
         })}
         {@render remover(`${shape.itemLabel.toLowerCase()} ${index + 1}`, () =>
@@ -209,7 +210,7 @@
       </div>
     {/each}
     <Button size="small" onclick={() => addItem(shape.item, items)}>Add {shape.itemLabel.toLowerCase()}</Button>
-    {@render failure(problems.filter((problem) => !/^\d+[.:]/.test(problem)))}
+    {@render failure(problems.filter(({ path }) => typeof path[0] !== 'number'))}
   </fieldset>
 {:else if shape.kind === 'map'}
   <fieldset>

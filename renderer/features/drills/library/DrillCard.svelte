@@ -6,6 +6,7 @@
   import Button from '../../../ui/Button.svelte';
   import Chip from '../../../ui/Chip.svelte';
   import { drillLevelLabels, findShownRunState } from '../drill-words.ts';
+  import { formatFileProblem } from '../../../../main/core/file-problems.ts';
   import DrillPicture from './DrillPicture.svelte';
   import { describeLastRun } from './last-run.ts';
   import type { DrillStarter } from './drill-starter.svelte.ts';
@@ -29,7 +30,7 @@
 <li class="panel-surface">
   {#if drill}<DrillPicture diagram={drill.diagram} />{/if}
   <h3><a href={router.href('drills', [name])}>{drill?.title ?? name}</a></h3>
-  <p>{drill?.question ?? draft?.problems[0]}</p>
+  <p>{drill?.question ?? draft?.problems.map(formatFileProblem)[0]}</p>
   <div class="foot">
     {#if hasProblems}<Chip tone="lost">Not a valid drill</Chip>
     {:else if draft && original}<Chip tone="accent">Changed</Chip>

@@ -8,7 +8,7 @@ import type { RandomSource } from '../../../../main/serde/generator/field-values
 import type { InputFormDescription } from '../../../../main/serde/schemas/forms/form-type.ts';
 import type { MessageWriter } from '../../../../main/serde/schemas/message-writer.ts';
 import type { ValuePath } from '../../../../main/serde/schemas/value-problem.ts';
-import { printJson } from '../../../../main/serde/json/json-tree.ts';
+import { printJson, JsonParseError, parseJson } from '../../../../main/serde/json/json-tree.ts';
 import {
   confluentFramingBytes,
   type DecodeResult,
@@ -130,7 +130,7 @@ export class SchemaCodec {
       const path = (error as { readonly path?: ValuePath }).path ?? [];
       const extent = isJson(json)
         ? findJsonValueTextRange(json, path)
-        : { from: parseErrorOffset(json, errorMessage(error)), to: json.length };
+        : { from: findSyntaxErrorOffset(json), to: json.length };
       return { ...extent, message: errorMessage(error), path };
     }
   }
@@ -192,12 +192,14 @@ export class SchemaCodec {
   }
 }
 
-/** Converts the line and column in a JSON parse error to a text offset. */
-function parseErrorOffset(text: string, message: string): number {
-  const [, line, column] = /^line (\d+), column (\d+)/.exec(message) ?? [];
-  const before = text.split('\n').slice(0, Number(line ?? 1) - 1);
-  const at = before.reduce((sum, each) => sum + each.length + 1, Number(column ?? 1) - 1);
-  return Math.max(0, Math.min(at, text.length - 1));
+function findSyntaxErrorOffset(text: string): number {
+  try {
+    parseJson(text);
+    return 0;
+  } catch (error) {
+    if (!(error instanceof JsonParseError)) throw error;
+    return Math.max(0, Math.min(error.offset, text.length - 1));
+  }
 }
 
 export const unseededRandom: RandomSource = {
