@@ -12,7 +12,7 @@ import type { PartitionWithTopic } from './define-check.ts';
 
 const bootstrap = '--bootstrap-server "$BOOTSTRAP"';
 
-type Draft = Pick<CheckFinding, 'level' | 'title' | 'consequence' | 'details'> & {
+type Draft = Pick<CheckFinding, 'level' | 'title' | 'consequence' | 'details' | 'areGroupsInDetails'> & {
   readonly affected: Partial<AffectedResources>;
   readonly outage?: CheckFinding['outage'];
   /** The suggested fix. A plain string is advice without commands or automatic actions. */
@@ -40,6 +40,7 @@ export function buildFindingsFromDraft(id: CheckId | `${CheckId}:${string}`, dra
         brokers: distinct(affected.brokers ?? []).sort((a, b) => a - b),
       },
       details,
+      ...(draft.areGroupsInDetails && { areGroupsInDetails: true }),
       outage,
       fix: typeof fix === 'string' ? { text: fix, commands: [], actions: [] } : fix,
     },

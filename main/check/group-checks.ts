@@ -82,7 +82,7 @@ function groupFields<Item extends GroupPartition>(
     topics: items.map(({ topic }) => topic.name),
     partitions: items.map(({ topic, partition }) => partitionName(topic.name, partition.partition)),
   };
-  return { details, affected };
+  return { details, affected, areGroupsInDetails: true as const };
 }
 
 const sum = (items: readonly GroupPosition[], valueOf: (position: GroupPosition) => number): number =>
@@ -387,6 +387,7 @@ function checkExpiry(evidence: Evidence<(typeof expiryData)[number]>): CheckFind
         groups: unprotected.map(({ groupId }) => groupId),
         topics: unprotected.flatMap(({ topics }) => topics),
       },
+      areGroupsInDetails: true,
       details: unprotected.map(({ line }) => line),
       fix: `If the offsets are still needed, start the consumers in time, or ${raise}`,
     }),

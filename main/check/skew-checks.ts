@@ -49,6 +49,7 @@ export const lagSkewCheck = defineCheck({
         'Records in that partition are processed much later than the others. In a consumer group, only one member ' +
         'reads a partition, so adding consumers does not help.',
       affected: { groups, topics: skewed.map(({ topic }) => topic.name), partitions: skewed.map(({ name }) => name) },
+      areGroupsInDetails: true,
       details: skewed.map(
         ({ group, topic, partition, lag, totalLag }) =>
           `${group.groupId} on ${topic.name}, partition ${partition.partition}: lag ${formatCount(lag)} of ` +

@@ -40,9 +40,8 @@ export function outageTableRows({ outages }: CheckSummary): string[][] {
 }
 
 /** Returns the affected groups, unless the finding's details already name them. */
-export function listGroupsMissingFromDetails({ affected, details }: CheckFinding): readonly string[] {
-  const [first] = affected.groups;
-  return first === undefined || details[0]?.startsWith(`${first} on `) === true ? [] : affected.groups;
+export function listGroupsMissingFromDetails({ affected, areGroupsInDetails }: CheckFinding): readonly string[] {
+  return areGroupsInDetails ? [] : affected.groups;
 }
 
 const causeTexts = {

@@ -9,6 +9,7 @@ import type { OutageRehearsalResult } from './rehearsal-result.ts';
 import type { ClusterDelta, ClusterView, ProducerView } from './views.ts';
 import type { WatchResult } from './watch-views.ts';
 import type { Ownership } from './ownership.ts';
+import type { DrillStepRecord } from './drill-steps.ts';
 
 export type { ElectionRecord } from './episode-views.ts';
 
@@ -46,42 +47,7 @@ export type DrillQuestion = {
   readonly answers: readonly string[];
 };
 
-export type DrillStepRecord = {
-  /** The steps are numbered in the order in which they began. */
-  readonly index: number;
-  /** The step's place in the file, from 0. Absent if it equals `index`, as it does unless a step has `after`. */
-  readonly position?: number;
-  /** A sentence that describes the step. */
-  readonly text: string;
-  readonly kind: DrillStepKind;
-  /** Set on the last step if it is not in the file, and repairs what the others left broken. */
-  readonly isCleanUp?: true;
-  /** Set on an action with `skip`, which counts as a wait of no length. */
-  readonly isSkipped?: true;
-  /** The time from the step's turn to its start. Absent if it began at once. */
-  readonly delayMs?: number;
-  /** Each role that the action resolved, with its node, such as `["the leader of orders-0", "broker 2"]`. */
-  readonly roles?: readonly (readonly [role: string, node: string])[];
-  readonly startMs: number;
-  /** Null while the step is running. */
-  readonly endMs: number | null;
-  readonly outcome: 'running' | 'done' | 'failed';
-  /** Details of the step, such as the broker that it targeted, what it observed, or why it failed. */
-  readonly detail: string;
-  /** Set if the step did not achieve its purpose, and the file allows the run to continue. */
-  readonly miss?: StepMiss;
-  /** The broker that the step acted on. */
-  readonly brokerId: number | null;
-};
-
-/** The kind of a drill step. `hold` is an old name for a fixed-time wait, and appears only in older saved runs. */
-export type DrillStepKind = 'fault' | 'repair' | 'load' | 'wait' | 'hold';
-
-export type StepMiss =
-  /** The action of a step with `optional` failed. */
-  | { readonly kind: 'failedAction'; readonly reason: string }
-  /** A wait reached its `orAfter`. `hasOnlyOfflinePartition` is set if nothing else kept `clientsWork` from holding. */
-  | { readonly kind: 'unmetWait'; readonly lastSeen: string; readonly hasOnlyOfflinePartition?: true };
+export type { DrillStepKind, DrillStepRecord, StepMiss } from './drill-steps.ts';
 
 export function isWaitStep({ kind }: DrillStepRecord): boolean {
   return kind === 'wait' || kind === 'hold';
@@ -595,6 +561,10 @@ export type DrillRunSummary = {
   readonly ledgers: readonly LedgerCounts[];
   /** The outcome of a passed drill if it is more specific than that, such as `Reproduced`. */
   readonly status?: string;
+  readonly outcome?: PassOutcome;
   /** Set if a change from outside disturbed the run, so that its result does not count. */
   readonly isDisturbed?: true;
 };
+
+/** The outcome of a run whose expectations all held. A `finished` run had nothing to pass. */
+export type PassOutcome = 'passed' | 'as-expected' | 'passed-despite-loss' | 'finished' | 'reproduced' | 'fixed';

@@ -51,6 +51,8 @@ export type CheckFinding = {
    * The evidence for the finding, as lines of text. Typically there is one line per affected topic, group or broker.
    */
   readonly details: readonly string[];
+  /** Set if `details` names every affected group. */
+  readonly areGroupsInDetails?: true;
   /** An outage that demonstrates the finding, or null if the check suggests none. */
   readonly outage: { readonly brokers: readonly number[]; readonly rack: string | null } | null;
   readonly fix: CheckFindingFix;

@@ -26,6 +26,8 @@ export type EffectiveProducerSetting = {
 export type ProducerConfigProblem = {
   readonly kind: 'rejected' | 'invalid' | 'misspelled' | 'other-library' | 'placeholder' | 'ignored' | 'unreadable';
   readonly message: string;
+  /** Set if the check's summary already states this problem. */
+  readonly isInSummary?: true;
 };
 
 export type ProducerRisk = 'loss' | 'duplicates' | 'reordering' | 'failed-sends';

@@ -20,7 +20,12 @@ import { injectFaultWhenProgramSends, noteOffsetBlock } from './disturb-step.ts'
 import type { StepMiss } from '../contract/drill-views.ts';
 import { plural } from '../core/format.ts';
 
-export type DrillActionResult = { readonly detail: string; readonly brokerId: number | null; readonly miss?: StepMiss };
+export type DrillActionResult = {
+  readonly detail: string;
+  readonly brokerId: number | null;
+  readonly miss?: StepMiss;
+  readonly hasNoEffect?: true;
+};
 
 /** The actions that `performDrillAction` handles. */
 export type ClusterOrClientAction = Exclude<
@@ -278,9 +283,8 @@ async function actOnLoad(
       return resultWithDetail(world.prefix + action.topic);
     case 'elect': {
       const isElected = await electLeader(client, topicName(action.of.topic), action.of.partition, action.isUnclean);
-      return resultWithDetail(
-        isElected ? 'election requested' : 'no effect: the controller saw no need for an election',
-      );
+      if (isElected) return resultWithDetail('election requested');
+      return { ...resultWithDetail('no effect: the controller saw no need for an election'), hasNoEffect: true };
     }
   }
 }

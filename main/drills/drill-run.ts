@@ -36,7 +36,7 @@ import type { BrokerRole } from './roles.ts';
 import { RunProgress } from './run-progress.ts';
 import { telemetryDelayMs, finishRunAndReadLogs } from './settling.ts';
 import { VerifyInterruptedError } from './program/verify-results.ts';
-import { isDisturbance, stepKindOf, StepRunner } from './step-runner.ts';
+import { isDisturbance, stepKindOf, StepRunner, listStepFacts } from './step-runner.ts';
 import { describeStep, defaultWaitTimeoutMs } from './step-text.ts';
 import { computeVerdict } from './verdict/verdict.ts';
 import { formatList } from '../core/format.ts';
@@ -342,7 +342,14 @@ export class DrillRun {
     this.#checkAborted();
     const kind = stepKindOf(action);
     const index = this.#progress.beginStep(
-      { text, kind, startMs: this.#clock.elapsedMs, ...(isSkipped && { isSkipped }), ...(delayMs > 0 && { delayMs }) },
+      {
+        text,
+        kind,
+        ...listStepFacts(action),
+        startMs: this.#clock.elapsedMs,
+        ...(isSkipped && { isSkipped }),
+        ...(delayMs > 0 && { delayMs }),
+      },
       position,
     );
     if (kind !== 'wait' && this.onCall === null) this.#announce(text, index);

@@ -2,9 +2,9 @@
 // line, so that ordinary tools can process it.
 
 import * as v from 'valibot';
-import type { DrillRunRecord, DrillRunSummary } from '../contract/drill-views.ts';
+import type { DrillRunRecord, DrillRunSummary, DrillVerdict } from '../contract/drill-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
-import { classifyPass } from '../wording/harms.ts';
+import { classifyPass, passLabels, wasStopped } from '../wording/harms.ts';
 import type { RunFormat } from './run-store.ts';
 import { upgradeSavedRun } from './upgrade-run.ts';
 
@@ -21,14 +21,21 @@ export const drillRunFormat: RunFormat<DrillRunRecord, DrillRunSummary> = {
   parse: parseSavedRun,
   summarize: ({ runId, drill, title, seed, state, startedWallMs, elapsedMs, verdict, narration }) => {
     const ledgers = (verdict?.ledgers ?? []).map(({ records: _, ...counts }) => counts);
-    const summary = verdict?.summary ?? narration;
+    const summary = verdict === null ? narration : summarizeForList(verdict);
     const facts = { runId, drill, title, seed, state, startedWallMs, elapsedMs, summary, ledgers };
-    const status =
-      verdict?.passed && !(verdict.incident ?? verdict.rehearsal ?? verdict.watch) ? classifyPass(verdict) : 'Passed';
-    if (status !== 'Passed') return { ...facts, status };
+    const outcome =
+      verdict?.passed && !(verdict.incident ?? verdict.rehearsal ?? verdict.watch) ? classifyPass(verdict) : 'passed';
+    if (outcome !== 'passed') return { ...facts, outcome, status: passLabels[outcome] };
     return verdict?.disturbance === undefined ? facts : { ...facts, isDisturbed: true };
   },
 };
+
+/** A verdict's own summary words a stop by the user as a failure. */
+function summarizeForList(verdict: DrillVerdict): string {
+  const { summary, disturbance, userImpact } = verdict;
+  if (!wasStopped(verdict) || disturbance !== undefined) return summary;
+  return `${userImpact === undefined || userImpact.lost.most === 0 ? '' : `${userImpact.summary} `}The run was stopped.`;
+}
 
 export function serializeRun(run: DrillRunRecord): string {
   const { steps, samples, marks, deltas, snapshot, verdict, events, ...head } = run;

@@ -6,6 +6,8 @@ import type { DrillCommentarySentence } from '../wording/drill-commentary-genera
 /** A sentence of the live commentary stays on screen for this long before a less important sentence may replace it. */
 const narrationMsMin = 1500;
 
+type StepEnd = Pick<DrillStepRecord, 'endMs' | 'outcome' | 'detail' | 'miss' | 'hasNoEffect' | 'brokerId' | 'roles'>;
+
 export class RunProgress {
   state: DrillRunState = 'preparing';
   readonly #steps: DrillStepRecord[] = [];
@@ -48,20 +50,14 @@ export class RunProgress {
   }
 
   /** Returns the step's index. */
-  beginStep(
-    step: Pick<DrillStepRecord, 'text' | 'kind' | 'startMs' | 'isCleanUp' | 'isSkipped' | 'delayMs'>,
-    position?: number,
-  ): number {
+  beginStep(step: Omit<DrillStepRecord, 'index' | 'position' | keyof StepEnd>, position?: number): number {
     const index = this.#steps.length;
     const place = position === undefined || position === index ? { index } : { index, position };
     this.#steps.push({ ...place, ...step, endMs: null, outcome: 'running', detail: '', brokerId: null });
     return index;
   }
 
-  endStep(
-    index: number,
-    end: Pick<DrillStepRecord, 'endMs' | 'outcome' | 'detail' | 'miss' | 'brokerId' | 'roles'>,
-  ): void {
+  endStep(index: number, end: StepEnd): void {
     const step = this.#steps[index];
     if (step === undefined) return;
     this.#steps[index] = { ...step, ...end };

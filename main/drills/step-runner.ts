@@ -6,6 +6,7 @@ import { ClusterError } from '../cluster/cluster-error.ts';
 import type { DrillStepKind } from '../contract/drill-views.ts';
 import type { Random } from '../runtime/runtime.ts';
 import { nodeNamerOf } from '../core/nodes.ts';
+import { clientDisruptionActions, type DrillStepRecord } from '../contract/drill-steps.ts';
 import { performDrillAction, type DrillActionResult, listActedOn } from './actions.ts';
 import { ClientProgress } from './client-progress.ts';
 import type { ClusterRecording } from './cluster-recording.ts';
@@ -266,4 +267,24 @@ const clientDisruptions: ReadonlySet<DrillAction['kind']> = new Set([
  */
 export function isDisturbance(action: DrillAction): boolean {
   return stepKindOf(action) === 'fault' || 'group' in action || clientDisruptions.has(action.kind);
+}
+
+export function listStepFacts(action: DrillAction): Pick<DrillStepRecord, 'isFreeze' | 'disruptsClient' | 'client'> {
+  const isFreeze = action.kind === 'broker' ? action.verb === 'pause' : action.kind === 'freezeCopier';
+  const client = findClientOf(action);
+  return {
+    ...(isFreeze && { isFreeze }),
+    ...(clientDisruptionActions.has(action.kind) && { disruptsClient: true }),
+    ...(client !== null && { client }),
+  };
+}
+
+function findClientOf(action: DrillAction): string | null {
+  if (action.kind === 'fault')
+    return typeof action.amounts['clientId'] === 'string' ? action.amounts['clientId'] : null;
+  if ('producer' in action) return action.producer;
+  if ('group' in action) return action.group;
+  if ('copier' in action) return action.copier;
+  if ('program' in action) return action.program;
+  return 'client' in action ? action.client : null;
 }

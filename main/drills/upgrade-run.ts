@@ -11,10 +11,12 @@ import { listDrillResources } from './drill-resources.ts';
 
 export function upgradeSavedRun(run: DrillRunRecord): DrillRunRecord {
   const { steps, marks, verdict } = run;
+  // The list of resources and the facts of steps were both added after version 0.9.0.
+  const hasStepFacts = run.owned !== undefined;
   return {
     ...run,
     ...inferOwnership(run),
-    steps: steps.map(upgradeStep),
+    steps: steps.map((step) => upgradeStep(hasStepFacts ? step : addStepFacts(step))),
     marks: marks.map(upgradeMark),
     verdict: verdict && { ...verdict, expectations: verdict.expectations.map(upgradeExpectation) },
   };
@@ -37,6 +39,14 @@ function inferOwnership(run: DrillRunRecord): Partial<DrillRunRecord> {
   };
   const owned = listDrillResources(plan, sharedPrefix);
   return { owned, snapshot: { ...run.snapshot, owned } };
+}
+
+function addStepFacts(step: DrillStepRecord): DrillStepRecord {
+  return {
+    ...step,
+    ...(step.text.startsWith('Freeze ') && { isFreeze: true }),
+    ...(step.detail.startsWith('no effect') && { hasNoEffect: true }),
+  };
 }
 
 function upgradeStep(step: DrillStepRecord): DrillStepRecord {

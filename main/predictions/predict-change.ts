@@ -22,7 +22,13 @@ type Cluster = Pick<ClusterShape, 'brokers' | 'topics'>;
 type State = { readonly topic: ClusterShapeTopic; readonly replicas: readonly number[] };
 type Effect = 'stranded' | 'now' | 'offline' | 'writes' | 'oneCopy' | 'unknown';
 /** `loss` names the broker or rack, if the effect depends on one. */
-export type ChangeEffect = { readonly effect: Effect; readonly loss: string; readonly partition: string };
+export type ChangeEffect = {
+  readonly effect: Effect;
+  readonly loss: string;
+  readonly isRack?: boolean;
+  readonly partition: string;
+};
+type PartitionEffect = [effect: Effect, loss: string, isRack?: boolean];
 
 const namesMax = 3;
 const sentencesPerEffectMax = 3;
@@ -89,7 +95,10 @@ export function findChangeEffects(
         { topic, replicas },
         { topic: changed, replicas: targets.get(name) ?? replicas },
       );
-      return [...stranded, ...effects.map(([effect, loss]) => ({ effect, loss, partition: name }))];
+      return [
+        ...stranded,
+        ...effects.map(([effect, loss, isRack = false]) => ({ effect, loss, isRack, partition: name })),
+      ];
     });
   });
   return [...findings, ...[...unseen].map((partition): ChangeEffect => ({ effect: 'unknown', loss: '', partition }))];
@@ -148,14 +157,14 @@ function compareStates(
   partition: ClusterShapePartition,
   before: State,
   after: State,
-): [Effect, string][] {
+): PartitionEffect[] {
   const { brokers } = cluster;
   const earlier = rateLosses(cluster, before);
-  const found = rateLosses(cluster, after).flatMap(({ loss, isRack, severity }): [Effect, string][] => {
+  const found = rateLosses(cluster, after).flatMap(({ loss, isRack, severity }): PartitionEffect[] => {
     if (severity === null) return [['unknown', '']];
     // A weakness that only moves to another broker or rack is no worse than before.
     const existed = earlier.some((each) => (isRack || !each.isRack) && (each.severity ?? 0) >= severity);
-    return existed ? [] : [[severity === severities.offline ? 'offline' : 'writes', loss]];
+    return existed ? [] : [[severity === severities.offline ? 'offline' : 'writes', loss, isRack]];
   });
   const lagging = partition.replicas.filter(
     (id) => !partition.inSyncReplicas.includes(id) && !partition.move?.adding.includes(id),
@@ -178,11 +187,14 @@ export function describeChangeEffects(findings: readonly ChangeEffect[]): readon
         ({ loss }) => loss,
       ),
     ]
-      .map(([loss, each]) => ({ loss, names: [...new Set(each.map(({ partition }) => partition))] }))
+      .map(([loss, each]) => ({
+        loss,
+        isRack: each.some(({ isRack }) => isRack),
+        names: [...new Set(each.map(({ partition }) => partition))],
+      }))
       .sort(
         (one, other) =>
-          Number(other.loss.startsWith('rack')) - Number(one.loss.startsWith('rack')) ||
-          one.loss.localeCompare(other.loss, 'en', { numeric: true }),
+          Number(other.isRack) - Number(one.isRack) || one.loss.localeCompare(other.loss, 'en', { numeric: true }),
       );
     const groups = [...groupBy(byLoss, ({ names }) => formatPartitions(names))];
     const omitted = groups.slice(sentencesPerEffectMax).flatMap(([, each]) => each);

@@ -71,8 +71,7 @@ export function listActions(steps: readonly DrillStepRecord[]): readonly Recorde
     .map((step) => {
       const { index, startMs, miss } = step;
       const text = nameStepBrokers(step);
-      // A simulated process id means nothing to the user.
-      const detail = miss?.kind === 'failedAction' ? miss.reason.replace(/ with pid \d+$/, '') : step.detail;
+      const detail = miss?.kind === 'failedAction' ? miss.reason : step.detail;
       return { index, startMs, text, state: findActionState(step, steps), detail: text.includes(detail) ? '' : detail };
     });
 }

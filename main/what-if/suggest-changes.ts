@@ -70,7 +70,7 @@ function suggestRisks(
   return setting === undefined ? [] : [withValue(setting, 'leader-only', `“${setting.of}” used acks=1`)];
 }
 
-function suggestStepChanges({ source, steps, verdict }: DrillRunRecord, { harm }: ResultSubject): SuggestedChange[] {
+function suggestStepChanges({ source, steps }: DrillRunRecord, { harm }: ResultSubject): SuggestedChange[] {
   const fileSteps = readEditedDrill(source)?.steps ?? [];
   const verbOf = (step: DrillStepRecord): string => findFailureVerb(fileSteps[positionOf(step)] ?? {}) ?? '';
   const done = listActions(steps).flatMap(({ index, state, text }) => {
@@ -78,11 +78,9 @@ function suggestStepChanges({ source, steps, verdict }: DrillRunRecord, { harm }
     return state === 'done' && step !== undefined ? { ...step, text } : [];
   });
   const worst = [...absenceWords.keys()].flatMap((verb) => done.findLast((step) => verbOf(step) === verb) ?? []);
-  const failures = verdict?.episodes?.flatMap((episode) => episode.failures) ?? [];
-  const clientFailures = failures.flatMap((failure) => (failure.kind === 'client' ? failure.text : []));
-  const faults = done.filter(({ kind, text }) => kind === 'fault' || clientFailures.includes(text));
+  const faults = done.filter(({ kind, disruptsClient }) => kind === 'fault' || disruptsClient);
   // A drill that compares clients does the same to each of them, and the result is about one.
-  const ofClient = faults.filter(({ text }) => text.split(/[\s“”]/).some((word) => word === harm?.client));
+  const ofClient = faults.filter(({ client }) => client !== undefined && client === harm?.client);
   const ranked = [...new Set([...ofClient.slice(0, 1), ...worst, ...ofClient, ...faults, ...done])];
   const changes = ranked.map((step): SuggestedChange => {
     const { index, text, roles = [] } = step;

@@ -8,7 +8,7 @@ import { classifyWriteOutage } from '../results/timeline/client-gaps.ts';
 import { chooseResultSubject } from '../results/timeline/result-subject.ts';
 import { buildDrillTables } from './drill-card-tables.ts';
 import { buildFailureTables } from './failure-card.ts';
-import { describeHarmAndCause, listStatedHarms, type Harm } from './harms.ts';
+import { describeHarmAndCause, listStatedHarms, type Harm, wasStopped } from './harms.ts';
 import { describeShortenedTimeouts, formatWaitCaveat } from './measure-words.ts';
 import { findStatedValue } from './pause-lengths.ts';
 import type { CardRemark, CardTable, ResultCard } from './result-card.ts';
@@ -28,13 +28,10 @@ function buildStoppedHead({ userImpact }: DrillVerdict): Pick<ResultCard, 'headl
   return { headline: userImpact.summary, tone: userImpact.lost.least > 0 ? 'lost' : 'degraded', cause: stop };
 }
 
-/** Runs saved by 0.8.0 or earlier record a stop only through this fixed text. */
-const wasStopped = ({ isStopped, failure }: DrillVerdict): boolean => isStopped ?? failure === 'the run was stopped';
-
 export function buildDrillCard(verdict: DrillVerdict, { lead = null, before }: CardOptions = {}): ResultCard {
   const full = buildDrillResultHeadline(verdict, lead);
-  const { sentence, tone, cause } = (lead === null ? shortenHeadline(verdict) : null) ?? full;
-  const hasStatus = !verdict.passed || (lead === null && full.status !== 'Finished');
+  const { sentence, tone, cause, about } = (lead === null ? shortenHeadline(verdict) : null) ?? full;
+  const hasStatus = !verdict.passed || (lead === null && full.outcome !== 'finished');
   const status = hasStatus ? { text: full.status, hasFailed: !verdict.passed } : undefined;
   const isStopped = wasStopped(verdict) && verdict.disturbance === undefined && verdict.violations.length === 0;
   const head = isStopped
@@ -50,7 +47,7 @@ export function buildDrillCard(verdict: DrillVerdict, { lead = null, before }: C
   return {
     ...head,
     tables: [...tables, ...ofUser.map((table) => ({ ...table, title: `Your ${table.title.toLowerCase()}` }))],
-    remarks: [...(tables.length > 0 ? explainCounts(verdict) : []), ...listRemarks(verdict, tables, sentence)],
+    remarks: [...(tables.length > 0 ? explainCounts(verdict) : []), ...listRemarks(verdict, tables, about)],
     caveats: [
       ...listTimeoutCaveats(verdict),
       ...toCaveats([...listKeyNotes(verdict, []), ...(verdict.original?.leftOut ?? [])]),
@@ -76,7 +73,12 @@ function shortenHeadline(verdict: DrillVerdict): Statement | null {
     safety?.tone === 'ok' &&
     isKeyOf(harm.name, ...pauseMeasures)
   )
-    return { sentence: `${safety.sentence} ${describePause(verdict, harm)}`, tone: 'ok', cause: harm.cause };
+    return {
+      sentence: `${safety.sentence} ${describePause(verdict, harm)}`,
+      tone: 'ok',
+      cause: harm.cause,
+      about: harm,
+    };
   // Without a known cause, the full sentence at least names the failure that came before.
   return harm.cause === null ? null : toStatement(harm);
 }
@@ -100,13 +102,15 @@ function explainCounts({ producers }: DrillVerdict): CardRemark[] {
 }
 
 /** Lists the outcomes that neither a figure nor the headline shows, such as an offline partition. */
-function listRemarks(verdict: DrillVerdict, tables: readonly CardTable[], headline: string): CardRemark[] {
+function listRemarks(verdict: DrillVerdict, tables: readonly CardTable[], stated: Statement['about']): CardRemark[] {
   const shownKeys = new Set(tables.flatMap(({ rows }) => rows.flatMap(({ figures }) => figures.map(({ key }) => key))));
   const harms = verdict.disturbance === undefined ? listStatedHarms(verdict) : [];
+  const isStated = ({ name, kind }: Harm): boolean =>
+    typeof stated === 'object' && stated.name === name && stated.kind === kind;
   const remarks = harms
-    .filter(({ name, predicate }) => !shownKeys.has(name) && !headline.includes(predicate))
+    .filter((harm) => !shownKeys.has(harm.name) && !isStated(harm))
     .map((harm) => ({ sentence: describeHarmAndCause(harm), tone: harm.tone }));
-  if (verdict.userImpact === undefined || verdict.userImpact.summary === headline) return remarks;
+  if (verdict.userImpact === undefined || stated === 'user-impact') return remarks;
   const { summary, lost } = verdict.userImpact;
   return [...remarks, { sentence: summary, tone: lost.most === 0 ? 'ok' : lost.least > 0 ? 'lost' : 'degraded' }];
 }

@@ -1,6 +1,6 @@
 // Describes the harms of a run, and names its outcome.
 
-import type { DrillVerdict } from '../contract/drill-views.ts';
+import type { DrillVerdict, PassOutcome } from '../contract/drill-views.ts';
 import { capitalize } from '../core/format.ts';
 import { type Harm, type HarmEvidence, listHarms } from '../results/timeline/rank-harms.ts';
 import { isKeyOf } from '../contract/measures.ts';
@@ -13,14 +13,27 @@ export const describeHarm = ({ subject, predicate }: Harm): string => `${capital
 export const describeHarmAndCause = (harm: Harm): string =>
   `${describeHarm(harm)}.${harm.cause === null ? '' : ` ${harm.cause}`}`;
 
-/** Names the outcome of a run whose expectations all held. A loss is as expected only if an expectation covers it. */
+export const passLabels: Readonly<Record<PassOutcome, string>> = {
+  passed: 'Passed',
+  'as-expected': 'As expected',
+  'passed-despite-loss': 'Passed despite a loss',
+  finished: 'Finished',
+  reproduced: 'Reproduced',
+  fixed: 'Fixed',
+};
+
+/** Runs saved by 0.8.0 or earlier record a stop only through this fixed text. */
+export const wasStopped = ({ isStopped, failure }: DrillVerdict): boolean =>
+  isStopped ?? failure === 'the run was stopped';
+
+/** Returns the outcome of a run whose expectations all held. A loss is as expected only if an expectation covers it. */
 export function classifyPass(
   verdict: HarmEvidence & Pick<DrillVerdict, 'expectations' | 'isOutage' | 'userImpact'>,
-): 'Passed' | 'As expected' | 'Passed despite a loss' | 'Finished' | 'Reproduced' | 'Fixed' {
+): PassOutcome {
   const userLoss = verdict.userImpact?.lost;
-  if (userLoss && userLoss.most !== 0) return userLoss.least > 0 ? 'Passed despite a loss' : 'Finished';
+  if (userLoss && userLoss.most !== 0) return userLoss.least > 0 ? 'passed-despite-loss' : 'finished';
   // Every run is checked for violations. Without an expectation of its own, it had nothing to pass.
-  if (verdict.expectations.every(({ measure }) => measure === 'violations')) return 'Finished';
+  if (verdict.expectations.every(({ measure }) => measure === 'violations')) return 'finished';
   const harms = listHarms(verdict);
   // An outage's drill demands a harm, whereas its remedy only sets limits.
   const demanded = verdict.expectations
@@ -28,13 +41,13 @@ export function classifyPass(
     .map(({ measure }) => measure);
   const demandedHarms = harms.filter(({ measure, name }) => demanded.includes(measure) || demanded.includes(name));
   const demandsSlowness = demanded.some((measure) => isKeyOf(measure, 'maxLag', 'latencyP99Ms'));
-  if (verdict.isOutage && (demandedHarms.length > 0 || demandsSlowness)) return 'Reproduced';
+  if (verdict.isOutage && (demandedHarms.length > 0 || demandsSlowness)) return 'reproduced';
   const losses = harms.filter(({ tone }) => tone === 'lost');
   const expected = verdict.expectations.map(({ measure }) => measure);
   if (losses.length > 0)
     return losses.every(({ measure, name }) => expected.includes(measure) || expected.includes(name))
-      ? 'As expected'
-      : 'Passed despite a loss';
-  if (demandedHarms.some(({ kind }) => kind === 'records')) return 'As expected';
-  return verdict.isOutage ? 'Fixed' : 'Passed';
+      ? 'as-expected'
+      : 'passed-despite-loss';
+  if (demandedHarms.some(({ kind }) => kind === 'records')) return 'as-expected';
+  return verdict.isOutage ? 'fixed' : 'passed';
 }

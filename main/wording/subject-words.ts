@@ -12,12 +12,19 @@ import { unverifiedText } from './measure-words.ts';
 import { findStatedValue } from './pause-lengths.ts';
 import { groupBy } from '../core/group-by.ts';
 
-export type Statement = { readonly sentence: string; readonly tone: StatusColor; readonly cause: string | null };
+export type Statement = {
+  readonly sentence: string;
+  readonly tone: StatusColor;
+  readonly cause: string | null;
+  /** The fact that the sentence states in full, so that nothing beside it needs to repeat it. */
+  readonly about?: Pick<Harm, 'name' | 'kind'> | 'user-impact' | undefined;
+};
 
 export const toStatement = (harm: Harm): Statement => ({
   sentence: `${describeHarm(harm)}.`,
   tone: harm.tone,
   cause: harm.cause,
+  about: harm,
 });
 
 /** Returns each sentence with its cause, unless the headline or an earlier line has stated that cause. */
@@ -45,7 +52,7 @@ export function describeSubject(verdict: DrillVerdict, { harm, failure }: Result
   const trigger = describeTrigger(verdict, harm, failure);
   if (trigger === null) return toStatement(harm);
   // A predicate that has a second clause, such as "until the clean-up", cannot take another at its end.
-  const sentence = harm.predicate.includes(', ')
+  const sentence = harm.hasSecondClause
     ? `After ${trigger}, ${harm.subject} ${harm.predicate}.`
     : `${describeHarm(harm)} after ${trigger}.`;
   return { ...toStatement(harm), sentence };

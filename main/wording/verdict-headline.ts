@@ -1,7 +1,7 @@
 // Builds the opening of a result: one sentence, its cause, and a line for everything else that happened. Its tones show
 // what happened to the clients and their data, and not whether the drill passed.
 
-import type { DrillVerdict } from '../contract/drill-views.ts';
+import type { DrillVerdict, PassOutcome } from '../contract/drill-views.ts';
 import {
   areClientsHealthy,
   describeIncidentOutcome,
@@ -9,7 +9,7 @@ import {
   incidentCauses,
   type IncidentReport,
 } from '../contract/incident-views.ts';
-import { classifyPass, listStatedHarms } from './harms.ts';
+import { classifyPass, listStatedHarms, passLabels } from './harms.ts';
 import { formatDuration, capitalize } from '../core/format.ts';
 import type { StatusColor } from '../results/timeline/lane-types.ts';
 import { formatMeasureLabel } from './measure-words.ts';
@@ -33,6 +33,8 @@ type Clause = { readonly text: string; readonly tone: StatusColor };
 type DrillResultHeadline = Statement & {
   /** A short status, such as `Passed`, `Failed`, `Found and fixed` or `As predicted`. */
   readonly status: string;
+  /** The value that `status` words. Absent if a watch, a rehearsal or an incident has a status of its own. */
+  readonly outcome?: PassOutcome | 'failed' | 'disturbed';
   readonly others: readonly Statement[];
   /** The failed expectations. Empty if the run did not finish. */
   readonly unmet: readonly string[];
@@ -63,6 +65,7 @@ export function buildDrillResultHeadline(verdict: DrillVerdict, lead: ResultLead
   return {
     ...headline,
     sentence: userImpact.summary,
+    about: 'user-impact',
     tone: isBad ? 'lost' : 'degraded',
     cause: null,
     others: [{ sentence, tone, cause }, ...others],
@@ -78,13 +81,20 @@ function describeOwnClients(verdict: DrillVerdict, lead: ResultLead | null): Dri
   }
   if (verdict.disturbance !== undefined) {
     const sentence = `${describeDisturbance(verdict.disturbance)}.`;
-    return { ...empty, status: 'Disturbed', sentence, tone: 'degraded', output: failure };
+    return { ...empty, outcome: 'disturbed', status: 'Disturbed', sentence, tone: 'degraded', output: failure };
   }
   const harms = listStatedHarms(verdict);
   const common = { ...empty, others: harms.map(toStatement), notes: listKeyNotes(verdict, harms) };
   if (failure !== null) {
     const { reason, output } = splitRunFailure(failure);
-    return { ...common, status: 'Failed', sentence: `The run did not finish: ${reason}.`, tone: 'lost', output };
+    return {
+      ...common,
+      outcome: 'failed',
+      status: 'Failed',
+      sentence: `The run did not finish: ${reason}.`,
+      tone: 'lost',
+      output,
+    };
   }
   const unmet = describeUnmet(verdict);
   if (incident)
@@ -100,7 +110,9 @@ function describeOwnClients(verdict: DrillVerdict, lead: ResultLead | null): Dri
       unmet,
     };
   }
-  return { ...common, unmet, status: passed ? classifyPass(verdict) : 'Failed', ...describeRun(verdict, lead) };
+  const outcome = passed ? classifyPass(verdict) : 'failed';
+  const status = outcome === 'failed' ? 'Failed' : passLabels[outcome];
+  return { ...common, unmet, outcome, status, ...describeRun(verdict, lead) };
 }
 
 function describeRun(verdict: DrillVerdict, lead: ResultLead | null): Statement & Pick<DrillResultHeadline, 'others'> {
@@ -119,7 +131,12 @@ function describeRun(verdict: DrillVerdict, lead: ResultLead | null): Statement 
   if (lead === null || ![harm.name, harm.measure].includes(lead.measure)) return { ...statement, others };
   // The requested sentence has a number of records, but not the length of a pause.
   const length = isDurationKey(harm.measure) ? [describeLengthOnly(verdict, harm)] : [];
-  return { ...statement, sentence: lead.sentence, others: [...length, ...others] };
+  return {
+    ...statement,
+    sentence: lead.sentence,
+    about: isDurationKey(harm.measure) ? undefined : harm,
+    others: [...length, ...others],
+  };
 }
 
 /** An incident's status already shows whether its fault was found and fixed. */

@@ -278,7 +278,7 @@ export class Supervisor implements ClusterControlOperations {
     const broker = this.#broker(brokerId);
     this.#requireNotStopping();
     if (broker.isAlive) {
-      throw new ClusterError('BROKER_RUNNING', `${broker.name} is already running with pid ${broker.process?.pid}`);
+      throw new ClusterError('BROKER_RUNNING', `${broker.name} is already running`);
     }
     this.#start(broker, 'broker.start');
     await broker.waitUntilUnfenced(this.#awake.clock.monotonicMs() + this.#startTimeoutMs);

@@ -4,6 +4,7 @@ import type { DiagramMark } from '../../contract/drill-diagram.ts';
 import type { FaultKind } from '../../core/faults.ts';
 import type { BrokerActionKind, DrillAction, PlannedStep } from '../drill-plan.ts';
 import type { BrokerRole } from '../roles.ts';
+import { groupBy } from '../../core/group-by.ts';
 
 export type BrokerFault = {
   readonly target: BrokerRole | { readonly kind: 'all' };
@@ -91,13 +92,16 @@ function describeAction(action: DrillAction): readonly Omit<BrokerFault, 'writes
   ];
 }
 
+/** `plural` is set if the subject is a role that several brokers can have. */
+export type FaultPhrase = { readonly subject: string; readonly plural?: string; readonly words: string };
+
 /** Joins the targets that suffer the same failure, as in "2 followers frozen, leader killed". */
-export function captionFaults(faults: readonly { readonly subject: string; readonly words: string }[]): string {
+export function captionFaults(faults: readonly FaultPhrase[]): string {
   const phrases = [...new Set(faults.map(({ words }) => words))].map((words) => {
-    const subjects = faults.filter((fault) => fault.words === words).map(({ subject }) => subject);
-    const counted = [...new Set(subjects)].map((subject) => {
-      const count = subjects.filter((each) => each === subject).length;
-      return count === 1 || subject.includes(' ') ? subject : `${count} ${subject}s`;
+    const alike = faults.filter((fault) => fault.words === words);
+    const counted = [...groupBy(alike, ({ subject }) => subject)].map(([subject, same]) => {
+      const plural = same[0]?.plural;
+      return same.length === 1 || plural === undefined ? subject : `${same.length} ${plural}`;
     });
     return `${counted.join(' and ')} ${words}`;
   });

@@ -4,7 +4,7 @@ import { diagramCellsMax, type DiagramRow, type DrillDiagram } from '../../contr
 import { alternateRacks, listBrokerIdsInRack } from '../../core/racks.ts';
 import { rotateReplicas } from '../drill-admin.ts';
 import type { DrillPlan, TopicPlan } from '../drill-plan.ts';
-import { type BrokerFault, captionFaults, isDown } from './broker-faults.ts';
+import { type BrokerFault, captionFaults, isDown, type FaultPhrase } from './broker-faults.ts';
 import { listReaders, listWriters } from './diagram-clients.ts';
 
 type Replica = {
@@ -33,13 +33,13 @@ export function drawReplicas(plan: DrillPlan, allFaults: readonly BrokerFault[])
   const scene = createScene(plan, faults);
   if (scene === null) return null;
   const controllerFaults: BrokerFault[] = [];
-  const phrases: { subject: string; words: string }[] = [];
+  const phrases: FaultPhrase[] = [];
   for (const fault of faults) {
     const hit = findTargets(scene, fault);
     if (hit === null || hit.length === 0) return null;
     if (hit === 'controller') controllerFaults.push(fault);
     else for (const replica of hit) replica.faults.push(fault);
-    phrases.push({ subject: hit === 'controller' ? hit : nameTarget(fault, hit), words: fault.words });
+    phrases.push({ ...(hit === 'controller' ? nameRole(hit) : nameTarget(fault, hit)), words: fault.words });
   }
   const rowsOf = (name: string) =>
     scene.replicas.flatMap(({ topic, isLeader }, index) => (isLeader && topic.name === name ? index : []));
@@ -137,12 +137,14 @@ function findTargets(scene: Scene, { target, mark }: BrokerFault): readonly Repl
   return replicas.filter(({ brokerId }) => listIds(plan, target).includes(brokerId ?? -1));
 }
 
-function nameTarget({ target }: BrokerFault, [replica]: readonly Replica[]): string {
-  if (target.kind === 'all') return 'brokers';
-  if (target.kind === 'rack') return `rack ${target.name}`;
-  if (target.kind === 'controller') return 'leader, also the controller,';
-  if (replica?.isLeader) return 'leader';
-  return target.kind === 'leader' ? 'successor' : 'follower';
+const nameRole = (subject: string) => ({ subject, plural: `${subject}s` });
+
+function nameTarget({ target }: BrokerFault, [replica]: readonly Replica[]): Omit<FaultPhrase, 'words'> {
+  if (target.kind === 'all') return { subject: 'brokers' };
+  if (target.kind === 'rack') return { subject: `rack ${target.name}` };
+  if (target.kind === 'controller') return { subject: 'leader, also the controller,' };
+  if (replica?.isLeader) return nameRole('leader');
+  return nameRole(target.kind === 'leader' ? 'successor' : 'follower');
 }
 
 function drawReplica({ plan, replicas }: Scene, replica: Replica): DiagramRow {

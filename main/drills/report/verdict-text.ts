@@ -70,14 +70,14 @@ function joinParagraphs(paragraphs: readonly Paragraph[]): string {
 }
 
 function listOpeningParagraphs(verdict: DrillVerdict): Paragraph[] {
-  const { status, sentence, cause, others, notes, output } = buildDrillResultHeadline(verdict);
-  const outcome = status === 'Finished' || status === 'Disturbed' ? status : verdict.passed ? 'Passed' : 'Failed';
-  const qualifiers = `${verdict.isSimulated ? 'Simulated. ' : ''}${status === outcome ? '' : `${status}. `}`;
+  const { status, outcome, sentence, cause, others, notes, output } = buildDrillResultHeadline(verdict);
+  const label = outcome === 'finished' || outcome === 'disturbed' ? status : verdict.passed ? 'Passed' : 'Failed';
+  const qualifiers = `${verdict.isSimulated ? 'Simulated. ' : ''}${status === label ? '' : `${status}. `}`;
   const comparison = compareWithOriginal(verdict).map(
     ({ label, original, drill }) => `  ${label}: ${original} originally, ${drill} in this drill`,
   );
   return [
-    [`${outcome.toUpperCase()}  ${qualifiers}${sentence}`, ...(cause === null ? [] : [cause])],
+    [`${label.toUpperCase()}  ${qualifiers}${sentence}`, ...(cause === null ? [] : [cause])],
     output === null ? [] : [output],
     withNewCauses(others, cause).map((line) => `• ${line}`),
     notes,

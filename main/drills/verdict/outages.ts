@@ -9,6 +9,7 @@ import type { DrillPlan } from '../drill-plan.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import { lengthOf, splitAtProgress, type FinishedPeriod, type PauseMeters } from '../../clients/pause-meter.ts';
 import { groupBy } from '../../core/group-by.ts';
+import { clientDisruptionActions, clientFailureActions } from '../../contract/drill-steps.ts';
 
 export type PartitionPeriod = Pick<ClientOutage, 'partition' | 'fromMs' | 'toMs'>;
 
@@ -53,20 +54,6 @@ function toRunTime({ fromMs, toMs }: FinishedPeriod, originMs: number): Finished
   return { fromMs: Math.round(fromMs - originMs), toMs: Math.round(toMs - originMs) };
 }
 
-const clientFailureActions: ReadonlySet<string> = new Set([
-  'crashMember',
-  'stopMember',
-  'hangMember',
-  'crashCopier',
-  'freezeCopier',
-  'poison',
-  'disturb',
-  'killProgram',
-  'resetOffsets',
-  'recreateTopic',
-  'addPartitions',
-]);
-
 type PlannedAndRecordedSteps = Pick<DrillVerdictInput, 'steps'> & { readonly plan: Pick<DrillPlan, 'steps'> };
 
 function listStepsWith(
@@ -80,7 +67,7 @@ function listStepsWith(
 
 /** Returns the steps that can pause a client while the cluster is healthy, such as a consumer's crash or restart. */
 export function listClientDisruptions(run: PlannedAndRecordedSteps): DrillVerdictInput['steps'] {
-  return listStepsWith(new Set([...clientFailureActions, 'restartClient', 'addMember']), run);
+  return listStepsWith(clientDisruptionActions, run);
 }
 
 /** Returns the start time of the first step that injects a fault or makes a client fail, or 0 if there is none. */

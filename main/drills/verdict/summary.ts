@@ -15,15 +15,15 @@ import {
 } from '../../wording/measure-words.ts';
 import { splitRunFailure } from '../../wording/verdict-headline.ts';
 import type { DrillMeasures } from './measures.ts';
-import { classifyPass, listHarms } from '../../wording/harms.ts';
+import { classifyPass, listHarms, passLabels } from '../../wording/harms.ts';
 import { isKeyOf } from '../../contract/measures.ts';
 
 /** The summary names this many failed expectations and counts the rest. Every report lists them all below it. */
 const namedExpectationsMax = 2;
 
 const summaryOpenings: Partial<Record<ReturnType<typeof classifyPass>, string>> = {
-  Passed: 'As expected',
-  Finished: 'No expectations',
+  passed: 'As expected',
+  finished: 'No expectations',
 };
 
 export function summarizeVerdict(
@@ -49,7 +49,7 @@ export function summarizeVerdict(
   const pass = classifyPass({ measures, producers, expectations, ...facts });
   const harms = listHarms({ measures, producers, episodes, ...facts });
   // The worst lasting harm comes first, unless a failed expectation does.
-  const worst = broken.length > 0 ? undefined : harms.find(({ kind }) => kind !== 'pause' || pass === 'Reproduced');
+  const worst = broken.length > 0 ? undefined : harms.find(({ kind }) => kind !== 'pause' || pass === 'reproduced');
   const unresolved = harms.find((harm) => harm.kind === 'unresolved' && worst?.kind !== 'unresolved');
   // Report consumer failures in addition to the producers' record counts. Those counts do not reveal a record that was
   // stored but never processed.
@@ -61,7 +61,7 @@ export function summarizeVerdict(
     ...(pauseMs === 0 || isPauseNamed ? [] : [describeLongestResultPause(pauseMs, episodes)]),
   ].join('; ');
   const outcome = incident === null ? null : describeIncidentOutcome(incident);
-  if (broken.length === 0) return `${outcome ?? summaryOpenings[pass] ?? pass}: ${counted}.`;
+  if (broken.length === 0) return `${outcome ?? summaryOpenings[pass] ?? passLabels[pass]}: ${counted}.`;
   const reasons = named.map(
     ({ measure, expected, actual }) =>
       `${formatMeasureLabel(measure)}: ${formatMeasureValue(measure, actual)}, expected ${expected}`,

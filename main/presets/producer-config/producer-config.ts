@@ -320,13 +320,16 @@ function judgeProducer(
       reason: null,
     };
   });
+  const summarized = verdict === 'unknown' ? doubt : refusal;
   const isRunnable = (verdict === 'safe' || verdict === 'unsafe') && resolution.rejections.length === 0;
   return {
     verdict,
     summary,
     risks,
     settings,
-    problems,
+    problems: problems.map((each) =>
+      each.message === summarized?.message ? { ...each, isInSummary: true as const } : each,
+    ),
     assumptions: [
       ...(topic === undefined
         ? ['The topic has 3 replicas and min.insync.replicas=2. Kafka’s default of 1 can lose acknowledged records.']

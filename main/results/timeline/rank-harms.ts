@@ -32,6 +32,8 @@ export type Harm = {
   /** The two parts of a clause such as "producer “shop” gave up on 3 records". */
   readonly subject: string;
   readonly predicate: string;
+  /** Whether the predicate continues after a comma, as in "was paused for 3 s, until the clean-up". */
+  readonly hasSecondClause?: boolean;
   readonly cause: string | null;
 };
 
@@ -167,12 +169,29 @@ function listOutages(evidence: HarmEvidence): Harm[] {
         const { subject, verb } = nameSubject(each, 'unresolved', evidence);
         const predicate = `${verb} ${isLongest ? state : usualState} for ${formatDuration(lastedMs)}, until ${end}${isLongest ? others : ''}`;
         const cause = isLongest ? each.cause : null;
-        harms.push({ ...each, subject, kind: 'unresolved', tone: 'degraded', lastedMs, predicate, cause });
+        harms.push({
+          ...each,
+          subject,
+          kind: 'unresolved',
+          tone: 'degraded',
+          lastedMs,
+          predicate,
+          hasSecondClause: true,
+          cause,
+        });
       }
       if (lastedMs === undefined || hadLongerOutage.includes(each.name)) {
         const { subject, verb } = nameSubject(each, 'pause', evidence);
-        const predicate = `${lastedMs === undefined ? verb : 'had earlier been'} ${state} for ${describeLength(each, evidence)}${others}`;
-        harms.push({ ...each, subject, kind: 'pause', tone: 'degraded', predicate });
+        const { length, sequel = '' } = describeLength(each, evidence);
+        const predicate = `${lastedMs === undefined ? verb : 'had earlier been'} ${state} for ${length}${sequel}${others}`;
+        harms.push({
+          ...each,
+          subject,
+          kind: 'pause',
+          tone: 'degraded',
+          predicate,
+          hasSecondClause: sequel + others !== '',
+        });
       }
     }
   }
@@ -196,14 +215,17 @@ function nameSubject(
 }
 
 /** A producer's measure also includes the slow writes around its pause. */
-function describeLength({ measure, client, value }: Measured, { producers }: HarmEvidence): string {
+function describeLength(
+  { measure, client, value }: Measured,
+  { producers }: HarmEvidence,
+): { readonly length: string; readonly sequel?: string } {
   const producer = producers.find((each) => each.producer === client);
-  if (measure !== 'writesUnavailableMs' || producer === undefined) return formatDuration(value);
-  const pause = formatDuration(producer.unavailableMs);
+  if (measure !== 'writesUnavailableMs' || producer === undefined) return { length: formatDuration(value) };
+  const length = formatDuration(producer.unavailableMs);
   const restMs = value - producer.unavailableMs;
-  if (restMs < pauseMsMin) return pause;
+  if (restMs < pauseMsMin) return { length };
   const restState = classifyWriteOutage(producer) === 'slow' ? 'paused or slow' : 'slow';
-  return `${pause}, and ${restState} for another ${formatDuration(restMs)}`;
+  return { length, sequel: `, and ${restState} for another ${formatDuration(restMs)}` };
 }
 
 /** Returns the state of a producer or a reading group with its partitions, since it may have kept using the others. */
@@ -289,6 +311,7 @@ function listBacklogs(evidence: HarmEvidence): Harm[] {
       kind: 'unresolved',
       tone: 'degraded',
       predicate: `fell ${plural(each.value, 'record')} behind, and had not caught up when the producers stopped`,
+      hasSecondClause: true,
     }));
 }
 

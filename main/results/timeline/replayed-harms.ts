@@ -49,12 +49,15 @@ export function findHarmSoFar(
 /** States the worst harm of a finished run. A pause that has ended is not part of the run's last moment. */
 export function describeEnding(run: DrillReplayData): {
   readonly text: string;
+  readonly leadIn?: string;
   readonly tone: 'plain' | 'degraded' | 'lost';
 } {
   const harm = listRunHarms(run).find(({ kind }) => kind !== 'pause');
   if (harm === undefined) return { tone: 'plain', text: 'The run is over.' };
+  const leadIn = 'The run is over. ';
   return {
     tone: harm.tone === 'lost' ? 'lost' : 'degraded',
-    text: `The run is over. ${capitalize(harm.subject)} ${harm.predicate}.`,
+    leadIn,
+    text: `${leadIn}${capitalize(harm.subject)} ${harm.predicate}.`,
   };
 }

@@ -11,9 +11,6 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   const { runs }: { runs: readonly DrillRunSummary[] } = $props();
-  /** The stored summary words a stop as a failure. */
-  const summaryOf = ({ summary }: Row): string =>
-    summary.replace(/The run failed: the run was stopped/, 'The run was stopped');
   const { router, appPreferences } = getPage();
   const rows = $derived([...runs, ...listBranches(appPreferences)].sort((a, b) => b.startedWallMs - a.startedWallMs));
   type Row = (typeof rows)[number];
@@ -36,7 +33,7 @@
       text: (run) => `${(run.elapsedMs / 1000).toFixed(1)} s`,
       sortBy: (run) => run.elapsedMs,
     },
-    { id: 'summary', label: 'Verdict', width: 300, grow: true, quiet: true, cell: wrapped, text: summaryOf },
+    { id: 'summary', label: 'Verdict', width: 300, grow: true, quiet: true, cell: wrapped, text: (run) => run.summary },
   ];
 </script>
 
@@ -52,7 +49,7 @@
   />{run.status ?? runStateLabels[shown]}
 {/snippet}
 {#snippet wrapped(run: Row, columnId: string)}
-  {@const text = columnId === 'title' ? run.title : summaryOf(run)}
+  {@const text = columnId === 'title' ? run.title : run.summary}
   <span class="wrapped" data-tip={text}>{text}</span>
 {/snippet}
 {#snippet empty()}

@@ -61,15 +61,13 @@
   {#each rows as { step, text, detail, state } (step.index)}
     {@const isChanged = !step.isCleanUp && positionOf(step) === changed?.position}
     {@const isLeftOut = state === 'skipped' || state === 'unneeded'}
-    {@const hasNoEffect = detail.startsWith('no effect')}
+    {@const hasNoEffect = step.hasNoEffect === true}
     {@const note = isLeftOut ? '' : state === 'done' && !hasNoEffect ? findRole(step) : detail}
     <li aria-current={step === current ? 'step' : undefined} class:changed={isChanged}>
-      {#if isLeftOut || hasNoEffect}<StateGlyph
-          shape="ring"
-          tone="muted"
-        />{:else if text.startsWith('Freeze ')}<StateGlyph shape="snow" tone="frozen" />{:else}<StateGlyph
-          {...glyphs[step.kind]}
-        />{/if}
+      {#if isLeftOut || hasNoEffect}<StateGlyph shape="ring" tone="muted" />{:else if step.isFreeze}<StateGlyph
+          shape="snow"
+          tone="frozen"
+        />{:else}<StateGlyph {...glyphs[step.kind]} />{/if}
       <span class="what">
         {#if onseek}
           <button

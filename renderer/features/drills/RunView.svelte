@@ -94,9 +94,7 @@
     const before = openBefore({ topic, partition }, fork.atMs, 'the change that the what-if makes');
     // If nothing happens after the change, the stage rests where the original run showed its effect.
     // It rests at the end instead if a step had no effect, because the caption would announce that step.
-    const fallbackMs = run.steps.some(({ detail }) => detail.startsWith('no effect'))
-      ? Math.floor(run.elapsedMs)
-      : effectMs;
+    const fallbackMs = run.steps.some(({ hasNoEffect }) => hasNoEffect) ? Math.floor(run.elapsedMs) : effectMs;
     return { ...before, effectMs: [own.effectMs, fallbackMs].find((each) => each > fork.atMs) ?? before.effectMs };
   });
   const atMs = $derived(Math.min(Number(place.query('at') || opening.effectMs) || 0, fork?.lengthMs ?? run.elapsedMs));

@@ -42,9 +42,7 @@
       >{/each}
   </div>
 {/if}
-{#each check.problems.filter(({ message }) => !check.summary.includes(message)) as { message }, index (index)}<p
-    class="problem"
-  >
+{#each check.problems.filter(({ isInSummary }) => !isInSummary) as { message }, index (index)}<p class="problem">
     {message}
   </p>{/each}
 {#if fix && fix.lines.length > 0}

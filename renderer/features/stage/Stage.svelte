@@ -82,8 +82,7 @@
       stage.partitionCount === 1 &&
       [...layout.brokers].every(([id, box]) => id < 100 && box.width >= 560),
   );
-  /** The sentences of the caption that lead up to its last one, which is emphasized. */
-  const captionLeadIn = $derived(/^.*\. (?=[A-Z])/.exec(stage.caption.text)?.[0] ?? '');
+  const captionLeadIn = $derived(stage.caption.leadIn ?? '');
   const sides = $derived([
     {
       title: 'Producers',

@@ -37,9 +37,7 @@
     const crownWidth = !broker.isController ? 0 : box.width < 400 ? 32 : 92;
     const replicaWidth = hasOneHeader && replica ? 220 : 0;
     const saturated = isSaturated ? [{ text: 'Saturated', tone: 'degraded' } as const] : [];
-    // A vote could be mistaken for a vote for the partition's leader, so a wide card states its purpose.
-    const vote =
-      box.width >= 400 && broker.vote?.startsWith('Voted for broker') ? `${broker.vote} as controller` : broker.vote;
+    const vote = box.width >= 400 ? (broker.wideVote ?? broker.vote) : broker.vote;
     return fitLabels(
       [...brokerLabels({ ...broker, vote }), ...saturated],
       box.width - nameAndButtonWidth - crownWidth - replicaWidth,

@@ -83,7 +83,7 @@
   {/each}
 </svg>
 {#each linkShapes as { link, shape }, index (link.key)}
-  {@const text = linkLabel(link)}
+  {@const text = link.shortLabel ?? linkLabel(link)}
   <!-- The clients of a broker share one place for the label of a fault. -->
   {@const isCovered = linkShapes.some(
     ({ shape: { label } }, other) => other > index && label.x === shape.label.x && label.y === shape.label.y,
@@ -100,7 +100,7 @@
     style:max-width="{shape.label.widthMax}px"
     style:top="{shape.label.y}px"
     onclick={(event: MouseEvent) => event.currentTarget instanceof HTMLElement && onopen?.(link, event.currentTarget)}
-    >{link.state === 'cut' ? '✕ ' : ''}{text.replace('cut one', 'one') || '⋯'}</svelte:element
+    >{link.state === 'cut' ? '✕ ' : ''}{text || '⋯'}</svelte:element
   >
 {/each}
 

@@ -79,10 +79,11 @@ function chooseCaption(input: StageInput, scene: Scene): StageCaption {
   return caption(state.tone, latest.text, blocked || (state.tone === 'lost' ? state.text : ''));
 }
 
-const caption = (tone: StageStatusColor, ...sentences: readonly string[]): StageCaption => ({
-  tone,
-  text: sentences.filter((sentence) => sentence !== '').join(' '),
-});
+function caption(tone: StageStatusColor, ...parts: readonly string[]): StageCaption {
+  const statements = parts.filter((part) => part !== '');
+  const text = statements.join(' ');
+  return statements.length > 1 ? { tone, text, leadIn: `${statements.slice(0, -1).join(' ')} ` } : { tone, text };
+}
 
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 

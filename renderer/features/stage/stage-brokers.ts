@@ -18,7 +18,7 @@ import {
 } from './stage-state.ts';
 import { failureLabels, labelFault } from './stage-faults.ts';
 import type { EpisodeFailure } from '../../../main/contract/episode-views.ts';
-import { nodeNamerOf, type NodeNamer } from '../../../main/core/nodes.ts';
+import { nodeNamerOf, type NodeNamer, controllerIdsOf, createNodeNamer } from '../../../main/core/nodes.ts';
 
 /**
  * How long the diagram shows the votes of a controller election. The election itself takes only milliseconds, too short
@@ -84,7 +84,7 @@ export function buildStageBrokers(
       isDedicatedController,
       isIsolated: isIsolated(id),
       session: isDedicatedController ? null : estimateSession(id, input, facts),
-      vote: describeVote(id, facts, input.nowMs, nameNodes),
+      ...describeVote(id, facts, input.nowMs, controllerIdsOf(input.cluster.facts)),
       faults: [
         ...labelProblems(id, failures, facts),
         ...labelUndrawnLinkFaults(id, isIsolated(id) ? [] : connected, links, input, facts, nameNodes),
@@ -157,16 +157,25 @@ function estimateSession(
   return { leftMs: Math.max(0, Math.max(silentMs, facts.controllerSinceMs) + timeoutMs - nowMs), timeoutMs };
 }
 
-function describeVote(id: number, facts: ClusterStateFromEvents, nowMs: number, nameNodes: NodeNamer): string | null {
-  if (facts.processes.get(id) !== 'running') return null;
-  if (nowMs - (facts.preVotesMs.get(id) ?? -Infinity) < votesShownMs) return 'Pre-vote for controller';
+function describeVote(
+  id: number,
+  facts: ClusterStateFromEvents,
+  nowMs: number,
+  controllerIds: readonly number[],
+): Pick<StageBrokerState, 'vote' | 'wideVote'> {
+  if (facts.processes.get(id) !== 'running') return { vote: null };
+  if (nowMs - (facts.preVotesMs.get(id) ?? -Infinity) < votesShownMs) return { vote: 'Pre-vote for controller' };
   const election = recentElection(facts, nowMs);
-  if (election === null) return null;
-  if (election.candidate !== id) return election.voters.has(id) ? `Voted for ${nameNodes(election.candidate)}` : null;
+  if (election === null || (election.candidate !== id && !election.voters.has(id))) return { vote: null };
+  if (election.candidate !== id) {
+    const vote = `Voted for ${createNodeNamer(controllerIds)(election.candidate)}`;
+    // A vote for a broker could be mistaken for a vote for the partition's leader.
+    return controllerIds.includes(election.candidate) ? { vote } : { vote, wideVote: `${vote} as controller` };
+  }
   const voters = [...new Set([id, ...election.voters])].sort((one, other) => one - other);
-  if (!election.isWon) return 'Candidate for controller';
+  if (!election.isWon) return { vote: 'Candidate for controller' };
   // A poll of a connected cluster shows the winner, but no votes.
-  return voters.length > 1 ? `Elected by ${formatList(voters)}` : 'Elected';
+  return { vote: voters.length > 1 ? `Elected by ${formatList(voters)}` : 'Elected' };
 }
 
 /** Returns the labels of a broker's failures and faults, other than its process state and its network faults. */

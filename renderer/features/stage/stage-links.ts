@@ -93,6 +93,7 @@ function finishLink(link: Traffic, facts: ClusterStateFromEvents): StageLink {
     fromBroker: flows ? fromBroker : 0,
     state: fault?.state ?? (link.isIdle ? 'idle' : !isAlive || link.isStalled ? 'blocked' : activeState),
     label: fault?.label ?? null,
+    shortLabel: networkFault?.shortLabel,
   };
 }
 
@@ -100,13 +101,13 @@ export function faultOn(
   { faults }: ClusterStateFromEvents,
   one: LinkEnd,
   other: number,
-): Pick<StageLink, 'state' | 'label'> | null {
+): Pick<StageLink, 'state' | 'label' | 'shortLabel'> | null {
   if (faults.length === 0) return null;
   const forward = computeLinkCondition(faults, one, other);
   const reverse = computeLinkCondition(faults, other, one);
   if (forward.isRefused || reverse.isRefused) return { state: 'cut', label: 'refused' };
-  if (forward.isCut || reverse.isCut)
-    return { state: 'cut', label: forward.isCut && reverse.isCut ? 'cut' : 'cut one way' };
+  if (forward.isCut && reverse.isCut) return { state: 'cut', label: 'cut' };
+  if (forward.isCut || reverse.isCut) return { state: 'cut', label: 'cut one way', shortLabel: 'one way' };
   const [fault] = [...linkConditionToFaults(forward), ...linkConditionToFaults(reverse)];
   return fault === undefined ? null : { state: 'slow', label: formatNetworkFaultLabel(fault) };
 }

@@ -167,6 +167,8 @@ export type StageBrokerState = {
   readonly session: { readonly leftMs: number; readonly timeoutMs: number } | null;
   /** A label for the broker's role in a current or recent controller election, such as "Voted for broker 2". */
   readonly vote: string | null;
+  /** The same label for a wide card, if it differs. */
+  readonly wideVote?: string;
   /** Labels of the broker's active faults, except for network faults that are shown on a link. */
   readonly faults: readonly StageStatusLabel[];
   /** The records per second that producers write to this broker's partitions of the topic. */
@@ -202,11 +204,18 @@ export type StageLink = {
   readonly state: 'idle' | 'open' | 'blocked' | 'misdirected' | 'stalled' | 'slow' | 'cut';
   /** The name of the network fault on the link, or null if it has none. */
   readonly label: string | null;
+  /** Replaces `label` beside the sign of a cut. */
+  readonly shortLabel?: string | undefined;
 };
 
 export type StageStatusLabel = { readonly text: string; readonly tone: StageStatusColor };
 
-export type StageCaption = { readonly text: string; readonly tone: StageStatusColor };
+export type StageCaption = {
+  readonly text: string;
+  /** The start of `text`, which leads up to its emphasized last statement. */
+  readonly leadIn?: string;
+  readonly tone: StageStatusColor;
+};
 
 export type StageState = {
   readonly topic: string;

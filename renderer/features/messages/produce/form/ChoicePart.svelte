@@ -15,7 +15,7 @@
     onchange: (next: Json | undefined) => void;
     inner: NestedFieldSnippet;
   };
-  const { type, value, label, absent, problem, onchange, inner }: Props = $props();
+  const { type, value, label, absent, problem, onchange, inner, isRoot = false }: Props = $props();
   const options = $derived(type.options());
   const chosen = $derived(value === undefined ? null : type.chosen(value));
   const index = $derived(chosen?.index ?? -1);
@@ -67,6 +67,7 @@
       type: option,
       value: index === shownIndex ? chosen?.value : undefined,
       label,
+      isRoot,
       absent: value === undefined || option.kind === 'truth' || option.kind === 'enum' ? absent : 'null',
       problem: innerProblem,
       onchange: (next) => onchange(next === undefined ? undefined : type.written(shownIndex, next)),

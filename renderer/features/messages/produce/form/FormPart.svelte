@@ -17,6 +17,7 @@
     problem,
     onchange,
     inner,
+    isRoot = false,
   }: FormFieldProps & { readonly inner: NestedFieldSnippet } = $props();
   const isInvalid = $derived(problem?.length === 0);
 
@@ -56,7 +57,7 @@
 {/snippet}
 
 {#if type.kind === 'choice'}
-  <ChoicePart {type} {value} {label} {absent} {problem} {onchange} {inner} />
+  <ChoicePart {isRoot} {type} {value} {label} {absent} {problem} {onchange} {inner} />
 {:else if type.kind === 'truth' || type.kind === 'enum'}
   <select
     aria-label={label}
@@ -100,7 +101,7 @@
     <Button size="small" onclick={() => onchange(initialFormValue(type))}>Set</Button>
   </span>
 {:else if type.kind === 'record' && isObject(value)}
-  <RecordPart {type} {value} {label} {problem} {onchange} {inner} />
+  <RecordPart {isRoot} {type} {value} {label} {problem} {onchange} {inner} />
 {:else if type.kind === 'list' && isArray(value)}
   <ListPart items={type.items} {value} {label} {problem} {onchange} {inner} />
 {:else if type.kind === 'map' && isObject(value)}

@@ -24,15 +24,16 @@
     problem: ValuePath | null;
     onchange: (next: Json) => void;
     inner: NestedFieldSnippet;
+    isRoot: boolean;
   };
-  const { type, value, label, problem, onchange, inner }: Props = $props();
+  const { type, value, label, problem, onchange, inner, isRoot }: Props = $props();
   const fields = $derived(type.fields());
   const unknownMembers = $derived(findUnknownProperties(value, fields));
 
   const set = (field: FormField, next: Json | undefined): void => onchange(withFieldValue(value, fields, field, next));
   const withoutProperty = (name: string): Json => new Map([...value].filter(([key]) => key !== name));
   /** Returns a field's label. It includes the parent's path, except for top-level fields. */
-  const qualifiedName = (name: string): string => (/^(?:Key|Value)$/.test(label) ? name : `${label}.${name}`);
+  const qualifiedName = (name: string): string => (isRoot ? name : `${label}.${name}`);
 </script>
 
 {#snippet end(field: FormField, member: Json | undefined)}

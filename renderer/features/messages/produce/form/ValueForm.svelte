@@ -78,6 +78,7 @@
     style:max-height="min({height}px, 35vh)"
   >
     <FormPart
+      isRoot
       {type}
       value={parseResult.value}
       {label}

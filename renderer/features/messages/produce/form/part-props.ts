@@ -7,6 +7,8 @@ import type { InputFormDescription } from '../../../../../main/serde/schemas/for
 import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
 
 export type FormFieldProps = {
+  /** Set for the whole key or value. */
+  readonly isRoot?: boolean;
   readonly type: InputFormDescription;
   /** Undefined if the field is omitted. */
   readonly value: Json | undefined;

@@ -1,0 +1,66 @@
+// The record of one step of a drill's run.
+
+export type DrillStepRecord = {
+  /** The steps are numbered in the order in which they began. */
+  readonly index: number;
+  /** The step's place in the file, from 0. Absent if it equals `index`, as it does unless a step has `after`. */
+  readonly position?: number;
+  /** A sentence that describes the step. */
+  readonly text: string;
+  readonly kind: DrillStepKind;
+  /** Set if the step freezes nodes or a copier. */
+  readonly isFreeze?: true;
+  /** Set if the step can pause a client while the cluster is healthy, as a consumer's crash or restart can. */
+  readonly disruptsClient?: true;
+  /** The name of the client that the step acts on. */
+  readonly client?: string;
+  /** Set if the step succeeded but changed nothing. `detail` gives the reason. */
+  readonly hasNoEffect?: true;
+  /** Set on the last step if it is not in the file, and repairs what the others left broken. */
+  readonly isCleanUp?: true;
+  /** Set on an action with `skip`, which counts as a wait of no length. */
+  readonly isSkipped?: true;
+  /** The time from the step's turn to its start. Absent if it began at once. */
+  readonly delayMs?: number;
+  /** Each role that the action resolved, with its node, such as `["the leader of orders-0", "broker 2"]`. */
+  readonly roles?: readonly (readonly [role: string, node: string])[];
+  readonly startMs: number;
+  /** Null while the step is running. */
+  readonly endMs: number | null;
+  readonly outcome: 'running' | 'done' | 'failed';
+  /** Details of the step, such as the broker that it targeted, what it observed, or why it failed. */
+  readonly detail: string;
+  /** Set if the step did not achieve its purpose, and the file allows the run to continue. */
+  readonly miss?: StepMiss;
+  /** The broker that the step acted on. */
+  readonly brokerId: number | null;
+};
+
+/** The kind of a drill step. `hold` is an old name for a fixed-time wait, and appears only in older saved runs. */
+export type DrillStepKind = 'fault' | 'repair' | 'load' | 'wait' | 'hold';
+
+export type StepMiss =
+  /** The action of a step with `optional` failed. */
+  | { readonly kind: 'failedAction'; readonly reason: string }
+  /** A wait reached its `orAfter`. `hasOnlyOfflinePartition` is set if nothing else kept `clientsWork` from holding. */
+  | { readonly kind: 'unmetWait'; readonly lastSeen: string; readonly hasOnlyOfflinePartition?: true };
+
+export const clientFailureActions: ReadonlySet<string> = new Set([
+  'crashMember',
+  'stopMember',
+  'hangMember',
+  'crashCopier',
+  'freezeCopier',
+  'poison',
+  'disturb',
+  'killProgram',
+  'resetOffsets',
+  'recreateTopic',
+  'addPartitions',
+]);
+
+export const clientDisruptionActions: ReadonlySet<string> = new Set([
+  ...clientFailureActions,
+  'restartClient',
+  'addMember',
+]);
