@@ -3,7 +3,7 @@
 
 import type { DrillDiagram } from './drill-diagram.ts';
 import type { JournalEvent } from '../core/journal.ts';
-import type { ClientActivity, ElectionRecord, Episode, UserImpact } from './episode-views.ts';
+import type { ClientActivity, ElectionRecord, Episode, UserImpact, EpisodeFailure } from './episode-views.ts';
 import type { IncidentReport, OnCallView } from './incident-views.ts';
 import type { OutageRehearsalResult } from './rehearsal-result.ts';
 import type { ClusterDelta, ClusterView, ProducerView } from './views.ts';
@@ -417,6 +417,8 @@ export type DrillVerdict = {
   readonly measures: Readonly<Record<string, number | null>>;
   /** A sentence about the cause of each harm, by measure and client, such as `lost.checkout`. Absent where it is unknown. */
   readonly causes?: Readonly<Record<string, string>>;
+  /** The kind of failure that an entry of `causes` names, if it names any. */
+  readonly failuresInCauses?: Readonly<Record<string, EpisodeFailure['kind']>>;
   /** How long each outage had lasted that was still in progress after the last step, by the name of its measure. */
   readonly unresolvedMs?: Readonly<Record<string, number>>;
   /** The time up to which `unresolvedMs` counts. Absent if that is empty, and in runs saved by earlier versions. */

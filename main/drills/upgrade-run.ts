@@ -5,6 +5,7 @@ import type {
   DrillRunRecord,
   DrillStepRecord,
   ExpectationResult,
+  DrillVerdict,
 } from '../contract/drill-views.ts';
 import { schemasTopic } from '../core/internal-topics.ts';
 import { listDrillResources } from './drill-resources.ts';
@@ -18,7 +19,11 @@ export function upgradeSavedRun(run: DrillRunRecord): DrillRunRecord {
     ...inferOwnership(run),
     steps: steps.map((step) => upgradeStep(hasStepFacts ? step : addStepFacts(step))),
     marks: marks.map(upgradeMark),
-    verdict: verdict && { ...verdict, expectations: verdict.expectations.map(upgradeExpectation) },
+    verdict: verdict && {
+      ...findFailuresInCauses(verdict),
+      ...verdict,
+      expectations: verdict.expectations.map(upgradeExpectation),
+    },
   };
 }
 
@@ -39,6 +44,16 @@ function inferOwnership(run: DrillRunRecord): Partial<DrillRunRecord> {
   };
   const owned = listDrillResources(plan, sharedPrefix);
   return { owned, snapshot: { ...run.snapshot, owned } };
+}
+
+function findFailuresInCauses({ causes }: DrillVerdict): Pick<DrillVerdict, 'failuresInCauses'> {
+  if (causes === undefined) return {};
+  const failuresInCauses: Record<string, 'fault' | 'powerLost'> = {};
+  for (const [key, text] of Object.entries(causes)) {
+    if (text.includes(' at the time')) failuresInCauses[key] = 'fault';
+    if (text.includes(' lost power ')) failuresInCauses[key] = 'powerLost';
+  }
+  return { failuresInCauses };
 }
 
 function addStepFacts(step: DrillStepRecord): DrillStepRecord {

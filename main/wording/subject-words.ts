@@ -60,7 +60,7 @@ export function describeSubject(verdict: DrillVerdict, { harm, failure }: Result
 
 /** Returns a clause such as "broker 1 was killed", unless the cause names it or the harm may have another origin. */
 function describeTrigger(
-  { episodes = [] }: DrillVerdict,
+  { episodes = [], failuresInCauses = {} }: DrillVerdict,
   harm: Harm,
   failure: ResultSubject['failure'],
 ): string | null {
@@ -80,7 +80,9 @@ function describeTrigger(
     ? listCauses(contributing, nameNodes)
     : [describeActionOf(failure, episode.failures, nameNodes)];
   const isDiskLoss = harm.measure === 'lost' && episode.failures.some(({ kind }) => kind === 'wiped');
-  const isInCause = clauses.some((clause) => harm.cause?.toLowerCase().includes(clause.toLowerCase()));
+  const isInCause =
+    harm.cause !== null &&
+    (namesAll ? contributing : [failure]).some(({ kind }) => kind === failuresInCauses[harm.name]);
   if (isDiskLoss || isInCause || clauses.length > 2) return null;
   return joinCauses(clauses);
 }

@@ -52,7 +52,7 @@ test('a broker’s counts and its menu separate the hidden partitions and groups
 
 test('the headline counts the visible partitions, and still reports a problem of a hidden one', () => {
   const shrunk = buildModel(() => ({ inSyncReplicas: [1, 2] }));
-  expect(buildClusterStatusSummary(shrunk, 0, hidden).sentence).toMatch(/^6 partitions have fewer/);
+  expect(buildClusterStatusSummary(shrunk, 0, hidden).sentence).toMatch(/^6 partitions of orders have fewer/);
   const offline = buildModel((topic) => (topic === 'drill-payments' ? { leader: -1 } : {}));
   expect(buildClusterStatusSummary(offline, 0, hidden)).toEqual({
     sentence: '1 hidden partition of drill-payments has no leader: no reads, no writes.',

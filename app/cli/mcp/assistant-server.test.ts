@@ -186,7 +186,7 @@ function connectWithGap(missing: string, { groups = [group], responds = true, fi
   let lookedWallMs = 0;
   const snapshot = () => ({
     number: 1,
-    view: { groups, topics: [], partitions: [], brokers: [], quorum: {}, external: { gaps, lookedWallMs } },
+    view: { groups, topics: [], partitions: [], brokers: [], faults: [], quorum: {}, external: { gaps, lookedWallMs } },
   });
   const { request } = connectInProcess({
     handlers: { ...handlers, 'cluster.snapshot': snapshot } as unknown as EndpointHandlers,

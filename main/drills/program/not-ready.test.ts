@@ -9,7 +9,7 @@ function diagnose(topics: readonly string[]): string {
   const program = {
     instances: { lastExit: null, lastLines: [], isCrashLooping: false },
     plan: { inputs: ['orders'], outputs: ['invoices'], verify: null, check: null },
-    requestLog: { requests: new Map([[1, { api: 'Fetch', subject: 'orders-0' }]]) },
+    requestLog: { fetchedTopics: new Set(['orders']), requests: new Map([[1, { api: 'Fetch', subject: 'orders-0' }]]) },
     outputCollector: { foreign: 1, copies: new Map(topics.map((topic) => [topic, [{ topic }]])) },
   };
   return explainWhyProgramNotReady(program as unknown as ProgramUnderTestContext, 1000, null).message;

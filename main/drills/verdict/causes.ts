@@ -20,39 +20,39 @@ import {
   listInjectedErrors,
 } from './pause-causes.ts';
 import type { CopierWorkload } from '../../clients/copier-load.ts';
+import type { DrillVerdict } from '../../contract/drill-views.ts';
+import type { EpisodeFailure } from '../../contract/episode-views.ts';
 import { explainLoss } from './loss-causes.ts';
+import type { CauseSentence } from './cause-sentence.ts';
 
-/** The sentences about each measure. A sentence whose evidence is missing is false. */
-type Explanations = Readonly<Record<string, readonly (string | false)[]>>;
+/** The sentences about each measure. */
+type Explanations = Readonly<Record<string, readonly CauseSentence[]>>;
 
 /** Returns the causes by measure and client, such as `lost.checkout`. */
-export function explainHarms(findings: Findings): Record<string, string> {
+export function explainHarms(findings: Findings): Pick<DrillVerdict, 'causes' | 'failuresInCauses'> {
   const { clients, measures, episodes } = findings;
   const causes: Record<string, string> = {};
+  const failuresInCauses: Record<string, EpisodeFailure['kind']> = {};
+  const explain = (key: string, sentences: readonly CauseSentence[]): void => {
+    const stated = sentences.filter((each) => each !== false);
+    const text = stated.map((each) => (typeof each === 'string' ? each : each.text)).join(' ');
+    if (text !== '') causes[key] = text;
+    for (const each of stated) if (typeof each !== 'string') failuresInCauses[key] = each.names;
+  };
   const add = (suffix: string, explanations: Explanations): void => {
     for (const [measure, sentences] of Object.entries(explanations)) {
-      const text = joinSentences(sentences.filter((sentence) => sentence !== false));
-      if ((measures[measure + suffix] ?? 0) > 0 && text !== '') causes[measure + suffix] = text;
+      if ((measures[measure + suffix] ?? 0) > 0) explain(measure + suffix, sentences);
     }
   };
   for (const [name, producer] of clients.producers) add(`.${name}`, explainProducer(producer, findings));
   for (const [name, producer] of clients.producers) {
     const pause = findShorterPause(name, findings.gaps);
-    if (pause === undefined) continue;
-    const sentences = explainWritePause(producer, findings, pause).filter((sentence) => sentence !== false);
-    if (sentences.length > 0) causes[formatShorterPauseKey(name)] = joinSentences(sentences);
+    if (pause !== undefined) explain(formatShorterPauseKey(name), explainWritePause(producer, findings, pause));
   }
   for (const [name, group] of clients.groups) add(`.${name}`, explainGroup(group, findings));
   for (const [name, copier] of clients.copiers) add(`.${name}`, explainCopier(copier, findings));
   add('', { offlineMs: [explainOfflineTime(episodes)] });
-  return causes;
-}
-
-/** Makes one sentence of two simple ones. Longer causes are easier to read as they are. */
-function joinSentences(sentences: readonly string[]): string {
-  const [first = '', second = ''] = sentences;
-  if (sentences.length !== 2 || sentences.some((each) => each.includes(', '))) return sentences.join(' ');
-  return `${first.slice(0, -1)}, and ${second.charAt(0).toLowerCase()}${second.slice(1)}`;
+  return { causes, failuresInCauses };
 }
 
 function explainProducer(producer: PacedProducer, findings: Findings): Explanations {

@@ -8,6 +8,7 @@ import { groupBy } from '../../core/group-by.ts';
 import { pauseMsMin } from '../../core/pauses.ts';
 import { formatBrokers } from '../../results/episodes/episode-words.ts';
 import type { Findings } from './pause-causes.ts';
+import type { CauseSentence } from './cause-sentence.ts';
 
 type Acks = PacedProducer['plan']['settings']['acks'];
 
@@ -21,7 +22,7 @@ type Trace = {
   readonly wasAlone: boolean;
 };
 
-export function explainLoss({ plan }: PacedProducer, findings: Findings): (string | false)[] {
+export function explainLoss({ plan }: PacedProducer, findings: Findings): CauseSentence[] {
   const { acks } = plan.settings;
   const lost = findings.lostRecords.filter(({ producer }) => producer === plan.name);
   const traces = [...groupBy(lost, ({ partition }) => partition)].flatMap(([partition, records]) => {
@@ -29,10 +30,11 @@ export function explainLoss({ plan }: PacedProducer, findings: Findings): (strin
     return records.map((record) => traceRecord(record, history, acks));
   });
   const parts = [...groupBy(traces, classifyTrace).values()].sort((one, other) => other.length - one.length);
-  const sentences = parts.map((part) => {
+  const sentences = parts.map((part): CauseSentence => {
     const cause = describeTraces(part, acks);
     if (cause === null) return false;
-    return parts.length === 1 ? `${capitalize(cause)}.` : `For ${formatCount(part.length)} of them, ${cause}.`;
+    const text = parts.length === 1 ? `${capitalize(cause)}.` : `For ${formatCount(part.length)} of them, ${cause}.`;
+    return part.some(({ powerless }) => powerless.length > 0) ? { text, names: 'powerLost' } : text;
   });
   const aloneCount = acks === 'all' ? traces.filter(({ wasAlone }) => wasAlone).length : 0;
   const share = aloneCount === lost.length ? 'the records' : `at least ${formatCount(aloneCount)} of the records`;

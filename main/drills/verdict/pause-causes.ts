@@ -19,6 +19,7 @@ import { joinCauses, listCauses } from '../../results/episodes/failure-causes.ts
 import { formatMeasureValue } from '../../wording/measure-words.ts';
 import { findMainGap } from '../../results/timeline/client-gaps.ts';
 import { createNodeNamer } from '../../core/nodes.ts';
+import type { CauseSentence } from './cause-sentence.ts';
 
 export type Findings = DrillVerdictInput & {
   readonly measures: DrillMeasures;
@@ -69,7 +70,7 @@ const lacksQuorum = (episodes: readonly Episode[], pause: Pause): boolean =>
 const downKinds: ReadonlySet<EpisodeFailure['kind']> = new Set(['killed', 'stopped', 'powerLost', 'crashed']);
 
 /** Returns the sentences, or if there is none, names the faults that were active during the pause. */
-function orActiveFaults(sentences: (string | false)[], pause: Pause, { episodes }: Findings): (string | false)[] {
+function orActiveFaults(sentences: CauseSentence[], pause: Pause, { episodes }: Findings): CauseSentence[] {
   if (sentences.some((sentence) => sentence !== false)) return sentences;
   const isActive = ({ atMs, repairedAtMs }: EpisodeFailure): boolean =>
     isMainPart([{ fromMs: atMs, toMs: repairedAtMs }], pause);
@@ -83,7 +84,7 @@ function orActiveFaults(sentences: (string | false)[], pause: Pause, { episodes 
     const survivors = nameNodes(faults.map(({ brokerId }) => brokerId));
     return [`${capitalize(survivors)} had limited bandwidth, and also carried the traffic of ${nameNodes(downIds)}.`];
   }
-  return [`${capitalize(joinCauses(listCauses(faults, nameNodes)))} at the time.`];
+  return [{ text: `${capitalize(joinCauses(listCauses(faults, nameNodes)))} at the time.`, names: 'fault' }];
 }
 
 function findStateAt({ partition }: ClientOutage, atMs: number, findings: Findings): PartitionView | undefined {
@@ -152,7 +153,7 @@ export function explainWritePause(
   { plan, expiredTimeouts, failureCounts }: PacedProducer,
   findings: Findings,
   gap = findLongestGap(findings, plan.name, 'writes'),
-): (string | false)[] {
+): CauseSentence[] {
   if (gap === undefined) return [];
   const { requestTimeoutMs, acks } = plan.settings;
   const waitsFor = (reason: ProducerWait['reason']) => gap.waits?.filter((wait) => wait.reason === reason) ?? [];
@@ -212,10 +213,7 @@ const hasEarlyAcknowledgements = (topic: string, { plan }: Findings): boolean =>
 export const describePollTimeout = ({ settings }: ConsumerGroupWorkload['plan']): string =>
   `A consumer exceeded its max.poll.interval.ms of ${formatPeriod(settings.maxPollIntervalMs)}`;
 
-export function explainReadStall(
-  { plan, observations }: ConsumerGroupWorkload,
-  findings: Findings,
-): (string | false)[] {
+export function explainReadStall({ plan, observations }: ConsumerGroupWorkload, findings: Findings): CauseSentence[] {
   const gap = findLongestGap(findings, plan.name, 'reads');
   if (gap === undefined) return [];
   const period = toMonotonic(gap, findings);
@@ -262,7 +260,7 @@ export function explainReadStall(
 const saturatedShare = 0.8;
 
 /** Explains a group's highest lag by a pause during which most of it built up, or else by a lack of capacity. */
-export function explainLag(group: ConsumerGroupWorkload, findings: Findings): (string | false)[] {
+export function explainLag(group: ConsumerGroupWorkload, findings: Findings): CauseSentence[] {
   const { name, topic, workPerRecordMs } = group.plan;
   const { measures, samples, plan } = findings;
   const maxLag = measures[`maxLag.${name}`] ?? 0;
@@ -309,7 +307,7 @@ function toMonotonic({ fromMs, toMs }: Pause, { originMs }: Findings): Pause {
 export function explainCoordinatorWait(
   { plan, observations }: ConsumerGroupWorkload,
   findings: Findings,
-): (string | false)[] {
+): CauseSentence[] {
   const { originMs, episodes } = findings;
   const [wait] = observations.coordinatorWaits.toSorted((one, other) => lengthOf(other) - lengthOf(one));
   if (wait === undefined) return [];
@@ -319,7 +317,7 @@ export function explainCoordinatorWait(
   return orActiveFaults([explainCoordinator(offsetsTopic, client, pause, findings)], pause, findings);
 }
 
-export function explainCopierPause({ plan, downAtMs }: CopierWorkload, findings: Findings): (string | false)[] {
+export function explainCopierPause({ plan, downAtMs }: CopierWorkload, findings: Findings): CauseSentence[] {
   const gap = findLongestGap(findings, plan.name, 'results');
   if (gap === undefined) return [];
   const wasDown = listTimesWithin(downAtMs, toMonotonic(gap, findings)).length > 0;

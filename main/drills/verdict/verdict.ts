@@ -99,7 +99,7 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
     failure,
     expectations,
     measures,
-    causes: explainHarms({ ...evidence, measures, gaps, episodes, lostRecords }),
+    ...explainHarms({ ...evidence, measures, gaps, episodes, lostRecords }),
     ...unresolved,
     ...listAssumptions(evidence, measures),
     producers,

@@ -76,7 +76,7 @@ function cannotTell(summary: string, details: Partial<ProducerConfigCheck> = {})
 }
 
 const unreadable = (message: string): ProducerConfigCheck =>
-  cannotTell(message, { problems: [{ kind: 'unreadable', message }] });
+  cannotTell(message, { problems: [{ kind: 'unreadable', message, isInSummary: true }] });
 
 /** Undoes the changes that editors and chats make. Very long runs are shortened, because they make the parsers slow. */
 function cleanText(text: string): string {

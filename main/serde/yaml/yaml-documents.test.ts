@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parseYamlDocuments } from './yaml-documents.ts';
+import { formatFileProblem } from '../../core/file-problems.ts';
 
-const read = (text: string) => parseYamlDocuments(text, (problems) => new Error(problems.join('\n')));
+const read = (text: string) =>
+  parseYamlDocuments(text, (problems) => new Error(problems.map(formatFileProblem).join('\n')));
 
 test.each([
   'a: &x [1, 2]\nb: *x\nc: &x 3\nd: *x',

@@ -14,8 +14,9 @@
     problem: ValuePath | null;
     onchange: (next: Json | undefined) => void;
     inner: NestedFieldSnippet;
+    isRoot: boolean;
   };
-  const { type, value, label, absent, problem, onchange, inner, isRoot = false }: Props = $props();
+  const { type, value, label, absent, problem, onchange, inner, isRoot }: Props = $props();
   const options = $derived(type.options());
   const chosen = $derived(value === undefined ? null : type.chosen(value));
   const index = $derived(chosen?.index ?? -1);
