@@ -2,6 +2,7 @@
 
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillEnvironment } from './drill-environment.ts';
+import { ownerOf } from '../contract/ownership.ts';
 
 /** With this many keys a producer uses every partition. With fewer, only those that it has used so far count. */
 const keysPerPartitionMin = 20;
@@ -66,9 +67,10 @@ export class ClientProgress {
   findObstacle(): string | null {
     const idleClient = this.findIdleClient();
     if (idleClient !== null) return idleClient;
-    const offline = this.#view().partitions.find(
-      ({ topic, leader }) => leader < 0 && topic.startsWith(this.#prefix) && !topic.startsWith('__'),
-    );
+    const view = this.#view();
+    const isOwn = (topic: string): boolean =>
+      this.#prefix === '' ? !topic.startsWith('__') : ownerOf(view, 'topic', topic) === 'drill';
+    const offline = view.partitions.find(({ topic, leader }) => leader < 0 && isOwn(topic));
     return offline ? `${offline.topic}-${offline.partition} has no leader` : null;
   }
 }

@@ -151,7 +151,7 @@ export function eventFamilyOf(event: JournalEvent): EventFamily {
   return eventStyleOf(event.entry).family;
 }
 
-/** What happened to a node, for each event that ends or halts its process. */
+/** The verb phrase of each event that ends or halts a node's process. */
 export const processFaultVerbs: Partial<Record<JournalEntry['kind'], string>> = {
   'process.killed': 'was killed',
   'process.paused': 'was frozen',
