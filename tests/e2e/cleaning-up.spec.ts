@@ -44,7 +44,7 @@ test('a demo at its disk budget links to the dialog that deletes its topic’s r
   await page.routeWebSocket(/\/api/, (socket) =>
     socket.connectToServer().onMessage((message) => socket.send(JSON.stringify(JSON.parse(String(message), addPause)))),
   );
-  await page.goto(`${cluster.ready.uiUrl}`);
+  await page.goto(`${cluster.ready.uiUrl}#/cluster`);
   await page.getByRole('link', { name: 'Delete records…' }).click();
   await expect(page.getByRole('dialog', { name: /Delete records.*orders/ })).toBeVisible();
   await expect(page).not.toHaveURL(/delete=/);

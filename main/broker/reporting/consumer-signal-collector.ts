@@ -292,16 +292,18 @@ export class ConsumerSignalCollector {
     if (known !== undefined && JSON.stringify({ ...known, ...observation }) === JSON.stringify(known)) return;
     const source = { clientId: context.clientId ?? '', address, principal, connectionId };
     // A lag monitor lists every partition, which must not push the rarer signals out.
-    if (known === undefined && this.#signals.size >= signalsMax) this.#dropOldestListed();
+    if (known === undefined && this.#signals.size >= signalsMax) this.#makeRoom();
     const signal = { ...observation, ...source, sinceMs: this.#clock.monotonicMs(), closedMs: null };
     setBounded(this.#signals, key, signal, signalsMax);
     this.#hasChanged = true;
     this.onSignal();
   }
 
-  #dropOldestListed(): void {
+  #makeRoom(): void {
     for (const [key, { kind }] of this.#signals)
       if (kind === 'listed' || kind === 'shareFetched') return void this.#signals.delete(key);
+    // The oldest signal may be that of a long-running consumer, which exited clients must not displace.
+    for (const [key, { closedMs }] of this.#signals) if (closedMs !== null) return void this.#signals.delete(key);
   }
 }
 
