@@ -187,6 +187,10 @@ function cleanerSettings(settings: BrokerSettings, image: MetadataImage): Cleane
     isEnabled: settings.boolean('log.cleaner.enable', image),
     backoffMs: settings.number('log.cleaner.backoff.ms', image),
     bytesPerSecondMax: settings.number('log.cleaner.io.max.bytes.per.second', image),
+    mapLimits: {
+      bytesMax: settings.number('log.cleaner.dedupe.buffer.size', image),
+      loadFactor: settings.number('log.cleaner.io.buffer.load.factor', image),
+    },
   };
 }
 

@@ -36,6 +36,12 @@ export function runInTimeSlices(
   return new Promise((resolve, reject) => enqueue(clock, { steps: left, stepsPerSlice, resolve, reject }));
 }
 
+/** Ends `steps` early, before the first step at which `isWanted` returns false. */
+export function* stepsWhile(isWanted: () => boolean, steps: Iterable<unknown>): Generator {
+  const left = steps[Symbol.iterator]();
+  while (isWanted() && left.next().done !== true) yield;
+}
+
 function enqueue(clock: Clock, work: Task): void {
   const waiting = queueByClock.get(clock);
   if (waiting !== undefined) return void waiting.push(work);

@@ -235,7 +235,7 @@ export const mutations: readonly SourceMutation[] = [
     name: 'stuck-below-log-start',
     bug: 'a follower whose log ends below the leader’s log start offset does not restart from there',
     file: 'main/broker/replication/replica-fetcher.ts',
-    from: 'partition.truncateFullyAndStartAt(earliest);',
+    from: 'void this.runTruncation(entry, restartInSteps(partition, earliest));',
     to: 'void earliest;',
   },
   {

@@ -138,7 +138,7 @@ export class ReplicaNode {
         defineRoute(fetchApi, { isPipelined: true }, createFetchHandler({ replicas, counters, access: null })),
         defineRoute(listOffsetsApi, {}, createListOffsetsHandler({ replicas })),
         defineRoute(offsetForLeaderEpochApi, {}, createOffsetForLeaderEpochHandler({ replicas })),
-        defineRoute(deleteRecordsApi, {}, createDeleteRecordsHandler({ replicas })),
+        defineRoute(deleteRecordsApi, {}, createDeleteRecordsHandler({ replicas, clock: runtime.clock })),
         defineRoute(describeLogDirsApi, {}, createDescribeLogDirsHandler({ replicas })),
         defineRoute(describeProducersApi, {}, createDescribeProducersHandler({ replicas, hasTopic: () => true })),
       ],

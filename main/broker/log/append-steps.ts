@@ -23,6 +23,7 @@ export function prepareAppend(
   options: ProducerOptions,
 ): ProducerStateChanges {
   const { records, lastOffset } = validated;
+  parts.directory.prepareForAppend(parts.epochs);
   forEachBatch(records, (batch) => {
     const epoch = batch.partitionLeaderEpoch;
     if (epoch < 0 || epoch === parts.epochs.latestEpoch) return;

@@ -21,7 +21,7 @@ import { filterBatch, type BatchCompactionDecision, type RecordFilter } from './
 import { forEachStoredBatch } from './log-file.ts';
 import type { LogConfig } from './log-config.ts';
 import type { AbortedTransaction } from './log-types.ts';
-import { OffsetMap } from './offset-map.ts';
+import { OffsetMap, type OffsetMapLimits } from './offset-map.ts';
 import type { Segment } from './segment.ts';
 
 /**
@@ -55,8 +55,12 @@ export type CleanableLog = {
 };
 
 /** Runs one pass. Returns the new first dirty offset, or null if the pass was abandoned. */
-export function* compactLog(log: CleanableLog, range: CleaningRange): RunningCompactionPass {
-  const map = new OffsetMap();
+export function* compactLog(
+  log: CleanableLog,
+  range: CleaningRange,
+  mapLimits: OffsetMapLimits,
+): RunningCompactionPass {
+  const map = new OffsetMap(mapLimits, range.firstUncleanableOffset - range.firstDirtyOffset, log.nowMs);
   yield* buildMap(log, range, map);
   if (log.isStale()) return null;
   const endOffset = Math.max(range.firstDirtyOffset, map.latestOffset + 1);
@@ -86,6 +90,7 @@ export function* compactLog(log: CleanableLog, range: CleaningRange): RunningCom
     }
     if (!isDone) return null;
     yield log.replace(cleaned, group);
+    if (log.isStale()) return null;
   }
   return endOffset;
 }
@@ -99,6 +104,7 @@ function* buildMap(log: CleanableLog, range: CleaningRange, map: OffsetMap): Gen
   const transactions = new CompactionTransactionTracker();
   transactions.add(log.abortedTransactions(start, end));
   for (const [index, segment] of dirty.entries()) {
+    if (log.isStale()) return;
     let isFull = false;
     for (const chunk of chunksOf(segment, segment.findBatch(start)?.position ?? segment.sizeBytes)) {
       if (log.isStale()) return;
@@ -151,6 +157,7 @@ function* cleanGroup(
   const { group, cleaned, transactionTracker } = cleaning;
   const filter = new CleanerFilter(log, cleaning);
   for (const [index, segment] of group.entries()) {
+    if (log.isStale()) return false;
     transactionTracker.add(
       log.abortedTransactions(segment.baseOffset, group[index + 1]?.baseOffset ?? segment.nextOffset()),
     );
@@ -172,9 +179,10 @@ function* cleanGroup(
   }
   cleaned.seal();
   yield cleaned.sync();
+  if (log.isStale()) return false;
   const last = group.at(-1);
   if (last !== undefined) cleaned.setModifiedMs(last.modifiedMs);
-  return !log.isStale();
+  return true;
 }
 
 /** Kafka's rules for which batches and records survive compaction. */

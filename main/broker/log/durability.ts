@@ -9,6 +9,7 @@
 
 import { maxOffset, minOffset, type Offset } from '../../core/ids.ts';
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
+import type { TruncationCheckpoints } from './log-environment.ts';
 import type { PartitionDirectory } from './partition-directory.ts';
 import type { ProducerSnapshots } from './producer-snapshots.ts';
 import type { Segment } from './segment.ts';
@@ -22,6 +23,7 @@ export type RecoveryPointTrackerOptions = {
   readonly marks: UnsyncedChangeMarkerFiles;
   readonly clock: Clock;
   readonly recoveryPoint: Offset;
+  readonly checkpoints: TruncationCheckpoints | undefined;
 };
 
 export class RecoveryPointTracker {
@@ -35,6 +37,7 @@ export class RecoveryPointTracker {
   #lastFlushMs: number;
   #failure: DiskError | null = null;
   #isClosed = false;
+  #isFlushingOnSchedule = false;
 
   constructor(options: RecoveryPointTrackerOptions) {
     this.#options = options;
@@ -50,8 +53,8 @@ export class RecoveryPointTracker {
     return this.#removalCount;
   }
 
-  get lastFlushMs(): number {
-    return this.#lastFlushMs;
+  get hasPendingTruncation(): boolean {
+    return this.#options.marks.hasTruncation;
   }
 
   /** The first error from a background sync, or null. After such an error, unsynced records may be lost. */
@@ -66,7 +69,8 @@ export class RecoveryPointTracker {
   flush(logEndOffset: Offset): void {
     const { segments, directory, marks } = this.#options;
     const { unsynced, active } = segments;
-    if (unsynced.length === 0 && this.#recoveryPoint >= logEndOffset) return;
+    if (this.#isFlushedTo(logEndOffset)) return;
+    if (marks.hasTruncation) this.#options.checkpoints?.syncNow();
     for (const segment of unsynced) {
       if (segment === active) segment.syncLogNow();
       else segment.syncNow();
@@ -96,7 +100,7 @@ export class RecoveryPointTracker {
     // The operating system may drop the pages of a failed sync, so a second sync could succeed without storing them.
     if (this.#failure !== null) throw this.#failure;
     const { unsynced } = this.#options.segments;
-    if (this.#isClosed || (unsynced.length === 0 && this.#recoveryPoint >= logEndOffset)) return;
+    if (this.#isClosed || this.#isFlushedTo(logEndOffset)) return;
     this.#lastFlushMs = this.#options.clock.wallMs();
     try {
       await this.#syncSegments(unsynced, () => {
@@ -108,14 +112,31 @@ export class RecoveryPointTracker {
     }
   }
 
+  /** Starts a sync if `intervalMs` (`flush.ms`) has passed since the last one. Returns the time of the next check. */
+  flushOnSchedule(logEndOffset: Offset, intervalMs: number, nowMs: number): number {
+    const dueMs = this.#lastFlushMs + intervalMs;
+    if (nowMs < dueMs) return dueMs;
+    if (this.#isFlushingOnSchedule) return Number.POSITIVE_INFINITY;
+    this.#isFlushingOnSchedule = true;
+    this.sync(logEndOffset).then(
+      () => (this.#isFlushingOnSchedule = false),
+      (error: unknown) => this.#noteFailure(error),
+    );
+    return Number.POSITIVE_INFINITY;
+  }
+
+  #isFlushedTo(offset: Offset): boolean {
+    return this.#recoveryPoint >= offset && !this.hasPendingTruncation && this.#options.segments.unsynced.length === 0;
+  }
+
   /**
-   * True if the active segment is the only unsynced segment and no truncation is waiting for a sync. In that case,
-   * `syncAppends` is enough to sync all records.
+   * True if the active segment is the only unsynced segment and no roll or truncation is waiting for a sync. In that
+   * case, `syncAppends` is enough to sync all records.
    */
   get hasOnlyUnsyncedAppends(): boolean {
     const { segments, marks } = this.#options;
     const [oldest] = segments.unsynced;
-    return oldest === segments.active && !marks.hasTruncation;
+    return oldest === segments.active && !marks.hasTruncation && !marks.hasEndWithin(0, Number.POSITIVE_INFINITY);
   }
 
   /**
@@ -131,21 +152,23 @@ export class RecoveryPointTracker {
   }
 
   /**
-   * Syncs the rolled segments in the background and advances the recovery point to `baseOffset`, the start of the
-   * active segment. This is Kafka's scheduled flush after a roll.
+   * Syncs the rolled segments and the directory, and advances the recovery point to the start of the active segment.
+   * This is Kafka's scheduled flush after a roll. An error is stored in `failure` and not thrown.
    */
-  flushRolled(baseOffset: Offset): void {
+  async syncRolled(): Promise<void> {
     const { segments, producers, marks } = this.#options;
     const { active } = segments;
+    const { baseOffset } = active;
     const rolled = segments.unsynced.filter((segment) => segment !== active);
-    const flush = async (): Promise<void> => {
+    try {
       const isSynced = await this.#syncSegments(rolled, () => {
         marks.removeEnds(0, baseOffset);
         this.#recoveryPoint = maxOffset(this.#recoveryPoint, baseOffset);
       });
       if (isSynced) await producers.sync(baseOffset);
-    };
-    flush().catch((error: unknown) => this.#noteFailure(error));
+    } catch (error) {
+      this.#noteFailure(error);
+    }
   }
 
   /**
@@ -166,8 +189,12 @@ export class RecoveryPointTracker {
   /**
    * Raises the recovery point to `offset` without a sync. The caller must ensure that the log holds no unsynced records
    * below `offset`.
+   *
+   * A log that was never flushed stays at 0 until its directory is synced, because recovery assumes that
+   * partition.metadata is intact whenever the recovery point is above 0.
    */
   raiseTo(offset: Offset): void {
+    if (this.#recoveryPoint === 0 && this.#options.directory.isUnsynced) return;
     this.#recoveryPoint = maxOffset(this.#recoveryPoint, offset);
   }
 
@@ -177,7 +204,7 @@ export class RecoveryPointTracker {
    */
   close(logEndOffset: Offset): void {
     this.#options.marks.noteSynced(logEndOffset);
-    this.raiseTo(logEndOffset);
+    this.#recoveryPoint = maxOffset(this.#recoveryPoint, logEndOffset);
     this.#isClosed = true;
   }
 
@@ -204,6 +231,8 @@ export class RecoveryPointTracker {
   async #syncSegments(segments: readonly Segment[], onSynced: () => void): Promise<boolean> {
     const removals = this.#removalCount;
     const isStale = (): boolean => this.#isClosed || removals !== this.#removalCount;
+    const checkpointed = this.hasPendingTruncation && !isStale() ? this.#options.checkpoints?.sync() : null;
+    if (checkpointed) await checkpointed;
     for (const segment of segments) {
       if (isStale()) return false;
       await segment.sync();

@@ -134,6 +134,15 @@ export class PooledFile {
     return this.exists() ? this.get().size() : 0;
   }
 
+  /** Records that the previous process synced the file. Call this before the first write. */
+  noteDurable(): void {
+    this.#syncedChangeCount = this.#changeCount;
+  }
+
+  get isUnsynced(): boolean {
+    return this.#syncedChangeCount !== this.#changeCount;
+  }
+
   /** Syncs the file, blocking. Skips the system call if nothing was written since the last sync. */
   syncNow(): void {
     if (this.#syncedChangeCount === this.#changeCount) return;

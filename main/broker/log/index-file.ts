@@ -154,9 +154,11 @@ export class IndexFile {
   }
 
   #readBlock(index: number, onDisk: number): void {
-    this.#block ??= Buffer.alloc(blockEntries * this.entryBytes);
     const first = index - (index % blockEntries);
     const count = Math.min(blockEntries, onDisk - first);
+    // Most logs of an old cluster have one entry, and retention reads it in all of them.
+    if (this.#block === null || this.#block.length < count * this.entryBytes)
+      this.#block = Buffer.alloc(count * this.entryBytes);
     const read = this.file.get().read(this.#block, 0, count * this.entryBytes, first * this.entryBytes);
     assert(read === count * this.entryBytes, `${this.file.path} ended early at entry ${first}`);
     this.#blockFirst = first;

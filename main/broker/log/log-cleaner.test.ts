@@ -122,6 +122,7 @@ test.each(['truncateTo', 'truncateFullyAndStartAt'] as const)(
     }
     expect(checkpointedOffset(disk)).toBeGreaterThan(300);
     log[truncate](200);
+    await world.settle(log.sync());
     expect(checkpointedOffset(disk)).toBe(log.segments.at(-1)?.baseOffset);
   },
 );

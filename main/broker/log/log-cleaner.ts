@@ -1,5 +1,5 @@
 // Compacts the logs of one log directory, like Kafka's LogCleaner.CleanerThread: one log at a time, the dirtiest first,
-// a few chunks per call to `step`. Between compaction passes, the cleaner also applies retention to compacted logs.
+// a few chunks per call to `work`. Between compaction passes, the cleaner also applies retention to compacted logs.
 // LogDirectory applies retention to non-compacted logs on a separate schedule.
 
 import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
@@ -7,12 +7,12 @@ import { RecordsError } from '../../wire/records/errors.ts';
 import { CodecNotLoadedError } from '../../wire/records/compression/codec-not-loaded.ts';
 import type { RunningCompactionPass } from './cleaning.ts';
 import type { CleaningRange } from './cleaning-range.ts';
+import { taskPollMs, type Housekeeping } from './housekeeping.ts';
+import { defaultOffsetMapLimits, type OffsetMapLimits } from './offset-map.ts';
 import type { PartitionLog } from './partition-log.ts';
 
-/** The maximum number of chunks that one call to `step` compacts before control returns to the event loop. */
-const chunksPerStepMax = 8;
-/** How often the cleaner polls while a compaction pass waits for a disk sync. */
-const syncPollMs = 20;
+/** The maximum number of chunks that one call to `work` compacts. The I/O limit is applied between calls. */
+const chunksPerCallMax = 8;
 
 /** The cleaner's settings, which are read again on every step. */
 export type CleanerSettings = {
@@ -22,12 +22,14 @@ export type CleanerSettings = {
   readonly backoffMs: number;
   /** The cleaner's I/O limit (`log.cleaner.io.max.bytes.per.second`), which counts reads and writes together. */
   readonly bytesPerSecondMax: number;
+  readonly mapLimits: OffsetMapLimits;
 };
 
 export const cleanerDefaults: CleanerSettings = {
   isEnabled: true,
   backoffMs: 15_000,
   bytesPerSecondMax: Number.MAX_VALUE,
+  mapLimits: defaultOffsetMapLimits,
 };
 
 type RunningPass = {
@@ -38,6 +40,7 @@ type RunningPass = {
 };
 
 export type LogCleanerOptions = {
+  readonly housekeeping: Housekeeping;
   readonly settings: () => CleanerSettings;
   /** The offset at which each log's last compaction pass ended, from cleaner-offset-checkpoint. */
   readonly cleanedTo: ReadonlyMap<string, number>;
@@ -85,36 +88,40 @@ export class LogCleaner {
     if (this.#work?.log.name === name) this.#work = null;
   }
 
-  /** Performs one step of work, if any is due. Returns the time at which to call again. */
-  step(logs: readonly PartitionLog[], nowMs: number): number {
+  /** The steps of the work that is due now. Returns the time at which to call again. */
+  *work(logs: () => readonly PartitionLog[], nowMs: number): Generator<unknown, number> {
     const settings = this.#options.settings();
     if (this.#work === null) {
       const nextCheckMs = this.#idleSinceMs + settings.backoffMs;
       if (nowMs < nextCheckMs) return nextCheckMs;
-      this.#work = settings.isEnabled ? this.#chooseWork(logs, nowMs) : null;
-      if (settings.isEnabled) this.#deleteOldSegments(logs, nowMs);
+      if (settings.isEnabled) {
+        const compacted = logs().filter((log) => log.config.isCompacted);
+        this.#work = yield* this.#chooseWork(compacted, nowMs, settings.mapLimits);
+        yield* this.#deleteOldSegments(compacted, nowMs);
+      }
       if (this.#work === null) {
         this.#idleSinceMs = nowMs;
         return nowMs + settings.backoffMs;
       }
     }
-    if (this.#work.state === 'waiting') return nowMs + syncPollMs;
+    if (this.#work.state === 'waiting') return nowMs + taskPollMs;
     if (nowMs < this.#throttledUntilMs) return this.#throttledUntilMs;
-    const bytes = this.#advance(this.#work);
+    const bytes = yield* this.#advance(this.#work);
     this.#throttledUntilMs = nowMs + (bytes / settings.bytesPerSecondMax) * 1000;
     return this.#throttledUntilMs;
   }
 
   /** Advances the current compaction pass and returns the number of bytes read and written. */
-  #advance(work: RunningPass): number {
+  *#advance(work: RunningPass): Generator<void, number> {
     const { log, steps, state } = work;
     let bytes = 0;
     try {
-      for (let chunkCount = 0; chunkCount < chunksPerStepMax; chunkCount++) {
+      for (let chunkCount = 0; chunkCount < chunksPerCallMax && this.#work === work; chunkCount++) {
         const step = typeof state === 'object' ? steps.throw(state.failure) : steps.next();
         if (step.done !== true) {
           if (typeof step.value === 'number') {
             bytes += step.value;
+            yield;
             continue;
           }
           suspendUntilSynced(step.value, work);
@@ -145,22 +152,39 @@ export class LogCleaner {
    * Applies retention to compacted logs, even those without the `delete` policy, because segments below the log start
    * offset are deleted under any policy.
    */
-  #deleteOldSegments(logs: readonly PartitionLog[], nowMs: number): void {
-    for (const log of logs) {
-      const isSkipped = log === this.#work?.log || this.#uncleanable.has(log.name);
-      if (log.config.isCompacted && !isSkipped) log.deleteOldSegments(nowMs);
-    }
+  #deleteOldSegments(logs: readonly PartitionLog[], nowMs: number): Generator {
+    return this.#options.housekeeping.applyRetention(
+      logs,
+      nowMs,
+      (log) => log !== this.#work?.log && this.#isCleanable(log),
+    );
   }
 
-  #chooseWork(logs: readonly PartitionLog[], nowMs: number): RunningPass | null {
-    let best: { readonly log: PartitionLog; readonly range: CleaningRange } | null = null;
+  #isCleanable(log: PartitionLog): boolean {
+    return log.config.isCompacted && !log.shutdown.isClosed && !this.#uncleanable.has(log.name);
+  }
+
+  *#chooseWork(
+    logs: readonly PartitionLog[],
+    nowMs: number,
+    mapLimits: OffsetMapLimits,
+  ): Generator<void, RunningPass | null> {
+    let best: { readonly log: PartitionLog; readonly dirtyRatio: number } | null = null;
     for (const log of logs) {
-      if (!log.config.isCompacted || this.#uncleanable.has(log.name)) continue;
-      const range = log.cleaningRange(this.cleanedTo(log), nowMs);
-      if (range === null || !(range.isOverdue || range.dirtyRatio > log.config.minCleanableDirtyRatio)) continue;
-      if (best === null || range.dirtyRatio > best.range.dirtyRatio) best = { log, range };
+      const range = this.#dueRange(log, nowMs);
+      if (range !== null && (best === null || range.dirtyRatio > best.dirtyRatio))
+        best = { log, dirtyRatio: range.dirtyRatio };
+      yield;
     }
-    return best === null ? null : { log: best.log, steps: best.log.clean(best.range, nowMs), state: 'ready' };
+    if (best === null) return null;
+    // The log may have been truncated or deleted since its step, so its range is computed again.
+    const range = this.#dueRange(best.log, nowMs);
+    return range === null ? null : { log: best.log, steps: best.log.clean(range, nowMs, mapLimits), state: 'ready' };
+  }
+
+  #dueRange(log: PartitionLog, nowMs: number): CleaningRange | null {
+    const range = this.#isCleanable(log) ? log.cleaningRange(this.cleanedTo(log), nowMs) : null;
+    return range !== null && (range.isOverdue || range.dirtyRatio > log.config.minCleanableDirtyRatio) ? range : null;
   }
 }
 

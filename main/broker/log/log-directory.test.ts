@@ -133,7 +133,7 @@ test('retries removing a deleted log whose files are in use, without failing the
   expect([left().length, directory.failure]).toEqual([0, null]);
 });
 
-test("a deleted log's directory is renamed at once and removed after file.delete.delay.ms, even across a restart", () => {
+test("a deleted log's directory is renamed at once and removed after file.delete.delay.ms, or by the next start", () => {
   const disk = newDisk();
   format(disk);
   const clock = createManualClock();
@@ -151,10 +151,8 @@ test("a deleted log's directory is renamed at once and removed after file.delete
   expect(marked()).toEqual([]);
   directory.deleteLog('t', toPartitionId(1));
   directory.close(1);
-  const reopened = open(disk, { clock });
-  reopened.maintain(testStartTimeMs + 999);
   expect(marked().length).toBe(1);
-  reopened.maintain(testStartTimeMs + 1000);
+  open(disk, { clock });
   expect(marked()).toEqual([]);
 });
 
@@ -252,7 +250,7 @@ test('recovery keeps all records when the recovery point checkpoint is damaged',
   expect(found === null ? [] : readLogContents(found)).toEqual(['0:a', '1:b']);
 });
 
-test('truncating below the recovery point rewrites recovery-point-offset-checkpoint immediately', () => {
+test('truncating below the recovery point rewrites recovery-point-offset-checkpoint before the next append', () => {
   const disk = newDisk();
   format(disk);
   const directory = open(disk);
@@ -262,6 +260,7 @@ test('truncating below the recovery point rewrites recovery-point-offset-checkpo
   log.flush();
   directory.checkpointNow();
   log.truncateTo(1);
+  append(log, ['c']);
   expect(readText(disk, 'recovery-point-offset-checkpoint')).toBe('0\n1\nt 0 1\n');
 });
 

@@ -20,6 +20,7 @@ import {
   type TopicPartition,
 } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
+import { waitAtMost } from '../../runtime/pause.ts';
 import { DiskError, type Clock, type Disk, type Random } from '../../runtime/runtime.ts';
 import {
   deletedDirectoryName,
@@ -29,6 +30,8 @@ import {
 } from './directory-names.ts';
 import { lockDirectory } from './directory-lock.ts';
 import { FilePool } from './file-pool.ts';
+import { Housekeeping } from './housekeeping.ts';
+import { LogMaintenance } from './log-maintenance.ts';
 import { cleanerDefaults, LogCleaner, type CleanerSettings } from './log-cleaner.ts';
 import { DelayedDirectoryRemover } from './deleted-logs.ts';
 import { verifyDirectoryIdentity } from './directory-format.ts';
@@ -38,7 +41,7 @@ import type { LogConfig } from './log-config.ts';
 import { LogDirectoryError } from './log-error.ts';
 import type { MetaProperties } from './meta-properties.ts';
 import { OffsetCheckpoint } from './offset-checkpoint.ts';
-import type { SharedLogResources, PartitionLogOptions } from './log-environment.ts';
+import type { SharedLogResources, PartitionLogOptions, TruncationCheckpoints } from './log-environment.ts';
 import { PartitionLog } from './partition-log.ts';
 import { joinPath } from './segment-names.ts';
 import { syncLogsForShutdown } from './shutdown-sync.ts';
@@ -52,8 +55,8 @@ const highWatermarksName = 'replication-offset-checkpoint';
 const recoveryPointsName = 'recovery-point-offset-checkpoint';
 const logStartsName = 'log-start-offset-checkpoint';
 const cleanerCheckpointName = 'cleaner-offset-checkpoint';
-/** The interval at which the idle files in the file pool are closed. */
-const idleCheckIntervalMs = 60_000;
+/** How long a stop waits for the files of deleted logs to be removed. The next start removes the rest. */
+const removalWaitMs = 2000;
 
 export type LogDirectoryOptions = {
   readonly disk: Disk;
@@ -124,11 +127,20 @@ export class LogDirectory {
   readonly #recoveryPointFile: OffsetCheckpoint<PartitionLog>;
   readonly #logStartFile: OffsetCheckpoint<PartitionLog>;
   readonly #cleanedToFile: OffsetCheckpoint<PartitionLog>;
-  /** Rewrites the recovery point checkpoint after a truncation. All logs in the directory share this one callback. */
-  readonly #onRecoveryPointLowered = (): void => this.#recoveryPointFile.writeNow();
-  /** Lowers a truncated log's entry in the cleaner checkpoint. All logs in the directory share this one callback. */
-  readonly #onTruncated = (name: string, activeBaseOffset: Offset): void => {
-    if (this.#cleaner.lowerCleanedTo(name, activeBaseOffset)) this.#cleanedToFile.writeNow();
+  readonly #housekeeping: Housekeeping;
+  readonly #maintenance: LogMaintenance;
+  readonly #truncations: TruncationCheckpoints = {
+    noteTruncation: (name, activeBaseOffset, isRecoveryPointLowered) => {
+      if (isRecoveryPointLowered) this.#recoveryPointFile.noteLowered();
+      if (this.#cleaner.lowerCleanedTo(name, activeBaseOffset)) this.#cleanedToFile.noteLowered();
+    },
+    sync: () => {
+      const lowered = this.#checkpoints.filter((file) => file.hasUnsyncedLowering);
+      return lowered.length === 0 ? null : Promise.all(lowered.map((file) => file.syncLowered()));
+    },
+    syncNow: () => {
+      for (const file of this.#checkpoints) if (file.hasUnsyncedLowering) file.writeNow();
+    },
   };
   /** The first error from background work, such as a removal or a checkpoint write. */
   #failure: DiskError | null = null;
@@ -138,8 +150,6 @@ export class LogDirectory {
    */
   #partlySyncedLogs: ReadonlySet<PartitionLog> = new Set();
   readonly #hasLostRecords: boolean;
-  #nextRetentionMs: number;
-  #nextIdleCheckMs: number;
   #isClosed = false;
 
   private constructor(options: LogDirectoryOptions, lock: { release(): void }) {
@@ -166,23 +176,29 @@ export class LogDirectory {
     this.#logStartFile = this.#checkpoint(logStartsName, (log) => log.logStartOffsetToCheckpoint);
     this.#cleanedToFile = this.#checkpoint(cleanerCheckpointName, (log) => this.#cleaner.cleanedTo(log));
     this.#highWatermarks = this.#highWatermarkFile.read();
+    this.#housekeeping = new Housekeeping(clock, (error) => this.#noteFailure(error));
     this.#cleaner = new LogCleaner({
+      housekeeping: this.#housekeeping,
       settings: options.cleanerSettings ?? (() => cleanerDefaults),
       cleanedTo: this.#cleanedToFile.read(),
       onCleaned: () => void this.#cleanedToFile.write().catch((error: unknown) => this.#noteFailure(error)),
     });
     this.#openLogs();
-    // Lower any cleaner checkpoint entry that lies past the start of the log's active segment. Such an entry remains if
-    // recovery truncated the log, or if the broker crashed right after a truncation.
-    for (const log of this.#logs.values()) this.#onTruncated(log.name, log.activeBaseOffset);
     this.#hasLostRecords = [...this.#shutdownMarkers.logsToRecover].some((name) => this.#endsBelowHighWatermark(name));
     this.#shutdownMarkers.markPower();
     this.#trimTopicIds();
-    const nowMs = clock.wallMs();
-    this.#nextRetentionMs = nowMs + this.#retentionIntervalMs;
-    // Log directories share one file pool, and only the directory that created the pool checks it for idle files. If
-    // another directory checked right afterwards, every file would look unused, and busy files would be closed too.
-    this.#nextIdleCheckMs = options.environment === undefined ? nowMs + idleCheckIntervalMs : Number.POSITIVE_INFINITY;
+    void this.#deletedLogs.removeEarly();
+    this.#maintenance = new LogMaintenance({
+      clock,
+      housekeeping: this.#housekeeping,
+      cleaner: this.#cleaner,
+      deletedLogs: this.#deletedLogs,
+      pool: options.environment === undefined ? shared.pool : null,
+      retentionIntervalMs: options.retentionCheckIntervalMs ?? 300_000,
+      liveLogs: () => [...this.#logs.values()],
+      allLogs: () => this.#allLogs(),
+      onRetentionChecked: () => this.#trimTopicIds(),
+    });
   }
 
   get hadCleanShutdown(): boolean {
@@ -319,8 +335,7 @@ export class LogDirectory {
       logStartOffset,
       hadCleanShutdown: true,
       hasKeptPower: false,
-      onRecoveryPointLowered: this.#onRecoveryPointLowered,
-      onTruncated: this.#onTruncated,
+      checkpoints: this.#truncations,
     });
   }
 
@@ -418,30 +433,11 @@ export class LogDirectory {
    * idle files. Returns the wall-clock time at which to call again, which is `nowMs` if more work is ready.
    */
   maintain(nowMs: number): number {
-    if (this.#isClosed) return Number.POSITIVE_INFINITY;
-    let nextMs = this.#deletedLogs.removeDue(nowMs);
-    const isRetentionDue = nowMs >= this.#nextRetentionMs;
-    for (const log of this.#allLogs()) {
-      if (isRetentionDue && !log.config.isCompacted) log.deleteOldSegments(nowMs);
-      nextMs = Math.min(nextMs, log.maintain(nowMs));
-    }
-    if (isRetentionDue) {
-      this.#trimTopicIds();
-      this.#nextRetentionMs = nowMs + this.#retentionIntervalMs;
-    }
-    if (nowMs >= this.#nextIdleCheckMs) {
-      this.#environment.pool.closeIdle();
-      this.#nextIdleCheckMs = nowMs + idleCheckIntervalMs;
-    }
-    nextMs = Math.min(nextMs, this.#cleaner.step([...this.#logs.values()], nowMs));
-    return Math.min(nextMs, this.#nextRetentionMs, this.#nextIdleCheckMs);
+    return this.#isClosed ? Number.POSITIVE_INFINITY : this.#maintenance.maintain(nowMs);
   }
 
-  /** Applies retention to one topic now. Compacted logs are left to the cleaner, as in the periodic check. */
   checkRetention(topic: string, nowMs: number): void {
-    for (const log of this.#allLogs()) {
-      if (log.topic === topic && !log.config.isCompacted) log.deleteOldSegments(nowMs);
-    }
+    this.#maintenance.checkRetention(topic, nowMs);
   }
 
   #trimTopicIds(): void {
@@ -461,7 +457,10 @@ export class LogDirectory {
    * not thrown. If syncing the records fails, `failure` holds the error.
    */
   async syncForShutdown(): Promise<void> {
+    this.#housekeeping.stop();
     this.#partlySyncedLogs = await syncLogsForShutdown(this.#allLogs(), this.#options.clock);
+    const removals = this.#deletedLogs.removeEarly();
+    if (removals !== null) await waitAtMost(this.#options.clock, removalWaitMs, removals);
   }
 
   /**
@@ -489,6 +488,7 @@ export class LogDirectory {
     this.checkpointNow();
     this.#shutdownMarkers.noteCleanShutdown(brokerEpoch, logsToRecover);
     this.#isClosed = true;
+    this.#housekeeping.stop();
     this.#lock.release();
   }
 
@@ -500,13 +500,10 @@ export class LogDirectory {
     if (this.#isClosed) return;
     if (hasFailed) this.#shutdownMarkers.removePowerMarker();
     this.#isClosed = true;
+    this.#housekeeping.stop();
     for (const log of this.#allLogs()) log.abandon();
     for (const checkpoint of this.#checkpoints) checkpoint.abandon();
     this.#lock.release();
-  }
-
-  get #retentionIntervalMs(): number {
-    return this.#options.retentionCheckIntervalMs ?? 300_000;
   }
 
   #openLogs(): void {
@@ -540,6 +537,12 @@ export class LogDirectory {
           break;
       }
     }
+    // An entry is too high if recovery truncated the log, or if the broker died before it had synced a truncation.
+    for (const { name, activeBaseOffset, recoveryPoint, hasPendingTruncation } of this.#allLogs()) {
+      const isLowered = hasPendingTruncation || recoveryPoint < (recoveryPoints.get(name) ?? 0);
+      this.#truncations.noteTruncation(name, activeBaseOffset, isLowered);
+    }
+    this.#truncations.syncNow();
   }
 
   #openLog(
@@ -562,9 +565,9 @@ export class LogDirectory {
         recoveryPoint: toOffset(recoveryPoints.get(name) ?? 0),
         logStartOffset: toOffset(logStarts.get(name) ?? 0),
         hadCleanShutdown: this.#shutdownMarkers.wasFullySynced(name),
+        hasSyncedRecords: this.#shutdownMarkers.wasClean,
         hasKeptPower: this.#shutdownMarkers.hasKeptPower,
-        onRecoveryPointLowered: this.#onRecoveryPointLowered,
-        onTruncated: this.#onTruncated,
+        checkpoints: this.#truncations,
       });
     } catch (error) {
       const reason = errorMessage(error);

@@ -37,6 +37,8 @@ export type PartitionLogOptions = {
   readonly recoveryPoint: Offset;
   readonly logStartOffset: Offset;
   readonly hadCleanShutdown: boolean;
+  /** True if the previous process synced every `.log` file, even if it left the other files to recovery. */
+  readonly hasSyncedRecords?: boolean;
   /**
    * True if it is certain that the machine has not lost power since the previous process opened the log directory. In
    * that case, every write that the previous process completed is intact, even if it was not synced.
@@ -47,12 +49,17 @@ export type PartitionLogOptions = {
    * Only the metadata log needs this, because each node reads back the metadata batches that it has just fetched.
    */
   readonly isReadWhileFollowing?: boolean;
-  /**
-   * Called after a truncation has lowered the recovery point. The callback must rewrite
-   * recovery-point-offset-checkpoint at once. Otherwise recovery would trust records that were appended after the
-   * truncation but never synced.
-   */
-  readonly onRecoveryPointLowered?: () => void;
-  /** Called after a truncation, with the log's name and the base offset of the segment that is now active. */
-  readonly onTruncated?: (name: string, activeBaseOffset: Offset) => void;
+  /** The checkpoints of the log's directory. The metadata log has no entries in them. */
+  readonly checkpoints?: TruncationCheckpoints;
+};
+
+/**
+ * The checkpoint files whose entries a truncation lowers. They must be durable before the log's next append. Otherwise
+ * recovery would trust records that were never synced, and the cleaner would treat them as compacted.
+ */
+export type TruncationCheckpoints = {
+  noteTruncation(name: string, activeBaseOffset: Offset, isRecoveryPointLowered: boolean): void;
+  /** Writes the lowered entries of all logs in the background. Returns null if they are already durable. */
+  sync(): Promise<unknown> | null;
+  syncNow(): void;
 };

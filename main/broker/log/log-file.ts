@@ -26,7 +26,7 @@ export function forEachBatchHeader(
   end: number,
   visit: (header: RecordBatch, position: number) => boolean | void,
 ): number {
-  let chunk = Buffer.alloc(Math.min(headerChunkBytes, Math.max(headerBytes, end - start)));
+  let chunk = Buffer.allocUnsafe(Math.min(headerChunkBytes, Math.max(headerBytes, end - start))).fill(0);
   let readBytes = chunk.length;
   let headers = 0;
   const header = new RecordBatch(chunk);

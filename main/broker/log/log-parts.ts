@@ -27,7 +27,7 @@ export function openLogParts(
   options: PartitionLogOptions,
   log: BackgroundErrorListener & { readonly name: string; readonly config: LogConfig },
 ): { readonly parts: LogParts; readonly topicId: TopicId | null; readonly loaded: ReturnType<typeof loadLog> } {
-  const { environment } = options;
+  const { environment, checkpoints } = options;
   const tail = environment.tailCache.newTail(options.isReadWhileFollowing);
   const directory = new PartitionDirectory(options, log);
   // If the log was never flushed, partition.metadata and leader-epoch-checkpoint may be partially written. This holds
@@ -40,12 +40,21 @@ export function openLogParts(
   const { producers, marks, recoveryPoint } = loaded;
   const { clock } = environment;
   const segments = new SegmentList(loaded.segments);
-  const durability = new RecoveryPointTracker({ segments, directory, producers, marks, clock, recoveryPoint });
+  const durability = new RecoveryPointTracker({
+    segments,
+    directory,
+    producers,
+    marks,
+    clock,
+    recoveryPoint,
+    checkpoints,
+  });
   const lifecycle = new SegmentLifecycle({ environment, log, segments, directory, producers, durability, marks });
   lifecycle.removeLater(loaded.deletedPaths);
   if (directory.isNew) directory.deferFileCreation(segments);
   else if (isMissing && epochs.entries.length === 0) directory.createEpochFile();
-  else directory.correctEpochs(epochs.entries);
+  else directory.correctEpochs(epochs.entries, loaded.logEndOffset);
   if (isDamaged) loaded.findings.push('leader-epoch-checkpoint was damaged');
+  if (options.hadCleanShutdown && loaded.findings.length === 0) directory.noteDurableAtStart();
   return { parts: { directory, tail, epochs, producers, segments, lifecycle, durability }, topicId, loaded };
 }

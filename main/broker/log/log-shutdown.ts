@@ -55,7 +55,17 @@ export class LogShutdown {
     if (this.isClosed || this.#log.failure !== null) return;
     this.#writeFinalFiles();
     await this.#parts.durability.sync(this.#log.logEndOffset);
+    if (!this.isClosed && this.#needsDirectorySync) await this.#parts.durability.syncRolled();
     if (!this.isClosed) await this.#parts.producers.sync(this.#log.logEndOffset);
+  }
+
+  get #needsDirectorySync(): boolean {
+    return this.#parts.directory.needsFinalSync && this.#log.logEndOffset > 0;
+  }
+
+  /** True if the records are durable and only rebuildable files are not, as after a stop on a slow disk. */
+  get hasOnlyRebuildableFilesUnsynced(): boolean {
+    return this.#parts.durability.hasOnlyUnsyncedAppends && !this.#parts.segments.active.log.isUnsynced;
   }
 
   /**
@@ -72,7 +82,8 @@ export class LogShutdown {
       segment.release();
     }
     this.#parts.directory.completeBeforeClose(this.#log.logEndOffset);
-    if (this.#parts.directory.isUnsynced && this.#log.logEndOffset > 0) this.#parts.directory.syncNow();
+    if (this.#needsDirectorySync) this.#parts.directory.syncNow();
+    this.#parts.durability.syncPendingTruncation(this.#log.logEndOffset);
     this.#parts.directory.release();
     this.#parts.durability.close(this.#log.logEndOffset);
     this.#parts.tail.clear();

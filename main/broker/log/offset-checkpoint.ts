@@ -5,6 +5,9 @@
 // would appear dead. `writeNow` blocks, and is used when correctness depends on the new contents. `writeNow` also
 // supersedes any background write in progress, which could otherwise finish later and restore a recovery point that a
 // truncation has lowered.
+//
+// After a failover, hundreds of logs can lower their entries at once. Each calls `noteLowered` and waits for
+// `syncLowered`, so that they share one write.
 
 import type { Disk } from '../../runtime/runtime.ts';
 import { DamagedCheckpointError, formatOffsetCheckpoint, readOffsetCheckpoint } from './checkpoints.ts';
@@ -37,6 +40,13 @@ export class OffsetCheckpoint<Log extends CheckpointEntryKey> {
    * has been superseded, and must not replace the file.
    */
   #activeWrite: object | null = null;
+  /** Settles when the latest background write has ended. */
+  #replacement: Promise<void> | null = null;
+  /** Counts the calls to `noteLowered`. The file may hold an entry that is too high while the two counts differ. */
+  #loweredCount = 0;
+  #durableLoweredCount = 0;
+  #loweredSync: Promise<void> | null = null;
+  #isAbandoned = false;
 
   constructor(options: OffsetCheckpointOptions<Log>) {
     this.#options = options;
@@ -60,16 +70,46 @@ export class OffsetCheckpoint<Log extends CheckpointEntryKey> {
     return this.#namesInFile.has(log);
   }
 
+  noteLowered(): void {
+    this.#loweredCount++;
+  }
+
+  get hasUnsyncedLowering(): boolean {
+    return this.#durableLoweredCount < this.#loweredCount;
+  }
+
+  /** Resolves once every entry that has been lowered is durable, or the file has been abandoned. */
+  syncLowered(): Promise<void> {
+    return (this.#loweredSync ??= this.#writeUntilLowered());
+  }
+
+  async #writeUntilLowered(): Promise<void> {
+    try {
+      do {
+        // A write in progress may have collected its entries before they were lowered.
+        await this.#replacement;
+        if (!this.#isAbandoned && this.hasUnsyncedLowering) await this.write();
+      } while (!this.#isAbandoned && this.hasUnsyncedLowering);
+    } finally {
+      this.#loweredSync = null;
+    }
+  }
+
   /** Writes the file if any entry has changed, and blocks until the file is synced. */
   writeNow(): void {
     const lines = this.#changedLines();
-    if (lines === null) return;
+    const loweredCount = this.#loweredCount;
+    if (lines === null) {
+      this.#durableLoweredCount = loweredCount;
+      return;
+    }
     const { text, named } = formatEntries(lines);
     this.#activeWrite = null;
     this.#written = null;
     this.#options.disk.writeFileAtomic(this.#path, Buffer.from(text));
     this.#written = lines;
     this.#namesInFile = named;
+    this.#durableLoweredCount = loweredCount;
   }
 
   /**
@@ -79,17 +119,23 @@ export class OffsetCheckpoint<Log extends CheckpointEntryKey> {
   async write(): Promise<void> {
     if (this.#activeWrite !== null) return;
     const lines = this.#changedLines();
-    if (lines === null) return;
+    const loweredCount = this.#loweredCount;
+    if (lines === null) {
+      this.#durableLoweredCount = loweredCount;
+      return;
+    }
     const { text, named } = formatEntries(lines);
     const write = {};
     this.#activeWrite = write;
     this.#written = null;
     this.#namesInFile = new Set([...this.#namesInFile, ...named]);
     try {
-      await this.#replace(text, () => this.#activeWrite === write);
+      this.#replacement = this.#replace(text, () => this.#activeWrite === write);
+      await this.#replacement;
       if (this.#activeWrite !== write) return;
       this.#written = lines;
       this.#namesInFile = named;
+      this.#durableLoweredCount = loweredCount;
     } finally {
       if (this.#activeWrite === write) this.#activeWrite = null;
     }
@@ -97,6 +143,7 @@ export class OffsetCheckpoint<Log extends CheckpointEntryKey> {
 
   /** Cancels a background write, so that it cannot replace the file after the directory's lock is released. */
   abandon(): void {
+    this.#isAbandoned = true;
     this.#activeWrite = null;
   }
 

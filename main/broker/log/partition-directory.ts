@@ -36,6 +36,9 @@ export type LazyFileCreator = { completeFiles(): void };
 /** The delay before retrying the removal of a file that another program has open. */
 export const fileInUseRetryMs = 60_000;
 
+/** The maximum number of segments whose files one call to `removeDue` starts to remove. */
+const removalsPerStepMax = 16;
+
 const metadataFileNames = [partitionMetadataName, epochCheckpointName] as const;
 
 type MetadataFileName = (typeof metadataFileNames)[number];
@@ -81,6 +84,10 @@ export class PartitionDirectory implements DeferredWriter {
    */
   #deferredEpochs: (() => readonly EpochEntry[]) | null = null;
   #lacksEpochFile = false;
+  /** True if the last shutdown synced this directory, and recovery found nothing to repair. */
+  #wasDurableAtStart = false;
+  /** True from the opening of an existing log until its first append. */
+  #isDormant: boolean;
   #deferredFileCreator: LazyFileCreator | null = null;
   #removals: readonly Removal[] = emptyList;
   /** The metadata files that existed when the log was opened. A damaged partition.metadata counts as missing. */
@@ -96,6 +103,7 @@ export class PartitionDirectory implements DeferredWriter {
     this.path = path;
     this.isNew = directoryExists !== true && disk.makeDirectory(path) !== null;
     this.#isParentUnsynced = this.isNew;
+    this.#isDormant = !this.isNew;
   }
 
   /**
@@ -105,6 +113,15 @@ export class PartitionDirectory implements DeferredWriter {
   noteUnsyncedFiles(): void {
     for (const name of this.#preexistingFiles) this.#unsyncedFiles[name] = ++this.#changeCount;
     this.#isTopicIdUnsynced = this.#unsyncedFiles[partitionMetadataName] > 0;
+  }
+
+  noteDurableAtStart(): void {
+    this.#wasDurableAtStart = true;
+  }
+
+  /** Like `isUnsynced`, but false if nothing has changed since a shutdown that synced the directory. */
+  get needsFinalSync(): boolean {
+    return this.isUnsynced && !(this.#wasDurableAtStart && this.#isDormant && this.#changeCount === 0);
   }
 
   get isUnsynced(): boolean {
@@ -166,9 +183,25 @@ export class PartitionDirectory implements DeferredWriter {
     return loaded;
   }
 
-  /** Rewrites leader-epoch-checkpoint if it differs from the epochs found by recovery. */
-  correctEpochs(entries: readonly EpochEntry[]): void {
-    if (!isSame(entries, this.#storedEpochs)) this.writeEpochs(entries);
+  /**
+   * Rewrites leader-epoch-checkpoint if it differs from the epochs found by recovery. Stored epochs without records
+   * remain until `prepareForAppend`, because every start discards them.
+   */
+  correctEpochs(entries: readonly EpochEntry[], logEndOffset: number): void {
+    const withRecords = this.#storedEpochs?.filter(({ startOffset }) => startOffset < logEndOffset) ?? null;
+    if (!isSame(entries, withRecords)) this.writeEpochs(entries);
+  }
+
+  /**
+   * Brings leader-epoch-checkpoint up to date before the first append to an existing log. A stale epoch is removed at
+   * once, because recovery could otherwise attribute the new records to it.
+   */
+  prepareForAppend(epochs: LeaderEpochs): void {
+    if (!this.#isDormant) return;
+    this.#isDormant = false;
+    const stored = this.#storedEpochs;
+    if (!isSame(epochs.entries.slice(0, stored?.length), stored)) this.writeEpochs(epochs.entries);
+    else if (!isSame(epochs.entries, stored)) this.deferEpochWrite(() => epochs.entries);
   }
 
   writeEpochs(entries: readonly EpochEntry[]): void {
@@ -184,8 +217,12 @@ export class PartitionDirectory implements DeferredWriter {
   /**
    * Schedules a write of leader-epoch-checkpoint. `sync` and `syncNow` perform a pending write first, so the file holds
    * the leader epochs of all records below the recovery point.
+   *
+   * A dormant log has no records in its new epochs, so their write waits for `prepareForAppend`. Otherwise each start and
+   * each failover would rewrite the file of every unused partition, and the next stop would have to sync it.
    */
   deferEpochWrite(entries: () => readonly EpochEntry[]): void {
+    if (this.#isDormant) return;
     this.#deferredEpochs = entries;
     this.#deferredWrites.add(this);
   }
@@ -296,20 +333,16 @@ export class PartitionDirectory implements DeferredWriter {
 
   /**
    * Starts removing the files queued by `removeLater` whose delay has passed. Returns the time at which the next
-   * removal is due, or Infinity if none is queued.
+   * removal is due, or Infinity if none is queued. That time has already passed if one step could not start them all.
    */
   removeDue(nowMs: number): number {
-    let nextMs = Number.POSITIVE_INFINITY;
-    if (this.#removals.length === 0) return nextMs;
-    for (const { paths, dueMs } of this.#removals) {
-      if (dueMs > nowMs) nextMs = Math.min(nextMs, dueMs);
-      else
-        for (const path of paths)
-          this.#disk.discard(path).catch((error: unknown) => this.#onRemovalFailed(path, nowMs, error));
-    }
-    const left = this.#removals.filter((removal) => removal.dueMs > nowMs);
+    if (this.#removals.length === 0) return Number.POSITIVE_INFINITY;
+    const due = this.#removals.filter(({ dueMs }) => dueMs <= nowMs).slice(0, removalsPerStepMax);
+    for (const path of due.flatMap(({ paths }) => paths))
+      this.#disk.discard(path).catch((error: unknown) => this.#onRemovalFailed(path, nowMs, error));
+    const left = this.#removals.filter((removal) => !due.includes(removal));
     this.#removals = left.length === 0 ? emptyList : left;
-    return nextMs;
+    return left.reduce((nextMs, { dueMs }) => Math.min(nextMs, dueMs), Number.POSITIVE_INFINITY);
   }
 
   #onRemovalFailed(path: string, nowMs: number, error: unknown): void {

@@ -57,12 +57,14 @@ import type {
   TimestampQuery,
   VerificationGuard,
 } from './log-types.ts';
+import { defaultOffsetMapLimits } from './offset-map.ts';
 import type { BackgroundErrorListener } from './partition-directory.ts';
 import type { BatchMetadata, BatchOrigin } from './producer-entry.ts';
 import { checkNotFenced, type ProducerStateChanges } from './producer-checks.ts';
-import { rebuildProducerState, reportRecovery } from './recovery.ts';
+import { reportRecovery } from './recovery.ts';
 import { countDeletableSegments } from './retention.ts';
 import { findOffsetForTimestamp } from './timestamp-search.ts';
+import { prepareTruncation, rollBackProducers, type PreparedTruncation } from './truncation-steps.ts';
 
 export class PartitionLog implements BackgroundErrorListener {
   static open(options: PartitionLogOptions): PartitionLog {
@@ -77,8 +79,7 @@ export class PartitionLog implements BackgroundErrorListener {
   readonly #environment: SharedLogResources;
   readonly #parts: LogParts;
   #topicId: TopicId | null;
-  readonly #onRecoveryPointLowered: () => void;
-  readonly #onTruncated: PartitionLogOptions['onTruncated'];
+  readonly #checkpoints: PartitionLogOptions['checkpoints'];
   #config: LogConfig;
   #logStartOffset: Offset;
   #logEndOffset: Offset;
@@ -92,8 +93,7 @@ export class PartitionLog implements BackgroundErrorListener {
     this.name = partitionName(options.topic, options.partition);
     this.#environment = environment;
     this.#config = options.config;
-    this.#onRecoveryPointLowered = options.onRecoveryPointLowered ?? (() => undefined);
-    this.#onTruncated = options.onTruncated;
+    this.#checkpoints = options.checkpoints;
     const { parts, topicId, loaded } = openLogParts(options, this);
     this.#parts = parts;
     this.#topicId = topicId;
@@ -282,18 +282,27 @@ export class PartitionLog implements BackgroundErrorListener {
     }
     if (offset <= this.#logStartOffset) return false;
     this.#logStartOffset = toOffset(offset);
-    this.#syncMetadataIfNeverFlushed();
     this.#parts.durability.raiseTo(minOffset(this.#logStartOffset, this.#logEndOffset));
     if (this.#parts.epochs.truncateFromStart(offset)) this.#parts.directory.writeEpochs(this.#parts.epochs.entries);
     this.#parts.producers.onLogStartOffset(offset);
     return true;
   }
 
+  /** Does the slow part of `truncateTo` in steps, without changing the log. Pass the result to it without a pause. */
+  prepareTruncation(offset: number): Generator<void, PreparedTruncation | null> {
+    return prepareTruncation(this.#parts, this, offset, this.#environment.clock.wallMs());
+  }
+
+  /** True until a truncation is synced. An append before then blocks for that sync. */
+  get hasPendingTruncation(): boolean {
+    return this.#parts.durability.hasPendingTruncation;
+  }
+
   /**
    * Removes the batch that contains `offset` and all later ones, and rolls back the epochs, producer state, high
    * watermark and recovery point to match. Returns false if `offset` is at or beyond the log end offset.
    */
-  truncateTo(offset: number): boolean {
+  truncateTo(offset: number, prepared: PreparedTruncation | null = null): boolean {
     assert(offset >= 0, `${this.name} cannot be truncated to negative offset ${offset}`);
     if (offset >= this.#logEndOffset) {
       // Remove any epoch that starts at or after `offset`. Such an epoch has no records.
@@ -310,10 +319,9 @@ export class PartitionLog implements BackgroundErrorListener {
     const isRecoveryPointLowered = this.#parts.durability.lowerTo(this.#logEndOffset);
     this.#logStartOffset = minOffset(this.#logStartOffset, this.#logEndOffset);
     if (this.#parts.epochs.truncateFromEnd(offset)) this.#parts.directory.writeEpochs(this.#parts.epochs.entries);
-    this.#rebuildProducers();
+    rollBackProducers(this.#parts, this, prepared, this.#environment.clock.wallMs());
     this.updateHighWatermark(this.#highWatermark);
-    if (isRecoveryPointLowered) this.#onRecoveryPointLowered();
-    this.#onTruncated?.(this.name, this.activeBaseOffset);
+    this.#checkpoints?.noteTruncation(this.name, this.activeBaseOffset, isRecoveryPointLowered);
     return true;
   }
 
@@ -322,27 +330,19 @@ export class PartitionLog implements BackgroundErrorListener {
    * log start offset.
    */
   truncateFullyAndStartAt(offset: number, logStartOffset: number = offset): void {
+    // Without its topic id, a later topic of the same name would adopt this log and start at `offset`.
+    this.#parts.directory.syncTopicId(this.name);
     this.#parts.tail.clear();
     this.#parts.lifecycle.dropAll();
     this.#logEndOffset = toOffset(offset);
     this.#logStartOffset = toOffset(logStartOffset);
-    this.#parts.durability.lowerTo(this.#logEndOffset);
-    this.#syncMetadataIfNeverFlushed();
+    const isRecoveryPointLowered = this.#parts.durability.lowerTo(this.#logEndOffset);
     this.#parts.durability.raiseTo(this.#logEndOffset);
     this.#parts.producers.truncateFullyAndStartAt(offset);
     this.#parts.lifecycle.begin(this.#logEndOffset).createFiles();
     if (this.#parts.epochs.clear()) this.#parts.directory.writeEpochs(this.#parts.epochs.entries);
     this.#highWatermark = toOffset(Math.max(this.#logStartOffset, Math.min(this.#highWatermark, this.#logEndOffset)));
-    this.#onRecoveryPointLowered();
-    this.#onTruncated?.(this.name, this.activeBaseOffset);
-  }
-
-  /**
-   * Syncs partition.metadata if the log has never been flushed. Call this before raising the recovery point, because
-   * recovery assumes that the file is intact whenever the recovery point is above 0.
-   */
-  #syncMetadataIfNeverFlushed(): void {
-    if (this.recoveryPoint === 0 && this.#parts.directory.isUnsynced) this.#parts.directory.syncNow();
+    this.#checkpoints?.noteTruncation(this.name, this.activeBaseOffset, isRecoveryPointLowered);
   }
 
   /**
@@ -407,20 +407,27 @@ export class PartitionLog implements BackgroundErrorListener {
     return this.#failure ?? this.#parts.durability.failure;
   }
 
+  /** Syncs everything except the active segment in the background. An error is stored in `failure`. */
+  syncRolled(): Promise<void> {
+    return this.#parts.durability.syncRolled();
+  }
+
   /** Starts a new segment at the log end and returns its base offset. */
   roll(): Offset {
+    // After a kill, recovery looks for an unsynced truncation only in the active segment.
+    if (this.hasPendingTruncation) this.flush();
     return this.#parts.lifecycle.roll(this.#logEndOffset).baseOffset;
   }
 
   /**
    * Deletes the segments that the retention settings or the log start offset allow to be deleted. Returns the number of
-   * deleted segments.
+   * deleted segments, which is at most `countMax`. Nothing is synced until `syncRolled` or the next flush.
    */
-  deleteOldSegments(nowMs: number): number {
+  deleteOldSegments(nowMs: number, countMax = Number.POSITIVE_INFINITY): number {
     const segments = this.#parts.segments.all;
-    const count = countDeletableSegments(segments, nowMs, this);
+    const count = Math.min(countMax, countDeletableSegments(segments, nowMs, this));
     if (count === 0) return 0;
-    if (count === segments.length) this.#parts.lifecycle.roll(this.#logEndOffset);
+    if (count === segments.length) this.#parts.lifecycle.rollWithoutSync(this.#logEndOffset);
     const first = assertDefined(segments[count], 'segment after the deleted ones');
     this.incrementLogStartOffset(Math.max(this.#logStartOffset, first.baseOffset));
     this.#parts.lifecycle.drop(this.#parts.segments.removeFirst(count));
@@ -428,17 +435,14 @@ export class PartitionLog implements BackgroundErrorListener {
   }
 
   /**
-   * Removes deleted files whose deletion delay has passed, and flushes the log if `flush.ms` has elapsed. Returns the
+   * Removes deleted files whose deletion delay has passed, and starts a sync if `flush.ms` has elapsed. Returns the
    * time at which to call again.
    */
   maintain(nowMs: number): number {
-    let nextMs = this.#parts.directory.removeDue(nowMs);
-    if (this.recoveryPoint < this.#logEndOffset && this.#config.flushMs < infiniteDurationMs) {
-      const dueMs = this.#parts.durability.lastFlushMs + this.#config.flushMs;
-      if (nowMs >= dueMs) this.flush();
-      else nextMs = Math.min(nextMs, dueMs);
-    }
-    return nextMs;
+    const nextMs = this.#parts.directory.removeDue(nowMs);
+    const { flushMs } = this.#config;
+    if (this.recoveryPoint >= this.#logEndOffset || flushMs >= infiniteDurationMs) return nextMs;
+    return Math.min(nextMs, this.#parts.durability.flushOnSchedule(this.#logEndOffset, flushMs, nowMs));
   }
 
   /**
@@ -466,7 +470,7 @@ export class PartitionLog implements BackgroundErrorListener {
    * Starts a compaction pass. When finished, the generator returns the offset up to which the log is compacted, or null
    * if the pass was abandoned.
    */
-  clean(range: CleaningRange, nowMs: number): RunningCompactionPass {
+  clean(range: CleaningRange, nowMs: number, mapLimits = defaultOffsetMapLimits): RunningCompactionPass {
     const removals = this.#parts.durability.removalCount;
     const log: CleanableLog = {
       segments: [...this.#parts.segments.all],
@@ -483,7 +487,7 @@ export class PartitionLog implements BackgroundErrorListener {
       },
       isStale: () => this.shutdown.isClosed || removals !== this.#parts.durability.removalCount,
     };
-    return compactLog(log, range);
+    return compactLog(log, range, mapLimits);
   }
 
   /** Closes the log cleanly; see `LogShutdown.close`. */
@@ -569,17 +573,5 @@ export class PartitionLog implements BackgroundErrorListener {
   #limitOffset(limit: ReadUpperBound): Offset {
     if (limit === 'log-end') return this.#logEndOffset;
     return limit === 'high-watermark' ? this.#highWatermark : this.lastStableOffset;
-  }
-
-  #rebuildProducers(): void {
-    rebuildProducerState({
-      producers: this.#parts.producers,
-      segments: this.#parts.segments.all,
-      name: this.name,
-      logStartOffset: this.#logStartOffset,
-      logEndOffset: this.#logEndOffset,
-      nowMs: this.#environment.clock.wallMs(),
-      hadCleanShutdown: false,
-    });
   }
 }

@@ -25,6 +25,11 @@ export class ProducerSnapshots {
   readonly #directory: string;
   /** The offsets of the snapshot files, ascending. */
   #offsets: number[];
+  /** The offset of a snapshot that is known to be synced, or null. */
+  #durableOffset: number | null = null;
+  #writeCount = 0;
+  /** True for the result of `draft`, which must not change any file. */
+  #isDraft = false;
 
   /** `offsets` lists the snapshots in the directory, ascending. */
   constructor(options: ProducerSnapshotsOptions, offsets: readonly number[]) {
@@ -42,9 +47,33 @@ export class ProducerSnapshots {
     return this.#offsets;
   }
 
+  /** Returns an empty state that reads the same snapshots, so that it can be rebuilt while this one stays in use. */
+  draft(): ProducerSnapshots {
+    const options = { disk: this.#disk, directory: this.#directory, producerIdExpirationMs: this.#expirationMs };
+    const draft = new ProducerSnapshots(options, this.#offsets);
+    draft.#isDraft = true;
+    return draft;
+  }
+
+  /** Takes over the state of a rebuilt draft, deletes the snapshots that it discarded, and writes a new one. */
+  adopt(draft: ProducerSnapshots): void {
+    for (const offset of this.#offsets) if (!draft.#offsets.includes(offset)) this.remove(offset);
+    this.state.takeOver(draft.state);
+    this.mapEndOffset = draft.mapEndOffset;
+    this.#lastSnapshotOffset = draft.#lastSnapshotOffset;
+    this.take({ syncNow: false });
+  }
+
+  /** Records that the previous process synced the snapshot at `offset`, if there is one. */
+  noteDurable(offset: number): void {
+    this.#durableOffset = offset;
+  }
+
   /** Writes a snapshot at `mapEndOffset`, unless the state has not advanced since the last one. */
   take(options: { readonly syncNow: boolean }): void {
-    if (this.mapEndOffset <= this.#lastSnapshotOffset) return;
+    if (this.#isDraft || this.mapEndOffset <= this.#lastSnapshotOffset) return;
+    this.#durableOffset = null;
+    this.#writeCount++;
     const file = this.#disk.open(this.#path(this.mapEndOffset), 'create');
     try {
       const bytes = encodeProducerSnapshot(this.state.entries());
@@ -62,10 +91,12 @@ export class ProducerSnapshots {
 
   /** Syncs the snapshot at `offset`, if it exists. */
   async sync(offset: number): Promise<void> {
-    if (!this.#offsets.includes(offset)) return;
+    if (offset === this.#durableOffset || !this.#offsets.includes(offset)) return;
+    const writeCount = this.#writeCount;
     const file = this.#disk.open(this.#path(offset), 'write');
     try {
       await file.sync();
+      if (writeCount === this.#writeCount) this.#durableOffset = offset;
     } finally {
       file.close();
     }
@@ -118,7 +149,7 @@ export class ProducerSnapshots {
   remove(offset: number): void {
     if (!this.#offsets.includes(offset)) return;
     this.#offsets = this.#offsets.filter((known) => known !== offset);
-    this.#disk.remove(this.#path(offset));
+    if (!this.#isDraft) this.#disk.remove(this.#path(offset));
   }
 
   #loadLatest(logStartOffset: number, nowMs: number): void {

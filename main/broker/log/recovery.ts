@@ -15,13 +15,13 @@
 
 import { maxOffset, toOffset, type Offset, type PartitionId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
-import { createCorruptRecordError, RecordsError } from '../../wire/records/errors.ts';
+import { createCorruptRecordError } from '../../wire/records/errors.ts';
 import { restoreEpochsFromBatches } from './epoch-file.ts';
-import { forEachStoredBatch } from './log-file.ts';
 import type { PartitionLogOptions } from './log-environment.ts';
 import type { EpochEntry } from './log-types.ts';
 import { LeaderEpochs } from './leader-epochs.ts';
 import { recallRecentBatches } from './recent-batches.ts';
+import { rebuildProducerState } from './producer-replay.ts';
 import { ProducerSnapshots, parseSnapshotOffsets } from './producer-snapshots.ts';
 import { lastBatchMatchesEpochCheckpoint, recoverSegment } from './segment-recovery.ts';
 import { Segment, type SharedSegmentResources } from './segment.ts';
@@ -41,7 +41,7 @@ import { UnsyncedChangeMarkerFiles } from './unsynced-markers.ts';
 
 export type RecoveryOptions = Pick<
   PartitionLogOptions,
-  'directory' | 'config' | 'recoveryPoint' | 'logStartOffset' | 'hadCleanShutdown' | 'hasKeptPower'
+  'directory' | 'config' | 'recoveryPoint' | 'logStartOffset' | 'hadCleanShutdown' | 'hasSyncedRecords' | 'hasKeptPower'
 > & { readonly environment: SharedSegmentResources };
 
 /** The state that is known before recovery starts, including the epochs loaded from leader-epoch-checkpoint. */
@@ -130,6 +130,7 @@ class Recovery {
     const isKnown = this.#producers?.mapEndOffset === logEndOffset;
     const producers = (isKnown ? this.#producers : null) ?? this.#newProducers();
     producers.removeStray(this.#segments.map((segment) => segment.baseOffset));
+    if (hadCleanShutdown && this.#findings.length === 0) producers.noteDurable(logEndOffset);
     if (!isKnown) this.#rebuild(producers, newStart, logEndOffset, hadCleanShutdown);
     const newest = this.#segments.at(-1);
     if (newest !== undefined) recallRecentBatches(producers.state, newest, logEndOffset);
@@ -246,6 +247,7 @@ class Recovery {
       if (isIndex && !names.has(stem + logSuffix)) this.#remove(name);
       if (name !== stem + logSuffix) continue;
       const segment = new Segment({ environment, directory, baseOffset, config, names });
+      this.#noteDurableFiles(segment);
       const isIndexed = names.has(stem + offsetIndexSuffix);
       // As in Kafka, recreate a missing time index as an empty file instead of rebuilding it.
       if (isIndexed && !names.has(stem + timeIndexSuffix)) segment.timeIndex.entries.reset();
@@ -253,9 +255,23 @@ class Recovery {
       // recovered later anyway. Do not report the missing index as damage either. A new log creates its index files
       // after a delay, so it may have crashed before they existed.
       const isRecoveredLater = !isIndexed && !this.#options.hadCleanShutdown && name === newest;
-      if (!isRecoveredLater && (!isIndexed || !segment.transactionIndex.isSane())) this.#rebuildIndexes(segment);
+      // The empty segment that retention leaves behind gets its index files with its first record.
+      const isUnused =
+        segment.sizeBytes === 0 && !names.has(stem + timeIndexSuffix) && !names.has(stem + transactionIndexSuffix);
+      const isDamaged = isIndexed ? !segment.transactionIndex.isSane() : !isRecoveredLater && !isUnused;
+      if (isDamaged) this.#rebuildIndexes(segment);
       this.#segments.push(segment);
     }
+  }
+
+  /** Marks the files that the last shutdown synced. A killed process leaves no such guarantee for any file. */
+  #noteDurableFiles(segment: Segment): void {
+    if (this.#options.hasSyncedRecords !== true || segment.sizeBytes === 0) return;
+    segment.log.noteDurable();
+    if (!this.#options.hadCleanShutdown) return;
+    segment.offsetIndex.entries.file.noteDurable();
+    segment.timeIndex.entries.file.noteDurable();
+    segment.transactionIndex.file.noteDurable();
   }
 
   #rebuildIndexes(segment: Segment): void {
@@ -446,63 +462,4 @@ class Recovery {
 
 function isTemporary(name: string): boolean {
   return name.endsWith(deletedSuffix) || name.endsWith(cleanedSuffix) || name.endsWith(swapSuffix);
-}
-
-export type RebuildProducerStateOptions = {
-  readonly producers: ProducerSnapshots;
-  readonly segments: readonly Segment[];
-  readonly name: string;
-  readonly logStartOffset: Offset;
-  readonly logEndOffset: Offset;
-  readonly nowMs: number;
-  readonly hadCleanShutdown: boolean;
-};
-
-/** Rebuilds the producer state up to `logEndOffset` from the newest snapshot and the batches after it. */
-export function rebuildProducerState(options: RebuildProducerStateOptions): void {
-  const { producers, segments, logStartOffset, logEndOffset } = options;
-  const last = segments.at(-1);
-  const snapshotAt = [segments.at(-2)?.baseOffset, last?.baseOffset].filter((offset) => offset !== undefined);
-  if (producers.latestOffset === null && options.hadCleanShutdown) {
-    // As in Kafka, assume that a cleanly closed log without producer snapshots has no producers. This avoids a full
-    // scan.
-    for (const offset of [...snapshotAt, logEndOffset]) {
-      producers.mapEndOffset = offset;
-      producers.take({ syncNow: false });
-    }
-    return;
-  }
-  const wasEmpty = producers.state.isEmpty && producers.mapEndOffset >= logEndOffset;
-  producers.truncateAndReload(logStartOffset, logEndOffset, options.nowMs);
-  if (logEndOffset > producers.mapEndOffset && !wasEmpty) {
-    const from = producers.mapEndOffset;
-    const first = Math.max(
-      0,
-      segments.findLastIndex((segment) => segment.baseOffset <= from),
-    );
-    for (const segment of segments.slice(first)) {
-      if (segment.baseOffset >= logEndOffset) break;
-      producers.mapEndOffset = Math.max(segment.baseOffset, producers.mapEndOffset, logStartOffset);
-      if (snapshotAt.includes(segment.baseOffset)) producers.take({ syncNow: false });
-      replayProducers(segment, producers, logEndOffset, options.name);
-    }
-  }
-  producers.mapEndOffset = logEndOffset;
-  producers.take({ syncNow: false });
-}
-
-function replayProducers(segment: Segment, producers: ProducerSnapshots, logEndOffset: number, name: string): void {
-  const start = segment.findBatch(producers.mapEndOffset);
-  if (start === null) return;
-  try {
-    forEachStoredBatch(segment.log, start.position, segment.sizeBytes, (batch) => {
-      if (batch.lastOffset >= logEndOffset) return false;
-      producers.state.replay(batch, name);
-      return true;
-    });
-  } catch (error) {
-    // Stop replaying this segment at a malformed batch, which consumers cannot read either. Such a batch can still
-    // exist here, because recovery normally does not check segments that were already synced.
-    if (!(error instanceof RecordsError)) throw error;
-  }
 }

@@ -44,7 +44,14 @@ export class SegmentLifecycle {
    * background.
    */
   roll(baseOffset: Offset): Segment {
-    const { segments, producers, durability, marks } = this.#options;
+    const segment = this.rollWithoutSync(baseOffset);
+    void this.#options.durability.syncRolled();
+    return segment;
+  }
+
+  /** Like `roll`, for an active segment that is about to be deleted. */
+  rollWithoutSync(baseOffset: Offset): Segment {
+    const { segments, producers, marks } = this.#options;
     const { active } = segments;
     if (active.baseOffset === baseOffset && active.sizeBytes === 0) {
       // The active segment is empty and already has the new base offset. Recreate it, so that the current log settings
@@ -57,7 +64,6 @@ export class SegmentLifecycle {
     producers.take({ syncNow: false });
     const segment = this.begin(baseOffset);
     segment.log.get();
-    durability.flushRolled(baseOffset);
     return segment;
   }
 
@@ -75,9 +81,15 @@ export class SegmentLifecycle {
     segments.active.truncateTo(offset);
   }
 
+  /**
+   * Drops every segment. The next append waits until that is synced, because a power loss could otherwise restore the
+   * old records beside the new ones. A log that never had a record needs no such sync.
+   */
   dropAll(): void {
-    this.drop(this.#options.segments.removeFrom(0));
-    this.#options.marks.clear();
+    const { segments, marks } = this.#options;
+    if (segments.active.baseOffset > 0 || segments.sizeBytes > 0) marks.noteTruncation();
+    this.drop(segments.removeFrom(0));
+    marks.removeEnds(0);
   }
 
   /**

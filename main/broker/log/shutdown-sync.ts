@@ -4,7 +4,9 @@
 // per sync, as on a Mac, syncing everything would take a minute for a few hundred replicas.
 //
 // The records are therefore synced first. If that was fast, the other files are synced too. Otherwise they get only a
-// short time limit, and recovery rebuilds the ones left unsynced.
+// short time limit, and recovery rebuilds the ones left unsynced. A log that an earlier stop left in that state, and
+// that has not been written since, always gets only that time limit. A stop therefore does not slow down with every
+// unused partition.
 
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
 import type { PartitionLog } from './partition-log.ts';
@@ -34,15 +36,15 @@ const extraSyncBudgetMs = 300;
  */
 export async function syncLogsForShutdown(logs: readonly PartitionLog[], clock: Clock): Promise<Set<PartitionLog>> {
   const startedMs = clock.monotonicMs();
-  const writtenCount = logs.filter((log) => log.recoveryPoint < log.logEndOffset).length;
-  await forEachConcurrently(logs, (log) => log.shutdown.syncRecords());
-  if (clock.monotonicMs() - startedMs <= Math.max(slowTotalMs, slowPerLogMs * writtenCount)) {
-    await forEachConcurrently(logs, (log) => log.shutdown.syncForShutdown());
-    return new Set();
-  }
+  const leftOver = logs.filter((log) => log.shutdown.hasOnlyRebuildableFilesUnsynced);
+  const others = logs.filter((log) => !log.shutdown.hasOnlyRebuildableFilesUnsynced);
+  const writtenCount = others.filter((log) => log.recoveryPoint < log.logEndOffset).length;
+  await forEachConcurrently(others, (log) => log.shutdown.syncRecords());
+  const isFast = clock.monotonicMs() - startedMs <= Math.max(slowTotalMs, slowPerLogMs * writtenCount);
+  if (isFast) await forEachConcurrently(others, (log) => log.shutdown.syncForShutdown());
   // There may not be time to sync every log fully. Sync the largest first, because they would take the longest to
   // recover.
-  const remaining = new Set(logs.toSorted((a, b) => b.sizeBytes - a.sizeBytes));
+  const remaining = new Set((isFast ? leftOver : logs).toSorted((a, b) => b.sizeBytes - a.sizeBytes));
   const deadlineMs = clock.monotonicMs() + extraSyncBudgetMs;
   for (const log of remaining) {
     if (clock.monotonicMs() >= deadlineMs) break;

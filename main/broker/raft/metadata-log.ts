@@ -267,6 +267,7 @@ export class MetadataLog implements ReadonlyMetadataLog {
 
   #startAt(id: OffsetAndEpoch): void {
     this.#log.truncateFullyAndStartAt(id.offset);
+    this.flush();
     this.#log.updateHighWatermark(id.offset);
     this.snapshots.removeBefore(id);
     assert(this.endOffset === id.offset, `the log must continue at ${id.offset}, not at ${this.endOffset}`);

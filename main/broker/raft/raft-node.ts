@@ -247,8 +247,8 @@ export class RaftNode<R> {
   }
 
   /** Returns the reason why a snapshot is due (bytes or time since the last one), or null if none is due. */
-  snapshotDue(): string | null {
-    return this.#snapshotPolicy.dueReason(this.#options.runtime.clock.wallMs());
+  snapshotDue(isStopping = false): string | null {
+    return this.#snapshotPolicy.dueReason(this.#options.runtime.clock.wallMs(), isStopping);
   }
 
   /**

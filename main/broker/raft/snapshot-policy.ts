@@ -10,6 +10,12 @@ export type SnapshotLimits = {
   readonly snapshotIntervalMaxMs: number;
 };
 
+/**
+ * A stop takes a snapshot if the next start would otherwise replay this many bytes. Kafka's hourly snapshot never comes
+ * in a cluster that runs for minutes, although each restart adds several records for every partition.
+ */
+const replayedBytesMax = 256 * 1024;
+
 export class SnapshotPolicy {
   readonly #limits: SnapshotLimits;
   #bytes = 0;
@@ -32,8 +38,9 @@ export class SnapshotPolicy {
   /**
    * Returns the reason why a snapshot is due, or null. None is due unless records were committed since the last one.
    */
-  dueReason(nowMs: number): string | null {
+  dueReason(nowMs: number, isStopping = false): string | null {
     if (this.#bytes === 0) return null;
+    if (isStopping && this.#bytes >= replayedBytesMax) return 'the node is stopping';
     const { recordBytesBetweenSnapshotsMax, snapshotIntervalMaxMs } = this.#limits;
     if (this.#bytes >= recordBytesBetweenSnapshotsMax) return `max bytes were exceeded`;
     if (snapshotIntervalMaxMs > 0 && nowMs - this.#sinceMs >= snapshotIntervalMaxMs) {

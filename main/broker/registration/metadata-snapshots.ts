@@ -1,4 +1,4 @@
-// After each committed batch, writes a snapshot of the loader's metadata image if one is due and no metadata
+// After each committed batch and at a stop, writes a snapshot of the loader's metadata image if one is due and no metadata
 // transaction is open.
 
 import { imageToRecords } from '../metadata/metadata-image.ts';
@@ -16,23 +16,24 @@ export function createMetadataSnapshotListener(
   loader: MetadataLoader,
   log: (text: string) => void,
 ): RaftListener<MetadataRecord> {
+  const snapshotIfDue = (isStopping: boolean): void => {
+    // The loader keeps a transaction's records out of the image until the transaction ends, but the image's offset
+    // may already be past some of them. A snapshot taken now would lose those records.
+    if (loader.isInTransaction) return;
+    const reason = raft.snapshotDue(isStopping);
+    if (reason === null) return;
+    const { provenance } = loader.image;
+    // Take the snapshot at the image's own offset rather than at the high watermark. The image lags behind the
+    // committed log until the loader has received every batch.
+    const id = { offset: provenance.lastContainedOffset + 1, epoch: provenance.lastContainedEpoch };
+    if (id.offset <= (raft.latestSnapshotId()?.offset ?? 0)) return;
+    raft.createSnapshot(id, provenance.lastContainedLogTimeMs, imageToRecords(loader.image));
+    log(`snapshot of the metadata up to offset ${id.offset}: ${reason}`);
+  };
   return {
-    onCommit() {
-      // The loader keeps a transaction's records out of the image until the transaction ends, but the image's offset
-      // may already be past some of them. A snapshot taken now would lose those records.
-      if (loader.isInTransaction) return;
-      const reason = raft.snapshotDue();
-      if (reason === null) return;
-      const { provenance } = loader.image;
-      // Take the snapshot at the image's own offset rather than at the high watermark. The image lags behind the
-      // committed log until the loader has received every batch.
-      const id = { offset: provenance.lastContainedOffset + 1, epoch: provenance.lastContainedEpoch };
-      if (id.offset <= (raft.latestSnapshotId()?.offset ?? 0)) return;
-      raft.createSnapshot(id, provenance.lastContainedLogTimeMs, imageToRecords(loader.image));
-      log(`snapshot of the metadata up to offset ${id.offset}: ${reason}`);
-    },
+    onCommit: () => snapshotIfDue(false),
     onSnapshot() {},
     onLeaderChange() {},
-    onShutdown() {},
+    onShutdown: () => snapshotIfDue(true),
   };
 }

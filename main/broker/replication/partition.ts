@@ -17,6 +17,7 @@ import type { Journal } from '../../core/journal.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { AppendAsLeaderOptions, AppendResult } from '../log/log-types.ts';
 import type { PartitionLog } from '../log/partition-log.ts';
+import type { PreparedTruncation } from '../log/truncation-steps.ts';
 import type { AlterPartitionItem, AlterPartitionOutcome, AlterPartitionSender } from './alter-partition-sender.ts';
 import { HighWatermarkWaitQueue, type HighWatermarkWaiter } from './commit-waits.ts';
 import {
@@ -552,10 +553,10 @@ export class Partition {
     }
   }
 
-  truncateTo(offset: number): void {
+  truncateTo(offset: number, prepared: PreparedTruncation | null = null): void {
     assert(!this.isLeader, 'a leader must not truncate its log');
     const from = this.log.logEndOffset;
-    if (!this.log.truncateTo(offset)) return;
+    if (!this.log.truncateTo(offset, prepared)) return;
     this.context.onTruncated(this);
     const { topic, partition, leaderEpoch } = this;
     this.context.changed.add(this);

@@ -8,7 +8,7 @@
 // A partition is `ready` while it is being fetched. Its other states are:
 // - `delayed`: backing off after an error, or throttled
 // - `searching`: requesting the leader's offsets after OFFSET_OUT_OF_RANGE
-// - `syncing`: waiting for the log to be flushed to disk after a truncation
+// - `truncating`: truncating the log in time slices, and then waiting for it to be flushed to disk
 // - `fenced`: waiting for metadata with a newer leader epoch, or stopped by a disk error
 
 import type { BrokerId, TopicId } from '../../core/ids.ts';
@@ -17,7 +17,7 @@ import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/f
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { LogError, UnexpectedAppendOffsetError } from '../log/log-error.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
-import { runInTimeSlices } from '../../runtime/time-slices.ts';
+import { runInTimeSlices, stepsWhile } from '../../runtime/time-slices.ts';
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
 import type { LeaderConnections, ReplicationConfig, ReplicationThrottle } from './contract.ts';
 import type { Deadline, DeadlineQueue } from './deadlines.ts';
@@ -29,7 +29,7 @@ type FetchedRow = FetchResponse['responses'][number]['partitions'][number];
 
 type FollowedPartition = {
   readonly partition: Partition;
-  state: 'ready' | 'delayed' | 'searching' | 'syncing' | 'fenced';
+  state: 'ready' | 'delayed' | 'searching' | 'truncating' | 'fenced';
   /** True if the leader's fetch session includes this partition. */
   isInSession: boolean;
   /**
@@ -172,7 +172,7 @@ export class ReplicaFetcher {
     if (partitions.size === 0) this.followed.delete(partition.topicId);
   }
 
-  private markNotReady(entry: FollowedPartition, state: 'delayed' | 'searching' | 'syncing' | 'fenced'): void {
+  private markNotReady(entry: FollowedPartition, state: 'delayed' | 'searching' | 'truncating' | 'fenced'): void {
     if (entry.state === 'ready') this.readyCount--;
     entry.state = state;
     if (entry.delay !== null) this.options.deadlines.cancel(entry.delay);
@@ -468,24 +468,30 @@ export class ReplicaFetcher {
   private truncate(entry: FollowedPartition, row: FetchedRow): void {
     const { partition } = entry;
     const { log } = partition;
-    const endBefore = log.logEndOffset;
+    const offset = computeFollowerTruncationOffset(log, row.divergingEpoch);
+    if (offset < log.logEndOffset) return void this.runTruncation(entry, truncateInSteps(partition, offset));
     const epochBefore = log.latestEpoch;
-    partition.truncateTo(computeFollowerTruncationOffset(log, row.divergingEpoch));
-    if (log.logEndOffset < endBefore) void this.syncTruncation(entry);
-    else if (log.latestEpoch === epochBefore) this.delayEntry(entry);
+    partition.truncateTo(offset);
+    if (log.latestEpoch === epochBefore) this.delayEntry(entry);
     else this.changed.add(entry);
   }
 
   /**
-   * Flushes the truncated log to disk asynchronously before fetching resumes. Otherwise the next append would perform a
-   * blocking fsync and stall the whole broker.
+   * Runs the steps of a truncation in time slices, and flushes the log asynchronously before fetching resumes. Otherwise
+   * the next append would perform a blocking fsync and stall the whole broker. A change of leader cancels the steps.
    */
-  private async syncTruncation(entry: FollowedPartition): Promise<void> {
-    this.markNotReady(entry, 'syncing');
+  private async runTruncation(entry: FollowedPartition, steps: Iterable<unknown>): Promise<void> {
+    this.markNotReady(entry, 'truncating');
     const { partition } = entry;
-    const isCurrent = (): boolean => !this.isClosed && entry.state === 'syncing' && !partition.isClosed;
+    const { log } = partition;
+    const isCurrent = (): boolean => !this.isClosed && entry.state === 'truncating' && !partition.isClosed;
     try {
-      await partition.log.sync();
+      const rest = runInTimeSlices(
+        this.options.clock,
+        stepsWhile(() => isCurrent() && partition.log === log, steps),
+      );
+      if (rest !== undefined) await rest;
+      if (log.hasPendingTruncation) await log.sync();
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
       if (isCurrent()) this.options.onStorageError(partition, error);
@@ -515,18 +521,16 @@ export class ReplicaFetcher {
       const latest = await this.listOffset(partition, epoch, -1);
       if (!isCurrent()) return;
       if (latest < partition.log.logEndOffset) {
-        partition.truncateTo(latest);
+        void this.runTruncation(entry, truncateInSteps(partition, latest));
       } else {
         const earliest = await this.listOffset(partition, epoch, -4);
         if (!isCurrent()) return;
         // The leader's offsets show that the fetch offset is in range after all, so there is nothing to truncate. Back
         // off to avoid a busy loop if the error persists.
         if (earliest <= partition.log.logEndOffset) return this.delayEntry(entry);
-        partition.truncateFullyAndStartAt(earliest);
+        void this.runTruncation(entry, restartInSteps(partition, earliest));
       }
-      this.markReady(entry);
       this.options.afterEvent();
-      this.fetchIfNeeded();
     } catch (error) {
       if (!isCurrent()) return;
       if (error instanceof DiskError) this.options.onStorageError(partition, error);
@@ -551,6 +555,14 @@ export class ReplicaFetcher {
     }
     return row.offset;
   }
+}
+
+function* truncateInSteps(partition: Partition, offset: number): Generator {
+  partition.truncateTo(offset, yield* partition.log.prepareTruncation(offset));
+}
+
+function* restartInSteps(partition: Partition, offset: number): Generator {
+  yield partition.truncateFullyAndStartAt(offset);
 }
 
 function isSessionError(errorCode: number): boolean {

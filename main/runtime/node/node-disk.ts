@@ -28,7 +28,7 @@ import { dirname } from 'node:path';
 import { formatBytes } from '../../core/format.ts';
 import { DiskError, type Disk, type OpenMode } from '../runtime.ts';
 import { systemErrorCode, toDiskError } from './disk-errors.ts';
-import { sharedFsyncBatcher } from './sync-batcher.ts';
+import { syncInBackground } from './sync-batcher.ts';
 import { reportFsyncCompleted } from './sync-progress.ts';
 import { isFileInUse, retryWhileInUse } from './files-in-use.ts';
 import { acquireLockFile } from './lock-file.ts';
@@ -67,6 +67,8 @@ async function runAsync(path: string, operation: string, action: () => Promise<v
 
 export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
   const pendingSyncs = new PendingSyncTracker();
+  // Removals run one at a time. Thousands at once would fill the thread pool's queue, and every sync would wait there.
+  let removals: Promise<unknown> = Promise.resolve();
   return {
     lacksSparseFiles: isWindows,
     hasInexactFreeSpace: process.platform === 'darwin',
@@ -85,7 +87,11 @@ export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
     remove: (path) => run(path, 'remove', () => retryWhileInUse(() => remove(path))),
     removeTree: (path) =>
       run(path, 'remove', () => retryWhileInUse(() => rmSync(path, { recursive: true, force: true }), isWindows)),
-    discard: (path) => runAsync(path, 'remove', () => discard(path, isWindows)),
+    discard: (path) => {
+      const removal = removals.then(() => runAsync(path, 'remove', () => discard(path, isWindows)));
+      removals = Promise.allSettled([removal]);
+      return removal;
+    },
     rename: (from, to, mode) => {
       if (isWindows) pendingSyncs.abandonUnder(from);
       run(from, `rename to ${to}`, () =>
@@ -118,12 +124,18 @@ function identify(path: string): string {
 
 /** The limit for a pipe or a device such as /dev/zero, which has no size and may never end. */
 const streamBytesMax = 64 * 1024 * 1024;
+/** A start reads three small files per partition. They skip `readFileSync`, which would inspect each one again. */
+const smallFileBytesMax = 4096;
 
 function readWholeFile(path: string, bytesMax: number): Buffer {
   const descriptor = openSync(path, 'r');
   try {
     const entry = fstatSync(descriptor);
     if (entry.size > bytesMax) throw new Error(`it is too large (${formatBytes(entry.size)})`);
+    if (entry.isFile() && entry.size > 0 && entry.size <= smallFileBytesMax) {
+      const whole = Buffer.allocUnsafe(entry.size);
+      if (readSync(descriptor, whole, 0, whole.length, 0) === whole.length) return whole;
+    }
     if (entry.isFile()) return readFileSync(descriptor);
     const bytes = Buffer.allocUnsafe(streamBytesMax + 1);
     for (let length = 0; length < bytes.length;) {
@@ -177,7 +189,7 @@ async function syncDirectoryAsync(path: string): Promise<void> {
   if (process.platform === 'win32') return;
   const directory = await open(path, constants.O_RDONLY);
   try {
-    await sharedFsyncBatcher.sync(directory.fd, fsync);
+    await syncInBackground(path, directory.fd, fsync);
     reportFsyncCompleted();
   } catch (error) {
     if (!hasNoDirectorySync(error)) throw error;

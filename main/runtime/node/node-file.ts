@@ -13,7 +13,7 @@ import {
 import type { File } from '../runtime.ts';
 import { DiskError } from '../runtime.ts';
 import { toDiskError } from './disk-errors.ts';
-import { sharedFsyncBatcher, type SyncOneFile } from './sync-batcher.ts';
+import { syncInBackground, type SyncOneFile } from './sync-batcher.ts';
 import { reportFsyncCompleted } from './sync-progress.ts';
 
 /** The maximum number of buffers in one writev call (IOV_MAX on Linux and macOS). */
@@ -111,7 +111,7 @@ export class NodeFile implements File {
     const syncUnlessAbandoned: SyncOneFile = (_, done) =>
       this.#isAbandoned ? queueMicrotask(() => done(null)) : this.#syncOneFile(descriptor, done);
     try {
-      await this.#pendingSyncs.track(this, () => sharedFsyncBatcher.sync(descriptor, syncUnlessAbandoned));
+      await this.#pendingSyncs.track(this, () => syncInBackground(this.path, descriptor, syncUnlessAbandoned));
       reportFsyncCompleted();
     } catch (error) {
       if (!this.#isAbandoned) throw toDiskError(error, this.path, 'sync');

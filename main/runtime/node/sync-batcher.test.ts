@@ -2,7 +2,7 @@ import { closeSync, fdatasync, mkdtempSync, openSync, rmSync, writeSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { SyncBatcher, sharedFsyncBatcher } from './sync-batcher.ts';
+import { SyncBatcher, sharedFsyncBatcher, syncInBackground } from './sync-batcher.ts';
 
 const nextIteration = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
@@ -56,7 +56,7 @@ test('syncs a large batch with one call per file system, and puts later files in
   for (const file of [...numbers(0, 300), ...numbers(1000, 300)]) sync(file);
   await nextIteration();
   await endAll();
-  expect(individualSyncs).toEqual([0, 1, 2, 3]);
+  expect(individualSyncs).toEqual([0, 1, 2]);
   for (const file of numbers(2000, 250)) sync(file);
   await nextIteration();
   expect(systems.map(({ device }) => device)).toEqual([0]);
@@ -106,4 +106,18 @@ test('syncs hundreds of real files', async () => {
     for (const file of files) closeSync(file);
     rmSync(directory, { recursive: true });
   }
+});
+
+test('a sync of the metadata log starts before the queued syncs of partitions, which leave it a thread', async () => {
+  const started: number[] = [];
+  const sync = (path: string, descriptor: number) =>
+    syncInBackground(path, descriptor, (file, done) => {
+      started.push(file);
+      setImmediate(done, null);
+    });
+  const ofPartitions = numbers(0, 100).map((index) => sync(`/node-1/orders-${index}/0.log`, index));
+  const ofRaft = sync('/node-1/__cluster_metadata-0/0.log', 999);
+  expect(started).toEqual([0, 1, 2, 999]);
+  await Promise.all([...ofPartitions, ofRaft]);
+  expect(started).toHaveLength(101);
 });

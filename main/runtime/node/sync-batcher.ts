@@ -1,9 +1,12 @@
 // Queues file syncs. When many are queued, they are replaced by one sync of the whole file system, if supported (Linux
 // 5.8 or later). That is faster, because every sync waits for the device to flush its cache. It matters when a broker
 // stops and syncs several files per partition.
+//
+// An urgent sync bypasses the queue, so a metadata commit does not wait for the files of hundreds of partitions.
 
 import { fstatSync } from 'node:fs';
 import { release } from 'node:os';
+import { metadataTopicName } from '../../core/ids.ts';
 import { isOnDeviceBackedFileSystem } from './file-systems.ts';
 import { spawnCommand } from './spawn-command.ts';
 
@@ -24,8 +27,11 @@ export type WholeFileSystemFlusher = {
   deviceOf(descriptor: number): number;
 };
 
-/** How many queued file syncs normally run concurrently. It equals the default size of Node's thread pool. */
-const concurrentSyncsMax = 4;
+/**
+ * How many queued file syncs run concurrently. Node's thread pool has four threads, and one must stay free for an urgent
+ * sync.
+ */
+const concurrentSyncsMax = 3;
 /**
  * When at least this many file syncs are queued, the whole file system is synced instead, unless that has failed
  * before. It is not worthwhile for fewer files, because spawning the `sync` program blocks this process for a few
@@ -37,6 +43,7 @@ export class SyncBatcher {
   readonly #fileSystems: WholeFileSystemFlusher;
   #waiting: QueuedSync[] = [];
   #runningCount = 0;
+  #urgentCount = 0;
   #isSyncingFileSystems = false;
   #canSyncFileSystems = true;
 
@@ -48,10 +55,28 @@ export class SyncBatcher {
   sync(descriptor: number, syncOneFile: SyncOneFile): Promise<void> {
     return new Promise((resolve, reject) => {
       this.#waiting.push({ descriptor, syncOneFile, resolve, reject });
-      if (this.#runningCount < concurrentSyncsMax) this.#startNext();
+      if (this.#hasFreeSlot) this.#startNext();
       // Start the batch later, so that it includes every sync requested in this event-loop iteration.
       else if (this.#waiting.length === fileSystemSyncThreshold) setImmediate(() => this.#startNext());
     });
+  }
+
+  /** Like `sync`, but starts at once, even during a sync of the whole file system. */
+  syncUrgently(descriptor: number, syncOneFile: SyncOneFile): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.#urgentCount++;
+      syncOneFile(descriptor, (error) => {
+        this.#urgentCount--;
+        if (error === null) resolve();
+        else reject(error);
+        this.#startNext();
+      });
+    });
+  }
+
+  /** Some devices perform one sync at a time, so the queue slows down while an urgent sync competes with it. */
+  get #hasFreeSlot(): boolean {
+    return this.#runningCount < (this.#urgentCount > 0 ? 1 : concurrentSyncsMax);
   }
 
   #startNext(): void {
@@ -60,7 +85,7 @@ export class SyncBatcher {
       void this.#syncAll(this.#waiting.splice(0));
       return;
     }
-    while (this.#runningCount < concurrentSyncsMax) {
+    while (this.#hasFreeSlot) {
       const next = this.#waiting.shift();
       if (next === undefined) return;
       this.#syncOne(next);
@@ -87,7 +112,7 @@ export class SyncBatcher {
     this.#canSyncFileSystems = unsafe.length === 0;
     this.#isSyncingFileSystems = false;
     // Fall back to one fsync per remaining file, so that a write error is reported only for the file that it affects.
-    for (const each of unsafe) this.#syncOne(each);
+    this.#waiting = unsafe.concat(this.#waiting);
     this.#startNext();
   }
 
@@ -131,3 +156,11 @@ export const sharedFsyncBatcher = new SyncBatcher({
     });
   },
 });
+
+const metadataLogPattern = new RegExp(`/${metadataTopicName}-0(?:/|$)`);
+
+/** Syncs the open file or directory at `path`. Raft's files are urgent, because commits and elections wait for them. */
+export function syncInBackground(path: string, descriptor: number, syncOneFile: SyncOneFile): Promise<void> {
+  if (metadataLogPattern.test(path)) return sharedFsyncBatcher.syncUrgently(descriptor, syncOneFile);
+  return sharedFsyncBatcher.sync(descriptor, syncOneFile);
+}

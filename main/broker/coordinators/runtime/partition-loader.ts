@@ -1,5 +1,5 @@
-// Replays a whole coordinator partition into a state machine, one chunk per event-loop iteration, so that a large
-// partition does not block the broker. Records without a key or of an unknown type are skipped. Any other record that
+// Replays a whole coordinator partition into a state machine, in time slices that all loading partitions share, so
+// that they do not block the broker. Records without a key or of an unknown type are skipped. Any other record that
 // cannot be decoded fails the load, because skipping it could lose commits. The loader does not verify batch checksums.
 
 import { toOffset, type Offset, type PartitionId } from '../../../core/ids.ts';
@@ -7,11 +7,14 @@ import type { CoordinatorRecordCodec, AnyCoordinatorRecord } from '../../../wire
 import { CodecNotLoadedError } from '../../../wire/records/compression/codec-not-loaded.ts';
 import { loadCompressionCodec } from '../../../wire/records/compression/compression.ts';
 import { readEndTransactionMarker } from '../../../wire/records/control-records.ts';
-import { forEachBatch, type RecordBatch } from '../../../wire/records/record-batch.ts';
+import { iterateBatches, type RecordBatch } from '../../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../../wire/records/record.ts';
 import type { CoordinatorPartitionAccess } from '../../replication/contract.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
+import { runInTimeSlices, stepsWhile } from '../../../runtime/time-slices.ts';
 import type { StateMachine } from './state-machine.ts';
+
+const recordsPerStep = 200;
 
 export type PartitionLoaderOptions<R extends AnyCoordinatorRecord> = {
   readonly host: CoordinatorPartitionAccess;
@@ -59,17 +62,38 @@ export class PartitionLoader<R extends AnyCoordinatorRecord> {
     try {
       step();
     } catch (error) {
-      if (!(error instanceof CodecNotLoadedError)) this.#options.onFailed(error);
-      // Load the missing compression codec and resume reading at the compressed batch. That is safe because no record
-      // of that batch has been replayed yet.
-      else loadCompressionCodec(error.codec).then(() => this.#guarded(() => this.#readChunk()), this.#options.onFailed);
+      this.#handleError(error);
     }
   }
 
+  #handleError(error: unknown): void {
+    if (!(error instanceof CodecNotLoadedError)) this.#options.onFailed(error);
+    // Load the missing compression codec and resume reading at the compressed batch. That is safe because no record
+    // of that batch has been replayed yet.
+    else loadCompressionCodec(error.codec).then(() => this.#guarded(() => this.#readChunk()), this.#options.onFailed);
+  }
+
   #readChunk(): void {
+    const { clock, shouldContinue } = this.#options;
+    runInTimeSlices(clock, stepsWhile(shouldContinue, this.#replayChunk()))?.catch((error: unknown) => {
+      if (shouldContinue()) this.#handleError(error);
+    });
+  }
+
+  *#replayChunk(): Generator {
     const { host, topic, partition, clock, loadBytes } = this.#options;
-    const { records, logEndOffset } = host.read(topic, partition, this.#position, loadBytes);
-    for (const buffer of records) forEachBatch(buffer, (batch) => this.#replayBatch(batch));
+    const { records } = host.read(topic, partition, this.#position, loadBytes);
+    let stepEnd = this.#recordCount + recordsPerStep;
+    for (const buffer of records) {
+      for (const batch of iterateBatches(buffer)) {
+        this.#replayBatch(batch);
+        if (this.#recordCount < stepEnd) continue;
+        stepEnd = this.#recordCount + recordsPerStep;
+        yield;
+      }
+    }
+    // A transaction marker may have been appended between two slices.
+    const { logEndOffset } = host.read(topic, partition, toOffset(Number.MAX_SAFE_INTEGER), 0);
     if (records.length > 0 && this.#position < logEndOffset) {
       clock.soon(() => this.#guarded(() => this.#readChunk()));
       return;
