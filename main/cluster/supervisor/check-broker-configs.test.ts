@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkBrokerConfigs } from './check-broker-configs.ts';
+import { checkBrokerConfigs, listIgnoredConfigWarnings } from './check-broker-configs.ts';
 
 const problemsOf = (name: string, value: string) =>
   checkBrokerConfigs({ [name]: value }).map(({ message, severity }) => `${severity}: ${message}`);
@@ -24,4 +24,14 @@ test('listener-prefixed configs are validated like their base configs', () => {
   expect(problemsOf(ofMechanism, 'https://issuer.example/keys')).toEqual([]);
   expect(problemsOf('listener.name.ssl.max.connections', 'many')).toEqual([expect.stringContaining('error: ')]);
   expect(problemsOf('listener.name.ssl.nonsense', '1')).toEqual([expect.stringContaining('warning: ')]);
+});
+
+test('one warning names the configs that only Apache Kafka would apply', () => {
+  const applied = { 'log.cleaner.dedupe.buffer.size': '4000000', 'log.retention.ms': '5' };
+  const configs = { ...applied, 'log.initial.task.delay.ms': '1', 'num.io.threads': '2', 'unknown.threads': '1' };
+  expect(listIgnoredConfigWarnings(configs)).toEqual([
+    'Highwater’s brokers accept but ignore log.initial.task.delay.ms, num.io.threads',
+  ]);
+  expect(listIgnoredConfigWarnings(applied)).toEqual([]);
+  expect(listIgnoredConfigWarnings(configs, 'apache-kafka')).toEqual([]);
 });

@@ -3,6 +3,8 @@
 
 import { brokerConfigs, findConfigValueError, parseListenerSetting } from '../../broker/config-definitions.ts';
 import { managedSettingReasons } from './managed-settings.ts';
+import { brokerEngineNameOf } from '../../core/broker-engine.ts';
+import { ignoredSettingsPattern } from '../../core/ignored-settings.ts';
 import { findClosestName } from '../../core/closest-name.ts';
 
 export type ConfigProblem = {
@@ -46,4 +48,14 @@ export function checkBrokerConfigs(configs: Readonly<Record<string, string>>): C
     const message = findConfigValueError(definition, value);
     return message === null ? [] : [{ name, message, severity: 'error' }];
   });
+}
+
+/** Returns a warning that names the configs that Kafka defines but the cluster's engine ignores, if there are any. */
+export function listIgnoredConfigWarnings(configs: Readonly<Record<string, string>>, engine?: string): string[] {
+  if (brokerEngineNameOf(engine) === 'apache-kafka') return [];
+  const names = Object.keys(configs).filter((name) => {
+    const base = (parseListenerSetting(name)?.base ?? name).replace(mechanismPrefix, '');
+    return brokerConfigs.has(base) && ignoredSettingsPattern.test(base);
+  });
+  return names.length === 0 ? [] : [`Highwater’s brokers accept but ignore ${names.join(', ')}`];
 }

@@ -255,10 +255,3 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'transaction.two.phase.commit.enable': 'Allow an external coordinator to commit or abort transactions (KIP-939).',
   'transactional.id.expiration.ms': 'How long an unused transactional id is remembered.',
 };
-
-/**
- * Matches the settings that Highwater accepts for compatibility but ignores, such as thread counts, socket buffer sizes
- * and Java security providers.
- */
-export const ignoredSettingsPattern: RegExp =
-  /threads|^num\.replica\.fetchers|^remote\.(?!storage\.enable$|log\.storage\.system\.enable$)|purgatory|^sasl\.(kerberos|login|client)|^sasl\.oauthbearer\.(assertion|client|jwt|scope|token)|^ssl\.(provider|engine|keymanager|trustmanager|secure)|^(security|config)\.providers|^principal\.builder|^metrics\.|^kafka\.metrics|^socket\.(connection|listen|receive|send)|^replica\.socket\.receive|^early\.start|^queued\.max\.requests$|^local\.retention|^log\.local\.retention|append\.linger|cached\.buffer|^follower\.fetch\.last\.tiered|two\.phase|^log\.cleaner\.(io\.buffer|dedupe)|^(log\.)?preallocate$/;

@@ -1,7 +1,8 @@
 // Descriptions of the settings by resource type, for DescribeConfigs (KIP-569) and the screens. This folder imports
 // nothing from other folders, so that a broker can load it on demand.
 
-import { brokerSettingDescriptions, ignoredSettingsPattern } from './brokers.ts';
+import { ignoredSettingsPattern } from '../ignored-settings.ts';
+import { brokerSettingDescriptions } from './brokers.ts';
 import { securitySettingDescriptions } from './security.ts';
 import {
   clientMetricsSettingDescriptions,

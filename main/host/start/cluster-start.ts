@@ -26,7 +26,7 @@ import { describeRetentionCut } from './retention-plan.ts';
 import { planStart, type StartPlan } from './start-plan.ts';
 import { describeUserStep, type UserStep } from './user-plan.ts';
 import { fetchBrokerSettings } from '../../cluster/admin/broker-settings.ts';
-import { checkBrokerConfigs } from '../../cluster/supervisor/check-broker-configs.ts';
+import { checkBrokerConfigs, listIgnoredConfigWarnings } from '../../cluster/supervisor/check-broker-configs.ts';
 import { restoreVoters } from '../../cluster/supervisor/fleet/replicate-cluster.ts';
 import { describeUnfinishedSeeds } from '../../project/seed-progress.ts';
 import { withAwakeClock } from '../../runtime/awake-clock.ts';
@@ -127,7 +127,7 @@ export class ClusterStart {
 
   #report(overridden: readonly OverriddenSetting[], ofTopics: StartReport): StartReport {
     const { isNew, changes, replacedEdits, users } = this.#plan;
-    const { configs } = this.#prepared.supervisor.topology;
+    const { configs, engine } = this.#prepared.supervisor.topology;
     const unknown = checkBrokerConfigs(configs).filter(({ severity }) => severity === 'warning');
     // A name in the project file has its warning among those of that file.
     const inProject = this.#options.project?.project.cluster.configs ?? {};
@@ -147,6 +147,7 @@ export class ClusterStart {
           ({ subject }) => `the saved change to ${subject} is not in effect: ${source} sets it too; change it there`,
         ),
         ...ignored.map(({ message }) => `${message} (it is stored until you remove it in Edit settings)`),
+        ...listIgnoredConfigWarnings(configs, engine),
         ...new Set(overridden.map(describeOverriddenSetting)),
         ...listOverriddenSettingWarnings(this.#options.configs ?? {}, this.#prepared.supervisor.topology),
         ...users.filter((step) => !writesPassword(step)).map(describeUserStep),
