@@ -1,4 +1,4 @@
-// Provides the built simulator to a search, in one thread per core.
+// Provides the built simulator to a search, in one thread per core and at a lower priority than the user's cluster.
 
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
@@ -7,11 +7,18 @@ import { errorMessage } from '../../main/core/error-message.ts';
 import { RemoteSimulator } from '../../main/explore/remote-simulator.ts';
 import { simulatorsMax, type SearchOptions } from '../../main/explore/search.ts';
 import { simulatorFile } from '../../main/what-if/playable-page.ts';
+import { backgroundPriority } from '../../main/runtime/node/background-priority.ts';
 import { readBuiltFile } from '../../main/host/simulator-script.ts';
 
 /** A simulated broker that exits in an asynchronous function rejects its promise, which is no fault. */
 const threadScript = `
 const { parentPort, workerData } = require('node:worker_threads');
+const { getPriority, setPriority } = require('node:os');
+try {
+  setPriority(Math.max(getPriority(), ${backgroundPriority}));
+} catch {
+  // A sandbox can refuse this, and the search then runs at the normal priority.
+}
 const { respond } = new Function(workerData + '\\nreturn highwaterSimulator;')();
 process.on('unhandledRejection', (error) => {
   if (error?.name !== 'NodeStoppedError') throw error;

@@ -14,6 +14,7 @@ import { toBrokerId, type BrokerId } from '../core/ids.ts';
 import type { QuickRejoinState } from '../core/quick-rejoin.ts';
 import { merge } from '../core/merge.ts';
 import { createControllerRoutes } from './controller/controller-routes.ts';
+import type { StarvationPolicy } from './controller/starvation-watch.ts';
 import { readGroupCoordinatorConfig } from './coordinators/group/group-config.ts';
 import { readShareCoordinatorConfig } from './coordinators/share/share-coordinator-config.ts';
 import type { LogDirectories } from './log/log-directories.ts';
@@ -99,8 +100,9 @@ export async function startBroker(
   channel: ControlChannel,
   log: ProcessLogWriter,
   errorFaults: InjectedErrorRegistry | null = null,
+  starvation?: StarvationPolicy,
 ): Promise<RunningBroker> {
-  const node = new BrokerNode(config, runtime, channel, log, errorFaults);
+  const node = new BrokerNode(config, runtime, channel, log, errorFaults, starvation);
   await node.start();
   return node;
 }
@@ -143,6 +145,7 @@ class BrokerNode implements RunningBroker {
     channel: ControlChannel,
     log: ProcessLogWriter,
     errorFaults: InjectedErrorRegistry | null,
+    starvation: StarvationPolicy | undefined,
   ) {
     this.#config = config;
     this.#runtime = runtime;
@@ -189,6 +192,7 @@ class BrokerNode implements RunningBroker {
       nodeId: this.#nodeId,
       directory: this.#logs.main,
       controllerAddresses: this.#config.controllerAddresses,
+      starvation,
       firstProducerId: this.#config.firstProducerId ?? 0,
       loader: this.#loader,
       journal: this.#journal,

@@ -28,6 +28,11 @@ export type BrokerProcessConfig = {
    * two seconds.
    */
   readonly telemetryIntervalMs: number;
+  /**
+   * Lets an active controller measure whether a silent broker is short of CPU. It finds node N through the lock file
+   * `${lockFilePrefix}N.lock`. See `StarvationPolicy` for `sessionMsMax`.
+   */
+  readonly starvation?: { readonly lockFilePrefix: string; readonly sessionMsMax: number | null };
   /** See `BrokerSettings.shortensWaits`. If absent, it is true. */
   readonly shortensWaits?: boolean;
   /** Loopback port for `/metrics`, or 0 to pick a free port. If absent, metrics are not served. */

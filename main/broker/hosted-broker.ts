@@ -14,6 +14,7 @@ import {
   type BrokerReport,
   type ControlChannel,
 } from './contract.ts';
+import type { StarvationPolicy } from './controller/starvation-watch.ts';
 import { InjectedErrorRegistry } from './error-faults/error-faults.ts';
 import { adviceForFailure } from './failure-advice.ts';
 import { buildHeldMessageReport } from './requests/held-message.ts';
@@ -24,6 +25,7 @@ export type BrokerHost = {
   readonly runtime: Runtime;
   readonly channel: ControlChannel;
   readonly log: ProcessLogWriter;
+  readonly starvation?: StarvationPolicy | undefined;
   /** Blocks the whole process for `ms`. */
   block(ms: number): void;
   exit(code: number): void;
@@ -88,8 +90,8 @@ export class HostedBroker {
 
   /** Starts the broker, and calls `onRunning` when it is unfenced. */
   start(onRunning?: (broker: RunningBroker) => void): void {
-    const { channel, log } = this.#host;
-    startBroker(this.#config, this.#faulty.runtime, channel, log, this.#errorFaults).then((broker) => {
+    const { channel, log, starvation } = this.#host;
+    startBroker(this.#config, this.#faulty.runtime, channel, log, this.#errorFaults, starvation).then((broker) => {
       this.#running = broker;
       if (this.#quickRejoin !== undefined) broker.setQuickRejoin(this.#quickRejoin);
       if (this.#requestWatch !== null) broker.watchRequests(this.#requestWatch.forMs, this.#requestWatch.brokers);

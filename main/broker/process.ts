@@ -5,6 +5,8 @@ import { readFileSync } from 'node:fs';
 import { blockProcess } from '../runtime/node/block.ts';
 import { releaseMemoryWhenIdle } from '../runtime/node/idle-memory.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
+import { readRecordedLockPid } from '../runtime/node/lock-file.ts';
+import { readScheduling } from '../runtime/node/process-table.ts';
 import { observeSyncProgress } from '../runtime/node/sync-progress.ts';
 import { onLibraryMissing } from '../wire/records/native-library.ts';
 import { isFreezeCommand, freezeUntilResumed } from '../runtime/node/cooperative-freeze.ts';
@@ -62,10 +64,16 @@ process.on('uncaughtException', fail);
 process.on('unhandledRejection', fail);
 
 const config = JSON.parse(readFileSync(configFile, 'utf8')) as BrokerProcessConfig;
+const { starvation } = config;
 const host: BrokerHost = {
   runtime: nodeRuntime({ privateSockets: config.privateSockets, onFatal: reportFailure }),
   channel,
   log,
+  starvation: starvation && {
+    findProcess: (nodeId) => readRecordedLockPid(`${starvation.lockFilePrefix}${nodeId}.lock`),
+    readScheduling,
+    sessionMsMax: starvation.sessionMsMax,
+  },
   block: blockProcess,
   exit: (code) => process.exit(code),
   kill: () => process.kill(process.pid, 'SIGKILL'),

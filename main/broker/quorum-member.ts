@@ -4,6 +4,7 @@
 
 import type { BrokerId } from '../core/ids.ts';
 import type { Journal } from '../core/journal.ts';
+import { createInputFirstClock } from '../runtime/input-first-clock.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { NodeConnections, type NodeConnectionsOptions } from '../wire/net/node-connections.ts';
 import { decodeMetadataRecord, encodeMetadataRecord } from '../wire/protocol/metadata-record-frame.ts';
@@ -11,6 +12,7 @@ import type { MetadataRecord } from '../wire/protocol/messages/metadata-records.
 import { parseBootstrapServers, parseVoters, readRaftConfig } from './broker-config.ts';
 import { QuorumController } from './controller/quorum-controller.ts';
 import { replicaLimitForHeap } from './controller/replica-limit.ts';
+import type { StarvationPolicy } from './controller/starvation-watch.ts';
 import type { ResolvedListeners } from './listeners/listener-config.ts';
 import type { NodeSecurity } from './listeners/node-security.ts';
 import type { AuthFailureReporter } from './listeners/auth-failure-reporter.ts';
@@ -39,6 +41,7 @@ export type QuorumMemberOptions = {
   /** Builds the metadata image from the log. */
   readonly loader: MetadataLoader;
   readonly journal: Journal;
+  readonly starvation: StarvationPolicy | undefined;
   readonly security: NodeSecurity;
   readonly authFailures: AuthFailureReporter;
   readonly log: (text: string) => void;
@@ -103,11 +106,13 @@ export class QuorumMember {
       raft: this.raft,
       loader,
       replicasMax: replicaLimitForHeap(runtime.heapBytesMax),
+      starvation: options.starvation,
       fatal: (error) => runtime.fatal(error),
     });
     this.#catchUp = new MetadataCatchUpListener(loader, () => this.raft.highWatermark);
     const toController: NodeConnectionsOptions = {
-      clock,
+      // A starved broker that dropped its connection after each wait would never get a heartbeat through.
+      clock: options.starvation === undefined ? clock : createInputFirstClock(clock),
       network,
       random,
       clientId: `broker-${nodeId}-to-controller`,

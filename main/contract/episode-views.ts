@@ -3,6 +3,7 @@
 
 import type { Fault } from '../core/faults.ts';
 import type { Interval } from '../core/interval.ts';
+import type { CpuStarvation } from '../core/journal.ts';
 import type { Claim } from './claims.ts';
 
 /** A period of time. `toMs` is null if the period had not ended when the observation did. */
@@ -24,6 +25,8 @@ export type FailureSubject =
         | 'logDirectoryFailed'
         | 'unresponsive';
       readonly brokerId: number;
+      /** Present if an unresponsive broker was measured to be short of CPU. */
+      readonly starvation?: CpuStarvation;
     }
   | { readonly kind: 'fault'; readonly brokerId: number; readonly fault: Fault }
   /** A failure of a client, such as a consumer crash. `text` describes it. */

@@ -18,6 +18,9 @@ export type PreVoteTrigger = 'noLeader' | 'undecidedElection' | 'leaderResigned'
  */
 export type FencingTrigger = 'sessionTimeout' | 'controlledShutdown' | 'unregistered' | 'request' | 'unlisted';
 
+/** A broker sent no heartbeat for `silentMs`, and was measured to wait for a core during `waitedMs` of that time. */
+export type CpuStarvation = { readonly waitedMs: number; readonly silentMs: number };
+
 /**
  * The payload of an event. A `reason` is text for display, and code must use the `trigger` instead. Events saved by
  * earlier Highwater versions have no `trigger`.
@@ -79,6 +82,8 @@ export type JournalEntry =
       readonly brokerId: number;
       readonly reason: string;
       readonly trigger?: FencingTrigger;
+      /** Present if the session expired while the broker was short of CPU. */
+      readonly starvation?: CpuStarvation;
     }
   | { readonly kind: 'broker.unfenced'; readonly brokerId: number }
   | { readonly kind: 'broker.controlledShutdown'; readonly brokerId: number }

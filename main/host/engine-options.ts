@@ -7,6 +7,8 @@ import type { ProjectStartOptions } from '../project/project-launch.ts';
 export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory' | 'loadApacheKafka'> & {
   /** Receives a line of text for each step of fetching and starting Apache Kafka, which can take minutes. */
   readonly onEngineProgress?: ((text: string) => void) | undefined;
+  /** Runs the nodes at a lower CPU priority, so that an experiment does not starve the user's cluster. */
+  readonly isBackground?: boolean;
   /** Topics to create before `Engine.start` resolves. */
   readonly firstTopics?: StartupTopicOptions;
   /**

@@ -187,7 +187,7 @@ export class Engine implements LocalOrExternalCluster {
     // `prepareCluster` needs a callback to the engine, but the engine can only be created afterwards. This holder
     // breaks the cycle.
     const holder: { engine: Engine | null } = { engine: null };
-    const processes = nodeProcesses();
+    const processes = nodeProcesses({ isBackground: options.isBackground === true });
     const prepared = await prepareCluster(runtime, processes, {
       ...options,
       ...readProcessOptions(processes, options.onEngineProgress),

@@ -80,7 +80,7 @@ async function openEphemeral(
   port = 0,
   activeController?: number,
 ): Promise<TemporaryCluster> {
-  const engine = await prepare({ ...options, ephemeral: true, port });
+  const engine = await prepare({ ...options, ephemeral: true, isBackground: true, port });
   try {
     await engine.start();
     await moveActiveController(engine.drillEnvironment(''), activeController);

@@ -38,3 +38,12 @@ export type Processes = {
   /** Returns a process's resident memory in bytes, or null if the process does not exist or the system has no /proc. */
   residentBytes(pid: number): number | null;
 };
+
+/** The operating system's account of how a process has been scheduled. The times count from the start of the process. */
+export type SchedulerReading = {
+  /** A `runnable` process is on a core or waiting for one. A `stopped` one is frozen or has exited. */
+  readonly state: 'runnable' | 'sleeping' | 'stopped';
+  readonly cpuMs: number;
+  /** The time spent waiting for a core, without a wait that is still in progress. Only Linux reports it. */
+  readonly waitedMs: number | null;
+};

@@ -6,6 +6,8 @@ export type BrokerHeartbeatState = {
    * Monotonic time at which the session was last renewed, or null if the broker has no session with this controller.
    */
   lastContactMs: number | null;
+  /** The time until which the session continues because the broker is short of CPU. A heartbeat removes it. */
+  extendedUntilMs?: number;
   isFenced: boolean;
   /** The metadata offset that the broker last reported, or -1 before its first heartbeat to this controller. */
   metadataOffset: number;
@@ -57,6 +59,20 @@ export class BrokerHeartbeats {
     this.#brokers.set(brokerId, { lastContactMs: nowMs, isFenced, metadataOffset, controlledShutdownOffset });
   }
 
+  extendSession(brokerId: number, untilMs: number): void {
+    const contact = this.#brokers.get(brokerId);
+    if (contact !== undefined) contact.extendedUntilMs = untilMs;
+  }
+
+  *unfencedSessions(): Generator<{ readonly brokerId: number; readonly lastContactMs: number }> {
+    for (const [brokerId, { isFenced, lastContactMs }] of this.#brokers)
+      if (!isFenced && lastContactMs !== null) yield { brokerId, lastContactMs };
+  }
+
+  #sessionEndMs(brokerId: number, lastContactMs: number): number {
+    return Math.max(lastContactMs + this.#sessionTimeoutMs, this.#brokers.get(brokerId)?.extendedUntilMs ?? 0);
+  }
+
   endSession(brokerId: number): void {
     const contact = this.#brokers.get(brokerId);
     if (contact !== undefined) contact.lastContactMs = null;
@@ -86,7 +102,7 @@ export class BrokerHeartbeats {
 
   hasSession(brokerId: number, nowMs: number): boolean {
     const lastContactMs = this.#brokers.get(brokerId)?.lastContactMs ?? null;
-    return lastContactMs !== null && nowMs < lastContactMs + this.#sessionTimeoutMs;
+    return lastContactMs !== null && nowMs < this.#sessionEndMs(brokerId, lastContactMs);
   }
 
   /**
@@ -104,23 +120,16 @@ export class BrokerHeartbeats {
   /** Returns the ids of the unfenced brokers whose session has expired. */
   expiredBrokerIds(nowMs: number): number[] {
     const ids: number[] = [];
-    for (const [id, contact] of this.#brokers) {
-      if (
-        !contact.isFenced &&
-        contact.lastContactMs !== null &&
-        nowMs >= contact.lastContactMs + this.#sessionTimeoutMs
-      )
-        ids.push(id);
-    }
+    for (const { brokerId, lastContactMs } of this.unfencedSessions())
+      if (nowMs >= this.#sessionEndMs(brokerId, lastContactMs)) ids.push(brokerId);
     return ids;
   }
 
   /** The earliest session expiry among the unfenced brokers, or null if none of them has a session. */
   get deadlineMs(): number | null {
     let deadline: number | null = null;
-    for (const contact of this.#brokers.values()) {
-      if (contact.isFenced || contact.lastContactMs === null) continue;
-      const ends = contact.lastContactMs + this.#sessionTimeoutMs;
+    for (const { brokerId, lastContactMs } of this.unfencedSessions()) {
+      const ends = this.#sessionEndMs(brokerId, lastContactMs);
       deadline = deadline === null ? ends : Math.min(deadline, ends);
     }
     return deadline;

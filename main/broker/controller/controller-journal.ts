@@ -2,7 +2,7 @@
 // history. Only the controller that wrote a change reports it, so no change appears twice. Each event names its cause:
 // for example, a leader election may point to the fencing of the previous leader.
 
-import type { EventId, Journal, JournalEntry } from '../../core/journal.ts';
+import type { CpuStarvation, EventId, Journal, JournalEntry } from '../../core/journal.ts';
 import { hiddenSecretPlaceholder, isSecretSetting } from '../../core/secret-settings.ts';
 import type { MetadataDelta } from '../metadata/metadata-delta.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -27,6 +27,7 @@ export type CommittedMetadataChange = {
   readonly after: MetadataImage;
   /** The request or other trigger that caused the change. */
   readonly cause: string;
+  readonly starvationOf?: (brokerId: number) => CpuStarvation | null;
 };
 
 export function addMetadataChangeToJournal(journal: Journal, change: CommittedMetadataChange): void {
@@ -40,7 +41,10 @@ export function addMetadataChangeToJournal(journal: Journal, change: CommittedMe
  * there was none. That id becomes the cause of the partition changes in the same batch. For example, it links a leader
  * election to the fencing that triggered it.
  */
-function journalBrokers(journal: Journal, { delta, after, cause }: CommittedMetadataChange): EventId | null {
+function journalBrokers(
+  journal: Journal,
+  { delta, after, cause, starvationOf }: CommittedMetadataChange,
+): EventId | null {
   let causeEventId: EventId | null = null;
   for (const brokerId of delta.changedBrokers) {
     const before = delta.image.cluster.brokers.get(brokerId);
@@ -61,7 +65,9 @@ function journalBrokers(journal: Journal, { delta, after, cause }: CommittedMeta
     if (!before.isFenced && now.isFenced) {
       const requested = before.inControlledShutdown ? 'controlledShutdown' : 'request';
       const trigger = cause === sessionTimeoutCause ? 'sessionTimeout' : requested;
-      if (cause !== unknownCause) record({ kind: 'broker.fenced', brokerId, reason: cause, trigger });
+      const starvation = trigger === 'sessionTimeout' ? (starvationOf?.(brokerId) ?? null) : null;
+      if (starvation !== null) record({ kind: 'broker.fenced', brokerId, reason: cause, trigger, starvation });
+      else if (cause !== unknownCause) record({ kind: 'broker.fenced', brokerId, reason: cause, trigger });
       else if (!before.inControlledShutdown) record({ kind: 'broker.fenced', brokerId, reason: cause });
       else record({ kind: 'broker.fenced', brokerId, reason: 'it was shutting down', trigger });
     }

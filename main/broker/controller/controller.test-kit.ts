@@ -17,6 +17,7 @@ import { RaftNode } from '../raft/raft-node.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import type { Timer } from '../../runtime/runtime.ts';
 import { QuorumController } from './quorum-controller.ts';
+import type { StarvationPolicy } from './starvation-watch.ts';
 
 const clusterId = 'simulated-cluster-id-1';
 
@@ -33,7 +34,7 @@ export class ControllerHarness {
   readonly #heartbeats = new Map<number, Timer>();
   readonly #directories = new Map<number, string>();
 
-  constructor(seed: number, properties: Readonly<Record<string, string>> = {}) {
+  constructor(seed: number, properties: Readonly<Record<string, string>> = {}, starvation?: StarvationPolicy) {
     this.world = new SimulatedWorld({ seed });
     const runtime = this.world.runtimeFor(1);
     const journal: Journal = {
@@ -79,6 +80,7 @@ export class ControllerHarness {
       bootstrapRecords,
       raft: this.raft,
       loader: this.loader,
+      starvation,
       replicasMax: Infinity,
       fatal: (error) => runtime.fatal(error),
     });

@@ -42,6 +42,7 @@ import { balanceLeaders, electUncleanLeaders } from './leadership-control.ts';
 import { MutationQuotas } from './mutation-quotas.ts';
 import { PendingResponses } from './pending-responses.ts';
 import { PeriodicTasks } from './periodic-tasks.ts';
+import { StarvationWatch, type StarvationPolicy } from './starvation-watch.ts';
 
 /** The maximum number of requests that may wait for a commit. Further requests are rejected. */
 const pendingRequestsMax = 10_000;
@@ -74,6 +75,8 @@ export type QuorumControllerOptions = {
   readonly loader: MetadataLoader;
   /** The maximum number of replicas that one broker has memory for. */
   readonly replicasMax: number;
+  /** Absent in a simulation, whose nodes never wait for a core. */
+  readonly starvation?: StarvationPolicy | undefined;
   /**
    * Terminates the process after an unrecoverable error, such as a failed assertion while the controller handles a
    * request.
@@ -85,6 +88,7 @@ type ActiveState = {
   readonly epoch: LeaderEpoch;
   readonly heartbeats: BrokerHeartbeats;
   readonly tasks: PeriodicTasks;
+  readonly starvation: StarvationWatch | null;
   readonly departing: BrokerFencingQueue;
   /** The controller's metadata image, including records that are appended but not yet committed. */
   image: MetadataImage;
@@ -226,6 +230,7 @@ export class QuorumController {
     };
     return this.perform(heartbeatCause(request), decide, (heartbeats, lastOffset) => {
       const isFenced = next === 'fenced' || next === 'shutdownNow';
+      if (!isFenced && heartbeats.stateOf(brokerId)?.isFenced !== false) this.#active?.starvation?.identify(brokerId);
       heartbeats.touch(brokerId, isFenced, currentMetadataOffset, this.#options.clock.monotonicMs());
       if (next === 'controlledShutdown' && !isStopping) heartbeats.beginControlledShutdown(brokerId, lastOffset);
       // The broker is shutting down. Drop its session, so that it can register again without waiting for the session to
@@ -274,7 +279,7 @@ export class QuorumController {
     });
     assert(raft.logEndOffset === lastOffset + 1, 'another writer appended to the metadata log');
     active.image = after;
-    return { delta, after, cause };
+    return { delta, after, cause, starvationOf: (brokerId) => active.starvation?.starvationOf(brokerId) ?? null };
   }
 
   #write(active: ActiveState, records: readonly MetadataRecord[]): number {
@@ -321,7 +326,11 @@ export class QuorumController {
       onFenced: (brokerId) => heartbeats.fence(brokerId),
       onFinished: (brokerId) => heartbeats.renewUnlessFenced(brokerId, clock.monotonicMs()),
     });
-    this.#active = { epoch, heartbeats, tasks, departing, image: loader.image };
+    const { starvation: policy, nodeId } = this.#options;
+    const heartbeatIntervalMs = settings.number('broker.heartbeat.interval.ms');
+    const starvation =
+      policy === undefined ? null : new StarvationWatch({ policy, clock, nodeId, heartbeats, heartbeatIntervalMs });
+    this.#active = { epoch, heartbeats, tasks, starvation, departing, image: loader.image };
     journal.record({ kind: 'controller.active', epoch });
     void this.#runInBackground('activation', (view) =>
       activationRecords(view, loader.isInTransaction, this.#options.bootstrapRecords),
@@ -334,6 +343,7 @@ export class QuorumController {
     if (active === null) return;
     this.#active = null;
     active.tasks.stop();
+    active.starvation?.stop();
     this.#options.journal.record({ kind: 'controller.inactive', epoch: active.epoch });
   }
 
@@ -384,6 +394,11 @@ export class QuorumController {
     // not the brokers' fault, so restart their sessions.
     if (lateMs > heartbeats.sessionTimeoutMs / 2) heartbeats.renewAll(nowMs);
     for (const brokerId of heartbeats.expiredBrokerIds(nowMs)) {
+      const extendedMs = active.starvation?.extendedDeadlineMs(brokerId, nowMs) ?? null;
+      if (extendedMs !== null) {
+        heartbeats.extendSession(brokerId, extendedMs);
+        continue;
+      }
       heartbeats.endSession(brokerId);
       departing.add(brokerId);
     }

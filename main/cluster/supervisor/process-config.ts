@@ -1,6 +1,7 @@
 // Builds the configuration with which one broker or controller process starts.
 
 import type { BrokerProcessConfig } from '../../broker/contract.ts';
+import { defaultBrokerTimeoutsMs } from '../../core/broker-timeouts.ts';
 import { readIssuedIds } from './issued-ids-file.ts';
 import type { ClusterDirectory } from './cluster-directory.ts';
 import {
@@ -13,6 +14,7 @@ import {
 import type { SupervisorOptions } from './supervisor-options.ts';
 
 const telemetryIntervalMs = 100;
+const sessionSetting = 'broker.session.timeout.ms';
 
 export const logFileOf = (directory: ClusterDirectory, { id }: TopologyNode): string =>
   directory.file(`logs/broker-${id}.log`);
@@ -34,6 +36,11 @@ export function buildProcessConfig(
     logFile: logFileOf(directory, node),
     lockFile: directory.file(`node-${node.id}.lock`),
     telemetryIntervalMs,
+    starvation: {
+      lockFilePrefix: directory.file('node-'),
+      // Only the profile's shortened session is extended. A timeout that the user chose is kept exactly.
+      sessionMsMax: sessionSetting in topology.configs ? null : defaultBrokerTimeoutsMs[sessionSetting],
+    },
     shortensWaits: topology.profile !== 'kafka',
     ...(node.metricsPort === undefined ? {} : { metricsPort: node.metricsPort }),
     ...(topology.secured?.isOnlyWay === true

@@ -42,6 +42,18 @@ export const failureVerbs = {
   unresponsive: ['stopped responding', 'stopped responding'],
 } as const;
 
+export const isStarved = (failure: EpisodeFailure): boolean =>
+  failure.kind === 'unresponsive' && failure.starvation !== undefined;
+
+/** Returns the predicate of a sentence about `count` brokers that failed in the same way. */
+export function describeBrokerFailure(
+  failure: EpisodeFailure & { kind: keyof typeof failureVerbs },
+  count: number,
+): string {
+  const verb = failureVerbs[failure.kind][count === 1 ? 0 : 1];
+  return isStarved(failure) ? `${verb} while this computer was overloaded` : verb;
+}
+
 /** Completes the clause "because …". */
 export const repairWaitReasons: Readonly<Record<RepairWait['reason'], string>> = {
   noQuorum: 'the quorum had no majority',
@@ -121,8 +133,9 @@ export function describeFailures(failures: readonly EpisodeFailure[], nameNodes:
       return `${capitalize(split.inside)} ${split.insideCount > 1 ? 'were' : 'was'} cut off from ${split.outside}.`;
     if (failure.kind === 'client') return `${failure.text}.`;
     if (failure.kind === 'fault') return describeFaultStart(failure.fault, nameNodes);
-    const ids = new Set(failures.flatMap(({ kind, brokerId }) => (kind === failure.kind ? (brokerId ?? []) : [])));
-    return `${capitalize(nameNodes([...ids]))} ${failureVerbs[failure.kind][ids.size === 1 ? 0 : 1]}.`;
+    const alike = failures.filter((each) => each.kind === failure.kind && isStarved(each) === isStarved(failure));
+    const ids = new Set(alike.flatMap(({ brokerId }) => brokerId ?? []));
+    return `${capitalize(nameNodes([...ids]))} ${describeBrokerFailure(failure, ids.size)}.`;
   });
   return [...new Set(sentences)];
 }

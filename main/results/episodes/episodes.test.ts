@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { createNodeNamer } from '../../core/nodes.ts';
+import { listCauses } from './failure-causes.ts';
 import type { Episode } from '../../contract/episode-views.ts';
 import type { Fault } from '../../core/faults.ts';
 import type { JournalEntry, JournalEvent } from '../../core/journal.ts';
@@ -254,6 +256,15 @@ test('every prefix of a journal gives an open episode whose time offline never d
     expect(episode.offlineMs).toBeGreaterThanOrEqual(offlineMs);
     offlineMs = episode.offlineMs ?? 0;
   }
+});
+
+test('a fencing with measured starvation names the load as its cause', () => {
+  const starvation = { waitedMs: 8400, silentMs: 9000 };
+  const events = [at(2000, { kind: 'broker.fenced', brokerId: 1, reason: '', starvation }), fenced(2100, 2)];
+  expect(listCauses(onlyEpisodeOf(events).failures, createNodeNamer([]))).toEqual([
+    'broker 1 stopped responding while this computer was overloaded',
+    'broker 2 stopped responding',
+  ]);
 });
 
 test('figures that polling cannot show are unknown, not 0', () => {

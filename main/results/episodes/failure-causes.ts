@@ -4,7 +4,7 @@ import type { EpisodeFailure } from '../../contract/episode-views.ts';
 import type { Fault, FaultKind, FaultOf, FaultPeer } from '../../core/faults.ts';
 import { plural } from '../../core/format.ts';
 import type { NodeNamer } from '../../core/nodes.ts';
-import { describeSplit, failureVerbs, findCauses } from './episode-words.ts';
+import { describeBrokerFailure, describeSplit, findCauses, isStarved } from './episode-words.ts';
 import { findStalledFollower } from './stalled-replication.ts';
 
 /** One action can add several faults, as a split of the network does. They begin within this time of each other. */
@@ -53,10 +53,11 @@ function describeAction(first: EpisodeFailure, failures: readonly EpisodeFailure
       nameNodes,
     );
   const ids = [...new Set(failures.flatMap(({ brokerId }) => brokerId ?? []))];
-  return `${nameNodes(ids)} ${failureVerbs[first.kind][ids.length === 1 ? 0 : 1]}`;
+  return `${nameNodes(ids)} ${describeBrokerFailure(first, ids.length)}`;
 }
 
 function isSameAction(one: EpisodeFailure, next: EpisodeFailure): boolean {
+  if (isStarved(one) !== isStarved(next)) return false;
   if (one.kind !== 'fault' || next.kind !== 'fault') return one.kind === next.kind && one.kind !== 'client';
   if (findStalledFollower(one.fault) !== null && findStalledFollower(next.fault) !== null)
     return one.brokerId === next.brokerId;

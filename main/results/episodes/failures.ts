@@ -2,6 +2,7 @@
 
 import type { EpisodeFailure, FailureSubject, Period } from '../../contract/episode-views.ts';
 import type { BrokerView } from '../../contract/views.ts';
+import type { CpuStarvation } from '../../core/journal.ts';
 import { affectsLink, isNetworkFault, type LinkEnd, stopsTraffic } from '../../core/link-conditions.ts';
 import { aftermathMs } from '../../core/pauses.ts';
 import {
@@ -127,7 +128,7 @@ class FailureTracker {
         if (sourceBrokerId !== null) this.#begin({ kind: 'logDirectoryFailed', brokerId: sourceBrokerId }, atMs);
         return;
       case 'broker.fenced':
-        if (entry.trigger !== 'unregistered') return this.#fence(entry.brokerId, atMs);
+        if (entry.trigger !== 'unregistered') return this.#fence(entry.brokerId, atMs, entry.starvation);
         // The broker was removed from the cluster, which no longer waits for it.
         for (const failure of this.#unrecovered(entry.brokerId)) recover(failure, atMs);
         return;
@@ -200,9 +201,9 @@ class FailureTracker {
     for (const failure of this.#unrecovered(brokerId)) if (failure.subject.kind === 'frozen') recover(failure, atMs);
   }
 
-  #fence(brokerId: number, atMs: number): void {
+  #fence(brokerId: number, atMs: number, starvation: CpuStarvation | undefined): void {
     const isExplained = this.failures.some((failure) => involves(failure, brokerId) && mayAffect(failure, atMs));
-    if (!isExplained) this.#begin({ kind: 'unresponsive', brokerId }, atMs, false);
+    if (!isExplained) this.#begin({ kind: 'unresponsive', brokerId, ...(starvation && { starvation }) }, atMs, false);
   }
 
   #serve(brokerId: number, atMs: number): void {

@@ -212,6 +212,8 @@ function sentence(entry: JournalEntry, self: string, nameNodes: NodeNamer): stri
     case 'broker.registered':
       return `Broker ${entry.brokerId} registered with broker epoch ${entry.brokerEpoch}; it stays fenced until it has caught up.`;
     case 'broker.fenced':
+      if (entry.starvation !== undefined)
+        return `The controller fenced broker ${entry.brokerId} after ${entry.starvation.silentMs} ms without a heartbeat. This computer was overloaded, and the broker waited at least ${entry.starvation.waitedMs} ms for a core.`;
       return `The controller fenced broker ${entry.brokerId}: ${entry.reason}.`;
     case 'broker.unfenced':
       return `Broker ${entry.brokerId} is unfenced and may lead again.`;

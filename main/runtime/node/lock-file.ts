@@ -65,6 +65,19 @@ export function readLockHolderPid(path: string): number | null {
     : liveLockHolderPid(content, path, { guards: nativeGuardFileOperations, startedMs: cachedProcessStartMs });
 }
 
+/**
+ * Returns the pid in a lock file, or null if the file cannot be read. Unlike `readLockHolderPid`, this does not check
+ * that the process is alive, which can block for half a second.
+ */
+export function readRecordedLockPid(path: string): number | null {
+  try {
+    const pid = Number.parseInt(readFileSync(path, 'utf8'));
+    return pid > 0 ? pid : null;
+  } catch {
+    return null;
+  }
+}
+
 /** The system operations that tests replace. */
 export type LockFileDependencies = ProcessLivenessChecks & {
   readonly link: (from: string, to: string) => void;

@@ -3,6 +3,7 @@
 // closes when the supervisor exits.
 
 import { closeSync, openSync, readFileSync } from 'node:fs';
+import { moveToBackground } from './background-priority.ts';
 import { withDeferredExtraCaCertificates } from './extra-authorities.ts';
 import { readLockHolderPid } from './lock-file.ts';
 import { isProcessRunning, lookUpProcess } from './process-table.ts';
@@ -70,13 +71,19 @@ const engineEnvironment = { MIMALLOC_ALLOW_THP: '0', MALLOC_ARENA_MAX: '1' };
 
 /**
  * Implements `Processes` with Node.js child processes. If `stopsBySignal` is false, SIGSTOP and SIGCONT are emulated,
- * as is necessary on Windows (see cooperative-freeze.ts).
+ * as is necessary on Windows (see cooperative-freeze.ts). With `isBackground`, the children get a lower CPU priority.
  */
-export function nodeProcesses({ stopsBySignal = supportsSigstop } = {}): Processes {
+export function nodeProcesses({ stopsBySignal = supportsSigstop, isBackground = false } = {}): Processes {
   const watchdog = new ProgramWatchdog();
   return {
     pid: process.pid,
-    spawn: (options) => spawnChild(options, stopsBySignal, watchdog),
+    spawn: (options) => {
+      const child = spawnChild(options, stopsBySignal, watchdog);
+      let isRunning = true;
+      child.onExit(() => (isRunning = false));
+      if (isBackground) moveToBackground(child.pid, () => isRunning);
+      return child;
+    },
     isAlive: isProcessRunning,
     lockHolder: readLockHolderPid,
     commandLine: (pid) => lookUpProcess(pid)?.commandLine ?? null,

@@ -82,7 +82,9 @@ export class SearchRun {
   async start(): Promise<void> {
     for (const each of searches.values()) each.cancel('waiting');
     const { signal } = (this.#abort = new AbortController());
-    const length = Math.min(simulatorsMax, navigator.hardwareConcurrency) - 1;
+    // A page cannot lower the priority of its workers, so it leaves a core to the brokers if it has more than two.
+    const cores = navigator.hardwareConcurrency;
+    const length = Math.min(simulatorsMax, cores > 2 ? cores - 1 : cores) - 1;
     const simulators = [createSimulator(), ...Array.from({ length }, createSimulator)] as const;
     const close = (): void => simulators.forEach((each) => each.close());
     signal.addEventListener('abort', close);
