@@ -48,3 +48,18 @@ test.each([
   await expect.poll(() => log.requests.size).toBe(2);
   expect(log.takeOffsetBlockMs(0)).toBe(expected);
 });
+
+test.each([
+  ['name', field('topic', 'orders-retry')],
+  ['id', { name: 'topicId', value: 'AQ', meaning: 'orders-retry', fields: [] } as never],
+])('a Fetch request that identifies a topic by its %s is recorded for exactly that topic', async (_by, topic) => {
+  const requests = [{ id: 1, kind: 'client', api: 'Fetch', errors: [], wallMs: 1 } as never];
+  const log = new RequestLog({
+    follow(receive) {
+      queueMicrotask(() => receive({ requests, clients: null, clientCount: 1 }));
+      return () => undefined;
+    },
+    details: () => ({ request: { fields: [list('topics', topic)] } }) as never,
+  });
+  await expect.poll(() => [...log.fetchedTopics]).toEqual(['orders-retry']);
+});
