@@ -24,6 +24,8 @@ export type DrillStepRecord = {
   readonly delayMs?: number;
   /** Each role that the action resolved, with its node, such as `["the leader of orders-0", "broker 2"]`. */
   readonly roles?: readonly (readonly [role: string, node: string])[];
+  /** The partitions, such as `orders-0`, whose leaders the step named. */
+  readonly leadersOf?: readonly string[];
   readonly startMs: number;
   /** Null while the step is running. */
   readonly endMs: number | null;

@@ -1,6 +1,7 @@
 // Types for drills (scripted failure scenarios) and their saved runs, shared by the engine and the renderer. Every
 // `atMs` is measured from the start of the run on the machine's monotonic clock.
 
+import type { Claim } from './claims.ts';
 import type { DrillDiagram } from './drill-diagram.ts';
 import type { JournalEvent } from '../core/journal.ts';
 import type { ClientActivity, ElectionRecord, Episode, UserImpact, EpisodeFailure } from './episode-views.ts';
@@ -415,6 +416,8 @@ export type DrillVerdict = {
   readonly expectations: readonly ExpectationResult[];
   /** All measured values, by name. The pass/fail checks in the drill file refer to these names. */
   readonly measures: Readonly<Record<string, number | null>>;
+  /** The figures that the result states. `selectClaim` derives them for a verdict that has none. */
+  readonly claims?: readonly Claim[];
   /** A sentence about the cause of each harm, by measure and client, such as `lost.checkout`. Absent where it is unknown. */
   readonly causes?: Readonly<Record<string, string>>;
   /** The kind of failure that an entry of `causes` names, if it names any. */

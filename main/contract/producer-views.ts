@@ -183,6 +183,7 @@ export const savedPresetsMax = 50;
 /** The results of one configuration in a proof. */
 export type ProducerProofSide = {
   readonly name: 'given' | 'recommended';
+  readonly acks?: string;
   readonly topic: { readonly replicas: number; readonly minInSyncReplicas: number };
   readonly acknowledged: number;
   readonly lost: number;
@@ -263,7 +264,7 @@ export type ProducerPresetBenchmarkResult = {
     readonly reordered: number;
     readonly failedButInLog: number;
     readonly lostExamples: readonly number[];
-    /** The longest gap between acknowledgements on any partition after the broker was killed. */
+    /** The longest time from a send to its acknowledgement or its failure. */
     readonly longestSilenceMs: number;
   } | null;
 };

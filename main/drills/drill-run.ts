@@ -338,7 +338,7 @@ export class DrillRun {
 
   async #step(step: PlannedStep, position?: number, delayMs = 0): Promise<void> {
     const { action, text, isSkipped } = step;
-    const resolved: { roles?: [string, string][] } = {};
+    const resolved: { roles?: [string, string][]; leadersOf?: string[] } = {};
     this.#checkAborted();
     const kind = stepKindOf(action);
     const index = this.#progress.beginStep(
@@ -355,7 +355,10 @@ export class DrillRun {
     if (kind !== 'wait' && this.onCall === null) this.#announce(text, index);
     if (isDisturbance(action)) this.#clients.endStartUp();
     try {
-      const done = await this.#steps.act(step, (role, node) => (resolved.roles ??= []).push([role, node]));
+      const done = await this.#steps.act(step, (role, node, leaderOf) => {
+        (resolved.roles ??= []).push([role, node]);
+        if (leaderOf !== null) (resolved.leadersOf ??= []).push(leaderOf);
+      });
       this.#progress.endStep(index, { ...done, ...resolved, outcome: 'done', endMs: this.#clock.elapsedMs });
     } catch (error) {
       const [detail, end] = [errorMessage(error), { ...resolved, brokerId: null, endMs: this.#clock.elapsedMs }];

@@ -6,7 +6,10 @@ import type { DrillCommentarySentence } from '../wording/drill-commentary-genera
 /** A sentence of the live commentary stays on screen for this long before a less important sentence may replace it. */
 const narrationMsMin = 1500;
 
-type StepEnd = Pick<DrillStepRecord, 'endMs' | 'outcome' | 'detail' | 'miss' | 'hasNoEffect' | 'brokerId' | 'roles'>;
+type StepEnd = Pick<
+  DrillStepRecord,
+  'endMs' | 'outcome' | 'detail' | 'miss' | 'hasNoEffect' | 'brokerId' | 'roles' | 'leadersOf'
+>;
 
 export class RunProgress {
   state: DrillRunState = 'preparing';

@@ -58,7 +58,7 @@ export class StepRunner {
    */
   async act(
     { action, as, afterMs, isSkipped }: PlannedStep,
-    onRole: (role: string, node: string) => void,
+    onRole: (role: string, node: string, leaderOf: string | null) => void,
   ): Promise<DrillActionResult> {
     // The drill's topics are created after this runner, and their first leaders are no new leaders.
     if (!this.#hasActed) this.#lastFault = takePreFaultSnapshot(this.#options.world.view(), this.#lastFault.atMs);
@@ -71,7 +71,8 @@ export class StepRunner {
     for (const id of frozen) client.setUnresponsive(id, true);
     const done = await this.#execute(action, as, afterMs === undefined, (role, taken) => {
       const id = this.resolve(role, taken);
-      onRole(roleText(role), nodeNamerOf(world.view())(id));
+      const leaderOf = role.kind === 'leader' ? `${this.#options.topicName(role.topic)}-${role.partition}` : null;
+      onRole(roleText(role), nodeNamerOf(world.view())(id), leaderOf);
       return id;
     }).finally(() => frozen.forEach((id) => client.setUnresponsive(id, false)));
     if (afterMs === undefined && action.kind === 'broker' && ['kill', 'pause', 'powerLoss'].includes(action.verb))

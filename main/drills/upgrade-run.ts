@@ -17,7 +17,7 @@ export function upgradeSavedRun(run: DrillRunRecord): DrillRunRecord {
   return {
     ...run,
     ...inferOwnership(run),
-    steps: steps.map((step) => upgradeStep(hasStepFacts ? step : addStepFacts(step))),
+    steps: steps.map((step) => upgradeStep(hasStepFacts ? step : addStepFacts(inferLeaders(step)))),
     marks: marks.map(upgradeMark),
     verdict: verdict && {
       ...findFailuresInCauses(verdict),
@@ -71,6 +71,13 @@ function upgradeStep(step: DrillStepRecord): DrillStepRecord {
   const lastSeen = /^this did not happen; last seen: (.*)/s.exec(step.detail)?.[1];
   if (lastSeen !== undefined) return { ...step, miss: { kind: 'unmetWait', lastSeen } };
   return step;
+}
+
+/** The partition had the shared prefix if the drill ran on the user's cluster, so both of its names are listed. */
+function inferLeaders(step: DrillStepRecord): DrillStepRecord {
+  const names = (step.roles ?? []).flatMap(([role]) => /^the leader of (.+)$/.exec(role)?.[1] ?? []);
+  if (step.leadersOf !== undefined || names.length === 0) return step;
+  return { ...step, leadersOf: names.flatMap((name) => [name, sharedPrefix + name]) };
 }
 
 function upgradeMark(mark: ClientTimelineEvent): ClientTimelineEvent {

@@ -75,7 +75,7 @@ function formatFigure(finding: Finding | undefined): string {
 
 function chooseExample({ subject }: Search, first: Trial, worst: Finding | undefined): Case {
   if (worst === undefined) {
-    const sentence = `If ${describeFailures(subject, first.schedule)}, nothing is lost.`;
+    const sentence = `If ${describeFailures(subject, first.schedule)}, no acknowledged record is lost.`;
     return { schedule: first.schedule, measure: 'lost', sentence };
   }
   const { schedule, harm } = worst;
@@ -116,8 +116,9 @@ function buildCell(search: Search | null, row: string): ComparisonCell {
   const isPartial = search.omitted.some((schedule) => rowOf(schedule) === row);
   if (isPartial || trials.some(({ outcome }) => outcome?.problem !== null))
     return { state: 'unknown', harms, text: 'Some sequences have no result' };
-  if (harms.length === 0) return { ...known, state: 'clean', text: 'Nothing is lost, and clients continue' };
-  return { ...known, state: 'unavoidable', text: `Nothing is lost, but ${describeHarms(harms)}` };
+  if (harms.length === 0)
+    return { ...known, state: 'clean', text: 'No acknowledged record is lost, and clients continue' };
+  return { ...known, state: 'unavoidable', text: `No acknowledged record is lost, but ${describeHarms(harms)}` };
 }
 
 /** Whether three failures do a kind of avoidable harm that fewer do not. Only then are they compared. */

@@ -175,7 +175,7 @@ async function measureKill(options: ProducerPresetBenchmarkOptions): Promise<Pro
     }
     const victim = busiestLeader(client, topic);
     await control.kill(victim);
-    const killedMs = clock.monotonicMs();
+    load.longestWaitMs = 0;
     await pause(clock, downMs);
     await control.start(victim);
     await sending;
@@ -185,7 +185,7 @@ async function measureKill(options: ProducerPresetBenchmarkOptions): Promise<Pro
       ledger.markFoundInLog(partition, parseRecordNumber(record.value())),
     );
     await electPreferred(client);
-    return { ...ledger.count(), brokerId: victim, longestSilenceMs: load.longestAckGapAfter(killedMs) };
+    return { ...ledger.count(), brokerId: victim, longestSilenceMs: load.longestWaitMs };
   } finally {
     await load.producer.close(0);
     await deleteBenchmarkTopic(client, topic);

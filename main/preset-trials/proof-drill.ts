@@ -8,6 +8,8 @@ import { writeLeaderFailuresDrill } from '../snippets/leader-failures-drill.ts';
 import { toPresetDefinition } from '../presets/preset-definition.ts';
 import type { ProducerSettings } from '../presets/producer-presets.ts';
 import { printDrill } from '../what-if/print-drill.ts';
+import { exactly } from '../core/interval.ts';
+import { formatDuplicates, formatLoss } from '../results/claims/claim-words.ts';
 
 export type ProofCandidate = Pick<ProducerProofSide, 'name' | 'topic'> & { readonly settings: ProducerSettings };
 
@@ -44,8 +46,8 @@ export const writeSearchDrill = (
   });
 
 const harms = [
-  ['loss', 'lost', 'losses', (count: number) => `lost ${plural(count, 'acknowledged record')}`],
-  ['duplicates', 'duplicated', 'duplicates', (count: number) => `wrote ${plural(count, 'duplicate')}`],
+  ['loss', 'lost', 'losses', (count: number, side: ProducerProofSide) => formatLoss(exactly(count), side.acks !== '0')],
+  ['duplicates', 'duplicated', 'duplicates', (count: number) => formatDuplicates(exactly(count))],
   ['reordering', 'reordered', 'reordering', (count: number) => `reordered ${plural(count, 'record')}`],
   ['failed-sends', 'failed', 'failed sends', (count: number) => `gave up on ${plural(count, 'record')}`],
 ] as const;
@@ -54,7 +56,7 @@ const harms = [
 export function describeProof(sides: readonly ProducerProofSide[], risks: readonly ProducerRisk[]): string {
   const sentences = sides.flatMap((side) => {
     const subject = side.name === 'given' ? 'Your configuration' : 'The recommended one';
-    const seen = harms.flatMap(([, measure, , describe]) => (side[measure] > 0 ? [describe(side[measure])] : []));
+    const seen = harms.flatMap(([, measure, , describe]) => (side[measure] > 0 ? [describe(side[measure], side)] : []));
     const unseen = harms.flatMap(([risk, measure, noun]) =>
       side.name === 'given' && side[measure] === 0 && risks.includes(risk) ? [noun] : [],
     );

@@ -10,6 +10,8 @@ import type { Runtime } from '../runtime/runtime.ts';
 import type { DrillEnvironment } from '../drills/drill-environment.ts';
 import { measurePresets } from './producer-benchmark-service.ts';
 import { requireRunnable } from '../presets/preset-catalog.ts';
+import { formatMeasureKey } from '../contract/measures.ts';
+import { selectClaim } from '../results/claims/drill-claims.ts';
 import { describeProof, writeProofDrill, writeSearchDrill, type ProofCandidate } from './proof-drill.ts';
 
 type AfterRun = (run: DrillRunRecord, world: DrillEnvironment, signal: AbortSignal) => Promise<void>;
@@ -69,11 +71,15 @@ export class ProofService {
     // The counts of a run that ended early would look like a pass.
     if (run.state === 'aborted') return this.#update({ problem: 'the run was stopped before it had a result' });
     if (verdict?.failure !== null) return this.#update({ problem: verdict?.failure ?? 'the run has no verdict' });
+    const isCounted = candidates.every(
+      ({ name }) => selectClaim(verdict, formatMeasureKey('lost', name))?.coverage === 'complete',
+    );
+    if (!isCounted) return this.#update({ problem: 'the logs could not be read back, so the losses are unknown' });
     const sides = candidates.flatMap(({ name, topic }) =>
       verdict.producers
         .filter(({ producer }) => producer === name)
-        .map(({ acknowledged, lost, duplicated, reordered, failed, latencyMaxMs }) => {
-          return { name, topic, acknowledged, lost, duplicated, reordered, failed, longestWaitMs: latencyMaxMs };
+        .map(({ acks, acknowledged, lost, duplicated, reordered, failed, latencyMaxMs }) => {
+          return { name, topic, acks, acknowledged, lost, duplicated, reordered, failed, longestWaitMs: latencyMaxMs };
         }),
     );
     this.#update({ phase: 'speed', sides, summary: describeProof(sides, risks) });

@@ -24,8 +24,6 @@ const tickMs = 5;
 const burstRecords = 500;
 const numberAt = 7;
 const numberDigits = 10;
-const gapThresholdMs = 50;
-const gapsMax = 1000;
 
 export class BenchmarkLoadGenerator {
   readonly producer: BatchingProducer;
@@ -35,13 +33,8 @@ export class BenchmarkLoadGenerator {
   readonly #ledger: RecordLedger | null;
   readonly #filler: string;
   #sent = 0;
-  /** The time of each partition's last acknowledgement. */
-  readonly #lastAckMs: number[] = [];
-  /**
-   * The periods in which a partition acknowledged no record. Short ones are left out. `fromMs` is the start time and
-   * `ms` the duration.
-   */
-  readonly #gaps: { readonly fromMs: number; readonly ms: number }[] = [];
+  /** The longest time from a send to its outcome, if records are tracked. The caller resets it to begin a measurement. */
+  longestWaitMs = 0;
 
   private constructor(options: BenchmarkLoadOptions, topic: string, recorders: BenchmarkRecorders) {
     this.#options = options;
@@ -85,7 +78,6 @@ export class BenchmarkLoadGenerator {
     const { runtime, signal } = this.#options;
     const { clock } = runtime;
     const beganMs = clock.monotonicMs();
-    this.#lastAckMs.fill(beganMs);
     let due = 0;
     while (clock.monotonicMs() < untilMs && !signal.aborted) {
       const target = Math.floor(((clock.monotonicMs() - beganMs) * perSecond) / 1000);
@@ -98,15 +90,11 @@ export class BenchmarkLoadGenerator {
     }
   }
 
-  longestAckGapAfter(fromMs: number): number {
-    return this.#gaps.reduce((maxMs, gap) => (gap.fromMs + gap.ms >= fromMs ? Math.max(maxMs, gap.ms) : maxMs), 0);
-  }
-
   /** Sends one record without a key. Returns false if the producer's buffer is full. */
   #send(): boolean {
     const { clock } = this.#options.runtime;
     if (this.#ledger?.isFull === true) return true;
-    const sentMs = this.#latencies === null ? 0 : clock.monotonicMs();
+    const sentMs = this.#latencies === null && this.#ledger === null ? 0 : clock.monotonicMs();
     const number = this.#sent;
     const value = Buffer.from(`{"id":"${String(number).padStart(numberDigits, '0')}"${this.#filler}`);
     const isAccepted = this.producer.send({ topic: this.#topic, key: null, value }, (outcome) =>
@@ -119,19 +107,15 @@ export class BenchmarkLoadGenerator {
   }
 
   #settle(number: number, sentMs: number, outcome: SendOutcome): void {
+    if (this.#ledger === null && this.#latencies === null) return;
+    const waitMs = this.#options.runtime.clock.monotonicMs() - sentMs;
+    this.longestWaitMs = Math.max(this.longestWaitMs, waitMs);
     if (outcome.type === 'failed') {
       this.#ledger?.markFailed(number);
       return;
     }
     this.#ledger?.markAcknowledged(number);
-    if (this.#ledger === null && this.#latencies === null) return;
-    const nowMs = this.#options.runtime.clock.monotonicMs();
-    this.#latencies?.add(nowMs - sentMs);
-    const lastMs = this.#lastAckMs[outcome.partition] ?? nowMs;
-    if (nowMs - lastMs > gapThresholdMs && this.#gaps.length < gapsMax) {
-      this.#gaps.push({ fromMs: lastMs, ms: nowMs - lastMs });
-    }
-    this.#lastAckMs[outcome.partition] = nowMs;
+    this.#latencies?.add(waitMs);
   }
 }
 

@@ -5,7 +5,7 @@ import type { DrillVerdict, OriginalHarm } from '../contract/drill-views.ts';
 import { isDurationKey } from '../contract/measures.ts';
 import { isUnknown, type Interval } from '../core/interval.ts';
 import type { Harm, HarmEvidence } from '../wording/harms.ts';
-import { findStatedValue } from '../wording/pause-lengths.ts';
+import { findStatedValue } from '../results/claims/drill-claims.ts';
 
 export type AgreementKind = 'agrees' | 'differs' | 'unknown';
 export type Side = 'real' | 'simulated';

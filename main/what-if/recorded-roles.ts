@@ -6,7 +6,7 @@ import { isWaitStep, type DrillRunRecord } from '../contract/drill-views.ts';
 import type { ClusterDelta } from '../contract/views.ts';
 import { formatCount, plural } from '../core/format.ts';
 import { asYamlMap, updateYaml } from '../serde/yaml/edit-yaml.ts';
-import { formatPauseLength } from '../wording/pause-lengths.ts';
+import { formatPauseLength } from '../wording/claim-figures.ts';
 import { listActions, quoteStep } from './branches.ts';
 import { omit } from './drill-variants.ts';
 import { readEditedDrill, type EditedDrill, type EditedTopic } from './edited-drill.ts';

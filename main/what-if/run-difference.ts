@@ -7,7 +7,7 @@ import { listHarms } from '../wording/harms.ts';
 import { formatMeasureLabel, formatMeasureValue } from '../wording/measure-words.ts';
 import { buildDrillResultHeadline, splitRunFailure } from '../wording/verdict-headline.ts';
 import { parseMeasureKey, isDurationKey } from '../contract/measures.ts';
-import { findStatedValue } from '../wording/pause-lengths.ts';
+import { findStatedValue } from '../results/claims/drill-claims.ts';
 
 type NamedMeasure = readonly [measure: string, noun: string];
 

@@ -1,4 +1,4 @@
-// Builds the rows of a drill's result card. Every figure is one of the verdict's measures. Each kind of client has a few
+// Builds the rows of a drill's result card. Every figure is one of the verdict's claims. Each kind of client has a few
 // permanent columns, and gains one for every other measure by which one of those clients was affected.
 
 import type { DrillSample, DrillVerdict } from '../contract/drill-views.ts';
@@ -12,12 +12,12 @@ import {
 } from '../contract/measures.ts';
 import { capitalize, formatDuration, unknownValueText } from '../core/format.ts';
 import { pauseMsMin, stallMsMin } from '../core/pauses.ts';
-import { classifyWriteOutage } from '../results/timeline/client-gaps.ts';
-import { findUnresolvedLengthMs, listStatedHarms, describeHarmAndCause, type Harm } from './harms.ts';
-import { findStatedValue } from './pause-lengths.ts';
+import { isUnknown } from '../core/interval.ts';
+import { selectClaim } from '../results/claims/drill-claims.ts';
+import { toFigure } from './claim-figures.ts';
+import { listStatedHarms, describeHarmAndCause, type Harm } from './harms.ts';
 import {
   buildCardBar,
-  countFigure,
   formatFigure,
   unknownFigure,
   type CardFigure,
@@ -165,6 +165,7 @@ const listColumns = ({ lost, repeated, other, pause }: TableLayout, optional: re
 function toTable({ kind, total: [, barTitle] }: TableLayout, columns: readonly Column[], rows: CardRow[]): CardTable {
   const heads = columns.map(([measure, label]) => ({
     label,
+    isLoss: measure === 'lost' || measure === 'schemasLost',
     tip: measure === 'readsUnavailableMs' ? readPauseNote : measureTable.get(measure)?.label,
   }));
   return { title: capitalize(kind), barTitle, columns: heads, rows };
@@ -210,8 +211,8 @@ function compareFigures(measure: MeasureName, client: string, own: Side, other?:
 
 function readFigure(measure: MeasureName, client: string, { verdict, harms }: Side): CardFigure {
   const key = formatMeasureKey(measure, client);
-  const value = findStatedValue(verdict, key);
-  if (value === null) {
+  const claim = selectClaim(verdict, key);
+  if (claim === undefined || isUnknown(claim.bounds)) {
     const isSimulatedLatency = measure === 'latencyP99Ms' && verdict.isSimulated;
     return unknownFigure(
       isSimulatedLatency ? 'A simulation does not measure latency.' : 'The run could not measure this figure.',
@@ -219,23 +220,15 @@ function readFigure(measure: MeasureName, client: string, { verdict, harms }: Si
   }
   const stated = harms.filter(({ name }) => name === key);
   const cause = stated.length > 0 ? stated.map(describeHarmAndCause).join(' ') : verdict.causes?.[key];
-  if (!isDurationKey(key)) return { ...countFigure(value, stated[0]?.tone ?? 'plain'), cause };
+  if (!isDurationKey(key)) return { ...toFigure(claim, stated[0]?.tone ?? 'plain'), cause };
 
   const thresholdMs = pauseThresholdsMs[measure];
-  if (value === 0 && thresholdMs !== undefined)
+  if (claim.bounds.most === 0 && thresholdMs !== undefined)
     return { bound: 'under', text: formatDuration(thresholdMs), tone: 'muted' };
-  const isUnresolved = findUnresolvedLengthMs(verdict, key) !== null;
-  const producer =
-    measure === 'writesUnavailableMs' ? verdict.producers.find((each) => each.producer === client) : undefined;
-  const isSlow = producer !== undefined && classifyWriteOutage(producer) === 'slow';
-  const bound = [...(isSlow ? ['slow for'] : []), ...(isUnresolved ? ['at least'] : [])].join(' ') || undefined;
+  const figure = toFigure(claim, claim.coverage === 'complete' ? 'plain' : 'degraded');
+  const bound = claim.cause?.kind === 'slowResponses' ? `slow for ${figure.bound ?? ''}`.trim() : figure.bound;
   const notes = cause === undefined ? [] : [cause];
   if (measure === 'readsUnavailableMs') notes.push(readPauseNote);
-  if (measure === 'writesUnavailableMs' && value < pauseMsMin && !isUnresolved) notes.push(shortPauseNote);
-  return {
-    text: formatDuration(value),
-    bound,
-    tone: isUnresolved ? 'degraded' : 'plain',
-    cause: notes.join(' ') || undefined,
-  };
+  if (measure === 'writesUnavailableMs' && (claim.bounds.most ?? Infinity) < pauseMsMin) notes.push(shortPauseNote);
+  return { ...figure, bound, cause: notes.join(' ') || undefined };
 }

@@ -86,6 +86,9 @@ test('a result names the partitions that paused for less time than the longest',
   const gaps = [45_000, 22_000, 21_000].map(
     (toMs, index) => ({ client: 'g', kind: 'reads', partition: `t-${index}`, fromMs: 0, toMs }) as const,
   );
-  const { headline } = buildDrillCard(verdictOf({ measures: { lost: 0, 'readsUnavailableMs.g': 45_000 }, gaps }));
-  expect(headline).toMatch(/paused on t-0 for 45(\.0)? s, and also paused on t-1 and t-2 for up to 22(\.0)? s/);
+  const { headline, cause } = buildDrillCard(
+    verdictOf({ measures: { lost: 0, 'readsUnavailableMs.g': 45_000 }, gaps }),
+  );
+  expect(headline).toBe('No record was lost.');
+  expect(cause).toMatch(/paused on t-0 for 45(\.0)? s\. “g” was also paused on t-1 and t-2 for up to 22(\.0)? s/);
 });

@@ -3,14 +3,12 @@
 
 import type { DrillVerdict } from '../contract/drill-views.ts';
 import { isKeyOf, pauseMeasures } from '../contract/measures.ts';
-import { capitalize, formatCount, formatDuration, plural } from '../core/format.ts';
-import { classifyWriteOutage } from '../results/timeline/client-gaps.ts';
+import { formatCount, plural } from '../core/format.ts';
 import { chooseResultSubject } from '../results/timeline/result-subject.ts';
 import { buildDrillTables } from './drill-card-tables.ts';
 import { buildFailureTables } from './failure-card.ts';
 import { describeHarmAndCause, listStatedHarms, type Harm, wasStopped } from './harms.ts';
 import { describeShortenedTimeouts, formatWaitCaveat } from './measure-words.ts';
-import { findStatedValue } from './pause-lengths.ts';
 import type { CardRemark, CardTable, ResultCard } from './result-card.ts';
 import { describeSafeRecords, listKeyNotes, toStatement, type Statement } from './subject-words.ts';
 import { buildDrillResultHeadline, type ResultLead } from './verdict-headline.ts';
@@ -74,20 +72,12 @@ function shortenHeadline(verdict: DrillVerdict): Statement | null {
     isKeyOf(harm.name, ...pauseMeasures)
   )
     return {
-      sentence: `${safety.sentence} ${describePause(verdict, harm)}`,
-      tone: 'ok',
-      cause: harm.cause,
+      ...safety,
+      cause: describeHarmAndCause(harm),
       about: harm,
     };
   // Without a known cause, the full sentence at least names the failure that came before.
   return harm.cause === null ? null : toStatement(harm);
-}
-
-function describePause(verdict: DrillVerdict, harm: Harm): string {
-  const producer = verdict.producers.find((each) => each.producer === harm.client);
-  if (producer === undefined || harm.shorterPause !== undefined) return toStatement(harm).sentence;
-  const state = classifyWriteOutage(producer) === 'slow' ? 'was slowed down' : 'paused';
-  return `${capitalize(harm.subject)} ${state} for ${formatDuration(findStatedValue(verdict, harm.name) ?? harm.value)}.`;
 }
 
 /** Explains a total that no single row shows, and the meaning of "acknowledged" for a producer with acks=0. */

@@ -10,8 +10,9 @@ export * from '../results/timeline/rank-harms.ts';
 /** Returns a sentence without its period, such as "Producer “shop” gave up on 3 records". */
 export const describeHarm = ({ subject, predicate }: Harm): string => `${capitalize(subject)} ${predicate}`;
 
-export const describeHarmAndCause = (harm: Harm): string =>
-  `${describeHarm(harm)}.${harm.cause === null ? '' : ` ${harm.cause}`}`;
+export const explainHarm = ({ cause, sequel = '' }: Harm): string | null => `${cause ?? ''} ${sequel}`.trim() || null;
+
+export const describeHarmAndCause = (harm: Harm): string => `${describeHarm(harm)}. ${explainHarm(harm) ?? ''}`.trim();
 
 export const passLabels: Readonly<Record<PassOutcome, string>> = {
   passed: 'Passed',

@@ -2,7 +2,7 @@
 
 import type { DrillVerdict } from '../contract/drill-views.ts';
 import { formatCount, formatDuration } from '../core/format.ts';
-import { formatPauseLength } from './pause-lengths.ts';
+import { formatPauseLength } from './claim-figures.ts';
 
 export type OriginalComparisonRow = { readonly label: string; readonly original: string; readonly drill: string };
 

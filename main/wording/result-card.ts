@@ -32,7 +32,7 @@ export type CardRow = {
   readonly isUnaffected: boolean;
 };
 
-type CardColumn = { readonly label: string; readonly tip?: string | undefined };
+type CardColumn = { readonly label: string; readonly isLoss?: boolean; readonly tip?: string | undefined };
 
 export type CardTable = {
   /** The kind of client, such as `Producer`. */

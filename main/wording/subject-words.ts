@@ -7,10 +7,11 @@ import { createNodeNamer } from '../core/nodes.ts';
 import { describeActionOf, joinCauses, listCauses } from '../results/episodes/failure-causes.ts';
 import type { StatusColor } from '../results/timeline/lane-types.ts';
 import type { ResultSubject } from '../results/timeline/result-subject.ts';
-import { describeHarm, type Harm } from './harms.ts';
+import { describeHarm, explainHarm, type Harm } from './harms.ts';
 import { unverifiedText } from './measure-words.ts';
-import { findStatedValue } from './pause-lengths.ts';
 import { groupBy } from '../core/group-by.ts';
+import { findStatedValue } from '../results/claims/drill-claims.ts';
+import { noLossText } from '../results/claims/claim-words.ts';
 
 export type Statement = {
   readonly sentence: string;
@@ -23,7 +24,7 @@ export type Statement = {
 export const toStatement = (harm: Harm): Statement => ({
   sentence: `${describeHarm(harm)}.`,
   tone: harm.tone,
-  cause: harm.cause,
+  cause: explainHarm(harm),
   about: harm,
 });
 
@@ -116,8 +117,9 @@ function describeSafety({ measures, producers, userImpact }: DrillVerdict): {
     return { text: 'the verify command passed', tone: 'ok' };
   if (lost === null) return { text: 'losses were not measured', tone: 'muted' };
   if (lost > 0) return { text: `${plural(lost, 'record')} ${lost === 1 ? 'was' : 'were'} lost`, tone: 'lost' };
-  if (userImpact && userImpact.lost.most !== 0) return { text: 'the drill’s own clients lost no record', tone: 'ok' };
-  return { text: `no ${producers.length === 0 ? '' : 'acknowledged '}record was lost`, tone: 'ok' };
+  if (userImpact && userImpact.lost.most !== 0)
+    return { text: 'the drill’s own clients lost no acknowledged record', tone: 'ok' };
+  return { text: producers.length === 0 ? 'no record was lost' : noLossText, tone: 'ok' };
 }
 
 /** States which records were safe in a run that had these harms. */

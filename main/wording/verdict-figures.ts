@@ -3,12 +3,12 @@
 
 import type { DrillVerdict } from '../contract/drill-views.ts';
 import { areClientsHealthy, type IncidentReport } from '../contract/incident-views.ts';
-import { classifyWriteOutage, findWorstProducer } from '../results/timeline/client-gaps.ts';
+import { wereWritesSlow } from '../results/claims/drill-claims.ts';
 import { formatCount, formatDuration } from '../core/format.ts';
 import { pauseMsMin } from '../core/pauses.ts';
 import { listHarms } from './harms.ts';
 import { formatMeasureLabel } from './measure-words.ts';
-import { formatPauseLength } from './pause-lengths.ts';
+import { formatPauseLength } from './claim-figures.ts';
 
 export type SummaryStatistic = {
   readonly label: string;
@@ -33,8 +33,7 @@ export function buildDrillSummaryStatistics(verdict: DrillVerdict): readonly Sum
     };
   };
   const duration = (name: string): string => formatPauseLength(verdict, name);
-  const worst = findWorstProducer(verdict.producers);
-  const areWritesSlow = worst !== undefined && classifyWriteOutage(worst) === 'slow';
+  const areWritesSlow = wereWritesSlow(verdict, null);
   const ofProducers = (): readonly SummaryStatistic[] => [
     {
       label: 'Acknowledged',

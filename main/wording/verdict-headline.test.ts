@@ -43,12 +43,12 @@ test('a loss is red under any status, and a run without expectations has not pas
   expect(headline({ measures })).toBe(`Finished | ${sentence}`);
 });
 
-test('a pause states shorter pauses of other partitions separately, and late acknowledgements are not a pause', () => {
+test('a headline states only the longest pause, and late acknowledgements are not a pause', () => {
   const gap = { client: 'quick', kind: 'writes', partition: 'payments-0', fromMs: 500, toMs: 40_000 } as const;
   const producer = { ...quick, unavailableMs: 39_500 };
   const paused = { measures: { lost: 0, 'writesUnavailableMs.quick': 39_500 }, producers: [producer] };
   expect(headline({ ...paused, gaps: [gap, { ...gap, partition: 'payments-1', toMs: 2000 }] })).toBe(
-    'Finished | degraded | Producer “quick” was paused on payments-0 for 39.5 s, and also paused on payments-1 for 1.5 s. | No acknowledged record was lost.',
+    'Finished | degraded | Producer “quick” was paused on payments-0 for 39.5 s. | No acknowledged record was lost.',
   );
   expect(headline({ ...paused, gaps: [gap, { ...gap, partition: 'payments-1' }] })).toContain('on 2 partitions');
   expect(headline({ ...paused, producers: [{ ...producer, latencyMaxMs: 900 }] })).toContain('slowed down for 39.5 s');

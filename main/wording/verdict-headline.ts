@@ -17,7 +17,7 @@ import { describeRehearsalOutcome } from './rehearsal-words.ts';
 import { describeWatchOutcome } from './watch-words.ts';
 import { isDurationKey, isKeyOf } from '../contract/measures.ts';
 import { chooseResultSubject } from '../results/timeline/result-subject.ts';
-import { formatCheckedValue } from './pause-lengths.ts';
+import { formatCheckedValue } from './claim-figures.ts';
 import {
   describeLatency,
   describeLengthOnly,

@@ -147,12 +147,12 @@ test('with acks=1, the diagram shows the old leader’s log diverging and being 
   expect(captionsOf(run).at(-1)).toBe('The run is over. Producer “quick” (acks=1) lost 59 acknowledged records.');
 });
 
-test('the diagram’s captions report "nothing is lost" only if the topic’s final contents were checked', () => {
+test('the diagram’s captions report "None of them had been acknowledged" only if the topic’s final contents were checked', () => {
   const run = load('minority-partition');
   const unread = { ...run, verdict: run.verdict && { ...run.verdict, ledgers: [] } };
   expect(captionsOf(unread).at(-1)).toBe('The run is over.');
-  expect(captionsOf(unread).join()).not.toContain('nothing is lost');
-  expect(captionsOf(run).join()).toContain('nothing is lost');
+  expect(captionsOf(unread).join()).not.toContain('None of them had been acknowledged');
+  expect(captionsOf(run).join()).toContain('None of them had been acknowledged');
 });
 
 test('the diagram shows an isolated leader being fenced, and the producer later switching to the new leader', () => {

@@ -181,7 +181,7 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
         return working.length < 2 || isChanging;
       },
     ],
-    ['no loss', /nothing is lost|^No acknowledged record/, ({ atMs }) => lostBy(atMs) === 0],
+    ['no loss', /None of them had been acknowledged|^No acknowledged record/, ({ atMs }) => lostBy(atMs) === 0],
     [
       'loss so far',
       /^(?:It lacks|The topic has lost) ([\d,]+)/,

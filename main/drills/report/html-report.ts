@@ -23,9 +23,10 @@ import { renderReplayHtml, type ReportAnimationScript } from './replay.ts';
 import { verdictDetailsHtml, renderNextDrillHtml, verdictCss } from './verdict-html.ts';
 import { formatDrillRunLog } from './verdict-text.ts';
 import { renderWatchHtml, watchCss } from './watch-report.ts';
-import { findStatedValue, formatCheckedValue } from '../../wording/pause-lengths.ts';
+import { formatCheckedValue } from '../../wording/claim-figures.ts';
 import { listReportedGaps } from '../../results/timeline/client-gaps.ts';
 import { listSubjectCommitPauses } from '../../results/timeline/commit-pauses.ts';
+import { findStatedValue } from '../../results/claims/drill-claims.ts';
 
 const style = `
 table{border-collapse:collapse;width:100%;font-variant-numeric:tabular-nums}th,td{text-align:right;padding:4px 8px;border-bottom:1px solid var(--line)}

@@ -2,7 +2,7 @@
 
 import { formatRunEngine } from '../../wording/run-engine.ts';
 import type { DrillRunRecord, DrillVerdict, ElectionRecord, ExpectationResult } from '../../contract/drill-views.ts';
-import { classifyWriteOutage } from '../../results/timeline/client-gaps.ts';
+import { wereWritesSlow } from '../../results/claims/drill-claims.ts';
 import { describeEpisodes } from '../../results/episodes/episode-words.ts';
 import { durationOf } from '../../results/episodes/periods.ts';
 import { buildDrillResultHeadline } from '../../wording/verdict-headline.ts';
@@ -19,7 +19,7 @@ import {
 import { formatIncidentReport } from '../../incidents/incident-text.ts';
 import { DrillCommentaryGenerator } from '../../wording/drill-commentary-generator.ts';
 import { renderWatchText } from './watch-report.ts';
-import { formatCheckedValue, formatPauseLength } from '../../wording/pause-lengths.ts';
+import { formatCheckedValue, formatPauseLength } from '../../wording/claim-figures.ts';
 import { withNewCauses } from '../../wording/subject-words.ts';
 import { formatMeasureKey, type MeasureName } from '../../contract/measures.ts';
 
@@ -106,7 +106,7 @@ function listFigures(verdict: DrillVerdict): Paragraph {
     lines.push(
       `producer ${each.producer} (${each.preset}, acks=${each.acks}): ${each.sent} sent, ${each.acknowledged} acknowledged, ` +
         `${each.failed} failed, ${deliveryText}; ` +
-        `writes ${classifyWriteOutage(each) === 'slow' ? 'slow' : 'paused'} for ${pause('writesUnavailableMs', each.producer)}${formatWaitCaveat(each)}` +
+        `writes ${wereWritesSlow(verdict, each.producer) ? 'slow' : 'paused'} for ${pause('writesUnavailableMs', each.producer)}${formatWaitCaveat(each)}` +
         (verdict.isSimulated ? '' : `; latency p50 ${ms(each.latencyP50Ms)}, p99 ${ms(each.latencyP99Ms)}`),
     );
   }

@@ -3,6 +3,7 @@
 
 import type { DrillVerdict, LostRecord } from '../../contract/drill-views.ts';
 import { describeDisturbance } from '../../wording/verdict-headline.ts';
+import { makeDrillClaims } from '../../results/claims/drill-claims.ts';
 import { computeGroupVerdicts, computeProducerVerdict } from './client-verdicts.ts';
 import { findCleanedRecords } from './cleaned-records.ts';
 import { logsWithoutDeadLetters } from './dead-letters.ts';
@@ -99,6 +100,7 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
     failure,
     expectations,
     measures,
+    claims: makeDrillClaims({ measures, producers, gaps, episodes, ...unresolved }),
     ...explainHarms({ ...evidence, measures, gaps, episodes, lostRecords }),
     ...unresolved,
     ...listAssumptions(evidence, measures),

@@ -65,8 +65,12 @@ export class ClientPaths {
     });
   }
 
-  /** A producer that started or exited during the failure may have waited for a partition that it never reached. */
+  /**
+   * A producer that starts during the failure can ask any broker for its metadata. One that exits may have waited for a
+   * partition that it never reached.
+   */
   affectsInstance({ clientId, topic, partitions, firstSeenMs, exitedMs }: ProducerInstance): boolean {
+    if (this.#failures.some(({ kind, atMs }) => kind !== 'fault' && atMs < firstSeenMs)) return true;
     const isPassing = this.#failures.some(({ atMs }) => atMs < (exitedMs ?? firstSeenMs));
     const all = this.#states.flatMap((state) => state.partitions.get(topic) ?? []).map(({ partition }) => partition);
     return (isPassing ? all : partitions).some((partition) => this.affectsWrites({ clientId, topic, partition }));

@@ -3,10 +3,9 @@
 import type { ClientResult, FailureResultView, UserImpact } from '../../contract/episode-views.ts';
 import type { ProducerAccount } from '../../contract/producer-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
-import { formatCount, formatList, plural } from '../../core/format.ts';
+import { formatList, plural } from '../../core/format.ts';
 import { groupBy } from '../../core/group-by.ts';
 import {
-  formatInterval,
   largestInterval,
   mayBePositive,
   none,
@@ -16,6 +15,8 @@ import {
   type Interval,
 } from '../../core/interval.ts';
 import { isExperimentTopic } from '../../contract/ownership.ts';
+import { formatLoss } from '../claims/claim-words.ts';
+import { hasLostStorage } from '../claims/loss-cause.ts';
 import { compareHarm } from './client-results.ts';
 import { userTopicsOf, type ClusterState } from './episode-journal.ts';
 
@@ -47,11 +48,10 @@ export class UserImpactObserver {
 
   addResult(result: FailureResultView | null): void {
     if (result === null || (result.episode.endMs ?? Infinity) < this.fromMs) return;
-    const { failures, uncleanElections } = result.episode;
+    const { uncleanElections } = result.episode;
     this.#rows.push(...result.clients);
     this.#hasFailure = true;
-    this.#mayLoseCommitted ||=
-      uncleanElections !== 0 || failures.some(({ kind }) => kind === 'powerLost' || kind === 'wiped');
+    this.#mayLoseCommitted ||= uncleanElections !== 0 || hasLostStorage(result.episode);
   }
 
   /** Returns null if the cluster has no topic of the user. */
@@ -111,6 +111,5 @@ function summarize(topics: UserImpact['topics'], lost: Interval): string {
   const rest = names.length > namedTopicsMax ? [plural(names.length - namedTopicsMax, 'other')] : [];
   const subject = `${names.length === 1 ? 'topic' : 'topics'} ${formatList([...names.slice(0, namedTopicsMax), ...rest])}`;
   if (lost.least === 0 && lost.most === null) return `It is unknown whether your ${subject} lost records.`;
-  const count = formatInterval(lost, (value) => plural(value, 'acknowledged record'), formatCount);
-  return `Your ${subject} ${lost.least > 0 ? 'lost' : 'may have lost'} ${count}.`;
+  return `Your ${subject} ${formatLoss(lost, lost.most !== null)}.`;
 }

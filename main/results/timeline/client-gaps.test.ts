@@ -37,7 +37,7 @@ test('the main gap is on the partition whose leader a step killed, unless anothe
     detail: '',
     brokerId: 1,
   } as const;
-  const steps = [{ ...kill, roles: [['the leader of payments-0', 'broker 1']] } as const];
+  const steps = [{ ...kill, leadersOf: ['drill-payments-0'] } as const];
   const named = gapOn('drill-payments-0', 1500);
   expect(findMainGap([gapOn('drill-payments-1', 1550), named], steps)).toBe(named);
   expect(findMainGap([gapOn('drill-payments-1', 3000), named], steps)?.partition).toBe('drill-payments-1');

@@ -1,16 +1,11 @@
 // Finds the "gaps" of a run: the periods in which its clients could not write or read. The timeline and the charts both
 // draw them.
 
-import type {
-  ClientOutage,
-  DrillSample,
-  DrillStepRecord,
-  DrillVerdict,
-  ProducerVerdict,
-} from '../../contract/drill-views.ts';
+import type { ClientOutage, DrillSample, DrillStepRecord, DrillVerdict } from '../../contract/drill-views.ts';
 import { pauseMsMin, stallMsMin } from '../../core/pauses.ts';
 import { formatDuration, plural } from '../../core/format.ts';
 import { formatMeasureKey } from '../../contract/measures.ts';
+import { slowWriteThresholdMs } from '../claims/drill-claims.ts';
 
 export type ClientInterruption = {
   readonly fromMs: number;
@@ -40,11 +35,6 @@ export type ClientActivityHistory = {
   readonly gaps: readonly ClientOutage[] | null;
 };
 
-/**
- * Write outages shorter than this are always classified as blocked, because there is too little data to tell whether
- * writes were merely slow.
- */
-const slowWriteThresholdMs = 2000;
 /**
  * The fraction of a duration that another must reach for a label to treat the two as equal. Overlapping outages are
  * drawn as one bar, so an outage's duration may match neither the bar's width nor that of the other outages.
@@ -208,23 +198,6 @@ export function listNamesInSamples(
 }
 
 /**
- * Returns whether writes were blocked or only slow during a producer's longest outage. For a run that an earlier
- * version saved, it is estimated from the longest wait of any record.
- */
-export function classifyWriteOutage(producer: ProducerVerdict): 'slow' | 'blocked' {
-  const { failed, latencyMaxMs, unavailableMs } = producer;
-  const isSlow =
-    producer.isSlow ??
-    (failed === 0 && unavailableMs >= slowWriteThresholdMs && (latencyMaxMs ?? Infinity) < unavailableMs / 2);
-  return isSlow ? 'slow' : 'blocked';
-}
-
-/** Returns the producer with the longest pause or period of slow writes. */
-export function findWorstProducer(producers: readonly ProducerVerdict[]): ProducerVerdict | undefined {
-  return producers.toSorted((one, other) => other.unavailableMs - one.unavailableMs)[0];
-}
-
-/**
  * Returns the longest of a client's gaps. One failure pauses several partitions for about the same time, so a partition
  * that a step names is preferred to one whose gap was slightly longer by chance.
  */
@@ -236,15 +209,13 @@ export function findMainGap(
   const sorted = gaps.toSorted((one, other) => lengthOf(other) - lengthOf(one));
   const [longest] = sorted;
   if (longest === undefined) return undefined;
-  const roles = steps.flatMap((step) => (step.startMs <= longest.toMs ? (step.roles ?? []) : [])).map(([role]) => role);
-  const isNamed = ({ partition }: ClientOutage): boolean =>
-    [partition, partition.replace(/^drill-/, '')].some((name) => roles.includes(`the leader of ${name}`));
+  const named = steps.flatMap((step) => (step.startMs <= longest.toMs ? (step.leadersOf ?? []) : []));
   const isAlike = (gap: ClientOutage): boolean =>
     gap.isSlow === longest.isSlow &&
     gap.fromMs <= longest.toMs &&
     gap.toMs >= longest.fromMs &&
     lengthOf(gap) >= lengthOf(longest) * coveredShareMin;
-  return sorted.find((gap) => isAlike(gap) && isNamed(gap)) ?? longest;
+  return sorted.find((gap) => isAlike(gap) && named.includes(gap.partition)) ?? longest;
 }
 
 /** Returns a producer's longest pause if a period of slow writes was longer, so that its measure does not show it. */

@@ -4,13 +4,10 @@ import type { ClientOutage, DrillVerdict } from '../../contract/drill-views.ts';
 import { type MeasureName, formatMeasureKey, listClientValues, measureTable } from '../../contract/measures.ts';
 import { formatDuration, formatList, plural } from '../../core/format.ts';
 import { pauseMsMin } from '../../core/pauses.ts';
-import {
-  classifyWriteOutage,
-  coveredShareMin,
-  findShorterPause,
-  formatShorterPauseKey,
-  listReportedGaps,
-} from './client-gaps.ts';
+import { exactly } from '../../core/interval.ts';
+import { formatDuplicates, formatLoss } from '../claims/claim-words.ts';
+import { wereWritesSlow } from '../claims/drill-claims.ts';
+import { coveredShareMin, findShorterPause, formatShorterPauseKey, listReportedGaps } from './client-gaps.ts';
 import type { StatusColor } from './lane-types.ts';
 
 export type Harm = {
@@ -34,12 +31,14 @@ export type Harm = {
   readonly predicate: string;
   /** Whether the predicate continues after a comma, as in "was paused for 3 s, until the clean-up". */
   readonly hasSecondClause?: boolean;
+  /** Sentences about the client's shorter pauses. A headline has one fact, so these follow its cause. */
+  readonly sequel?: string;
   readonly cause: string | null;
 };
 
 export type HarmEvidence = Pick<
   DrillVerdict,
-  'measures' | 'producers' | 'causes' | 'unresolvedMs' | 'hadLongerOutage' | 'repairs'
+  'claims' | 'measures' | 'producers' | 'causes' | 'unresolvedMs' | 'hadLongerOutage' | 'repairs'
 > &
   Partial<Pick<DrillVerdict, 'gaps' | 'episodes' | 'stepsEndMs'>>;
 
@@ -48,7 +47,7 @@ export type HarmEvidence = Pick<
  * the client's name, as in "billing never processed 3 records".
  */
 const failureMeasures = [
-  ['lost', 'lost', (count) => `lost ${plural(count, 'acknowledged record')}`],
+  ['lost', 'lost', (count, acks) => formatLoss(exactly(count), acks !== '0')],
   ['schemasLost', 'lost', (count) => `lost ${plural(count, 'registered schema')}`],
   ['recordsLost', 'lost', (count) => `left ${plural(count, 'record')} without a result`],
   ['verifyFailures', 'lost', () => 'failed its verify command'],
@@ -61,8 +60,8 @@ const failureMeasures = [
     (count) => `got an error for ${plural(count, 'record')} that ${count === 1 ? 'is' : 'are'} in the log`,
   ],
   ['unsent', 'degraded', (count) => `could not send ${plural(count, 'record')}`],
-  ['duplicated', 'degraded', (count) => `wrote ${plural(count, 'duplicate')}`],
-  ['copiesDuplicated', 'degraded', (count) => `wrote ${plural(count, 'duplicate')}`],
+  ['duplicated', 'degraded', (count) => formatDuplicates(exactly(count))],
+  ['copiesDuplicated', 'degraded', (count) => formatDuplicates(exactly(count))],
   ['recordsTwice', 'degraded', (count) => `handled ${plural(count, 'record')} twice`],
   ['reordered', 'degraded', (count) => `wrote ${plural(count, 'record')} out of order`],
   ['overtaken', 'degraded', (count) => `read ${plural(count, 'record')} out of key order`],
@@ -73,7 +72,11 @@ const failureMeasures = [
   ['deliveredAgain', 'degraded', (count) => `read ${plural(count, 'record')} again`],
   ['deleted', 'degraded', (count) => `had ${plural(count, 'record')} deleted with the topic`],
   ['workedAgain', 'degraded', (count) => `repeated its work for ${plural(count, 'record')}`],
-] as const satisfies readonly (readonly [measure: MeasureName, tone: StatusColor, text: (count: number) => string])[];
+] as const satisfies readonly (readonly [
+  measure: MeasureName,
+  tone: StatusColor,
+  text: (count: number, acks?: string) => string,
+])[];
 
 /** The state during each kind of outage, which follows "was". */
 const outageMeasures = [
@@ -149,7 +152,7 @@ function listRecordHarms(evidence: HarmEvidence): Harm[] {
       ...each,
       kind: 'records',
       tone,
-      predicate: text(each.value),
+      predicate: text(each.value, each.acks),
     })),
   );
 }
@@ -167,7 +170,7 @@ function listOutages(evidence: HarmEvidence): Harm[] {
         // The cause, and the partitions in `state`, are those of the longest pause.
         const isLongest = !hadLongerOutage.includes(each.name);
         const { subject, verb } = nameSubject(each, 'unresolved', evidence);
-        const predicate = `${verb} ${isLongest ? state : usualState} for ${formatDuration(lastedMs)}, until ${end}${isLongest ? others : ''}`;
+        const predicate = `${verb} ${isLongest ? state : usualState} for ${formatDuration(lastedMs)}, until ${end}`;
         const cause = isLongest ? each.cause : null;
         harms.push({
           ...each,
@@ -176,6 +179,7 @@ function listOutages(evidence: HarmEvidence): Harm[] {
           tone: 'degraded',
           lastedMs,
           predicate,
+          sequel: isLongest ? others : '',
           hasSecondClause: true,
           cause,
         });
@@ -183,14 +187,14 @@ function listOutages(evidence: HarmEvidence): Harm[] {
       if (lastedMs === undefined || hadLongerOutage.includes(each.name)) {
         const { subject, verb } = nameSubject(each, 'pause', evidence);
         const { length, sequel = '' } = describeLength(each, evidence);
-        const predicate = `${lastedMs === undefined ? verb : 'had earlier been'} ${state} for ${length}${sequel}${others}`;
+        const predicate = `${lastedMs === undefined ? verb : 'had earlier been'} ${state} for ${length}`;
         harms.push({
           ...each,
           subject,
           kind: 'pause',
           tone: 'degraded',
           predicate,
-          hasSecondClause: sequel + others !== '',
+          sequel: `${sequel} ${others}`.trim(),
         });
       }
     }
@@ -217,22 +221,23 @@ function nameSubject(
 /** A producer's measure also includes the slow writes around its pause. */
 function describeLength(
   { measure, client, value }: Measured,
-  { producers }: HarmEvidence,
+  evidence: HarmEvidence,
 ): { readonly length: string; readonly sequel?: string } {
-  const producer = producers.find((each) => each.producer === client);
+  const producer = evidence.producers.find((each) => each.producer === client);
   if (measure !== 'writesUnavailableMs' || producer === undefined) return { length: formatDuration(value) };
   const length = formatDuration(producer.unavailableMs);
   const restMs = value - producer.unavailableMs;
   if (restMs < pauseMsMin) return { length };
-  const restState = classifyWriteOutage(producer) === 'slow' ? 'paused or slow' : 'slow';
-  return { length, sequel: `, and ${restState} for another ${formatDuration(restMs)}` };
+  const restState = wereWritesSlow(evidence, client) ? 'paused or slow' : 'slow';
+  return { length, sequel: `The producer’s writes were ${restState} for another ${formatDuration(restMs)}.` };
 }
 
 /** Returns the state of a producer or a reading group with its partitions, since it may have kept using the others. */
-function describeState({ measure, client }: Measured, { producers, gaps = [] }: HarmEvidence): string | null {
+function describeState({ measure, client }: Measured, evidence: HarmEvidence): string | null {
+  const { producers, gaps = [] } = evidence;
   if (measure !== 'writesUnavailableMs' && measure !== 'readsUnavailableMs') return null;
   const producer = measure === 'writesUnavailableMs' ? producers.find((each) => each.producer === client) : undefined;
-  if (producer !== undefined && classifyWriteOutage(producer) === 'slow') return 'slowed down';
+  if (producer !== undefined && wereWritesSlow(evidence, client)) return 'slowed down';
   const place = formatPartitions(listLongestAffected(gaps.filter((gap) => gap.client === client)));
   if (producer !== undefined && producer.failed > 0) return `unable to write to ${place ?? 'a partition'}`;
   return place === undefined ? null : `paused on ${place}`;
@@ -241,7 +246,7 @@ function describeState({ measure, client }: Measured, { producers, gaps = [] }: 
 const namedPartitionsMax = 3;
 
 /**
- * Returns a clause for the partitions that paused too, but not together with the longest pause or not for as long. A
+ * Returns a sentence for the partitions that paused too, but not together with the longest pause or not for as long. A
  * reader would otherwise conclude that the client kept using them.
  */
 function describeOtherPauses({ measure, client }: Measured, evidence: HarmEvidence): string {
@@ -262,7 +267,7 @@ function describeOtherPauses({ measure, client }: Measured, evidence: HarmEviden
     partitions.length > namedPartitionsMax ? plural(partitions.length, 'other partition') : formatList(partitions);
   const length = `${others.length > 1 ? 'up to ' : ''}${formatDuration(next.toMs - next.fromMs)}`;
   const areConcurrent = others.every(({ fromMs, toMs }) => fromMs <= longest.toMs && toMs >= longest.fromMs);
-  return `, and ${areConcurrent ? '' : 'during the run '}also paused on ${names} for ${length}`;
+  return `${areConcurrent ? '' : 'During the run, '}“${client}” was also paused on ${names} for ${length}.`;
 }
 
 function findLongest<Period extends PartitionPeriod>(periods: readonly Period[]): Period | undefined {
@@ -333,15 +338,4 @@ function isNotable({ measure, value }: Harm, pauses: readonly Harm[]): boolean {
   // An offline partition that a client felt appears as that client's pause.
   const isFelt = pauses.some((pause) => pause.client !== null && pause.value >= value / 2);
   return value >= pauseMsMin && !isFelt;
-}
-
-/**
- * Returns how long the outage behind a measure had lasted at the last step, or null if it ended by itself. The measure
- * includes the clean-up, so screens show this length in its place, as the sentences do.
- */
-export function findUnresolvedLengthMs(evidence: HarmEvidence, key: string): number | null {
-  const outages = listOutages(evidence).filter(({ measure, name }) => key === measure || key === name);
-  const lengthOf = ({ lastedMs, value }: Harm): number => lastedMs ?? value;
-  outages.sort((one, other) => lengthOf(other) - lengthOf(one));
-  return outages[0]?.lastedMs ?? null;
 }

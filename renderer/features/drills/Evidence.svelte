@@ -6,7 +6,7 @@
   import { formatCount } from '../../text/format.ts';
   import { extractCopierMeasures, formatMeasureLabel, sumRecordCounts } from '../../../main/wording/measure-words.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { formatCheckedValue, formatPauseLength } from '../../../main/wording/pause-lengths.ts';
+  import { formatCheckedValue, formatPauseLength } from '../../../main/wording/claim-figures.ts';
 
   type Props = { verdict: DrillVerdict; onseek?: (atMs: number) => void };
   const { verdict, onseek }: Props = $props();

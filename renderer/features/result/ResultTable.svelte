@@ -37,7 +37,7 @@
           </td>
         {/if}
         {#each figures as figure, column (column)}
-          <td class="figure" class:changed-loss={figure.before !== undefined && columns[column]?.label === 'Lost'}>
+          <td class="figure" class:changed-loss={figure.before !== undefined && columns[column]?.isLoss}>
             {#if figure.cause === undefined}{@render value(figure)}{:else}
               <button
                 type="button"

@@ -419,7 +419,7 @@ function describeTruncation(events: readonly JournalEvent[], scene: Scene): Stag
   const sentence = `${brokers} truncated ${records} of ${partitionsText(scene, stated)} that the new leader does not have.${others}`;
   const lost = countLost(scene.producers);
   if (lost === null) return caption('degraded', sentence, 'Any that had been acknowledged are lost.');
-  if (lost === 0) return caption('degraded', sentence, 'None had been acknowledged, so nothing is lost.');
+  if (lost === 0) return caption('degraded', sentence, 'None of them had been acknowledged.');
   return caption('lost', sentence, describeLoss(lost));
 }
 
