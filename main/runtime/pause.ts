@@ -7,7 +7,11 @@ export function pause(clock: Clock, ms: number): Promise<void> {
 }
 
 /** Waits for `work`, but no longer than `ms`. The timer is cancelled afterwards, so it does not delay an exit. */
-export function waitAtMost(clock: Clock, ms: number, work: Promise<unknown>): Promise<void> {
+export function waitAtMost(
+  clock: Pick<Clock, 'monotonicMs' | 'at'>,
+  ms: number,
+  work: Promise<unknown>,
+): Promise<void> {
   return new Promise((resolve, reject) => {
     const timer = clock.at(clock.monotonicMs() + ms, resolve);
     void work.finally(() => timer.cancel()).then(() => resolve(), reject);

@@ -22,6 +22,11 @@ export type Clock = {
   soon(action: () => void): Timer;
   /** A clock that stops while the process is suspended or the computer sleeps. A simulation needs none. */
   readonly awake?: Clock;
+  /**
+   * Keeps its deadlines while the system delays timers, as macOS does for a background app. It polls on every event-loop
+   * iteration, so use it only for a few milliseconds. A simulation needs none.
+   */
+  readonly punctual?: Pick<Clock, 'monotonicMs' | 'at'>;
 };
 
 export type ProcessUsage = {

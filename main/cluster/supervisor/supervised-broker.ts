@@ -215,7 +215,8 @@ export class SupervisedBroker {
         new Promise<void>((resolve) => this.#reportWaiters.push(resolve)),
       );
       if (process.isAlive) process.halt();
-      await waitAtMost(this.#options.clock, responseReadMs, process.exited);
+      // A late timer would turn the halt into a freeze that the journal does not record.
+      await waitAtMost(this.#options.clock.punctual ?? this.#options.clock, responseReadMs, process.exited);
       if (!process.isAlive) return void (await process.exited);
     }
     this.#recordEvent({ kind: 'process.killed', brokerId: this.topologyEntry.id, pid: process.pid }, 'broker.kill');

@@ -60,6 +60,17 @@ function createClock(monotonicMs: () => number): Clock {
       timeout = arm();
       return { cancel: () => clearTimeout(timeout) };
     },
+    punctual: {
+      monotonicMs,
+      at: (deadlineMs, action): Timer => {
+        const poll = (): void => {
+          if (monotonicMs() < deadlineMs) immediate = setImmediate(poll);
+          else action();
+        };
+        let immediate = setImmediate(poll);
+        return { cancel: () => clearImmediate(immediate) };
+      },
+    },
     soon: (action): Timer => {
       const immediate = setImmediate(action);
       return { cancel: () => clearImmediate(immediate) };
