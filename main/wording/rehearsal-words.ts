@@ -6,7 +6,7 @@ import type {
   OutageRehearsalResult,
   UnreproducedElections,
 } from '../contract/rehearsal-result.ts';
-import { formatCount, formatList, plural } from '../core/format.ts';
+import { formatCount, plural } from '../core/format.ts';
 import type { StatusColor } from '../results/timeline/lane-types.ts';
 
 const carryOverText =
@@ -41,11 +41,6 @@ export type OutageComparisonRow = {
 export function formatTruncatedNameList(names: readonly string[]): string {
   if (names.length <= namesMax) return names.join(', ') || 'none';
   return `${names.slice(0, namesMax).join(', ')} and ${formatCount(names.length - namesMax)} more`;
-}
-
-/** Turns `['broker:2', 'rack:a']` into `broker 2 and rack a`. */
-export function formatOutageTargets(targets: readonly string[]): string {
-  return formatList(targets.map((target) => target.replace(':', ' ')));
 }
 
 export function buildOutageComparisonRows({
