@@ -36,6 +36,7 @@
       bootstrap: secured?.bootstrap ?? facts.bootstrap,
       topic: producer?.topic ?? model.listed.topics.find(({ internal }) => !internal)?.topic ?? 'orders',
       ...(producer?.clientId && { clientId: producer.clientId }),
+      isForExistingProducer: producer !== undefined,
       preset,
       security: secured && defaultClientSecurity(secured),
       registry: null,
@@ -79,6 +80,9 @@
   </div>
   {#if producer && ownLanguage === null}
     <p>The brokers cannot identify this producer’s language, so choose it above. For KafkaJS, choose Node.</p>
+  {/if}
+  {#if producer}
+    <p>Keep your partitioner and compression. Changing them can move keys and break consumers.</p>
   {/if}
   {#if !preset.isSafe}<p class="warning">{preset.summary}</p>{/if}
   {#if producer?.verdict.needsTopicFix}
