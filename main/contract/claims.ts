@@ -27,7 +27,7 @@ const subjectSchema = v.variant('kind', [
  * - `inProgress`: it has not ended yet
  * - `notResumed`: the client has not written again, so the end of its pause is unknown
  * - `endedByCleanUp`: only the end of the drill ended it
- * - `sharedIdentity`: several processes use the client id, and their connections cannot be told apart
+ * - `sharedIdentity`: several processes use the client id, and their connections cannot be distinguished
  * - `startedDuringFailure`: the client may have waited before its first request reached a broker
  * - `ignoredResponse`: the client may have given up on a request before its response arrived
  * - `acksZero`: no broker knows about a record that did not reach it

@@ -40,7 +40,7 @@ export type ProducerIdentity =
 /** `instance` numbers the processes that have written to a topic with one client id. */
 export type InstanceKey = { readonly clientId: string; readonly topic: string; readonly instance: number };
 
-/** The writes of one process to one topic, as far as the brokers can tell processes apart. */
+/** The writes of one process to one topic, as far as the brokers can distinguish processes. */
 export type ProducerInstance = InstanceKey & {
   readonly identity: ProducerIdentity;
   readonly acks: readonly number[];

@@ -8,7 +8,7 @@ import type { ProducerView } from './views.ts';
 const toleranceMs = 400;
 
 /**
- * Returns a pause as one value, in the form of the public JSON. Of two close bounds, it takes the lower one, because the
+ * Returns a pause as one value, in the form of the public JSON. It takes the lower of two close bounds, because the
  * upper one includes the rest that a steady producer would have taken anyway.
  */
 export function toPublicPause({

@@ -24,7 +24,7 @@ export const findOverdueMs = (usualIntervalMs: number | null): number =>
 export const listShared = (instances: readonly ProducerInstance[], sinceMs: number): readonly ProducerInstance[] =>
   instances.filter(({ sharedMs }) => sharedMs >= sinceMs - activeProducerMs);
 
-/** Keeps the gaps that belong to one process. Where several cannot be told apart, only those of a connection do. */
+/** Keeps the gaps that belong to one process. Where several cannot be distinguished, only those of a connection do. */
 export function keepAttributable(gaps: readonly WriteGap[], shared: readonly ProducerInstance[]): readonly WriteGap[] {
   return gaps.filter(({ topic, instance, scope }) => {
     const isShared = shared.some((each) => each.topic === topic && each.instance === instance);

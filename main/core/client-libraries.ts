@@ -21,6 +21,10 @@ export const disconnectsOnTimeout = (software: string | undefined): boolean =>
 export const closesTimedOutConnections = (software: string | undefined): boolean =>
   software === 'apache-kafka-java' || disconnectsOnTimeout(software);
 
+/** Whether a record is known to keep its partition in a retry. KafkaJS chooses one for each attempt. */
+export const retriesInSamePartition = (software: string | undefined): boolean =>
+  /^(apache-kafka-java|kgo|sarama)$|rdkafka|confluent-kafka/.test(software ?? '');
+
 /** Whether a library uses this client id if the application sets none, so that unrelated programs share it. */
 export const isDefaultClientId = (clientId: string): boolean =>
   /^(|rdkafka|kafkajs|kgo|sarama|console-producer|(kafka-python-|aiokafka-)?producer-\d+)$/.test(clientId);

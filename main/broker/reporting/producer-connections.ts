@@ -1,4 +1,4 @@
-// Follows the connections that write to a topic with one client id, so that the supervisor can tell their processes apart.
+// Follows the connections that write to a topic with one client id, so that the supervisor can distinguish processes.
 
 import type { ResponsePath } from '../../wire/net/response-observer.ts';
 import type { ProducerConnection } from '../contract.ts';

@@ -1,5 +1,5 @@
 // Finds the requests that waited on one connection. A connection belongs to a single process, so these waits are known
-// even if the processes with a client id cannot be told apart. No clock is read.
+// even if the processes with a client id cannot be distinguished. No clock is read.
 
 import type { WriteOutcome } from '../../broker/contract.ts';
 import type { Gap } from '../../contract/producer-views.ts';

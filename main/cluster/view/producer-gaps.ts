@@ -17,6 +17,8 @@ export class ProducerGaps {
   readonly #firstSeenMs: number;
   readonly #ofTopic: AcknowledgementSeries;
   readonly #ofPartitions = new Map<number, AcknowledgementSeries>();
+  /** The hash of a record in each partition's latest failed batch. */
+  readonly #failedIds = new Map<number, number>();
 
   constructor(key: InstanceKey, firstSeenMs: number) {
     this.#key = key;
@@ -85,6 +87,18 @@ export class ProducerGaps {
     const explained = { ...ofTopic, obstacle: ofPartition.obstacle };
     const provesMore = measurePause(explained).least > measurePause(ofPartition).least;
     return provesMore ? [...obstructed, this.locate(explained, partition, 'topic')] : obstructed;
+  }
+
+  /** Follows the retries of a producer that may choose another partition. A record that succeeds there waits no longer. */
+  followRetry({ kind, partition, ids, atMs }: WriteOutcome): void {
+    if (kind === 'retriable' && ids?.[0] !== undefined) this.#failedIds.set(partition, ids[0]);
+    if (kind !== 'accepted') return;
+    this.#failedIds.delete(partition);
+    for (const [failed, id] of this.#failedIds) {
+      if (ids?.includes(id) !== true) continue;
+      this.#failedIds.delete(failed);
+      this.#seriesOf(failed).addDoubtfulAcknowledgement(atMs);
+    }
   }
 
   /** Returns the usual interval of a producer whose next write is not overdue, and otherwise null. */

@@ -1,4 +1,4 @@
-// Tells apart the processes that write to one topic with one client id. No clock is read.
+// Distinguishes the processes that write to one topic with one client id. No clock is read.
 //
 // A client id is only a label, and most libraries have a default one. If the acknowledgements of two processes were
 // measured together, a healthy one would hide the other's pause. An idempotent producer is identified by its producer id.
@@ -7,6 +7,7 @@
 
 import type { ProducerConnection, WriteOutcome } from '../../broker/contract.ts';
 import type { ProducerIdentity, ProducerInstance, WriteGap } from '../../contract/producer-views.ts';
+import { retriesInSamePartition } from '../../core/client-libraries.ts';
 import { ConnectionWaits } from './connection-waits.ts';
 import { ProducerGaps } from './producer-gaps.ts';
 import type { ProducerSurroundings } from './producer-surroundings.ts';
@@ -76,6 +77,7 @@ export class ProducerInstances {
     const isSuccess = outcome.kind === 'accepted' || outcome.kind === 'sent';
     link.healthySinceMs = isSuccess ? Math.min(link.healthySinceMs, outcome.atMs) : Infinity;
 
+    if (!retriesInSamePartition(connection.software)) instance.gaps.followRetry(outcome);
     const ended = instance.gaps.add(brokerId, outcome, failureMs);
     const held = link.waits.add(outcome);
     return held === null ? ended : [...ended, instance.gaps.locate(held, outcome.partition, 'connection')];

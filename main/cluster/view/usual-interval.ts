@@ -9,12 +9,14 @@ const samplesForOutlierMin = 3;
 const recent = { samples: 20, durationMs: 5000 };
 /** A timer is recognized from this many samples, which vary by at most this share of their mean. */
 const timer = { samples: 5, durationMs: 400, deviationShare: 0.25 };
+/** A few random intervals can resemble each other by chance, so each sample permits only this much of that share. */
+const deviationSharePerSample = 0.03;
 /** A busy machine delays a timer now and then. Such samples are left out while they are at most this share of the time. */
 const delayedShareMax = 0.2;
 /** Writes at random times are frequent enough if their intervals vary by at most this much. */
 const frequentDeviationMsMax = 250;
-/** Fewer than one in a hundred intervals between random arrivals exceed their mean by this many standard deviations. */
-const restDeviations = 4;
+/** Fewer than one in a thousand intervals between random arrivals exceed their mean by this many standard deviations. */
+const restDeviations = 7;
 
 const sum = (values: readonly number[]): number => values.reduce((total, each) => total + each, 0);
 
@@ -64,7 +66,8 @@ export class UsualInterval {
     const punctualMs = samplesMs.toSorted((one, other) => one - other);
     while (sum(punctualMs) >= (1 - delayedShareMax) * totalMs) {
       const { meanMs, deviationMs } = summarize(punctualMs);
-      if (deviationMs <= timer.deviationShare * meanMs) return Math.round(Math.max(...punctualMs));
+      const share = Math.min(timer.deviationShare, deviationSharePerSample * punctualMs.length);
+      if (deviationMs <= share * meanMs) return Math.round(Math.max(...punctualMs));
       punctualMs.pop();
     }
     const { meanMs, deviationMs } = summarize(samplesMs);

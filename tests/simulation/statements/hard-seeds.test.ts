@@ -3,6 +3,7 @@ import { hardSeeds } from './hard-seeds.ts';
 import { runScenario } from './run-scenario.ts';
 import { generateScenario } from './scenario.ts';
 import { findFalseStatements } from './switchable-rules.ts';
+import { generateUntidyScenario } from './untidy-scenario.ts';
 
 test.each(hardSeeds.map((seed) => [seed.scenarioSeed, seed.situation, seed] as const))(
   'the results of scenario %i are true, in which %s',
@@ -24,4 +25,12 @@ test('a pause has no upper bound if the response that ends it comes after the pr
 
 test('a rare producer that exits while it waits for a frozen leader has a row', async () => {
   expect((await runScenario(70_005, generateScenario(70_005))).problems).toEqual([]);
+});
+
+test.each([
+  [310_007, 'a retry succeeds on another partition'],
+  [310_204, 'a few random intervals resemble a timer'],
+  [310_464, 'a frequent producer rests for unusually long'],
+])('no pause is invented in untidy world %i, in which %s', async (seed) => {
+  expect((await runScenario(seed, generateUntidyScenario(seed))).problems).toEqual([]);
 });

@@ -232,7 +232,7 @@ test.each([false, true])(
   },
 );
 
-test('the headline states the outage if the producers with one client id cannot be told apart', async () => {
+test('the headline states the outage if the producers with one client id cannot be distinguished', async () => {
   const kill: Failure = { kind: 'kill', brokerIds: [1], afterMs: 0, forMs: 3000 };
   const { summary, claims } = await run([kill], service, { ...service, application: 'replica' });
   expect(summary).toMatch(/^1 partition of orders was offline for [\d.]+ m?s after broker 1 was killed\.$/);
