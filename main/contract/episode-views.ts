@@ -244,6 +244,8 @@ export type EpisodeResult = {
   readonly explanation?: string | undefined;
   /** Set if the summary states only that no acknowledged record was lost. */
   readonly isUneventful?: true | undefined;
+  /** The duration in a summary that states a pause or an outage that has ended. */
+  readonly statedMs?: number | undefined;
   /** The basis of the claims, and the remaining unknowns. */
   readonly caveat: string;
   readonly hasLoss: boolean;

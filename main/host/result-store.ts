@@ -65,6 +65,7 @@ const resultsSchema = v.array(
     explanation: v.optional(v.string()),
     claims: v.optional(v.array(claimSchema)),
     isUneventful: v.optional(v.literal(true)),
+    statedMs: v.optional(v.number()),
     caveat: v.string(),
     hasLoss: v.boolean(),
     mayHaveLoss: v.boolean(),

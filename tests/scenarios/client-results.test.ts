@@ -73,6 +73,7 @@ class Script {
   /** Topics whose only partition has the same replicas and leader as that of `pay`. */
   otherTopics: string[] = [];
   isComplete = true;
+  isBehind = false;
   hasIgnoredAcknowledgements = false;
   #partition: PartitionView = {
     ...pay,
@@ -102,6 +103,7 @@ class Script {
     },
     this.#deliveries,
     {
+      isBehind: () => this.isBehind,
       findCosts: (fromMs, toMs) => ({
         instances: this.producers.map(({ clientId, topic, acks, partitions, recordsPerSecond }) => ({
           clientId,
@@ -663,4 +665,17 @@ test('the result never claims that a producer with acks=0 lost nothing', () => {
   script.wait(1000);
   script.fence();
   expect(script.results).toMatchObject([{ lossNote: 'Writes with acks=0 may be lost.', mayHaveLoss: true }]);
+});
+
+test('a result is not final while the reports of a healthy broker are overdue', () => {
+  const script = new Script();
+  script.cut('fault.added', 'clients');
+  script.wait(2000);
+  script.cut('fault.cleared', 'clients');
+  script.isBehind = true;
+  script.wait(20_000);
+  expect(script.results).toMatchObject([{ isFinal: false }]);
+  script.isBehind = false;
+  script.wait(200);
+  expect(script.results).toMatchObject([{ isFinal: true }]);
 });

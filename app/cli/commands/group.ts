@@ -326,7 +326,12 @@ async function remove(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>
   const groups: (GroupDescription | GroupView)[] = [];
   for (const name of names) {
     io.progress(`Describing group ${groups.length + 1} of ${names.length}`);
-    groups.push((needsDetails ? undefined : polled.get(name)) ?? (await describeGroup(client.request, view, name)));
+    try {
+      groups.push((needsDetails ? undefined : polled.get(name)) ?? (await describeGroup(client.request, view, name)));
+    } catch (error) {
+      if (names.length > 1) io.note('highwater: no group was deleted; "highwater group list" shows which ones exist');
+      throw error;
+    }
   }
   for (const groupId of names) warnAboutChange(io, view, groupId, polled.get(groupId));
   const lines = groups.map((group) => {

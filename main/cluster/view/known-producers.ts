@@ -55,6 +55,8 @@ const gapsMax = 20_000;
 const rejectionsMax = 20_000;
 /** Rejections of the same kind within this time share an entry. */
 const rejectionMergeMs = 500;
+/** Even an idle broker reports every two seconds. */
+const reportAgeMsMax = 3000;
 
 export class KnownProducers implements ProducerAccount {
   readonly history = new ProducerHistory();
@@ -69,7 +71,8 @@ export class KnownProducers implements ProducerAccount {
   /** The last time at which a producer's writes were left out, because there were too many producers. */
   #unobservedMs = -Infinity;
   #nowMs = 0;
-  #isReported = false;
+  /** The time at which each broker sent the latest report that has arrived. */
+  readonly #reportedMs = new Map<number, number>();
 
   constructor(surroundings: ProducerSurroundings) {
     this.#surroundings = surroundings;
@@ -78,12 +81,18 @@ export class KnownProducers implements ProducerAccount {
 
   /** Whether any broker has reported on its producers. */
   get isReported(): boolean {
-    return this.#isReported;
+    return this.#reportedMs.size > 0;
+  }
+
+  isBehind(nowMs: number): boolean {
+    return [...this.#reportedMs].some(
+      ([id, atMs]) => nowMs - atMs > reportAgeMsMax && this.#surroundings.isHealthy(id),
+    );
   }
 
   apply(brokerId: number, { monotonicMs, producers, removedReplicas }: Telemetry): void {
     if (producers === undefined) return;
-    this.#isReported = true;
+    this.#reportedMs.set(brokerId, monotonicMs);
     for (const report of producers) {
       if ('unobservedMs' in report) this.#unobservedMs = monotonicMs;
       else if ('endedMs' in report) this.ledger.transactions.add(report);

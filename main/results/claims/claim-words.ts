@@ -16,7 +16,7 @@ export const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
   notResumed: 'The producer has not written there again, so it may have exited or may still be waiting.',
   endedByCleanUp: 'Only the end of the drill ended this.',
   sharedIdentity:
-    'Several producers share a client id, and the brokers cannot tell their pauses apart. Give each its own client.id.',
+    'Several producers share a client id, and the brokers cannot distinguish their pauses. Give each its own client.id.',
   startedDuringFailure: 'A producer that started during the failure may have waited before it reached a broker.',
   ignoredResponse: 'The producer may have given up on a request before its response arrived.',
   acksZero: 'With acks=0, no broker knows about a record that did not reach it.',
@@ -30,8 +30,9 @@ export function formatSubject(subject: ClaimSubject): string {
   if (subject.kind === 'quorum') return 'the quorum';
   if (subject.kind === 'demo') return 'the demo';
   if (subject.kind === 'partitions') {
-    const { count, topics, topicCount } = subject;
-    const place = topicCount > topics.length ? plural(topicCount, 'topic') : formatList(topics);
+    const { count, topics, topicCount, areUsed } = subject;
+    const place =
+      topicCount > topics.length ? plural(topicCount, areUsed ? 'active topic' : 'idle topic') : formatList(topics);
     return `${plural(count, 'partition')} of ${place}`;
   }
   if (subject.kind !== 'producer') return `${subject.kind} “${subject.name}”`;

@@ -10,7 +10,7 @@ import { createNodeNamer } from '../../core/nodes.ts';
 import { maxObservedProducers } from '../../core/own-clients.ts';
 import { blindSpotTexts, describeClaim, type LiveClaim } from '../claims/claim-words.ts';
 import type { EpisodeEvidence } from './episode-evidence.ts';
-import { findTakeovers, formatBrokers, findUncleanReturns } from './episode-words.ts';
+import { findTakeovers, formatBrokers, findUncleanReturns, isReturn } from './episode-words.ts';
 import { joinCauses, listCauses } from './failure-causes.ts';
 import { describeGaps } from './gap-sentences.ts';
 import { listOutcomes, rankClaims, writeHeadline } from './result-headline.ts';
@@ -60,8 +60,8 @@ export function describeEpisodeResult(
     ...describeGaps(clients),
     ...listOutcomes(ranked, claims, episode),
   ];
-  const outage = ranked.slice(1).find(({ subject }) => subject.kind === 'partitions');
-  const explanation = [...(outage ? [`${capitalize(describeClaim(outage))}.`] : []), ...describeTakeover(episode)];
+  const outages = ranked.slice(1).filter(({ subject }) => subject.kind === 'partitions');
+  const explanation = [...outages.map((each) => `${capitalize(describeClaim(each))}.`), ...describeTakeover(episode)];
   const headline = writeHeadline(ranked, lost, episode, (joinCauses(causes) || otherCause) + unclean);
   return {
     ...headline,
@@ -94,7 +94,7 @@ function describeTakeover(episode: Episode): readonly string[] {
         each.brokerId === leader && each.kind !== 'fault' && each.atMs > decidedAtMs && each.repairedAtMs === null,
     );
   const sentences: string[] = [];
-  const takeovers = findTakeovers(episode);
+  const takeovers = findTakeovers(episode).filter((each) => !isReturn(each, episode));
   if (takeovers.length > 0) {
     const topics = [...new Set(takeovers.map(({ of }) => of.slice(0, of.lastIndexOf('-'))))].sort();
     const count = plural(new Set(takeovers.map(({ of }) => of)).size, 'partition');

@@ -189,11 +189,14 @@ export function findTakeovers({ elections, uncleanElections }: Episode): readonl
 }
 
 /** Kafka also calls it unclean when it elects the last leader again after a crash, although that one never fell behind. */
-export function findUncleanReturns({ elections, outages }: Episode): readonly ElectionRecord[] {
-  return elections.filter(
-    ({ of, leader, decidedAtMs, isUnclean }) =>
-      isUnclean &&
-      outages.findLast(({ partition, fromMs }) => partition === of && fromMs <= decidedAtMs)?.previousLeader === leader,
+export function findUncleanReturns(episode: Episode): readonly ElectionRecord[] {
+  return episode.elections.filter((each) => each.isUnclean && isReturn(each, episode));
+}
+
+/** Whether an election gave a partition back to the broker that led it before its outage. */
+export function isReturn({ of, leader, decidedAtMs }: ElectionRecord, { outages }: Episode): boolean {
+  return (
+    outages.findLast(({ partition, fromMs }) => partition === of && fromMs <= decidedAtMs)?.previousLeader === leader
   );
 }
 

@@ -8,6 +8,8 @@ import { findTakeovers } from './episode-words.ts';
 
 type Rank = (claim: LiveClaim, episode: Episode) => boolean;
 
+const durationMeasures: readonly LiveClaim['measure'][] = ['offlineMs', 'readsUnavailableMs', 'writesUnavailableMs'];
+
 const isCertain = ({ bounds }: LiveClaim): boolean => bounds.least > 0;
 const isPossible = ({ bounds }: LiveClaim): boolean => (bounds.most ?? 0) > 0;
 const isTotal = ({ subject }: LiveClaim): boolean => subject.kind === 'producers';
@@ -68,7 +70,7 @@ export function writeHeadline(
   lost: LiveClaim,
   episode: Episode,
   cause: string,
-): Pick<EpisodeResult, 'summary' | 'lossNote' | 'isUneventful'> {
+): Pick<EpisodeResult, 'summary' | 'lossNote' | 'isUneventful' | 'statedMs'> {
   const [worst = lost] = ranked;
   const summary = `${capitalize(describe(worst, episode))} after ${cause}.`;
   if (worst.bounds.most === 0 && worst === lost)
@@ -78,7 +80,9 @@ export function writeHeadline(
     };
   if (haveSameFigure(worst, lost)) return { summary };
   const total = describe(lost, episode);
-  return { summary, lossNote: worst.measure === 'lost' ? `In all, ${total}.` : `${capitalize(total)}.` };
+  const lossNote = worst.measure === 'lost' ? `In all, ${total}.` : `${capitalize(total)}.`;
+  const statesDuration = durationMeasures.includes(worst.measure) && isCertain(worst) && !isOngoing(worst);
+  return { summary, lossNote, ...(statesDuration && { statedMs: worst.bounds.least }) };
 }
 
 const sentencesPerMeasureMax = 3;
@@ -89,9 +93,9 @@ export function listOutcomes(
   claims: readonly LiveClaim[],
   episode: Episode,
 ): readonly string[] {
-  const others = (
-    ['offlineMs', 'readsUnavailableMs', 'writesUnavailableMs', 'failedButWritten', 'rejected'] as const
-  ).flatMap((measure) => ranked.filter((each) => each.measure === measure).slice(0, sentencesPerMeasureMax));
+  const others = [...durationMeasures, 'failedButWritten', 'rejected'].flatMap((measure) =>
+    ranked.filter((each) => each.measure === measure).slice(0, sentencesPerMeasureMax),
+  );
   const totals = (['duplicated', 'lost'] as const)
     .flatMap((measure) => claims.filter((each) => each.measure === measure && isTotal(each)))
     .filter(({ measure, bounds }) => measure === 'lost' || bounds.most !== 0)

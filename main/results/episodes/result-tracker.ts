@@ -199,6 +199,7 @@ export class FailureResultTracker {
   #isSettled(episode: Episode): boolean {
     const { endMs } = episode;
     if (endMs === null || this.#nowMs <= endMs + aftermathMs) return false;
+    if (this.#account.isBehind?.(this.#nowMs) === true) return false;
     const hasNextFailure = this.#journal.baselines.some(({ failureMs }) => failureMs > endMs);
     if (hasNextFailure) return true;
     const isBackingOff = this.#nowMs <= endMs + backoffMsMax && awaitsRetry(episode, this.#sourcesOf(episode));

@@ -11,6 +11,8 @@ import type { FailureRecorder } from '../../state/failure-recorder.ts';
 export type FailureResult = FailureResultView & {
   /** The writes that are still blocked, or ''. */
   readonly ongoing: string;
+  /** The duration in `ongoing`. */
+  readonly ongoingMs?: number;
   /** The time of the episode's latest failure. A dismissed card returns when this changes. */
   readonly latestMs: number;
   /** The cluster before the failure, or null if the page was not open then. */
@@ -23,9 +25,11 @@ export function findFailureResult(model: ClusterModel, recorder: FailureRecorder
   const result = facts.results?.at(-1);
   if (result === undefined || facts.state === 'starting' || facts.state === 'stopping') return null;
   const { episode, isFinal } = result;
+  const blocks = isFinal ? [] : findOpenBlocks(episode, facts, ageMs);
   return {
     ...result,
-    ongoing: isFinal ? '' : describeOpenBlocks(findOpenBlocks(episode, facts, ageMs)),
+    ongoing: describeOpenBlocks(blocks),
+    ongoingMs: blocks[0]?.durationMs.most ?? 0,
     before: recorder.before(episode.startMs),
     latestMs: episode.failures.at(-1)?.atMs ?? episode.startMs,
   };

@@ -8,3 +8,13 @@ test('blocked writes are a note to a loss, and lead if no acknowledged record ha
   const summary = 'No acknowledged record has been lost since broker 1 was frozen.';
   expect(arrangeBand({ summary, isUneventful: true }, blocked)).toEqual({ headline: blocked, note: summary });
 });
+
+test('writes that are still blocked lead once they have outlasted the pause of another producer', () => {
+  const blocked = 'Writes from “web” have been paused for 9.1 s.';
+  const summary = '“shop” paused for 3.5 s after broker 1 was frozen.';
+  expect(arrangeBand({ summary, statedMs: 3500, ongoingMs: 9100 }, blocked)).toEqual({
+    headline: blocked,
+    note: summary,
+  });
+  expect(arrangeBand({ summary, statedMs: 3500, ongoingMs: 3600 }, blocked).headline).toBe(summary);
+});

@@ -1,17 +1,22 @@
 // The sentences and the age of a result in the Cluster screen's band.
 
-import type { EpisodeResult } from '../../../main/contract/episode-views.ts';
+import type { FailureResult } from './failure-result.ts';
+
+type BandResult = Pick<FailureResult, 'summary' | 'lossNote' | 'isUneventful' | 'statedMs' | 'ongoingMs'>;
 
 const fadesAfterMs = 60_000;
+/** Producers return one after the other in any failover, which must not make the headline flicker. */
+const outlastsByMs = 2000;
 
 export const isFaded = (endMs: number, nowMs: number): boolean => nowMs - endMs >= fadesAfterMs;
 
 /** Returns the band's headline and the quieter note after it. `ongoing` describes the writes that are still blocked. */
 export function arrangeBand(
-  { summary, lossNote = '', isUneventful }: Pick<EpisodeResult, 'summary' | 'lossNote' | 'isUneventful'>,
+  { summary, lossNote = '', isUneventful, statedMs = Infinity, ongoingMs = 0 }: BandResult,
   ongoing: string,
 ): { readonly headline: string; readonly note: string } {
   // The worse news leads, because the band's color describes it.
-  if (isUneventful && ongoing !== '') return { headline: ongoing, note: summary };
+  const isOngoingWorse = isUneventful === true || ongoingMs > statedMs + outlastsByMs;
+  if (isOngoingWorse && ongoing !== '') return { headline: ongoing, note: `${summary} ${lossNote}`.trim() };
   return { headline: summary, note: `${ongoing} ${lossNote}`.trim() };
 }

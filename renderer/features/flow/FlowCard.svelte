@@ -41,9 +41,11 @@
   onfocus={() => onactive(true)}
   onblur={() => onactive(false)}
 >
-  <div class="name {place.wrap > 0 ? 'wrapped' : 'truncate'}" data-tip={node.name}>
-    {#each place.wrap > 0 ? node.name.split(/(?<=[._])/) : [node.name] as part, index (index)}{#if index > 0}<wbr
-        />{/if}{part}{/each}
+  <div class="name {place.wrap > 0 ? 'wrapped' : 'truncate keep-end'}" data-tip={node.name}>
+    <bdi
+      >{#each place.wrap > 0 ? node.name.split(/(?<=[._])/) : [node.name] as part, index (index)}{#if index > 0}<wbr
+          />{/if}{part}{/each}</bdi
+    >
   </div>
   <div class="detail" data-tip={[node.problem?.text, node.detail].filter(Boolean).join(' · ')}>
     {#if 'rate' in node && node.rate !== null}<span class="rate"

@@ -60,10 +60,21 @@
   const animated = $derived(
     activeId === null && busy.length <= animatedLinksMax ? busy : busy.filter(({ isActive }) => isActive),
   );
+
+  let hasRevealed = false;
+  /** Scrolls once to the first topic with traffic, if idle topics have pushed it out of view. */
+  function revealTraffic(view: HTMLElement): void {
+    if (hasRevealed || busy.length === 0) return;
+    hasRevealed = true;
+    const busyIds = new Set(busy.flatMap(({ ends }) => ends));
+    const first = cards.find(({ node, kind }) => kind === 'topic' && busyIds.has(node.id))?.place;
+    if (first !== undefined && view.scrollTop === 0 && first.top + first.height > view.clientHeight)
+      view.scrollTop = first.top - view.clientHeight / 3;
+  }
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="scroll" role="region" aria-label="Flow map" tabindex="0">
+<div class="scroll" role="region" aria-label="Flow map" tabindex="0" {@attach revealTraffic}>
   <div class="frame" {@attach observeSize((size) => (availableWidth = size.width))}>
     <div class="map" style:width="{width}px" style:height="{Math.max(layout.height, 120)}px">
       <svg aria-hidden="true">

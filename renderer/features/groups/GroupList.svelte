@@ -132,7 +132,7 @@
   >
 {/snippet}
 {#snippet nameCell(group: GroupView)}
-  <a class="truncate" href={router.href('groups', [group.groupId])}>{group.groupId}</a>
+  <a class="truncate keep-end" href={router.href('groups', [group.groupId])}><bdi>{group.groupId}</bdi></a>
   {@const kind = groupTypeBadge(group.protocolType)}
   {#if kind !== null}<Badge tip={kind.meaning}>{kind.word}</Badge>{/if}
   {#if group.isWatched === true}<Badge tip="Raises a notification when it stalls or stops">watched</Badge>{/if}

@@ -51,7 +51,8 @@ export function listProducerWrites(
 export function findProducerProblem(writes: ProducerWrites, nowMs: number): ClientProblem | null {
   const { live, blockedMs, lastError } = writes;
   if (live?.staleLeaders) return { tone: 'lost', text: 'writes to an old leader' };
-  if (blockedMs > 0) return { tone: 'lost', text: `paused ${formatDuration(blockedMs)}` };
+  if (blockedMs > 0)
+    return { tone: 'lost', text: `paused ${live?.isBlockAssumed ? 'up to ' : ''}${formatDuration(blockedMs)}` };
   const lastBlockedMs = live?.lastBlockedMs ?? null;
   const bound = nameLastBlockBound(live ?? {});
   if (lastBlockedMs !== null) return { tone: 'degraded', text: `was paused ${bound}${formatDuration(lastBlockedMs)}` };

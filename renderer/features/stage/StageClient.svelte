@@ -97,7 +97,7 @@
   {#if shown.has('misdirected')}<div class="warning">to the old leader</div>{/if}
   {#if producer && shown.has('blocked')}
     <div class="problem truncate" data-tip="Writes to some partitions have been paused for this long">
-      paused {formatDuration(producer.stalledMs)}
+      paused {observed?.isBlockAssumed ? 'up to ' : ''}{formatDuration(producer.stalledMs)}
     </div>
   {/if}
   {#if observed && shown.has('wasBlocked')}

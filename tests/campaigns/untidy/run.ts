@@ -30,6 +30,8 @@ const { values, positionals } = parseArgs({
     'kafka-libs': { type: 'string' },
   },
 });
+if (positionals.some((each) => /^--data(=|$)/.test(each)))
+  throw new Error('The untidy world always runs in a temporary cluster, so leave out --data.');
 const libraries = {
   java: await prepareLibrary('java', values),
   librdkafka: await prepareLibrary('librdkafka', values),
