@@ -113,6 +113,8 @@ export type Disk = {
   readonly lacksSparseFiles?: boolean | undefined;
   /** True on macOS, where `volume` reports some space on a full disk, and omits the space that the system can purge. */
   readonly hasInexactFreeSpace?: boolean;
+  /** Returns the space that a file or a directory's own entry takes, in whole blocks and without holes. */
+  allocatedBytes?(path: string): number;
   /** Gives a file a second name, which can work on a disk that has no room for another file. */
   link?(from: string, to: string): void;
   open(path: string, mode: OpenMode): File;

@@ -40,9 +40,11 @@ export function estimateCopyBytes(disk: Disk, paths: readonly string[]): number 
   return total;
 }
 
+export const isLockGuard = (path: string): boolean => /lock\.guard\.[0-9a-f]+$/.test(path);
+
 /** Lists the files under a path, except for the indexes and the locks' guard files, which Windows refuses to open. */
-export function* listFileSizes(disk: Disk, path: string): Generator<{ readonly path: string; readonly bytes: number }> {
-  if (/\.(time)?index$|lock\.guard\.[0-9a-f]+$/.test(path)) return;
+function* listFileSizes(disk: Disk, path: string): Generator<{ readonly path: string; readonly bytes: number }> {
+  if (/\.(time)?index$/.test(path) || isLockGuard(path)) return;
   try {
     if (!disk.isDirectory(path)) yield { path, bytes: directorySizeBytes(disk, path) };
     else for (const name of disk.list(path)) yield* listFileSizes(disk, `${path}/${name}`);

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -5,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
 import { measureDiskUse } from './disk-use.ts';
 
-test('disk use counts logs, checkpoints and runs, but neither sparse indexes nor the user’s files', async () => {
+test.skipIf(process.platform === 'win32')('disk use agrees with du, and leaves out the user’s files', async () => {
   const root = mkdtempSync(join(tmpdir(), 'highwater-disk-use-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const sizes = {
@@ -20,5 +21,10 @@ test('disk use counts logs, checkpoints and runs, but neither sparse indexes nor
     mkdirSync(dirname(join(root, name)), { recursive: true });
     writeFileSync(join(root, name), Buffer.alloc(bytes));
   }
-  expect(await measureDiskUse(nodeRuntime(), root)).toEqual({ totalBytes: 4321, checkpointBytes: 300 });
+  const runDu = (name: string) =>
+    1024 * parseInt(execFileSync('du', ['-sk', join(root, name)], { encoding: 'utf8' }), 10);
+  expect(await measureDiskUse(nodeRuntime(), root)).toEqual({
+    totalBytes: runDu('node-1') + runDu('highwater'),
+    checkpointBytes: runDu('highwater/checkpoints/1.hwcheckpoint'),
+  });
 });

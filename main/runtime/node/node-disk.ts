@@ -72,6 +72,8 @@ export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
   return {
     lacksSparseFiles: isWindows,
     hasInexactFreeSpace: process.platform === 'darwin',
+    // The unit of `blocks` is 512 bytes on every system.
+    allocatedBytes: (path) => run(path, 'stat', () => statSync(path).blocks * 512),
     link: (from, to) => run(to, 'link', () => linkSync(from, to)),
     open: (path, mode) =>
       new NodeFile(

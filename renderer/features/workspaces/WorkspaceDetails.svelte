@@ -242,6 +242,7 @@
     display: grid;
     /* Let long paths and configs wrap. Otherwise the widest line would stretch the content beyond the panel. */
     grid-template-columns: minmax(0, 1fr);
+    grid-auto-rows: max-content;
     align-content: start;
     gap: 16px;
     flex: 1;

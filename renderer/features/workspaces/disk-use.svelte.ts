@@ -38,5 +38,4 @@ export function followDiskUse(): DiskUseLookup {
 export const totalBytesOf = (use: ReturnType<DiskUseLookup>): number | null =>
   use?.refusal === null ? (use.value?.totalBytes ?? null) : null;
 
-export const diskUseTip =
-  'Size of the logs of all brokers, the checkpoints and the saved runs, without the sparse index files';
+export const diskUseTip = 'The space that the cluster’s logs, checkpoints and saved runs take on disk';
