@@ -50,6 +50,7 @@ function crashingDisk(disk: Disk, changesMax: number): Disk {
         name === 'lacksSparseFiles' ||
         name === 'hasInexactFreeSpace' ||
         name === 'link' ||
+        name === 'allocatedBytes' ||
         name === 'isSameDirectory'
       )
         return Reflect.get(target, name) as unknown;

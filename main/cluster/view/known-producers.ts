@@ -57,6 +57,8 @@ const rejectionsMax = 20_000;
 const rejectionMergeMs = 500;
 /** Even an idle broker reports every two seconds. */
 const reportAgeMsMax = 3000;
+/** A broker with traffic reports more often than this. */
+const busyReportAgeMsMax = 500;
 
 export class KnownProducers implements ProducerAccount {
   readonly history = new ProducerHistory();
@@ -184,8 +186,11 @@ export class KnownProducers implements ProducerAccount {
     const coordinators = [...producer.transactionPartitions].flatMap(
       (partition) => assignmentOf(transactionsTopic, partition)?.leader ?? [],
     );
+    const hung = this.#listHungBrokers(nowMs);
     const blocks = [...producer.partitions].flatMap(([partition, writes]) => {
       const leader = assignmentOf(producer.latest.topic, partition)?.leader;
+      for (const [id, sinceMs] of hung)
+        if (id !== leader) producer.instances.obstructAtFormerLeader(partition, id, sinceMs);
       const neededIds = leader === undefined ? [] : [leader, ...coordinators];
       const state = this.#findLeaderState(neededIds);
       const hasObstacle = state !== 'reachable' || neededIds.some(hasClientFault);
@@ -201,6 +206,14 @@ export class KnownProducers implements ProducerAccount {
     const provenMs = ({ least }: Interval): number => (least >= pauseMsMin ? least : 0);
     return (
       blocks.sort((one, other) => provenMs(other) - provenMs(one) || (other.most ?? 0) - (one.most ?? 0))[0] ?? null
+    );
+  }
+
+  /** A broker that hangs, or that another program has stopped, still counts as running. Only its silence reveals it. */
+  #listHungBrokers(nowMs: number): readonly (readonly [brokerId: number, silentSinceMs: number])[] {
+    const { isReachable, isHealthy } = this.#surroundings;
+    return [...this.#reportedMs].filter(
+      ([id, atMs]) => nowMs - atMs > busyReportAgeMsMax && !isHealthy(id) && isReachable(id),
     );
   }
 

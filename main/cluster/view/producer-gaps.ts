@@ -34,6 +34,10 @@ export class ProducerGaps {
     return this.#ofPartitions.has(partition);
   }
 
+  findLatestBrokerId(partition: number): number | null {
+    return this.#ofPartitions.get(partition)?.latestBrokerId ?? null;
+  }
+
   listPartitions(): readonly number[] {
     return [...this.#ofPartitions.keys()];
   }

@@ -114,6 +114,12 @@ export class ProducerInstances {
       if (isConnected && gaps.hasPartition(partition)) gaps.obstruct(partition, nowMs);
   }
 
+  /** Records that the processes which still write to a former leader have got nothing from it since it fell silent. */
+  obstructAtFormerLeader(partition: number, brokerId: number, silentSinceMs: number): void {
+    for (const { isConnected, gaps } of this.#instances)
+      if (isConnected && gaps.findLatestBrokerId(partition) === brokerId) gaps.obstruct(partition, silentSinceMs);
+  }
+
   listOpenGaps(nowMs: number): readonly WriteGap[] {
     return this.#instances.flatMap(({ gaps }) => gaps.listOpen(nowMs));
   }

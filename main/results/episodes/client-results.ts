@@ -6,7 +6,7 @@ import { groupBy } from '../../core/group-by.ts';
 import { mayBePositive, none, unknown, type Interval } from '../../core/interval.ts';
 import type { LiveClaim } from '../claims/claim-words.ts';
 import type { EpisodeEvidence, ReaderEvidence, WriterEvidence } from './episode-evidence.ts';
-import { locateGaps } from './producer-pauses.ts';
+import { findEarliestStartMs, locateGaps } from './producer-pauses.ts';
 
 export const subjectOf = ({ name, role }: ClientResult): ClientSubject => ({
   kind: role === 'workload' ? 'demo' : role,
@@ -45,7 +45,7 @@ function buildWriterRow(writer: WriterEvidence, evidence: EpisodeEvidence, claim
     name: isDemo ? 'Workload' : subject.name,
     role: isDemo ? 'workload' : 'producer',
     pauseMs: selectBounds(claims, 'writesUnavailableMs'),
-    ...locateGaps(writer, evidence.episode.startMs, evidence.unmeasured),
+    ...locateGaps(writer, evidence.episode.startMs, evidence.unmeasured, findEarliestStartMs(evidence.episode)),
     failed: isDemo ? evidence.demoFailedRecords : rejections.reduce((sum, { requests }) => sum + requests, 0),
     rejected: selectBounds(claims, 'rejected'),
     retried: rejections.reduce((sum, { retried }) => sum + retried, 0),

@@ -13,7 +13,7 @@ import { makeClaim, type Reading } from '../claims/make-claim.ts';
 import { topicOf, toPartitionSubject } from '../claims/partition-subject.ts';
 import type { EpisodeEvidence, ReaderEvidence, WriterEvidence } from './episode-evidence.ts';
 import { durationOf } from './periods.ts';
-import { measureGaps } from './producer-pauses.ts';
+import { findEarliestStartMs, measureGaps } from './producer-pauses.ts';
 import { overlapsAny } from './suspensions.ts';
 
 const retry: ClaimCause = { kind: 'retry' };
@@ -123,7 +123,7 @@ function countRejected({ rejections, harms }: WriterEvidence): Interval {
 function claimWritePause(writer: WriterEvidence, evidence: EpisodeEvidence): LiveClaim {
   const { episode, unmeasured, areAllProducersObserved } = evidence;
   const { subject, instances, harms } = writer;
-  const gaps = measureGaps(writer, episode.startMs, unmeasured);
+  const gaps = measureGaps(writer, findEarliestStartMs(episode), unmeasured);
   const startedDuringFailure = instances.some(({ firstSeenMs }) => firstSeenMs > episode.startMs);
   return makeClaim(subject, 'writesUnavailableMs', {
     readings: writer.isHidden && gaps.length === 0 ? null : gaps,

@@ -1,7 +1,7 @@
 // Selects the gaps between a producer's acknowledgements that belong to an episode, and derives its pause from them.
 
 import type { BlindSpot, ClaimCause } from '../../contract/claims.ts';
-import type { ClientResult, Period, Silence } from '../../contract/episode-views.ts';
+import type { ClientResult, Episode, Period, Silence } from '../../contract/episode-views.ts';
 import type { Gap, WriteGap } from '../../contract/producer-views.ts';
 import {
   findOverdueMs,
@@ -20,6 +20,13 @@ import { overlapsAny } from './suspensions.ts';
 
 type MeasuredGap = WriteGap & Reading & { readonly blindSpot: BlindSpot | false };
 type Writes = Pick<WriterEvidence, 'gaps' | 'instances'>;
+
+/** A broker that stops responding is noticed only when its session expires. */
+const unnoticedMsMax = 60_000;
+
+export function findEarliestStartMs({ startMs, failures: [first] }: Episode): number {
+  return first?.isStartObserved === false ? startMs - unnoticedMsMax : startMs;
+}
 
 /** Returns the gaps in which a write waited or may have, longest first. */
 export function measureGaps(
@@ -49,12 +56,15 @@ export function locateGaps(
   writes: Writes,
   startMs: number,
   unmeasured: readonly Period[],
+  earliestStartMs = startMs,
 ): Pick<ClientResult, 'pauseStartMs' | 'gap' | 'silence' | 'slowestRequestMs'> {
-  const all = measureGaps(writes, startMs, unmeasured);
+  const all = measureGaps(writes, earliestStartMs, unmeasured);
   const isAlone = ({ topic, instance, scope }: WriteGap): boolean =>
     scope !== 'connection' && writes.instances.every((each) => each.topic !== topic || each.instance === instance);
   const stated = all.filter((each) => each.gap.obstacle !== null && isAlone(each));
-  const longest = stated.find(({ gap }) => gap.hasEnded && lengthOf(gap.certain) >= pauseMsMin);
+  const longest = stated.find(
+    ({ gap, cause }) => cause !== null && gap.hasEnded && lengthOf(gap.certain) >= pauseMsMin,
+  );
   const unended = stated.filter(({ gap }) => !gap.hasEnded && isOverdue(gap));
   const silent = unended.find(({ gap }) => gap.lastError !== null) ?? unended[0];
   const slowestRequestMs = all.reduce((slowest, { gap }) => Math.max(slowest, gap.slowestRequestMs), 0);

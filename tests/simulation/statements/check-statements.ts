@@ -111,6 +111,7 @@ const causePatterns = {
   kill: /killed/,
   stop: /shut down/,
   freeze: /frozen/,
+  hang: /stopped responding/,
   power: /lost power/,
   torn: /lost power/,
   wipe: /lost (its disk|their disks)/,

@@ -61,6 +61,15 @@ async function cause(
     for (const { id } of added) await attempt(() => supervisor.clearFault(id));
     return;
   }
+  if (failure.kind === 'hang') {
+    // The supervisor does not learn of this, as when another program sends SIGSTOP.
+    const pids = supervisor.brokers().flatMap(({ id, pid }) => (failure.brokerIds.includes(id) ? (pid ?? []) : []));
+    onStart();
+    for (const pid of pids) cluster.world.pause(pid);
+    await pause(runtime.clock, failure.forMs);
+    for (const pid of pids) cluster.world.resume(pid);
+    return;
+  }
   const actions = {
     kill: (id: number) => supervisor.kill(id),
     stop: (id: number) => supervisor.stop(id),
@@ -74,7 +83,8 @@ async function cause(
   );
   if (alive.length === 0) return;
   onStart();
-  await Promise.all(alive.map((id) => attempt(() => actions[failure.kind](id))));
+  const action = actions[failure.kind];
+  await Promise.all(alive.map((id) => attempt(() => action(id))));
   await pause(runtime.clock, failure.forMs);
   for (const id of alive)
     void attempt(() => (failure.kind === 'freeze' ? supervisor.resume(id) : supervisor.start(id)));

@@ -36,7 +36,10 @@ export type ReaderPlan = Pick<WriterPlan, 'endsAfterMs'> &
   };
 
 export type Failure = { readonly afterMs: number; readonly forMs: number } & (
-  | { readonly kind: 'kill' | 'stop' | 'freeze' | 'power' | 'torn' | 'wipe'; readonly brokerIds: readonly number[] }
+  | {
+      readonly kind: 'kill' | 'stop' | 'freeze' | 'hang' | 'power' | 'torn' | 'wipe';
+      readonly brokerIds: readonly number[];
+    }
   | { readonly kind: 'faults'; readonly faults: readonly Fault[] }
   | { readonly kind: 'move'; readonly replicas: readonly number[] }
 );
