@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { ConsumerTraffic } from '../../main/broker/reporting/consumer-traffic.ts';
 import type { Gap, WriteRejection } from '../../main/contract/producer-views.ts';
 import type {
@@ -678,4 +678,14 @@ test('a result is not final while the reports of a healthy broker are overdue', 
   script.isBehind = false;
   script.wait(200);
   expect(script.results).toMatchObject([{ isFinal: true }]);
+});
+
+test('a result with thousands of gaps is not rebuilt for every sample', () => {
+  const script = new Script();
+  script.cut('fault.added', 'clients');
+  const pauses = Array.from({ length: 2000 }, () => ({ clientId: 'web-shop', gap: gapOf(1000, 1400) }));
+  const readPauses = vi.spyOn(script, 'pauses', 'get').mockReturnValue(pauses);
+  script.wait(10_000);
+  expect(readPauses.mock.calls.length).toBeLessThan(10);
+  expect(script.results[0]?.clients[0]?.pauseMs.least).toBe(400);
 });

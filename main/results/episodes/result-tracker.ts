@@ -29,6 +29,8 @@ const drillStepsMax = 500;
 const backoffMsMax = 12_000;
 /** A large cluster is analyzed less often: each millisecond between two analyses pays for this many observations. */
 const observationsPerMs = 10;
+/** A slow link gives every write a gap. A result with many gaps is rebuilt less often, so that reports are still read. */
+const rebuildDelay = { perGapMs: 1, maxMs: 3000 };
 const failureKinds = /^(fault\.added|process\.(killed|powerLost|wiped|exited|paused|stopping)|log\.directoryFailed)/;
 /** These events start the tracking even without a failure, because records can be lost with them. */
 const lossKinds = /^(broker\.fenced|partition\.leaderElected|replica\.(truncated|discarded))/;
@@ -56,6 +58,7 @@ export class FailureResultTracker {
   #episodes: readonly Episode[] = [];
   #isOutdated = false;
   #analyzedMs = -Infinity;
+  #rebuildDueMs = -Infinity;
   #finishedUntilMs = -Infinity;
   /** The time of the latest event or sample that showed a problem or a change of the cluster. */
   #unsettledMs = -Infinity;
@@ -178,14 +181,21 @@ export class FailureResultTracker {
       this.#episodes = this.#episodes.map((each) => (each.endMs === null ? close(each, this.#unsettledMs) : each));
     }
     if (!this.#isOutdated) this.#finishWhile((episode) => this.#isSettled(episode));
-    const unfinished = this.#episodes.flatMap((episode) => this.#describe(episode, false) ?? []);
+    if (isUrgent || nowMs >= this.#rebuildDueMs || this.#episodes.length === 0) this.#rebuildUnfinished();
+    const isQuiet = nowMs > (this.#journal.baselines.at(-1)?.failureMs ?? -Infinity) + aftermathMs;
+    if (this.#episodes.length === 0 && !this.#isOutdated && isQuiet) this.#startAt(undefined);
+  }
+
+  #rebuildUnfinished(): void {
+    const built = this.#episodes.flatMap((each) => buildFailureResult(each, this.#sourcesOf(each), false) ?? []);
+    const gapCount = built.flatMap(({ evidence }) => evidence.writers).reduce((sum, { gaps }) => sum + gaps.length, 0);
+    this.#rebuildDueMs = this.#nowMs + Math.min(rebuildDelay.maxMs, gapCount * rebuildDelay.perGapMs - 100);
+    const unfinished = built.map(({ result }) => result);
     const isSame = ({ episode, ...texts }: FailureResultView, index: number): boolean => {
       const { episode: known, ...knownTexts } = this.#unfinished[index] ?? {};
       return episode === known && JSON.stringify(texts) === JSON.stringify(knownTexts);
     };
     if (unfinished.length !== this.#unfinished.length || !unfinished.every(isSame)) this.#unfinished = unfinished;
-    const isQuiet = nowMs > (this.#journal.baselines.at(-1)?.failureMs ?? -Infinity) + aftermathMs;
-    if (this.#episodes.length === 0 && !this.#isOutdated && isQuiet) this.#startAt(undefined);
   }
 
   #analyze(): void {
@@ -212,7 +222,7 @@ export class FailureResultTracker {
       const { endMs } = episode;
       assert(endMs !== null && endMs >= episode.startMs, 'only an episode that has ended can have a final result');
       this.#addToExperiment(episode);
-      const result = this.#describe(episode, true);
+      const result = this.#buildFinal(episode);
       if (result !== null) this.#finished = [...this.#finished, result].slice(-resultsMax);
       this.#unfinished = this.#unfinished.filter((each) => each.episode.startMs !== episode.startMs);
       [this.#episodes, this.#finishedUntilMs] = [this.#episodes.slice(1), endMs];
@@ -229,9 +239,9 @@ export class FailureResultTracker {
     this.#episodes = this.#episodes.filter(({ endMs }) => (endMs ?? Infinity) >= fromMs);
   }
 
-  #describe(episode: Episode, isFinal: boolean): FailureResultView | null {
-    const built = buildFailureResult(episode, this.#sourcesOf(episode), isFinal);
-    if (built !== null && isFinal) this.evidence.set(built.result, built.evidence);
+  #buildFinal(episode: Episode): FailureResultView | null {
+    const built = buildFailureResult(episode, this.#sourcesOf(episode), true);
+    if (built !== null) this.evidence.set(built.result, built.evidence);
     return built?.result ?? null;
   }
 
