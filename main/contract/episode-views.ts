@@ -240,6 +240,8 @@ export type EpisodeResult = {
   readonly sentences: readonly string[];
   /** The losses of all producers together. Absent if the summary states them. */
   readonly lossNote?: string | undefined;
+  /** A long pause that the summary leaves out, because it counts records. */
+  readonly pauseNote?: string | undefined;
   /** The outage and the takeover that explain the summary. Absent in results that earlier versions stored. */
   readonly explanation?: string | undefined;
   /** Set if the summary states only that no acknowledged record was lost. */

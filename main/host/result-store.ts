@@ -62,6 +62,7 @@ const resultsSchema = v.array(
     summary: v.string(),
     sentences: v.array(v.string()),
     lossNote: v.optional(v.string()),
+    pauseNote: v.optional(v.string()),
     explanation: v.optional(v.string()),
     claims: v.optional(v.array(claimSchema)),
     isUneventful: v.optional(v.literal(true)),

@@ -689,3 +689,14 @@ test('a result with thousands of gaps is not rebuilt for every sample', () => {
   expect(readPauses.mock.calls.length).toBeLessThan(10);
   expect(script.results[0]?.clients[0]?.pauseMs.least).toBe(400);
 });
+
+test('a long pause gets a sentence of its own if the headline counts records', () => {
+  const script = new Script();
+  script.cut('fault.added', 'clients');
+  script.wait(32_000);
+  script.pauses.push({ clientId: 'web-shop', gap: gapOf(1000, 33_000) });
+  script.truncate(5);
+  script.wait(200);
+  expect(script.results[0]?.summary).toContain('lost 5');
+  expect(script.results[0]?.pauseNote).toBe('“web-shop” paused for 32.0 s.');
+});

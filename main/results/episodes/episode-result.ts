@@ -13,7 +13,7 @@ import type { EpisodeEvidence } from './episode-evidence.ts';
 import { findTakeovers, formatBrokers, findUncleanReturns, isReturn } from './episode-words.ts';
 import { joinCauses, listCauses } from './failure-causes.ts';
 import { describeGaps } from './gap-sentences.ts';
-import { listOutcomes, rankClaims, writeHeadline } from './result-headline.ts';
+import { listOutcomes, rankClaims, writeHeadline, writePauseNote } from './result-headline.ts';
 
 type ResultLimit = HarmCounts['limits'][number] | 'producers';
 
@@ -65,6 +65,7 @@ export function describeEpisodeResult(
   const headline = writeHeadline(ranked, lost, episode, (joinCauses(causes) || otherCause) + unclean);
   return {
     ...headline,
+    ...writePauseNote(ranked),
     sentences,
     explanation: explanation.join(' '),
     caveat: listCaveats(evidence, claims).join(' '),

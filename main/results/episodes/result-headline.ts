@@ -85,6 +85,16 @@ export function writeHeadline(
   return { summary, lossNote, ...(statesDuration && { statedMs: worst.bounds.least }) };
 }
 
+/** A pause of this length can outlast a delivery timeout, so a few duplicates in the headline must not hide it. */
+const notedPauseMsMin = 10_000;
+
+export function writePauseNote(ranked: readonly LiveClaim[]): Pick<EpisodeResult, 'pauseNote'> {
+  const pause = ranked.find(
+    ({ measure, bounds }) => measure === 'writesUnavailableMs' && bounds.least >= notedPauseMsMin,
+  );
+  return pause === undefined || pause === ranked[0] ? {} : { pauseNote: `${capitalize(describeClaim(pause))}.` };
+}
+
 const sentencesPerMeasureMax = 3;
 
 /** Returns a sentence for the worst claims of each measure, and ends with the totals of duplicated and lost records. */

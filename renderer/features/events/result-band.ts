@@ -2,7 +2,7 @@
 
 import type { FailureResult } from './failure-result.ts';
 
-type BandResult = Pick<FailureResult, 'summary' | 'lossNote' | 'isUneventful' | 'statedMs' | 'ongoingMs'>;
+type BandResult = Pick<FailureResult, 'summary' | 'lossNote' | 'pauseNote' | 'isUneventful' | 'statedMs' | 'ongoingMs'>;
 
 const fadesAfterMs = 60_000;
 /** Producers return one after the other in any failover, which must not make the headline flicker. */
@@ -12,11 +12,11 @@ export const isFaded = (endMs: number, nowMs: number): boolean => nowMs - endMs 
 
 /** Returns the band's headline and the quieter note after it. `ongoing` describes the writes that are still blocked. */
 export function arrangeBand(
-  { summary, lossNote = '', isUneventful, statedMs = Infinity, ongoingMs = 0 }: BandResult,
+  { summary, lossNote = '', pauseNote = '', isUneventful, statedMs = Infinity, ongoingMs = 0 }: BandResult,
   ongoing: string,
 ): { readonly headline: string; readonly note: string } {
   // The worse news leads, because the band's color describes it.
   const isOngoingWorse = isUneventful === true || ongoingMs > statedMs + outlastsByMs;
   if (isOngoingWorse && ongoing !== '') return { headline: ongoing, note: `${summary} ${lossNote}`.trim() };
-  return { headline: summary, note: `${ongoing} ${lossNote}`.trim() };
+  return { headline: summary, note: `${ongoing || pauseNote} ${lossNote}`.trim() };
 }

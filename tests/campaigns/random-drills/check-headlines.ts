@@ -23,6 +23,8 @@ class JournalWitness {
   readonly rejoined = new Set<string>();
   changedMs = -Infinity;
   readonly #elected = new Set<string>();
+  /** The last leader of each partition. Its return after an outage is no takeover. */
+  readonly lastLeaders = new Map<string, number>();
   readonly #led = new Set<string>();
   readonly #counted = new Set<string>();
 
@@ -47,8 +49,11 @@ class JournalWitness {
     if ('inSyncReplicas' in entry) for (const id of entry.inSyncReplicas) missing.delete(id);
     // A new leader can report that it leads before the controller reports the election.
     const term = `${name} ${entry.leaderEpoch}`;
-    if (entry.kind === 'partition.leaderElected') this.#elected.add(term);
-    else if (entry.kind === 'replica.leading') this.#led.add(term);
+    if (entry.kind === 'partition.leaderElected') {
+      const previousLeader = entry.previousLeader < 0 ? this.lastLeaders.get(name) : entry.previousLeader;
+      if (entry.leader !== previousLeader) this.#elected.add(term);
+      this.lastLeaders.set(name, entry.leader);
+    } else if (entry.kind === 'replica.leading') this.#led.add(term);
     else return;
     if (this.#elected.has(term) && this.#led.has(term) && !this.#counted.has(term)) {
       this.#counted.add(term);
@@ -88,6 +93,9 @@ export function checkHeadlines(run: DrillRunRecord): HeadlineCheck {
     const arrived = events.slice(from, nextEvent);
     for (const event of arrived) witness.add(event);
     model = applyDelta(model, tracker.track({ ...delta, events: arrived }));
+    for (const each of [...model.partitions.values()].flat())
+      if (each.leader >= 0 && !witness.lastLeaders.has(`${each.topic}-${each.partition}`))
+        witness.lastLeaders.set(`${each.topic}-${each.partition}`, each.leader);
     if (arrived.length === 0 && atMs - checkedMs < 400) continue;
     checkedMs = Math.max(checkedMs, atMs);
     const headline = buildClusterStatusSummary(model, 0);
