@@ -190,7 +190,8 @@ export class KnownProducers implements ProducerAccount {
     const blocks = [...producer.partitions].flatMap(([partition, writes]) => {
       const leader = assignmentOf(producer.latest.topic, partition)?.leader;
       for (const [id, sinceMs] of hung)
-        if (id !== leader) producer.instances.obstructAtFormerLeader(partition, id, sinceMs);
+        if (id !== leader && producer.instances.obstructAtFormerLeader(partition, id, sinceMs))
+          writes.noteHungBroker(sinceMs, nowMs);
       const neededIds = leader === undefined ? [] : [leader, ...coordinators];
       const state = this.#findLeaderState(neededIds);
       const hasObstacle = state !== 'reachable' || neededIds.some(hasClientFault);

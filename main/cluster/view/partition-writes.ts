@@ -61,6 +61,13 @@ export class PartitionWrites {
     this.#block.deadlineMs = Math.max(this.#block.deadlineMs, atMs + errorRetryMs);
   }
 
+  /** Takes the time since which the broker that last acknowledged a write has sent no report. */
+  noteHungBroker(silentSinceMs: number, nowMs: number): void {
+    if (!this.#isSteady || this.seenMs > silentSinceMs || silentSinceMs - this.seenMs > steadyMs) return;
+    this.#block ??= { fromMs: this.seenMs, deadlineMs: nowMs, requestMs: -Infinity };
+    this.#block.deadlineMs = Math.max(this.#block.deadlineMs, nowMs);
+  }
+
   /** Advances to `nowMs`, and returns the duration of the block that is still open, if any. */
   update(nowMs: number, leader: LeaderState, isConnected: boolean): Interval | null {
     this.rejected.expire(nowMs);

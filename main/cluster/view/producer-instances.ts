@@ -114,10 +114,13 @@ export class ProducerInstances {
       if (isConnected && gaps.hasPartition(partition)) gaps.obstruct(partition, nowMs);
   }
 
-  /** Records that the processes which still write to a former leader have got nothing from it since it fell silent. */
-  obstructAtFormerLeader(partition: number, brokerId: number, silentSinceMs: number): void {
-    for (const { isConnected, gaps } of this.#instances)
-      if (isConnected && gaps.findLatestBrokerId(partition) === brokerId) gaps.obstruct(partition, silentSinceMs);
+  /** Records an obstacle for the processes that still write to a silent former leader, and returns whether there are any. */
+  obstructAtFormerLeader(partition: number, brokerId: number, silentSinceMs: number): boolean {
+    const waiting = this.#instances.filter(
+      ({ isConnected, gaps }) => isConnected && gaps.findLatestBrokerId(partition) === brokerId,
+    );
+    for (const { gaps } of waiting) gaps.obstruct(partition, silentSinceMs);
+    return waiting.length > 0;
   }
 
   listOpenGaps(nowMs: number): readonly WriteGap[] {

@@ -17,10 +17,12 @@ export type BuiltResult = { readonly result: FailureResultView; readonly evidenc
 
 /** A failure that follows a drill's step within this time was caused by it. */
 const stepEffectMs = 2000;
+/** A broker that stops responding by itself gets a result if a producer pauses for this long. */
+const unaskedPauseMsMin = 3000;
 
 /**
- * Returns null if the user caused none of the episode's failures, none of the user's records were at risk, and no
- * reassignment held up a producer. With `isRequested`, such an episode gets a result too.
+ * Returns null if the user caused none of the episode's failures, none of the user's records were at risk, and neither a
+ * reassignment nor a hung broker held up a producer. With `isRequested`, such an episode gets a result too.
  */
 export function buildFailureResult(
   episode: Episode,
@@ -33,11 +35,13 @@ export function buildFailureResult(
   const harm = compareWithLogs(scope, sources, isFinal);
   const isAlwaysReported = isRequested || isCausedByUser(episode, sources) || areRecordsAtRisk(episode, harm, sources);
   const isReassignment = isCausedByReassignment(episode, sources);
-  if (!isAlwaysReported && !isReassignment) return null;
+  if (!isAlwaysReported && !isReassignment && !hasHungBroker(episode, sources)) return null;
 
   const evidence = gatherEvidence(scope, sources, harm);
   const { clients, claims } = arrangeClaims(evidence, makeEpisodeClaims(evidence));
-  if (!isAlwaysReported && clients.every(({ role }) => role === 'group')) return null;
+  const pauseMsMin = isReassignment ? 0 : unaskedPauseMsMin;
+  const hasHeldUpProducer = clients.some(({ role, pauseMs }) => role !== 'group' && pauseMs.least >= pauseMsMin);
+  if (!isAlwaysReported && !hasHeldUpProducer) return null;
 
   const description = describeEpisodeResult(evidence, claims, clients, isReassignment);
   const totals = { lost: selectTotal(claims, 'lost').bounds, duplicated: selectTotal(claims, 'duplicated').bounds };
@@ -73,6 +77,13 @@ function isCausedByUser({ failures }: Episode, { state, drillSteps }: ResultSour
     const isRemoval = failure.kind === 'stopped' && nodesOf(state).every(({ id }) => id !== failure.brokerId);
     return !isRemoval && !isDuringDrill(drillSteps, failure.atMs);
   });
+}
+
+function hasHungBroker({ failures }: Episode, { drillSteps }: ResultSources): boolean {
+  return (
+    failures.some(({ kind }) => kind === 'unresponsive') &&
+    !failures.some(({ atMs }) => isDuringDrill(drillSteps, atMs))
+  );
 }
 
 function isCausedByReassignment(episode: Episode, { state, drillSteps }: ResultSources): boolean {

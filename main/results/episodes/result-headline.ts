@@ -3,7 +3,7 @@
 import type { Episode, EpisodeResult } from '../../contract/episode-views.ts';
 import { capitalize } from '../../core/format.ts';
 import { isUnknown } from '../../core/interval.ts';
-import { describeClaim, noLossYetText, type LiveClaim } from '../claims/claim-words.ts';
+import { describeClaim, formatPause, noLossYetText, type LiveClaim } from '../claims/claim-words.ts';
 import { findTakeovers } from './episode-words.ts';
 
 type Rank = (claim: LiveClaim, episode: Episode) => boolean;
@@ -88,11 +88,14 @@ export function writeHeadline(
 /** A pause of this length can outlast a delivery timeout, so a few duplicates in the headline must not hide it. */
 const notedPauseMsMin = 10_000;
 
+/** The note names no client, because the headline may be about another process with the same client id. */
 export function writePauseNote(ranked: readonly LiveClaim[]): Pick<EpisodeResult, 'pauseNote'> {
   const pause = ranked.find(
     ({ measure, bounds }) => measure === 'writesUnavailableMs' && bounds.least >= notedPauseMsMin,
   );
-  return pause === undefined || pause === ranked[0] ? {} : { pauseNote: `${capitalize(describeClaim(pause))}.` };
+  return pause === undefined || pause === ranked[0]
+    ? {}
+    : { pauseNote: `A producer paused for ${formatPause(pause.bounds)}.` };
 }
 
 const sentencesPerMeasureMax = 3;

@@ -30,7 +30,7 @@
   import { buildClusterStatusSummary } from './headline.ts';
   import RecentResults from './RecentResults.svelte';
   import { eventToneStyles } from './tone-styles.ts';
-  import { arrangeBand, isFaded } from './result-band.ts';
+  import { arrangeBand, hasFencingAfter, isFaded } from './result-band.ts';
   import { formatTime } from '../../text/date-time.ts';
   import { findEpisodeFocus, openBefore, type ReplayOpening } from '../../../main/results/timeline/replay-opening.ts';
 
@@ -64,7 +64,12 @@
     };
   });
   /** A present problem matters more than an old result. */
-  const result = $derived(latestResult?.isFaded && status.tone !== 'good' ? null : latestResult);
+  const result = $derived.by(() => {
+    if (status.tone === 'good') return latestResult;
+    const isOld =
+      latestResult?.isFaded || (brokers?.isFinal && hasFencingAfter(brokers.episode.endMs, model.current.events));
+    return isOld ? null : latestResult;
+  });
   const tone = $derived.by(() => {
     if (result?.isFaded) return 'plain';
     const resultTone = result && brokers && findResultTone(brokers);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { arrangeBand } from './result-band.ts';
+import { arrangeBand, hasFencingAfter } from './result-band.ts';
 
 test('blocked writes are a note to a loss, and lead if no acknowledged record has been lost', () => {
   const blocked = 'Writes from “web” have been paused for 9.1 s.';
@@ -17,4 +17,9 @@ test('writes that are still blocked lead once they have outlasted the pause of a
     note: summary,
   });
   expect(arrangeBand({ summary, statedMs: 3500, ongoingMs: 3600 }, blocked).headline).toBe(summary);
+});
+
+test('only a broker that is fenced after the end of a failure makes its result old', () => {
+  const events = [{ monotonicMs: 5000, entry: { kind: 'broker.fenced', brokerId: 2, reason: '' } }] as const;
+  expect([4000, 6000, null].map((endMs) => hasFencingAfter(endMs, events))).toEqual([true, false, false]);
 });

@@ -1,5 +1,6 @@
 // The sentences and the age of a result in the Cluster screen's band.
 
+import type { JournalEvent } from '../../../main/contract/views.ts';
 import type { FailureResult } from './failure-result.ts';
 
 type BandResult = Pick<FailureResult, 'summary' | 'lossNote' | 'pauseNote' | 'isUneventful' | 'statedMs' | 'ongoingMs'>;
@@ -9,6 +10,14 @@ const fadesAfterMs = 60_000;
 const outlastsByMs = 2000;
 
 export const isFaded = (endMs: number, nowMs: number): boolean => nowMs - endMs >= fadesAfterMs;
+
+/** A broker that fails by itself gets no result until records are at risk, so an earlier result must not stand for it. */
+export function hasFencingAfter(
+  endMs: number | null,
+  events: readonly Pick<JournalEvent, 'entry' | 'monotonicMs'>[],
+): boolean {
+  return events.some(({ entry, monotonicMs }) => entry.kind === 'broker.fenced' && monotonicMs > (endMs ?? Infinity));
+}
 
 /** Returns the band's headline and the quieter note after it. `ongoing` describes the writes that are still blocked. */
 export function arrangeBand(

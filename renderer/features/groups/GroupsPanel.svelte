@@ -62,7 +62,7 @@
           >
             <span class="chevron" class:open><ChevronRight size={14} /></span>
             <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />
-            <span class="name truncate">{group.groupId}</span>
+            <span class="name truncate keep-end"><bdi>{group.groupId}</bdi></span>
             <span class="caption state"
               >{statusStyle.tone === 'ok' ? describeMemberCount(group) : statusStyle.word}</span
             >

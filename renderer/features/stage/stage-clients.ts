@@ -1,6 +1,7 @@
 // Finds a topic's producers and consumer groups for the cluster diagram. They come either from the cluster's reported
 // state or from a drill's client metrics. A drill is a scripted failure scenario.
 
+import type { Claim } from '../../../main/contract/claims.ts';
 import { describeMemberCount } from '../../../main/wording/group-status-words.ts';
 import type { ClientTimelineEvent, DrillSample, ProducerVerdict } from '../../../main/contract/drill-views.ts';
 import type { GroupView, ProducerView } from '../../../main/contract/views.ts';
@@ -188,9 +189,18 @@ function measureBandwidthShares(samples: readonly DrillSample[], index: number):
   return new Map([...(loads[index] ?? [])].map(([id, share]) => [Number(id), share]));
 }
 
+/** A producer with acks=all cannot have lost unreplicated records, so they were those of its earlier settings. */
+function isLossOfPredecessor({ acks, hasMixedAcks, clientId }: ProducerView, claims: readonly Claim[] = []): boolean {
+  if (acks !== -1 || hasMixedAcks) return false;
+  return claims.some(
+    ({ subject, cause }) => subject.kind === 'producer' && subject.name === clientId && cause?.kind === 'unreplicated',
+  );
+}
+
 function toStageProducer(view: ProducerView, { facts }: ClusterModel): StageProducer {
   // An earlier loss may have been that of other settings, so the card shows only the latest result.
-  const losses = (facts.results?.at(-1)?.clients ?? [])
+  const result = facts.results?.at(-1);
+  const losses = (result === undefined || isLossOfPredecessor(view, result.claims) ? [] : result.clients)
     .flatMap(({ role, name, lostByTopic = [] }) => (role === 'producer' && name === view.clientId ? lostByTopic : []))
     .flatMap(({ topic, lost }) => (topic === view.topic ? lost : []));
   const lost = sumIntervals(losses);

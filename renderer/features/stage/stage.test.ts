@@ -475,3 +475,13 @@ test('a replica that a move is adding does not make its partition under-replicat
   });
   expect(stageOf({ partitions: [moving] }).partitions[0]?.health).toBe('in-sync');
 });
+
+test('a producer that returns with acks=all does not inherit the unreplicated loss of its client id', () => {
+  const clients = [{ name: 'shop', role: 'producer', lostByTopic: [{ topic: 'orders', lost: { least: 6, most: 6 } }] }];
+  const claims = [{ subject: { kind: 'producer', name: 'shop' }, cause: { kind: 'unreplicated' } }];
+  const results = [{ clients, claims }] as unknown as FailureResultView[];
+  const describeWith = (acks: number) =>
+    describeStageAsText(stageOf({ results, producers: [{ ...producer('shop'), acks }] })).join(' ');
+  expect(describeWith(1)).toContain('6 acknowledged records lost');
+  expect(describeWith(-1)).not.toContain('records lost');
+});

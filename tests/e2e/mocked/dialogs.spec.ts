@@ -67,7 +67,8 @@ test('resubmitting the “Create a cluster” dialog after a failed start does n
   const request = server.cluster.request.bind(server.cluster);
   const sent: string[] = [];
   server.cluster.request = (endpoint, input) => {
-    if (!endpoint.startsWith('workspaces.') || endpoint === 'workspaces.list') return request(endpoint, input);
+    const isPoll = endpoint === 'workspaces.list' || endpoint === 'workspaces.diskUse';
+    if (!endpoint.startsWith('workspaces.') || isPoll) return request(endpoint, input);
     if (endpoint === 'workspaces.checkConfigs') return { problems: [] };
     sent.push(endpoint);
     if (endpoint === 'workspaces.start' && sent.length === 2)

@@ -253,9 +253,9 @@ test('a headline does not join one producer’s loss to another’s pause', asyn
   expect(summary).toBe(`${lost} after broker 1 was cut off from the other brokers.`);
 });
 
-test('a producer that waits for a hung leader gets its pause, although the start of the failure was not observed', async () => {
+test.each([1, -1] as const)('a producer with acks=%i that waits for a hung leader gets its pause', async (acks) => {
   const hang: Failure = { kind: 'hang', brokerIds: [2], afterMs: 0, forMs: 8000 };
-  const { rows } = await runOn([2, 1, 3], [hang], [{ ...service, acks: 1 }]);
+  const { rows } = await runOn([2, 1, 3], [hang], [{ ...service, acks }]);
   expect(rows[0]?.pauseMs.least).toBeGreaterThan(7500);
-  expect(rows[0]?.pauseMs.most).toBeLessThan(8500);
+  expect(rows[0]?.pauseMs.most).toBeLessThan(acks === 1 ? 8500 : 9000);
 });
