@@ -247,7 +247,9 @@ test('the verdict lists the shortened producer timeouts that expired during a ne
   world.cutBoth(1, 50);
   await world.runUntil(() => shop.sendErrorCounts.size > 0, 20_000);
   expect(listSettings()).toEqual(['request.timeout.ms']);
-  const verdict = { ...verdictOf(cutPlan, clients, []), gaps: [], measures: { 'writesUnavailableMs.shop': 1600 } };
+  // Without stored claims, they are made from the measures below.
+  const { claims: _claims, ...measured } = verdictOf(cutPlan, clients, []);
+  const verdict = { ...measured, gaps: [], measures: { 'writesUnavailableMs.shop': 1600 } };
   const producers = verdict.producers.map((each) => ({ ...each, unavailableMs: 1600 }));
   expect(buildDrillResultHeadline({ ...verdict, producers }).notes.join()).toContain('used short timeouts');
   expect(verdictText({ ...verdict, producers })).toContain(
