@@ -152,7 +152,7 @@ test('a broker’s death triggers a notification in an unfocused app, and a clic
   process.kill(readFirstBrokerPid(data), 'SIGKILL');
   await expect
     .poll(() => app.evaluate(({ double }) => double.notifications.map(({ title, body }) => `${title}: ${body}`)))
-    .toEqual(['Broker 1 died: Its process was terminated by SIGKILL.\nThe quorum has no majority.']);
+    .toEqual(['Broker 1 died: Its process was terminated by SIGKILL.\nNo controller is active.']);
   await app.evaluate(({ double }) => double.notifications[0]?.emit('click') ?? null);
   await expect.poll(hash).toBe('#/events');
 });
