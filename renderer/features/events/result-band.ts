@@ -11,7 +11,7 @@ const outlastsByMs = 2000;
 
 export const isFaded = (endMs: number, nowMs: number): boolean => nowMs - endMs >= fadesAfterMs;
 
-/** A broker that fails by itself gets no result until records are at risk, so an earlier result must not stand for it. */
+/** A broker that fails by itself gets no result at first, and an earlier result would be mistaken for its own. */
 export function hasFencingAfter(
   endMs: number | null,
   events: readonly Pick<JournalEvent, 'entry' | 'monotonicMs'>[],
