@@ -183,7 +183,7 @@ export function agrees(
   if (missing.length + underReplicated === 0) return headline.endsWith(' up, and every replica is in sync.');
   const named = [...headline.matchAll(/broker (\d+) is/gi)].map(([, id]) => Number(id));
   const [, count = 0, problem] =
-    /(\d+) (?:internal |hidden )?partitions? (refuse|ha(?:s|ve) fewer)/.exec(headline) ?? [];
+    /(\d+) (?:internal |hidden )?partitions? of .+? (refuse|ha(?:s|ve) fewer)/.exec(headline) ?? [];
   const isCounted =
     Number(count) === (belowMinimum > 0 ? own.belowMinimum || belowMinimum : own.underReplicated || underReplicated);
   return String(named) === String(missing) && isCounted && (problem === 'refuse') === belowMinimum > 0;
