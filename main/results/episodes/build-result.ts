@@ -35,7 +35,7 @@ export function buildFailureResult(
   const harm = compareWithLogs(scope, sources, isFinal);
   const isAlwaysReported = isRequested || isCausedByUser(episode, sources) || areRecordsAtRisk(episode, harm, sources);
   const isReassignment = isCausedByReassignment(episode, sources);
-  if (!isAlwaysReported && !isReassignment && !hasHungBroker(episode, sources)) return null;
+  if (!isAlwaysReported && !isReassignment && !hasHungBroker(scope, sources)) return null;
 
   const evidence = gatherEvidence(scope, sources, harm);
   const { clients, claims } = arrangeClaims(evidence, makeEpisodeClaims(evidence));
@@ -79,7 +79,9 @@ function isCausedByUser({ failures }: Episode, { state, drillSteps }: ResultSour
   });
 }
 
-function hasHungBroker({ failures }: Episode, { drillSteps }: ResultSources): boolean {
+/** A session that expired while the computer slept does not show that its broker hung. */
+function hasHungBroker({ episode: { failures }, unmeasured }: EpisodeScope, { drillSteps }: ResultSources): boolean {
+  if (unmeasured.length > 0) return false;
   return (
     failures.some(({ kind }) => kind === 'unresponsive') &&
     !failures.some(({ atMs }) => isDuringDrill(drillSteps, atMs))
