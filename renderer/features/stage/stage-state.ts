@@ -98,6 +98,7 @@ export type StageProducer = ClientHarms & {
     | 'lastBlockedMs'
     | 'isLastBlockMaximum'
     | 'isLastBlockMinimum'
+    | 'isBlockAssumed'
     | 'partitions'
   >;
 };
