@@ -184,11 +184,11 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /**
-   * Rewrites leader-epoch-checkpoint if it differs from the epochs found by recovery. Stored epochs without records
-   * remain until `prepareForAppend`, because every start discards them.
+   * Rewrites leader-epoch-checkpoint if it differs from the epochs found by recovery. An epoch that began at the log's
+   * end remains until `prepareForAppend`, because every start discards it.
    */
   correctEpochs(entries: readonly EpochEntry[], logEndOffset: number): void {
-    const withRecords = this.#storedEpochs?.filter(({ startOffset }) => startOffset < logEndOffset) ?? null;
+    const withRecords = this.#storedEpochs?.filter(({ startOffset }) => startOffset !== logEndOffset) ?? null;
     if (!isSame(entries, withRecords)) this.writeEpochs(entries);
   }
 
