@@ -1,25 +1,26 @@
 // The claims that results consist of. Live results and drills store them, and every sentence about a client's losses or
 // pauses is derived from one. `results/claims` makes them and words them.
 
-import * as v from 'valibot';
-import { clientKinds, measureTable, type MeasureName } from './measures.ts';
+import type { Interval } from '../core/interval.ts';
+import type { clientKinds, MeasureName } from './measures.ts';
 
-const subjectSchema = v.variant('kind', [
-  /** A live producer is named by its client id, and its claims cover all processes with that id. */
-  v.object({ kind: v.picklist([...clientKinds, 'demo']), name: v.string() }),
+/** A live producer is named by its client id, and its claims cover all processes with that id. */
+export type ClientSubject = { readonly kind: (typeof clientKinds)[number] | 'demo'; readonly name: string };
+
+export type ClaimSubject =
+  | ClientSubject
   /** All producers together, including those that no receipt names. */
-  v.object({ kind: v.literal('producers') }),
-  v.object({ kind: v.literal('quorum') }),
-  v.object({
-    kind: v.literal('partitions'),
-    count: v.number(),
-    /** The first few of their topics. */
-    topics: v.array(v.string()),
-    topicCount: v.number(),
-    /** Whether any client was using those topics. */
-    areUsed: v.boolean(),
-  }),
-]);
+  | { readonly kind: 'producers' }
+  | { readonly kind: 'quorum' }
+  | {
+      readonly kind: 'partitions';
+      readonly count: number;
+      /** The first few of their topics. */
+      readonly topics: readonly string[];
+      readonly topicCount: number;
+      /** Whether any client was using those topics. */
+      readonly areUsed: boolean;
+    };
 
 /**
  * The reasons why an observer can have missed part of a figure:
@@ -35,7 +36,7 @@ const subjectSchema = v.variant('kind', [
  * - `suspended`: the computer slept
  * - `overLimit`: there was more than Highwater follows
  */
-const blindSpots = [
+export const blindSpots = [
   'notObserved',
   'inProgress',
   'notResumed',
@@ -54,43 +55,35 @@ const blindSpots = [
  * also reports an `ownWait` without a known obstacle, and `slowResponses` that kept arriving. A loss is caused by
  * `lostStorage`, an `uncleanElection`, or a record that was `unreplicated`. The last three kinds prolong an outage.
  */
-const causeSchema = v.variant('kind', [
-  v.object({ kind: v.literal('error'), error: v.string() }),
-  v.object({
-    kind: v.picklist([
-      'heldRequest',
-      'unusableLeader',
-      'ownWait',
-      'slowResponses',
-      'retry',
-      'lostStorage',
-      'uncleanElection',
-      'unreplicated',
-      'noQuorum',
-      'noInSyncReplica',
-      'leaderUnreachable',
-    ]),
-  }),
-]);
+export const plainCauseKinds = [
+  'heldRequest',
+  'unusableLeader',
+  'ownWait',
+  'slowResponses',
+  'retry',
+  'lostStorage',
+  'uncleanElection',
+  'unreplicated',
+  'noQuorum',
+  'noInSyncReplica',
+  'leaderUnreachable',
+] as const;
+
+export type ClaimCause =
+  | { readonly kind: 'error'; readonly error: string }
+  | { readonly kind: (typeof plainCauseKinds)[number] };
 
 /** Brokers see which records they rejected, whereas a drill's `failed` also counts those that expired in the client. */
 export type ClaimMeasure = MeasureName | 'rejected';
 
-export const isClaimMeasure = (name: unknown): name is ClaimMeasure =>
-  name === 'rejected' || (typeof name === 'string' && measureTable.has(name));
-
-export const claimSchema = v.object({
-  subject: subjectSchema,
-  measure: v.custom<ClaimMeasure>(isClaimMeasure),
+export type Claim = {
+  readonly subject: ClaimSubject;
+  readonly measure: ClaimMeasure;
   /** Invariant: there is an upper bound if, and only if, the coverage is complete. */
-  bounds: v.object({ least: v.number(), most: v.nullable(v.number()) }),
-  coverage: v.picklist(['complete', ...blindSpots]),
+  readonly bounds: Interval;
+  readonly coverage: 'complete' | BlindSpot;
   /** Null if nothing happened, or if the cause is unknown. */
-  cause: v.nullable(causeSchema),
-});
+  readonly cause: ClaimCause | null;
+};
 
-export type Claim = Readonly<v.InferOutput<typeof claimSchema>>;
-export type ClaimSubject = Claim['subject'];
-export type ClientSubject = Extract<ClaimSubject, { name: string }>;
-export type ClaimCause = NonNullable<Claim['cause']>;
 export type BlindSpot = (typeof blindSpots)[number];

@@ -3,14 +3,14 @@
 import * as v from 'valibot';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
-import { claimSchema, type Claim } from '../contract/claims.ts';
+import { claimSchema, intervalSchema as interval } from '../contract/claim-schema.ts';
+import type { Claim } from '../contract/claims.ts';
 import type { ClientResult, FailureResultView, StoredResult } from '../contract/episode-views.ts';
 import { listResults, resultsMax, toPublicRow } from '../contract/stored-results.ts';
 import { atLeast, unknown, type Interval } from '../core/interval.ts';
 import { DiskError } from '../runtime/runtime.ts';
 
 const figure = v.nullable(v.number());
-const interval = v.object({ least: v.number(), most: figure });
 const count = v.nullable(interval);
 const gapStart = { topic: v.string(), partition: figure, startMs: v.number(), usualIntervalMs: figure };
 const rowSchema = v.object({

@@ -1,0 +1,33 @@
+// Validates stored claims. Their types are in `claims.ts`, because the published types must not depend on valibot.
+
+import * as v from 'valibot';
+import { blindSpots, plainCauseKinds, type Claim, type ClaimMeasure } from './claims.ts';
+import { clientKinds, measureTable } from './measures.ts';
+
+export const intervalSchema = v.object({ least: v.number(), most: v.nullable(v.number()) });
+
+export const causeSchema = v.variant('kind', [
+  v.object({ kind: v.literal('error'), error: v.string() }),
+  v.object({ kind: v.picklist(plainCauseKinds) }),
+]);
+
+export const claimSchema: v.GenericSchema<Claim> = v.object({
+  subject: v.variant('kind', [
+    v.object({ kind: v.picklist([...clientKinds, 'demo']), name: v.string() }),
+    v.object({ kind: v.literal('producers') }),
+    v.object({ kind: v.literal('quorum') }),
+    v.object({
+      kind: v.literal('partitions'),
+      count: v.number(),
+      topics: v.array(v.string()),
+      topicCount: v.number(),
+      areUsed: v.boolean(),
+    }),
+  ]),
+  measure: v.custom<ClaimMeasure>(
+    (name) => name === 'rejected' || (typeof name === 'string' && measureTable.has(name)),
+  ),
+  bounds: intervalSchema,
+  coverage: v.picklist(['complete', ...blindSpots]),
+  cause: v.nullable(causeSchema),
+});
