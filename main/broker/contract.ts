@@ -430,6 +430,11 @@ export type ProducerConnection = {
   readonly connectedMs: number;
   readonly lastRequestMs: number;
   readonly isConnected: boolean;
+  /**
+   * The records since the previous report that were acknowledged as a retry, although the original batch lacks them.
+   * Absent if there were none. Apache Kafka does not report them.
+   */
+  readonly discardedRecords?: number | undefined;
 };
 
 /** The offsets at which a leader appended a client's records, and the response that the client got. */

@@ -2,16 +2,14 @@
 
 import * as v from 'valibot';
 import type { ProducerLibrary } from './producer-config-views.ts';
+import type { ProducerFix, ProducerOutcome } from './producer-fix.ts';
 import type { ProducerPresetView } from './producer-views.ts';
 
 /** A producer without a connection stays listed for this long after its last request. */
 export const disconnectedProducerListedMs = 15 * 60_000;
 
-/** The outcomes of a leader's failure, worst first. With `duplicates`, acknowledged records are kept. */
-export const producerOutcomes = ['loses', 'unknown', 'duplicates', 'keeps'] as const;
-
 export type ProducerVerdict = {
-  readonly outcome: (typeof producerOutcomes)[number];
+  readonly outcome: ProducerOutcome;
   readonly label: string;
   /** Complete sentences. */
   readonly reason: string;
@@ -28,6 +26,9 @@ export const checkedProducerSchema = v.object({
   topic: v.string(),
   acks: v.number(),
   isIdempotent: v.boolean(),
+  software: v.optional(v.nullable(v.string())),
+  /** The records that brokers acknowledged and discarded, because they reused sequence numbers. Absent if none did. */
+  discardedRecords: v.optional(v.number()),
 });
 export type CheckedProducer = v.InferOutput<typeof checkedProducerSchema>;
 
@@ -38,6 +39,10 @@ export type SeenProducer = CheckedProducer & {
   readonly software: string | null;
   readonly timeoutMs: number;
   readonly isConnected: boolean;
+  /** The wall-clock time of the first request with these settings. */
+  readonly firstSeenMs: number;
+  /** The number of short processes that ran one after another with these settings, or 1 if it is unknown. */
+  readonly runCount: number;
 };
 
 export const toProducerKey = ({ clientId, topic, acks, isIdempotent }: CheckedProducer, software = ''): string =>
@@ -50,11 +55,14 @@ export function isKeyOfClient(key: string, { clientId, topic }: Pick<CheckedProd
 
 export type ObservedProducer = SeenProducer & {
   readonly library: ProducerLibrary | null;
+  readonly libraryTitle: string | null;
+  /** Null if no setting of the producer improves the verdict. */
+  readonly fix: ProducerFix | null;
   /** The values for the topic's weakest partition, or null if they are unknown. */
   readonly replicas: number | null;
   readonly minInSyncReplicas: number | null;
   readonly verdict: ProducerVerdict;
-  /** The settings for a simulation. All but `observedSettingNames` are assumed to be Java's defaults. */
+  /** The settings for a simulation. All but `observedSettingNames` are assumed: the library's retries, and otherwise Java's defaults. */
   readonly preset: ProducerPresetView;
 };
 

@@ -28,3 +28,7 @@ export const retriesInSamePartition = (software: string | undefined): boolean =>
 /** Whether a library uses this client id if the application sets none, so that unrelated programs share it. */
 export const isDefaultClientId = (clientId: string): boolean =>
   /^(|rdkafka|kafkajs|kgo|sarama|console-producer|(kafka-python-|aiokafka-)?producer-\d+)$/.test(clientId);
+
+/** Whether a library may report its name only on its first connection, because it requests the API versions once. */
+export const namesOnlyFirstConnection = (software: string): boolean =>
+  /^(platformatic-kafka|kafka-python)$/.test(software);

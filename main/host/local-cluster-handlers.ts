@@ -241,7 +241,7 @@ export class LocalClusterHandlers {
 
   #listProducers(): readonly SeenProducer[] {
     const { runtime, supervisor } = this.#options;
-    return supervisor.view.producers.seen.list(runtime.clock.monotonicMs());
+    return supervisor.view.producers.seen.list(runtime.clock.monotonicMs(), runtime.clock.wallMs());
   }
 
   #controllerAddress(nodeId: number): { host: string; port: number } {

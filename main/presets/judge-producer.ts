@@ -1,6 +1,9 @@
 // Judges what a leader's failure does to a producer's records, from its requests and its topic together.
 
-import type { CheckedProducer, ProducerVerdict, SeenProducer } from '../contract/observed-producers.ts';
+import type { CheckedProducer, ProducerVerdict } from '../contract/observed-producers.ts';
+import { plural } from '../core/format.ts';
+import { fixProducer } from './fixes/fix-producer.ts';
+import { recognizeLibrary } from './fixes/library-table.ts';
 
 /** Null means unknown. */
 export type TopicDurability = {
@@ -16,12 +19,13 @@ const labels: Readonly<Record<ProducerVerdict['outcome'], string>> = {
   keeps: 'Keeps acknowledged records',
 };
 
-/** KafkaJS reuses the sequence numbers of a failed request, so a broker can take a new batch for a retry and drop it. */
-const kafkaJsCondition =
-  'This producer reports no library, so it may be KafkaJS, whose concurrent sends can lose and reorder records. Brokers cannot see that, so the verdict assumes one send at a time.';
-
 /** Returns the way in which a producer loses records on any topic, or null. */
-export function findProducerWeakness({ acks }: Pick<CheckedProducer, 'acks'>): string | null {
+export function findProducerWeakness({
+  acks,
+  discardedRecords,
+}: Pick<CheckedProducer, 'acks' | 'discardedRecords'>): string | null {
+  if (discardedRecords !== undefined)
+    return `The brokers acknowledged and discarded ${plural(discardedRecords, 'record')}, because the producer reused the sequence numbers of other records.`;
   if (acks === 0) return 'With acks=0, the producer does not learn that a write has failed.';
   return acks === 1 ? 'With acks=1, the leader acknowledges a record before any follower has it.' : null;
 }
@@ -33,23 +37,26 @@ function findTopicWeakness({ replicas, minInSyncReplicas, allowsUncleanElection 
   return allowsUncleanElection === true ? 'The topic allows a replica that lacks records to become its leader.' : null;
 }
 
-export function judgeProducer(
-  producer: Pick<SeenProducer, 'acks' | 'isIdempotent' | 'software'>,
-  topic: TopicDurability,
-): ProducerVerdict {
+export function judgeProducer(producer: Omit<CheckedProducer, 'topic'>, topic: TopicDurability): ProducerVerdict {
   const [own, ofTopic] = [findProducerWeakness(producer), findTopicWeakness(topic)];
+  const library = recognizeLibrary(producer);
   const conclude = (outcome: ProducerVerdict['outcome'], reason: string): ProducerVerdict => ({
     outcome,
     label: labels[outcome],
     reason,
-    condition: producer.isIdempotent && !producer.software ? kafkaJsCondition : null,
-    needsProducerFix: own !== null || !producer.isIdempotent,
+    condition: own === null ? (library.caveat ?? null) : null,
+    needsProducerFix: fixProducer(library, producer) !== null,
     needsTopicFix: ofTopic !== null,
   });
   if (own !== null || ofTopic !== null) return conclude('loses', [own ?? [], ofTopic ?? []].flat().join(' '));
   if (Object.values(topic).includes(null)) return conclude('unknown', 'The topic’s settings could not be read.');
   const kept = 'At least two replicas have each acknowledged record';
-  return producer.isIdempotent
-    ? conclude('keeps', `${kept}, and the brokers recognize a batch that is sent again.`)
-    : conclude('duplicates', `${kept}. Without idempotence, a retry can duplicate or reorder records.`);
+  const limit = library.idempotenceLimit === undefined ? '' : ` ${library.idempotenceLimit}`;
+  if (!producer.isIdempotent)
+    return conclude('duplicates', `${kept}. Without idempotence, a retry can duplicate or reorder records.${limit}`);
+  if (library.hasPassed) return conclude('keeps', `${kept}, and the brokers recognize a batch that is sent again.`);
+  return {
+    ...conclude('unknown', `The brokers saw acks=all and idempotence.${limit}`),
+    label: 'Depends on the library',
+  };
 }

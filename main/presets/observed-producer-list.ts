@@ -4,26 +4,22 @@ import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { readSettings } from '../cluster/shape/read-topics.ts';
 import { MissingClusterDataCollector } from '../cluster/shape/shape-gaps.ts';
 import type { ConfigValues } from '../contract/cluster-shape.ts';
-import { producerOutcomes, type ObservedProducer, type SeenProducer } from '../contract/observed-producers.ts';
-import type { ProducerLibrary } from '../contract/producer-config-views.ts';
+import type { ObservedProducer, SeenProducer } from '../contract/observed-producers.ts';
+import { producerOutcomes } from '../contract/producer-fix.ts';
 import type { PartitionView } from '../contract/views.ts';
 import { isBooleanSettingTrue } from '../core/boolean-setting.ts';
 import { groupBy } from '../core/group-by.ts';
 import { waitAtMost } from '../runtime/pause.ts';
 import type { Clock } from '../runtime/runtime.ts';
+import { fixProducer } from './fixes/fix-producer.ts';
+import { recognizeLibrary } from './fixes/library-table.ts';
 import { judgeProducer, type TopicDurability } from './judge-producer.ts';
 import { toPresetView } from './preset-catalog.ts';
+import { findDefaultRetries } from './producer-config/producer-config.ts';
 import { kafkaDefaults } from './producer-presets.ts';
 
 /** A frozen broker must not hold up the list. The settings are then unknown, and the next request goes elsewhere. */
 const settingsWaitMs = 2000;
-const librariesBySoftware: readonly (readonly [RegExp, ProducerLibrary])[] = [
-  [/^apache-kafka-java$/, 'java'],
-  [/rdkafka|^confluent-kafka/, 'librdkafka'],
-  [/^kafka-python/, 'kafka-python'],
-  [/^sarama/, 'sarama'],
-  [/^kgo$/, 'franz-go'],
-];
 
 export async function listObservedProducers(
   { client, clock }: { readonly client: ClusterClient; readonly clock: Clock },
@@ -58,20 +54,23 @@ function findDurability(partitions: readonly PartitionView[], settings: ConfigVa
 function describeProducer(seen: SeenProducer, topic: TopicDurability): ObservedProducer {
   const verdict = judgeProducer(seen, topic);
   const acks = seen.acks === 0 ? 0 : seen.acks === 1 ? 1 : 'all';
-  const reported = librariesBySoftware.find(([pattern]) => pattern.test(seen.software ?? ''))?.[1];
+  const library = recognizeLibrary(seen);
+  const retries = findDefaultRetries(library.defaults ?? 'java');
   return {
     ...seen,
-    library: reported ?? (seen.clientId === 'kafkajs' ? 'kafkajs' : null),
+    library: library.defaults,
+    libraryTitle: library.title ?? seen.software,
+    fix: fixProducer(library, seen),
     replicas: topic.replicas,
     minInSyncReplicas: topic.minInSyncReplicas,
     verdict,
     preset: toPresetView({
       name: 'observed',
       title: seen.clientId,
-      isSafe: !verdict.needsProducerFix,
+      isSafe: library.hasPassed && !verdict.needsProducerFix,
       summary: verdict.reason,
       origin: 'saved',
-      settings: { ...kafkaDefaults, acks, enableIdempotence: seen.isIdempotent && acks === 'all' },
+      settings: { ...kafkaDefaults, ...retries, acks, enableIdempotence: seen.isIdempotent && acks === 'all' },
     }),
   };
 }

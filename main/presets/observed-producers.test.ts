@@ -15,7 +15,7 @@ function setUp(clientId = 'shop') {
   };
   const list = (nowMs: number) => {
     seen.add(1, { ...report, isConnected: true, connections: connections.take() });
-    return seen.list(nowMs).map(({ acks, isConnected }) => [acks, isConnected]);
+    return seen.list(nowMs, nowMs).map(({ acks, isConnected }) => [acks, isConnected]);
   };
   return { unsafe: connect(1), safe: connect(-1), list };
 }
@@ -60,12 +60,5 @@ test.each([
   [-1, true, { minInSyncReplicas: null }, 'unknown'],
 ])('acks=%i with idempotence %s on a topic with %j has the outcome “%s”', (acks, isIdempotent, changes, outcome) => {
   const topic = { replicas: 3, minInSyncReplicas: 2, allowsUncleanElection: false, ...changes };
-  expect(judgeProducer({ acks, isIdempotent, software: 'kgo' }, topic).outcome).toBe(outcome);
-});
-
-test('the verdict of an idempotent producer has a condition unless the producer reports its library', () => {
-  const topic = { replicas: 3, minInSyncReplicas: 2, allowsUncleanElection: false };
-  const judge = (software: string | null) => judgeProducer({ acks: -1, isIdempotent: true, software }, topic);
-  expect(judge(null).condition).toMatch(/may be KafkaJS.*lose and reorder/);
-  expect(judge('apache-kafka-java').condition).toBeNull();
+  expect(judgeProducer({ acks, isIdempotent, clientId: 'shop', software: 'kgo' }, topic).outcome).toBe(outcome);
 });

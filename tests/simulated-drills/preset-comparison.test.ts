@@ -10,15 +10,18 @@ import { findLanguage, markCode } from '../../renderer/features/presets/marked-c
 import { generateProducerSnippet, snippetLanguages } from '../../renderer/features/settings/client-snippets.ts';
 
 const preset = (name: string) => toPresetView(new PresetCatalog(null).find(name));
-const requests = { acks: 1, isIdempotent: false, software: null };
+const requests = { clientId: 'billing', acks: 1, isIdempotent: false, software: null };
 const weakTopic = { replicas: 3, minInSyncReplicas: 1 };
 const producer: ObservedProducer = {
   ...requests,
   ...weakTopic,
   key: 'billing',
-  clientId: 'billing',
   topic: 'invoices',
   library: null,
+  libraryTitle: null,
+  fix: null,
+  firstSeenMs: 0,
+  runCount: 1,
   timeoutMs: 30_000,
   isConnected: true,
   verdict: judgeProducer(requests, { ...weakTopic, allowsUncleanElection: false }),

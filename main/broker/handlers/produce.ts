@@ -163,6 +163,9 @@ function toResponse(
     partitionResponses: parts.map(({ index, outcome }) => {
       const { errorCode, errorMessage, baseOffset, logAppendTimeMs, logStartOffset, recordErrors } = outcome;
       const row = { index, errorCode, errorMessage, baseOffset, logAppendTimeMs, logStartOffset, recordErrors };
+      const { discardedRecords } = outcome;
+      // The codec ignores this field. Only the observer of responses reads it.
+      if (discardedRecords && errorCode === ErrorCode.NONE) return { discardedRecords, ...row };
       if (apiVersion < leaderHintVersionMin || outcome.errorCode !== ErrorCode.NOT_LEADER_OR_FOLLOWER) return row;
       hints ??= new LeaderHints(replicas, listenerName);
       const id = topicId === zeroTopicId ? zeroTopicId : toTopicId(topicId);

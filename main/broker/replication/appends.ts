@@ -12,6 +12,7 @@ import { DiskError, type Clock } from '../../runtime/runtime.ts';
 import type { HighWatermarkWaiter } from './commit-waits.ts';
 import { ReplicationError } from './contract.ts';
 import type { Deadline, DeadlineQueue } from './deadlines.ts';
+import { countDiscardedRecords } from './false-retries.ts';
 import type { Partition } from './partition.ts';
 
 export type PartitionAppendRequest = {
@@ -30,6 +31,8 @@ export type AppendOutcome = {
   logAppendTimeMs: number;
   logStartOffset: number;
   recordErrors: readonly { readonly batchIndex: number; readonly batchIndexErrorMessage: string }[];
+  /** The records of a supposed retry that the original batch lacks. This is reported, and is not sent to the client. */
+  discardedRecords?: number | null;
 };
 
 export type AppendOptions = {
@@ -115,6 +118,7 @@ export class LeaderAppender {
         logStartOffset: result.logStartOffset,
         recordErrors: noRecordErrors,
       };
+      if (result.isDuplicate) row.discardedRecords = countDiscardedRecords(partition.log, result.firstOffset, records);
       return { row, endOffset: result.lastOffset + 1 };
     } catch (error) {
       const row = this.handleAppendError(partition, error);

@@ -11,7 +11,7 @@ export class ProducerConnections {
   readonly #entries = new Map<ResponsePath, Entry[]>();
   #nextId = 0;
 
-  add(settings: Settings, path: ResponsePath, receivedMs: number): ProducerConnection {
+  add(settings: Settings, path: ResponsePath, receivedMs: number): Entry {
     const entries = this.#entries.get(path) ?? [];
     let entry = entries.find(({ acks }) => acks === settings.acks);
     if (entry === undefined) {
@@ -34,7 +34,9 @@ export class ProducerConnections {
   take(): readonly ProducerConnection[] {
     return [...this.#entries].flatMap(([path, entries]) => {
       if (!path.isOpen) this.#entries.delete(path);
-      return entries.map((entry) => ({ ...entry, isConnected: path.isOpen }));
+      const reported = entries.map((entry) => ({ ...entry, isConnected: path.isOpen }));
+      for (const entry of entries) entry.discardedRecords &&= undefined;
+      return reported;
     });
   }
 }

@@ -61,7 +61,7 @@ type Traffic = {
 /** One partition's batch in a request. `errorCode` is null until the response has been written. */
 type Write = {
   readonly traffic: Traffic;
-  readonly connection: ProducerConnection;
+  readonly connection: Mutable<ProducerConnection>;
   readonly partition: number;
   readonly state: PartitionTraffic;
   readonly batch: RecordBatch | null;
@@ -292,13 +292,16 @@ export class ProducerTraffic implements ResponseObserver {
     let next = 0;
     for (const { name = '', topicId = '', partitionResponses = [] } of response?.responses ?? []) {
       const topic = name === '' ? this.#topicNameOf(topicId) : name;
-      for (const { index = 0, errorCode = ErrorCode.NONE, baseOffset = -1 } of partitionResponses) {
+      for (const row of partitionResponses) {
+        const { index = 0, errorCode = ErrorCode.NONE, baseOffset = -1 } = row;
         const isMatch = (each: Write | undefined): boolean => each?.partition === index && each.traffic.topic === topic;
         // A response usually lists the partitions in the order of the request.
         const write = isMatch(writes[next]) ? writes[next++] : writes.find(isMatch);
         if (write === undefined) continue;
         write.errorCode = errorCode;
         write.baseOffset = baseOffset;
+        if ('discardedRecords' in row && typeof row.discardedRecords === 'number')
+          write.connection.discardedRecords = (write.connection.discardedRecords ?? 0) + row.discardedRecords;
       }
     }
     exchange.endBytes = path.writtenBytes;

@@ -3,73 +3,161 @@
 import type { ProducerConnection, ProducerReport } from '../../broker/contract.ts';
 import { disconnectedProducerListedMs, toProducerKey, type SeenProducer } from '../../contract/observed-producers.ts';
 import { maxRememberedProducers } from '../../contract/producer-views.ts';
-import { isDefaultClientId } from '../../core/client-libraries.ts';
+import { isDefaultClientId, namesOnlyFirstConnection } from '../../core/client-libraries.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 import { isHighwaterClientId } from '../../core/own-clients.ts';
+import { setBounded } from '../../core/set-bounded.ts';
 
-type Entry = Omit<ProducerConnection, 'id' | 'producerId'> &
-  Pick<SeenProducer, 'key' | 'clientId' | 'topic' | 'isIdempotent'>;
+/** The connections that are taken to belong to one process. */
+type Run = { readonly startMs: number; readonly producerId: number | null; readonly brokerIds: Set<number> };
+
+type Entry = Pick<SeenProducer, 'clientId' | 'topic' | 'acks' | 'isIdempotent'> & {
+  readonly software: string | undefined;
+  timeoutMs: number;
+  readonly firstRequestMs: number;
+  /** The same moment on the wall clock. It is converted once, so that every listing has the same value. */
+  firstSeenMs?: number;
+  /** The first request of the newest connection. */
+  connectedMs: number;
+  lastRequestMs: number;
+  /** The brokers to which the producer has an open connection. */
+  readonly brokerIds: Set<number>;
+  /** Whether a broker has reported the end of the last connection, which a broker that fails does not do. */
+  hasExited: boolean;
+  run: Run;
+  runCount: number;
+  discarded: { readonly records: number; readonly atMs: number };
+};
+
+/** A restart can look like a reconnection, so it is counted only after a run that was this short. */
+const shortRunMsMax = 10_000;
+/** The first requests of one process reach its brokers within this time. */
+const connectionSpreadMs = 100;
 
 export class SeenProducers {
   /** Ordered by the latest report, so that the first entry is the one to drop. */
   readonly #entries = new Map<string, Entry>();
-  /** The keys of the producers that are connected to each broker. */
-  readonly #connected = new Map<number, Set<string>>();
+  /** The library of each client id whose other connections do not report it. */
+  readonly #softwareByClientId = new Map<string, string>();
 
   add(brokerId: number, { clientId, topic, connections }: ProducerReport): void {
     if (isHighwaterClientId(clientId) || isInternalTopic(topic)) return;
-    const connected = this.#connected.get(brokerId) ?? new Set();
-    this.#connected.set(brokerId, connected);
     // A producer is connected if any of its connections is open, so the open ones are applied last.
     const closedFirst = connections.toSorted((one, other) => Number(one.isConnected) - Number(other.isConnected));
-    for (const { id: _id, producerId, ...connection } of closedFirst) {
-      const variant = { ...connection, isIdempotent: producerId !== null };
-      const key = toProducerKey({ ...variant, clientId, topic }, variant.software);
-      const known = this.#entries.get(key) ?? variant;
-      const connectedMs = Math.max(known.connectedMs, variant.connectedMs);
-      const lastRequestMs = Math.max(known.lastRequestMs, variant.lastRequestMs);
-      this.#entries.delete(key);
-      this.#entries.set(key, { ...variant, key, clientId, topic, connectedMs, lastRequestMs });
-      if (variant.isConnected) connected.add(key);
-      else connected.delete(key);
-      const [oldest = key] = this.#entries.keys();
-      if (this.#entries.size > maxRememberedProducers) this.#forget(oldest);
-    }
+    for (const connection of closedFirst) update(this.#entryOf(clientId, topic, connection), brokerId, connection);
   }
 
   /** A killed broker never reports the end of its connections. */
   keepConnectionsOf(isReachable: (brokerId: number) => boolean): void {
-    for (const brokerId of this.#connected.keys()) if (!isReachable(brokerId)) this.#connected.delete(brokerId);
+    for (const { brokerIds } of this.#entries.values())
+      for (const brokerId of brokerIds) if (!isReachable(brokerId)) brokerIds.delete(brokerId);
   }
 
   forgetTopic(topic: string): void {
-    for (const entry of this.#entries.values()) if (entry.topic === topic) this.#forget(entry.key);
+    for (const [key, entry] of this.#entries) if (entry.topic === topic) this.#entries.delete(key);
   }
 
-  /**
-   * A producer is taken to have restarted with other settings if a namesake connected after its last request. That does
-   * not hold for a library's default client id, which unrelated programs share.
-   */
-  list(nowMs: number): readonly SeenProducer[] {
-    const connected = new Set([...this.#connected.values()].flatMap((keys) => [...keys]));
-    const groups = groupBy(
-      [...this.#entries.values()],
-      ({ topic, clientId, software }) => `${topic} ${software} ${clientId}`,
-    );
-    return [...groups.values()].flatMap((namesakes) =>
-      namesakes.flatMap(({ connectedMs: _, lastRequestMs, software = null, ...entry }) => {
-        const isConnected = connected.has(entry.key);
-        const isReplaced =
-          !isDefaultClientId(entry.clientId) && namesakes.some(({ connectedMs }) => connectedMs > lastRequestMs);
-        const isListed = isConnected || (!isReplaced && nowMs - lastRequestMs < disconnectedProducerListedMs);
-        return isListed ? { ...entry, software, isConnected } : [];
-      }),
-    );
+  /** `nowMs` is on the clock of the reports, and `wallMs` is the same moment on the wall clock. */
+  list(nowMs: number, wallMs: number): readonly SeenProducer[] {
+    return [...groupBy([...this.#entries.values()], toClientName).values()]
+      .flatMap((namesakes) => namesakes.filter((entry) => isListed(entry, namesakes, nowMs)))
+      .map((entry) => {
+        const { clientId, topic, acks, isIdempotent, timeoutMs, runCount, discarded } = entry;
+        entry.firstSeenMs ??= Math.round(wallMs - (nowMs - entry.firstRequestMs));
+        return {
+          key: toProducerKey(entry, entry.software),
+          clientId,
+          topic,
+          acks,
+          isIdempotent,
+          software: entry.software ?? this.#softwareByClientId.get(clientId) ?? null,
+          timeoutMs,
+          isConnected: entry.brokerIds.size > 0,
+          firstSeenMs: entry.firstSeenMs,
+          runCount,
+          ...(nowMs - discarded.atMs < disconnectedProducerListedMs && { discardedRecords: discarded.records }),
+        };
+      });
   }
 
-  #forget(key: string): void {
+  #entryOf(clientId: string, topic: string, connection: ProducerConnection): Entry {
+    const { acks, producerId, connectedMs, lastRequestMs, timeoutMs } = connection;
+    let { software } = connection;
+    if (software !== undefined && namesOnlyFirstConnection(software)) {
+      setBounded(this.#softwareByClientId, clientId, software, maxRememberedProducers);
+      software = undefined;
+    }
+    const isIdempotent = producerId !== null;
+    const key = toProducerKey({ clientId, topic, acks, isIdempotent }, software);
+    const entry = this.#findContinued(key, connection) ?? {
+      clientId,
+      topic,
+      acks,
+      isIdempotent,
+      software,
+      timeoutMs,
+      firstRequestMs: connectedMs,
+      connectedMs,
+      lastRequestMs,
+      brokerIds: new Set(),
+      hasExited: false,
+      run: { startMs: connectedMs, producerId, brokerIds: new Set() },
+      runCount: 1,
+      discarded: { records: 0, atMs: -Infinity },
+    };
     this.#entries.delete(key);
-    for (const keys of this.#connected.values()) keys.delete(key);
+    setBounded(this.#entries, key, entry, maxRememberedProducers);
+    return entry;
   }
+
+  /** A producer that returns to earlier settings, or after it has left the list, starts with a new entry. */
+  #findContinued(key: string, { connectedMs }: ProducerConnection): Entry | undefined {
+    const entry = this.#entries.get(key);
+    if (entry === undefined || !entry.hasExited || connectedMs <= entry.lastRequestMs) return entry;
+    const namesakes = [...this.#entries.values()].filter(
+      (each) => each.clientId === entry.clientId && toClientName(each) === toClientName(entry),
+    );
+    return isListed(entry, namesakes, connectedMs) ? entry : undefined;
+  }
+}
+
+const toClientName = ({ topic, clientId, software }: Entry): string => `${topic} ${software} ${clientId}`;
+
+/**
+ * A producer is taken to have restarted with other settings if a namesake connected after its last request. That does
+ * not hold for a library's default client id, which unrelated programs share.
+ */
+function isListed({ clientId, brokerIds, lastRequestMs }: Entry, namesakes: readonly Entry[], nowMs: number): boolean {
+  if (brokerIds.size > 0) return true;
+  const isReplaced = !isDefaultClientId(clientId) && namesakes.some(({ connectedMs }) => connectedMs > lastRequestMs);
+  return !isReplaced && nowMs - lastRequestMs < disconnectedProducerListedMs;
+}
+
+function update(entry: Entry, brokerId: number, connection: ProducerConnection): void {
+  const { connectedMs, lastRequestMs, producerId, discardedRecords } = connection;
+  if (startsRun(entry, brokerId, connection)) {
+    entry.run = { startMs: connectedMs, producerId, brokerIds: new Set() };
+    entry.runCount += 1;
+  }
+  entry.run.brokerIds.add(brokerId);
+  entry.timeoutMs = connection.timeoutMs;
+  entry.connectedMs = Math.max(entry.connectedMs, connectedMs);
+  entry.lastRequestMs = Math.max(entry.lastRequestMs, lastRequestMs);
+  if (connection.isConnected) entry.brokerIds.add(brokerId);
+  else entry.brokerIds.delete(brokerId);
+  entry.hasExited = entry.brokerIds.size === 0;
+  if (discardedRecords !== undefined)
+    entry.discarded = { records: entry.discarded.records + discardedRecords, atMs: lastRequestMs };
+}
+
+function startsRun(
+  { run, hasExited, lastRequestMs }: Entry,
+  brokerId: number,
+  connection: ProducerConnection,
+): boolean {
+  const gapMs = connection.connectedMs - lastRequestMs;
+  if (!hasExited || gapMs <= 0 || lastRequestMs - run.startMs > shortRunMsMax) return false;
+  if (connection.producerId !== null) return connection.producerId !== run.producerId;
+  return run.brokerIds.has(brokerId) || gapMs > connectionSpreadMs;
 }

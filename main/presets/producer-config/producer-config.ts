@@ -380,6 +380,15 @@ function toProducerSettings(name: ProducerLibrary, values: SettingValues): Produ
   };
 }
 
+/** Returns how often and how quickly a library retries by default, as settings of Highwater's own producer. */
+export function findDefaultRetries(
+  name: ProducerLibrary,
+): Pick<ProducerSettings, 'retries' | 'retryBackoffMs' | 'retryBackoffMaxMs'> {
+  const { values } = resolveSettings(libraries[name], new Map(), []);
+  const { retries, retryBackoffMs, retryBackoffMaxMs } = toProducerSettings(name, values);
+  return { retries, retryBackoffMs, retryBackoffMaxMs };
+}
+
 /** Writes settings as a Java properties file, as a starting point for the user's own configuration. */
 export function formatProducerSettings(settings: ProducerSettings): string {
   const values = new Map(Object.entries(settings));

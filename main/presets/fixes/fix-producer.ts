@@ -1,0 +1,69 @@
+// Finds the smallest fix for a producer of which only acks and idempotence are known. It never changes a partitioner or
+// a codec, because that would move keys or stop consumers.
+
+import type { SeenProducer } from '../../contract/observed-producers.ts';
+import type { FixCode, FixLine, ProducerFix } from '../../contract/producer-fix.ts';
+import type { Dialect } from './dialects.ts';
+import { clientLibraries, type ClientLibrary } from './library-table.ts';
+
+type Settings = Pick<SeenProducer, 'acks' | 'isIdempotent' | 'discardedRecords'>;
+
+const add = (text: string): FixLine => ({ change: 'add', text });
+const remove = (text: string): FixLine => ({ change: 'remove', text });
+
+/** Returns null if no setting of the producer improves its verdict. */
+export function fixProducer(library: ClientLibrary, settings: Settings): ProducerFix | null {
+  // Idempotence that the user chose stays on, unless the brokers have seen it lose records.
+  const isIdempotent = settings.isIdempotent ? settings.discardedRecords === undefined : library.hasPassed;
+  const changesAcks = settings.acks !== -1;
+  if (!changesAcks && isIdempotent === settings.isIdempotent) return null;
+  const write = (dialect: Dialect): FixCode => writeCode(library, dialect, settings, isIdempotent);
+  const [likeliest, ...others] = library.dialects;
+  const effect = changesAcks
+    ? 'Each write waits for the in-sync followers, and fails if there are too few.'
+    : isIdempotent
+      ? 'The brokers store a retried batch only once.'
+      : 'The brokers store every batch, so a retry can duplicate records.';
+  return {
+    codes: [write(likeliest), ...others.map(write).filter(({ lines }) => lines.length > 0)],
+    effect: `${effect} Keys stay in their partitions.`,
+    isIdempotent,
+    outcome: !isIdempotent ? 'duplicates' : library.hasPassed ? 'keeps' : 'unknown',
+  };
+}
+
+function writeCode(library: ClientLibrary, dialect: Dialect, settings: Settings, isIdempotent: boolean): FixCode {
+  const { title, comment, acks } = dialect;
+  const turnsOn = isIdempotent && !settings.isIdempotent;
+  const turnsOff = !isIdempotent && settings.isIdempotent;
+  const acksLines =
+    settings.acks === -1 ? [] : [remove(acks[settings.acks === 0 ? 0 : 1]), ...acks.all.split('\n').map(add)];
+  const idempotenceLines = turnsOn || turnsOff ? switchIdempotence(dialect, isIdempotent) : [];
+  const lines = [...acksLines, ...idempotenceLines];
+  const added = lines.filter(({ change }) => change === 'add').map(({ text }) => text);
+  const removed = lines.filter(({ change }) => change === 'remove').map(({ text }) => `Remove: ${text}`);
+  const comments = comment !== null ? removed.map((text) => `${comment} ${text}`) : added.length > 0 ? [] : removed;
+  // A user who chooses the code of one library needs the notes on that library, and not those on an unknown one.
+  const chosen =
+    library.title === null ? (Object.values(clientLibraries).find((each) => each.title === title) ?? library) : library;
+  const notes = [
+    dialect.note,
+    turnsOn ? chosen.conflicts : chosen.idempotenceLimit,
+    turnsOff
+      ? 'Transactions need idempotence. If you use them, keep it, and await each send before the next.'
+      : undefined,
+    chosen.caveat,
+  ];
+  return {
+    title,
+    lines,
+    settingCount: Math.min(acksLines.length, 1) + idempotenceLines.length,
+    copyText: [...comments, ...added].join('\n'),
+    notes: notes.filter((note) => note !== undefined),
+  };
+}
+
+function switchIdempotence({ idempotence, optOut }: Dialect, isOn: boolean): readonly FixLine[] {
+  if (optOut !== undefined) return [isOn ? remove(optOut) : add(optOut)];
+  return isOn ? idempotence.map(add) : idempotence.slice(0, 1).map(remove);
+}
