@@ -33,7 +33,7 @@ const controllersOption = valueOption(
 const upOptions = {
   file: valueOption('FILE', 'a project file (highwater.yaml) with settings, topics, schemas, seeds, users and ACLs'),
   yes: flagOption(
-    "lets the project file use paths outside its repository, or take over another project's cluster, and lets the app shorten a retention",
+    "lets the project file reach outside its cluster, or take over another project's cluster, and lets the app shorten a retention",
   ),
   brokers: valueOption('N', 'number of brokers (default 3)'),
   controllers: controllersOption,
@@ -386,6 +386,7 @@ export const commands = {
         'explore: saves the reported sequences and the fix as drills, in a new or empty directory',
       ),
       level: valueOption('first|basic|advanced', 'incident: picks an incident of this level'),
+      yes: flagOption('does not ask before a drill file runs programs or uses paths outside its cluster'),
       incidents: flagOption('list: lists the incidents instead, including the answers'),
       details: flagOption(
         'run, incident: also prints every figure, election and note, and the ids of affected records',

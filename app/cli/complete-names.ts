@@ -10,7 +10,7 @@ import { withCluster } from './open-cluster.ts';
 import { parseArguments, type ParsedArguments } from './parse-options.ts';
 import { listSubjects } from '../../main/records/record-schema-id-validator.ts';
 import { listSavedClusters } from './target/saved-clusters.ts';
-import { selectTarget } from './target/select-target.ts';
+import { reviewTarget, selectTarget } from './target/select-target.ts';
 
 /**
  * The time limit for fetching names from the cluster. It is short because the user's shell is blocked during
@@ -55,6 +55,8 @@ async function fetchCandidateNames([name, ...args]: string[]): Promise<readonly 
   const kind = option?.type === 'string' ? option.placeholder : nextOperand(command, parsed);
   if (kind !== 'TOPIC' && kind !== 'GROUP' && kind !== 'SUBJECT') return [];
   const target = selectTarget(parsed, 'cert-key' in command.options ? 'cert-key' : 'key');
+  // A completion can neither ask nor warn.
+  if ((reviewTarget(target)?.risks.length ?? 0) > 0) return [];
   return withCluster(target, { readOnly: true, needsView: kind !== 'SUBJECT' }, async ({ client }) => {
     if (kind === 'SUBJECT') return listSubjects(client.request);
     const { view } = await client.request('cluster.snapshot', {});

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { commands } from './command-table.ts';
-import { confirmOnTerminal, confirmOutsidePaths } from './confirm-project.ts';
+import { confirmOnTerminal } from './confirm-risks.ts';
 import { parseEngineOptions } from './engine-options.ts';
 import { resolveDataDir } from './options.ts';
 import { parseArguments } from './parse-options.ts';
@@ -51,18 +51,19 @@ describe('paths', () => {
     const file = write('shop/highwater.yaml', seeded('../outside/private.txt'));
     const text = `topic copy publishes ${join(root, 'outside', 'private.txt')}, which is outside`;
     expect((await start(file, null)).warnings).toEqual([expect.stringContaining(text)]);
-    expect((await start(file, 'y')).question).toContain(text);
     await expect(start(file, '')).rejects.toThrow('the cluster was not started');
-    expect((await start(file, '', '--yes')).question).toBeNull();
+    expect((await start(file, '', '--yes', '--ephemeral')).question).toBeNull();
+    expect((await start(file, 'y')).question).toContain(text);
   });
 
-  test('a probe also warns in a script, and stops if the user declines', async () => {
+  test('a path that was confirmed in version 0.9 is not asked for again', async () => {
     const file = write('shop/highwater.yaml', seeded('../outside/private.txt'));
-    const note = vi.fn();
-    await confirmOutsidePaths({ ask: () => Promise.resolve(null), note }, file, true);
-    expect(note.mock.calls).toEqual([[expect.stringContaining(join(root, 'outside', 'private.txt'))]]);
-    const declined = confirmOutsidePaths({ ask: () => Promise.resolve('n'), note }, file, true);
-    await expect(declined).rejects.toThrow('the cluster was not started');
+    saveCluster({
+      file,
+      checksum: '',
+      confirmedAccess: [`topic copy publishes ${join(root, 'outside', 'private.txt')}`],
+    });
+    expect((await start(file, 'n')).question).toBeNull();
   });
 
   test('a confirmed path is not asked for again, but a new one is', async () => {
@@ -99,6 +100,37 @@ describe('paths', () => {
       expect((await start(file, 'y')).question).toContain(`${path}, which is outside`);
     },
   );
+});
+
+describe('programs and providers', () => {
+  const withEngine = () => write('shop/highwater.yaml', 'name: backend\ncluster: { engine: apache-kafka@./kafka }');
+
+  test('a script is warned of an engine path before the start, and a terminal is still asked afterwards', async () => {
+    const stderr = vi.spyOn(console, 'error').mockImplementation(() => undefined);
+    await start(withEngine(), null);
+    expect(stderr.mock.lastCall?.[0]).toContain(`the Java code in ${join(root, 'shop', 'kafka')}`);
+    stderr.mockRestore();
+    await expect(start(withEngine(), 'n')).rejects.toThrow('the cluster was not started');
+  });
+
+  test('an acceptance ends when a jar changes, but not when a log is added', async () => {
+    write('shop/kafka/libs/kafka.jar', 'one');
+    expect((await start(withEngine(), 'y')).question).toContain('Java code');
+    write('shop/kafka/logs/server.log', '');
+    expect((await start(withEngine(), 'n')).question).toBeNull();
+    write('shop/kafka/libs/kafka.jar', 'two');
+    expect((await start(withEngine(), 'y')).question).toContain('Java code');
+  });
+
+  test('a config provider is asked for with the file that it reads', async () => {
+    const configs = {
+      'config.providers': 'file',
+      'config.providers.file.class': 'org.apache.kafka.common.config.provider.FileConfigProvider',
+      'sasl.oauthbearer.expected.issuer': `\${file:${root}/note.txt:note}`,
+    };
+    const file = write('shop/highwater.yaml', JSON.stringify({ cluster: { engine: 'apache-kafka@4.3.1', configs } }));
+    expect((await start(file, 'y')).question).toMatch(/FileConfigProvider.*\n.*note\.txt:note/);
+  });
 });
 
 describe('two projects with the same name', () => {

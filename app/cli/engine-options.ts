@@ -11,6 +11,8 @@ import type { EngineOptions } from '../../main/host/engine-options.ts';
 import { mergeProjectOptions } from '../../main/project/project-launch.ts';
 import { listProjectConcerns } from '../../main/project/project-ownership.ts';
 import { readProject } from '../../main/project/read-project.ts';
+import { reviewStart } from '../../main/project/risk-review.ts';
+import { ClusterDirectory } from '../../main/cluster/supervisor/cluster-directory.ts';
 import { recoverIfInterrupted } from '../../main/cluster/supervisor/recover-directory.ts';
 import { nodeProcesses } from '../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
@@ -29,13 +31,8 @@ import {
   resolveWorkspacesDir,
 } from './options.ts';
 import type { ArgumentsOf } from './command-table.ts';
+import { warnOnce, type ConfirmStart } from './confirm-risks.ts';
 import { UsageError } from './usage.ts';
-
-/**
- * Asks whether to start a project despite `concerns`. Resolves with false if there is no user to ask, and throws if the
- * user declines.
- */
-export type ConfirmProjectStart = (concerns: readonly string[]) => Promise<boolean>;
 
 /**
  * Builds the options for starting a local cluster. They come from the command line and from the project file (--file).
@@ -50,7 +47,7 @@ export type ConfirmProjectStart = (concerns: readonly string[]) => Promise<boole
 export async function parseEngineOptions(
   parsed: ArgumentsOf<'up'>,
   persistentDir: string,
-  confirm: ConfirmProjectStart,
+  confirm: ConfirmStart,
 ): Promise<Omit<EngineOptions, 'brokerScript'>> {
   const ephemeral = parsed.values.ephemeral === true;
   const brokers = integerOption(parsed, 'brokers');
@@ -100,13 +97,19 @@ export async function parseEngineOptions(
   // The project file is compared with the stored settings, which a recovery can change.
   if (project !== null && !isTemporary)
     await recoverIfInterrupted({ runtime: nodeRuntime(), processes: nodeProcesses() }, ownDir);
-  const concerns = project === null ? [] : listProjectConcerns(disk, isTemporary ? null : ownDir, project);
+  const review = await reviewStart(isTemporary ? null : new ClusterDirectory(ownDir, disk), project);
+  const takeover = project === null ? [] : listProjectConcerns(disk, isTemporary ? null : ownDir, project);
+  const concerns = [...takeover, ...review.risks];
   const confirmation =
     parsed.values.yes === true ? 'all' : concerns.length > 0 && (await confirm(concerns)) ? 'asked' : undefined;
+  if (confirmation !== 'asked') for (const risk of review.risks) warnOnce(risk);
   // Create the temporary directory last, so that an invalid option leaves none behind.
   const dataDir = isTemporary ? makeTemporaryDirectory('highwater-') : ownDir;
-  if (project === null) return { dataDir, ...options };
-  return mergeProjectOptions(disk, { dataDir, ...options }, project, { confirmation, isDirectoryNamed });
+  const given = { dataDir, ...options };
+  const merged =
+    project === null ? given : mergeProjectOptions(disk, given, project, { confirmation, isDirectoryNamed });
+  if (!ephemeral) review.save(confirmation !== undefined);
+  return merged;
 }
 
 function reportBrokerExit({ brokerId, message, advice, isFinal }: UnexpectedBrokerExit): void {

@@ -60,15 +60,16 @@ export function createClusterMenuActions(
   };
 }
 
-/** The page asks before a start shortens a retention, but a start from the tray may have no window to ask in. */
+/** The page asks before a start shortens a retention or has risks, but a start from the tray may have no window to ask in. */
 async function announceWaitingStart(handlers: AppApi['handlers'], id: string): Promise<void> {
   const { workspaces } = await handlers['workspaces.list']({});
   const workspace = workspaces.find((each) => each.id === id);
-  if (workspace?.retentionQuestion === undefined || BrowserWindow.getFocusedWindow() !== null) return;
+  const question = workspace?.riskQuestion?.risks.join('\n') ?? workspace?.retentionQuestion;
+  if (workspace === undefined || question === undefined || BrowserWindow.getFocusedWindow() !== null) return;
   await showMessage({
     type: 'warning',
-    message: `Starting ${workspace.name} can delete records`,
-    detail: `${workspace.retentionQuestion}\n\nOpen Highwater’s window to confirm the start.`,
+    message: `Starting ${workspace.name} ${workspace.riskQuestion ? 'needs your permission' : 'can delete records'}`,
+    detail: `${question}\n\nOpen Highwater’s window to confirm the start.`,
   });
 }
 

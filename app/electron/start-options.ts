@@ -3,7 +3,8 @@
 
 import { parseArgs } from 'node:util';
 import { commands, type ArgumentsOf } from '../cli/command-table.ts';
-import { parseEngineOptions, type ConfirmProjectStart } from '../cli/engine-options.ts';
+import type { ConfirmStart } from '../cli/confirm-risks.ts';
+import { parseEngineOptions } from '../cli/engine-options.ts';
 import { resolveDataDir } from '../cli/options.ts';
 import type { EngineOptions } from '../../main/host/engine-options.ts';
 
@@ -33,7 +34,7 @@ export function isMeantForCommand(args: readonly string[]): boolean {
 export async function parseStartOptions(
   args: readonly string[],
   defaultDataDir: string,
-  confirm: ConfirmProjectStart,
+  confirm: ConfirmStart,
 ): Promise<DesktopStartOptions> {
   const { values, positionals } = parseLoosely(args);
   const parsed = { values: { ...values, port: values['cluster-port'] } as ArgumentsOf<'up'>['values'], positionals };

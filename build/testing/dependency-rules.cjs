@@ -25,7 +25,7 @@ const realMachineFiles =
  * sibling that is listed after it, which rules out cycles between them. Tests are exempt.
  */
 const layers = {
-  main: `core runtime wire broker serde contract predictions results wording what-if explore search records snippets cluster registry connect
+  main: `core runtime wire broker serde contract predictions results wording what-if explore search records snippets risks cluster registry connect
     delivery-checks course incidents presets clients drills preset-trials labs probe project clone check host`,
   'main/runtime': 'node faulty simulated',
   'main/wire': 'protocol records net',
@@ -182,6 +182,8 @@ module.exports = {
           '^main/project/read-project\\.ts$',
           // project-origin.ts follows symbolic links, which the simulated disk does not have.
           '^main/project/project-origin\\.ts$',
+          // These files hash the programs that a file names, which only a real cluster can run.
+          '^main/project/(program-digest|risk-review)\\.ts$',
           '^main/wire/records/compression/',
           // native-library.ts is exempt because it only uses `require` to lazily load pure functions (checksums, LZ4).
           '^main/wire/records/native-library\\.ts$',

@@ -38,7 +38,7 @@ export type DrillSummary = {
   /** Whether a broker is still frozen or stopped after the last step. */
   readonly leavesBrokerDown?: boolean;
   readonly questions: readonly DrillQuestion[];
-  /** Commands that the drill runs on this computer. */
+  /** The programs that the drill runs on this computer, and anything else that it does outside its cluster. */
   readonly programs: readonly string[];
 };
 

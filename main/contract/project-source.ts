@@ -30,8 +30,6 @@ export type ProjectSummary = {
   readonly users: number;
   /** The paths of the schema files and seed data files that the project file refers to. */
   readonly files: readonly string[];
-  /** Describes each path on this machine that the brokers would read or write. The user must allow them. */
-  readonly brokerPaths: readonly string[];
 };
 
 /**

@@ -54,6 +54,13 @@ export type WorkspaceObstacle = {
 /** A job that is running, or that stopped with work left. */
 export type OpenJob = { readonly text: string; readonly isRunning: boolean };
 
+/** The things that a cluster from a file would do outside its directory, and that the user has yet to accept. */
+export type RiskQuestion = {
+  readonly risks: readonly string[];
+  /** Identifies these risks and the content of their programs. */
+  readonly token: string;
+};
+
 export type WorkspaceView = {
   /**
    * Identifies the workspace in page URLs. It is also the name of the workspace's directory, unless `isAdopted` is
@@ -84,6 +91,8 @@ export type WorkspaceView = {
    * lists the changes, one per line. `workspaces.start` accepts them, and `workspaces.stop` declines.
    */
   readonly retentionQuestion?: string | undefined;
+  /** Present while a start waits for an acceptance. `workspaces.start` accepts, and `workspaces.stop` declines. */
+  readonly riskQuestion?: RiskQuestion | undefined;
   /** Present if connecting failed because another cluster responded. `workspaces.start` can accept that cluster. */
   readonly replacement?: { readonly knownId: string; readonly reportedId: string } | undefined;
   /** Incremented on every start, so that clients can discard state from an earlier run. */

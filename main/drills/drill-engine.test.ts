@@ -28,8 +28,8 @@ test('a drill lists the paths of its engines among the programs that need consen
   const steps = ['"apache-kafka@./new\\ekafka"', 'apache-kafka@4.3'].map((to) => `{ rollingRestart: { to: ${to} } }`);
   const head = 'name: up, title: Up, cluster: { engine: apache-kafka@./old }, topics: { t: {} }';
   expect(summarizeDrillPlan(planDrill(`{ ${head}, steps: [${steps.join()}] }`, 'up.yaml')).programs).toEqual([
-    'the Java code in ./old',
-    "the Java code in './new\\u{1b}kafka'",
+    'the brokers run the Java code in ./old',
+    'the brokers run the Java code in ./new\\u{1b}kafka',
   ]);
   expect(summarizeDrillPlan(library.find('upgrade-to-kafka-4')).programs).toEqual([]);
 });

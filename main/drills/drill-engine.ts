@@ -4,11 +4,11 @@ import { ClusterError } from '../cluster/cluster-error.ts';
 import {
   brokerEngineNameOf,
   findUnsupportedFaultReason,
-  parseBrokerEngine,
   simulationEngine,
   startsWithoutElr,
   type BrokerEngineName,
 } from '../core/broker-engine.ts';
+import { listRisks } from '../risks/list-risks.ts';
 import type { DrillAction, DrillPlan } from './drill-plan.ts';
 
 type DrillSteps = Pick<DrillPlan, 'steps' | 'incident'>;
@@ -24,10 +24,9 @@ export function listUpgradeEngines(plan: DrillSteps): string[] {
   return actionsOf(plan).flatMap((action) => upgradeTargetOf(action) ?? []);
 }
 
-/** Returns the paths from which the drill runs Apache Kafka. Their jars are code that runs as the user. */
-export function listEnginePaths(plan: DrillSteps & Pick<DrillPlan, 'engine'>): string[] {
-  const choices = [plan.engine ?? [], listUpgradeEngines(plan)].flat().map(parseBrokerEngine);
-  return [...new Set(choices.flatMap((each) => (typeof each !== 'string' && each.kind === 'path' ? each.path : [])))];
+/** Describes everything that the drill does outside its cluster. */
+export function describeDrillRisks(plan: DrillPlan): string[] {
+  return listRisks({ ...plan, upgrades: listUpgradeEngines(plan) }).map(({ text }) => text);
 }
 
 /**

@@ -9,8 +9,8 @@ import { findMeantName } from '../core/closest-name.ts';
 import { DiskError, type Disk } from '../runtime/runtime.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import { planDrill } from './plan-drill.ts';
-import { listEnginePaths } from './drill-engine.ts';
-import { formatCommand, listProgramCommands, placeProgramsOfFile } from './program-directory.ts';
+import { describeDrillRisks } from './drill-engine.ts';
+import { placeProgramsOfFile } from './program-directory.ts';
 import { findStepConflicts } from './step-conflicts.ts';
 import { drawDrill } from './diagram/draw-drill.ts';
 
@@ -107,7 +107,7 @@ export class DrillLibrary {
 }
 
 export function summarizeDrillPlan(plan: DrillPlan): DrillSummary {
-  const { name, title, teaches, situation, story, level, tags, brokers, source, steps, questions, programs } = plan;
+  const { name, title, teaches, situation, story, level, tags, brokers, source, steps, questions } = plan;
   return {
     name,
     title,
@@ -126,9 +126,6 @@ export function summarizeDrillPlan(plan: DrillPlan): DrillSummary {
     ),
     ...findStepConflicts(plan),
     questions: questions.map(({ ask, answers }) => ({ ask, answers: answers.map((answer) => answer.say) })),
-    programs: [
-      ...programs.flatMap(listProgramCommands).map(({ line }) => line),
-      ...listEnginePaths(plan).map((path) => `the Java code in ${formatCommand([path])}`),
-    ],
+    programs: describeDrillRisks(plan),
   };
 }

@@ -1,7 +1,12 @@
 // Implements the endpoints for drills (scripted failure scenarios): listing them, running one at a time, and reading
 // saved runs and reports.
 
-import { findDrillEngineProblem, findSimulationProblem, requireSupportedDrill } from './drill-engine.ts';
+import {
+  describeDrillRisks,
+  findDrillEngineProblem,
+  findSimulationProblem,
+  requireSupportedDrill,
+} from './drill-engine.ts';
 import { onAbort, type JobRunner } from '../cluster/operations/job-runner.ts';
 import { errorMessage } from '../core/error-message.ts';
 import type { DrillProgress, DrillRunRecord, DrillRunSummary, DrillSummary } from '../contract/drill-views.ts';
@@ -101,7 +106,7 @@ export class DrillService {
       'drill.placement': ({ source }) => this.#findLimits(planDrill(source, 'the drill')),
       'drill.run': ({ source, seed, predictions, mayRunPrograms, directory = '', ...placement }) => {
         const plan = planDrill(source, 'the drill');
-        if (mayRunPrograms !== true) requireNoPrograms(plan);
+        if (mayRunPrograms !== true) requireNoRisks(plan);
         const runOptions = { predictions: predictions ?? [], isOnCall: true };
         const isApart = choosesTemporaryCluster(placement, this.#findLimits(plan));
         return this.#start(this.#place(plan, directory), seed ?? null, runOptions, isApart).started;
@@ -314,17 +319,14 @@ type StartResult = { readonly started: Promise<{ readonly runId: string }>; read
  */
 const incidentRunIdPrefix = 'incident-';
 
-/**
- * Throws if the drill file would launch a program. Such a program can be any command, so it needs the user's
- * permission.
- */
-function requireNoPrograms(plan: DrillPlan): void {
-  const [program] = summarizeDrillPlan(plan).programs;
-  if (program === undefined) return;
+/** Throws if the drill file would do anything outside its cluster, which needs the user's permission. */
+function requireNoRisks(plan: DrillPlan): void {
+  const risks = describeDrillRisks(plan);
+  if (risks.length === 0) return;
   throw new ClusterError(
     'RUNS_A_PROGRAM',
-    `this drill runs a program on this computer: ${program}`,
-    'allow the program to run only if you trust the drill file',
+    `this drill reaches outside its cluster: ${risks.join('; ')}`,
+    'allow that only if you trust the drill file',
   );
 }
 

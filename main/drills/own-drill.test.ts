@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest';
 import { buildDrillTemplate } from '../snippets/drill-template.ts';
 import { planDrill } from './plan-drill.ts';
-import { listProgramCommands, placeProgramsOfFile } from './program-directory.ts';
+import { describeDrillRisks } from './drill-engine.ts';
+import { placeProgramsOfFile } from './program-directory.ts';
 
 const programDrill = (expectations: string, program = 'command: [node, service.cjs]') => `name: mine
 title: Mine
@@ -47,10 +48,10 @@ test.each([
 });
 
 test('commands are listed with quotes and visible control characters', () => {
-  const { programs } = planDrill(programDrill('', 'command: [sh, -c, "a b\\rc"], reset: [rm, x]'), 'mine');
-  expect(programs.flatMap(listProgramCommands)).toEqual([
-    { setting: 'command', line: "sh -c 'a b\\u{d}c'" },
-    { setting: 'reset', line: 'rm x' },
+  const plan = planDrill(programDrill('', 'command: [sh, -c, "a b\\rc"], reset: [rm, x]'), 'mine');
+  expect(describeDrillRisks(plan)).toEqual([
+    expect.stringContaining("runs: sh -c 'a b\\u{d}c'"),
+    expect.stringContaining('runs: rm x'),
   ]);
 });
 

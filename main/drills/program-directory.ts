@@ -1,6 +1,5 @@
-// Decides in which directory the programs of a drill file run, and describes their commands for the user.
+// Decides in which directory the programs of a drill file run.
 
-import { quoteShellWord } from '../core/quote-shell-word.ts';
 import type { Disk } from '../runtime/runtime.ts';
 import type { ProgramPlan } from './program/program-plan.ts';
 import type { DrillPlan } from './drill-plan.ts';
@@ -32,20 +31,4 @@ function listPossiblePaths({ directory, command, schema, file }: ProgramPlan): r
   if (directory !== null) return [directory];
   // A bare word is more likely a subcommand, as in `npm test`, than the name of a file.
   return [...command.filter((word) => /[./\\]/.test(word)), schema ?? [], file ?? []].flat();
-}
-
-/** Lists every command that a program runs, quoted as for a shell, each with the name of its setting. */
-export function listProgramCommands(program: ProgramPlan): readonly { setting: string; line: string }[] {
-  return (['command', 'reset', 'send', 'check', 'verify'] as const).flatMap((setting) => {
-    const words = program[setting];
-    return words === null ? [] : [{ setting, line: formatCommand(words) }];
-  });
-}
-
-/** Quotes words as for a shell, and escapes control characters, which could hide part of a command in a terminal. */
-export function formatCommand(words: readonly string[]): string {
-  return words
-    .map(quoteShellWord)
-    .join(' ')
-    .replace(/[\p{Cc}\p{Cf}]/gu, (sign) => `\\u{${sign.codePointAt(0)?.toString(16)}}`);
 }

@@ -10,7 +10,7 @@ import { ExternalCluster } from './external-cluster.ts';
 import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { WorkspaceManager } from './workspaces/workspace-manager.ts';
-import { readStartSources, withDroppedProject } from './start/start-sources.ts';
+import { readStartSources, reloadProject, withDroppedProject } from './start/start-sources.ts';
 import { SavedConnectionGuard } from './saved-connection.ts';
 
 export type AppOptions = {
@@ -75,6 +75,7 @@ function createManager(options: AppOptions, engine: Engine | null): WorkspaceMan
       ephemeral,
       cluster: engine,
       reopen,
+      readProject: () => reloadProject(disk, first),
     },
     open: async ({ path, settings }, secrets, onEngineProgress) => {
       if (settings.kind === 'local')

@@ -19,7 +19,10 @@ import { Engine } from './engine.ts';
 import type { EngineOptions } from './engine-options.ts';
 import { mergeProjectOptions } from '../project/project-launch.ts';
 import type { ProjectReport } from '../project/project-report.ts';
-import { readProject } from '../project/read-project.ts';
+import { describeDrillRisks } from '../drills/drill-engine.ts';
+import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import { reviewStart } from '../project/risk-review.ts';
+import { describeProjectRisks, readProject, resolvePath } from '../project/read-project.ts';
 import { createProgramPlan, findPlanProblems } from '../drills/program/program-plan.ts';
 import { runDrillOnFreshCluster } from './run-drill.ts';
 import { simulateWithScript } from './simulator-script.ts';
@@ -204,10 +207,11 @@ export type EngineOption = { readonly engine?: string };
  * drill file. With `engine: 'simulation'`, the drill runs on a virtual clock, and a seed repeats exactly.
  */
 export function runDrill(nameOrFile: string, options: RunDrillOptions & EngineOption = {}): Promise<DrillRunRecord> {
-  const found = new DrillLibrary(nodeRuntime().disk, join(distDirectory(), 'drills')).find(nameOrFile);
+  const found = findDrill(nameOrFile);
   const plan = { ...found, engine: options.engine ?? found.engine };
   const { seed = 1 } = options;
   if (plan.engine === simulationEngine) return simulateWithScript({ plan, seed }, join(distDirectory(), 'drills'));
+  warnOfRisks(describeDrillRisks({ ...plan, engine: options.engine === undefined ? plan.engine : undefined }));
   const dataDir = makeTemporaryDirectory('highwater-drill-');
   return runDrillOnFreshCluster({ plan, seed, dataDir, brokerScript: brokerScript() });
 }
@@ -299,9 +303,12 @@ export type ProbeOptions = {
  * loses or duplicates, and why.
  */
 export async function probe({ engine, ...options }: ProbeOptions & EngineOption): Promise<ProbeReport> {
+  const settings = probeSettings(options);
+  const { file, directory } = settings.plan;
+  warnOfRisks(describeProjectRisks(nodeRuntime().disk, file && resolvePath(directory, file)));
   return runProbeOnFreshCluster({
     engine,
-    ...probeSettings(options),
+    ...settings,
     dataDir: makeTemporaryDirectory('highwater-probe-'),
     brokerScript: brokerScript(),
   });
@@ -344,6 +351,13 @@ function securedAccess({ users, tls, secureInternal }: StartClusterOptions): Sec
 
 const distDirectory = () => dirname(fileURLToPath(import.meta.url));
 const brokerScript = () => join(distDirectory(), 'broker', 'process.js');
+const findDrill = (nameOrFile: string) =>
+  new DrillLibrary(nodeRuntime().disk, join(distDirectory(), 'drills')).find(nameOrFile);
+
+/** A program cannot be asked before a file reaches outside its cluster, so it gets warnings. */
+function warnOfRisks(risks: readonly string[]): void {
+  for (const risk of risks) process.emitWarning(risk, 'HighwaterWarning');
+}
 
 /** Starts a cluster of real broker processes, and resolves when every broker lists all brokers in its metadata. */
 export async function startCluster(options: StartClusterOptions = {}): Promise<RunningCluster> {
@@ -374,7 +388,11 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
       offsetsTopic: options.offsetsTopic === true,
     },
   };
-  let engine = await Engine.prepare(project === null ? given : mergeProjectOptions(disk, given, project));
+  const merged = project === null ? given : mergeProjectOptions(disk, given, project);
+  const review = await reviewStart(given.ephemeral ? null : new ClusterDirectory(given.dataDir, disk), project);
+  warnOfRisks(review.risks);
+  review.save(false);
+  let engine = await Engine.prepare(merged);
   let readyMs: number;
   try {
     ({ readyMs } = await engine.start());
@@ -417,7 +435,10 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     dropMessage: (faultId) => engine.supervisor.dropMessage(faultId),
     clearFaults: () => engine.supervisor.clearFaults(),
     powerLoss: (brokerId, powerLossOptions) => engine.supervisor.powerLoss(brokerId, powerLossOptions),
-    runDrill: (nameOrFile, { seed = 1 } = {}) => engine.runDrill(nameOrFile, seed),
+    runDrill: async (nameOrFile, { seed = 1 } = {}) => {
+      warnOfRisks(describeDrillRisks(findDrill(nameOrFile)));
+      return engine.runDrill(nameOrFile, seed);
+    },
     probe: async (requested) => runProbeOnExistingCluster(engine.drillEnvironment(''), probeSettings(requested)),
     saveCheckpoint: (name, { replace = false } = {}) => request('checkpoints.save', { name, replace }),
     restoreCheckpoint: async (name) => void (await request('checkpoints.restore', { name })),

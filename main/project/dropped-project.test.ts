@@ -1,16 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { LockedDirectory } from '../cluster/supervisor/locked-directory.ts';
 import type { Topology } from '../cluster/supervisor/topology.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
-import { createWorkspaceFromProjectFile, summarizeProject } from './dropped-project.ts';
-
-test('the summary lists the resolved paths that the brokers would use, so that the user can allow them', () => {
-  const { brokerPaths } = summarizeProject('highwater.yaml', 'cluster: { configs: { metadata.log.dir: ../meta } }');
-  expect(brokerPaths).toEqual([`the brokers write their metadata log to ${resolve('../meta')}`]);
-});
+import { createWorkspaceFromProjectFile } from './dropped-project.ts';
 
 /** Drops a project on the app, whose new workspace has two brokers and the given controllers. */
 async function drop(text: string, usedPorts: readonly number[], controllers?: Topology['controllers']) {

@@ -16,9 +16,9 @@ import { decodeBase64 } from '../core/bytes.ts';
 import { loadProject } from './load-project.ts';
 import { parseProjectFile } from './project-file.ts';
 import { settingsOfProject, type ProjectStartOptions } from './project-launch.ts';
-import { listBrokerPaths, listTopicPaths } from './project-paths.ts';
+import { listTopicPaths } from './project-paths.ts';
 import type { Project, ProjectTopicSchema } from './project.ts';
-import { resolvePath } from './read-project.ts';
+import { markAsImported } from './risk-review.ts';
 import { openSeedRecordSource } from './seed-records.ts';
 import { buildTopology, defaultDefinition } from '../cluster/supervisor/cluster-definition.ts';
 import { resolveSettings } from '../cluster/supervisor/resolve-settings.ts';
@@ -40,7 +40,6 @@ export function summarizeProject(sourceName: string, text: string): ProjectSumma
     topics: Object.keys(file.topics ?? {}).length,
     users: Object.keys(file.users ?? {}).length,
     files: [...new Set(listTopicPaths(file).map(({ path }) => path))],
-    brokerPaths: listBrokerPaths(file).map(({ use, path }) => `${use} ${resolvePath('.', path)}`),
   };
 }
 
@@ -110,6 +109,7 @@ export async function createWorkspaceFromProjectFile(
     };
     directory.writeTopology(buildTopology({ ...definition, engine: topology.engine }, placement));
     directory.writeDocument(fileName, upload);
+    markAsImported(directory, settings);
   };
   const id = await workspaces.create(settings, fill).catch((error: unknown) => {
     if (!(error instanceof ClusterError) || error.code !== 'PORT_TAKEN') throw error;

@@ -22,7 +22,7 @@ import {
   type ProjectFileAcl,
   type ProjectFileTopic,
 } from './project-file.ts';
-import { listBrokerPaths, listTopicPaths } from './project-paths.ts';
+import { listTopicPaths } from './project-paths.ts';
 import type { Project, ProjectTopicSchema, ProjectTopic } from './project.ts';
 
 export type ProjectSource = {
@@ -60,7 +60,6 @@ export function loadProject({ where, text, read }: ProjectSource): Project {
   });
   const acls = (file.acls ?? []).flatMap((acl, index) => loadAcl(acl, ['acls', index], context));
   if (problems.length > 0) throw new ProjectFileError(where, problems);
-  const paths = { ofTopics: listTopicPaths(file), ofBrokers: listBrokerPaths(file) };
   return {
     name: file.name ?? null,
     cluster,
@@ -68,7 +67,7 @@ export function loadProject({ where, text, read }: ProjectSource): Project {
     presets: file.presets ?? {},
     users: file.users ?? {},
     acls,
-    paths,
+    published: listTopicPaths(file),
     warnings,
     locate,
   };

@@ -16,9 +16,9 @@ test('a project’s engine path is relative to its file and needs consent, but a
   };
   const jars = join(directory, 'jars');
   const project = read('apache-kafka@./jars');
-  expect(project.origin?.outsidePaths.map(({ access }) => access)).toEqual([`runs the Java code in ${jars}`]);
+  expect(project.origin?.risks.map(({ text }) => text)).toEqual([`the brokers run the Java code in ${jars}`]);
   const options = mergeProjectOptions(disk, { dataDir: join(directory, 'data') }, project);
   expect(options).toMatchObject({ engine: `apache-kafka@${jars}` });
-  expect(read('apache-kafka@3.9').origin?.outsidePaths).toEqual([]);
+  expect(read('apache-kafka@3.9').origin?.risks).toEqual([]);
   expect(() => read('apache-kafka@3.6')).toThrow('3.7 or later');
 });

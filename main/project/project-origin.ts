@@ -5,42 +5,45 @@ import { createHash } from 'node:crypto';
 import { existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { parseBrokerEngine } from '../core/broker-engine.ts';
-import type { ProjectPath } from './project-paths.ts';
+import { listRisks } from '../risks/list-risks.ts';
+import type { PathResolver, Risk } from '../risks/risk.ts';
+import { expandHome } from '../runtime/node/home-path.ts';
 import type { Project, ProjectOrigin } from './project.ts';
 
 const versionControlFolders = ['.git', '.hg', '.jj', '.svn'];
 
+/** As in Kafka, the paths in broker configs are relative to the working directory. */
+export const resolveRiskPath: PathResolver = (path, origin) =>
+  origin === 'engine' ? resolve(expandHome(path)) : followLinks(resolve(path));
+
 /** `resolveTopicPath` returns the absolute path from which a schema or seed file is read. */
 export function findProjectOrigin(
-  { paths, locate, cluster }: Project,
+  { published, locate, cluster }: Project,
   source: { readonly path: string; readonly text: string },
   resolveTopicPath: (path: string) => string,
 ): ProjectOrigin {
   const directory = followLinks(dirname(resolve(source.path)));
   const repository = findRepository(directory);
   const boundary = repository === null ? `the project's folder ${directory}` : `the repository ${repository}`;
-  const check = ({ setting, use }: ProjectPath, absolute: string) => {
-    const path = followLinks(absolute);
+  const check = (risk: Risk) => {
+    const { kind, setting, text, path } = risk;
+    // A program runs as the user, so it needs consent even inside the repository.
+    if (kind !== 'path' || path === undefined) return [{ ...risk, message: locate(setting, text) }];
     const inner = relative(repository ?? directory, path);
     const parts = inner.split(sep);
     const isOutside = isAbsolute(inner) || parts[0] === '..';
     // These folders are not among the repository's files, and can hold credentials.
     if (!isOutside && !parts.some((part) => versionControlFolders.includes(part.toLowerCase()))) return [];
     const where = isOutside ? `outside ${boundary}` : 'version control data';
-    return [{ access: `${use} ${path}`, message: locate(setting, `${use} ${path}, which is ${where}`) }];
+    return [{ ...risk, message: locate(setting, `${text}, which is ${where}`) }];
   };
-  // The jars of an engine are code that runs as the user, so they need consent even inside the repository.
-  const engine = parseBrokerEngine(cluster.engine ?? 'highwater');
-  const jars = typeof engine !== 'string' && engine.kind === 'path' ? [`runs the Java code in ${engine.path}`] : [];
+  const risks = listRisks({ ...cluster, published }, (path, origin) =>
+    resolveRiskPath(origin === 'topic' ? resolveTopicPath(path) : path, origin),
+  );
   return {
     file: join(directory, basename(source.path)),
     checksum: createHash('sha256').update(source.text.replaceAll('\r', '')).digest('hex'),
-    outsidePaths: [
-      ...jars.map((access) => ({ access, message: locate(['cluster', 'engine'], access) })),
-      ...paths.ofBrokers.flatMap((each) => check(each, resolve(each.path))),
-      ...paths.ofTopics.flatMap((each) => check(each, resolveTopicPath(each.path))),
-    ],
+    risks: risks.flatMap(check),
   };
 }
 

@@ -13,7 +13,7 @@ import type { Project, ProjectOrigin } from './project.ts';
 const ownerSchema = v.object({
   file: v.string(),
   checksum: v.string(),
-  /** The uses of paths outside the project's repository that the user has confirmed. */
+  /** The uses of paths that the user confirmed in version 0.9 or earlier. risk-review.ts stores later acceptances. */
   confirmedAccess: v.array(v.string()),
   /** The names of the file's users when it was last applied. */
   users: v.optional(v.array(v.string())),
@@ -38,17 +38,18 @@ export type ProjectClaim = {
   readonly protectsRecords: boolean;
 };
 
-/** Lists what the user should confirm before a project is started. `dataDir` is null for a temporary cluster. */
+/** Reports a cluster that belongs to another project. `dataDir` is null for a temporary cluster. */
 export function listProjectConcerns(disk: Disk, dataDir: string | null, { origin }: Project): string[] {
   if (origin === undefined) return [];
   const owner = dataDir === null ? null : readOwner(disk, dataDir);
-  const isOther = dataDir !== null && owner !== null && owner.file !== origin.file;
-  const confirmed = new Set(isOther ? [] : owner?.confirmedAccess);
+  if (dataDir === null || owner === null || owner.file === origin.file) return [];
   const takeover = `starting applies ${origin.file} to it, and a shorter retention would delete its records`;
-  return [
-    ...(isOther ? [`${describeOwner(dataDir, owner)}; ${takeover}`] : []),
-    ...origin.outsidePaths.filter(({ access }) => !confirmed.has(access)).map(({ message }) => message),
-  ];
+  return [`${describeOwner(dataDir, owner)}; ${takeover}`];
+}
+
+export function readConfirmedPaths(directory: ClusterDirectory, file: string | undefined): ReadonlySet<string> {
+  const owner = directory.readDocument('origin.json', ownerSchema);
+  return new Set(owner?.file === file ? owner?.confirmedAccess : []);
 }
 
 /**
@@ -61,10 +62,9 @@ export function claimCluster(
   origin: ProjectOrigin,
   { confirmation, isDirectoryNamed = false }: ProjectConsent,
 ): ProjectClaim & { readonly warnings: readonly string[] } {
-  const { file, checksum, outsidePaths } = origin;
+  const { file, checksum } = origin;
   const stored = readOwner(disk, dataDir);
-  const earlier = stored?.file === file ? stored.confirmedAccess : [];
-  const confirmedAccess = confirmation === undefined ? earlier : outsidePaths.map(({ access }) => access);
+  const confirmedAccess = stored?.file === file ? stored.confirmedAccess : [];
   const owner = { file, checksum, confirmedAccess };
   if (stored === null) {
     // A cluster with data but no owner was started without a project file, or by an earlier Highwater version.

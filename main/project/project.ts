@@ -7,7 +7,8 @@ import type { PresetDefinitions } from '../presets/preset-definition.ts';
 import type { FileImportChoices } from '../serde/import/read-file.ts';
 import type { YamlPath } from '../serde/yaml/yaml-documents.ts';
 import type { ProjectFileCluster, ProjectFileTopic } from './project-file.ts';
-import type { ProjectPath } from './project-paths.ts';
+import type { PublishedFile } from '../risks/list-risks.ts';
+import type { Risk } from '../risks/risk.ts';
 
 export type ProjectTopicSchema = {
   readonly subject: string;
@@ -38,8 +39,8 @@ export type ProjectOrigin = {
   /** The absolute path, with the symbolic links of its directory resolved. */
   readonly file: string;
   readonly checksum: string;
-  /** The paths that lead out of the file's repository. `access` identifies a use of a path across edits of the file. */
-  readonly outsidePaths: readonly { readonly access: string; readonly message: string }[];
+  /** The risks, without the paths inside the file's repository. `message` includes the line number. */
+  readonly risks: readonly (Risk & { readonly message: string })[];
 };
 
 export type Project = {
@@ -52,7 +53,7 @@ export type Project = {
   readonly presets: PresetDefinitions;
   readonly users: Readonly<Record<string, string>>;
   readonly acls: readonly AclView[];
-  readonly paths: { readonly ofTopics: readonly ProjectPath[]; readonly ofBrokers: readonly ProjectPath[] };
+  readonly published: readonly PublishedFile[];
   /** Absent if the project was not read from disk, as when it was dropped on the window. */
   readonly origin?: ProjectOrigin;
   /** Likely mistakes that do not prevent a start. */

@@ -31,8 +31,13 @@ export function readProject(disk: Disk, path: string): Project {
     ...project,
     cluster,
     origin,
-    warnings: [...project.warnings, ...origin.outsidePaths.map(({ message }) => message)],
+    warnings: [...project.warnings, ...origin.risks.map(({ message }) => message)],
   };
+}
+
+/** Describes the risks of a project file, if there is one, for a temporary cluster. */
+export function describeProjectRisks(disk: Disk, path: string | null): string[] {
+  return path === null ? [] : (readProject(disk, path).origin?.risks.map(({ message }) => message) ?? []);
 }
 
 /** Reads and checks a schema file. `message` selects a Protobuf message type. Throws ClusterError. */

@@ -47,8 +47,8 @@ export class WorkspaceActions {
     this.dialog = null;
   }
 
-  async start({ id, name, settings }: WorkspaceView): Promise<void> {
-    return settings.kind === 'external' ? this.startById(id, name) : this.startLocal(id, name);
+  async start({ id, name, settings }: WorkspaceView, confirmed?: string): Promise<void> {
+    return settings.kind === 'external' ? this.startById(id, name, confirmed) : this.startLocal(id, name, confirmed);
   }
 
   /** Starts a local cluster by id, because a newly created one may not be in the workspace list yet. */
@@ -133,17 +133,10 @@ export class WorkspaceActions {
     this.#reportOmissions(file.omitted);
   }
 
-  /** Imports a cluster, warns of its omissions and risks, and returns its id. */
+  /** Imports a cluster, warns of its omissions, and returns its id. */
   async import(input: InputOf<'workspaces.import'>): Promise<string> {
-    const { id, name, omitted, advertise, risk } = await this.request('workspaces.import', input);
+    const { id, omitted } = await this.request('workspaces.import', input);
     this.#reportOmissions(omitted);
-    if (advertise !== undefined) {
-      const title = `The imported cluster “${name}” has an address for other machines`;
-      const detail = `Once it is started, every machine that reaches this one can connect to it, as ${advertise}. To prevent that, clear the address in Edit settings.`;
-      this.#notices.warn(title, detail, null, `address of ${id}`);
-    }
-    if (risk !== null)
-      this.#notices.warn(`Use the imported cluster “${name}” only if you trust its file`, risk, null, `risk of ${id}`);
     return id;
   }
 

@@ -204,7 +204,7 @@ test('a new drill runs its program in the chosen folder, and can be edited and r
     'programs: { shop: { command: [node, service.cjs], from: payments, restarts: false } }',
   );
   await page.getByRole('button', { name: 'Run it' }).click();
-  const question = page.getByRole('dialog', { name: 'Run this program?' });
+  const question = page.getByRole('dialog', { name: 'Trust this drill?' });
   await question.getByLabel('Folder').fill(folder);
   await expectAccessible(page, 'folder');
   await question.getByRole('button', { name: 'Run it' }).click();

@@ -65,7 +65,7 @@ test('injecting faults into a buggy program finds a delivery violation, which ca
   await page.getByRole('link', { name: 'Drills', exact: true }).first().click();
   await page.locator('input[type=file]').setInputFiles(drill);
   await page.getByRole('button', { name: 'Run it' }).click();
-  const question = page.getByRole('dialog', { name: 'Run this program?' });
+  const question = page.getByRole('dialog', { name: 'Trust this drill?' });
   await expect(question).toContainText('probed-service.mjs');
   await expectAccessible(page, 'question');
   await question.getByRole('button', { name: 'Run it' }).click();

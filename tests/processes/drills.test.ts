@@ -182,9 +182,9 @@ test('a new drill finds its program beside the file, and fails at once if the pr
   const withProgram = readFileSync(file, 'utf8').replaceAll(/^#> /gm, '');
   writeFileSync(file, withProgram.replace('to: invoices', 'to: invoices, restarts: false'));
   writeFileSync(join(folder, 'service.js'), 'console.log("\\x1b[31mERROR\\x1b[0m no database"); process.exit(3);');
-  const { code, stdout } = await runHighwaterCli('drill', 'run', file, '--junit', junit);
+  const { code, stdout, stderr } = await runHighwaterCli('drill', 'run', file, '--junit', junit);
   expect(stdout).toContain('(shop-outage, seed');
-  expect(stdout).toContain(`Program service runs in ${folder}:\n  node service.js '{bootstrap}'`);
+  expect(stderr).toContain(`program service runs in ${folder}: node service.js '{bootstrap}'`);
   expect(stdout).toContain('the program exited (exit code 3)');
   expect(readFileSync(junit, 'utf8')).toContain('  ERROR no database');
   expect(code).toBe(1);

@@ -23,7 +23,7 @@ type Context = {
 
 export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('connector', connectorCommand, args);
-  const target = selectKafkaConnectTarget(parsed);
+  const target = await selectKafkaConnectTarget(parsed);
   if (target.isReadOnly && subcommand !== 'list' && subcommand !== 'describe') {
     const advice = 'change its settings in the app to allow changes';
     throw new ClusterError('READ_ONLY', `${target.name} is read-only: nothing was changed`, advice);

@@ -8,14 +8,13 @@ import { basename, dirname, join, resolve } from 'node:path';
 import {
   findDrillEngineProblem,
   findSimulationProblem,
-  listEnginePaths,
+  describeDrillRisks,
   requireSupportedDrill,
 } from '../../../main/drills/drill-engine.ts';
 import { brokerEngineNameOf, simulationEngine } from '../../../main/core/broker-engine.ts';
 import { formatRunEngine } from '../../../main/wording/run-engine.ts';
 import { isDrillFile } from '../../../main/contract/drill-source.ts';
 import { buildDrillTemplate } from '../../../main/snippets/drill-template.ts';
-import { formatCommand, listProgramCommands } from '../../../main/drills/program-directory.ts';
 import type { DrillProgress, DrillRunRecord, DrillStepRecord } from '../../../main/contract/drill-views.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
@@ -34,7 +33,8 @@ import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { exploreDrill } from '../explore-drill.ts';
 import { InteractiveIncidentPrompt } from '../interactive-incident-prompt.ts';
-import { expandHome } from '../../../main/runtime/node/home-path.ts';
+import { askOrWarn, confirmOnTerminal } from '../confirm-risks.ts';
+import { createStdioConsole } from '../console.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
 import { brokerScript, drillDirectory, engineOption, printEngineProgress, integerOption } from '../options.ts';
 import { parseArguments } from '../parse-options.ts';
@@ -136,17 +136,16 @@ function createDrillFile(given: string, parsed: ArgumentsOf<'drill'>): number {
   return 0;
 }
 
-/** Prints the commands and jars that a drill is about to run. They go to stderr if stdout is reserved for JSON. */
-function printProgramCommands(plan: DrillPlan, asJson: boolean): void {
-  const lines = plan.programs.flatMap((program) => [
-    `Program ${program.name} runs in ${stripTerminalCodes(resolve(program.directory ?? '.'))}:`,
-    ...listProgramCommands(program).map(
-      ({ setting, line }) => `  ${setting === 'command' ? '' : `${setting}: `}${line}`,
-    ),
-  ]);
-  for (const path of listEnginePaths(plan))
-    lines.push(`The brokers run the Java code in ${formatCommand([resolve(expandHome(path))])}`);
-  if (lines.length > 0) (asJson ? console.error : console.log)(`${lines.join('\n')}\n`);
+/** Asks before a drill file does anything outside its cluster. A simulation cannot, and --engine is the user's choice. */
+async function confirmDrill(plan: DrillPlan, { values }: ArgumentsOf<'drill'>): Promise<void> {
+  if (plan.engine === simulationEngine) return;
+  const programs = plan.programs.map((each) => ({ ...each, directory: resolve(each.directory ?? '.') }));
+  const risks = describeDrillRisks({
+    ...plan,
+    programs,
+    engine: values.engine === undefined ? plan.engine : undefined,
+  });
+  await askOrWarn(risks, confirmOnTerminal(createStdioConsole(), 'drill', values));
 }
 
 async function runSingleDrill(subject: string, parsed: ArgumentsOf<'drill'>): Promise<number> {
@@ -155,9 +154,9 @@ async function runSingleDrill(subject: string, parsed: ArgumentsOf<'drill'>): Pr
   const seed = integerOption(parsed, 'seed') ?? nodeRuntime().random.below(1_000_000);
   const { playable } = parsed.values;
   if (playable !== undefined) requirePlayable(plan, parsed);
+  await confirmDrill(plan, parsed);
   const end = listenForShutdownSignals();
   const printer = asJson ? null : new StepPrinter(plan, seed);
-  printProgramCommands(plan, asJson);
   const options = {
     plan,
     seed,
@@ -223,10 +222,10 @@ async function runIncident(subject: string | undefined, parsed: ArgumentsOf<'dri
       `highwater drill run ${plan.name} runs it`,
     );
   }
+  await confirmDrill(plan, parsed);
   const dataDir = makeTemporaryDirectory('highwater-incident-');
   const end = listenForShutdownSignals();
   const prompt = new InteractiveIncidentPrompt((line) => console.log(line));
-  printProgramCommands(plan, false);
   console.log('Starting a cluster and its clients …');
   const record = await runDrillOnFreshCluster({
     plan,

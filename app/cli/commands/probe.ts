@@ -11,7 +11,9 @@ import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../../../
 import { renderProbeReportHtml } from '../../../main/probe/report-html.ts';
 import { ProbePrinter } from '../../../main/probe/report-text.ts';
 import { probeOutcome } from '../../../main/wording/probe-words.ts';
-import { confirmOutsidePaths } from '../confirm-project.ts';
+import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
+import { describeProjectRisks } from '../../../main/project/read-project.ts';
+import { askOrWarn, confirmOnTerminal } from '../confirm-risks.ts';
 import { createStdioConsole } from '../console.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
@@ -32,7 +34,8 @@ export async function run(args: string[]): Promise<number> {
   if (promise === undefined) throw new UsageError(`--expect must be one of ${deliveryGuarantees.join(', ')}`);
   const partitions = choosePartitionCount(plan, integerOption(parsed, 'partitions'));
   const isJson = parsed.values.json === true;
-  if (plan.file !== null) await confirmOutsidePaths(createStdioConsole(), plan.file, !isJson);
+  const confirm = confirmOnTerminal(createStdioConsole(), 'cluster', parsed.values);
+  await askOrWarn(describeProjectRisks(nodeRuntime().disk, plan.file), confirm);
   const engine = engineOption(parsed);
   const controllers = integerOption(parsed, 'controllers');
   const end = listenForShutdownSignals();

@@ -4,6 +4,7 @@
 import { existsSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
+import { isatty } from 'node:tty';
 import { FreePortAllocator } from '../../../main/cluster/supervisor/free-ports.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { plural } from '../../../main/core/format.ts';
@@ -11,6 +12,9 @@ import { usesRegistryPlaceholder } from '../../../main/drills/program/placeholde
 import { systemErrorCode } from '../../../main/runtime/node/disk-errors.ts';
 import { runInForeground, type ForegroundExit } from '../../../main/runtime/node/foreground-program.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
+import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
+import { confirmOnTerminal } from '../confirm-risks.ts';
+import { createStdioConsole } from '../console.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
 import { pairsOption, rejectCombinedOptions, resolveDataDir, resolveWorkspacesDir } from '../options.ts';
 import { quotePath } from '../output/quote-path.ts';
@@ -36,6 +40,7 @@ export async function run(args: string[]): Promise<number> {
     throw new UsageError('run needs a command after "--", as in: highwater run -- mvn test');
   rejectCombinedOptions(parsed, 'keep', 'ephemeral');
   const user = { command, env: pairsOption('env', parsed.values.env) };
+  await confirmStart(parsed);
   const parentExit = new AbortController();
   if (parsed.values['with-parent'] === true) watchParentExit(() => parentExit.abort());
   const cluster = startClusterProcess(listUpArguments(parsed, user));
@@ -58,6 +63,20 @@ export async function run(args: string[]): Promise<number> {
   // A shell ends its own loop or script after Ctrl-C only if the command has died of that signal.
   if (exit.signal === 'SIGINT') process.kill(process.pid, exit.signal);
   return exit.signal === null ? (exit.code ?? 1) : exitCodes.signalBase + constants.signals[exit.signal];
+}
+
+/** The cluster's own process has no terminal, so it can only warn of the risks. */
+async function confirmStart(parsed: ArgumentsOf<'run'>): Promise<void> {
+  const { file, data, ephemeral } = parsed.values;
+  if ((!file && data === undefined) || !isatty(0)) return;
+  // These modules are imported late, because most runs have nothing to review.
+  const { readProject } = await import('../../../main/project/read-project.ts');
+  const { reviewStart } = await import('../../../main/project/risk-review.ts');
+  const { disk } = nodeRuntime();
+  const directory = data === undefined || ephemeral ? null : new ClusterDirectory(resolveDataDir(parsed), disk);
+  const review = await reviewStart(directory, file ? readProject(disk, file) : null);
+  const confirm = confirmOnTerminal(createStdioConsole(), 'cluster', parsed.values);
+  if (review.risks.length > 0 && (await confirm(review.risks))) review.save(true);
 }
 
 function listUpArguments(parsed: ArgumentsOf<'run'>, user: UserCommand): string[] {

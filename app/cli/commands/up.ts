@@ -18,7 +18,7 @@ import type { EngineOptions } from '../../../main/host/engine-options.ts';
 import { findFreePortRange, listNodePorts } from '../../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { releaseMemoryWhenIdle, supervisorIdleGcThresholdBytes } from '../../../main/runtime/node/idle-memory.ts';
-import { confirmOnTerminal } from '../confirm-project.ts';
+import { confirmOnTerminal, warnOnce } from '../confirm-risks.ts';
 import { createStdioConsole } from '../console.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { parseEngineOptions } from '../engine-options.ts';
@@ -110,8 +110,7 @@ export async function prepareClusters<App extends OpenedApp>(
   portOption = '--port',
   defaults: Pick<EngineOptions, 'prefersQuickRejoin'> = {},
 ): Promise<App> {
-  // A program that reads the JSON line may have passed on its terminal, but it cannot answer a question.
-  const confirm = parsed.values.json === true ? () => Promise.resolve(false) : confirmOnTerminal(createStdioConsole());
+  const confirm = confirmOnTerminal(createStdioConsole(), 'cluster', parsed.values);
   const engine = { ...(await parseEngineOptions(parsed, resolveDataDir(parsed), confirm)), ...defaults, brokerScript };
   const isRootEphemeral = engine.ephemeral === true;
   // With --ephemeral, clusters that the user adds in the app are saved in a temporary directory. It is not created
@@ -146,8 +145,7 @@ export function printStartupWarnings(engine: Engine, parsed: ArgumentsOf<'up'>, 
       `highwater: --ephemeral does not use HIGHWATER_DATA; give other commands --data ${engine.view().dataDir}`,
     );
   const portWarnings = listEphemeralPortWarnings(portOption, chosenPorts);
-  for (const warning of [...(report?.warnings ?? []), ...strays, ...portWarnings])
-    console.error(`highwater: ${warning}`);
+  for (const warning of [...(report?.warnings ?? []), ...strays, ...portWarnings]) warnOnce(warning);
 }
 
 export const isEphemeral = (parsed: ArgumentsOf<'up'>): boolean => parsed.values.ephemeral === true;

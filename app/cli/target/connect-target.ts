@@ -17,7 +17,7 @@ import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import type { ArgumentsOf } from '../command-table.ts';
 import { UsageError } from '../usage.ts';
 import { parseLoginOptions, parseRouteOptions } from './login-options.ts';
-import { selectTarget, guardSavedConnection } from './select-target.ts';
+import { selectTarget, confirmTarget, guardSavedConnection } from './select-target.ts';
 
 export type KafkaConnectTarget = {
   /**
@@ -34,7 +34,7 @@ export type KafkaConnectTarget = {
 const workerLoginOptions = ['user', 'password-file', 'token-file', 'ca', 'cert', 'key'];
 
 /** Returns the Kafka Connect workers that the command line selects. Throws UsageError or ClusterError. */
-export function selectKafkaConnectTarget(parsed: ArgumentsOf<'connector'>): KafkaConnectTarget {
+export async function selectKafkaConnectTarget(parsed: ArgumentsOf<'connector'>): Promise<KafkaConnectTarget> {
   const { clock, disk } = nodeRuntime();
   const address = parsed.values.connect;
   if (address !== undefined) {
@@ -55,6 +55,7 @@ export function selectKafkaConnectTarget(parsed: ArgumentsOf<'connector'>): Kafk
     const advice = 'pass --connect URL, or add the address in the app with “Kafka Connect…” in the cluster’s menu';
     throw new ClusterError('NO_CONNECT', `${target.name} has no Kafka Connect address`, advice);
   }
+  await confirmTarget(target);
   const clusterTls = connection && toHttpTlsSettings(connection.settings, connection.secrets);
   const route = createRoute(connection?.settings.route);
   const saved = guardSavedConnection(target);

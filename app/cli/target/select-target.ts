@@ -11,6 +11,9 @@ import { splitUrlCredentials } from '../../../main/serde/client-config/read-regi
 import { readEnvironmentVariable, rejectCombinedOptions, resolveDataDir } from '../options.ts';
 import { loginOptions, type ClusterSelectionArguments, type PrivateKeyOption } from '../shared-options.ts';
 import { fetchRunningClusterView } from '../running.ts';
+import { reviewConnection, type RiskReview } from '../../../main/project/risk-review.ts';
+import { askOrWarn, confirmOnTerminal } from '../confirm-risks.ts';
+import { createStdioConsole } from '../console.ts';
 import { UsageError } from '../usage.ts';
 import { readConfigFile } from './config-file.ts';
 import { parseLoginOptions, parseRouteOptions, plaintextConnection } from './login-options.ts';
@@ -129,6 +132,18 @@ export function guardSavedConnection({ kind, dataDir }: ClusterTarget): SavedCon
     : undefined;
 }
 
+/** Returns null unless the target is a connection that is saved in the app. */
+export function reviewTarget(target: ClusterTarget): RiskReview | null {
+  if (target.kind === 'local' || target.dataDir === undefined) return null;
+  return reviewConnection(new ClusterDirectory(target.dataDir, nodeRuntime().disk), target.connection.settings);
+}
+
+/** Asks before an imported connection first uses the user's secrets or opens a route. */
+export async function confirmTarget(target: ClusterTarget): Promise<void> {
+  const review = reviewTarget(target);
+  review?.save(await askOrWarn(review.risks, confirmOnTerminal(createStdioConsole(), 'connection')));
+}
+
 function targetOf(saved: SavedCluster, selector: string): ClusterTarget {
   const { name, settings, path } = saved;
   if (settings.kind === 'local') return { kind: 'local', name, selector, dataDir: path };
@@ -150,6 +165,7 @@ export type ClusterConnectionSettings = SavedConnection & {
  * not running.
  */
 export async function resolveTargetConnection(target: ClusterTarget): Promise<ClusterConnectionSettings> {
+  await confirmTarget(target);
   const connection = target.kind === 'local' ? await localConnection(target.dataDir) : target.connection;
   if (target.registryUrl === undefined) return connection;
   // --registry replaces the saved registry. Do not send the saved registry's secrets to the new address, but keep its

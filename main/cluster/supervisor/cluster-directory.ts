@@ -63,6 +63,7 @@ type DocumentName =
   | 'applied-project.json'
   | 'last-start.json'
   | 'origin.json'
+  | 'accepted-risks.json'
   | 'restored.json'
   | 'replicated.json'
   | 'issued-ids.json'
@@ -294,6 +295,11 @@ export class ClusterDirectory {
   readDocument<Schema extends v.GenericSchema>(name: DocumentName, schema: Schema): v.InferOutput<Schema> | null {
     const stored = this.#readJson(name);
     return stored === undefined ? null : this.#validate(name, schema, stored);
+  }
+
+  /** Creates the folder of the documents, for one that must exist before the first start. */
+  createFolder(): void {
+    this.#disk.makeDirectory(`${this.path}/highwater`);
   }
 
   writeDocument(name: DocumentName, value: unknown): void {

@@ -140,7 +140,10 @@ export const workspaceEndpointInputs = {
   'workspaces.setConnect': v.object({ id, settings: v.nullable(connectSettings), secrets: v.partial(connectSecrets) }),
   /** Tests unsaved Kafka Connect settings. */
   'workspaces.testConnect': v.object({ id, settings: connectSettings, secrets: v.partial(connectSecrets) }),
-  /** `confirmed` repeats `retentionQuestion` or `replacement.reportedId`, so that it covers only what the user saw. */
+  /**
+   * `confirmed` repeats `riskQuestion.token`, `retentionQuestion` or `replacement.reportedId`, so that it covers only
+   * what the user saw.
+   */
   'workspaces.start': v.object({ id, confirmed: v.optional(v.string()) }),
   'workspaces.stop': v.object({ id }),
   'workspaces.duplicate': v.object({ id, name, withData: v.boolean() }),
@@ -208,9 +211,6 @@ export type WorkspaceEndpointOutputs = {
     readonly id: string;
     readonly name: string;
     readonly omitted: readonly string[];
-    readonly advertise?: string;
-    /** Describes which of this machine's secrets or programs the cluster would use, if any. */
-    readonly risk: string | null;
   };
   'workspaces.checkProject': ProjectSummary;
   'workspaces.createFromProject': { readonly id: string; readonly warnings: readonly string[] };

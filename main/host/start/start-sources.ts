@@ -2,7 +2,8 @@
 
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { mergeProjectOptions } from '../../project/project-launch.ts';
-import { reloadProject } from '../../project/reload-project.ts';
+import type { Project } from '../../project/project.ts';
+import { readProject } from '../../project/read-project.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import type { EngineOptions } from '../engine-options.ts';
 
@@ -34,12 +35,17 @@ export async function readStartSources(
   const options = repeatsLaunch
     ? { ...given, prefersQuickRejoin: launch.prefersQuickRejoin === true }
     : { ...lasting, ephemeral: launch.ephemeral === true };
-  const origin = launch.project?.project.origin;
-  if (origin === undefined) return withDroppedProject(disk, options);
-  const project = reloadProject(disk, origin);
+  const project = reloadProject(disk, launch);
+  if (project === null) return withDroppedProject(disk, options);
   const isConfirmed = wasDiscarded && launch.project?.claim?.protectsRecords === false;
   const consent = { confirmation: isConfirmed ? 'asked' : undefined } as const;
   return mergeProjectOptions(disk, options, project, consent, repeatsLaunch ? undefined : given);
+}
+
+/** Reads the project file of a launch again. Returns null if it had none, and throws if the file is now invalid. */
+export function reloadProject(disk: Disk, launch: EngineOptions): Project | null {
+  const origin = launch.project?.project.origin;
+  return origin === undefined ? null : readProject(disk, origin.file);
 }
 
 /** Adds the project file from which the cluster was created in the app, if it has yet to be applied. */

@@ -14,6 +14,7 @@ import {
 } from '../../connect/connect-file.ts';
 import { checkConnectWorkerAddresses } from '../../connect/test-connect.ts';
 import { DiskError, type Runtime } from '../../runtime/runtime.ts';
+import { requireAcceptedTest } from './workspace-risks.ts';
 import type { StoredWorkspace, WorkspaceStore } from './workspace-store.ts';
 
 const noSecrets = { password: null, privateKey: null };
@@ -52,6 +53,7 @@ export class ConnectSettingsStore {
   }
 
   test({ id, settings, secrets }: InputOf<'workspaces.testConnect'>): Promise<readonly ConnectWorkerTestResult[]> {
+    requireAcceptedTest(this.#store, id);
     const workspace = this.#store.get(id);
     const access = mergeSavedConnectSecrets(settings, secrets, this.#read(workspace.path));
     const clusterTls =

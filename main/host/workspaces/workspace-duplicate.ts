@@ -14,7 +14,7 @@ type Duplication = {
   readonly throwIfCancelled: () => void;
 };
 
-const settingFiles = ['presets.json', 'project.json', 'applied-project.json'];
+const settingFiles = ['presets.json', 'project.json', 'applied-project.json', 'accepted-risks.json'];
 /** The files that describe the data, or changes to it that are still to be applied or reverted. */
 const dataFiles = ['last-start.json', 'restored.json', 'seeds.json', 'throttles.json', 'cordons.json'];
 

@@ -16,6 +16,7 @@ import {
 } from '../../cluster/supervisor/cluster-definition.ts';
 import type { Topology } from '../../cluster/supervisor/topology.ts';
 import { PresetCatalog } from '../../presets/preset-catalog.ts';
+import { markAsImported } from '../../project/risk-review.ts';
 
 type Stores = {
   readonly store: WorkspaceStore;
@@ -77,6 +78,7 @@ function listOmissions({ secured, configs, brokers }: Topology, withSecrets: boo
 export async function importWorkspace(stores: Stores, file: WorkspaceFile): Promise<string> {
   if (file.connect !== undefined) parseRegistryUrls(file.connect.settings.url, kafkaConnectErrorLabels);
   return createWorkspace(stores, file, (directory) => {
+    markAsImported(directory, file.settings);
     if (file.connect !== undefined) stores.connect.write(directory.path, file.connect);
     new PresetCatalog(directory).import(file.presets ?? {});
   });

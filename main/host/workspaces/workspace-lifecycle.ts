@@ -7,6 +7,7 @@ import type { WorkspaceState, WorkspaceView } from '../../contract/workspace-vie
 import { joinProgressLines } from '../progress-lines.ts';
 import type { LocalOrExternalCluster } from './hosted-cluster.ts';
 import { problemText, withUiAdvice } from './workspace-obstacle.ts';
+import { UnacceptedRisksError } from './workspace-risks.ts';
 
 export type WorkspaceLifecycleOptions = {
   /** Returns the URL of the web UI, or null if there is none yet. */
@@ -26,6 +27,7 @@ export class WorkspaceLifecycle {
   #progress: string | undefined;
   #question: string | undefined;
   #replacement: WorkspaceView['replacement'];
+  #riskQuestion: WorkspaceView['riskQuestion'];
   #run = 0;
   #cluster: LocalOrExternalCluster | null = null;
   #isDrilling = false;
@@ -70,7 +72,16 @@ export class WorkspaceLifecycle {
 
   get view(): Pick<
     WorkspaceView,
-    'state' | 'problem' | 'progress' | 'report' | 'retentionQuestion' | 'replacement' | 'run' | 'drilling' | 'figures'
+    | 'state'
+    | 'problem'
+    | 'progress'
+    | 'report'
+    | 'retentionQuestion'
+    | 'riskQuestion'
+    | 'replacement'
+    | 'run'
+    | 'drilling'
+    | 'figures'
   > {
     const figures = this.#cluster?.figures() ?? null;
     const progress = this.#state === 'starting' ? { progress: this.#progress } : {};
@@ -79,6 +90,7 @@ export class WorkspaceLifecycle {
       problem: this.#problem,
       ...progress,
       retentionQuestion: this.#question,
+      riskQuestion: this.#riskQuestion,
       replacement: this.#replacement,
       report: this.#cluster?.report,
       run: this.#run,
@@ -128,6 +140,11 @@ export class WorkspaceLifecycle {
       cluster = await open();
     } catch (error) {
       if (this.#opening !== opening) return;
+      if (error instanceof UnacceptedRisksError) {
+        this.#setState('stopped');
+        this.#riskQuestion = error.question;
+        return;
+      }
       if (error instanceof DifferentClusterError) {
         this.#setState('failed', 'a different cluster is running at this address');
         this.#replacement = error.ids;
@@ -213,7 +230,7 @@ export class WorkspaceLifecycle {
     if (this.#cluster === null) {
       // Cancel a pending `start`, which checks `#opening` before it starts the cluster.
       this.#opening = null;
-      if (this.#state !== 'stopped' || this.#question !== undefined) this.#setState('stopped');
+      if (this.#state !== 'stopped' || (this.#question ?? this.#riskQuestion) !== undefined) this.#setState('stopped');
       return;
     }
     this.#lastStop = this.#stopCluster(this.#cluster);
@@ -250,6 +267,7 @@ export class WorkspaceLifecycle {
     this.#problem = problem;
     this.#failure = undefined;
     this.#question = undefined;
+    this.#riskQuestion = undefined;
     this.#replacement = undefined;
     this.#options.onChange();
   }

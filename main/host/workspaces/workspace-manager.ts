@@ -33,7 +33,7 @@ import { SharedSchemaRegistrySettings } from './shared-schema-registry-settings.
 import { saveStop, StopMarks } from './stop-marks.ts';
 import { parseWorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore, type FillWorkspace, type StoredWorkspace } from './workspace-store.ts';
-import { describeImportRisk } from './import-risks.ts';
+import { requireAcceptedStart, requireAcceptedTest, type LaunchedCluster } from './workspace-risks.ts';
 import { exportWorkspace, importWorkspace } from './workspace-export.ts';
 import { listWorkspaceRows } from './workspace-rows.ts';
 import { readActivity } from './workspace-obstacle.ts';
@@ -52,9 +52,8 @@ export type WorkspaceManagerOptions = {
   /** The path of the broker bundle. Cloning a cluster uses it to start the brokers of the new local copy. */
   readonly brokerScript: string;
   /** The cluster that the app was launched with. It is not running yet, and `startHome` starts it. */
-  readonly home: {
+  readonly home: LaunchedCluster & {
     readonly dataDir: string;
-    readonly ephemeral: boolean;
     /** Null if it could not be prepared, which `failHome` explains. */
     readonly cluster: LocalOrExternalCluster | null;
     /** `wasDiscarded` is true while the options of the launch have yet to be applied. */
@@ -375,9 +374,7 @@ export class WorkspaceManager implements AppApi {
         this.#requireValid(file.settings);
         const name = chosenName ?? file.name;
         const id = await importWorkspace(stores, { ...file, name });
-        const advertise = file.settings.kind === 'local' ? file.settings.advertise : undefined;
-        const risk = describeImportRisk(file.settings);
-        return notifyChanged({ id, name, omitted: file.omitted ?? [], risk, ...(advertise ? { advertise } : {}) });
+        return notifyChanged({ id, name, omitted: file.omitted ?? [] });
       },
       'workspaces.checkProject': async ({ fileName, text }) => (await loadProjects()).summarizeProject(fileName, text),
       'workspaces.createFromProject': async ({ name, upload }) => {
@@ -389,6 +386,7 @@ export class WorkspaceManager implements AppApi {
       'workspaces.diskUse': ({ id }) => store.diskUse(id),
       'workspaces.dataSize': ({ id }) => ({ bytes: store.dataBytes(id) }),
       'workspaces.testConnection': ({ id, settings, secrets: given = {}, withoutTls = false }) => {
+        if (id !== null) requireAcceptedTest(store, id, settings);
         const secrets = this.#secretsFor(id, settings, given, withoutTls);
         const connection = resolveConnectionSettings(settings, secrets);
         const { registry } = settings;
@@ -464,14 +462,13 @@ export class WorkspaceManager implements AppApi {
     this.#requireComplete(id);
     if (confirmed !== undefined && confirmed === hosted.view.replacement?.reportedId)
       new SavedConnectionGuard(this.#options.runtime.disk, workspace.path).rememberClusterId(confirmed);
-    await hosted.start(
-      (onProgress) =>
-        id === this.homeId
-          ? this.#options.home.reopen(onProgress, this.#isLaunchPostponed)
-          : this.#open(workspace, onProgress),
-      confirmed,
-    );
-    if (id === this.homeId && hosted.view.retentionQuestion === undefined) this.#isLaunchPostponed = false;
+    const home = id === this.homeId ? this.#options.home : null;
+    await hosted.start(async (onProgress) => {
+      await requireAcceptedStart(this.#store, id, confirmed, home);
+      return home === null ? this.#open(workspace, onProgress) : home.reopen(onProgress, this.#isLaunchPostponed);
+    }, confirmed);
+    const question = hosted.view.riskQuestion ?? hosted.view.retentionQuestion;
+    if (home !== null && question === undefined) this.#isLaunchPostponed = false;
   }
 
   /**

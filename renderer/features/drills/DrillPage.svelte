@@ -15,7 +15,7 @@
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { saveFile } from '../../ui/save-file.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import ConfirmPrograms from './ConfirmPrograms.svelte';
+  import ConfirmRisks from './ConfirmRisks.svelte';
   import { getDraftFolder, setDraftFolder } from './draft-folders.ts';
   import { drillLevelLabels } from './drill-words.ts';
   import DrillPreview from './DrillPreview.svelte';
@@ -145,7 +145,7 @@
   {/snippet}
 </PageHead>
 {#if drill && drill.programs.length > 0}
-  <p>The drill starts a program on this computer: <code>{drill.programs.join(', ')}</code></p>
+  <p>The drill reaches outside its cluster: {drill.programs.join('; ')}</p>
 {/if}
 {#each (problems.length === 0 && drill?.warnings) || [] as warning (warning)}
   <p role="status"><StateGlyph shape="triangle" tone="degraded" />{warning}</p>
@@ -175,10 +175,10 @@
     <RefusalBox refusal={toDisplayableError(error)} />
   {/await}
 {/if}
-<ConfirmPrograms
+<ConfirmRisks
   bind:open={isConfirmingRun}
   bind:folder={() => folder, (text) => setDraftFolder(appPreferences, name, text)}
-  commands={drill?.programs ?? []}
+  risks={drill?.programs ?? []}
   onconfirm={run}
 />
 

@@ -11,7 +11,7 @@
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import type { ChangeEngine } from './ChangeSetting.svelte';
-  import ConfirmPrograms from './ConfirmPrograms.svelte';
+  import ConfirmRisks from './ConfirmRisks.svelte';
   import { openSimulation } from './open-drill.ts';
   import RunButton from '../shell/RunButton.svelte';
   import { formatFileProblem } from '../../../main/core/file-problems.ts';
@@ -26,7 +26,7 @@
     void check.load(cluster.bridge.request('drill.check', { source: run.source }));
   });
 
-  let commands = $state.raw<readonly string[]>([]);
+  let risks = $state.raw<readonly string[]>([]);
   let isConfirming = $state(false);
   let folder = $derived(run.directory ?? '');
   /** The run that awaits the confirmation of its programs. `variant` is its changed file, or null if it has none. */
@@ -68,8 +68,8 @@
     if (summary === null && variant !== null) throw new Error(problems.map(formatFileProblem).join('\n'));
     // A file that an earlier version accepted may be invalid now. The editor shows why.
     if (summary === null) return onedit();
-    commands = summary.programs;
-    if (commands.length > 0) isConfirming = true;
+    risks = summary.programs;
+    if (risks.length > 0) isConfirming = true;
     else await start();
   }
 
@@ -91,4 +91,4 @@
   onrun={(placement) => confirmOrStart(null, placement)}
   onsimulate={canSimulate ? () => simulate() : undefined}>Run again</RunButton
 >
-<ConfirmPrograms bind:open={isConfirming} bind:folder {commands} onconfirm={() => start().catch(reportFailure)} />
+<ConfirmRisks bind:open={isConfirming} bind:folder {risks} onconfirm={() => start().catch(reportFailure)} />

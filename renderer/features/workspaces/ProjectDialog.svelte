@@ -20,11 +20,9 @@
   let summary = $state.raw<ProjectSummary | null>(null);
   let name = $state('');
   let chosenFiles = $state.raw<Readonly<Record<string, File | undefined>>>({});
-  let arePathsAllowed = $state(false);
   let refusal = $state.raw<ErrorResponse | null>(null);
 
   const paths = $derived(summary?.files ?? []);
-  const brokerPaths = $derived(summary?.brokerPaths ?? []);
   const totalBytes = $derived(paths.reduce((sum, path) => sum + (fileFor(path)?.size ?? 0), 0));
   const isTooLarge = $derived(totalBytes > projectUploadBytesMax);
   const isComplete = $derived(summary !== null && paths.every((path) => fileFor(path) !== undefined));
@@ -34,7 +32,6 @@
     workspaceActions.request('workspaces.checkProject', { fileName, text }).then(
       (checked) => {
         summary = checked;
-        arePathsAllowed = false;
         name = checked.name ?? 'Project';
       },
       (error: unknown) => (refusal = toDisplayableError(error)),
@@ -85,7 +82,7 @@
     onclose={() => workspaceActions.close()}
     submit="Create cluster"
     submitting="Creating…"
-    disabled={!isComplete || isTooLarge || (brokerPaths.length > 0 && !arePathsAllowed) || name.trim() === ''}
+    disabled={!isComplete || isTooLarge || name.trim() === ''}
     shownByFields={['NAME_TAKEN']}
     bind:refusal
   >
@@ -111,12 +108,6 @@
         <p class="note">Uses the dropped file <span class="mono">{baseName(path)}</span>.</p>
       {/if}
     {/each}
-    {#if brokerPaths.length > 0}
-      <label class="check">
-        <input type="checkbox" bind:checked={arePathsAllowed} />
-        <span>Allow paths outside the cluster’s directory: {brokerPaths.join('; ')}</span>
-      </label>
-    {/if}
     {#if isTooLarge}
       <p class="note" role="alert">
         These files have {formatBytes(totalBytes)}, and the limit is {formatBytes(projectUploadBytesMax)}. Use
@@ -125,13 +116,3 @@
     {/if}
   </DialogForm>
 </Dialog>
-
-<style>
-  .check {
-    display: flex;
-    align-items: baseline;
-    gap: 6px;
-    font-size: var(--size-table);
-    overflow-wrap: anywhere;
-  }
-</style>

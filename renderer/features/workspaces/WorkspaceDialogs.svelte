@@ -16,11 +16,13 @@
   import ReplacedClusterDialog from './ReplacedClusterDialog.svelte';
   import RestoreDialog from './RestoreDialog.svelte';
   import RetentionDialog from './RetentionDialog.svelte';
+  import RisksDialog from './RisksDialog.svelte';
   import WorkspaceForm from './WorkspaceForm.svelte';
 
   const { workspaceActions, workspaces } = getPage();
   const dialog = $derived(workspaceActions.dialog);
   const waiting = $derived(workspaces.list?.workspaces.find((each) => each.retentionQuestion !== undefined));
+  const unaccepted = $derived(workspaces.list?.workspaces.find((each) => each.riskQuestion !== undefined));
   const replaced = $derived(workspaces.list?.workspaces.find((each) => each.replacement !== undefined));
 </script>
 
@@ -58,6 +60,8 @@
   <DuplicateDialog workspace={dialog.workspace} />
 {:else if dialog?.kind === 'stop' || dialog?.kind === 'reset' || dialog?.kind === 'delete'}
   <LossDialog workspace={dialog.workspace} verb={dialog.kind} />
+{:else if unaccepted !== undefined}
+  {#key unaccepted.id}<RisksDialog workspace={unaccepted} />{/key}
 {:else if waiting !== undefined}
   <RetentionDialog workspace={waiting} />
 {:else if replaced !== undefined}

@@ -1,0 +1,54 @@
+// Keeps the app from starting or testing a cluster whose risks the user has yet to accept.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { ExternalSettings } from '../../contract/connection-views.ts';
+import type { RiskQuestion } from '../../contract/workspace-views.ts';
+import type { Project } from '../../project/project.ts';
+import { reviewConnection, reviewStart } from '../../project/risk-review.ts';
+import type { WorkspaceStore } from './workspace-store.ts';
+
+export class UnacceptedRisksError extends ClusterError {
+  readonly question: RiskQuestion;
+
+  constructor(name: string, { risks, token }: RiskQuestion) {
+    const message = `${name} comes from a file that you have not accepted: ${risks.join('; ')}`;
+    super('RISKS_NOT_ACCEPTED', message, 'remove those settings, or connect to the cluster to accept them');
+    this.question = { risks, token };
+  }
+}
+
+/** The cluster that the app was launched with. */
+export type LaunchedCluster = {
+  readonly ephemeral: boolean;
+  /** Reads the launch's project file again, or returns null if there is none. */
+  readonly readProject?: () => Project | null;
+};
+
+/** Records the acceptance if `confirmed` is the token of the current risks. Throws UnacceptedRisksError otherwise. */
+export async function requireAcceptedStart(
+  store: WorkspaceStore,
+  id: string,
+  confirmed: string | undefined,
+  launched: LaunchedCluster | null,
+): Promise<void> {
+  const { name, settings } = store.get(id);
+  const directory = store.directoryOf(id);
+  const review =
+    settings.kind === 'external'
+      ? reviewConnection(directory, settings)
+      : await reviewStart(launched?.ephemeral === true ? null : directory, launched?.readProject?.() ?? null);
+  if (review.risks.length > 0 && confirmed !== review.token) throw new UnacceptedRisksError(name, review);
+  review.save(true);
+}
+
+/**
+ * A test logs in and opens the route, as a start does. Once the saved settings are accepted, any other risk of `edited`
+ * was typed by the user. Throws UnacceptedRisksError.
+ */
+export function requireAcceptedTest(store: WorkspaceStore, id: string, edited?: ExternalSettings): void {
+  const { name, settings } = store.get(id);
+  const directory = store.directoryOf(id);
+  if (settings.kind === 'local' || reviewConnection(directory, settings).risks.length === 0) return;
+  const review = reviewConnection(directory, edited ?? settings);
+  if (review.risks.length > 0) throw new UnacceptedRisksError(name, review);
+}

@@ -1,0 +1,119 @@
+// Compares the risks of a cluster with those that the user has accepted, which `highwater/accepted-risks.json` stores.
+//
+// A cluster gets that record before a file first gives it a risk. The saved settings of a cluster without the record
+// therefore come from the user or from an earlier version of Highwater, and count as accepted.
+
+import { createHash } from 'node:crypto';
+import * as v from 'valibot';
+import { ClusterError } from '../cluster/cluster-error.ts';
+import { definitionOf } from '../cluster/supervisor/cluster-definition.ts';
+import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import type { ExternalSettings } from '../contract/connection-views.ts';
+import type { RiskQuestion, WorkspaceSettings } from '../contract/workspace-views.ts';
+import { listRisks, type RiskSources } from '../risks/list-risks.ts';
+import type { Risk } from '../risks/risk.ts';
+import { DiskError } from '../runtime/runtime.ts';
+import { digestProgram } from './program-digest.ts';
+import { resolveRiskPath } from './project-origin.ts';
+import { readConfirmedPaths } from './project-ownership.ts';
+import type { Project } from './project.ts';
+
+const fileName = 'accepted-risks.json';
+const recordSchema = v.object({ accepted: v.array(v.string()) });
+/** The record also keeps earlier acceptances, because a start without the project file reviews only some risks. */
+const earlierKeysMax = 1000;
+
+export type RiskReview = RiskQuestion & {
+  /** Must be called before the start. Without an acceptance, the next review lists the same risks again. */
+  save(isAccepted: boolean): void;
+};
+
+const noRisks: RiskReview = { risks: [], token: '', save: () => undefined };
+
+export const riskSourcesOf = (settings: WorkspaceSettings): RiskSources =>
+  settings.kind === 'external' ? { connection: settings } : settings;
+
+/** Makes the first start of a cluster that was created from a file wait for an acceptance, if it has any risk. */
+export function markAsImported(directory: ClusterDirectory, settings: WorkspaceSettings): void {
+  if (listRisks(riskSourcesOf(settings)).length > 0) directory.writeDocument(fileName, { accepted: [] });
+}
+
+export function reviewConnection(directory: ClusterDirectory, connection: ExternalSettings): RiskReview {
+  const accepted = readAccepted(directory);
+  if (accepted === null) return noRisks;
+  const risks = listRisks({ connection }).map((risk) => ({ message: risk.text, key: keyOf(risk, '') }));
+  return buildReview(directory, accepted, risks);
+}
+
+/** Reviews a local cluster's saved settings and its project file. `directory` is null for a temporary cluster. */
+export async function reviewStart(directory: ClusterDirectory | null, project: Project | null): Promise<RiskReview> {
+  const accepted = directory && readAccepted(directory);
+  const ofProject = project?.origin?.risks ?? [];
+  if (accepted === null && ofProject.length === 0) return noRisks;
+  const saved = listSavedRisks(directory);
+  const isReplaced = ({ setting: [, key, name = ''] }: Risk): boolean =>
+    key === 'engine' ? project?.cluster.engine !== undefined : project?.cluster.configs[name] !== undefined;
+  const kept = saved.filter((risk) => !isReplaced(risk)).map((risk) => ({ ...risk, message: risk.text }));
+  const risks = await Promise.all([...ofProject, ...kept].map(addKey));
+  if (directory === null || accepted !== null) return buildReview(directory, accepted ?? [], risks);
+  const confirmedPaths = readConfirmedPaths(directory, project?.origin?.file);
+  const existing = [...(await Promise.all(saved.map(addKey))), ...risks.filter(({ text }) => confirmedPaths.has(text))];
+  return buildReview(
+    directory,
+    existing.flatMap(({ key }) => key ?? []),
+    risks,
+    true,
+  );
+}
+
+/** A null key belongs to a program whose content is unknown. It needs an acceptance at every start. */
+type KeyedRisk = { readonly message: string; readonly key: string | null };
+
+function buildReview(
+  directory: ClusterDirectory | null,
+  accepted: readonly string[],
+  risks: readonly KeyedRisk[],
+  needsRecord = false,
+): RiskReview {
+  const pending = risks.filter(({ key }) => key === null || !accepted.includes(key));
+  return {
+    risks: pending.map(({ message }) => message),
+    token: digest(pending.map(({ key, message }) => key ?? message)),
+    save(isAccepted) {
+      const added = isAccepted ? pending.flatMap(({ key }) => key ?? []) : [];
+      if (directory === null || (!needsRecord && added.length === 0)) return;
+      directory.createFolder();
+      directory.writeDocument(fileName, { accepted: [...accepted.slice(-earlierKeysMax), ...added] });
+    },
+  };
+}
+
+function listSavedRisks(directory: ClusterDirectory | null): Risk[] {
+  // A start fails if it cannot read the topology, and reports that itself.
+  const topology = readOr(null, () => directory?.readTopology() ?? null);
+  if (topology === null) return [];
+  const { engine, configs, savedAddress } = definitionOf(topology);
+  return listRisks({ engine, configs, advertise: savedAddress }, resolveRiskPath);
+}
+
+/** Returns null if the cluster has no record. A damaged record accepts nothing. */
+function readAccepted(directory: ClusterDirectory): readonly string[] | null {
+  return readOr([], () => directory.readDocument(fileName, recordSchema)?.accepted ?? null);
+}
+
+function readOr<Value>(fallback: Value, read: () => Value): Value {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof ClusterError || error instanceof DiskError) return fallback;
+    throw error;
+  }
+}
+
+async function addKey<Given extends Risk>(risk: Given): Promise<Given & Pick<KeyedRisk, 'key'>> {
+  const content = risk.kind === 'program' && risk.path !== undefined ? await digestProgram(risk.path) : '';
+  return { ...risk, key: content === null ? null : keyOf(risk, content) };
+}
+
+const keyOf = ({ text, hiddenValue = '' }: Risk, content: string): string => digest([text, hiddenValue, content]);
+const digest = (parts: readonly string[]): string => createHash('sha256').update(JSON.stringify(parts)).digest('hex');
