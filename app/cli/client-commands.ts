@@ -184,6 +184,8 @@ export const clientCommands = {
         'the codec (default: none; gzip or else lz4 if a record is too large)',
       ),
       subject: valueOption('NAME', 'the subject whose schema encodes the values (default TOPIC-value)'),
+      'schema-version': valueOption('N', 'the version of that subject (default: the latest)'),
+      'key-schema-version': valueOption('N', 'the version of TOPIC-key that encodes the keys (default: the latest)'),
       'no-schema': flagOption('writes the bytes unchanged even if the topic has a schema'),
       reencode: flagOption('encodes the "decoded" form in the output of consume --json with the topic’s schema'),
       message: valueOption('NAME', 'which message of a Protobuf schema (default: the first)'),

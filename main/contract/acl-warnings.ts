@@ -45,6 +45,12 @@ export function warnAboutFirstAcls(added: readonly AclView[], existing: readonly
   ];
 }
 
+/** Returns a warning for a local cluster if an ACL concerns clients without a login, or null. */
+export function warnAboutAnonymousAcls(added: readonly AclView[]): string | null {
+  if (!added.some(({ principal }) => principal === 'User:*' || principal === 'User:ANONYMOUS')) return null;
+  return 'ACLs do not restrict clients without a login, because User:ANONYMOUS is a super user of a local cluster unless you set super.users';
+}
+
 const isSameAcl = (one: AclView, other: AclView): boolean =>
   (Object.keys(one) as (keyof AclView)[]).every((field) => one[field] === other[field]);
 

@@ -64,12 +64,13 @@ export function selectPending({ next, left, unknown }: WriteAccount): (index: nu
 export function addOutcome(account: WriteAccount, indexes: readonly number[], outcome: ChunkOutcome): WriteAccount {
   const [left, unknown] = [new Set(listIndexes(account.left)), new Set(listIndexes(account.unknown))];
   const [leftAt, unknownAt] = [new Set(outcome.left), new Set(outcome.unknown)];
-  let { resent } = account;
+  const resentAt = new Set(outcome.resent);
+  let resent = account.resent + resentAt.size;
   if (left.size + unknown.size + leftAt.size + unknownAt.size > 0) {
     indexes.forEach((index, at) => {
       left.delete(index);
       if (unknownAt.has(at)) unknown.add(index);
-      else if (!leftAt.has(at)) resent += Number(unknown.delete(index));
+      else if (!leftAt.has(at)) resent += Number(unknown.delete(index) && !resentAt.has(at));
       // A failed second attempt does not reveal the outcome of the first, so an unknown record stays unknown.
       else if (!unknown.has(index)) left.add(index);
     });
@@ -102,18 +103,29 @@ export function summarizeResults(
   const told: ProduceResultWithIndex[] = [];
   const left: number[] = [];
   const unknown: number[] = [];
+  const resent: number[] = [];
   let failed = 0;
   let refusal: ChunkOutcome['refusal'] = null;
   results.forEach((result, index) => {
     const isWritten = 'offset' in result;
     if (!isWritten) failed += 1;
+    else if (result.isResent === true) resent.push(index);
     if (index < alwaysReportedCount || (!isWritten && failed <= reportedFailuresMax)) told.push({ index, result });
     if (isWritten || isRefused(result)) return;
     (result.isLeft === true ? left : unknown).push(index);
     refusal ??= { code: result.code, message: result.message };
   });
   const refused = failed - left.length - unknown.length;
-  return { written: results.length - failed, refused, unconfirmed: unknown.length, left, unknown, told, refusal };
+  return {
+    written: results.length - failed,
+    refused,
+    unconfirmed: unknown.length,
+    left,
+    unknown,
+    ...(resent.length > 0 && { resent }),
+    told,
+    refusal,
+  };
 }
 
 export function isRefused(result: PerRecordProduceResult): boolean {

@@ -3,6 +3,7 @@
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { join } from 'node:path';
+import { crc32 } from 'node:zlib';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { fetchRunningClusterView } from '../../app/cli/running.ts';
 import { plaintextConnection } from '../../app/cli/target/login-options.ts';
@@ -129,4 +130,24 @@ test('a running MCP server follows its saved connection, and changes a replaced 
   await handlers['workspaces.stop']({ id });
   await handlers['workspaces.delete']({ id });
   await expect(send()).rejects.toThrow('there is no saved cluster');
+});
+
+test('send_message takes a partition and headers, and warns if it moves a key to another partition', async () => {
+  cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--topic', 'users:6');
+  const producer = createKafkaJsClient(cluster.ready.bootstrap).producer();
+  await producer.connect();
+  const keys = Array.from({ length: 30 }, (_, index) => `user-${index}`);
+  await producer.send({
+    topic: 'users',
+    messages: keys.map((key) => ({ key, value: 'old', partition: crc32(key) % 6 })),
+  });
+  await producer.disconnect();
+  const args = [cliPath, 'mcp', '--data', cluster.ready.dataDir, '--allow-changes'];
+  await client.connect(new StdioClientTransport({ command: process.execPath, args, stderr: 'ignore' }));
+  const send = (more: object) => call('send_message', { topic: 'users', key: 'user-2', value: 'new', ...more });
+  expect(await send({ partitioner: 'crc32' })).toMatchObject({ partition: crc32('user-2') % 6, warnings: [] });
+  expect(await send({})).toMatchObject({ warnings: [expect.stringContaining('the argument partitioner crc32')] });
+  expect(await send({ partition: 5, headers: { tenant: 'north' } })).toMatchObject({ partition: 5, warnings: [] });
+  expect(JSON.stringify(await call('read_messages', { topic: 'users' }))).toContain('north');
+  await expect(send({ partition: 6 })).rejects.toThrow('was not written');
 });

@@ -211,3 +211,25 @@ test('produce names a subject of RecordNameStrategy, except for a topic of plain
   expect((await succeed('produce untyped --value {"id":1}')).stderr).toContain('shop.Doc');
   expect((await succeed('produce untyped --value {"id":2}')).stderr).toBe('');
 });
+
+test('produce encodes with the chosen versions, and refuses a version that does not exist', async () => {
+  await succeed('topic create versions --partitions 1');
+  const register = async (part: string, doc: string) =>
+    JSON.parse((await succeed(`schema register versions-${part} - --json`, { stdin: schemaOf(doc) })).stdout).id;
+  const ids = [await register('key', 'old key'), await register('value', 'old value')];
+  for (const part of ['key', 'value']) await register(part, 'new');
+  await succeed('produce versions --key {"id":1} --value {"id":1} --schema-version 1 --key-schema-version 1');
+  expect((await run('produce versions --value {"id":1} --schema-version 3')).code).toBe(1);
+  const { key, value } = JSON.parse((await succeed('consume versions --json')).stdout);
+  expect([key, value].map(({ base64 }) => Buffer.from(base64, 'base64').readInt32BE(1))).toEqual(ids);
+});
+
+test('a refused schema names the import that needs a reference, or the new field inside a union', async () => {
+  const stdin = 'syntax = "proto3"; import "buyer.proto"; message Sale { Buyer buyer = 1; }';
+  const { stderr } = await run('schema register sales -', { stdin });
+  expect(stderr).toContain('--reference buyer.proto=SUBJECT:VERSION');
+  const item = (...fields: object[]) => ({ stdin: JSON.stringify(['null', { type: 'record', name: 'Item', fields }]) });
+  await succeed('schema register carts -', item());
+  const { stdout } = await run('schema check carts -', item({ name: 'price', type: 'int' }));
+  expect(stdout).toContain('field "price" has no default');
+});

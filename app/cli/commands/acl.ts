@@ -1,6 +1,6 @@
 // `highwater acl`: lists, adds and removes ACLs.
 
-import { warnAboutFirstAcls, warnAboutLastAcls } from '../../../main/contract/acl-warnings.ts';
+import { warnAboutAnonymousAcls, warnAboutFirstAcls, warnAboutLastAcls } from '../../../main/contract/acl-warnings.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { AclView } from '../../../main/contract/endpoints/access.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
@@ -62,6 +62,8 @@ async function add(
   const count = plural(acls.length, 'ACL');
   const warning = acls[0] === undefined ? null : checkPrincipalType(acls[0].principal);
   if (warning !== null) io.note(`highwater: ${warning}`);
+  const exemption = target.kind === 'local' ? warnAboutAnonymousAcls(acls) : null;
+  if (exemption !== null) io.note(`highwater: ${exemption}`);
   const existing = await client.request('access.acls', {}).catch(() => null);
   const warnings = existing?.isOff === true ? [] : warnAboutFirstAcls(acls, existing?.acls ?? null);
   const isDenial = parsed.values.deny !== undefined;

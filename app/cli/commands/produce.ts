@@ -22,11 +22,11 @@ import { commands, type ArgumentsOf } from '../command-table.ts';
 import { printResult, createStdioConsole, type CommandConsole } from '../console.ts';
 import { runBeforeTermination } from '../end-signal.ts';
 import { withCluster } from '../open-cluster.ts';
-import { choiceOption, integerOption, rejectCombinedOptions } from '../options.ts';
+import { choiceOption, integerOption, positiveIntegerOption, rejectCombinedOptions } from '../options.ts';
 import { parseArguments } from '../parse-options.ts';
 import { readValueFile, withInputRows, type InputRowsToProduce } from '../records/input-rows.ts';
 import { requireStartInRange } from '../../../main/cluster/messages/read-range.ts';
-import { RecordWriter, type RecordWriteResult } from '../records/record-writer.ts';
+import { RecordWriter, singleRecordTimeoutMs, type RecordWriteResult } from '../records/record-writer.ts';
 import { checkForExpiredTimestamps } from '../records/retention-check.ts';
 import { TombstoneCheck } from '../records/tombstone-check.ts';
 import { avroJsonAdvice, TopicSchemas } from '../records/topic-schemas.ts';
@@ -50,7 +50,6 @@ type Write = (
 /** Receives the first records of the input, and the partitions that their keys had in an exported topic. */
 type CheckKeys = (records: readonly RecordToProduce[], sourceKeys: readonly PlacedKey[]) => Promise<void>;
 
-const singleRecordTimeoutMs = 10_000;
 const sampledRowsMax = 200;
 
 const adviceByNote: Partial<Record<ImportNoteKind, string>> = {
@@ -89,6 +88,8 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   rejectCombinedOptions(parsed, 'resume', 'value', 'value-file', 'tombstone');
   rejectCombinedOptions(parsed, 'no-schema', 'reencode');
   rejectCombinedOptions(parsed, 'no-schema', 'subject');
+  rejectCombinedOptions(parsed, 'no-schema', 'schema-version');
+  rejectCombinedOptions(parsed, 'no-schema', 'key-schema-version');
   rejectCombinedOptions(parsed, 'avro-json', 'reencode');
   rejectCombinedOptions(parsed, 'avro-json', 'no-schema');
   rejectCombinedOptions(parsed, 'whole-row', 'value-column');
@@ -104,6 +105,10 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   // A value on the command line is typed by the user, so only other input can be in a tool's encoding.
   const avroJson = choiceOption(parsed, 'avro-json', ['yes', 'no']) ?? (single === null ? 'unset' : 'no');
   const jsonEncoding = ({ yes: 'avro', no: 'plain', unset: 'unknown' } as const)[avroJson];
+  const versions = {
+    key: positiveIntegerOption(parsed, 'key-schema-version'),
+    value: positiveIntegerOption(parsed, 'schema-version'),
+  };
   const target = selectTarget(parsed, 'cert-key');
   return withCluster(target, { readOnly: false, needsView: false }, async ({ client }) => {
     // Fail for a missing topic or partition before any input rows are read.
@@ -117,6 +122,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     const warn = (text: string): void => io.note(`highwater: ${text}`);
     const options = {
       subject: parsed.values.subject ?? null,
+      versions,
       message: parsed.values.message ?? null,
       reencodes: parsed.values.reencode !== undefined,
       jsonEncoding,

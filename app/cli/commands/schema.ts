@@ -11,6 +11,7 @@ import {
   schemaFileBytesMax,
   schemaFileLimitMessage,
 } from '../../../main/serde/schemas/schema-files.ts';
+import { isBuiltInImport } from '../../../main/serde/schemas/protobuf/proto-names.ts';
 import { formatCell } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
@@ -109,7 +110,19 @@ async function check(
   const result = await client.request('schemas.check', schema);
   const ok = result.problem === null && (result.known !== null || result.conflict === null);
   printResult(io, parsed, { subject: schema.subject, ok, ...result }, checkText(schema.subject, result));
+  if (result.problem !== null) adviseOnReferences(schema, io);
   return ok ? 0 : 1;
+}
+
+/** A registry reads no files, so each imported file must be registered first. */
+function adviseOnReferences({ kind, text, references }: InputOf<'schemas.register'>, io: CommandConsole): void {
+  if (kind !== 'PROTOBUF') return;
+  for (const [, path = ''] of text.matchAll(/(?:^|;)[ \t]*import\s+(?:public\s+)?["']([^"']+)/gm)) {
+    if (isBuiltInImport(path) || references.some(({ name }) => name === path)) continue;
+    io.note(
+      `highwater: the schema imports ${path}: register that file first, and add --reference ${path}=SUBJECT:VERSION`,
+    );
+  }
 }
 
 function checkText(subject: string, { problem, known, conflict, changes }: SchemaCheckResult): string {
@@ -133,7 +146,10 @@ async function register(
   const { client, target } = opened;
   const schema = await readSchema(parsed, io);
   const { subject } = schema;
-  const { id, version } = await client.request('schemas.register', schema);
+  const { id, version } = await client.request('schemas.register', schema).catch((error: unknown) => {
+    adviseOnReferences(schema, io);
+    throw error;
+  });
   const text = `The schema is version ${version} of ${subject} on ${target.name}, with id ${id}.`;
   printResult(io, parsed, { cluster: target.name, subject, version, id }, text);
   return 0;

@@ -5,6 +5,7 @@ import { MissingDataReasons } from '../../../main/cluster/external/missing-data-
 import type { EndpointHandlers } from '../../../main/contract/host.ts';
 import { buildTestClusterShape, buildTestTopic } from '../../../main/contract/cluster-shape.test-kit.ts';
 import { runChecks } from '../../../main/check/evidence.test-kit.ts';
+import { summarizeResults } from '../../../main/contract/write-account.ts';
 import { connectInProcess } from '../in-process.ts';
 import { createMcpServer, type McpServerOptions } from './assistant-server.ts';
 
@@ -54,7 +55,8 @@ const handlers = {
     throttledMs: 0,
     undecoded: [],
   }),
-  'messages.produce': () => ({ partition: 0, baseOffset: 8, tookMs: 1 }),
+  'messages.checkAccess': ({ topic }: { topic: string }) => ({ topic, topicId: 'id' }),
+  'messages.import': () => summarizeResults([{ partition: 0, offset: 8 }], 1),
 } as unknown as EndpointHandlers;
 
 async function connectAssistant(change: Partial<McpServerOptions> = {}) {

@@ -25,7 +25,8 @@ import { describeTopic } from '../admin/describe-topic.ts';
 import { listMissingData } from '../admin/view-gaps.ts';
 import { brokerScript, drillDirectory } from '../options.ts';
 import { checkCluster } from './check-cluster.ts';
-import { encodeRecord } from './encode-record.ts';
+import { sendRecord } from './send-record.ts';
+import { partitioners } from '../../../main/serde/records/key-placement.ts';
 import { isGapOfGroup, listLagWarnings } from '../../../main/contract/lag-views.ts';
 import { explainLag } from './explain-lag.ts';
 import { addProbeTool } from './probe-tool.ts';
@@ -425,30 +426,29 @@ function addWriteTools(server: McpServer, options: McpServerOptions): void {
         topic: z.string(),
         key: z.string().nullable().default(null),
         value: z.string(),
+        headers: z.record(z.string(), z.string().nullable()).optional(),
+        partition: z
+          .number()
+          .int()
+          .min(0)
+          .max(2 ** 31 - 1)
+          .optional()
+          .describe('by default, the key decides'),
+        partitioner: z.enum(partitioners).default('murmur2').describe('Java uses murmur2, and librdkafka crc32'),
+        subject: z.string().optional().describe('the subject of the value’s schema, if it is not TOPIC-value'),
         message: z.string().nullable().default(null).describe('the Protobuf message type, if it is not the first'),
         withoutSchema: z.boolean().default(false).describe('sends plain text even if the topic has a schema'),
         allowInternal: z.boolean().default(false).describe('required for an internal topic, such as _schemas'),
       }),
       annotations: { readOnlyHint: false, destructiveHint: false },
     },
-    async ({ cluster: clusterName, allowInternal, ...record }) => {
+    async ({ cluster: clusterName, allowInternal, partitioner, ...record }) => {
       const { topic } = record;
       if (isInternalOrSchemasTopic(topic) && !allowInternal) {
         throw new Error(`${internalTopicWarning(topic)} Ask the user before you retry with allowInternal.`);
       }
       const { request } = await clusterFor(options, clusterName, 'send_message', topic);
-      const { key, value, subjects } = await encodeRecord(request, record);
-      const written = await request('messages.produce', {
-        topic,
-        partition: null,
-        key,
-        value,
-        headers: [],
-        compression: 'none',
-        acks: -1,
-        count: 1,
-      });
-      return toolResult({ ...written, subjects });
+      return toolResult(await sendRecord(request, record, partitioner));
     },
   );
 }

@@ -10,6 +10,7 @@ const texts: Readonly<Record<string, string>> = {
 };
 const registry: Partial<EndpointHandlers> = {
   'schemas.list': () => ({ level: null, subjects: Object.keys(texts).map((subject) => ({ subject, latest: null })) }),
+  'schemas.subject': () => ({ level: null, numbers: [1], versions: [] }),
   'schemas.forWriting': ({ subject }) => ({
     id: 7,
     kind: 'AVRO',
@@ -23,8 +24,12 @@ const registry: Partial<EndpointHandlers> = {
 
 async function encodeToHex(handlers: Partial<EndpointHandlers>, value: string, withoutSchema = false) {
   const { request } = connectInProcess({ handlers: handlers as EndpointHandlers, subscribe: () => () => undefined });
-  const record = await encodeRecord(request, { topic: 'orders', key: 'a', value, message: null, withoutSchema });
-  return [record.key ?? '', record.value].map((part) => Buffer.from(part, 'base64').toString('hex'));
+  const { record } = await encodeRecord(
+    request,
+    { topic: 'orders', key: 'a', value, message: null, withoutSchema },
+    expect.unreachable,
+  );
+  return [record.key, record.value].map((part) => Buffer.from(part ?? []).toString('hex'));
 }
 
 test('encodes the key and value with the topic’s schemas', async () => {
@@ -44,7 +49,7 @@ test('sends plain text if the cluster has no registry, and fails if its registry
     ),
   ).toEqual(['61', '78']);
   const down = { 'schemas.list': () => Promise.reject(new Error('connection refused')) };
-  await expect(encodeToHex(down, 'x')).rejects.toThrow('schemas are unknown: connection refused');
+  await expect(encodeToHex(down, 'x')).rejects.toThrow('could not be loaded: connection refused');
 });
 
 test.each([

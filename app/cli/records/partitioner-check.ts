@@ -10,7 +10,7 @@ import {
 } from '../../../main/serde/records/key-placement.ts';
 
 export async function findPartitionerWarning(
-  { request }: EngineTransport,
+  { request }: Pick<EngineTransport, 'request'>,
   topic: string,
   chosen: Partitioner,
   sourceKeys: readonly PlacedKey[],

@@ -1,6 +1,7 @@
 // Feeds the records of `produce` to the shared writer. Records that arrive while a request is in flight form the next
 // request, so slow input is sent immediately and fast input is batched.
 
+import { randomUUID } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
@@ -20,7 +21,7 @@ export type RecordWriteResult = {
   unconfirmed: number;
   /** The number of records that were read, but not written because the writing stopped. */
   left: number;
-  /** The number of unconfirmed records of an earlier run that this run sent again. */
+  /** The number of records that this run sent again after an unknown outcome, and that may be stored twice. */
   resent: number;
   /** The file for `--resume`, if the writing stopped. */
   resumeFile: string | null;
@@ -43,6 +44,7 @@ type Options = {
   readonly resumeFile: string | undefined;
 };
 
+export const singleRecordTimeoutMs = 10_000;
 const requestRecordsMax = 10_000;
 const requestBytesMax = 4 * 1024 * 1024;
 const problemsMax = 20;
@@ -59,7 +61,7 @@ export class RecordWriter {
     problems: [],
     stoppedBy: null,
   };
-  readonly #client: EngineTransport;
+  readonly #client: Pick<EngineTransport, 'request'>;
   readonly #options: Options;
   readonly #writer: BulkWriter;
   readonly #isPending: (index: number) => boolean;
@@ -76,7 +78,7 @@ export class RecordWriter {
   #hasReportedRetry = false;
 
   /** `report` receives error messages as the errors occur. Only the first few rejected records are reported. */
-  constructor(client: EngineTransport, options: Options, report: (text: string) => void) {
+  constructor(client: Pick<EngineTransport, 'request'>, options: Options, report: (text: string) => void) {
     const { start, timeoutMs, resumeFile } = options;
     this.#client = client;
     this.#options = options;
@@ -84,7 +86,7 @@ export class RecordWriter {
     this.#isPending = selectPending(start.account);
     this.#writer = new BulkWriter({
       request: client.request,
-      delivery: { id: 'produce', timeoutMs, topics: [start.target], partitioner: start.partitioner },
+      delivery: { id: randomUUID(), timeoutMs, topics: [start.target], partitioner: start.partitioner },
       account: start.account,
       clock: { monotonicMs: () => performance.now(), pause },
       saveAhead:
@@ -200,7 +202,7 @@ export class RecordWriter {
     result.resent = account.resent - start.account.resent;
     result.left -= outcome.written + outcome.refused + result.unconfirmed;
     for (const { index, result: each } of outcome.told) {
-      if ('offset' in each) result.first = each;
+      if ('offset' in each) result.first = { partition: each.partition, offset: each.offset };
       else if (isRefused(each)) this.#noteProblem(lines[index] ?? null, `${each.code}: ${each.message}`);
     }
     if (failure !== null && result.stoppedBy === null) this.#stop(`${failure.code}: ${failure.message}`);

@@ -22,27 +22,7 @@ import { findRecordNameSubjects } from './record-name-subjects.ts';
 
 type SchemaEncoder = (text: string, isTableRow?: boolean) => Uint8Array;
 
-/**
- * Returns a function that encodes text with the subject's latest schema, and that throws if the text does not match it.
- * `message` is the Protobuf message type, or null for the first one.
- */
-export async function loadSchemaEncoder(
-  request: EngineTransport['request'],
-  subject: string,
-  message: string | null,
-): Promise<SchemaEncoder> {
-  return createSchemaEncoder(await loadSchema(request, subject, message));
-}
-
 type RegisteredSchema = ImportSchema & { readonly id: number };
-
-async function loadSchema(
-  request: EngineTransport['request'],
-  subject: string,
-  message: string | null,
-): Promise<RegisteredSchema> {
-  return { ...(await request('schemas.forWriting', { subject })), message };
-}
 
 function createSchemaEncoder(schema: RegisteredSchema): SchemaEncoder {
   const encoder = createSchemaTextEncoder(schema);
@@ -53,6 +33,8 @@ function createSchemaEncoder(schema: RegisteredSchema): SchemaEncoder {
 type EncodeOptions = {
   /** The subject of record values, or null for `TOPIC-value`. */
   readonly subject: string | null;
+  /** The versions of the key's and the value's subject. The default is the latest. */
+  readonly versions?: Readonly<Record<RecordPart, number | undefined>>;
   /** The Protobuf message type of record values, or null to use the first message type in the schema. */
   readonly message: string | null;
   /**
@@ -114,12 +96,15 @@ export class TopicSchemas {
       subjects = await listSubjects(request);
       for (const part of recordParts) {
         const subject = names[part];
-        if (!subjects.includes(subject)) continue;
-        const registered = await loadSchema(request, subject, part === 'value' ? options.message : null);
-        const schema = { ...registered, jsonEncoding: options.jsonEncoding };
+        const version = options.versions?.[part];
+        if (!subjects.includes(subject) && version === undefined) continue;
+        const registered = await request('schemas.forWriting', { subject, version });
+        const message = part === 'value' ? options.message : null;
+        const schema = { ...registered, message, jsonEncoding: options.jsonEncoding };
         encoders.set(part, createSchemaEncoder(schema));
         if (part === 'value') valueSchema = schema;
-        else keyVersionCount = (await request('schemas.subject', { subject })).numbers.length;
+        else if (version === undefined)
+          keyVersionCount = (await request('schemas.subject', { subject })).numbers.length;
       }
     } catch (error) {
       const text = `nothing was written, because the schemas of ${topic} could not be loaded: ${errorMessage(error)}`;

@@ -49,6 +49,11 @@ const ambiguousRetryTimeoutMs = 15_000;
 const batchBytesMax = 900_000;
 /** Enough for the lengths, offset and timestamp of a typical record. A batch's buffer grows if it needs more. */
 const recordOverheadBytes = 20;
+/**
+ * A broker forgets a producer whose last batch has timestamps older than `producer.id.expiration.ms`, when it loads a log
+ * and at a periodic check. This is the default of one day, less an hour for a broker whose clock is ahead.
+ */
+const producerExpirationMs = 23 * 3_600_000;
 
 type ProduceInput = InputOf<'messages.produce'>;
 type ProduceOptions = Pick<ProduceInput, 'topic' | 'acks'> & {
@@ -77,6 +82,8 @@ type BulkWrite = {
 type PlannedBatch = { readonly indexes: number[]; bytes: number };
 /** A batch is built again if it must be resent with other options. */
 type BatchContents = { readonly count: number; readonly build: (options: BatchOptions) => Buffer };
+/** `baseOffset` is null with acks=0. `wasRepeated` is true if an earlier attempt may also have appended the batch. */
+type SentBatch = { readonly baseOffset: number | null; readonly wasRepeated: boolean };
 
 type ProduceAttempt =
   /** The broker responded or, with acks=0, the request was sent. In the latter case `response` is null. */
@@ -114,7 +121,7 @@ export class MessageProducer {
     const record = newRecord(typed, clock.wallMs());
     const records = Array.from({ length: input.count }, () => record);
     const startedMs = clock.monotonicMs();
-    const baseOffset = await this.#send(
+    const { baseOffset } = await this.#send(
       { ...input, partition, identity: null },
       { count: records.length, build: (options) => buildBatch(options, records) },
     );
@@ -184,11 +191,15 @@ export class MessageProducer {
       const build = (options: BatchOptions): Buffer => buildPlannedBatch(options, batch, write);
       const send = (compression: ProduceInput['compression']) =>
         this.#send({ ...destination, compression }, { count: indexes.length, build });
-      const baseOffset = await (destination.compression === 'auto'
+      const { baseOffset, wasRepeated } = await (destination.compression === 'auto'
         ? writeWithReadableCodec({ count: indexes.length, isOversized: batch.bytes > batchBytesMax }, send)
         : send(destination.compression));
+      const expiredBeforeMs = this.#runtime.clock.wallMs() - producerExpirationMs;
+      const isOld = (index: number) => Number(write.records.at(index)?.timestamp ?? write.nowMs) < expiredBeforeMs;
+      const isResent = wasRepeated && indexes.every(isOld);
       indexes.forEach((index, at) => {
-        results[index] = { partition, offset: baseOffset === null ? -1 : baseOffset + at };
+        const offset = baseOffset === null ? -1 : baseOffset + at;
+        results[index] = isResent ? { partition, offset, isResent } : { partition, offset };
       });
     } catch (error) {
       const code = error instanceof ClusterError ? error.code : 'FAILED';
@@ -214,11 +225,11 @@ export class MessageProducer {
     }
   }
 
-  /** Sends one batch, with retries. Returns its base offset, or null with acks=0. */
+  /** Sends one batch, with retries. */
   async #send(
     destination: Destination & Pick<ProduceInput, 'compression'>,
     contents: BatchContents,
-  ): Promise<number | null> {
+  ): Promise<SentBatch> {
     const { topic, acks, partition, compression, delivery } = destination;
     const { clock } = this.#runtime;
     const identity = destination.identity?.isRetired === false ? destination.identity : null;
@@ -234,11 +245,11 @@ export class MessageProducer {
       const topicData = [{ name: topic, topicId, partitionData: [{ index: partition, records }] }];
       const attempt = await this.#attemptProduce(leader, { acks, timeoutMs, topicData }, options);
       if (attempt.kind === 'failed' && !mayBeWritten) throw attempt.error;
-      if (attempt.kind === 'completed' && attempt.response === null) return null;
+      if (attempt.kind === 'completed' && attempt.response === null) return { baseOffset: null, wasRepeated: false };
       const result = attempt.kind === 'completed' ? attempt.response?.responses[0]?.partitionResponses[0] : undefined;
       if (result?.errorCode === ErrorCode.NONE) {
         identity?.advanceSequence(log, contents.count);
-        return result.baseOffset;
+        return { baseOffset: result.baseOffset, wasRepeated: mayBeWritten };
       }
       const code = result?.errorCode ?? ErrorCode.LEADER_NOT_AVAILABLE;
       mayBeWritten ||= attempt.kind === 'lost' || mayHaveAppended(code, result?.baseOffset ?? -1);

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import type { InputOf } from '../../contract/contract.ts';
+import { addOutcome, emptyAccount } from '../../contract/write-account.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import { RecordPacker } from '../../serde/records/packed-records.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
@@ -153,3 +154,35 @@ test("copying a record fails with LEADER_NOT_AVAILABLE while its partition's lea
     results: [{ offset: 1 }],
   });
 });
+
+test.each([
+  { ageDays: 0, copies: 1, resent: 0 },
+  { ageDays: 2, copies: 2, resent: 1 },
+])(
+  'a retry across a restart of a record that is $ageDays days old counts $resent as resent',
+  async ({ ageDays, copies, resent }) => {
+    const { cluster, world, leaderPort, messages } = await clusterWithBlockableLeader(2);
+    const packer = new RecordPacker();
+    const timestamp = world.runtimeFor(clientNode).clock.wallMs() - ageDays * 86_400_000;
+    packer.add({ key: null, value: Buffer.from('a'), headers: [], timestamp, partition: 0 });
+    const sent = new Promise<void>((resolve) => {
+      world.network.onData = (from, to, bytes) => {
+        if (from !== clientNode || bytes.length < 6 || bytes.readInt16BE(apiKeyOffset) !== produceApi.key) return;
+        leaderPort.isClosed = true;
+        world.network.setDelay(to, clientNode, { minMs: 60_000, maxMs: 60_000 });
+        world.network.onData = () => undefined;
+        resolve();
+      };
+    });
+    const writing = messages['messages.import']({ topic, records: encodeBase64(packer.take()), firstTold: 1 });
+    await world.settle(sent);
+    await cluster.stop(leader);
+    await cluster.start(leader);
+    world.network.setDelay(leader, clientNode, { minMs: 1, maxMs: 1 });
+    leaderPort.isClosed = false;
+    const outcome = await world.settle(Promise.resolve(writing));
+    expect(outcome.told).toMatchObject([{ result: { offset: copies - 1 } }]);
+    expect(addOutcome(emptyAccount, [0], outcome)).toMatchObject({ written: 1, resent });
+    expect(addOutcome({ ...emptyAccount, unknown: [[0, 1]] }, [0], outcome).resent).toBe(1);
+  },
+);

@@ -456,8 +456,8 @@ export type PerRecordProduceFailure = {
   /** True if the record was not written for a reason other than its contents, so that it can be sent again. */
   readonly isLeft?: boolean;
 };
-/** The result of producing one record in a bulk request. */
-export type PerRecordProduceResult = { readonly partition: number; readonly offset: number } | PerRecordProduceFailure;
+/** `isResent` is set if a retry may have stored the record twice, because the broker may have forgotten its producer. */
+export type PerRecordProduceResult = (PartitionOffset & { readonly isResent?: true }) | PerRecordProduceFailure;
 
 export type ProduceResultWithIndex = {
   /** The record's index in the request. */
@@ -563,6 +563,8 @@ export type MessageEndpointOutputs = {
     /** The indexes of the records that were not written and can be sent again, and of those that may be written. */
     readonly left: readonly number[];
     readonly unknown: readonly number[];
+    /** The indexes of the written records that a retry may have stored twice. Absent if there are none. */
+    readonly resent?: readonly number[];
     /** The number of records whose outcome is unknown, for example after a timeout. */
     readonly unconfirmed: number;
     /**

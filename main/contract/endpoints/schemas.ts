@@ -63,8 +63,8 @@ export const schemaEndpointInputs = {
     /** Requests the schema again. While the registry is down, returns the schema that it last reported for the id. */
     bypassesCache: v.optional(v.boolean()),
   }),
-  /** Returns the latest version of a subject, for encoding messages. */
-  'schemas.forWriting': v.object({ subject }),
+  /** Returns a version of a subject, by default the latest, for encoding messages. */
+  'schemas.forWriting': v.object({ subject, version: v.optional(version) }),
   /**
    * Returns every version of every subject, including soft-deleted ones, for cloning and comparing. A subject in
    * `except` is omitted unless another subject references it.

@@ -91,6 +91,10 @@ export function convertBrokerSettings(
     const converted = convertSetting(name, value, brokerCount);
     if ('value' in converted) configs.set(name, converted.value);
     else skip(`${variable}: ${converted.reason}`);
+    if (configs.get(name) === standardAuthorizer)
+      skip(
+        `${variable}: ACLs will not apply to clients without a login, because User:ANONYMOUS is a super user; add users`,
+      );
   }
   return configs;
 }

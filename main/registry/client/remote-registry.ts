@@ -117,7 +117,7 @@ export class RemoteRegistry {
           throw error;
         }
       },
-      'schemas.forWriting': ({ subject }) => this.#fetchForEncoding(subject),
+      'schemas.forWriting': ({ subject, version }) => this.#fetchForEncoding(subject, version ?? 'latest'),
       'schemas.export': async ({ except }) => {
         const [level, hasContexts] = await Promise.all([this.#fetchDefaultLevel(), this.#hasContexts()]);
         const ownLevelOf = async (subject: string) => {
@@ -397,8 +397,13 @@ export class RemoteRegistry {
     });
   }
 
-  async #fetchForEncoding(subject: string): Promise<SchemaEndpointOutputs['schemas.forWriting']> {
-    const schema = await this.#fetchVersion(subject, 'latest');
+  async #fetchForEncoding(
+    subject: string,
+    version: number | 'latest',
+  ): Promise<SchemaEndpointOutputs['schemas.forWriting']> {
+    // A subject that was deleted permanently reuses its version numbers, so a cached version may have another id.
+    if (version !== 'latest') this.#clearCaches();
+    const schema = await this.#fetchVersion(subject, version);
     const parsed = await this.#parseWithReferences(subject, schema).catch((error: unknown) => {
       if (!(error instanceof InvalidSchema)) throw error;
       throw new ClusterError('INVALID_SCHEMA', `the schema of ${subject} can’t be used: ${error.message}`, null, error);

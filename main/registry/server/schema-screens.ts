@@ -95,9 +95,9 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
         typeof reference === 'number' ? registry.findById(reference, subject) : registry.findByGuid(reference);
       return version === undefined ? null : toSchemaForDecoding(version);
     },
-    'schemas.forWriting': ({ subject }) => {
-      const latest = registry.versionOf(subject, -1, false);
-      return { ...toSchemaForDecoding(latest), guid: latest.guid, fields: listSchemaFields(registry.parse(latest)) };
+    'schemas.forWriting': ({ subject, version = -1 }) => {
+      const found = registry.versionOf(subject, version, false);
+      return { ...toSchemaForDecoding(found), guid: found.guid, fields: listSchemaFields(registry.parse(found)) };
     },
     'schemas.export': async ({ except }) => {
       const excluded = new Set(except);

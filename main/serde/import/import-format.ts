@@ -56,7 +56,7 @@ const separators = ['\t', ',', ';', '|'] as const;
 const separatorLine = /^"?sep=(.)"?\r?(?:\n|\r|$)/i;
 const recordWords = new Set(
   `key value payload headers partition offset timestamp timestamptype time topic ts tstype broker
-  mask_partition schema_id key_schema_id value_schema_id decodedkey decodedvalue`.split(/\s+/),
+  mask_partition schema_id key_schema_id value_schema_id decodedkey decodedvalue __confluent_index`.split(/\s+/),
 );
 export const isRecordFieldName = (name: string): boolean => recordWords.has(name.trim().toLowerCase());
 

@@ -7,7 +7,7 @@ import { ColumnTypes } from './column-types.ts';
 import { fileEncodings, type FileEncoding } from './decode-file.ts';
 import type { ImportFilePackaging } from './file-contents.ts';
 import { isRecordFieldName, wholeLineColumn } from './import-format.ts';
-import { findColumn, isNumberCell, isPseudoColumn, type ImportRecord } from './import-records.ts';
+import { findColumn, isKafkaUiRecord, isNumberCell, isPseudoColumn, type ImportRecord } from './import-records.ts';
 import { jsonToRow } from './json-rows.ts';
 import { isConsoleSummary, type ImportRow } from './rows.ts';
 
@@ -16,6 +16,8 @@ export type ImportNoteKind =
   | 'mapping'
   | 'json-values'
   | 'redpanda'
+  | 'lost-bytes'
+  | 'missing-value'
   | 'no-separator'
   | 'null-text'
   | 'title'
@@ -126,6 +128,7 @@ export class ImportNoteCollector {
     if (this.#isWholeRow) this.#checkKey(record);
     else this.#checkColumns(row);
     const { form, layout, mapping } = this.#plan;
+    if (form.kind === 'json' && !this.#isWholeRow) this.#checkConsoleExport(row, record);
     if (form.kind === 'keyed' && !this.#isWholeRow && row.cells.get('value') === 'null')
       this.#note('null-text', `the value on line ${row.line} is written as the text "null", not as a tombstone`);
     if (form.kind !== 'table') return;
@@ -135,6 +138,18 @@ export class ImportNoteCollector {
         `an empty cell in "${mapping.value}", as on line ${row.line}, is written as a tombstone`,
       );
     this.#checkTypes(row);
+  }
+
+  /** Control Center and Kafbat save all bytes as text, and replace those that are not valid UTF-8. */
+  #checkConsoleExport(row: ImportRow, { value, line }: ImportRecord): void {
+    if (!row.cells.has('__confluent_index') && !isKafkaUiRecord(row)) return;
+    if (value === null)
+      this.#note('missing-value', `records without a value, such as line ${line}, are written as tombstones`);
+    if (row.text.includes('\ufffd'))
+      this.#note(
+        'lost-bytes',
+        `the export seems to have replaced binary data with \ufffd, as on line ${line}, so the written bytes differ from the original`,
+      );
   }
 
   /** The key column of a stream is chosen from the rows that arrive first, which may not have it. */

@@ -75,6 +75,10 @@ export function guessColumnMapping(rows: readonly ImportRow[], form: ImportForma
     ? all
     : all.filter((name) => (counts.get(name) ?? 0) * 2 > validRows.length);
   const key = findColumn(all, 'key');
+  if (form.kind === 'json' && validRows.length > 0 && validRows.every(isKafkaUiRecord)) {
+    const value = all.includes('Content') ? 'Content' : 'Value';
+    return { key: 'Key', value, headers: 'Headers', partition: null, timestamp: 'Timestamp' };
+  }
   const hasPosition = form.kind === 'json' && key !== null && validRows.every(isRecordWithPosition);
   const value = findColumn(commonColumns, 'value', 'payload') ?? (hasPosition ? 'value' : null);
   const isKeyCommon = key !== null && (counts.get(key) ?? 0) * 2 >= validRows.length;
@@ -133,7 +137,7 @@ export function findColumn(columns: readonly string[], ...names: readonly string
  * record. In `{"key":"theme","value":null,"owner":"ops"}`, the null is as likely to be one field of the value.
  */
 export function asksForTombstone({ cells }: ImportRow, { key, value }: ColumnMapping): boolean {
-  if (cells.has('partition') && cells.has('offset')) return true;
+  if ((cells.has('partition') && cells.has('offset')) || isKafkaUiRecord({ cells })) return true;
   const isPart = (column: string): boolean => column === key || column === value || isRecordFieldName(column);
   return key !== null && cells.has(key) && [...cells.keys()].every(isPart);
 }
@@ -144,6 +148,23 @@ export function asksForTombstone({ cells }: ImportRow, { key, value }: ColumnMap
  */
 function isRecordWithPosition({ cells }: ImportRow): boolean {
   return cells.has('partition') && cells.has('offset') && [...cells.keys()].every(isRecordFieldName);
+}
+
+/** Early versions of Kafka UI call the value `Content`. */
+const kafkaUiFields: ReadonlySet<string> = new Set([
+  'Value',
+  'Content',
+  'Key',
+  'Headers',
+  'Partition',
+  'Offset',
+  'Timestamp',
+]);
+
+/** Whether the row was saved by Kafbat or its predecessor, Kafka UI. They leave out a null key or value. */
+export function isKafkaUiRecord({ cells }: Pick<ImportRow, 'cells'>): boolean {
+  const hasPosition = cells.has('Partition') && cells.has('Offset') && cells.has('Timestamp');
+  return hasPosition && [...cells.keys()].every((name) => kafkaUiFields.has(name));
 }
 
 export type RowToRecordOptions = {
@@ -214,6 +235,8 @@ function columnBytes(
   const cell = row.cells.get(column);
   if (cell === undefined) {
     if (isJsonText && isRecordFieldName(column) && isRecordWithPosition(row)) return null;
+    const lacksValue = !row.cells.has('Value') && !row.cells.has('Content');
+    if (isJsonText && lacksValue && kafkaUiFields.has(column) && isKafkaUiRecord(row)) return null;
     throw new RecordTextError(`it has no "${column}"`);
   }
   if (cell === null || (isJsonText && cell === 'null')) return null;

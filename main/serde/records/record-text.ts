@@ -299,7 +299,11 @@ export function parseJsonHeaders(text: string): readonly RecordHeader[] {
     const parts = new Map(jsonMembers(item)?.map((member) => [member.name, member.text]));
     const key = parts.get('key');
     if (!key?.startsWith('"')) throw new RecordTextError(`a header has no "key": ${item.slice(0, 100)}`);
-    return { key: parseJsonString(key), value: jsonFieldToBytes(parts.get('value') ?? 'null') };
+    // Confluent Control Center calls the value "stringValue".
+    const value = parts.get('value') ?? parts.get('stringValue');
+    const other = value === undefined ? [...parts.keys()].find((name) => name !== 'key') : undefined;
+    if (other !== undefined) throw new RecordTextError(`the header ${key} has "${other}" instead of "value"`);
+    return { key: parseJsonString(key), value: jsonFieldToBytes(value ?? 'null') };
   });
 }
 

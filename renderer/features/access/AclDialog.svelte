@@ -4,17 +4,19 @@
 <script lang="ts">
   import * as v from 'valibot';
   import { promptForNewAcls } from './acl-prompts.ts';
-  import { getPage } from '../../state/context.ts';
+  import { getModel, getPage } from '../../state/context.ts';
   import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import type { AclView } from '../../../main/contract/endpoints/access.ts';
+  import { warnAboutAnonymousAcls } from '../../../main/contract/acl-warnings.ts';
   import { buildAclEntries, type AclPurpose, operationsByResource } from '../../../main/contract/acl-purposes.ts';
 
   let { open = $bindable(), onsaved }: { open: boolean; onsaved: () => Promise<void> } = $props();
   const { cluster, notices, clusterPreferences, screen } = getPage();
+  const model = getModel();
   const purposes: readonly { readonly id: AclPurpose; readonly label: string }[] = [
     { id: 'produce', label: 'Write to a topic' },
     { id: 'consume', label: 'Read a topic in a group' },
@@ -83,6 +85,8 @@
     resourceType = kind;
     if (!operationsByResource[kind].includes(operation)) operation = operationsByResource[kind][0] ?? 'All';
   }
+
+  const exemption = $derived(model.current.facts.external === null ? warnAboutAnonymousAcls(acls) : null);
 
   async function save(): Promise<void> {
     const added = [...acls];
@@ -183,6 +187,7 @@
         {/each}
       </ul>
     {/if}
+    {#if exemption !== null}<p class="note">{exemption}.</p>{/if}
   </DialogForm>
 </Dialog>
 

@@ -133,8 +133,8 @@
    */
   const followedParts = $derived(
     (['key', 'value'] as const).flatMap((part) => {
-      const { schema: codec, given } = form[part];
-      if (codec === null || codec.schema.version === 0 || codec === given?.schema) return [];
+      const { schema: codec, given, pinnedSchema } = form[part];
+      if (codec === null || codec.schema.version === 0 || codec === given?.schema || codec === pinnedSchema) return [];
       return [{ part, codec, listed: subjects.find(({ subject }) => subject === codec.schema.subject) }];
     }),
   );

@@ -13,6 +13,8 @@ export type KeyOrValueDraft = {
   encoder: EncoderName;
   /** If set, `text` is JSON to be encoded with this schema. Otherwise `encoder` applies. */
   schema: SchemaCodec | null;
+  /** An older version that the user chose. While it is the `schema`, the latest version does not replace it. */
+  pinnedSchema?: SchemaCodec | undefined;
   /** The Protobuf message type to encode as, or null for the first type in the schema's main file. */
   message: string | null;
   /** Whether the schema is identified by a payload prefix or a header. */

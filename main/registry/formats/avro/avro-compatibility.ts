@@ -52,7 +52,7 @@ class Comparison {
     if (writer.kind === 'union') return this.#compareWriterUnion(reader, writer.branches, path);
     if (reader.kind === 'union') {
       const fits = reader.branches.some((branch) => this.compare(branch, writer, path).length === 0);
-      return fits ? [] : [missingBranchIncompatibility(writer, path)];
+      return fits ? [] : [this.#explainMissingBranch(reader.branches, writer, path)];
     }
     if (reader.kind === 'record' && writer.kind === 'record') {
       return [...checkName(reader, writer, path), ...this.#compareFields(reader, writer, path)];
@@ -80,8 +80,17 @@ class Comparison {
       const found = this.compare(reader, branch, [...path, index]);
       return found.length === 0 || reader.kind !== 'union'
         ? found
-        : [missingBranchIncompatibility(resolveType(branch), [...path, index])];
+        : [this.#explainMissingBranch(reader.branches, resolveType(branch), [...path, index])];
     });
+  }
+
+  /** If the union has a branch of the same type, the message includes the first reason why that branch does not fit. */
+  #explainMissingBranch(branches: readonly AvroType[], writer: Type, path: Path): Incompatibility {
+    const name = describeType(writer);
+    const namesake = branches.find((branch) => describeType(resolveType(branch)) === name);
+    const [cause] = namesake === undefined ? [] : this.compare(namesake, writer, path);
+    const message = `the union can't hold ${name}${cause === undefined ? '' : `: ${cause.message}`}`;
+    return { type: 'MISSING_UNION_BRANCH', path: pathText(path), message };
   }
 
   #compareFields(reader: AvroRecordType, writer: AvroRecordType, path: Path): readonly Incompatibility[] {
@@ -131,14 +140,6 @@ function checkSize(reader: AvroFixedType, writer: AvroFixedType, path: Path): re
   if (reader.size === writer.size) return [];
   const message = `${fullName(reader.name)} has ${reader.size} bytes instead of ${writer.size}`;
   return [{ type: 'FIXED_SIZE_MISMATCH', path: pathText([...path, 'size']), message }];
-}
-
-function missingBranchIncompatibility(writer: Type, path: Path): Incompatibility {
-  return {
-    type: 'MISSING_UNION_BRANCH',
-    path: pathText(path),
-    message: `the union can't hold ${describeType(writer)}`,
-  };
 }
 
 function describeType(type: Type): string {

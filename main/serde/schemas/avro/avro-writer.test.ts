@@ -74,6 +74,12 @@ test.each([
     '{"at":"2026-01-31T00:00:00.0001Z"}',
     'at: 2026-01-31T00:00:00.0001Z is more precise than the schema, which stores milliseconds',
   ],
+  [at('time-micros'), '{"at":-1}', 'at: -1 microseconds after midnight is not a time of day'],
+  [
+    record({ name: 'id', type: ['null', { type: 'string', logicalType: 'uuid' }] }),
+    '{"id":"order-1"}',
+    'id: a UUID like "123e4567-e89b-42d3-a456-426614174000" is needed, not "order-1"',
+  ],
   [at('local-timestamp-micros'), '{"at":"2026-01-31T00:00:00Z"}', 'at: this is a local time: remove Z'],
   [record({ name: 'n', type: 'int' }), '{"n":2147483648}', 'n: 2147483648 does not fit into 32 bits'],
   [record({ name: 'n', type: 'long' }), '{"n":1.5}', 'n: a whole number is needed, not 1.5'],

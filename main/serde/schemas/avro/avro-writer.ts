@@ -264,6 +264,8 @@ class AvroWriter {
       case 'double':
         return this.out.double(this.#number(value));
       case 'string':
+        if (logical?.kind === 'uuid' && typeof value === 'string' && uuidDigits(value) === null)
+          return this.#fail('a UUID like "123e4567-e89b-42d3-a456-426614174000"', value);
         return typeof value === 'string' ? this.out.avroString(value) : this.#fail('a string', value);
       case 'bytes':
         if (logical?.kind === 'decimal') return this.#bytes(encodeTwosComplement(this.#decimal(logical, value)));
@@ -278,6 +280,8 @@ class AvroWriter {
     const integer = time ?? parseInteger(text) ?? this.#fail(describeExpectedValue(logical), value);
     const bits = kind === 'int' ? 32 : 64;
     if (BigInt.asIntN(bits, integer) !== integer) this.#tracker.fail(`${integer} does not fit into ${bits} bits`);
+    if (logical?.kind === 'time' && (integer < 0n || integer * logical.unitNanoseconds >= nanosecondsPerDay))
+      this.#tracker.fail(`${integer} ${unitNames.get(logical.unitNanoseconds)} after midnight is not a time of day`);
     return integer;
   }
 

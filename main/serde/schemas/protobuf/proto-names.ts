@@ -35,12 +35,17 @@ function wellKnownEntry(fullName: string, kind: ResolvedProtoType['kind']): [str
   return [fullName, { fullName, localName, kind, type: null, isForeign: true }];
 }
 
+export const isBuiltInImport = (path: string): boolean => /^(?:google\/(?:protobuf|type)|confluent)\//.test(path);
+
 export class ProtoNameResolver {
   readonly #types = new Map<string, ResolvedProtoType>();
   readonly packageName: string;
+  /** The imports that are not built in, and must therefore be given as references. */
+  readonly #imports: readonly string[];
 
   constructor(file: ProtoFile, references: readonly ProtoFile[]) {
     this.packageName = file.packageName ?? '';
+    this.#imports = [...file.imports, ...file.publicImports].filter((path) => !isBuiltInImport(path));
     for (const reference of references) this.#add(reference.types, reference.packageName ?? '', '', true);
     this.#add(file.types, this.packageName, '', false);
   }
@@ -65,7 +70,8 @@ export class ProtoNameResolver {
   require(name: string, scope: string): ResolvedProtoType {
     const found = this.find(name, scope);
     if (found !== null) return found;
-    throw new InvalidSchema(`there is no type "${name}" in this schema or its references`);
+    const hint = this.#imports.length === 0 ? '' : `; each import needs a reference: ${this.#imports.join(', ')}`;
+    throw new InvalidSchema(`there is no type "${name}" in this schema or its references${hint}`);
   }
 
   /**

@@ -11,6 +11,7 @@
   import type { KeyOrValueDraft } from '../record-draft.ts';
   import ValueForm from './form/ValueForm.svelte';
   import type { SchemaCodec, EditorTextProblem } from './schema-codec.ts';
+  import VersionSelect from './VersionSelect.svelte';
 
   type Props = { part: KeyOrValueDraft; schema: SchemaCodec; label: string; height: number };
   let { part = $bindable(), schema, label, height }: Props = $props();
@@ -36,6 +37,7 @@
 </script>
 
 <div class="line">
+  {#if schema.schema.version > 0}<VersionSelect bind:part {schema} {label} />{/if}
   {#if schema.messages.length > 1}
     <label
       >Message <select
@@ -88,6 +90,7 @@
   .line,
   label {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
     gap: 8px;
     font-size: var(--size-table);
