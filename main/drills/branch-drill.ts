@@ -47,6 +47,8 @@ const narrativeKeys = [
 ];
 /** The steps last at least this long after a new or delayed action, so that it can take effect before the clean-up. */
 const futureMsMin = 3000;
+/** This is shorter than any session timeout, so the broker is still the leader when it fails. */
+const exposureMs = 400;
 
 const print = (file: YamlMap): string => updateYaml('name: branch\n', { name: file['name'], ...file });
 const formatMs = (ms: number): string => `${Math.max(0, Number(ms.toFixed(3)))}ms`;
@@ -67,6 +69,7 @@ export function branchDrill(
     const branch = setting.kind === 'remedy' ? changed : withSchedule(changed, readSchedule(changed, records, 0));
     return { source: print(branch), fork: { change, atMs: 0, position: null, opening } };
   }
+  if (change.kind === 'expose') return exposeProducer(file, records, change);
   const record = change.kind === 'act' ? undefined : records[change.index];
   const atMs = change.kind === 'act' ? change.atMs : (record?.startMs ?? 0);
   const isAction = record !== undefined && !isWaitStep(record);
@@ -93,7 +96,31 @@ export function branchDrill(
   return { source: text, fork: { change, atMs, position, opening } };
 }
 
-function changeAction(action: TimedAction, change: Exclude<BranchChange, { kind: 'setting' }>): TimedAction {
+/** Followers fetch within milliseconds, so a leader that merely dies rarely has a record that they lack. */
+function exposeProducer(
+  file: EditedDrill,
+  records: readonly DrillStepRecord[],
+  change: Extract<BranchChange, { kind: 'expose' }>,
+): { source: string; fork: Fork } {
+  const { index, setting, node } = change;
+  const failureMs = records[index]?.startMs;
+  if (failureMs === undefined)
+    throw new ClusterError('BAD_BRANCH', 'no what-if can begin here: the run has no such step');
+  const changed = withSetting(file, setting, 'leader-only', null);
+  const schedule = readSchedule(changed, records, 0);
+  const actions = [
+    { index: null, atMs: Math.max(schedule.startMs, failureMs - exposureMs), step: { cutOff: node } },
+    ...schedule.actions,
+    { index: null, atMs: failureMs + exposureMs, step: { cutOff: node, ends: true } },
+  ].sort((one, other) => one.atMs - other.atMs);
+  const opening = `with acks=1 for “${setting.of}”, and ${node} cut off just before it fails`;
+  return {
+    source: print(withSchedule(changed, { ...schedule, actions })),
+    fork: { change, atMs: 0, position: null, opening },
+  };
+}
+
+function changeAction(action: TimedAction, change: Exclude<BranchChange, { kind: 'setting' | 'expose' }>): TimedAction {
   const { step, atMs } = action;
   switch (change.kind) {
     case 'act':

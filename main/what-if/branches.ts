@@ -19,6 +19,8 @@ export type BranchChange =
   | { readonly kind: 'skip'; readonly index: number }
   | { readonly kind: 'delay'; readonly index: number; readonly byMs: number }
   | { readonly kind: 'replace'; readonly index: number; readonly verb: string }
+  /** The producer uses acks=1, and `node` is cut off shortly before the step makes it fail. */
+  | { readonly kind: 'expose'; readonly index: number; readonly setting: DrillSetting; readonly node: string }
   | { readonly kind: 'setting'; readonly setting: DrillSetting; readonly value: string; readonly definition: unknown };
 
 export type SimulationRequest = {

@@ -29,7 +29,7 @@ const topic = v.object({
   configs: settings,
 });
 
-const producer = v.object({ preset: text, timeouts: text, settings });
+const producer = v.object({ topic: text, preset: text, timeouts: text, settings });
 const condition = v.object({ inSync: v.optional(v.object({ of: v.string(), size: v.number() })) });
 
 const step = v.object({

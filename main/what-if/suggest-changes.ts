@@ -24,7 +24,10 @@ export function suggestChanges(run: DrillRunRecord): SuggestedChange[] {
   if (verdict === null || verdict.incident) return [];
   const subject = chooseResultSubject(verdict, { steps });
   const settings = listDrillSettings(source);
-  const ofSettings = [...suggestFixes(settings, verdict, subject), ...suggestRisks(settings, verdict, subject)];
+  const ofSettings = [
+    ...suggestFixes(settings, verdict, subject),
+    ...suggestRisks(settings, { ...run, verdict }, subject),
+  ];
   return [...ofSettings.slice(0, 1), ...suggestStepChanges(run, subject), ...ofSettings.slice(1)].slice(
     0,
     suggestionsMax,
@@ -58,16 +61,36 @@ function suggestFixes(
   });
 }
 
-/** If a durable producer only had to wait, a weaker one shows the benefit of that wait. */
+/**
+ * If a durable producer only had to wait, a weaker one shows the benefit of that wait. That takes a leader that dies
+ * with records that no follower has, because acks=1 would otherwise look like an improvement.
+ */
 function suggestRisks(
   settings: readonly DrillSetting[],
-  { producers }: DrillVerdict,
+  { verdict: { producers, elections }, source, steps }: DrillRunRecord & { readonly verdict: DrillVerdict },
   { harm }: ResultSubject,
 ): SuggestedChange[] {
   if (harm !== null && harm.measure !== 'writesUnavailableMs') return [];
   const durable = producers.find(({ producer, acks }) => acks === 'all' && (harm === null || harm.client === producer));
   const setting = settings.find(({ kind, of }) => kind === 'preset' && of === durable?.producer);
-  return setting === undefined ? [] : [withValue(setting, 'leader-only', `“${setting.of}” used acks=1`)];
+  const file = readEditedDrill(source);
+  const failure = steps.find(
+    (step) => !step.isSkipped && !step.isCleanUp && findFailureVerb(file?.steps[positionOf(step)] ?? {}),
+  );
+  if (setting === undefined || failure === undefined) return [];
+  const [node, second] = failure.roles?.map(([, name]) => name) ?? [];
+  const topic = file?.producers?.[setting.of]?.topic;
+  const isKilled = findFailureVerb(file?.steps[positionOf(failure)] ?? {}) === 'kill';
+  const election = elections.find(({ of }) => of.includes(`${topic}-`));
+  const isReplacedLeader =
+    `broker ${election?.previousLeader}` === node && election?.leader !== election?.previousLeader;
+  if (node === undefined || second !== undefined || !isKilled || !isReplacedLeader) return [];
+  return [
+    {
+      label: `“${setting.of}” used acks=1, and ${node} was cut off first`,
+      change: { kind: 'expose', index: failure.index, setting, node },
+    },
+  ];
 }
 
 function suggestStepChanges({ source, steps }: DrillRunRecord, { harm }: ResultSubject): SuggestedChange[] {

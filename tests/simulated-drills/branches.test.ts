@@ -195,3 +195,13 @@ test('real brokers confirm a simulation only if they finished and had the same k
     /^The live failure differs: 0 records were lost/,
   );
 });
+
+test('the first drill offers acks=1 with a fault under which it loses records', async () => {
+  const parent = await simulateFuture({ source: library.find('leader-crash').source, seed: 1 });
+  const { source, seed, steps } = parent.run;
+  const { label, change } = suggestChanges(parent.run)[0] ?? expect.fail('no suggestion');
+  expect(label).toMatch(/^“checkout” used acks=1, and broker \d was cut off first$/);
+  expect(describeTrade(parent, await simulateFuture({ source, seed, branch: { change, steps } }))).toMatch(
+    /^With acks=1 for “checkout”.*lost records rose from 0 to \d{2,3}/,
+  );
+});

@@ -6,6 +6,7 @@ import { formatDuration } from '../../main/core/format.ts';
 import { branchDrill } from '../../main/drills/branch-drill.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { keepRecordedRoles } from '../../main/what-if/recorded-roles.ts';
+import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
 import { suggestChanges } from '../../main/what-if/suggest-changes.ts';
 import { buildDrillCard } from '../../main/wording/drill-card.ts';
 import { listHarms } from '../../main/wording/harms.ts';
@@ -82,8 +83,12 @@ export function checkCard(verdict: DrillVerdict): void {
   if (harms.some(({ kind }) => kind !== 'pause')) expect(tone).not.toBe('ok');
 }
 
-/** Each suggestion must give a valid drill, also once the run's brokers have been fixed in their roles. */
-export function checkSuggestions(run: DrillRunRecord): void {
-  for (const { label, change } of suggestChanges(run))
-    expect(() => planDrill(branchDrill(keepRecordedRoles(run), run.steps, change).source, label), label).not.toThrow();
+/** Each suggestion must give a valid drill, also once the run's brokers have been fixed in their roles, and acks=1 must lose records. */
+export async function checkSuggestions(run: DrillRunRecord): Promise<void> {
+  for (const { label, change } of suggestChanges(run)) {
+    const plan = planDrill(branchDrill(keepRecordedRoles(run), run.steps, change).source, label);
+    if (!label.includes('acks=1')) continue;
+    const { verdict } = await simulateDrill({ plan, seed: run.seed });
+    expect(verdict?.measures['lost'], label).toBeGreaterThan(0);
+  }
 }

@@ -57,7 +57,7 @@ export function defineLibraryTests(part: 1 | 2 | 3): void {
       if (plan.outage) expect(verdict.summary).toContain(/^remedy:/m.test(run.source) ? 'Reproduced: ' : 'Fixed: ');
       checkFrames(run, writes, (kind, isTrue, statement) => expect.soft(isTrue, `${kind}: ${statement}`).toBe(true));
       checkCard(verdict);
-      checkSuggestions(run);
+      await checkSuggestions(run);
       await expect(formatTranscript(run, verdict)).toMatchFileSnapshot(`transcripts/${name}.txt`);
     },
   );
