@@ -93,6 +93,8 @@ export const bindings = {
   'probe.start': [],
   'probe.stop': [],
   'producers.measure': [],
+  'producers.repeatFailure': [],
+  'producers.stopRepetition': [],
   'producers.cancel': [],
   'producers.prove': [],
 } as const satisfies Record<BoundEndpoint, readonly Exclude<PreviewedFact, 'clusterId'>[]>;

@@ -6,7 +6,7 @@ import { clientKinds, measureTable } from './measures.ts';
 
 export const intervalSchema = v.object({ least: v.number(), most: v.nullable(v.number()) });
 
-export const causeSchema = v.variant('kind', [
+const causeSchema = v.variant('kind', [
   v.object({ kind: v.literal('error'), error: v.string() }),
   v.object({ kind: v.picklist(plainCauseKinds) }),
 ]);

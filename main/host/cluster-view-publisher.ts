@@ -14,6 +14,8 @@ import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { externalBootstrapServers } from '../cluster/supervisor/topology.ts';
 import type { DrillEnvironment } from '../drills/drill-environment.ts';
 import { IncidentFilter } from '../incidents/incident-filter.ts';
+import { assertDefined } from '../core/assert.ts';
+import type { BuiltResult } from '../results/episodes/build-result.ts';
 import { isRelevantToEpisodes } from '../results/episodes/episode-input.ts';
 import { FailureResultTracker } from '../results/episodes/result-tracker.ts';
 import type { Clock, Timer } from '../runtime/runtime.ts';
@@ -32,6 +34,8 @@ const takeoverTimeoutMs = 5000;
 export class ClusterViewPublisher {
   /** A cluster that serves only a simulated drill needs no live results, which take about 5 % of its time. */
   tracksResults = true;
+  /** Receives the results with their evidence whenever one has changed. */
+  onResults: ((results: readonly BuiltResult[]) => void) | null = null;
   readonly #clock: Clock;
   readonly #supervisor: Supervisor;
   readonly #pushes: PushDispatcher;
@@ -213,7 +217,15 @@ export class ClusterViewPublisher {
     const tracked = this.#results.track(this.#incidentFilter.filterDelta(delta));
     // While the cluster stops, its brokers' shutdowns would be added to a result that is not final yet.
     const isRunning = !this.#isClosed && !['stopping', 'stopped'].includes(this.#supervisor.view.facts.state);
-    if (tracked.cluster?.results !== undefined && isRunning) this.#store.update(tracked.cluster.results);
+    if (tracked.cluster?.results !== undefined && isRunning) {
+      this.#store.update(tracked.cluster.results);
+      this.onResults?.(
+        tracked.cluster.results.map((result) => ({
+          result,
+          evidence: assertDefined(this.evidence.get(result), 'the evidence of a result'),
+        })),
+      );
+    }
     this.#pushes.push('cluster.delta', tracked);
   }
 }

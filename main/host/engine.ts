@@ -46,6 +46,7 @@ import { HostedDemo } from './hosted-demo.ts';
 import { HostedSchemaRegistry } from './hosted-schema-registry.ts';
 import type { EngineOptions } from './engine-options.ts';
 import { createExperiments } from './hosted-experiments.ts';
+import { followLosses } from './hosted-losses.ts';
 import { HostedProject } from './hosted-project.ts';
 import { ClusterStart } from './start/cluster-start.ts';
 import { createRehearsalServices, openFreshCluster } from './temporary-cluster.ts';
@@ -71,6 +72,7 @@ export class Engine implements LocalOrExternalCluster {
   readonly #services: LocalClusterHandlers;
   readonly #fleet: BrokerFleet;
   readonly #experiments: ReturnType<typeof createExperiments>;
+  readonly #losses: ReturnType<typeof followLosses>;
   readonly #project: HostedProject;
   readonly #startup: ClusterStart;
   readonly #connect: ConnectHandlers;
@@ -149,6 +151,14 @@ export class Engine implements LocalOrExternalCluster {
       isStopping: () => this.#isStopping,
       prepare: (temporary) => Engine.prepare(temporary),
       drillEnvironment: (prefix) => this.drillEnvironment(prefix),
+      handlers: () => this.api().handlers,
+    });
+    this.#losses = followLosses({
+      runtime,
+      jobs,
+      supervisor,
+      directory,
+      publisher: this.#publisher,
       handlers: () => this.api().handlers,
     });
     this.#project = new HostedProject({
@@ -287,6 +297,7 @@ export class Engine implements LocalOrExternalCluster {
   #stopComponents(mode: { readonly isRestart: boolean }): Promise<void> {
     return runAllSteps([
       () => this.#project.stop(),
+      () => this.#losses.close(),
       () => this.#services.stop(),
       () => this.#fleet.close(),
       () => this.#demo.governor.stop(),
@@ -437,6 +448,7 @@ export class Engine implements LocalOrExternalCluster {
         ...createUserHandlers(supervisor, services),
         ...this.#fleet.handlers(),
         ...this.#experiments.handlers,
+        ...this.#losses.handlers,
         ...this.#demo.handlers(),
         ...this.#checkpoints.handlers(),
         ...this.#connect,

@@ -13,6 +13,7 @@ type JobRule = readonly [use: ClusterUse, code: string, message: string];
 /** For each kind of job: its use of the cluster, and the code and message of the error while it is in the way. */
 const jobKinds = {
   drill: ['changes', 'DRILL_RUNNING', 'a drill is already running'],
+  repetition: ['changes', 'REPETITION_RUNNING', 'a failure is being repeated'],
   keyLab: ['changes', 'LAB_RUNNING', 'the key lab is already running'],
   measurement: ['changes', 'MEASUREMENT_RUNNING', 'a measurement of producer presets is running'],
   move: ['moves', 'MOVE_RUNNING', 'replicas are being moved'],

@@ -73,6 +73,7 @@ type DocumentName =
   | 'sent-letters.json'
   | 'presets.json'
   | 'measurements.json'
+  | 'losses.json'
   | 'unfinished-clone.json'
   | 'clone-checkpoint.json';
 

@@ -9,6 +9,7 @@ import type {
   ProducerProofView,
 } from '../producer-views.ts';
 import type { ObservedProducer } from '../observed-producers.ts';
+import { writerSchema, type ProducerLoss, type RepetitionPlan } from '../producer-losses.ts';
 import { placementInputs } from '../placement.ts';
 
 const name = v.pipe(v.string(), v.maxLength(1000));
@@ -27,6 +28,16 @@ export const producerEndpointInputs = {
   'producers.history': v.object({}),
   /** Returns the user's recent producers, weakest first. Only a local cluster can observe them. */
   'producers.observed': v.object({}),
+  /** Returns the latest real loss of each producer of a local cluster. */
+  'producers.losses': v.object({}),
+  'producers.planRepetition': writerSchema,
+  /** Repeats the failure behind a loss, unless it would now affect something that the user has not `confirmed`. */
+  'producers.repeatFailure': v.object({
+    ...writerSchema.entries,
+    confirmed: v.object({ brokerId: v.number(), topics: v.array(v.string()), producers: v.array(writerSchema) }),
+  }),
+  /** Responds when the failure has been repaired. */
+  'producers.stopRepetition': v.object({}),
   'producers.presets': v.object({}),
   'producers.measurements': v.object({}),
   'producers.measure': v.object({
@@ -60,6 +71,10 @@ export const producerEndpointInputs = {
 export type ProducerEndpointOutputs = {
   'producers.history': ProducerHistoryView;
   'producers.observed': readonly ObservedProducer[];
+  'producers.losses': readonly ProducerLoss[];
+  'producers.planRepetition': RepetitionPlan;
+  'producers.repeatFailure': null;
+  'producers.stopRepetition': null;
   'producers.presets': readonly ProducerPresetView[];
   'producers.measurements': ProducerBenchmarkView;
   'producers.measure': null;

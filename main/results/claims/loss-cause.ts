@@ -1,6 +1,6 @@
 // Names the kind of event by which acknowledged records left the logs.
 
-import type { ClaimCause } from '../../contract/claims.ts';
+import type { Claim, ClaimCause } from '../../contract/claims.ts';
 import type { Episode } from '../../contract/episode-views.ts';
 
 export const hasLostStorage = ({ failures }: Episode): boolean =>
@@ -13,4 +13,12 @@ export function findLossCause(episodes: readonly Episode[], waitsForReplicas: bo
   if (!waitsForReplicas) return isStorageLost || isUnclean ? null : { kind: 'unreplicated' };
   if (isStorageLost) return { kind: 'lostStorage' };
   return isUnclean ? { kind: 'uncleanElection' } : null;
+}
+
+/** Returns a sentence with the cause of a producer's loss, or null if that is unknown. */
+export function explainLoss({ cause, coverage }: Pick<Claim, 'cause' | 'coverage'>): string | null {
+  if (coverage === 'acksZero') return 'With acks=0, the producer never learns of a failed write.';
+  if (cause?.kind === 'unreplicated') return 'With acks=1, no follower had those records.';
+  if (cause?.kind === 'lostStorage') return 'Their last copy was on the storage that was lost.';
+  return cause?.kind === 'uncleanElection' ? 'A replica that lacked them became the leader.' : null;
 }

@@ -91,8 +91,11 @@ function findOutageCause(outages: readonly PartitionOutage[]): ClaimCause {
 function claimRecords(writer: WriterEvidence, { episode, areAllProducersObserved }: EpisodeEvidence): LiveClaim[] {
   const { subject, harms, acks, rejections } = writer;
   const overLimit = !areAllProducersObserved && 'overLimit';
+  const unclean = episode.elections.filter(
+    ({ of, isUnclean }) => isUnclean && harms.some(({ topic }) => topic === topicOf(of)),
+  );
   const lossCause = findLossCause(
-    [episode],
+    [{ ...episode, uncleanElections: unclean.length }],
     acks.every((each) => each === -1),
   );
   const error = rejections.findLast(({ final, unconfirmed }) => final + unconfirmed > 0)?.error;

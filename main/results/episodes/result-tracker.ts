@@ -42,7 +42,7 @@ const emptyAccount: ProducerAccount = {
 };
 
 export class FailureResultTracker {
-  /** The evidence behind each final result, from which its claims can be made again. */
+  /** The evidence behind each result, from which its claims can be made again. */
   readonly evidence = new WeakMap<FailureResultView, EpisodeEvidence>();
   #state: ClusterState;
   readonly #journal = new EpisodeJournal();
@@ -190,6 +190,7 @@ export class FailureResultTracker {
     const built = this.#episodes.flatMap((each) => buildFailureResult(each, this.#sourcesOf(each), false) ?? []);
     const gapCount = built.flatMap(({ evidence }) => evidence.writers).reduce((sum, { gaps }) => sum + gaps.length, 0);
     this.#rebuildDueMs = this.#nowMs + Math.min(rebuildDelay.maxMs, gapCount * rebuildDelay.perGapMs - 100);
+    for (const { result, evidence } of built) this.evidence.set(result, evidence);
     const unfinished = built.map(({ result }) => result);
     const isSame = ({ episode, ...texts }: FailureResultView, index: number): boolean => {
       const { episode: known, ...knownTexts } = this.#unfinished[index] ?? {};

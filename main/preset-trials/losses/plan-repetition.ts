@@ -1,0 +1,101 @@
+// Decides whether a loss's failure can be repeated now, on which broker, and who else it puts at risk.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { isBrokerUp } from '../../contract/broker-status.ts';
+import type { ObservedProducer } from '../../contract/observed-producers.ts';
+import {
+  isSameWriter,
+  topicRisks,
+  type RepetitionPlan,
+  type StoredLoss,
+  type TopicRisk,
+  type Writer,
+} from '../../contract/producer-losses.ts';
+import type { ClusterView, PartitionView } from '../../contract/views.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { listNodes } from '../../core/nodes.ts';
+
+const refuse = (message: string, advice: string): ClusterError => new ClusterError('NOT_REPEATABLE', message, advice);
+
+/** Throws ClusterError if the failure cannot be repeated, or if repeating it would prove nothing. */
+export function planRepetition(
+  { producer, recipe }: StoredLoss,
+  view: ClusterView,
+  observed: readonly ObservedProducer[],
+): RepetitionPlan {
+  if (recipe === null)
+    throw refuse('only a kill, stop, freeze or cut of one leader can be repeated', 'cause the failure yourself');
+  requireHealthy(view);
+  const written = listWrittenPartitions(producer, view, observed);
+  const index = recipe.partitions.find((each) => written.includes(each)) ?? written[0];
+  const target = view.partitions.find(({ topic, partition }) => topic === producer.topic && partition === index);
+  if (target === undefined)
+    throw refuse('the producer is not writing', 'start it, and let it write throughout the failure');
+
+  const brokerId = target.leader;
+  const topics = listTopicsAtRisk(view, brokerId);
+  const risks = new Map(topics.map(({ topic, risk }) => [topic, risk]));
+  const voterIds = view.quorum.voterIds ?? (view.controllers ?? view.brokers).map(({ id }) => id);
+  return {
+    brokerId,
+    topic: target.topic,
+    partition: target.partition,
+    // If the leader was cut off from the broker that leads now, the two swap their roles.
+    failures: recipe.failures.map((each) =>
+      each.kind === 'cut' && each.peer === brokerId ? { ...each, peer: recipe.brokerId } : each,
+    ),
+    losesQuorum: voterIds.includes(brokerId) && voterIds.length < 3,
+    topics,
+    producers: observed
+      .filter((each) => risks.has(each.topic) && !isSameWriter(each, producer))
+      .map((each) => ({ clientId: each.clientId, topic: each.topic, risk: judgeRisk(each) })),
+  };
+}
+
+/** A producer of a topic that the broker only follows counts too, because a request that times out is sent again. */
+function judgeRisk({ verdict: { outcome } }: ObservedProducer): RepetitionPlan['producers'][number]['risk'] {
+  if (outcome === 'keeps') return 'pause';
+  return outcome === 'duplicates' ? 'duplicates' : 'loss';
+}
+
+function requireHealthy(view: ClusterView): void {
+  const isInSync = ({ leader, inSyncReplicas, replicas }: PartitionView): boolean =>
+    leader >= 0 && inSyncReplicas.length >= replicas.length;
+  const isHealthy =
+    view.faults.length === 0 &&
+    view.quorum.leaderId !== null &&
+    listNodes(view).every(isBrokerUp) &&
+    view.partitions.every(isInSync);
+  if (!isHealthy)
+    throw refuse(
+      'the cluster is not healthy',
+      'heal its faults, start its brokers, and wait until all replicas are in sync',
+    );
+  if (view.results?.at(-1)?.isFinal === false)
+    throw refuse('the previous failure is still being counted', 'wait until its clients have recovered');
+}
+
+function listWrittenPartitions(
+  writer: Writer,
+  view: ClusterView,
+  observed: readonly ObservedProducer[],
+): readonly number[] {
+  const traffic = view.producers?.find((each) => isSameWriter(each, writer));
+  const connected = observed.filter((each) => isSameWriter(each, writer) && each.isConnected);
+  if ([...connected, ...(traffic ? [traffic] : [])].some(({ acks }) => acks !== -1))
+    throw refuse('a producer with this client id still writes without acks=all', 'apply the fix to it, or stop it');
+  return traffic?.partitions ?? [];
+}
+
+function listTopicsAtRisk({ partitions }: ClusterView, brokerId: number): RepetitionPlan['topics'] {
+  const judge = ({ replicas, leader, inSyncMin = 1 }: PartitionView): TopicRisk => {
+    if (replicas.length === 1) return 'offline';
+    if (replicas.length <= inSyncMin) return 'refusesWrites';
+    return leader === brokerId ? 'failover' : 'follower';
+  };
+  const hosted = partitions.filter(({ replicas }) => replicas.some((each) => each.brokerId === brokerId));
+  return [...groupBy(hosted, ({ topic }) => topic)].map(([topic, own]) => ({
+    topic,
+    risk: topicRisks.find((risk) => own.some((each) => judge(each) === risk)) ?? 'follower',
+  }));
+}
