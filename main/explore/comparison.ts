@@ -3,11 +3,13 @@
 import { capitalize, formatCount, formatList } from '../core/format.ts';
 import { offsetsTopic, transactionsTopic } from '../core/internal-topics.ts';
 import { describeFailures } from './failures.ts';
-import { keepFirstOfEachKind, listFindings, mayDestroyLastCopy, stallsReplication, type Finding } from './findings.ts';
+import { keepFirstOfEachKind, listFindings, type Finding } from './findings.ts';
 import { columnOf, type Schedule } from './schedules.ts';
 import type { Search, Trial } from './search.ts';
 import type { HarmKind } from './subject.ts';
-import { describeCase, type Case } from './table.ts';
+import { rowLabels, rowOf } from './situations.ts';
+import { toSteadySubject } from './steady-counts.ts';
+import { describeCase, isAtStatedRate, type Case } from './table.ts';
 import type { MeasureName } from '../contract/measures.ts';
 
 export type ComparisonCell = {
@@ -18,6 +20,10 @@ export type ComparisonCell = {
   /** The worst result in short, such as "3 lost", and a sequence that has it. An unknown cell has neither. */
   readonly figure?: string;
   readonly example?: Case;
+  /** Whether the example ran with `toSteadySubject`. */
+  readonly isSteady?: boolean;
+  /** Whether writes wait for a failover in any of the sequences. */
+  readonly doWritesWait?: boolean;
   /** The work that pauses until a repair in any of the sequences, such as "writes". */
   readonly paused?: readonly string[];
 };
@@ -30,14 +36,7 @@ export type ComparisonRow = {
   readonly fixed: ComparisonCell | null;
 };
 
-const rowLabels = {
-  restart: 'A planned restart',
-  one: 'One node fails',
-  stall: 'A leader stops replicating',
-  rack: 'One rack fails',
-  two: 'Two failures overlap',
-  three: 'Three brokers fail but keep their data',
-} as const;
+const notableWaitMs = 1000;
 
 const recordClauses: Readonly<Partial<Record<HarmKind, string>>> = {
   lost: 'records are lost',
@@ -63,14 +62,25 @@ function describeHarms(harms: ComparisonCell['harms']): string {
   return clauses.join(', and ');
 }
 
-function rowOf(schedule: Schedule): keyof typeof rowLabels | null {
-  if (mayDestroyLastCopy(schedule)) return null;
-  return schedule.length === 1 && stallsReplication(schedule) ? 'stall' : columnOf(schedule);
+const possibleFigures: Readonly<Partial<Record<HarmKind, string>>> = {
+  lost: 'Can lose',
+  skipped: 'Can skip',
+  duplicated: 'Can duplicate',
+  failed: 'Can fail',
+};
+
+function formatFigure({ subject }: Search, finding: Finding | undefined): string {
+  if (finding?.isAvoidable !== true) return '0 lost';
+  if (finding.harm.kind !== 'records') return 'Paused';
+  if (!isAtStatedRate(subject, finding.schedule)) return possibleFigures[finding.kind] ?? 'Possible';
+  return `${formatCount(finding.harm.value)} ${finding.kind}`;
 }
 
-function formatFigure(finding: Finding | undefined): string {
-  if (finding?.isAvoidable !== true) return '0 lost';
-  return finding.harm.kind === 'records' ? `${formatCount(finding.harm.value)} ${finding.kind}` : 'Paused';
+/** Returns the largest harm of the same kind and situation at the steady rate. */
+function findSteadyFinding({ steadyTrials = [] }: Search, worst: Finding): Finding | undefined {
+  return listFindings(steadyTrials)
+    .filter(({ kind, schedule }) => kind === worst.kind && rowOf(schedule) === rowOf(worst.schedule))
+    .sort((one, other) => other.harm.value - one.harm.value)[0];
 }
 
 function chooseExample({ subject }: Search, first: Trial, worst: Finding | undefined): Case {
@@ -104,10 +114,14 @@ function buildCell(search: Search | null, row: string): ComparisonCell {
   const findings = listFindings(trials);
   const harms = [...new Map(findings.map(({ kind, harm: { measure } }) => [measure, { kind, measure }])).values()];
   const worst = findings.find(({ isAvoidable }) => isAvoidable) ?? chooseIllustration(search, findings);
+  const steady = worst && findSteadyFinding(search, worst);
+  const shown = steady ? { ...search, subject: toSteadySubject(search.subject) } : search;
   const known = {
     harms,
-    figure: formatFigure(worst),
-    example: chooseExample(search, first, worst),
+    figure: formatFigure(shown, steady ?? worst),
+    example: chooseExample(shown, first, steady ?? worst),
+    isSteady: steady !== undefined,
+    doWritesWait: trials.some(({ outcome }) => (outcome?.measures['writesUnavailableMs'] ?? 0) >= notableWaitMs),
     paused: listPausedWork(harms),
   };
   if (worst?.isAvoidable) return { ...known, state: 'avoidable', text: capitalize(describeHarms(harms)) };

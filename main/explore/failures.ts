@@ -46,7 +46,8 @@ export const staysAway = (failure: Failure): boolean => effectOf(failure) === 'r
 const areSimultaneous = (failures: readonly Failure[]): boolean =>
   failures.length > 1 && failures.every(({ kind }) => kind === 'wipe');
 
-export const burstRate = 1000;
+const burstRate = 1000;
+const burstKinds: readonly FailureKind[] = ['restart', 'slowRestart', 'kill', 'powerOff'];
 const burstLeadMs = 40;
 /** This many records with evenly spread keys reach every partition of a subject's topic. */
 const unreplicatedRecords = 100;
@@ -66,6 +67,10 @@ export function listExposedProducers(subject: Subject, { kind, target }: Failure
   return subject.leaderOnlyProducers.filter(({ topic }) => listTopicFollowers(subject, target, topic).length > 0);
 }
 
+/** Whether a sequence makes the producers send faster for a moment, so that its counts cannot be compared with others. */
+export const hasBurst = ({ burstRates }: Subject, failures: readonly Failure[]): boolean =>
+  Object.keys(burstRates).length > 0 && failures.some(({ kind }) => burstKinds.includes(kind));
+
 const listTopicFollowers = ({ partitions }: Subject, leader: Failure['target'], topic: string): number[] =>
   listFollowers({ partitions: partitions.filter(({ family }) => family === topic) }, leader);
 
@@ -83,6 +88,7 @@ export function describeFailures(subject: Subject, failures: readonly Failure[])
       ...(index === 0 ? [] : ['then']),
       ...(failure.target === failures[index - 1]?.target ? [] : [nameTarget(subject, failure)]),
       definitions[failure.kind].predicate,
+      ...(listExposedProducers(subject, failure).length > 0 ? ['and its replication is stalled'] : []),
     ].join(' '),
   );
   const returns = listReturning(subject, failures).map((name) => `${name} returns first`);

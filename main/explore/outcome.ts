@@ -48,6 +48,17 @@ export const classifyHarm = (harm: Harm): HarmKind => rowOf(harm).kind;
 /** Returns a clause such as "“checkout” loses 3 acknowledged records". */
 export const describeConsequence = (harm: Harm): string => `“${harm.client}” ${rowOf(harm).describe(harm)}`;
 
+/** Returns a clause such as "“checkout” can lose acknowledged records". The harm must count records. */
+export function describePossibility(harm: Harm): string {
+  const predicates: Partial<Record<HarmKind, string>> = {
+    lost: harm.measure === 'lost' && harm.acks !== '0' ? 'lose acknowledged records' : 'lose records',
+    duplicated: 'write duplicates',
+    failed: 'give up on records',
+    skipped: 'skip records',
+  };
+  return `“${harm.client}” can ${predicates[classifyHarm(harm)]}`;
+}
+
 export const toFailedOutcome = (problem: string): Outcome => ({ harms: [], measures: {}, problem });
 
 /** The run's last step before its clean-up must be the wait for its clients. */

@@ -3,11 +3,11 @@
 
 import { formatList, plural } from '../core/format.ts';
 import { compareWithFix, listSimulatedCosts, needsThreeFailures, type ComparisonRow } from './comparison.ts';
-import { burstRate } from './failures.ts';
 import { keepFirstOfEachKind, listFindings, type Finding } from './findings.ts';
 import { checkLimits, type LimitResult } from './limits.ts';
 import { columnOf, columns, failureCounts, type Column } from './schedules.ts';
 import type { Search } from './search.ts';
+import { toSteadySubject } from './steady-counts.ts';
 import type { HarmKind, Subject } from './subject.ts';
 import { describeCase, describeProgress, explainGaps, listCells, type Case, type Cell } from './table.ts';
 import type { TopicDrill } from './topic-drill.ts';
@@ -111,11 +111,15 @@ function findRisksOfFix({ subject, trials, failuresMax }: Search): SearchReport[
   };
 }
 
-function describeLoad({ producers, burstRates }: Subject): string {
-  const total = producers.reduce((sum, { rate }) => sum + rate, 0);
-  const peak = producers.reduce((sum, { name, rate }) => sum + (name in burstRates ? burstRate : rate), 0);
-  const burst = peak > total ? `, and ${plural(peak, 'record')} per second while a node goes down` : '';
-  return `Each count is from one sequence of failures, at ${plural(total, 'record')} per second${burst}.`;
+function describeLoad(subject: Subject): string {
+  const { observedRate, burstRates } = subject;
+  const total = toSteadySubject(subject).producers.reduce((sum, { rate }) => sum + rate, 0);
+  const isClose = observedRate !== undefined && Math.abs(total - observedRate) <= total / 10;
+  const origin =
+    observedRate === undefined ? '' : `, which is ${isClose ? '' : 'the nearest simulated rate to '}the observed rate`;
+  const possible =
+    Object.keys(burstRates).length > 0 ? ' A harm that needs a burst or unlucky timing has no count.' : '';
+  return `Each count is from one sequence of failures, at ${plural(total, 'record')} per second${origin}. A longer failure can cost more.${possible}`;
 }
 
 function describeIgnored({ ignoredMeasures }: Subject): string[] {

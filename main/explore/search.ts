@@ -30,11 +30,15 @@ export type Search = {
   readonly listedCount: number;
   /** The schedules beyond the limit of their column. */
   readonly omitted: readonly Schedule[];
+  /** The harmful schedules that were run again at the stated rate (see `steady-counts.ts`). */
+  readonly steadyTrials?: readonly Trial[];
 };
 
 export type SearchOptions = {
   readonly simulators: readonly [SearchSimulator, ...SearchSimulator[]];
   readonly failuresMax?: number;
+  /** Adds what the drill cannot express, such as the user's names, to the subject of a new search. */
+  readonly describe?: (subject: Subject) => Subject;
   readonly onProgress?: (search: Search) => void;
   /** Once this is aborted, no schedule starts and no result is accepted. */
   readonly signal?: { readonly aborted: boolean };
@@ -45,14 +49,15 @@ export type SearchOptions = {
  * simulated, or has clients that are harmed without any failure.
  */
 export async function runSearch(from: string | Search, options: SearchOptions): Promise<Search> {
-  const { simulators, failuresMax = 3, onProgress, signal } = options;
+  const { simulators, failuresMax = 3, describe = (subject) => subject, onProgress, signal } = options;
   // Every simulator prepares the drill, so that its code is compiled by the time of its first schedule.
   const prepare = (source: string) =>
     Promise.all([
       simulators[0].prepareSearch(source),
       ...simulators.slice(1).map((each) => each.prepareSearch(source)),
     ]);
-  const { subject, trials } = typeof from === 'string' ? { subject: (await prepare(from))[0], trials: [] } : from;
+  const { subject, trials } =
+    typeof from === 'string' ? { subject: describe((await prepare(from))[0]), trials: [] } : from;
   const listed: Schedule[] = [];
   const omitted: Schedule[] = [];
   for (const schedule of listSchedules(subject, failuresMax)) {
@@ -66,6 +71,7 @@ export async function runSearch(from: string | Search, options: SearchOptions): 
   const snapshot = (): Search => ({
     subject,
     failuresMax,
+    ...(typeof from !== 'string' && from.steadyTrials && { steadyTrials: from.steadyTrials }),
     listedCount: listed.length,
     omitted: omitted.filter((schedule) => !outcomes.has(keyOf(schedule))),
     trials: [...listed, ...added.toSorted((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1))].map((schedule) => ({

@@ -84,9 +84,20 @@ export type Subject = {
   readonly caveats: readonly string[];
   /** One sentence for each other assumption and reduction. */
   readonly notes: readonly string[];
+  /** The words for the clients whose names in the drill are not the user's, such as `“Billing_API”`. */
+  readonly clientLabels?: Readonly<Record<string, string>> | undefined;
+  /** The observed rate of the only producer. The sequences run at another rate, so their counts are not shown. */
+  readonly observedRate?: number | undefined;
   /** The drill with the changes that the checks recommend, or null if they recommend none. */
   readonly fix: { readonly changes: readonly FixChange[]; readonly source: string } | null;
 };
+
+/** Replaces the quoted names of the drill's clients with the user's. */
+export const labelClients = ({ clientLabels = {} }: Pick<Subject, 'clientLabels'>, text: string): string =>
+  text.replaceAll(
+    /“(.*?)”/g,
+    (quoted, name: string) => (Object.hasOwn(clientLabels, name) && clientLabels[name]) || quoted,
+  );
 
 /** Whether a limit holds or breaks regardless of the load, the timeouts and the length of an outage. */
 export const isQualitativeLimit = (measure: string, atMost: number): boolean =>

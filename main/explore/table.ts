@@ -1,7 +1,7 @@
 // Turns the trials of a search into its full table, which has a cell for each kind of harm and number of failures.
 
 import { plural } from '../core/format.ts';
-import { describeFailures } from './failures.ts';
+import { describeFailures, hasBurst } from './failures.ts';
 import {
   columnOf,
   columns,
@@ -12,8 +12,8 @@ import {
   type Schedule,
 } from './schedules.ts';
 import { schedulesPerColumnMax, type Search, type Trial } from './search.ts';
-import { harmKinds, type HarmKind, type Subject } from './subject.ts';
-import { classifyHarm, describeConsequence } from './outcome.ts';
+import { harmKinds, labelClients, type HarmKind, type Subject } from './subject.ts';
+import { classifyHarm, describeConsequence, describePossibility } from './outcome.ts';
 import type { Harm } from '../results/timeline/rank-harms.ts';
 
 export const harmLabels: Readonly<Record<HarmKind, string>> = {
@@ -52,9 +52,19 @@ export type Cell = {
   readonly summary: string;
 };
 
+/** Whether a sequence runs at the rate that the result states. */
+export const isAtStatedRate = (subject: Subject, schedule: Schedule): boolean =>
+  subject.observedRate === undefined && !hasBurst(subject, schedule);
+
 export function describeCase(subject: Subject, schedule: Schedule, harm: Harm): string {
-  const end = columnOf(schedule) === 'restart' ? ' until that node is back' : ' until a repair';
-  return `If ${describeFailures(subject, schedule)}, ${describeConsequence(harm)}${harm.kind === 'records' ? '' : end}.`;
+  return `If ${describeFailures(subject, schedule)}, ${labelClients(subject, describeEffect(subject, schedule, harm))}.`;
+}
+
+function describeEffect(subject: Subject, schedule: Schedule, harm: Harm): string {
+  if (harm.kind !== 'records')
+    return `${describeConsequence(harm)} until ${columnOf(schedule) === 'restart' ? 'that node is back' : 'a repair'}`;
+  if (isAtStatedRate(subject, schedule)) return describeConsequence(harm);
+  return `${describePossibility(harm)}${hasBurst(subject, schedule) ? ' in a burst of writes' : ''}`;
 }
 
 export const listCells = (search: Search): Cell[] =>

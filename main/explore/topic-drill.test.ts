@@ -81,6 +81,11 @@ test.each([
   ['', 'writer', 'the producer without a client id'],
 ])('the client id %j becomes the producer %s, which the verdict calls %s', (clientId, name, label) => {
   const shape = buildTestClusterShape({ topics: [buildTestTopic('orders')] });
-  const { source, producerLabel } = writeTopicDrill(shape, 'orders', { name: 'durable', title: 'Durable' }, clientId);
+  const { source, producerLabel } = writeTopicDrill(
+    shape,
+    'orders',
+    { name: 'durable', title: 'Durable' },
+    clientId === undefined ? undefined : { clientId, fix: null },
+  );
   expect([planDrill(source, 'the copy').producers[0]?.name, producerLabel]).toEqual([name, label]);
 });

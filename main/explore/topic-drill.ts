@@ -2,15 +2,17 @@
 // only that has the voters, their racks and the gaps of an external cluster.
 
 import type { ClusterShape, ClusterShapePartition, ClusterShapeTopic } from '../contract/cluster-shape.ts';
-import { formatList } from '../core/format.ts';
+import type { ProducerFix } from '../contract/producer-fix.ts';
+import { capitalize, formatList } from '../core/format.ts';
 import { offsetsTopic } from '../core/internal-topics.ts';
 import type { YamlMap } from '../serde/yaml/edit-yaml.ts';
 import { numberNodes, writeQuorumKeys } from '../what-if/drill-cluster.ts';
 import { withPresetDefinition } from '../what-if/drill-variants.ts';
 import { printDrill } from '../what-if/print-drill.ts';
 import { choosePartitions, sortWeakestFirst } from './choose-partitions.ts';
+import { labelClients, type Subject } from './subject.ts';
 
-export type TopicDrill = {
+export type TopicDrill = Pick<Subject, 'clientLabels' | 'observedRate'> & {
   readonly source: string;
   /** The words with which the verdict names the producer. By default, it uses the names in the drill. */
   readonly producerLabel?: string;
@@ -18,25 +20,33 @@ export type TopicDrill = {
   readonly caveats: readonly string[];
   readonly notes: readonly string[];
 };
+type Preset = { readonly name: string; readonly title?: string; readonly definition?: unknown };
+/** `fix` is null if the producer's library allows no better settings. */
+type ObservedWriter = {
+  readonly clientId: string;
+  readonly rate?: number | undefined;
+  readonly fix: Pick<ProducerFix, 'isIdempotent'> | null;
+};
 type Notes = (string | false | null)[];
 
 export const assumedSettingsNote =
-  'The brokers saw the producer’s acks and idempotence. Its other settings, such as retries and timeouts, are assumed to be Java’s defaults.';
+  'The brokers saw the producer’s acks and idempotence. Its other settings, such as retries and timeouts, are assumed to be defaults.';
 
 const brokersMax = 9;
 const topicNameLengthMax = 200;
 const unknownRack = 'unknown';
 
 /**
- * `clientId` names the observed producer whose settings `preset` holds. Without it, the preset is an assumption. Throws
+ * `observed` is the producer whose settings `preset` holds. Without it, the preset is an assumption. Throws
  * if the topic is missing, or is not replicated as Apache Kafka does it.
  */
 export function writeTopicDrill(
   shape: ClusterShape,
   name: string,
-  preset: { readonly name: string; readonly title?: string; readonly definition?: unknown },
-  clientId?: string,
+  preset: Preset,
+  observed?: ObservedWriter,
 ): TopicDrill {
+  const clientId = observed?.clientId;
   const topic = shape.topics.find((each) => each.name === name);
   if (topic === undefined || topic.partitions.length === 0) throw new Error(`the cluster reports no topic ${name}`);
   if (topic.isInternal) throw new Error(`${name} is an internal topic; choose a topic that your clients write to`);
@@ -92,9 +102,10 @@ export function writeTopicDrill(
     producers: { [producer]: { topic: drillTopic, preset: preset.name } },
     groups: { reader: { topic: drillTopic } },
     steps: [{ wait: '1s' }],
+    ...(observed && { remedy: writeRemedy(preset, observed) }),
   };
   notes.push(
-    `The cluster was only read. The copy has one producer, “${producer}”, and one group, “reader”. Of the settings, it keeps the minimum ISR, unclean elections and flushing.`,
+    `The cluster was only read. The copy has one producer and one consumer group, which its drills call “${producer}” and “reader”. Of the settings, it keeps the minimum ISR, unclean elections and flushing.`,
     clientId !== undefined && assumedSettingsNote,
     renumbering,
     chosen.note,
@@ -115,8 +126,43 @@ export function writeTopicDrill(
   return {
     source: printDrill(withPresetDefinition(file, preset.name, preset.definition)),
     producerLabel: labelProducer(preset.title ?? preset.name, clientId),
+    clientLabels: { [producer]: clientId ? `“${clientId}”` : 'the producer', reader: 'a consumer group' },
+    observedRate: observed?.rate,
     caveats: caveats.filter((note) => typeof note === 'string'),
     notes: notes.filter((note) => typeof note === 'string'),
+  };
+}
+
+/** Returns the settings that the brokers will see after a producer's fix, under their names in Java. */
+export const toFixedSettings = ({ isIdempotent }: Pick<ProducerFix, 'isIdempotent'>) => ({
+  acks: 'all',
+  'enable.idempotence': isIdempotent,
+});
+
+/** The remedy keeps the search from advising settings that the producer's library lacks. */
+function writeRemedy({ name }: Preset, { fix }: ObservedWriter): YamlMap {
+  const settings = fix ? toFixedSettings(fix) : {};
+  const say = Object.entries(settings)
+    .map((pair) => pair.join('='))
+    .join('\n');
+  return { say, change: { presets: { [name]: settings } }, expect: {} };
+}
+
+/** Gives the subject of a topic's copy the user's names and rate. */
+export function describeAsObserved(subject: Subject, { clientLabels, observedRate }: TopicDrill): Subject {
+  const label = (text: string): string => capitalize(labelClients({ clientLabels }, text));
+  const { caveats, notes, fix } = subject;
+  const changes = fix?.changes.map(({ producer, ...change }) => ({
+    ...change,
+    ...(producer !== undefined && { producer: clientLabels?.[producer]?.replace(/^“(.*)”$/s, '$1') ?? producer }),
+  }));
+  return {
+    ...subject,
+    clientLabels,
+    observedRate,
+    caveats: caveats.map(label),
+    notes: notes.map(label),
+    fix: fix && { ...fix, changes: changes ?? [] },
   };
 }
 

@@ -4,7 +4,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { buildTestBroker, buildTestClusterShape, buildTestTopic } from '../../main/contract/cluster-shape.test-kit.ts';
 import { toDesignKey } from '../../main/explore/design-key.ts';
-import { writeTopicDrill } from '../../main/explore/topic-drill.ts';
+import { addSteadyCounts } from '../../main/explore/steady-counts.ts';
+import { describeAsObserved, writeTopicDrill } from '../../main/explore/topic-drill.ts';
 import { writeCaseDrill, writeBreachDrill } from '../../main/explore/case-drill.ts';
 import { buildSearchReport } from '../../main/explore/report.ts';
 import { listSchedules, type Schedule } from '../../main/explore/schedules.ts';
@@ -107,7 +108,7 @@ test('a producer gets the fix of Prove it, in the syntax of its library', async 
 });
 
 /** Copies a topic of a cluster whose brokers 1 and 4 share the rack a. */
-function copyTopic(placements: number[][], { minimum = '2', acks = 'all' } = {}) {
+function copyTopic(placements: number[][], { minimum = '2', acks = 'all', rate = 40, isIdempotent = true } = {}) {
   const shape = buildTestClusterShape({
     brokers: ['a', 'b', 'c', 'a'].map((rack, index) => buildTestBroker(index + 1, rack)),
     quorum: { leaderId: 1, voters: [1, 2, 3].map((id) => ({ id, isCaughtUp: true })) },
@@ -117,7 +118,12 @@ function copyTopic(placements: number[][], { minimum = '2', acks = 'all' } = {})
     ],
   });
   const definition = { acks, 'enable.idempotence': acks === 'all' };
-  return writeTopicDrill(shape, 'orders', { name: 'observed', definition }, 'shop');
+  return writeTopicDrill(
+    shape,
+    'orders',
+    { name: 'observed', definition },
+    { clientId: 'Shop_API', rate, fix: acks === 'all' ? null : { isIdempotent } },
+  );
 }
 
 test('a topic with uneven replicas is simulated with all of them, and so survives the loss of a rack', async () => {
@@ -153,4 +159,43 @@ test('a topic has the design of its fix only with every part of it, and on the s
     copyTopic([[4, 2, 3]]),
   ])
     expect(toDesignKey(other)).not.toBe(fixedKey);
+});
+
+test('every card counts at the observed rate, and a loss that needs a burst has no count', async () => {
+  const subject = await prepareSearch(copyTopic([[1, 2, 3]], { acks: '1' }).source);
+  const schedules: Schedule[] = [[{ kind: 'slowRestart', target: 1 }], [{ kind: 'isolate', target: 1 }]];
+  const trials = await Promise.all(
+    schedules.map(async (schedule) => ({ schedule, outcome: await trySchedule(writeCaseDrill(subject, schedule)) })),
+  );
+  const countAt = async (rate: number) => {
+    const copy = copyTopic([[1, 2, 3]], { acks: '1', rate });
+    const search = { subject: describeAsObserved(subject, copy), trials, failuresMax: 1, listedCount: 2, omitted: [] };
+    const report = buildSearchReport(
+      await addSteadyCounts(search, { simulators: [{ prepareSearch, trySchedule }] }),
+      null,
+      copy,
+    );
+    return {
+      ...report,
+      counts: report.comparison.map(({ now }) => Number.parseInt(now.figure?.replace(',', '') ?? '', 10)),
+    };
+  };
+  const [slow, usual, fast] = [await countAt(1), await countAt(40), await countAt(160)];
+  expect(slow.comparison[0]?.now).toMatchObject({
+    figure: 'Can lose',
+    example: {
+      sentence: expect.stringMatching(
+        /links are slow and its replication is stalled, “Shop_API” can lose acknowledged records in a burst/,
+      ),
+    },
+  });
+  expect(usual.load).toContain('at 40 records per second, which is the observed rate');
+  expect(usual.counts[0]).toBeLessThan(10);
+  expect(Number(fast.counts[1]) / Number(usual.counts[1])).toBeCloseTo(4, 0);
+});
+
+test('the fix of a library without safe idempotence never turns it on', async () => {
+  const { fix } = await prepareSearch(copyTopic([[1, 2, 3]], { acks: '1', isIdempotent: false }).source);
+  expect(fix?.source).not.toContain('enable.idempotence: true');
+  expect((await prepareSearch(fix?.source ?? '')).fix).toBeNull();
 });

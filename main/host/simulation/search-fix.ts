@@ -22,6 +22,7 @@ type FixStep = (file: YamlMap, plan: DrillPlan, changes: FixChange[]) => YamlMap
 
 const minimumKey = 'min.insync.replicas';
 const uncleanKey = 'unclean.leader.election.enable';
+const acksCost = 'Each write waits for the followers.';
 const nodeCost = 'You must run more nodes.';
 const uncleanCost = 'A partition stays offline until a complete replica returns, instead of losing records.';
 const brokersMax = 9;
@@ -30,9 +31,9 @@ const soundCount = 3;
 
 /** `original` must place every replica. */
 export function planSearchFix(original: YamlMap): Subject['fix'] {
+  const hasOwnFix = Object.keys(requireEditedDrill(original).remedy?.change ?? {}).join() === 'presets';
   const steps: readonly FixStep[] = [
-    applyOwnProducerFix,
-    fixProducers,
+    hasOwnFix ? applyOwnProducerFix : fixProducers,
     fixCopiers,
     addBrokers,
     fixReplication,
@@ -44,23 +45,31 @@ export function planSearchFix(original: YamlMap): Subject['fix'] {
   let file = original;
   for (const step of steps) file = step(file, planFile(file), changes);
   if (changes.length === 0) return null;
-  return { changes, source: printDrill(omit(file, ['teaches', 'predict', 'remedy', 'outage'])) };
+  // The producer's own fix stays in the file, so that a search of the fixed design does not advise Java's settings.
+  return {
+    changes,
+    source: printDrill(omit(file, ['teaches', 'predict', 'outage', ...(hasOwnFix ? [] : ['remedy'])])),
+  };
 }
 
 const listAssignments = (settings: YamlMap): string[] => Object.entries(settings).map((pair) => pair.join('='));
 const formatSettings = (settings: YamlMap): string => formatList(listAssignments(settings));
 
-/** The drill of _Prove it_ carries its fix, which is written for the user's own client library. */
-function applyOwnProducerFix(file: YamlMap, _plan: DrillPlan, changes: FixChange[]): YamlMap {
+/** The drills of _Prove it_ and of an observed producer carry a fix that suits the user's own client library. */
+function applyOwnProducerFix(file: YamlMap, { producers }: DrillPlan, changes: FixChange[]): YamlMap {
   const drill = requireEditedDrill(file);
-  if (drill.remedy === undefined || Object.keys(drill.remedy.change).join() !== 'presets') return file;
+  const { presets } = withRemedy(drill);
+  if (drill.remedy === undefined || JSON.stringify(presets) === JSON.stringify(drill.presets)) return file;
   const { say } = drill.remedy;
+  const [first, second] = producers;
   changes.push({
     scope: 'client',
     sentence: `Change the producer’s settings: ${say.replaceAll('\n', ' ')}`,
     snippet: say,
+    ...(first && !second && { producer: first.name }),
+    ...(first?.settings.acks !== 'all' && { cost: acksCost }),
   });
-  return { ...file, presets: withRemedy(drill).presets };
+  return { ...file, presets };
 }
 
 function fixProducers(file: YamlMap, plan: DrillPlan, changes: FixChange[]): YamlMap {
@@ -77,7 +86,7 @@ function fixProducers(file: YamlMap, plan: DrillPlan, changes: FixChange[]): Yam
       producer: name,
       settings: listAssignments(fixed).join(', '),
       snippet: listAssignments(fixed).join('\n'),
-      ...('acks' in fixed && { cost: 'Each write waits for the followers.' }),
+      ...('acks' in fixed && { cost: acksCost }),
     });
     return withSettings(producer, fixed);
   });

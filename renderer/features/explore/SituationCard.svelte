@@ -28,7 +28,7 @@
   );
 </script>
 
-{#snippet row(name: string, { state, text, figure, paused = [], example }: Situation['now'])}
+{#snippet row(name: string, { state, text, figure, paused = [], doWritesWait, example }: Situation['now'])}
   <dl class={isOutdated ? '' : state}>
     <dt>{name}</dt>
     <dd>
@@ -40,6 +40,11 @@
             tip="In at least one of these sequences, {formatList(paused)} pause until a repair."
             >{paused.length === 1 ? paused[0] : 'clients'} pause</Chip
           >
+        {:else if doWritesWait}
+          <Chip
+            tip="Writes wait for the failover, and for a request to time out. The producer’s delivery timeout must outlast that."
+            >writes wait</Chip
+          >
         {/if}
         {@const Icon = state === 'avoidable' ? X : Check}
         <b data-tip={example?.sentence}><Icon size={16} strokeWidth={2.5} />{figure}</b>
@@ -49,21 +54,19 @@
 {/snippet}
 
 <li class="panel-surface" aria-label={label}>
-  <div class="picture" data-tip={now.example?.sentence}>
+  <div class="picture">
     {#if diagram}<DrillPicture {diagram} />{/if}
   </div>
   <div class="title">
     <h3>{label}</h3>
     {#if now.example}
       {@const { example } = now}
-      <button
-        type="button"
-        aria-label="Watch: {example.sentence}"
-        data-tip={example.sentence}
-        onclick={() => watchStatement(router, example)}><Play size={11} />Watch</button
+      <button type="button" aria-label="Watch: {example.sentence}" onclick={() => watchStatement(router, example)}
+        ><Play size={11} />Watch</button
       >
     {/if}
   </div>
+  <p>{now.example?.sentence}</p>
   {@render row(isOutdated ? 'At that time' : 'Now', now)}
   {#if fixed}{@render row('With the fix', fixed)}{/if}
 </li>
@@ -72,7 +75,7 @@
   /* The cards share their rows, so that the figures line up even if one title or result wraps. */
   li {
     display: grid;
-    grid-row: span 4;
+    grid-row: span 5;
     grid-template: subgrid / minmax(0, 1fr);
     gap: 0;
     overflow: hidden;
@@ -88,6 +91,12 @@
     gap: 6px;
     margin: 0 14px;
     padding: 9px 0;
+  }
+  p {
+    margin: -4px 14px 9px;
+    font-size: var(--size-table);
+    color: var(--text-2);
+    overflow-wrap: anywhere;
   }
   h3 {
     font-size: var(--size-heading);

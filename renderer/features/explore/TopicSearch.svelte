@@ -16,14 +16,27 @@
   import FormWarning from '../../ui/FormWarning.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { afterFix } from '../check/after-fix.svelte.ts';
+  import { findObservedRate } from '../producers/producer-writes.ts';
   import { replicaBrokerIds } from '../topics/move-plan.ts';
-  import { chooseProducer, describeUncoveredRisks, listChoices, safePresetName } from './producer-choice.ts';
+  import {
+    adaptToLibrary,
+    chooseProducer,
+    describeUncoveredRisks,
+    listChoices,
+    safePresetName,
+  } from './producer-choice.ts';
   import ProducerSelect from './ProducerSelect.svelte';
-  import { readSavedFix, readSavedSearch, saveSearch, type FinishedSearch } from './saved-searches.ts';
-  import { findSearchRun, listSimulatedFixes, SearchRun, startSearchRun } from './searches.svelte.ts';
+  import {
+    listSavedProducers,
+    readSavedFix,
+    readSavedSearch,
+    saveSearch,
+    type FinishedSearch,
+  } from './saved-searches.ts';
+  import { findSearchRun, listRunProducers, listSimulatedFixes, SearchRun, startSearchRun } from './searches.svelte.ts';
   import SearchView from './SearchView.svelte';
   import { compareDesigns, readDesign, type DesignStatus } from './topic-design.ts';
-  import TopicFix from './TopicFix.svelte';
+  import TopicFix from '../check/TopicFix.svelte';
 
   const { topic, topicId }: { topic: string; topicId: string } = $props();
   const page = getPage();
@@ -54,13 +67,25 @@
   });
 
   const query = $derived({ producer: router.query('producer'), preset: router.query('preset') });
-  const choice = $derived(chooseProducer(reading.value?.producers ?? null, reading.value?.presets ?? [], query));
-  const design = $derived(reading.value && readDesign(reading.value.shape, topic, choice.preset.definition));
   const topicKey = $derived(keyOfTopic(page, { topic, topicId }));
+  const searchedProducers = $derived([
+    ...listRunProducers(topicKey),
+    ...listSavedProducers(clusterPreferences, { topic, topicId }),
+  ]);
+  const choice = $derived(
+    chooseProducer(reading.value?.producers ?? null, reading.value?.presets ?? [], query, searchedProducers),
+  );
+  const design = $derived(reading.value && readDesign(reading.value.shape, topic, choice.preset.definition));
   const runKey = $derived(`${topicKey} ${choice.id}`);
   const run = $derived(findSearchRun(runKey));
   const saved = $derived(run ? null : readSavedSearch(clusterPreferences, { topic, topicId, preset: choice.id }));
-  const result = $derived(run?.buildResult() ?? saved?.result);
+  const found = $derived(run?.buildResult() ?? saved?.result);
+  const result = $derived(found && adaptToLibrary(found, choice));
+  /** Whether the result describes settings that its producer has replaced since. */
+  const isSuperseded = $derived.by(() => {
+    const namesakes = reading.value?.producers?.filter(({ clientId }) => clientId === choice.producer?.clientId) ?? [];
+    return namesakes.length > 0 && namesakes.every(({ key }) => key !== choice.producer?.key);
+  });
   const status = $derived.by((): DesignStatus => {
     const searched = run?.topic?.design ?? saved?.design;
     return searched && design && reading.refusal === null ? compareDesigns(searched, design) : 'unconfirmed';
@@ -77,15 +102,21 @@
   /** With `keepsFix`, a design that was already simulated as a fix is not simulated again. */
   function start(keepsFix = true): void {
     if (reading.value === null || design === null) return;
-    const target = { topic, topicId, preset: choice.id, design };
+    const { producer } = choice;
+    const target = { topic, topicId, preset: choice.id, producer, design };
     const save = (finished: FinishedSearch): void => saveSearch(clusterPreferences, { ...target, ...finished });
     try {
-      const drill = writeTopicDrill(reading.value.shape, topic, choice.preset, choice.producer?.clientId);
+      const drill = writeTopicDrill(
+        reading.value.shape,
+        topic,
+        choice.preset,
+        producer ? { ...producer, rate: findObservedRate(model.current.facts, producer) } : undefined,
+      );
       const simulated = keepsFix ? listSimulatedFixes(topicKey) : new Map<string, never>();
       const kept = keepsFix && run === null ? readSavedFix(clusterPreferences, target, toDesignKey(drill)) : null;
       // A saved result cannot take account of a doubt that has arisen since.
       if (kept && drill.caveats.every((caveat) => kept.result.caveats.includes(caveat))) save(kept);
-      else startSearchRun(runKey, new SearchRun(drill, { key: topicKey, design, simulated, save }));
+      else startSearchRun(runKey, new SearchRun(drill, { key: topicKey, design, producer, simulated, save }));
       copyRefusal = null;
     } catch (error) {
       copyRefusal = toDisplayableError(error);
@@ -112,7 +143,7 @@
   const isReading = $derived(reading.value === supersededReading && refusal === null);
 
   function showCode(): void {
-    router.go('producers', [], { ...(choice.producer && { producer: choice.producer.key }), preset: safePresetName });
+    router.go('producers', [], choice.producer ? { producer: choice.producer.key } : { preset: safePresetName });
   }
 </script>
 
@@ -120,7 +151,7 @@
   {run}
   result={isReading ? null : (result ?? null)}
   endedWallMs={(run ?? saved)?.endedWallMs ?? null}
-  isOutdated={status !== 'current' || isApplying}
+  isOutdated={status !== 'current' || isSuperseded || isApplying}
   note={reading.value ? choice.note : ''}
   uncoveredRisks={describeUncoveredRisks(choice, reading.value?.producers ?? [])}
   onshowcode={showCode}
@@ -130,7 +161,10 @@
   {/snippet}
   {#snippet controls()}
     {#if reading.value}
-      <ProducerSelect choices={listChoices(reading.value.producers ?? [], reading.value.presets)} current={choice.id} />
+      <ProducerSelect
+        choices={listChoices([...searchedProducers, ...(reading.value.producers ?? [])], reading.value.presets)}
+        current={choice.id}
+      />
       {#if !isRunning || status !== 'current'}
         <Button look="quiet" disabled={isApplying} onclick={runAgain}>Run again</Button>
       {/if}

@@ -11,6 +11,7 @@ const producers = [
 ].map((each) => ({
   ...each,
   topic: 'orders',
+  fix: null,
   verdict: {
     outcome: each.isIdempotent ? ('keeps' as const) : ('loses' as const),
     label: '',
@@ -62,4 +63,17 @@ test('the uncovered risks are the condition of the chosen producer and the other
     describeUncoveredRisks(chooseProducer(producers, [], { producer, preset: '' }), producers);
   expect(describe('first')).toBe('');
   expect(describe('billing')).toMatch(/^It may be KafkaJS\. This topic has 1 other producer whose/);
+});
+
+test('the last search stays when a weaker producer appears, and when its own producer is fixed or gone', () => {
+  const query = { producer: '', preset: '' };
+  expect(chooseProducer(producers, [], query, producers.slice(3)).id).toBe('idempotent billing');
+  const searched = producers
+    .slice(0, 1)
+    .map((each) => ({ ...each, clientId: 'billing', key: keyBeforeFix('billing') }));
+  expect(chooseProducer(producers, [], query, searched)).toMatchObject({
+    id: 'acks=1 billing',
+    note: expect.stringContaining('now writes as “billing (idempotent)”'),
+  });
+  expect(chooseProducer([], [], query, searched).id).toBe('acks=1 billing');
 });

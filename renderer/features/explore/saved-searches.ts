@@ -4,6 +4,7 @@
 import * as v from 'valibot';
 import { preferenceLimits } from '../../../main/contract/endpoints/preferences.ts';
 import type { PreferenceStore } from '../../state/preference-store.svelte.ts';
+import { searchedProducerSchema, type SearchedProducer } from './producer-choice.ts';
 import { searchResultSchema } from './search-result.ts';
 
 /** The results share the preferences' size limit with the user's own entries, and must leave most of it to them. */
@@ -16,6 +17,7 @@ const savedSearchSchema = v.object({
   topicId: v.string(),
   /** The name of the assumed preset, or the `id` of the choice of an observed producer. */
   preset: v.string(),
+  producer: v.nullish(searchedProducerSchema),
   design: v.record(v.string(), v.nullable(v.string())),
   endedWallMs: v.pipe(v.number(), v.minValue(0), v.maxValue(latestDateMs)),
   result: searchResultSchema,
@@ -37,6 +39,20 @@ const readEntry = (store: PreferenceStore, name: string) =>
 export function readSavedSearch(store: PreferenceStore, target: Target): SavedSearch | null {
   const saved = readEntry(store, nameOf(target));
   return saved?.topicId === target.topicId && saved.preset === target.preset ? saved : null;
+}
+
+/** Returns the producers that have a saved result on a topic, newest first. */
+export function listSavedProducers(
+  store: PreferenceStore,
+  { topic, topicId }: Omit<Target, 'preset'>,
+): SearchedProducer[] {
+  return store
+    .namesStartingWith(`${prefix}${topic} `)
+    .flatMap((name) => readEntry(store, name) ?? [])
+    .filter((saved) => saved.topicId === topicId)
+    .sort((one, other) => one.endedWallMs - other.endedWallMs)
+    .flatMap(({ producer }) => producer ?? [])
+    .toReversed();
 }
 
 /** Returns the saved result of a fix that has the given design, with the time of its simulation. */

@@ -9,7 +9,8 @@ import type { SearchReport } from '../../../main/explore/report.ts';
 import type { Schedule } from '../../../main/explore/schedules.ts';
 import { columnLabels, harmLabels, type Case } from '../../../main/explore/table.ts';
 import { offsetsTopic } from '../../../main/core/internal-topics.ts';
-import { writeBreachDrill } from '../../../main/explore/case-drill.ts';
+import { toSteadySubject } from '../../../main/explore/steady-counts.ts';
+import { writeBreachDrill, writeCaseDrill } from '../../../main/explore/case-drill.ts';
 
 const listOf = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
 const texts = listOf(v.string());
@@ -19,6 +20,7 @@ const comparisonCell = v.object({
   text: v.string(),
   figure: v.optional(v.string()),
   paused: v.optional(texts),
+  doWritesWait: v.optional(v.boolean()),
   example: v.optional(statement),
 });
 const pictureRow = v.object({
@@ -80,15 +82,19 @@ export function toSearchResult(
     measure,
     drill: writeDrill(design, schedule),
   });
-  const toCell = ({ state, text, figure, paused, example }: ComparisonCell, isPlayable: boolean) => ({
-    state,
-    text,
-    figure,
-    paused,
-    example:
-      example &&
-      (isPlayable ? toStatement(example) : { sentence: example.sentence, measure: example.measure, drill: null }),
-  });
+  const toCell = (
+    { state, text, figure, paused, doWritesWait, example, isSteady }: ComparisonCell,
+    isPlayable: boolean,
+  ) => {
+    const write = (schedule: Schedule): string =>
+      isSteady ? writeCaseDrill(toSteadySubject(subject), schedule) : writeDrill(subject, schedule);
+    const shown = example && {
+      sentence: example.sentence,
+      measure: example.measure,
+      drill: isPlayable ? write(example.schedule) : null,
+    };
+    return { state, text, figure, paused, doWritesWait, example: shown };
+  };
   const comparison = report.comparison.map(({ label, schedule, now, fixed }) => ({
     label,
     picture: { rows: drawSchedule(subject, schedule), hasReader: subject.testedHarms.includes('reads') },

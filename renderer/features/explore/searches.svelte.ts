@@ -12,8 +12,10 @@ import { toDesignKey } from '../../../main/explore/design-key.ts';
 import { buildSearchReport, chooseFixFailures } from '../../../main/explore/report.ts';
 import { failureCounts, keyOf, type Schedule } from '../../../main/explore/schedules.ts';
 import type { Subject } from '../../../main/explore/subject.ts';
-import type { TopicDrill } from '../../../main/explore/topic-drill.ts';
+import { addSteadyCounts } from '../../../main/explore/steady-counts.ts';
+import { describeAsObserved, type TopicDrill } from '../../../main/explore/topic-drill.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
+import type { SearchedProducer } from './producer-choice.ts';
 import { runningSearch } from '../../state/topic-search.svelte.ts';
 import type { FinishedSearch } from './saved-searches.ts';
 import { toSearchResult, type SearchResult } from './search-result.ts';
@@ -37,6 +39,7 @@ const createSimulator = (): RemoteSimulator =>
 type SearchedTopic = {
   readonly key: string;
   readonly design: Design;
+  readonly producer: SearchedProducer | null;
   /** The searches of earlier fixes by their design keys. A search of the same design continues from there. */
   readonly simulated: ReadonlyMap<string, Search>;
   save(finished: FinishedSearch): void;
@@ -141,8 +144,16 @@ export class SearchRun {
       if (isOfFix) this.#fixed = search;
       else this.#search = search;
     };
-    const search = await runSearch(from, { ...workers, failuresMax, onProgress });
+    const tried = await runSearch(from, {
+      ...workers,
+      failuresMax,
+      onProgress,
+      describe: (subject) => describeAsObserved(subject, this.#drill),
+    });
     workers.signal.throwIfAborted();
+    const search = await addSteadyCounts(tried, workers);
+    workers.signal.throwIfAborted();
+    onProgress(search);
     return search;
   }
 
@@ -168,6 +179,10 @@ export class SearchRun {
 }
 
 export const findSearchRun = (key: string): SearchRun | null => searches.get(key) ?? null;
+
+/** Returns the producers of a topic's recent searches, newest first. */
+export const listRunProducers = (topicKey: string): SearchedProducer[] =>
+  [...searches.values()].flatMap(({ topic }) => (topic?.key === topicKey ? (topic.producer ?? []) : [])).toReversed();
 
 /** Returns the searches of a topic's fixes by their design keys. */
 export function listSimulatedFixes(topicKey: string): Map<string, Search> {

@@ -64,3 +64,12 @@ export function findProducerProblem(writes: ProducerWrites, nowMs: number): Clie
 export const formatAcks = (acks: number): string => (acks === -1 ? 'all' : String(acks));
 
 export const formatClientId = (clientId: string): string => clientId || 'no client id';
+
+/** Returns the records per second that a client id writes to a topic, or undefined if it is not writing. */
+export function findObservedRate(
+  { producers }: Pick<ClusterWideState, 'producers'>,
+  { clientId, topic }: { readonly clientId: string; readonly topic: string },
+): number | undefined {
+  const traffic = producers?.find((each) => each.clientId === clientId && each.topic === topic);
+  return traffic?.averagePerSecond || traffic?.recordsPerSecond || undefined;
+}

@@ -1,6 +1,6 @@
 <!--
-  Offers to apply a search's fix, or shows its commands on a read-only connection. The steps are planned for the real
-  cluster, because the simulated copy has other broker ids and fewer partitions.
+  Offers to apply the fix of some topics, or shows its commands on a read-only connection. The steps are planned for the real
+  cluster, because a search's copy has other broker ids and fewer partitions.
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
@@ -10,10 +10,10 @@
   import { formatList } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
-  import { findTopic, listFixedTopics, planFix } from '../check/fix-steps.ts';
-  import FixCommands from '../check/FixCommands.svelte';
+  import { findTopic, listFixedTopics, planFix } from './fix-steps.ts';
+  import FixCommands from './FixCommands.svelte';
 
-  const { topics, isPrimary }: { topics: string[]; isPrimary: boolean } = $props();
+  const { topics, isPrimary, label }: { topics: string[]; isPrimary: boolean; label?: string } = $props();
   const { cluster, screen } = getPage();
   const model = getModel();
 
@@ -49,7 +49,7 @@
     </div>
   {:else}
     <Button look={isPrimary ? 'primary' : 'plain'} disabled={isBusy} onclick={() => void apply()}
-      >Apply to {formatList(fixedTopics)}…</Button
+      >{label ?? `Apply to ${formatList(fixedTopics)}…`}</Button
     >
   {/if}
   {#each topics.filter((topic) => findTopic(shape, topic) === undefined) as topic (topic)}
