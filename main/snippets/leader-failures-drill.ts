@@ -18,8 +18,9 @@ const formatSettings = (settings: DrillCandidate['settings']): string =>
  * Each configuration writes to its own topic, because the fix may change the topic. Broker 1 leads both in every
  * fault, and the controller is a separate node, so both producers see the same failure and no quorum election.
  */
-export function writeLeaderFailuresDrill(candidates: readonly DrillCandidate[]): string {
+export function writeLeaderFailuresDrill(candidates: readonly DrillCandidate[], rate?: number): string {
   const brokers = Math.max(3, ...candidates.map(({ topic }) => topic.replicas));
+  const load = rate === undefined ? '' : `, rate: ${rate}`;
   const followers = Array.from({ length: brokers - 1 }, (_, index) => `broker ${index + 2}`);
   const forEach = (write: (candidate: DrillCandidate) => string): string => candidates.map(write).join('\n');
   const recover = forEach(
@@ -50,7 +51,7 @@ ${forEach(({ name, topic }) => `  ${name}: { replicationFactor: ${topic.replicas
 presets:
 ${forEach(({ name, settings }) => `  ${name}-settings: { ${formatSettings(settings)} }`)}
 producers:
-${forEach(({ name }) => `  ${name}: { topic: ${name}, preset: ${name}-settings }`)}
+${forEach(({ name }) => `  ${name}: { topic: ${name}, preset: ${name}-settings${load} }`)}
 steps:
 ${forEach(({ name }) => `  - wait: { acknowledged: { by: ${name}, more: 100 }, orAfter: 10s }`)}
   # The leader dies after it has replicated records, but before its responses arrive. A retry can duplicate them.

@@ -10,10 +10,10 @@
     text: string;
     label: string;
     copiedLabel?: string;
-    /** Shows the label on a primary button, instead of only an icon. */
-    isPrimary?: boolean;
+    /** Shows the label on a button with this look, instead of only an icon. */
+    look?: 'primary' | 'plain';
   };
-  const { text, label, copiedLabel = 'Copied', isPrimary = false }: Props = $props();
+  const { text, label, copiedLabel = 'Copied', look }: Props = $props();
   const shownForMs = 1_500;
   let outcome = $state<'copied' | 'refused' | null>(null);
   const outcomeText = $derived(
@@ -30,8 +30,8 @@
   }
 </script>
 
-{#if isPrimary}
-  <Button look="primary" onclick={copy}>{outcomeText || label}</Button>
+{#if look}
+  <Button {look} onclick={copy}>{outcomeText || label}</Button>
 {:else}
   <IconButton {label} tip={outcomeText || label} onclick={copy}>
     {#if outcome === 'copied'}<Check size={14} color="var(--ok-text)" />

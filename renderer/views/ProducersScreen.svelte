@@ -9,10 +9,8 @@
   import { getModel, getPage } from '../state/context.ts';
   import { RequestState } from '../state/loaded.svelte.ts';
   import { pollWhileVisible } from '../state/polled.svelte.ts';
-  import Button from '../ui/Button.svelte';
   import PageBody from '../ui/PageBody.svelte';
   import PageHead from '../ui/PageHead.svelte';
-  import RefusalBox from '../ui/RefusalBox.svelte';
 
   const { cluster, router } = getPage();
   const model = getModel();
@@ -42,15 +40,6 @@
     <PageHead title="Producer traffic" {crumbs} />
     <PageBody><ActiveProducers isMeasuring={speed.isRunning} /></PageBody>
   {:else}
-    <PageHead title="Presets">
-      {#snippet actions()}
-        {#if model.current.facts.external === null}
-          <Button look="quiet" onclick={() => router.go('producers', ['active'])}>Show traffic</Button>
-        {/if}
-        <Button onclick={() => router.go('producers', ['check'])}>Check a configuration…</Button>
-      {/snippet}
-    </PageHead>
-    {#if presets.refusal}<RefusalBox refusal={presets.refusal} />{/if}
-    <Presets presets={presets.value ?? []} observed={canObserve ? observed : null} {speed} ondeleted={loadPresets} />
+    <Presets {presets} observed={canObserve ? observed : null} {speed} ondeleted={loadPresets} />
   {/if}
 </main>

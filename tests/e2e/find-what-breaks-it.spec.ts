@@ -147,11 +147,11 @@ test('three clicks fix an unsafe topic, and the result survives a relaunch until
       timeout,
     });
     await click(page, 'Cancel');
-    await expect(fixOf(page)).toContainText(/In billing-api\s*acks=all.*On payments\s*min.insync.replicas 1 → 2/s);
+    await expect(fixOf(page)).toContainText(/In billing-api.*acks.*all.*On payments\s*min.insync.replicas 1 → 2/s);
     await expectReadable(page);
     await click(page, 'Show the code');
     await expect(page.getByRole('radio', { name: /^billing-api/ })).toBeChecked();
-    await expect(page.getByRole('region', { name: 'Code', exact: true })).toContainText('billing-api');
+    await expect(page.getByRole('region', { name: 'Fix', exact: true })).toContainText(/acks.*min.insync.replicas=2/s);
   } finally {
     await app.down();
     directory.remove();

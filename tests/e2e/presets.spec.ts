@@ -1,6 +1,6 @@
 // Follows a real producer from its loss to its fix on the Presets screen, and relaunches the cluster.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Locator, type Page } from '@playwright/test';
 import { findLayoutProblems, untilSettled } from '../campaigns/screenshots/layout-check.ts';
 import { expectAccessibleInBothThemes } from '../support/accessible.ts';
 import { createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
@@ -24,17 +24,19 @@ async function expectPresentable(page: Page, label: string): Promise<void> {
   }
 }
 
-test('an unsafe producer leads to its loss and its fix, and the comparison survives a relaunch', async ({ page }) => {
+test('an unsafe producer leads from its loss to its fix and its proof, which survive a relaunch', async ({ page }) => {
   test.setTimeout(240_000);
   const directory = createTemporaryDirectory();
   let cluster = await TestCluster.up('--ui', '--data', directory.path);
   const kafka = createKafkaJsClient(cluster.ready.bootstrap, 'billing-api');
-  const [admin, unsafe, fixed] = [kafka.admin(), kafka.producer(), kafka.producer({ idempotent: true })];
+  const [admin, unsafe, fixed] = [kafka.admin(), kafka.producer(), kafka.producer()];
   const batch = { topic: 'invoices', messages: [{ value: 'first' }, { value: 'second' }] };
   const click = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
   const row = page.getByRole('region', { name: 'Your producers' }).getByRole('row', { name: /billing-api/ });
   const comparison = page.getByRole('region', { name: 'Comparison' });
   const figures = (name: RegExp) => comparison.getByRole('row', { name }).getByRole('cell');
+  const proof = page.getByRole('region', { name: 'Proof' });
+  const provenLosses = proof.getByRole('row', { name: /^Acknowledged, then lost/ }).getByRole('cell');
   try {
     const replicaAssignment = [{ partition: 0, replicas: [1, 2, 3] }];
     const configEntries = [{ name: 'min.insync.replicas', value: '2' }];
@@ -42,28 +44,44 @@ test('an unsafe producer leads to its loss and its fix, and the comparison survi
     await page.goto(`${cluster.uiUrl}#/cluster?view=stage&topic=invoices`);
     await unsafe.connect();
     await unsafe.send({ ...batch, acks: 1 });
+    await openScreen(page, 'Presets');
+    await expect(provenLosses).toHaveText([/^[1-9]/, '0'], { timeout: 60_000 });
+    await expect(proof).toContainText('simulated');
+    await expectPresentable(page, 'simulated');
+    await page.goBack();
     const overview = new ClusterPage(page);
     await overview.brokerAction(1, 'Cut off');
     await expect(overview.brokerOnStage(1)).toContainText(/fenced/i);
     await unsafe.send({ ...batch, acks: 1 });
     await overview.faults().getByRole('button', { name: /^Heal/ }).first().click();
 
-    // KafkaJS does not report its name, so the language takes one of the three clicks.
-    await openScreen(page, 'Presets');
-    await click('Node');
-    await click('Copy code');
-    await expect.poll(() => page.evaluate('navigator.clipboard.readText()')).toMatch(/'invoices'.*acks: -1/s);
-    await expect(page.locator('mark')).toContainText([/idempotent: true,\s*billing-api: false/, /billing-api: 1/]);
-    await expect(row).toContainText(/acks=1, not idempotent\s*Can lose records/);
-    await expect(row.getByRole('link', { name: 'Find what breaks it' })).toHaveAttribute('href', /invoices.*producer=/);
-    await expect(figures(/^Lost/)).toHaveText(['0', /^[1-9]/], { timeout: 60_000 });
-    await expect(comparison).toContainText('Settings that brokers cannot see are assumed.');
-    await row.getByRole('link', { name: /^It lost 2 at/ }).click();
-    await expect(page.getByRole('dialog', { name: 'Recent results' })).toContainText('billing-api');
+    await expect(page.getByRole('region', { name: 'Headline' })).toContainText(
+      'With acks=1, no follower had those records.',
+    );
+    await click('Show the fix');
+    // KafkaJS does not report its name, so it gets the settings in words until the user chooses it.
+    await page.getByLabel('Library').selectOption('KafkaJS');
+    await click('Copy');
+    await expect
+      .poll(() => page.evaluate('navigator.clipboard.readText()'))
+      .toMatch(/^(?!.*(partitioner|compression)).*acks: -1/is);
+    await expect(row).toContainText(/acks=1\s*Can lose records/);
+    await expect(proof.getByRole('link', { name: 'Find what breaks it' })).toHaveAttribute(
+      'href',
+      /invoices.*producer=/,
+    );
+    await expect(provenLosses).toHaveText(['2', '—']);
+    await expect(proof.getByRole('button', { name: 'Repeat that failure…' })).toBeDisabled();
+    await page.getByRole('link', { name: 'Replay' }).click();
+    await expect(page.getByRole('dialog', { name: /billing-api/ })).toBeVisible();
     await page.goBack();
 
     await click(/^Throughput\s+Safe/);
     await click('Python');
+    await expect(page.getByRole('region', { name: 'Code' })).toContainText(/moves the keys.*the lz4 codec/);
+    await expect(page.locator('mark')).toContainText([/billing-api: 1/, /billing-api: false/]);
+    await expect(figures(/^Lost/)).toHaveText(['0', /^[1-9]/], { timeout: 60_000 });
+    await expect(comparison).toContainText('Settings that brokers cannot see are assumed.');
     await expect(page.getByLabel('Throughput in Python')).toContainText('"linger.ms": 50');
     await page.getByText('All presets and measurement options').click();
     await page.getByLabel('Seconds per phase').fill('0.5');
@@ -82,10 +100,31 @@ test('an unsafe producer leads to its loss and its fix, and the comparison survi
 
     await unsafe.disconnect();
     await fixed.connect();
-    await fixed.send(batch);
-    await expect(row).toContainText(['Keeps acknowledged records']);
-    await expect(row).toContainText('may be KafkaJS');
-    await expect(page.locator('mark')).toHaveCount(0);
+    await page.getByRole('tab', { name: /^Your producers/ }).click();
+    const writeUntil = (locator: Locator) =>
+      expect
+        .poll(
+          () =>
+            fixed.send(batch).then(
+              () => locator.count(),
+              () => 0,
+            ),
+          { intervals: [100], timeout: 60_000 },
+        )
+        .toBe(1);
+    await writeUntil(page.getByText('The producer returned with acks=all.'));
+    await expect(row).toContainText(['Can duplicate records']);
+    await click('Repeat that failure…');
+    await writeUntil(page.getByText(/leads partition 0 of invoices. It will be cut off/));
+    await click('Repeat the failure');
+    await writeUntil(proof.getByText('Your delivery timeout must outlast this pause.'));
+    await expect(provenLosses).toHaveText(['2', '0']);
+    await expect(
+      page.getByRole('heading', { name: /the brokers kept every record that they acknowledged/ }),
+    ).toBeVisible();
+    await expectPresentable(page, 'repeated');
+
+    await page.getByRole('tab', { name: 'All presets' }).click();
     await comparison.getByRole('button', { name: 'billing-api' }).click();
     await page.getByRole('menuitem', { name: 'Without retries' }).click();
     await expect(figures(/^Failed sends/)).toHaveText(['0', /^[1-9]/], { timeout: 60_000 });
@@ -93,6 +132,8 @@ test('an unsafe producer leads to its loss and its fix, and the comparison survi
     await cluster.down();
     cluster = await TestCluster.up('--ui', '--data', directory.path);
     await page.goto(`${cluster.uiUrl}#/producers`);
+    await expect(provenLosses).toHaveText(['2', '0']);
+    await page.getByRole('tab', { name: 'All presets' }).click();
     await expect(comparison.getByRole('heading')).toHaveText('Throughput beside Without retries');
     await expect(figures(/^Records per second/)).toHaveText([rate, '—']);
   } finally {

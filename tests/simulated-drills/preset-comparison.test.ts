@@ -6,7 +6,7 @@ import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
 import { judgeProducer } from '../../main/presets/judge-producer.ts';
 import { PresetCatalog, toPresetView } from '../../main/presets/preset-catalog.ts';
 import { toObservedSide, writeComparisonDrill, type Sides } from '../../renderer/features/presets/compared-sides.ts';
-import { findLanguage, markCode } from '../../renderer/features/presets/marked-code.ts';
+import { describeSideEffects, findLanguage, markCode } from '../../renderer/features/presets/marked-code.ts';
 import { generateProducerSnippet, snippetLanguages } from '../../renderer/features/settings/client-snippets.ts';
 
 const preset = (name: string) => toPresetView(new PresetCatalog(null).find(name));
@@ -63,6 +63,9 @@ test.each(snippetLanguages)('the $label code marks the observed differences, and
     toObservedSide(producer),
   ]);
   const marked = lines.flatMap(({ differences }) => differences.map(({ name }) => name)).sort();
+  expect(describeSideEffects(generateProducerSnippet(id, options))).toMatch(
+    id === 'node' ? /moves the keys/ : /moves the keys.*the lz4 codec/,
+  );
   // franz-go has only an option that disables idempotence.
   expect(marked).toEqual(id === 'go' ? ['acks'] : ['acks', 'enable.idempotence']);
   expect(unmarked).toHaveLength(id === 'go' ? 1 : 0);

@@ -5,6 +5,7 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import X from '@lucide/svelte/icons/x';
+  import { onMount } from 'svelte';
   import * as v from 'valibot';
   import type { DrillReplayData } from '../../../main/contract/drill-views.ts';
   import { listResults } from '../../../main/contract/stored-results.ts';
@@ -22,6 +23,7 @@
   import {
     type FailureResult,
     findFailureResult,
+    findLossFix,
     findReplayableResult,
     findReplayTopic,
     findResultTone,
@@ -78,11 +80,13 @@
     return result && hasProblem && status.tone === 'good' ? 'warn' : status.tone;
   });
 
+  const lossFix = $derived(result && brokers && findLossFix(brokers));
   const band = $derived(
     result
       ? arrangeBand(brokers ?? { summary: result.title }, brokers?.ongoing || (status.unfelt ?? ''))
       : { headline: status.sentence, note: '' },
   );
+  const note = $derived(`${lossFix?.cause ?? ''} ${band.note}`.trim());
   /** A longer sentence gets smaller type, so that it fits in the reserved lines. */
   const largeSentenceLengthMax = 130;
 
@@ -115,6 +119,14 @@
     isReplayOpen = true;
   }
 
+  // A link names a replay by the time at which its failure began.
+  onMount(() => {
+    const linked = findReplayableResult(model.current, cluster.recorder, Number(page.router.query('replay')));
+    if (linked === null) return;
+    openReplay(linked.summary, linked);
+    page.router.setQuery({ replay: null });
+  });
+
   async function saveAsDrill(shown: FailureResult): Promise<void> {
     const file = findFreeDraftName(drills.drafts.all, 'my-failure');
     openYamlFile(page, file, await writeDrill(shown, file.replace('.yaml', '')));
@@ -128,9 +140,9 @@
 
 <section class="headline panel-surface {tone}" class:result class:faded={result?.isFaded} aria-label="Headline">
   <StateGlyph {...eventToneStyles[tone]} size={14} />
-  <p class:long={band.headline.length + band.note.length > largeSentenceLengthMax}>
+  <p class:long={band.headline.length + note.length > largeSentenceLengthMax}>
     <span aria-hidden="true"
-      >{band.headline}{#if band.note}<span class="note">{` ${band.note}`}</span>{/if}</span
+      >{band.headline}{#if note}<span class="note">{` ${note}`}</span>{/if}</span
     >
     <!-- The visible sentence can contain a running duration, which a screen reader would announce at every change. -->
     <span class="visually-hidden" role="status"
@@ -140,6 +152,9 @@
   </p>
   {#if result}
     <time>{result.time}</time>
+    {#if lossFix}<Button size="small" onclick={() => page.router.go('producers', [], lossFix.query)}
+        >Show the fix</Button
+      >{/if}
     <Button
       size="small"
       disabled={!result.isRecorded}

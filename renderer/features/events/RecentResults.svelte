@@ -8,7 +8,7 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import ResultCard from '../result/ResultCard.svelte';
-  import { type FailureResult, findResultTone } from './failure-result.ts';
+  import { type FailureResult, findLossFix, findResultTone } from './failure-result.ts';
   import { formatTime } from '../../text/date-time.ts';
 
   type Props = {
@@ -41,7 +41,7 @@
   const toCard = (result: StoredResult) => ({
     headline: result.summary,
     tone: cardTones[findResultTone(result)],
-    cause: `${result.lossNote ?? ''} ${result.explanation ?? ''}`.trim() || null,
+    cause: [findLossFix(result)?.cause, result.lossNote, result.explanation].filter(Boolean).join(' ') || null,
     tables: buildFailureTables(result.clients, result.claims),
     caveats: result.caveat === '' ? [] : [{ label: 'caveats', text: result.caveat }],
   });
@@ -55,11 +55,15 @@
       {#each results.toReversed() as result, index (index)}
         {@const { startWallMs, sentences } = result}
         {@const recorded = findReplay(result)}
+        {@const lossFix = findLossFix(result)}
         {@const isLinked = String(startWallMs) === linked}
         <li {@attach isLinked && reveal}>
           <ResultCard card={toCard(result)} label={null} isBare>
             {#snippet actions()}
               <time>{formatTime(startWallMs)}</time>
+              {#if lossFix}<Button size="small" onclick={() => router.go('producers', [], lossFix.query)}
+                  >Show the fix</Button
+                >{/if}
               {#if index === 0 && onsave}<Button size="small" onclick={onsave}>Save as drill</Button>{/if}
               {#if recorded}<Button size="small" onclick={() => onreplay(recorded)}><Play size={12} />Replay</Button
                 >{/if}

@@ -3,6 +3,7 @@
 import type { Episode, FailureResultView, StoredResult } from '../../../main/contract/episode-views.ts';
 import { eventsMaxOf, withoutPartialHistory } from '../../../main/contract/event-retention.ts';
 import { mayBePositive, none } from '../../../main/core/interval.ts';
+import { explainLoss } from '../../../main/results/claims/loss-cause.ts';
 import type { LiveFailure } from '../../../main/what-if/episode-drill.ts';
 import { describeOpenBlocks, findOpenBlocks } from '../../../main/results/episodes/open-blocks.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
@@ -97,4 +98,20 @@ export function toLiveFailure(shown: FailureResult, model: ClusterModel): LiveFa
     events: model.events,
     nowMs: model.facts.monotonicMs,
   };
+}
+
+/** Returns the cause of the greatest loss among the user's producers, and the query that opens its fix in Presets. */
+export function findLossFix({
+  clients,
+  claims = [],
+}: StoredResult): { cause: string; query: Record<string, string> } | null {
+  const loser = clients.find(({ role, lost }) => role === 'producer' && (lost?.least ?? 0) > 0);
+  if (loser === undefined) return null;
+  const claim = claims.find(
+    ({ subject, measure }) => measure === 'lost' && subject.kind === 'producer' && subject.name === loser.name,
+  );
+  const [worst] = loser.lostByTopic?.toSorted((one, other) => other.lost.least - one.lost.least) ?? [];
+  // The summary is about the first client, so another client's cause must not follow it.
+  const cause = claim && loser === clients[0] ? explainLoss(claim) : null;
+  return { cause: cause ?? '', query: { producer: loser.name, topic: worst?.topic ?? '' } };
 }

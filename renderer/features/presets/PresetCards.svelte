@@ -8,7 +8,8 @@
 
   type Props = {
     presets: readonly ProducerPresetView[];
-    selected: ProducerPresetView;
+    /** Without a selection, the cards only lead to the presets. */
+    selected?: ProducerPresetView;
     onselect: (name: string) => void;
   };
   const { presets, selected, onselect }: Props = $props();
@@ -34,7 +35,7 @@
     <button
       type="button"
       class="panel-surface"
-      aria-pressed={preset === selected}
+      aria-pressed={selected && preset === selected}
       data-tip={preset.summary}
       onclick={() => onselect(preset.name)}
     >
@@ -47,16 +48,16 @@
     </button>
   {/each}
 </div>
-<div class="unsafe">
-  <span aria-hidden="true">Unsafe presets</span>
-  <Segmented
-    label="Unsafe presets"
-    value={selected.name}
-    choices={unsafe.map(({ name, title, summary }) => ({ value: name, label: title, tip: summary }))}
-    onchange={onselect}
-  />
-  <p>Safe presets need a topic with min.insync.replicas=2.</p>
-</div>
+{#if selected}<div class="unsafe">
+    <span aria-hidden="true">Unsafe presets</span>
+    <Segmented
+      label="Unsafe presets"
+      value={selected.name}
+      choices={unsafe.map(({ name, title, summary }) => ({ value: name, label: title, tip: summary }))}
+      onchange={onselect}
+    />
+    <p>Safe presets need a topic with min.insync.replicas=2.</p>
+  </div>{/if}
 
 <style>
   .cards {

@@ -1,4 +1,4 @@
-<!-- The selected preset's code in the producer's language. The lines that differ from the other side are marked. -->
+<!-- The selected preset's code for a new producer. The lines that differ from the other side are marked. -->
 <script lang="ts">
   import * as v from 'valibot';
   import type { ObservedProducer } from '../../../main/contract/observed-producers.ts';
@@ -15,7 +15,7 @@
   import Segmented from '../../ui/Segmented.svelte';
   import { generateProducerSnippet, snippetLanguages, type SnippetLanguage } from '../settings/client-snippets.ts';
   import type { Sides } from './compared-sides.ts';
-  import { findLanguage, markCode } from './marked-code.ts';
+  import { describeSideEffects, findLanguage, markCode } from './marked-code.ts';
 
   type Props = { sides: Sides; producer: ObservedProducer | undefined; ondeleted: () => void };
   const { sides, producer, ondeleted }: Props = $props();
@@ -35,8 +35,6 @@
     generateProducerSnippet(language, {
       bootstrap: secured?.bootstrap ?? facts.bootstrap,
       topic: producer?.topic ?? model.listed.topics.find(({ internal }) => !internal)?.topic ?? 'orders',
-      ...(producer?.clientId && { clientId: producer.clientId }),
-      isForExistingProducer: producer !== undefined,
       preset,
       security: secured && defaultClientSecurity(secured),
       registry: null,
@@ -67,8 +65,9 @@
 <Card label="Code">
   <header>
     <h2>Use {preset.title}</h2>
-    <CopyButton isPrimary label="Copy code" text={code} />
+    <CopyButton look="primary" label="Copy code" text={code} />
   </header>
+  <p class="warning">{describeSideEffects(code)}</p>
   <div class="row">
     <Segmented
       label="Language"
@@ -78,12 +77,6 @@
     />
     <span class="caption">{client?.library}</span>
   </div>
-  {#if producer && ownLanguage === null}
-    <p>The brokers cannot identify this producer’s language, so choose it above. For KafkaJS, choose Node.</p>
-  {/if}
-  {#if producer}
-    <p>Keep your partitioner and compression. Changing them can move keys and break consumers.</p>
-  {/if}
   {#if !preset.isSafe}<p class="warning">{preset.summary}</p>{/if}
   {#if producer?.verdict.needsTopicFix}
     <p class="warning">

@@ -4,7 +4,7 @@
   import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatTime } from '../../text/date-time.ts';
-  import { formatCount, plural } from '../../text/format.ts';
+  import { formatCount, formatDuration, plural } from '../../text/format.ts';
   import Card from '../../ui/Card.svelte';
   import Chip from '../../ui/Chip.svelte';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
@@ -58,7 +58,7 @@
     sides.filter(({ isSafe }, index) => !isSafe && effects.every(({ id }) => outcomes[index]?.[id] === 0)),
   );
   const conditions = $derived.by(() => {
-    const { replicas, minInSyncReplicas, isAssumed } = findComparedTopic(sides);
+    const { replicas, minInSyncReplicas, isAssumed } = findComparedTopic(other.producer);
     const powerLoss =
       minInSyncReplicas === 1 ? ' If a side has acks=all, the last in-sync replica also loses power.' : '';
     return `The leader is killed before its responses arrive, and is later cut off from the other brokers.${powerLoss} Highwater’s own producer writes 200 records per second for each side. The topic ${isAssumed ? 'is assumed to have' : 'is like yours, with'} ${plural(replicas, 'replica')} and min.insync.replicas=${minInSyncReplicas}.`;
@@ -114,6 +114,14 @@
           tone={id === 'lost' ? 'lost' : 'degraded'}
         />
       {/each}
+      <ComparisonRow
+        label="Longest pause"
+        tip="The longest wait for an acknowledgement, which the delivery timeout must outlast"
+        values={sides.map(
+          (side, index) => simulation.measures?.[`writesUnavailableMs.${nameInDrill(side, index)}`] ?? null,
+        )}
+        format={formatDuration}
+      />
     </tbody>
     <tbody>
       <tr>
@@ -147,7 +155,7 @@
   {/each}
   {#if other.producer?.verdict.condition}
     <p class="warning">
-      The simulation leaves out the concurrent sends of KafkaJS, which can lose and reorder records.
+      The simulated producer behaves like Java’s. {other.producer.verdict.condition}
     </p>
   {/if}
   {#if simulation.refusal}<RefusalBox refusal={simulation.refusal} />{/if}
@@ -168,7 +176,7 @@
     </p>
     {#if other.producer}
       <p>
-        <span data-tip="The brokers see acks and idempotence. The other settings are Java’s defaults."
+        <span data-tip="The brokers see acks and idempotence. The other settings are defaults."
           >Settings that brokers cannot see are assumed.</span
         >
         <a href={router.href('producers', ['check'])}>Paste yours</a>

@@ -1,109 +1,106 @@
-<!-- Leads from the observed producers to a preset, its code and a comparison. The choices are stored with the cluster. -->
+<!-- The Presets screen. It opens on the user's producers if there are any, and otherwise on the presets. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
-  import * as v from 'valibot';
   import type { ObservedProducer } from '../../../main/contract/observed-producers.ts';
   import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
-  import { getPage } from '../../state/context.ts';
-  import type { PolledRequestState } from '../../state/polled.svelte.ts';
-  import type { MenuItem } from '../../ui/Menu.svelte';
-  import { formatAcks, formatClientId } from '../producers/producer-writes.ts';
-  import AllPresets from './AllPresets.svelte';
-  import { toObservedSide, type Sides } from './compared-sides.ts';
-  import ObservedProducers from './ObservedProducers.svelte';
+  import { getModel, getPage } from '../../state/context.ts';
+  import type { RequestState } from '../../state/loaded.svelte.ts';
+  import { pollWhileVisible, type PolledRequestState } from '../../state/polled.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import Card from '../../ui/Card.svelte';
+  import PageHead from '../../ui/PageHead.svelte';
+  import PollNotice from '../../ui/PollNotice.svelte';
+  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import TabList from '../../ui/TabList.svelte';
+  import { listCases } from './fix/producer-cases.ts';
+  import YourProducers from './fix/YourProducers.svelte';
   import PresetCards from './PresetCards.svelte';
-  import PresetCode from './PresetCode.svelte';
-  import PresetComparison from './PresetComparison.svelte';
+  import PresetCatalog from './PresetCatalog.svelte';
   import type { SpeedMeasurement } from './speed-measurement.svelte.ts';
 
   type Props = {
-    presets: readonly ProducerPresetView[];
+    presets: RequestState<readonly ProducerPresetView[]>;
     /** Null if the brokers do not report their producers. */
     observed: PolledRequestState<readonly ObservedProducer[]> | null;
     speed: SpeedMeasurement;
     ondeleted: () => void;
   };
   const { presets, observed, speed, ondeleted }: Props = $props();
-  const { clusterPreferences, router } = getPage();
+  const { cluster, clusterPreferences, router } = getPage();
+  const model = getModel();
+  const id = $props.id();
 
-  const menuProducersMax = 10;
-  const choiceSchema = v.object({
-    preset: v.optional(v.string()),
-    /** The preset in the second column. Without one, that column shows the producer. */
-    beside: v.optional(v.string()),
-    producer: v.optional(v.object({ key: v.string(), clientId: v.string(), topic: v.string() })),
+  const losses = pollWhileVisible(() => cluster.bridge.request('producers.losses', {}), {
+    isActive: () => observed !== null,
   });
-  type Choice = v.InferOutput<typeof choiceSchema>;
-  const choice = $derived(clusterPreferences.get<Choice>('presetComparison', choiceSchema, {}));
-  const choose = (change: Choice): void =>
-    clusterPreferences.update<Choice>('presetComparison', choiceSchema, {}, (old) => ({ ...old, ...change }));
-
-  const findPreset = (name: string | undefined) => presets.find((each) => each.name === name);
-  const producers = $derived(observed?.value ?? []);
-  // A producer that restarts with other settings gets another key.
-  const producer = $derived(
-    producers.find(({ key }) => key === choice.producer?.key) ??
-      producers.find(
-        ({ clientId, topic }) => clientId === choice.producer?.clientId && topic === choice.producer.topic,
-      ) ??
-      producers[0],
-  );
-  const selected = $derived(findPreset(router.query('preset')) ?? findPreset(choice.preset) ?? presets[0]);
-  const other = $derived.by(() => {
-    const beside = findPreset(choice.beside);
-    if (beside && beside !== selected) return beside;
-    return producer ? toObservedSide(producer) : presets.find(({ isSafe }) => isSafe !== selected?.isSafe);
-  });
+  const cases = $derived(listCases(observed?.value ?? [], losses.value ?? []));
   const isLoaded = $derived(
-    clusterPreferences.isLoaded && (observed === null || observed.value !== null || observed.refusal !== null),
+    clusterPreferences.isLoaded &&
+      (observed === null || [observed, losses].every(({ value, refusal }) => value !== null || refusal !== null)),
   );
-  const sides = $derived<Sides | null>(isLoaded && selected && other ? [selected, other] : null);
-
-  function selectPreset(preset: string): void {
-    choose({ preset });
-    router.setQuery({ preset });
-  }
-
-  function compareWith({ key, clientId, topic }: ObservedProducer): void {
-    choose({ producer: { key, clientId, topic }, beside: undefined });
-    router.setQuery({ producer: null });
-  }
-
-  function showFix(chosen: ObservedProducer): void {
-    compareWith(chosen);
-    if (!selected?.isSafe) selectPreset('durable');
-  }
-
-  // A link names a producer by its key or its client id. That becomes the stored choice once the producer is listed.
-  $effect(() => {
-    const linked = router.query('producer');
-    const found = producers.find(({ key, clientId }) => key === linked || clientId === linked);
-    if (linked !== '' && found) untrack(() => compareWith(found));
-  });
-
-  const alternatives = $derived<MenuItem[]>([
-    ...producers.slice(0, menuProducersMax).map((each): MenuItem => ({
-      kind: 'action',
-      label: formatClientId(each.clientId),
-      hint: `${each.topic}, acks=${formatAcks(each.acks)}`,
-      run: () => compareWith(each),
-    })),
-    ...(producers.length > 0 ? [{ kind: 'separator' } as const] : []),
-    ...presets
-      .filter((each) => each !== selected)
-      .map(({ name, title }): MenuItem => ({ kind: 'action', label: title, run: () => choose({ beside: name }) })),
-  ]);
+  const wantsPresets = $derived(
+    router.query('tab') === 'presets' || (router.query('preset') !== '' && router.query('producer') === ''),
+  );
+  const tab = $derived(wantsPresets || cases.length === 0 ? 'presets' : 'producers');
+  const openTab = (next: string): void => router.go('producers', [], next === 'presets' ? { tab: next } : {});
 </script>
 
-<div class="presets">
-  <ObservedProducers {observed} selected={producer} onselect={showFix} />
-  {#if selected}<PresetCards {presets} {selected} onselect={selectPreset} />{/if}
-  {#if sides}
-    <div class="panels">
-      <PresetCode {sides} {producer} {ondeleted} />
-      <PresetComparison {sides} {alternatives} {presets} {speed} />
-    </div>
-    <AllPresets {presets} {speed} />
+{#snippet paste()}<a href={router.href('producers', ['check'])}>paste its configuration</a>{/snippet}
+
+<PageHead title="Presets">
+  {#snippet tabs()}
+    {#if cases.length > 0}
+      <TabList
+        {id}
+        label="Presets"
+        current={tab}
+        onchange={openTab}
+        tabs={[
+          { id: 'producers', label: 'Your producers', count: cases.length },
+          { id: 'presets', label: 'All presets' },
+        ]}
+      />
+    {/if}
+  {/snippet}
+  {#snippet actions()}
+    {#if model.current.facts.external === null}
+      <Button look="quiet" onclick={() => router.go('producers', ['active'])}>Show traffic</Button>
+    {/if}
+    <Button onclick={() => router.go('producers', ['check'])}>Check a configuration…</Button>
+  {/snippet}
+</PageHead>
+{#if presets.refusal}<RefusalBox refusal={presets.refusal} />{/if}
+<div class="presets" id="{id}-panel" {...cases.length > 0 && { role: 'tabpanel', 'aria-labelledby': `${id}-${tab}` }}>
+  {#if observed?.refusal || observed?.isOutdated}<PollNotice polled={observed} />{:else if observed}<PollNotice
+      polled={losses}
+    />{/if}
+  {#if !isLoaded}<p role="status">Loading your producers…</p>
+  {:else if tab === 'producers'}
+    <YourProducers
+      {cases}
+      isOutdated={observed?.isOutdated === true}
+      isMeasuring={speed.isRunning}
+      onchange={losses.refresh}
+    />
+    <h2>For a new producer</h2>
+    <PresetCards presets={presets.value ?? []} onselect={(preset) => router.go('producers', [], { preset })} />
+  {:else}
+    {#if cases.length === 0 && !observed?.refusal}
+      <Card label="Your producers">
+        {#if observed === null}
+          <p>
+            {model.current.facts.external
+              ? 'A connected cluster does not report its'
+              : 'These brokers do not report their'}
+            producers. To get a verdict on your producer, {@render paste()}.
+          </p>
+        {:else}
+          <p>
+            Your producer appears here with a verdict when it writes to this cluster. You can also {@render paste()}.
+          </p>
+        {/if}
+      </Card>
+    {/if}
+    <PresetCatalog presets={presets.value ?? []} producers={observed?.value ?? []} {speed} {ondeleted} />
   {/if}
 </div>
 
@@ -123,10 +120,12 @@
   .presets :global(a) {
     color: var(--accent-text);
   }
-  .panels {
-    display: grid;
-    flex-grow: 1;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 430px), 1fr));
-    gap: var(--panel-gap);
+  h2 {
+    margin-top: 12px;
+    font-size: var(--size-heading);
+    font-weight: 600;
+  }
+  p {
+    color: var(--text-2);
   }
 </style>

@@ -3,7 +3,7 @@
 import type { ObservedProducer } from '../../../main/contract/observed-producers.ts';
 import type { PresetMeasurement, ProducerPresetView } from '../../../main/contract/producer-views.ts';
 import { writeLeaderFailuresDrill, type DrillCandidate } from '../../../main/snippets/leader-failures-drill.ts';
-import { formatAcks, formatClientId } from '../producers/producer-writes.ts';
+import { formatAcks } from '../producers/producer-writes.ts';
 
 export type Side = ProducerPresetView & { readonly producer?: ObservedProducer };
 export type Sides = readonly [selected: Side, other: Side];
@@ -11,7 +11,7 @@ export type Sides = readonly [selected: Side, other: Side];
 export function toObservedSide(producer: ObservedProducer): Side {
   // Producers with equal settings share a name, and therefore a measurement.
   const name = `observed-acks-${formatAcks(producer.acks)}${producer.isIdempotent ? '-idempotent' : ''}`;
-  return { ...producer.preset, name, title: formatClientId(producer.clientId), producer };
+  return { ...producer.preset, name, title: producer.clientId || producer.libraryTitle || 'your producer', producer };
 }
 
 export const toSettingValues = ({ settings }: Side): Record<string, string> =>
@@ -26,7 +26,9 @@ export function findMeasurement(side: Side, all: readonly PresetMeasurement[]): 
 }
 
 /** Both sides write to a topic like the producer's, because a preset does not change the topic. */
-export function findComparedTopic([, { producer }]: Sides): DrillCandidate['topic'] & { readonly isAssumed: boolean } {
+export function findComparedTopic(
+  producer: ObservedProducer | undefined,
+): DrillCandidate['topic'] & { readonly isAssumed: boolean } {
   const { replicas = null, minInSyncReplicas = null } = producer ?? {};
   if (replicas === null || minInSyncReplicas === null) return { replicas: 3, minInSyncReplicas: 2, isAssumed: true };
   return { replicas, minInSyncReplicas: Math.min(replicas, minInSyncReplicas), isAssumed: false };
@@ -40,7 +42,7 @@ export function nameInDrill({ producer, origin, name }: Side, index: number): st
 }
 
 export function writeComparisonDrill(sides: Sides): string {
-  const topic = findComparedTopic(sides);
+  const topic = findComparedTopic(sides[1].producer);
   return writeLeaderFailuresDrill(
     sides.map((side, index) => ({ name: nameInDrill(side, index), topic, settings: toSettingValues(side) })),
   );

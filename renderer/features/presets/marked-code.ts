@@ -59,3 +59,12 @@ export function markCode(code: string, [selected, other]: Sides): MarkedCode {
     .map((text) => ({ text, differences: all.filter(({ name }) => setsOption(text, name)) }));
   return { lines, unmarked: all.filter((each) => !lines.some(({ differences }) => differences.includes(each))) };
 }
+
+/** States how a preset's code can harm a topic that is already in use. Every snippet partitions keys as Java does. */
+export function describeSideEffects(code: string): string {
+  const setting = code.split('\n').find((line) => setsOption(line, 'compression.type'));
+  const codec = /lz4|zstd|snappy/i.exec(setting ?? '')?.[0].toLowerCase();
+  const ofKeys =
+    'This code hashes keys as Java does, which moves the keys of a producer that hashes differently, such as librdkafka or sarama.';
+  return codec === undefined ? ofKeys : `${ofKeys} Consumers need the ${codec} codec, which KafkaJS lacks by default.`;
+}

@@ -9,7 +9,7 @@ import { Futures } from '../what-if/futures.svelte.ts';
 
 const verdictsMax = 50;
 /** The verdicts by the text of their drill. They outlive the screen, so that a second visit simulates nothing. */
-const verdicts = new SvelteMap<string, Pick<DrillVerdict, 'failure' | 'producers'>>();
+const verdicts = new SvelteMap<string, Pick<DrillVerdict, 'failure' | 'producers' | 'measures'>>();
 
 export class SimulatedFailures {
   readonly seed = 1;
@@ -33,6 +33,11 @@ export class SimulatedFailures {
     return verdict?.failure === null ? verdict.producers : null;
   }
 
+  get measures(): DrillVerdict['measures'] | null {
+    const verdict = verdicts.get(this.#source());
+    return verdict?.failure === null ? verdict.measures : null;
+  }
+
   get refusal(): ErrorResponse | null {
     const verdict = verdicts.get(this.#source());
     if (verdict === undefined) return this.#futures.refusal;
@@ -43,7 +48,8 @@ export class SimulatedFailures {
     await this.#futures.open({ source, seed: this.seed, changes: [] });
     const run = this.#futures.path[0]?.run;
     if (run === undefined) return;
-    verdicts.set(source, { failure: run.verdict.failure, producers: run.verdict.producers });
+    const { failure, producers, measures } = run.verdict;
+    verdicts.set(source, { failure, producers, measures });
     for (const oldest of [...verdicts.keys()].slice(0, -verdictsMax)) verdicts.delete(oldest);
   }
 }

@@ -346,12 +346,3 @@ it('every producer snippet keeps the client id of an existing producer', () => {
   for (const { id } of snippetLanguages)
     expect(generateProducerSnippet(id, { ...subject, clientId: 'checkout' }), id).toMatch(/client\.?id\W+checkout/i);
 });
-
-it.each(snippetLanguages)(
-  'the $label code for an existing producer changes neither its codec nor its key hash',
-  ({ id }) => {
-    const sideEffect = /murmur2|lz4|compression(\.type|:|\()/i;
-    expect(generateProducerSnippet(id, subject)).toMatch(sideEffect);
-    expect(generateProducerSnippet(id, { ...subject, isForExistingProducer: true })).not.toMatch(sideEffect);
-  },
-);

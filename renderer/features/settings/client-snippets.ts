@@ -43,8 +43,6 @@ export type SnippetOptions = {
   readonly preset: ProducerPresetView;
   /** The id of an existing producer, which keeps its name when it restarts with the snippet. */
   readonly clientId?: string | undefined;
-  /** Leaves out the partitioner and the codec. Changing them would move a topic's keys, and could break its consumers. */
-  readonly isForExistingProducer?: boolean;
   /** Null for the plaintext listener. */
   readonly security: ClientSecurity | null;
   /** Null if the cluster has no schema registry. */
@@ -57,9 +55,7 @@ const clientIdSettings = ({ clientId }: Connection): readonly (readonly [string,
   clientId ? [['client.id', clientId]] : [];
 
 export function generateProducerSnippet(language: SnippetLanguage, subject: SnippetOptions): string {
-  const { preset, isForExistingProducer } = subject;
-  const settings = preset.settings.filter(({ name }) => !isForExistingProducer || name !== 'compression.type');
-  return writers[language]({ ...subject, preset: { ...preset, settings } });
+  return writers[language](subject);
 }
 
 const writers: Readonly<Record<SnippetLanguage, (subject: SnippetOptions) => string>> = {
@@ -246,8 +242,8 @@ function withSocketTimeout(preset: ProducerPresetView): readonly { name: string;
 }
 
 /** Returns a comment line for each way in which librdkafka departs from the preset. */
-function librdkafkaNotes({ preset, isForExistingProducer }: SnippetOptions): readonly string[] {
-  const notes = isForExistingProducer ? [socketTimeoutNote] : [partitionerNote, socketTimeoutNote];
+function librdkafkaNotes(preset: ProducerPresetView): readonly string[] {
+  const notes = [partitionerNote, socketTimeoutNote];
   for (const { name, value } of withSocketTimeout(preset)) {
     const nearest = toLibrdkafkaValue(name, value);
     if (nearest !== value)
@@ -262,18 +258,14 @@ function librdkafkaNotes({ preset, isForExistingProducer }: SnippetOptions): rea
   return notes;
 }
 
-function librdkafka({
-  preset,
-  security,
-  isForExistingProducer,
-}: SnippetOptions): readonly (readonly [string, string])[] {
+function librdkafka({ preset, security }: SnippetOptions): readonly (readonly [string, string])[] {
   const settings = withSocketTimeout(preset)
     .filter(({ name }) => !omittedForLibrdkafka.has(name))
     .map(({ name, value }) => [name, toLibrdkafkaValue(name, value)] as const);
   return [
     ...(security === null ? [] : librdkafkaSecuritySettings(security)),
     ...settings,
-    ...(isForExistingProducer ? [] : [['partitioner', 'murmur2_random'] as const]),
+    ['partitioner', 'murmur2_random'],
   ];
 }
 
@@ -290,7 +282,7 @@ function python(subject: SnippetOptions): string {
     ...topicNote(preset, '#'),
     ...codecNote(preset, '#'),
     ...buildSaslPrerequisiteComments(subject, 'librdkafka', '#'),
-    ...librdkafkaNotes(subject),
+    ...librdkafkaNotes(preset),
     'producer = Producer({',
     `    "bootstrap.servers": "${bootstrap}",`,
     ...clientIdSettings(subject).map(([name, value]) => `    "${name}": ${JSON.stringify(value)},`),
@@ -345,7 +337,6 @@ function go({ bootstrap, clientId, topic, preset, security, registry }: SnippetO
     lz4: 'kgo.Lz4Compression()',
     zstd: 'kgo.ZstdCompression()',
   };
-  const codec = codecs[valueOf(preset, 'compression.type')];
   // franz-go rejects a linger above a minute, and a delivery timeout below a second.
   const lingerMs = Math.min(60_000, Number(valueOf(preset, 'linger.ms')));
   const deliveryTimeoutMs = Math.max(1000, Number(valueOf(preset, 'delivery.timeout.ms')));
@@ -363,7 +354,7 @@ function go({ bootstrap, clientId, topic, preset, security, registry }: SnippetO
     ...(retries > 1000 ? [] : [`\tkgo.RecordRetries(${retries}),`]),
     `\tkgo.ProducerLinger(${lingerMs}*time.Millisecond),`,
     '\t// franz-go has no batch.size. ProducerBatchMaxBytes is a hard limit that rejects larger records.',
-    ...(codec === undefined ? [] : [`\tkgo.ProducerBatchCompression(${codec}),`]),
+    `\tkgo.ProducerBatchCompression(${codecs[valueOf(preset, 'compression.type')] ?? 'kgo.NoCompression()'}),`,
     `\tkgo.RecordDeliveryTimeout(${deliveryTimeoutMs}*time.Millisecond),`,
     ...buildFranzGoTimeoutLines(preset),
     ')',
@@ -402,7 +393,7 @@ function kcat(subject: SnippetOptions): string {
     ...topicNote(preset, '#'),
     ...codecNote(preset, '#'),
     ...buildSaslPrerequisiteComments(subject, 'librdkafka', '#'),
-    ...librdkafkaNotes(subject),
+    ...librdkafkaNotes(preset),
     kcatKeepRunningNote,
     '# Produce: one record per line, key and value separated by a colon',
     `kcat -b ${bootstrap} -t ${topic} -P -K : -E \\`,

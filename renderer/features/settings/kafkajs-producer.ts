@@ -13,7 +13,7 @@ const limitedRetriesMax = 1000;
 
 export function buildKafkajsProducerCode(topic: string, setting: SettingReader): readonly string[] {
   const codec = setting('compression.type');
-  const isBuiltIn = ['', 'none', 'gzip'].includes(codec);
+  const isBuiltIn = codec === 'none' || codec === 'gzip';
   const code = setting('enable.idempotence') === 'true' ? writeQueuedProducer : writePlainProducer;
   return [
     ...(isBuiltIn ? [] : [`// ${codec} needs a codec package in kafkajs; GZIP is built in.`]),
@@ -26,10 +26,8 @@ function formatRetryOptions(setting: SettingReader): string {
   return `{ retries: ${retries}, initialRetryTime: ${setting('retry.backoff.ms')}, maxRetryTime: ${setting('retry.backoff.max.ms')} }`;
 }
 
-/** Returns the option on a new line, or nothing if the settings name no codec. */
-function formatCompression(setting: SettingReader, indent: string): string {
-  const codec = setting('compression.type');
-  return codec === '' ? '' : `\n${indent}compression: CompressionTypes.${codec === 'none' ? 'None' : 'GZIP'},`;
+function formatCompression(setting: SettingReader): string {
+  return setting('compression.type') === 'none' ? 'CompressionTypes.None' : 'CompressionTypes.GZIP';
 }
 
 function writePlainProducer(topic: string, setting: SettingReader): string {
@@ -49,7 +47,8 @@ const producer = kafka.producer({
 await producer.connect();
 ${acks === '0' ? '' : 'const written = '}await producer.send({
   topic: '${topic}',
-  acks: ${acks === 'all' ? '-1' : acks},${formatCompression(setting, '  ')}
+  acks: ${acks === 'all' ? '-1' : acks},
+  compression: ${formatCompression(setting)},
   messages: [{ key: 'key', value: 'value' }],
 });
 ${report}
@@ -121,7 +120,8 @@ async function sendBatch(batch) {
     producer ??= await connect();
     const [{ partition, baseOffset }] = await producer.send({
       topic,
-      acks: -1,${formatCompression(setting, '      ')}
+      acks: -1,
+      compression: ${formatCompression(setting)},
       messages: batch.map(({ message }) => message),
     });
     batch.forEach(({ resolve }, index) => resolve({ partition, offset: Number(baseOffset) + index }));

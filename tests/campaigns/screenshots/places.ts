@@ -101,8 +101,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
   },
   {
     ...targetAt('presets', '#/producers', async (page) => {
-      await page.getByRole('button', { name: 'Java', exact: true }).click();
-      await page.getByRole('link', { name: 'Watch the loss' }).waitFor({ timeout: 60_000 });
+      await page.getByRole('link', { name: 'Watch the simulation' }).waitFor({ timeout: 60_000 });
     }),
     cluster: 'services',
     height: 940,

@@ -1,0 +1,121 @@
+<!-- The second panel: the smallest change of the producer, in its own library, and the change that its topic needs. -->
+<script lang="ts">
+  import * as v from 'valibot';
+  import { getPage } from '../../../state/context.ts';
+  import CopyButton from '../../../ui/CopyButton.svelte';
+  import TopicFix from '../../check/TopicFix.svelte';
+  import type { ProducerCase } from './producer-cases.ts';
+  import Step from './Step.svelte';
+
+  const { shown }: { shown: ProducerCase } = $props();
+  const { producer, loss, hasReturned } = $derived(shown);
+  const { verdict, topic, replicas, minInSyncReplicas } = $derived(producer);
+  /** A fix that has been applied stays in view, beside its proof. */
+  const fix = $derived(producer.fix ?? (hasReturned ? loss?.producer.fix : null));
+  const { clusterPreferences } = getPage();
+  const titlesSchema = v.record(v.string(), v.string());
+  const titles = $derived(clusterPreferences.get<Record<string, string>>('fixLibraries', titlesSchema, {}));
+  const chosenTitle = $derived(titles[producer.clientId]);
+  const code = $derived(fix?.codes.find(({ title }) => title === chosenTitle) ?? fix?.codes[0]);
+  const counts = ['', 'one setting', 'two settings', 'three settings', 'four settings'];
+  const title = $derived.by(() => {
+    if (code) return `Change ${counts[code.settingCount] || 'these settings'}`;
+    return verdict.needsTopicFix ? 'Change the topic' : 'No setting to change';
+  });
+  const topicNeed = $derived.by(() => {
+    if (replicas === 1) return 'more replicas';
+    return minInSyncReplicas === 1 ? 'min.insync.replicas=2' : 'unclean.leader.election.enable=false';
+  });
+</script>
+
+<Step number={2} label="Fix" {title}>
+  {#snippet action()}
+    {#if code}<CopyButton look={producer.fix ? 'primary' : 'plain'} label="Copy" text={code.copyText} />{/if}
+  {/snippet}
+  {#if fix && code}
+    {#if fix.codes.length > 1}
+      <select
+        aria-label="Library"
+        value={code.title}
+        onchange={(event) =>
+          clusterPreferences.set('fixLibraries', { ...titles, [producer.clientId]: event.currentTarget.value })}
+      >
+        {#each fix.codes as each (each.title)}<option>{each.title}</option>{/each}
+      </select>
+    {/if}
+    <div class="diff">
+      {#each code.lines as { change, text }, index (index)}
+        <svelte:element this={change === 'add' ? 'ins' : 'del'}>{text}</svelte:element>
+      {/each}
+    </div>
+    <p>{fix.effect}</p>
+  {:else if !verdict.needsTopicFix}
+    <p>No setting that the brokers can see would make this producer safer.</p>
+  {/if}
+  {#if verdict.needsTopicFix}
+    <div class="topic">
+      <p>The topic {code ? 'also needs' : 'needs'} {topicNeed}, or it can lose records with any producer.</p>
+      <TopicFix topics={[topic]} isPrimary={producer.fix === null} label="Fix the topic…" />
+    </div>
+  {/if}
+  {#each code?.notes ?? [verdict.condition ?? []].flat() as note (note)}<p class="note">{note}</p>{/each}
+  {#snippet footer()}
+    {#if hasReturned && producer.fix === null}
+      <span class="returned"
+        >✓ The producer returned with acks=all{producer.isIdempotent ? ' and idempotence' : ''}.</span
+      >
+    {:else if hasReturned}The producer returned with a part of the fix.
+    {:else if code}Restart the producer with this change and the same client id.{/if}
+  {/snippet}
+</Step>
+
+<style>
+  select {
+    align-self: start;
+    max-width: 100%;
+  }
+  .diff {
+    flex: none;
+    border-radius: var(--radius-control);
+    overflow: hidden;
+  }
+  ins,
+  del {
+    display: flex;
+    gap: 8px;
+    padding: 4px 10px;
+    background: var(--ok-soft);
+    font: 400 var(--size-table) / 20px var(--font-mono);
+    font-feature-settings: normal;
+    text-decoration: none;
+    white-space: pre-wrap;
+  }
+  del {
+    background: var(--lost-soft);
+  }
+  ins::before {
+    content: '+' / 'Add';
+    color: var(--ok-text);
+  }
+  del::before {
+    content: '-' / 'Remove';
+    color: var(--lost-text);
+  }
+  .topic {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px 8px;
+    padding-top: 8px;
+    border-top: 1px solid var(--line);
+  }
+  .topic p {
+    flex: 1 1 160px;
+  }
+  .note {
+    font-size: var(--size-table);
+  }
+  .returned {
+    color: var(--ok-text);
+  }
+</style>

@@ -1,0 +1,59 @@
+<!-- The user's producers, and the path of the selected one. The selection is stored with the cluster. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import * as v from 'valibot';
+  import { getPage } from '../../../state/context.ts';
+  import FixPath from './FixPath.svelte';
+  import ObservedProducers from './ObservedProducers.svelte';
+  import { findCase, type ProducerCase } from './producer-cases.ts';
+
+  type Props = { cases: readonly ProducerCase[]; isOutdated: boolean; isMeasuring: boolean; onchange: () => void };
+  const { cases, isOutdated, isMeasuring, onchange }: Props = $props();
+  const { clusterPreferences, router } = getPage();
+
+  const isLinked = $derived(router.query('producer') !== '' || router.query('topic') !== '');
+  const linked = $derived(isLinked ? findCase(cases, router.query('producer'), router.query('topic')) : undefined);
+  const storedKey = $derived(clusterPreferences.get('selectedProducer', v.string(), ''));
+  const selected = $derived(linked ?? (storedKey === '' ? undefined : findCase(cases, storedKey)) ?? cases[0]);
+  const select = (key: string): void => clusterPreferences.set('selectedProducer', key);
+
+  // The selection is stored at once, so that it stays when the list is sorted again.
+  $effect(() => {
+    const key = selected?.producer.key;
+    if (key !== undefined && key !== storedKey) untrack(() => select(key));
+  });
+
+  function choose(key: string): void {
+    select(key);
+    router.setQuery({ producer: null, topic: null });
+  }
+
+  // With a library's default client id, the old row stays beside the fixed one. The selection follows the fix once.
+  let followedKey = '';
+  $effect(() => {
+    const key = selected?.producer.isConnected === false ? selected.loss?.fixed?.key : undefined;
+    if (key === undefined || key === followedKey || !cases.some(({ producer }) => producer.key === key)) return;
+    followedKey = key;
+    untrack(() => choose(key));
+  });
+</script>
+
+<ObservedProducers
+  {cases}
+  {selected}
+  {isOutdated}
+  onselect={({ producer, loss }) => {
+    followedKey = loss?.fixed?.key ?? '';
+    choose(producer.key);
+  }}
+/>
+{#if isLinked && linked === undefined}<p role="status">
+    The linked producer has not been observed recently, so another one is shown.
+  </p>{/if}
+{#if selected}
+  {#key `${selected.producer.topic} ${selected.producer.clientId}`}<FixPath
+      shown={selected}
+      {isMeasuring}
+      {onchange}
+    />{/key}
+{/if}

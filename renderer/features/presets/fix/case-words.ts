@@ -1,0 +1,60 @@
+// The sentences of a producer's path from its loss to its proof.
+
+import { findRepairMs, type LeaderFailure } from '../../../../main/contract/producer-losses.ts';
+import { capitalize, formatDuration, formatList } from '../../../../main/core/format.ts';
+import { formatLoss } from '../../../../main/results/claims/claim-words.ts';
+import { canProve, type ProducerCase } from './producer-cases.ts';
+
+export const outcomeTones = { loses: 'lost', unknown: 'plain', duplicates: 'degraded', keeps: 'ok' } as const;
+type Headline = { readonly text: string; readonly tone: (typeof outcomeTones)[keyof typeof outcomeTones] };
+
+export function writeCaseHeadline(shown: ProducerCase): Headline {
+  const { producer, loss, hasReturned } = shown;
+  const { outcome } = producer.verdict;
+  const name = producer.clientId || 'the producer without a client id';
+  const subject = producer.clientId || capitalize(name);
+  if (loss === null) {
+    const predicates = {
+      loses: `${subject} can lose records if a leader fails.`,
+      unknown: `The brokers cannot tell whether ${name} is safe.`,
+      duplicates: `${subject} can duplicate records if a leader fails.`,
+      keeps: `${subject} keeps its acknowledged records if a leader fails.`,
+    };
+    return { text: predicates[outcome], tone: outcomeTones[outcome] };
+  }
+  if (loss.phase !== null) return { text: `The failure is being repeated for ${name}.`, tone: 'plain' };
+  if (loss.repetition && canProve(shown)) {
+    const { cost, doubt } = loss.repetition;
+    if (cost && cost.lost.bounds.least > 0)
+      return { text: `In the repeated failure, ${name} ${formatLoss(cost.lost.bounds, true)}.`, tone: 'lost' };
+    if (doubt !== null) return { text: `There is no proof yet. ${doubt}`, tone: 'degraded' };
+    if (outcome === 'keeps' && cost?.duplicated.bounds.most === 0)
+      return { text: `With the fix, ${name} kept every acknowledged record.`, tone: 'ok' };
+    return {
+      text: `In the repeated failure, the brokers kept every record that they acknowledged to ${name}.`,
+      tone: 'plain',
+    };
+  }
+  if (hasReturned)
+    return { text: `${subject} has returned with safer settings, which are not proven yet.`, tone: 'plain' };
+  const { bounds } = loss.cost.lost;
+  if (bounds.least === 0) return { text: `${subject} may have lost records.`, tone: 'degraded' };
+  return {
+    text: `${subject} ${formatLoss(bounds, producer.acks !== 0)}${loss.cost.isFinal ? '' : ' so far'}.`,
+    tone: 'lost',
+  };
+}
+
+function describeFailure(failure: LeaderFailure): string {
+  if (failure.kind !== 'cut') return failure.kind;
+  const { peer, direction } = failure;
+  const peers =
+    typeof peer === 'number'
+      ? `broker ${peer}`
+      : { brokers: 'the other nodes', clients: 'its clients', everyone: 'all nodes and clients' }[peer];
+  return `cut off from ${peers}${direction === 'both' ? '' : ' in one direction'}`;
+}
+
+/** Returns a phrase that completes "It will be …". */
+export const describeRepetition = (failures: readonly LeaderFailure[]): string =>
+  `${formatList(failures.map(describeFailure))}, and repaired after ${formatDuration(findRepairMs(failures))}, or after its failover if that takes longer`;

@@ -1,0 +1,47 @@
+// Joins the observed producers with their recorded losses. A producer with a loss stays listed after it has gone.
+
+import { isKeyOfClient, type ObservedProducer } from '../../../../main/contract/observed-producers.ts';
+import { isSameWriter, type ProducerLoss } from '../../../../main/contract/producer-losses.ts';
+
+export type ProducerCase = {
+  readonly producer: ObservedProducer;
+  readonly loss: ProducerLoss | null;
+  /** Whether `producer` is the one that returned with safer settings after the loss. */
+  readonly hasReturned: boolean;
+};
+
+/** The producers with a loss come first, so that a fix does not move its row out of sight. */
+export function listCases(observed: readonly ObservedProducer[], losses: readonly ProducerLoss[]): ProducerCase[] {
+  const gone = losses
+    .filter(({ producer, fixed }) => !observed.some(({ key }) => key === producer.key || key === fixed?.key))
+    .map(({ producer, fixed }) => fixed ?? producer);
+  return [...observed, ...gone]
+    .map((producer): ProducerCase => {
+      const loss = losses.find((each) => [each.producer.key, each.fixed?.key].includes(producer.key)) ?? null;
+      return { producer, loss, hasReturned: loss?.fixed?.key === producer.key };
+    })
+    .sort(
+      (one, other) =>
+        (other.loss?.cost.startWallMs ?? 0) - (one.loss?.cost.startWallMs ?? 0) ||
+        Number(other.hasReturned) - Number(one.hasReturned),
+    );
+}
+
+/** An address names a producer by its key, or by its client id and perhaps its topic. A restart can change the key. */
+export function findCase(cases: readonly ProducerCase[], name: string, topic = ''): ProducerCase | undefined {
+  return (
+    cases.find(({ producer }) => producer.key === name) ??
+    cases.find(
+      ({ producer }) =>
+        isKeyOfClient(name, producer) || isSameWriter(producer, { clientId: name, topic: topic || producer.topic }),
+    )
+  );
+}
+
+/** Whether nothing is left to change, in the producer or in its topic. */
+export const isFixed = ({ producer: { verdict }, hasReturned }: ProducerCase): boolean =>
+  hasReturned && !verdict.needsProducerFix && !verdict.needsTopicFix;
+
+/** A repetition describes the settings with which the producer returned, or the same settings on a repaired topic. */
+export const canProve = ({ producer, loss, hasReturned }: ProducerCase): boolean =>
+  loss !== null && producer.acks === -1 && (hasReturned || loss.fixed === null);
