@@ -9,7 +9,7 @@ import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { startBroker, type RunningBroker } from '../broker.ts';
-import type { BrokerReport, ReplicaReport } from '../contract.ts';
+import type { BrokerReport, ProducerObservation, ReplicaReport } from '../contract.ts';
 import type { InjectedErrorRegistry } from '../error-faults/error-faults.ts';
 import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import {
@@ -41,6 +41,7 @@ export class SimulatedCluster {
   readonly events: JournalEvent[] = [];
   /** The replica telemetry of all brokers, oldest first. */
   readonly replicaReports: ReplicaReport[] = [];
+  readonly producerReports: ProducerObservation[] = [];
   /** The log lines of all brokers. */
   readonly logs: string[] = [];
   readonly #ids: readonly number[];
@@ -135,6 +136,7 @@ export class SimulatedCluster {
         if (report.type === 'telemetry') {
           this.events.push(...report.events);
           this.replicaReports.push(...report.replicas);
+          this.producerReports.push(...(report.producers ?? []));
         }
         if (report.type === 'failed') throw new Error(`broker ${id}: ${report.message}`);
       },

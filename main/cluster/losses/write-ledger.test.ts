@@ -41,12 +41,14 @@ function setUp({ batchBytes = 100, hasEqualRecords = false } = {}) {
     Object.assign(state, { leader, leaderEpoch, endOffset: logEndOffset });
     record(leader, { kind: 'replica.leading', topic: 'orders', partition: 0, leaderEpoch, logEndOffset });
   };
-  const write = (records: number, changes: Partial<WriteReceipt> = {}) => {
+  const write = (records: number, changes: Partial<WriteReceipt> = {}, discardedRecords?: number) => {
     const [from, atMs] = [state.endOffset, (state.nowMs += 100)];
     const range = { partition: 0, from, to: (state.endOffset += records), lastFrom: from, firstMs: atMs, lastMs: atMs };
     const receipts = [{ state: 'acknowledged', ...range, isIdempotent: false, ids: null, ...changes } as const];
     const times = { timeoutMs: 30_000, connectedMs: 0, lastRequestMs: atMs };
-    const connections = [{ id: 0, acks: 1, producerId: changes.isIdempotent ? 1 : null, ...times, isConnected: true }];
+    const connections = [
+      { id: 0, acks: 1, producerId: changes.isIdempotent ? 1 : null, ...times, isConnected: true, discardedRecords },
+    ];
     ledger.addReport(
       state.leader,
       {
@@ -181,4 +183,12 @@ test('a loss belongs to the period of its election, even if the new leader recor
   const election = { topic: 'orders', partition: 0, leader: 2, previousLeader: 1, leaderEpoch: 1 };
   record(3, { kind: 'partition.leaderElected', ...election, inSyncReplicas: [2, 3], unclean: false });
   expect([findHarm(state.nowMs - 1).lost, findHarm(state.nowMs + 1).lost]).toEqual([exactly(6), none]);
+});
+
+test('records that a broker discarded as a retry may be lost, but only in the period of their write', () => {
+  const { state, lead, write, findHarm } = setUp();
+  lead(1, 0, 0);
+  write(3, { isIdempotent: true }, 3);
+  expect(findHarm()).toMatchObject({ lost: upTo(3), clients: [{ clientId: 'shop', lost: upTo(3) }] });
+  expect(findHarm(state.nowMs + 1).lost).toEqual(none);
 });

@@ -7,13 +7,14 @@
 import type { ProducerReport, ReplicaReport } from '../../broker/contract.ts';
 import { comparedBytesMax, receiptsMax, type HarmCounts, type HarmQuery } from '../../contract/producer-views.ts';
 import { groupBy } from '../../core/group-by.ts';
-import { atLeast, none, sumIntervals, type Interval } from '../../core/interval.ts';
+import { atLeast, none, sumIntervals, upTo, type Interval } from '../../core/interval.ts';
 import type { JournalEntry, JournalEvent } from '../../core/journal.ts';
 import { maxObservedProducers } from '../../core/own-clients.ts';
 import { recentMs } from '../../core/pauses.ts';
 import { setBounded } from '../../core/set-bounded.ts';
 import type { ReadStoredBatches } from '../inspection/stored-batches.ts';
 import { countHarm, type Copies } from './count-harm.ts';
+import { DiscardedRecords } from './discarded-records.ts';
 import { mayResend, PartitionLedger } from './partition-ledger.ts';
 import { TransactionEnds } from './transaction-ends.ts';
 
@@ -47,6 +48,7 @@ const stepBytesMax = 512 * 1024;
 export class WriteLedger {
   readonly transactions = new TransactionEnds();
   readonly #surroundings: LedgerSurroundings;
+  readonly #discarded = new DiscardedRecords();
   readonly #entries = new Map<string, Entry>();
   /** When each broker was last known to run: the time of its last report of writes, or of its kill or power loss. */
   readonly #aliveMs = new Map<number, number>();
@@ -99,6 +101,7 @@ export class WriteLedger {
     if (report.isConnected || receipts.length > 0)
       setBounded(this.#activeMs, `${topic} ${clientId}`, nowMs, maxObservedProducers);
     this.#aliveMs.set(brokerId, nowMs);
+    if (this.#discarded.add(report, this.#failureMs, nowMs)) this.#latest.clear();
     for (const receipt of receipts) {
       const { partition, from: startOffset, firstMs: sinceMs, lastMs, isIdempotent } = receipt;
       const assignment = this.#surroundings.assignmentOf(topic, partition);
@@ -158,6 +161,7 @@ export class WriteLedger {
   }
 
   forgetTopic(topic: string): void {
+    this.#discarded.forgetTopic(topic);
     for (const map of [this.#entries, this.#closed])
       for (const [key, entry] of map) if (entry.topic === topic) map.delete(key);
   }
@@ -259,20 +263,26 @@ export class WriteLedger {
           each.clientId === null && each.ids !== null ? { ...each, suspects: each.suspects.filter(isActive) } : each,
         ),
     );
-    const widen = (interval: Interval, isOpen: boolean): Interval => (isOpen ? atLeast(interval.least) : interval);
+    const discarded = this.#discarded.countByClient(topic, query);
+    const allDiscarded = [...discarded.values()].reduce((sum, records) => sum + records, 0);
+    const widen = (interval: Interval, isOpen: boolean, records = 0): Interval =>
+      isOpen ? atLeast(interval.least) : sumIntervals([interval, upTo(records)]);
     return {
-      clients: [...new Set([...counted.clients.keys(), ...atRisk, ...resenders])].map((clientId) => {
-        const harm = counted.clients.get(clientId) ?? {
-          lost: none,
-          duplicated: none,
-          storedWithError: 0,
-          storedOnlyWithError: 0,
-        };
-        const lost = widen(harm.lost, atRisk.includes(clientId));
-        return { ...harm, clientId, topic, lost, duplicated: widen(harm.duplicated, resenders.includes(clientId)) };
-      }),
-      lost: widen(counted.lost, unchecked.length > 0),
-      duplicated: widen(counted.duplicated, resenders.length > 0),
+      clients: [...new Set([...counted.clients.keys(), ...atRisk, ...resenders, ...discarded.keys()])].map(
+        (clientId) => {
+          const harm = counted.clients.get(clientId) ?? {
+            lost: none,
+            duplicated: none,
+            storedWithError: 0,
+            storedOnlyWithError: 0,
+          };
+          const lost = widen(harm.lost, atRisk.includes(clientId), discarded.get(clientId));
+          const duplicated = widen(harm.duplicated, resenders.includes(clientId), discarded.get(clientId));
+          return { ...harm, clientId, topic, lost, duplicated };
+        },
+      ),
+      lost: widen(counted.lost, unchecked.length > 0, allDiscarded),
+      duplicated: widen(counted.duplicated, resenders.length > 0, allDiscarded),
       awaitsRetry: counted.awaitsRetry,
       limits: [
         ...(isOverflowed && unchecked.length > 0 ? (['receipts'] as const) : []),
