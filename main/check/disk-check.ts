@@ -22,7 +22,7 @@ const growthObservedMsMin = 5000;
 const fullDiskConsequence =
   'A log directory fails when its disk is full, and a broker stops when its last directory fails.';
 const freeSpaceAdvice =
-  'Add disk space, move replicas to other brokers, or lower the retention of the largest topics. retention.bytes ' +
+  'Add disk space, move replicas to other brokers, or lower the retention of the largest topics, which deletes their older records even if they are unread. retention.bytes ' +
   'applies to each replica of each partition, and can be exceeded by one segment.';
 
 const diskData = [
@@ -61,7 +61,7 @@ function checkDisks(evidence: Evidence<DiskData>): CheckFinding[] {
       consequence: 'The replicas in a failed directory are offline, and a broker stops when its last directory fails.',
       affected: brokersOf(failed),
       details: failed.map(({ id, path, error }) => `broker ${id}, ${path}: ${error}`),
-      fix: 'Repair or replace the disk, and restart the broker.',
+      fix: 'Repair or replace the disk, and restart the broker. A new disk loses every record that has no replica elsewhere.',
     }),
     ...buildFindingsFromDraft('disk-filling:full', {
       level: full.some(({ usedShare }) => usedShare >= usedShareCritical) ? 'critical' : 'warning',
@@ -94,7 +94,7 @@ function checkDisks(evidence: Evidence<DiskData>): CheckFinding[] {
         const cause = retentionOf(topic)?.deletes ? 'retention.ms=-1, retention.bytes=-1' : 'cleanup.policy is empty';
         return `${topic.name}: ${cause}`;
       }),
-      fix: 'Unless the records must be kept forever, use cleanup.policy=delete with retention.ms or retention.bytes.',
+      fix: 'Unless the records must be kept forever, use cleanup.policy=delete with retention.ms or retention.bytes. That deletes the existing records beyond the limit, even if they are unread.',
     }),
   ];
 }

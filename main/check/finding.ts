@@ -5,6 +5,7 @@ import type { ClusterShape, ConfigValues } from '../contract/cluster-shape.ts';
 import type { AffectedResources, CheckId, CheckFinding, CheckFindingFix, FixAction } from '../contract/findings.ts';
 import { groupBy } from '../core/group-by.ts';
 import { partitionName } from '../core/ids.ts';
+import { describeSideEffect } from '../core/setting-effects.ts';
 import { quoteShellWord } from '../core/quote-shell-word.ts';
 import { formatCount } from '../core/format.ts';
 import { formatPartitionRanges } from '../results/timeline/partitions-text.ts';
@@ -113,7 +114,11 @@ export const buildTopicSettingsFixAction = (topic: string, settings: ConfigValue
 export function buildFix(text: string, actions: readonly ReassignmentOrConfigAction[]): CheckFindingFix {
   const commands = actions.flatMap(commandsOf);
   const hasMoves = actions.some(({ kind }) => kind === 'move-replicas');
-  return { text, commands: hasMoves ? [commands.join(' &&\n')] : commands, actions };
+  const settings = actions.flatMap((action) =>
+    action.kind === 'set-topic-settings' ? Object.entries(action.settings) : [],
+  );
+  const effects = distinct(settings.flatMap(([name, value]) => describeSideEffect(name, value) ?? []));
+  return { text: [text, ...effects].join(' '), commands: hasMoves ? [commands.join(' &&\n')] : commands, actions };
 }
 
 function commandsOf(action: ReassignmentOrConfigAction): string[] {

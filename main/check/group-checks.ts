@@ -188,7 +188,7 @@ function resetFix(advice: string, positions: readonly GroupPosition[]): CheckFin
     const args = type === 'streams' ? topics.map((word) => (word === '--topic' ? '--input-topic' : word)) : topics;
     return kafkaCommand(tool, `--group=${groupId}`, '--reset-offsets', '--to-earliest', ...args, '--execute');
   });
-  const text = `${advice} To continue from the oldest remaining record, stop the consumers and reset the offsets.`;
+  const text = `${advice} To continue from the oldest remaining record, stop the consumers and reset the offsets. The group then processes every remaining record, including any that it has processed before.`;
   return { text, commands, actions: [] };
 }
 
@@ -253,7 +253,7 @@ function checkProgress(evidence: Evidence<ProgressData>): CheckFinding[] {
       consequence: `No committed offset changed in ${observed}. ${caveat} records wait until retention deletes them.`,
       ...groupFields(stopped, lagText),
       fix: isDeletable
-        ? 'Start the consumers, or delete the group if it is no longer used.'
+        ? 'Start the consumers, or delete the group if it is no longer used. Deleting it also deletes its offsets.'
         : 'Check whether the consumers are running. If they commit rarely, look again with highwater check --observe 60s.',
     }),
     ...buildFindingsFromDraft('stalled-group:reading', {
@@ -305,7 +305,7 @@ function checkUnassigned({ shape, earlier }: Evidence<ProgressData>): CheckFindi
     title: `${formatCountWithPlural(groupCount(unassigned), 'group leaves', 'groups leave')} partitions unassigned`,
     consequence: 'The group is stable and subscribes to the topic, but no member reads these partitions.',
     ...groupFields(unassigned, () => 'assigned to no member'),
-    fix: 'Restart one consumer to force a rebalance. If that does not help, check the assignor and the subscriptions.',
+    fix: 'Restart one consumer to force a rebalance, which can pause the group and repeat uncommitted records. If that does not help, check the assignor and the subscriptions.',
   });
 }
 

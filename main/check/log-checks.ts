@@ -148,7 +148,7 @@ function checkStateTopics(
         (topic) => `${topic.name}: cleanup.policy=${topic.effectiveSettings?.['cleanup.policy']}`,
       ),
       fix: buildFix(
-        'Set cleanup.policy=compact.',
+        'Set cleanup.policy=compact, which keeps only the latest record of each key.',
         deletingStateTopics.map(({ name }) => buildTopicSettingsFixAction(name, { 'cleanup.policy': 'compact' })),
       ),
     }),
@@ -193,7 +193,7 @@ function checkProducerIds(
       ({ name, count, added }) =>
         `${name}: ${formatCount(count)} producer ids${added > 0 ? `, ${formatCount(added)} added during the check` : ''}`,
     ),
-    fix: 'Make the application reuse one producer. Until then, a lower producer.id.expiration.ms frees the ids sooner.',
+    fix: 'Make the application reuse one producer. Until then, a lower producer.id.expiration.ms frees the ids sooner. Keep it above every producer’s delivery timeout, or a retry can be stored twice.',
   });
 }
 
@@ -232,7 +232,7 @@ function checkTimestamps({ shape, maxTimestamps }: Evidence<(typeof timestampDat
       affected: affected(future),
       details: formatPartitionLines(future, ({ timestamp }) => `${formatDuration(timestamp - shape.readWallMs)} ahead`),
       fix: limitFix(
-        'Correct the producer’s clock or time unit. Only retention.bytes or deleting records removes the existing segments.',
+        'Correct the producer’s clock or time unit. Only retention.bytes or deleting records removes the existing segments, together with their valid records.',
         future,
         'message.timestamp.after.max.ms',
         () => futureTimestampMsMax,

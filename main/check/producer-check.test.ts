@@ -13,3 +13,11 @@ test('a producer with acks=1 is a finding that does not fail a pipeline', () => 
 test('the check of producers does not pass if none was seen', () => {
   expect(runChecks(buildTestClusterShape(), { producers: [] }).passed).not.toContain('unsafe-producer');
 });
+
+test.each([
+  ['kgo', 'With franz-go, use “kgo.RequiredAcks(kgo.AllISRAcks())”, and remove “kgo.DisableIdempotentWrite()”.'],
+  ['brod', 'Wait for all in-sync replicas (acks=all, or -1). Highwater has not tested this library'],
+])('the fix for the library %s is the one that Presets shows', (software, text) => {
+  const producers = [{ clientId: 'shop', topic: 'orders', acks: 1, isIdempotent: false, software }];
+  expect(runChecks(buildTestClusterShape(), { producers }).findings[0]?.fix.text).toContain(text);
+});

@@ -1,5 +1,7 @@
 // Reports the observed producers whose own settings can lose records. Weak topics have their own checks.
 
+import { describeFix, fixProducer } from '../presets/fixes/fix-producer.ts';
+import { recognizeLibrary } from '../presets/fixes/library-table.ts';
 import { findProducerWeakness } from '../presets/judge-producer.ts';
 import { defineCheck } from './define-check.ts';
 import { buildFix, distinct, formatCountWithPlural } from './finding.ts';
@@ -11,6 +13,8 @@ export const unsafeProducerCheck = defineCheck({
     const unsafe = producers.filter((producer) => findProducerWeakness(producer) !== null);
     if (unsafe.length === 0) return [];
     const count = distinct(unsafe.map(({ clientId }) => clientId)).length;
+    const fixes = unsafe.flatMap((producer) => fixProducer(recognizeLibrary(producer), producer) ?? []);
+    const advice = distinct([...fixes.map(describeFix), ...fixes.map(({ effect }) => effect)]);
     return [
       {
         id: 'unsafe-producer',
@@ -22,14 +26,11 @@ export const unsafeProducerCheck = defineCheck({
         details: distinct(
           unsafe.map(
             ({ clientId, topic, acks }) =>
-              `${clientId || 'a client without an id'} wrote to ${topic} with acks=${acks}`,
+              `${clientId || 'a client without an id'} wrote to ${topic} with ${acks === -1 ? 'reused sequence numbers' : `acks=${acks}`}`,
           ),
         ),
         outage: null,
-        fix: buildFix(
-          'Set acks=all and enable.idempotence=true in the producer. This finding does not affect --fail-on.',
-          [],
-        ),
+        fix: buildFix(`${advice.join(' ')} This finding does not affect --fail-on.`, []),
       },
     ];
   },

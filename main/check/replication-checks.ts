@@ -191,7 +191,7 @@ function checkSingleReplicaDefaults({ brokers }: ShapeWith<'broker-settings'>): 
     details: risky.map(({ id }) => `broker ${id}: default.replication.factor=1, auto.create.topics.enable=true`),
     fix:
       `Set default.replication.factor=${Math.min(3, brokers.length)} on the brokers and controllers, or set ` +
-      'auto.create.topics.enable=false. Both settings need a restart.',
+      'auto.create.topics.enable=false, after which writes to a missing topic fail. Both settings need a restart, and existing topics keep their replicas.',
   });
 }
 
@@ -265,7 +265,7 @@ function checkWeakInternalDefaults({ brokers, topics, gaps }: ShapeWith<'topics'
     consequence: 'The first group or transaction creates the topic, and then depends on a single broker.',
     affected: { brokers: risky.flatMap(({ ids }) => ids) },
     details: risky.map(({ topic, setting, ids }) => `${topic}: ${setting}=1 on ${brokersText(ids)}`),
-    fix: `Set ${formatList(risky.map(({ setting }) => setting))} to ${Math.min(3, brokers.length)} and restart the brokers.`,
+    fix: `Set ${formatList(risky.map(({ setting }) => setting))} to ${Math.min(3, brokers.length)} and restart the brokers. An internal topic can then be created only while that many brokers run.`,
   });
 }
 
@@ -359,7 +359,7 @@ function checkUnreachableMinimum(
 ): CheckFinding[] {
   const lowerMinimum = (): CheckFindingFix =>
     buildFix(
-      'Lower min.insync.replicas to the number of replicas, or add brokers and replicas.',
+      'Lower min.insync.replicas to the number of replicas, or add brokers and replicas. With a lower minimum, an acknowledged record has fewer copies.',
       [...groupBy(placed, ({ topic }) => topic.name)].map(([name, topicPartitions]) => {
         const fewest = topicPartitions.reduce((min, { replicas }) => Math.min(min, replicas.length), Infinity);
         return buildTopicSettingsFixAction(name, { 'min.insync.replicas': String(fewest) });

@@ -56,7 +56,7 @@ export const lagSkewCheck = defineCheck({
           `${formatCount(totalLag)} (${formatPercent(lag / totalLag)})`,
       ),
       fix:
-        'If the partition receives more records than the others, spread its most frequent keys. Otherwise check the ' +
+        'If the partition receives more records than the others, spread its most frequent keys, whose records then lose their order. Otherwise check the ' +
         'consumer that reads it for slow or failing records.',
     });
   },
@@ -101,6 +101,8 @@ function checkLeaders({ brokers, topics }: ShapeWith<LeaderData>, helpers: Findi
   return [];
 }
 
+const electionEffect = 'The election covers all topics, and briefly pauses each partition whose leader changes.';
+
 function planLeaderFix(busiestId: number, counted: readonly LedPartition[], helpers: FindingHelpers): CheckFindingFix {
   if (counted.some(({ topic }) => topic.replicationRule === 'majority')) {
     return buildFix('Check that Redpanda’s leader balancer is enabled, and that no broker is in maintenance mode.', []);
@@ -110,7 +112,7 @@ function planLeaderFix(busiestId: number, counted: readonly LedPartition[], help
   if (preferredCount < counted.length * skewedLeaderShareMin) {
     const text =
       'Other brokers are the preferred leaders. Once their replicas are in sync, elect them, and check ' +
-      'auto.leader.rebalance.enable.';
+      `auto.leader.rebalance.enable. ${electionEffect}`;
     return { text, commands: [election], actions: [] };
   }
   // Leave out the topics that a replication fix reassigns. Reordering their current replicas would undo that fix.
@@ -121,7 +123,7 @@ function planLeaderFix(busiestId: number, counted: readonly LedPartition[], help
   const moves = spreadPreferredLeaders(counted.filter(({ topic }) => !repaired.has(topic.name)));
   if (moves.length === 0) return buildFix('Reassign some of the partitions to the other brokers.', []);
   const { commands, ...fix } = buildFix(
-    `Change the order of the replicas of ${plural(moves.length, 'partition')}, which copies no data, and then elect the preferred leaders.`,
+    `Change the order of the replicas of ${plural(moves.length, 'partition')}, which copies no data, and then elect the preferred leaders. ${electionEffect}`,
     [{ kind: 'move-replicas', moves }],
   );
   return { ...fix, commands: [[...commands, election].join(' &&\n')] };

@@ -60,6 +60,10 @@ export type ProducerConfigCheckView = {
   /** The conditions on which the verdict rests, as sentences. */
   readonly assumptions: readonly string[];
   readonly fix: ProducerConfigFix | null;
+  /** Sentences on the limits of the library and on the effects of the fix. They must be visible beside the verdict. */
+  readonly notes: readonly string[];
+  /** Set if `safe` holds only as long as sends do not overlap, because the library has not passed the failovers. */
+  readonly dependsOnSending?: true;
   /** The settings and behaviors of this library that Highwater's own producer can't imitate, as sentences. */
   readonly notImitated: readonly string[];
 };

@@ -13,6 +13,7 @@ import { findRecordLoss, recordLossTexts } from '../core/config-losses.ts';
 import { formatByteRate, formatBytes, formatList, plural } from '../core/format.ts';
 import { groupBy } from '../core/group-by.ts';
 import { partitionName } from '../core/ids.ts';
+import { describeSideEffect } from '../core/setting-effects.ts';
 import { findMinimumForMoves, listAddedReplicas, type MoveReading } from './move-steps.ts';
 import { reviewTargets, sumCopiedBytes, type MoveWarning } from './move-targets.ts';
 import {
@@ -159,7 +160,8 @@ function describeSteps(job: MoveSteps, reading: MoveReading): string[] {
     ...(moving.length === 0 ? [] : [`The job waits until the move of ${nameMoves(moving)} has ended.`]),
     ...job.settings.filter(needsRequest).map((step) => {
       if (step.isInherited) return `${describe(step)}, which the topic then inherits from the brokers again.`;
-      return `${describe(step)}.${step.wasInherited ? ' This overrides the brokers’ default.' : ''}`;
+      const effect = job.isRestoring ? null : describeSideEffect(step.name, step.after);
+      return `${describe(step)}.${step.wasInherited ? ' This overrides the brokers’ default.' : ''}${effect === null ? '' : ` ${effect}`}`;
     }),
   ];
 }

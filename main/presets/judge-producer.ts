@@ -50,8 +50,12 @@ export function judgeProducer(producer: Omit<CheckedProducer, 'topic'>, topic: T
   });
   if (own !== null || ofTopic !== null) return conclude('loses', [own ?? [], ofTopic ?? []].flat().join(' '));
   if (Object.values(topic).includes(null)) return conclude('unknown', 'The topic’s settings could not be read.');
-  const kept = 'At least two replicas have each acknowledged record';
+  const kept = 'At least two replicas have each record that the brokers acknowledge';
   const limit = library.idempotenceLimit === undefined ? '' : ` ${library.idempotenceLimit}`;
+  if (!producer.isIdempotent && library.dependsOnSending) {
+    const reason = `The brokers saw acks=all without idempotence, so a retry can duplicate or reorder records.${limit}`;
+    return { ...conclude('duplicates', reason), label: 'Depends on how it sends' };
+  }
   if (!producer.isIdempotent)
     return conclude('duplicates', `${kept}. Without idempotence, a retry can duplicate or reorder records.${limit}`);
   if (library.hasPassed) return conclude('keeps', `${kept}, and the brokers recognize a batch that is sent again.`);

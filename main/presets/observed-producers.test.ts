@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { ProducerConnection } from '../broker/contract.ts';
 import { ProducerConnections } from '../broker/reporting/producer-connections.ts';
 import { SeenProducers } from '../cluster/view/seen-producers.ts';
 import { disconnectedProducerListedMs } from '../contract/observed-producers.ts';
@@ -61,4 +62,47 @@ test.each([
 ])('acks=%i with idempotence %s on a topic with %j has the outcome “%s”', (acks, isIdempotent, changes, outcome) => {
   const topic = { replicas: 3, minInSyncReplicas: 2, allowsUncleanElection: false, ...changes };
   expect(judgeProducer({ acks, isIdempotent, clientId: 'shop', software: 'kgo' }, topic).outcome).toBe(outcome);
+});
+
+const safeTopic = { replicas: 3, minInSyncReplicas: 2, allowsUncleanElection: false };
+
+test.each([
+  ['apache-kafka-java', 'keeps'],
+  ['platformatic-kafka', 'unknown'],
+  ['brod', 'unknown'],
+  [null, 'unknown'],
+])('an idempotent producer of the library %s has the outcome “%s”', (software, outcome) => {
+  expect(judgeProducer({ clientId: 'shop', acks: -1, isIdempotent: true, software }, safeTopic).outcome).toBe(outcome);
+});
+
+/** Each connection makes one request, and is closed unless it states otherwise. */
+function listAfter(...all: readonly (readonly [brokerId: number, atMs: number, Partial<ProducerConnection>?])[]) {
+  const seen = new SeenProducers();
+  const report = { clientId: 'shop', topic: 'orders', acks: 1, failedRequests: 0, outcomes: [], receipts: [] };
+  for (const [brokerId, atMs, changes] of all) {
+    const times = { timeoutMs: 1, connectedMs: atMs, lastRequestMs: atMs };
+    const connections = [{ id: 0, acks: 1, producerId: null, isConnected: false, ...times, ...changes }];
+    seen.add(brokerId, { ...report, isConnected: true, connections });
+  }
+  return seen.list(100_000, 1_100_000);
+}
+
+test('a producer that names its library on only one connection has one entry', () => {
+  const software = 'platformatic-kafka';
+  expect(listAfter([1, 0], [2, 1, { software }], [3, 2])).toMatchObject([{ software, runCount: 1 }]);
+});
+
+test('short runs are counted once each, and the reconnections of a long run are not counted', () => {
+  expect(listAfter([1, 0], [2, 5], [2, 1000], [1, 1005], [3, 2000])).toMatchObject([{ runCount: 3 }]);
+  expect(listAfter([1, 0, { lastRequestMs: 60_000 }], [2, 61_000], [2, 62_000])).toMatchObject([{ runCount: 1 }]);
+});
+
+test('a producer that returns to earlier settings is first seen at its return', () => {
+  expect(listAfter([1, 0], [1, 1000, { acks: -1 }], [1, 2000])).toMatchObject([{ acks: 1, firstSeenMs: 1_002_000 }]);
+});
+
+test('the verdict states the records that the brokers discarded, whatever the library', () => {
+  const connection = { acks: -1, producerId: 1, software: 'kgo', discardedRecords: 2 };
+  const verdicts = listAfter([1, 0, connection], [2, 0, connection]).map((each) => judgeProducer(each, safeTopic));
+  expect(verdicts).toMatchObject([{ outcome: 'loses', reason: expect.stringContaining('discarded 4 records') }]);
 });

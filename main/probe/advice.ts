@@ -3,6 +3,8 @@
 
 import type { ProbeFinding } from '../contract/probe-views.ts';
 import { capitalize } from '../core/format.ts';
+import { acksAllEffect, describeFix, fixProducer } from '../presets/fixes/fix-producer.ts';
+import { clientLibraries, type ClientLibrary } from '../presets/fixes/library-table.ts';
 
 export type ProgramFailureCause =
   | 'commits-first'
@@ -65,6 +67,8 @@ const libraries = [
   ['kafka-go', /segmentio|(?<!confluent-)kafka-go\b/],
   ['franz-go', /\bkgo\b/],
   ['kafkajs', /kafkajs/],
+  ['platformatic', /platformatic/],
+  ['aiokafka', /aiokafka/],
   ['java', /apache-kafka-java/],
   ['librdkafka', /librdkafka|confluent/],
   ['kafka-python', /(?<!confluent-)kafka-python/],
@@ -143,39 +147,38 @@ const offsetResetAdvice: AdviceByLibrary = {
   other: 'Start at the earliest offset where none is committed (auto.offset.reset=earliest).',
 };
 
-const idempotenceAdvice: AdviceByLibrary = {
-  kafkajs: 'Create the producer with idempotent: true.',
-  java: 'Set enable.idempotence=true.',
-  librdkafka: 'Set enable.idempotence to true.',
-  'kafka-python': 'Set enable_idempotence=True.',
-  other: 'Turn the idempotent producer on (enable.idempotence=true).',
-};
+/** Returns each library's fix for a producer with these `acks` and without idempotence. */
+function buildProducerAdvice(acks: number): AdviceByLibrary {
+  const advise = (library: ClientLibrary): string => {
+    const fix = fixProducer(library, { acks, isIdempotent: false });
+    if (fix !== null) return describeFix(fix);
+    return `Make a repeated result harmless, for example by a unique key. ${library.idempotenceLimit}`;
+  };
+  const entries = Object.entries(clientLibraries).map(([name, library]) => [name, advise(library)] as const);
+  // These frameworks pass properties to the library that they hide.
+  const properties = `Set acks=all and enable.idempotence=true for the sink’s producer. ${clientLibraries.java.conflicts}`;
+  return {
+    ...Object.fromEntries(entries),
+    flink: properties,
+    spark: properties,
+    bytewax: properties,
+    faststream: 'Create the broker with acks="all" and enable_idempotence=True.',
+    other: advise(clientLibraries.unnamed),
+  };
+}
 
-const acksAllAdvice: AdviceByLibrary = {
-  spring: 'Set spring.kafka.producer.acks=all.',
-  faststream: 'Create the broker with acks="all" and enable_idempotence=True.',
-  sarama: 'Set Producer.RequiredAcks to sarama.WaitForAll.',
-  'kafka-go': 'Set RequiredAcks to kafka.RequireAll on the Writer.',
-  'franz-go': 'Use kgo.RequiredAcks(kgo.AllISRAcks()).',
-  kafkajs: 'Send with acks: -1.',
-  'kafka-python': "Set acks='all'.",
-  other: 'Set acks=all and enable.idempotence=true.',
-};
+const isolationEffect = 'Consumers of the results then need read_committed, and see them only after each commit.';
 
 const transactionAdvice: AdviceByLibrary = {
-  flink:
-    'Build the KafkaSink with DeliveryGuarantee.EXACTLY_ONCE and a transactional id prefix, and enable checkpoints.',
-  streams: 'Set processing.guarantee=exactly_once_v2.',
+  flink: `Build the KafkaSink with DeliveryGuarantee.EXACTLY_ONCE and a transactional id prefix, and enable checkpoints. ${isolationEffect}`,
+  streams: `Set processing.guarantee=exactly_once_v2. ${isolationEffect}`,
   own: 'Store results and positions atomically. Or make the effect harmless when repeated, for example by a unique key.',
   external:
     'Make the write idempotent, for example with a unique key on the record’s id, or store the offset in the same database transaction.',
-  kafkajs:
-    'Use a producer with a transactionalId, and transaction.sendOffsets() with the results. Or make the effect harmless when repeated.',
-  java: 'Set transactional.id and write results and offsets in one transaction (sendOffsetsToTransaction). Or make the effect harmless when repeated.',
-  librdkafka:
-    'Set transactional.id and write results and offsets in one transaction (send_offsets_to_transaction). Or make the effect harmless when repeated.',
-  other:
-    'Write results and offsets in one transaction (transactional.id). Or make the effect harmless when repeated, for example by a unique key.',
+  kafkajs: `Use a producer with a transactionalId, and transaction.sendOffsets() with the results. ${isolationEffect} Or make the effect harmless when repeated.`,
+  java: `Set transactional.id and write results and offsets in one transaction (sendOffsetsToTransaction). ${isolationEffect} Or make the effect harmless when repeated.`,
+  librdkafka: `Set transactional.id and write results and offsets in one transaction (send_offsets_to_transaction). ${isolationEffect} Or make the effect harmless when repeated.`,
+  other: `Write results and offsets in one transaction (transactional.id). ${isolationEffect} Or make the effect harmless when repeated, for example by a unique key.`,
 };
 
 const storeFirstAdvice =
@@ -220,7 +223,7 @@ const texts: Readonly<Record<ProgramFailureCause, (context: Context) => Omit<Pro
   'not-idempotent': ({ when, traits }) => ({
     title: 'Its retries write the same result again',
     why: `A result had been written when its producer got an error or lost the connection (${when}). The producer sent it again, and the broker could not detect the duplicate.`,
-    advice: selectAdvice(idempotenceAdvice, traits),
+    advice: selectAdvice(buildProducerAdvice(-1), traits),
   }),
   'two-writes': ({ when, traits }) => ({
     title: 'Result and offset are not written atomically',
@@ -253,7 +256,7 @@ const texts: Readonly<Record<ProgramFailureCause, (context: Context) => Omit<Pro
   'weak-acks': ({ when, traits }) => ({
     title: 'It does not wait for replication',
     why: `Its Produce requests do not use acks=all. ${toSentenceStart(when)}, so a result that the program considered written was lost.`,
-    advice: selectAdvice(acksAllAdvice, traits),
+    advice: selectAdvice(buildProducerAdvice(1), traits),
   }),
   'drops-batch': () => ({
     title: 'A malformed record makes it skip others',
@@ -289,11 +292,29 @@ const texts: Readonly<Record<ProgramFailureCause, (context: Context) => Omit<Pro
   }),
 };
 
+const repeatEffect = 'A crash can then repeat records instead of losing them.';
+const fencingEffect = 'Instances that run at the same time need different ids, or they fence each other.';
+
+/** The price of following the advice, which is the same in every library. */
+const sideEffects: Partial<Record<ProgramFailureCause, string>> = {
+  'commits-first': repeatEffect,
+  'saves-position-first': repeatEffect,
+  'confirms-first': repeatEffect,
+  'goes-on-after-errors':
+    'A write that is tried again can be stored twice, and one that always fails can hold up later records.',
+  'starts-at-end': 'A first start then processes every record that the topic still holds.',
+  'not-fenced': fencingEffect,
+  'open-transaction': fencingEffect,
+  'weak-acks': acksAllEffect,
+};
+
 export function explainProgramFailure(
   cause: ProgramFailureCause,
   context: Context,
 ): Omit<ProbeFinding, 'cause' | 'moments'> {
-  return texts[cause](context);
+  const finding = texts[cause](context);
+  const effect = sideEffects[cause];
+  return effect === undefined ? finding : { ...finding, advice: `${finding.advice} ${effect}` };
 }
 
 function selectAdvice(advice: AdviceByLibrary, traits: TestedProgramTraits): string {

@@ -114,3 +114,8 @@ test('blames a stall on an open transaction only if one was observed', () => {
   expect(diagnoseCause({ ...stall, hasOpenTransaction: true }, transactional)).toBe('open-transaction');
   expect(diagnoseCause(stall, transactional)).toBe('stands-still');
 });
+
+test.each(['kafkajs', 'platformatic-kafka', 'segmentio', 'unknown'])('does not advise idempotence for %s', (hint) => {
+  const context = { when: null, traits: { ...traits, hints: [hint] }, lastWords: null };
+  expect(explainProgramFailure('not-idempotent', context).advice).toMatch(/^Make a repeated result harmless/);
+});

@@ -53,7 +53,7 @@ const explanations: Readonly<Record<ProbeWarning['kind'], Pick<ProbeFinding, 'ti
     title: 'It reorders results after a fault',
     why: 'Without faults, it keeps the order of each partition. Two records with one key can therefore swap places.',
     advice:
-      'Use an idempotent producer, and do not resend one failed write after later ones. Otherwise update the client library.',
+      'Do not resend one failed write after later ones. Wait for each write before the next, which is slower, or use an idempotent producer if Presets advises that for your library. Otherwise update the client library.',
   },
   stall: {
     title: 'It stalls after a rare coincidence',
@@ -65,7 +65,7 @@ const explanations: Readonly<Record<ProbeWarning['kind'], Pick<ProbeFinding, 'ti
     title: 'It waits for an open transaction that holds its group’s offsets',
     why: 'Its OffsetFetch requests got UNSTABLE_OFFSET_COMMIT. That lasts until a producer with the same transactional.id starts, or transaction.timeout.ms (60 s by default) has passed.',
     advice:
-      'Lower the producer’s transaction.timeout.ms, or initialize a producer with the same transactional.id before the consumer starts.',
+      'Lower the producer’s transaction.timeout.ms, or initialize a producer with the same transactional.id before the consumer starts. A transaction that outlasts the timeout is aborted.',
   },
   exit: {
     title: 'It exits after a fault that clients should survive',
@@ -93,7 +93,8 @@ const explanations: Readonly<Record<ProbeWarning['kind'], Pick<ProbeFinding, 'ti
   aborted: {
     title: 'It processes records of aborted transactions',
     why: 'This matters as soon as a producer of its input uses transactions. Most clients read uncommitted records by default.',
-    advice: 'Set the consumer’s isolation.level to read_committed.',
+    advice:
+      'Set the consumer’s isolation.level to read_committed. An open transaction then holds back all later records of its partition.',
   },
 };
 

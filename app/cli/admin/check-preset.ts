@@ -76,6 +76,7 @@ function formatCheck(result: ProducerConfigCheckView): string {
       problems.flatMap(({ message }) => (message === summary ? [] : message)),
     ),
     ...section('Smallest change', [...(fix?.lines ?? []), ...[fix?.topicChange ?? []].flat()]),
+    ...section('Notes', result.notes),
     ...section(
       `Settings in effect, with the defaults of ${library?.release}`,
       rows.length === 0 ? [] : formatTable(['setting', 'value', 'origin'], rows).split('\n'),

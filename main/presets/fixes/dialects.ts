@@ -37,7 +37,7 @@ export const dialects = {
       1: 'Wait only for the leader (acks=1).',
       all: 'Wait for all in-sync replicas (acks=all, or -1).',
     },
-    idempotence: ['Use idempotence.'],
+    idempotence: ['The setting that turns idempotence on.'],
   },
   java: define('Java', '//', 'props.put("acks", "?");', plain, 'props.put("enable.idempotence", "true");'),
   properties: define('Properties file', '#', 'acks=?', plain, 'enable.idempotence=true'),

@@ -3,10 +3,13 @@
 
 import type { SeenProducer } from '../../contract/observed-producers.ts';
 import type { FixCode, FixLine, ProducerFix } from '../../contract/producer-fix.ts';
-import type { Dialect } from './dialects.ts';
+import { formatList } from '../../core/format.ts';
+import { dialects, type Dialect } from './dialects.ts';
 import { clientLibraries, type ClientLibrary } from './library-table.ts';
 
 type Settings = Pick<SeenProducer, 'acks' | 'isIdempotent' | 'discardedRecords'>;
+
+export const acksAllEffect = 'Each write then waits for the in-sync followers, and fails if there are too few.';
 
 const add = (text: string): FixLine => ({ change: 'add', text });
 const remove = (text: string): FixLine => ({ change: 'remove', text });
@@ -20,7 +23,7 @@ export function fixProducer(library: ClientLibrary, settings: Settings): Produce
   const write = (dialect: Dialect): FixCode => writeCode(library, dialect, settings, isIdempotent);
   const [likeliest, ...others] = library.dialects;
   const effect = changesAcks
-    ? 'Each write waits for the in-sync followers, and fails if there are too few.'
+    ? acksAllEffect
     : isIdempotent
       ? 'The brokers store a retried batch only once.'
       : 'The brokers store every batch, so a retry can duplicate records.';
@@ -66,4 +69,24 @@ function writeCode(library: ClientLibrary, dialect: Dialect, settings: Settings,
 function switchIdempotence({ idempotence, optOut }: Dialect, isOn: boolean): readonly FixLine[] {
   if (optOut !== undefined) return [isOn ? remove(optOut) : add(optOut)];
   return isOn ? idempotence.map(add) : idempotence.slice(0, 1).map(remove);
+}
+
+/** Words the likeliest code of a fix as sentences, for advice that cannot show a diff. */
+export function describeFix({ codes: [{ title, lines, copyText, notes }] }: ProducerFix): string {
+  if (title === dialects.words.title) return [copyText, ...notes].join(' ');
+  // A line that the next one replaces needs no mention, and an indented line continues the statement before it.
+  const removed = lines.filter(({ change }, index) => change === 'remove' && lines[index + 1]?.change !== 'add');
+  const added = lines.filter(({ change }) => change === 'add');
+  const instruct = (verb: string, chosen: readonly FixLine[]): readonly string[] => {
+    const statements = chosen
+      .map(({ text }) => text)
+      .join('\n')
+      .replaceAll(/\n +/g, ' ')
+      .split('\n');
+    return chosen.length === 0
+      ? []
+      : [`${verb} ${formatList(statements.map((text) => `“${text.replace(/[,;]$/, '')}”`))}`];
+  };
+  const steps = [...instruct('use', added), ...instruct('remove', removed)];
+  return [`With ${title}, ${steps.join(', and ')}.`, ...notes].join(' ');
 }

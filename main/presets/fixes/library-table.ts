@@ -23,7 +23,12 @@ export type ClientLibrary = {
   readonly idempotenceLimit?: string;
   /** A risk that remains with any acks and idempotence. */
   readonly caveat?: string;
+  /** Set if the library can lose records with acks=all, depending on how the program calls it. */
+  readonly dependsOnSending?: true;
 };
+
+const warnAboutRetries = (setting: string): string =>
+  `A failover can outlast the default retries. Raise ${setting}, or handle the failed sends.`;
 
 const java = {
   title: 'Java',
@@ -58,6 +63,7 @@ const kafkaGo = {
   dialects: [dialects.kafkaGo],
   hasPassed: false,
   idempotenceLimit: 'kafka-go has no idempotence, so consumers must tolerate duplicates.',
+  caveat: warnAboutRetries('MaxAttempts'),
 } as const satisfies ClientLibrary;
 
 /** The first match applies, so a framework or a binding precedes the library that it is built on. */
@@ -103,12 +109,11 @@ const table = {
     dialects: [dialects.sarama],
     hasPassed: true,
     conflicts: 'Idempotence needs a Producer.Retry.Max of at least 1, and a Version of at least V0_11_0_0.',
-    caveat:
-      'By default, sarama fails a send after three retries, which a failover can outlast. Raise Producer.Retry.Max, or handle the error.',
+    caveat: warnAboutRetries('Producer.Retry.Max'),
   },
   'kafka-python': {
     title: 'kafka-python',
-    identity: /^ ?kafka-python/,
+    identity: /^kafka-python|^ kafka-python-producer-\d+$/,
     defaults: 'kafka-python',
     dialects: [dialects.kafkaPython],
     hasPassed: true,
@@ -117,7 +122,7 @@ const table = {
   },
   aiokafka: {
     title: 'aiokafka',
-    identity: /^ ?aiokafka/,
+    identity: /^aiokafka|^ aiokafka-producer-\d+$/,
     source: /aiokafka/i,
     defaults: null,
     dialects: [dialects.aiokafka],
@@ -128,6 +133,7 @@ const table = {
     identity: /^ kafkajs$/,
     defaults: 'kafkajs',
     dialects: [dialects.kafkajs],
+    dependsOnSending: true,
     hasPassed: false,
     idempotenceLimit: 'With idempotence, KafkaJS loses records if its sends overlap.',
     caveat:
@@ -141,6 +147,7 @@ const table = {
     dialects: [dialects.platformatic],
     hasPassed: false,
     idempotenceLimit: 'With idempotence, Platformatic can lose or duplicate records if its sends overlap.',
+    caveat: warnAboutRetries('the option “retries”'),
   },
   'kafka-go': { ...kafkaGo, source: /segmentio\/kafka-go|kafka\.(?:Writer|Require(?:None|One|All))\b/ },
   // Among these libraries, only the Writer of kafka-go sends neither a name nor a client id.

@@ -15,7 +15,7 @@ const markers: Readonly<Record<ProducerLibrary, RegExp>> = {
 
 /** These libraries use the same names as a supported one, but have other defaults. */
 export const unsupportedLibrary =
-  /aiokafka|segmentio\/kafka-go|kafka\.Writer\b|platformatic\/kafka|kafka-node|pykafka|kafkaJS: *\{/i;
+  /aiokafka|segmentio\/kafka-go|kafka\.(?:Writer|Require(?:None|One|All))\b|platformatic\/kafka|kafka-node|pykafka|kafkaJS: *\{/i;
 
 const byFileName: readonly (readonly [RegExp, readonly ProducerLibrary[]])[] = [
   [/\.(?:java|kt|scala|groovy)$/i, ['java']],

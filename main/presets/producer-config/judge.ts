@@ -75,13 +75,15 @@ export function listOutcomes(
 
 /**
  * Returns the fewest changes after which the library accepts the settings and they have no risk, or null if there are
- * none. The settings in `required` are always changed, because their values are invalid or unknown.
+ * none. The settings in `required` are always changed, because their values are invalid or unknown. Unless
+ * `mayUseIdempotence` is set, duplicates and reordering remain, because only idempotence prevents them.
  */
 export function findSmallestChange(
   library: Library,
   resolve: Resolver,
   given: GivenValues,
   required: readonly SettingKey[],
+  mayUseIdempotence: boolean,
 ): GivenValues | null {
   const { values } = resolve(given);
   const fallbackOf = (key: SettingKey): number => library.settings.find((each) => each.key === key)?.fallback ?? 0;
@@ -89,7 +91,7 @@ export function findSmallestChange(
   const followsTransaction = values.transactionalId === 1 && fallbackOf('transactionTimeoutMs') > 0;
   const safeValues: GivenValues = new Map([
     ['acks', -1],
-    ['enableIdempotence', 1],
+    ['enableIdempotence', Number(mayUseIdempotence)],
     ['retries', fallbackOf('retries')],
     [inFlight, library.idempotentInFlightMax],
     ['deliveryTimeoutMs', followsTransaction ? values.transactionTimeoutMs : longEnoughMs],
@@ -98,11 +100,13 @@ export function findSmallestChange(
   ]);
   const forced = required.map((key) => [key, safeValues.get(key) ?? fallbackOf(key)] as const);
   const subsets = [...safeValues].reduce((all, change) => [...all, ...all.map((each) => [...each, change])], [forced]);
+  const isTolerated = (risk: ProducerRisk): boolean =>
+    !mayUseIdempotence && (risk === 'duplicates' || risk === 'reordering');
   const smallest = subsets
     .toSorted((one, other) => one.length - other.length)
     .find((changes) => {
       const result = resolve(new Map([...given, ...changes]));
-      return result.rejections.length === 0 && findRisks(result.values).length === 0;
+      return result.rejections.length === 0 && findRisks(result.values).every(isTolerated);
     });
   return smallest === undefined ? null : new Map(smallest);
 }

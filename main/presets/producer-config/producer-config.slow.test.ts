@@ -112,7 +112,7 @@ const samples: readonly (readonly [title: string, library: ProducerLibrary, text
     'kafkajs',
     'kafkajs',
     "const kafka = new Kafka({ brokers: ['HOST'], sasl: { password: 'SECRET' } });\nkafka.consumer({ retry: { retries: 0 } });\nawait kafka.producer().send({ topic, acks: 1 });",
-    'const producer = kafka.producer({ idempotent: true });\nawait producer.send({ topic, messages, acks: -1 });',
+    'for (const message of messages) await producer.send({ topic, messages: [message], acks: -1 });',
   ],
   [
     'kafka-python',
@@ -147,12 +147,13 @@ test('the settings in effect equal those that the real libraries reported', () =
 });
 
 describe.each(samples)('%s', (_, library, text, change) => {
-  test('is recognized as unsafe, and its fix is safe when it is checked again', () => {
+  test('is recognized as unsafe, and its fix has no avoidable risk when it is checked again', () => {
     const result = check(text);
     expect(result).toMatchObject({ verdict: 'unsafe', library: { name: library }, given: { acks: 1 }, problems: [] });
     expect(result.fix?.lines.join('\n')).toBe(change);
     const fixed = check(result.fix?.text ?? '', library);
-    expect(fixed).toMatchObject({ verdict: 'safe', given: result.recommended });
+    const remaining = library === 'kafkajs' ? { risks: ['duplicates', 'reordering'], fix: null } : { verdict: 'safe' };
+    expect(fixed).toMatchObject({ ...remaining, given: result.recommended });
   });
 
   test('has the same result with a byte-order mark, CRLF and a code fence', () => {

@@ -12,6 +12,7 @@ import type {
 import type { ProducerActivityView } from '../../contract/request-views.ts';
 import { ClientConfigError } from '../../serde/client-config/config-entry.ts';
 import { compressionTypeFromId } from '../../wire/records/compression-type.ts';
+import { clientLibraries } from '../fixes/library-table.ts';
 import { producerPropertyNames, type ProducerSettings } from '../producer-presets.ts';
 import { removeComments } from './code-text.ts';
 import { detectLibraries, isSourceCode, listMarkedLibraries, unsupportedLibrary } from './detect-library.ts';
@@ -41,7 +42,8 @@ import { readFile } from './read-file.ts';
 import { readLog } from './read-log.ts';
 import { findVersion, olderReleases } from './releases.ts';
 import { listEffective, type ProducerSource, type SourceSetting } from './source.ts';
-import { writeFix } from './write-fix.ts';
+import { judgeWeakAcks } from './weak-acks.ts';
+import { listFixNotes, writeFix } from './write-fix.ts';
 
 export type ProducerConfigCheck = ProducerConfigCheckView & {
   /** The equivalent settings for Highwater's own producer. Null unless the verdict is `safe` or `unsafe`. */
@@ -60,6 +62,7 @@ function cannotTell(summary: string, details: Partial<ProducerConfigCheck> = {})
     settings: [],
     problems: [],
     assumptions: [],
+    notes: [],
     notImitated: [],
   };
   return {
@@ -101,6 +104,8 @@ export function checkProducerConfig(input: ProducerConfigInput): ProducerConfigC
   const code = removeComments(withoutWildcards).replaceAll(/^[ \t]*[!;].*/gm, '');
   const logged = readLog(text);
   const foreign = logged.length > 0 ? -1 : code.search(unsupportedLibrary);
+  const weak = foreign >= 0 ? judgeWeakAcks(code) : null;
+  if (weak !== null) return cannotTell(weak.summary, weak);
   if (foreign >= 0)
     return undecidable(`Line ${lineAt(code, foreign)} names a client library whose defaults Highwater does not know.`);
   const chosen = logged.length > 0 ? 'java' : input.library;
@@ -304,10 +309,14 @@ function judgeProducer(
   // Where the default differs between common releases, a fix must turn idempotence on by name.
   const explicit =
     library.versionExample !== undefined && !given.has('enableIdempotence') ? (['enableIdempotence'] as const) : [];
-  const changes =
+  const { hasPassed } = clientLibraries[name];
+  const mayUseIdempotence =
+    hasPassed || resolution.values.enableIdempotence === 1 || resolution.values.transactionalId === 1;
+  const smallest =
     verdict === 'safe' || (verdict === 'unknown' && doubt !== null)
       ? null
-      : findSmallestChange(library, resolve, given, [...invalid, ...undecided, ...explicit]);
+      : findSmallestChange(library, resolve, given, [...invalid, ...undecided, ...explicit], mayUseIdempotence);
+  const changes = smallest?.size === 0 && topicChange === null && refusal === undefined ? null : smallest;
   const settings = library.settings.map((definition) => {
     const { key } = definition;
     const isVariable = outcomes.some(({ values }) => values[key] !== outcomes[0]?.values[key]);
@@ -342,6 +351,8 @@ function judgeProducer(
       changes === null || (source.isClosed && [...changes.keys()].some((key) => !given.has(key)))
         ? null
         : writeFix(name, source, changes, topicChange),
+    notes: listFixNotes(name, changes, topicChange),
+    ...(verdict === 'safe' && !hasPassed && { dependsOnSending: true as const }),
     given: isRunnable ? toProducerSettings(name, resolution.values) : null,
     recommended: changes === null ? null : toProducerSettings(name, resolve(new Map([...given, ...changes])).values),
     notImitated: [

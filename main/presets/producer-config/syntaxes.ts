@@ -71,7 +71,7 @@ export const kcatSyntax: Syntax = {
   write: (lines) => (lines.length === 0 ? [] : [lines.map(({ written, value }) => `-X ${written}=${value}`).join(' ')]),
 };
 
-function writeKafkaJs(lines: readonly SettingLine[]): readonly string[] {
+function writeKafkaJs(lines: readonly SettingLine[], isComplete: boolean): readonly string[] {
   const members = (...keys: readonly SettingKey[]): readonly string[] =>
     lines.flatMap(({ definition, written, value }) =>
       keys.some((key) => key === definition?.key) ? `${written}: ${value}` : [],
@@ -82,8 +82,13 @@ function writeKafkaJs(lines: readonly SettingLine[]): readonly string[] {
   const producer = [...members('enableIdempotence', 'maxInFlightRequestsPerConnection'), ...retry];
   return [
     ...wrap('const kafka = new Kafka({ brokers, ', members('requestTimeoutMs'), ' });'),
+    ...(isComplete && producer.length === 0 ? ['const producer = kafka.producer();'] : []),
     ...wrap('const producer = kafka.producer({ ', producer, ' });'),
-    ...wrap('await producer.send({ topic, messages, ', members('acks', 'compressionType'), ' });'),
+    ...wrap(
+      'for (const message of messages) await producer.send({ topic, messages: [message], ',
+      members('acks', 'compressionType'),
+      ' });',
+    ),
   ];
 }
 

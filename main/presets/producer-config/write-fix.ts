@@ -1,6 +1,9 @@
 // Writes a fix in the user's syntax, both as the changed lines and as all of the producer's settings.
 
 import type { ProducerConfigFix, ProducerLibrary } from '../../contract/producer-config-views.ts';
+import { describeSideEffect } from '../../core/setting-effects.ts';
+import { acksAllEffect } from '../fixes/fix-producer.ts';
+import { clientLibraries } from '../fixes/library-table.ts';
 import { libraries } from './libraries.ts';
 import { formatValue, type GivenValues } from './library.ts';
 import { listEffective, type ProducerSource, type SettingLine } from './source.ts';
@@ -48,4 +51,19 @@ export function writeFix(
     text: `${[...comments(header), ...syntax.write(all, true)].join('\n')}\n`,
     topicChange,
   };
+}
+
+/** Lists the effects of a fix, and the limits of the library that no fix removes. */
+export function listFixNotes(
+  name: ProducerLibrary,
+  changes: GivenValues | null,
+  topicChange: string | null,
+): readonly string[] {
+  const { idempotenceLimit = null, caveat = null } = clientLibraries[name];
+  return [
+    changes?.has('acks') === true ? acksAllEffect : null,
+    topicChange === null ? null : describeSideEffect('min.insync.replicas', '2'),
+    idempotenceLimit,
+    caveat,
+  ].filter((note) => note !== null);
 }

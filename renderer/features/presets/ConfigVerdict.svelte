@@ -11,11 +11,12 @@
   const { check, draft, children }: Props = $props();
   const looks = {
     safe: { label: 'Safe', shape: 'disc', tone: 'ok' },
+    conditional: { label: 'Depends on how you send', shape: 'ring', tone: 'degraded' },
     unsafe: { label: 'Unsafe', shape: 'triangle', tone: 'lost' },
     rejected: { label: 'Rejected', shape: 'cross', tone: 'lost' },
     unknown: { label: 'Cannot tell', shape: 'ring', tone: 'degraded' },
   } as const;
-  const { label, shape, tone } = $derived(looks[check.verdict]);
+  const { label, shape, tone } = $derived(looks[check.dependsOnSending ? 'conditional' : check.verdict]);
   /** The fix that the user applied last. It stays on display, so that it can still be copied. */
   let applied = $state.raw<ProducerConfigCheckView['fix']>(null);
   const fix = $derived(check.fix ?? (applied?.text === draft.text ? applied : null));
@@ -50,18 +51,19 @@
     <span class="quiet">{check.fix ? `Fix${check.profile === null ? '' : ` for ${check.profile}`}` : 'Applied'}</span>
     <pre class="mono">{fix.lines.join('\n')}</pre>
     <CopyButton label="Copy the fix" text={fix.lines.join('\n')} />
-    {#if check.fix}
+    {#if check.fix && check.library}
       <Button
         size="small"
         tip="Shows only the producer settings, with the fix. Undo restores your text"
         onclick={applyFix}>Check the fixed settings</Button
       >
-    {:else}
+    {:else if !check.fix}
       <Button size="small" onclick={() => Object.assign(draft, original)}>Undo</Button>
     {/if}
   </div>
 {/if}
 {#if check.fix?.topicChange}<p>{check.fix.topicChange}</p>{/if}
+{#if check.notes.length > 0}<p class="quiet">{check.notes.join(' ')}</p>{/if}
 {@render children()}
 {#if check.library && check.settings.length > 0}
   <details>

@@ -1,0 +1,86 @@
+import { expect, test } from 'vitest';
+import { checkProducerConfig, findDefaultRetries } from '../producer-config/producer-config.ts';
+import { fixProducer } from './fix-producer.ts';
+import { clientLibraries, recognizeLibrary } from './library-table.ts';
+
+const weak = { acks: 1, isIdempotent: false };
+
+test.each([
+  ['apache-kafka-java', 'producer-1', 'Java'],
+  ['apache-kafka-java', 'billing-producer-1', 'Spring Boot'],
+  ['apache-kafka-java', 'billing-1f-StreamThread-1-producer', 'Kafka Streams'],
+  ['apache-kafka-java', 'connector-producer-orders-0', 'Kafka Connect'],
+  ['confluent-kafka-dotnet', 'rdkafka', 'Confluent.Kafka (.NET)'],
+  ['confluent-kafka-javascript', 'kafkajs', 'Confluent’s JavaScript client'],
+  ['sarama', 'rdkafka-bridge', 'sarama'],
+  [null, 'kafka-python-producer-1', 'kafka-python'],
+  [null, 'aiokafka-producer-1', 'aiokafka'],
+  [null, '', 'kafka-go'],
+  [null, 'billing', 'Any library'],
+])('the library %s with the client id "%s" gets the code for %s first', (software, clientId, title) => {
+  expect(fixProducer(recognizeLibrary({ software, clientId }), weak)?.codes[0].title).toBe(title);
+});
+
+test('an untested library gets only words, and no advice to turn on idempotence', () => {
+  const library = recognizeLibrary({ software: 'brod', clientId: 'sarama' });
+  expect(fixProducer(library, weak)).toMatchObject({
+    codes: [{ title: 'Any library', settingCount: 1 }],
+    isIdempotent: false,
+    outcome: 'duplicates',
+  });
+  expect(fixProducer(library, { acks: -1, isIdempotent: false })).toBeNull();
+});
+
+test('a fix contains only the settings that are wrong', () => {
+  const copy = (acks: number) => fixProducer(clientLibraries['confluent-python'], { ...weak, acks })?.codes[0].copyText;
+  expect(copy(1)).toBe('# Remove: "acks": 1,\n"acks": "all",\n"enable.idempotence": True,');
+  expect(copy(-1)).toBe('"enable.idempotence": True,');
+});
+
+test('the fix for franz-go removes the option that turns idempotence off', () => {
+  const fix = fixProducer(clientLibraries['franz-go'], { ...weak, acks: -1 });
+  expect(fix?.codes[0].lines).toEqual([{ change: 'remove', text: 'kgo.DisableIdempotentWrite(),' }]);
+});
+
+test('idempotence is turned off only after the brokers have discarded records', () => {
+  const settings = { acks: -1, isIdempotent: true };
+  expect(fixProducer(clientLibraries.kafkajs, settings)).toBeNull();
+  const fix = fixProducer(clientLibraries.kafkajs, { ...settings, discardedRecords: 1 });
+  expect(fix?.codes[0].lines).toEqual([{ change: 'remove', text: 'idempotent: true,' }]);
+});
+
+test('a simulation assumes the three retries of sarama', () => {
+  expect(findDefaultRetries('sarama')).toEqual({ retries: 3, retryBackoffMs: 100, retryBackoffMaxMs: 100 });
+});
+
+test.each([
+  ['w := &kafka.Writer{Addr: kafka.TCP("HOST"), RequiredAcks: kafka.RequireNone}', 'RequiredAcks: kafka.RequireAll,'],
+  ['w.RequiredAcks = kafka.RequireOne', 'RequiredAcks: kafka.RequireAll,'],
+  ['AIOKafkaProducer(bootstrap_servers="HOST", acks=0)', 'acks="all",'],
+  ['AIOKafkaProducer(**{"acks": 1})', 'acks="all",'],
+  ["import '@platformatic/kafka';\nproducer.send({ messages, acks: ProduceAcks.LEADER });", 'acks: -1,'],
+])('the pasted code %j is unsafe, and is fixed in its own library', (text, line) => {
+  const result = checkProducerConfig({ text });
+  expect(result).toMatchObject({ verdict: 'unsafe', risks: ['loss'] });
+  expect(result.fix?.lines).toContain(line);
+  expect(JSON.stringify(result)).not.toContain('HOST');
+});
+
+test.each([
+  'AIOKafkaProducer(acks="all")  # acks=0',
+  'AIOKafkaProducer(acks=1 if fast else "all")',
+  'AIOKafkaProducer()\nprint("never use acks=0, please")',
+  'kafka.NewWriter(kafka.WriterConfig{RequiredAcks: int(kafka.RequireNone)})',
+])('the pasted code %j does not prove weak acks', (text) => {
+  expect(checkProducerConfig({ text }).verdict).toBe('unknown');
+});
+
+test('pasted KafkaJS code is told how to send, and never to turn on idempotence', () => {
+  const { fix, notes } = checkProducerConfig({ text: 'await kafka.producer().send({ topic, acks: 1 });' });
+  expect(fix?.lines).toEqual([
+    'for (const message of messages) await producer.send({ topic, messages: [message], acks: -1 });',
+  ]);
+  expect(notes).toContain(clientLibraries.kafkajs.caveat);
+  expect(checkProducerConfig({ text: 'kafka.producer();' })).toMatchObject({ verdict: 'unsafe', fix: null });
+  expect(checkProducerConfig({ text: 'kafka.producer({ idempotent: true });' }).dependsOnSending).toBe(true);
+});
