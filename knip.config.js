@@ -26,6 +26,7 @@ export default {
     'tests/campaigns/compatibility/programs/serializers/clients/*.mjs',
     'tests/processes/*.mjs',
     'tests/campaigns/probe/programs/**/*.mjs',
+    'tests/campaigns/producer-fixes/clients/*.mjs',
     'tests/campaigns/random-drills/{worker.ts,*.cjs}',
     'tests/campaigns/results/kafkajs-writers.mjs',
     'tests/support/electron-double/host.ts',

@@ -109,6 +109,10 @@ export const campaigns = {
     file: 'tests/campaigns/producer-config/run.ts',
     summary: 'preset check against six client libraries',
   },
+  'producer-fixes': {
+    file: 'tests/campaigns/producer-fixes/run.ts',
+    summary: 'the copied fix of every client library, through three failovers',
+  },
   'open-screens': {
     file: 'tests/campaigns/open-screens/run.ts',
     summary: 'open screens while other clients change the cluster',

@@ -1,0 +1,36 @@
+// Compares a producer's own count with the records that kcat finds in its topic.
+
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import type { RunningProgram } from './programs.ts';
+
+export async function readLog(bootstrap: string, topic: string) {
+  const args = ['-b', bootstrap, '-t', topic, '-C', '-e', '-q', '-f', '%p %k %s\n'];
+  const { stdout } = await promisify(execFile)('kcat', args, { maxBuffer: 2 ** 26 });
+  return [...stdout.matchAll(/^(\d+) (\S+) (\d+)$/gm)].map(([, partition, key, value]) => ({
+    partition,
+    key,
+    value: Number(value),
+  }));
+}
+
+/** `sent` holds the values that the program was given. */
+export function audit(
+  { program, child, output }: RunningProgram,
+  sent: readonly number[],
+  log: Awaited<ReturnType<typeof readLog>>,
+) {
+  const listValues = (pattern: RegExp): number[] => [...output.matchAll(pattern)].map(([, value]) => Number(value));
+  const acknowledged = program.reportsByExit && child.exitCode === 0 ? sent : listValues(/^ACKED (\d+)/gm);
+  const failed = listValues(/^FAILED (\d+)/gm).length;
+  const stored = new Set(log.map(({ value }) => value));
+  const placements = new Set(log.map(({ key, partition }) => `${key} ${partition}`));
+  return {
+    acknowledged: acknowledged.length,
+    failed,
+    unanswered: sent.length - acknowledged.length - failed,
+    lost: acknowledged.filter((value) => !stored.has(value)).length,
+    duplicated: log.length - stored.size,
+    movedKeys: placements.size - new Set(log.map(({ key }) => key)).size,
+  };
+}

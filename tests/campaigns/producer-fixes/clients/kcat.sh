@@ -1,0 +1,3 @@
+exec kcat -P -E -b "$BOOTSTRAP" -K ' ' \
+# SETTINGS
+  -t "$TOPIC"
