@@ -55,6 +55,9 @@ function writeCode(library: ClientLibrary, dialect: Dialect, settings: Settings,
     turnsOff
       ? 'Transactions need idempotence. If you use them, keep it, and await each send before the next.'
       : undefined,
+    turnsOff && chosen.hasPassed
+      ? 'The tested release of this library did not reuse sequence numbers, so try an update first.'
+      : undefined,
     chosen.caveat,
   ];
   return {
