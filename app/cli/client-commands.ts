@@ -25,6 +25,10 @@ const topic = defineCommandWithSubcommands({
       description: 'Changes the given settings and leaves the others as they are, or adds partitions.',
       options: ['partitions', 'config', 'unset', ...confirmationOptionNames],
     },
+    throttle: {
+      operands: 'TOPIC MB',
+      description: 'Changes the throttle of a move on a local cluster, in megabytes per second. 0 removes it.',
+    },
     delete: {
       operands: 'TOPIC…',
       description: 'Deletes topics with their records.',

@@ -41,6 +41,8 @@ const effects = {
   'topic.electLeaders': 'change',
   'topic.electionLosses': 'none',
   'partitions.move': 'loss',
+  'partitions.throttle': 'loss',
+  'moves.setThrottle': 'loss',
   'moves.preview': 'none',
   'moves.start': 'loss',
   'topic.offsetsAt': 'none',

@@ -43,6 +43,8 @@ const status = v.picklist(['left', 'unknown', 'accepted', 'done', 'cancelled']);
 /** An inherited value is the brokers' default, so the step that returns to it deletes the topic's own value. */
 const settingSteps = listOf({ ...settingEntries, wasInherited: v.boolean(), isInherited: v.boolean(), status });
 
+const backlogGrowthSchema = v.object({ bytes: v.number(), addedBytes: v.number(), overMs: v.number() });
+
 export const moveJobEntries = {
   topics,
   isFix,
@@ -56,8 +58,11 @@ export const moveJobEntries = {
   bytesPerSecond: throttleSchema,
   /** The brokers that keep a lower throttle, which was set outside Highwater. */
   limitedBefore: listOf({ brokerId: count, bytesPerSecond: v.number() }),
+  /** Present while the data that the new replicas lack is known to grow. */
+  backlogGrowth: v.optional(backlogGrowthSchema),
 };
 
+export type BacklogGrowth = v.InferOutput<typeof backlogGrowthSchema>;
 export type MovePlan = v.InferOutput<typeof movePlanSchema>;
 export type MoveRequest = v.InferOutput<typeof moveRequestSchema>;
 export type MoveSteps = v.InferOutput<v.ObjectSchema<typeof moveJobEntries, undefined>>;
@@ -80,3 +85,10 @@ export const isFinishedStep = (step: { readonly status: StepStatus }): boolean =
 
 export const needsRequest = (step: { readonly status: StepStatus }): boolean =>
   step.status === 'left' || step.status === 'unknown';
+
+/** Whether the job only waits for its replicas to be copied. Its throttle can then be changed. */
+export const isCopying = ({ moves, isRestoring }: MoveSteps): boolean =>
+  !isRestoring && !moves.some(needsRequest) && !moves.every(isFinishedStep);
+
+/** The unit in which a throttle is entered. */
+export const megabyte = 1_000_000;

@@ -5,6 +5,8 @@ export type JobSummary = {
   readonly title: string;
   /** Sentences about the finished, the unknown and the remaining work. */
   readonly account: readonly string[];
+  /** The reason why a running job may never end. */
+  readonly warning?: string | undefined;
   readonly progress: { readonly done: number; readonly of: number; readonly text: string };
   /** False if anything is left, unknown or refused. The job then stays on screen until the user dismisses it. */
   readonly isComplete: boolean;

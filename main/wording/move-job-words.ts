@@ -1,8 +1,8 @@
 // Describes a job that moves replicas or applies a fix.
 
 import type { JobOf } from '../contract/job-views.ts';
-import { isFinishedStep, type SettingStep, type StepStatus } from '../contract/move-views.ts';
-import { formatByteRate, formatList, plural } from '../core/format.ts';
+import { isCopying, isFinishedStep, type SettingStep, type StepStatus } from '../contract/move-views.ts';
+import { formatByteRate, formatBytes, formatList, plural } from '../core/format.ts';
 import { groupBy } from '../core/group-by.ts';
 import { partitionName } from '../core/ids.ts';
 import { formatPartitions } from '../predictions/predict-change.ts';
@@ -36,6 +36,7 @@ export function summarizeMoveJob(job: MoveJob): JobSummary {
       ...describeMoves(job),
       ...(job.state === 'stopped' ? ['That was the state when the job stopped.'] : []),
     ],
+    warning: describeBacklog(job),
     progress: {
       done: steps.filter(isFinishedStep).length,
       of: steps.length,
@@ -44,6 +45,24 @@ export function summarizeMoveJob(job: MoveJob): JobSummary {
     isComplete: job.state === 'done',
   };
 }
+
+export function describeBacklog(job: MoveJob): string | undefined {
+  const { backlogGrowth, bytesPerSecond, limitedBefore, lowered } = job;
+  if (backlogGrowth === undefined || job.state !== 'running' || job.problem !== null || !isCopying(job))
+    return undefined;
+  const { bytes, addedBytes, overMs } = backlogGrowth;
+  const growth = `grew by ${formatBytes(addedBytes)} in ${Math.round(overMs / 1000)} s, to ${formatBytes(bytes)}`;
+  const rate = bytesPerSecond === null ? 'the rate of the copy' : `the throttle of ${formatByteRate(bytesPerSecond)}`;
+  return [
+    `The move is falling behind: the data left to copy ${growth}.`,
+    ...(lowered.length === 0 ? [] : ['The minimum ISR stays lowered until the move ends.']),
+    `It cannot end while the writes exceed ${rate}.`,
+    ...describeKeptThrottles(limitedBefore),
+  ].join(' ');
+}
+
+export const describeKeptThrottles = (limits: MoveJob['limitedBefore']): string[] =>
+  limits.map((kept) => `Broker ${kept.brokerId} keeps its own throttle of ${formatByteRate(kept.bytesPerSecond)}.`);
 
 function describeState(job: MoveJob): string {
   const names = job.topics.map(({ topic }) => topic);
@@ -98,7 +117,5 @@ function describeMoves({ moves, isRestoring, bytesPerSecond, limitedBefore }: Mo
   );
   if (bytesPerSecond !== null && moves.some(({ status }) => status === 'accepted' || status === 'unknown'))
     sentences.push(`Highwater removes the throttle of ${formatByteRate(bytesPerSecond)} once nothing is moving.`);
-  for (const kept of limitedBefore)
-    sentences.push(`Broker ${kept.brokerId} keeps its own throttle of ${formatByteRate(kept.bytesPerSecond)}.`);
-  return sentences;
+  return [...sentences, ...describeKeptThrottles(limitedBefore)];
 }

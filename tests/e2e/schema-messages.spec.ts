@@ -145,3 +145,25 @@ test('produces, reads, filters and exports Avro, Protobuf and JSON Schema messag
   await reopenedDialog.getByRole('button', { name: 'Close' }).first().click();
   await expect(page.getByRole('row', { name: '{"id":4,"status":"new"}' })).toBeVisible();
 });
+
+test('produces with an older version of a subject, which a reopened draft keeps', async ({ registryCluster: cluster, page }) => {
+  const [ui, registry] = [cluster.ready.uiUrl ?? '', cluster.ready.schemaRegistryUrl ?? ''];
+  const fields = [{ name: 'id', type: 'int' }, { name: 'note', type: 'string', default: 'new' }];
+  for (const count of [1, 2]) {
+    const schema = JSON.stringify({ type: 'record', name: 'Ticket', fields: fields.slice(0, count) });
+    await registerSchema(registry, 'tickets-value', { schema });
+  }
+  await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'tickets', 1, 1);
+  await page.goto(`${ui}#/messages/tickets`);
+  const dialog = await openProduce(page, 'tickets');
+  const version = dialog.getByLabel('Schema version of the value');
+  await expect(version).toHaveValue('2');
+  await version.selectOption('1');
+  await expect(version).toHaveValue('1');
+  await dialog.getByRole('textbox', { name: 'Value' }).fill('{"id": 7}');
+  await dialog.getByRole('button', { name: 'Close' }).first().click();
+  await page.getByRole('button', { name: 'Produce' }).first().click();
+  await produce(dialog, '{"id": 7}');
+  await dialog.getByRole('button', { name: 'Close' }).first().click();
+  await expect(page.getByRole('row', { name: '{"id":7}' })).toBeVisible();
+});

@@ -1,6 +1,7 @@
 // Tests managing local clusters through the UI on real brokers: creating, starting, stopping, duplicating, resetting,
 // deleting, importing and exporting. One cluster's data must never be shown for another.
 
+import { existsSync } from 'node:fs';
 import { expect, test as base } from '@playwright/test';
 import { expectAccessibleInBothThemes } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
@@ -139,4 +140,27 @@ test('imports and exports a cluster’s settings, and starts a stopped cluster f
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(page.getByRole('banner')).toContainText('Ready');
   await expect(page.getByRole('grid', { name: 'Topics' })).toBeVisible();
+});
+
+test('an imported cluster writes outside its directory only after the user allows it, even after a reload', async ({ url, page }, testInfo) => {
+  const outside = testInfo.outputPath('outside');
+  const configs = { 'metadata.log.dir': outside };
+  const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs };
+  const file = JSON.stringify({ format: 'highwater-workspace', version: 1, name: 'Theirs', settings });
+  const clusters = new WorkspacesPage(page);
+  await clusters.open(url);
+  await page.getByRole('button', { name: 'Import' }).click();
+  await clusters.dialog().getByLabel('Content').fill(file);
+  await clusters.dialog().getByRole('button', { name: 'Import cluster' }).click();
+  const start = clusters.details('Theirs').getByRole('button', { name: 'Start' });
+  const question = page.getByRole('dialog', { name: 'Trust the settings of Theirs?' });
+  await start.click();
+  await question.getByRole('button', { name: 'Cancel' }).click();
+  await start.click();
+  await expect(question).toBeVisible();
+  await page.reload();
+  await expect(question).toContainText(/metadata log to .*outside/);
+  expect(existsSync(outside)).toBe(false);
+  await question.getByRole('button', { name: 'Allow and start' }).click();
+  await expect.poll(() => existsSync(outside)).toBe(true);
 });

@@ -19,6 +19,7 @@ import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
 import { parseConfigOptions, positiveIntegerOption } from '../options.ts';
 import { formatTable } from '../output/table.ts';
 import { selectTarget } from '../target/select-target.ts';
+import { throttleMove, warnOfBacklog } from '../admin/topic-moves.ts';
 import { UsageError } from '../usage.ts';
 import { identifyTopics } from '../../../main/contract/previewed.ts';
 
@@ -27,7 +28,7 @@ const leadersTimeoutMs = 10_000;
 
 export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('topic', commands.topic, args);
-  const action = { list, describe, create, alter: alterTopic, delete: remove }[subcommand];
+  const action = { list, describe, create, alter: alterTopic, throttle: throttleMove, delete: remove }[subcommand];
   const readOnly = subcommand === 'list' || subcommand === 'describe';
   return withCluster(selectTarget(parsed), { readOnly }, (opened) => action(opened, parsed, io));
 }
@@ -127,6 +128,7 @@ async function describe(
     ...(configs === undefined || configs.length === 0 ? [] : [formatTable(['setting', 'value', 'source'], configs)]),
   ];
   printResult(io, parsed, topic, sections.join('\n\n'));
+  if (moves.length > 0) await warnOfBacklog(opened.target, name, io);
   if (topic.configsProblem === null) return 0;
   io.note(`highwater: the settings of ${name} could not be read: ${topic.configsProblem}`);
   return 1;

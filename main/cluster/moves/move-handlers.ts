@@ -19,7 +19,7 @@ import { onAbort } from '../operations/job-runner.ts';
 import type { RunningJob, SavedJobs } from '../operations/saved-jobs.ts';
 import { findMissingPermissions } from './move-permissions.ts';
 import { completeReading, readMovedTopics } from './move-reading.ts';
-import { MoveRun } from './move-run.ts';
+import { applyThrottle, MoveRun } from './move-run.ts';
 
 type MoveServices = {
   readonly clock: Clock;
@@ -31,6 +31,7 @@ type MoveServices = {
 
 export function createMoveHandlers(services: MoveServices): Pick<EndpointHandlers, keyof MoveJobEndpointOutputs> {
   const { clock, jobs, connect, handlers } = services;
+  const runs = new Map<string, MoveRun>();
   async function withClient<Result>(use: (client: ClusterClient) => Promise<Result>): Promise<Result> {
     const client = connect();
     try {
@@ -41,6 +42,11 @@ export function createMoveHandlers(services: MoveServices): Pick<EndpointHandler
   }
   return {
     'moves.preview': (input) => withClient(async (client) => (await prepare(client, jobs, input)).preview),
+    'moves.setThrottle': ({ jobId, bytesPerSecond }) => {
+      const run = runs.get(jobId);
+      if (run === undefined) throw new ClusterError('UNKNOWN_JOB', 'this job is no longer running');
+      return run.setThrottle(bytesPerSecond);
+    },
     'moves.start': async (input) => {
       const confirmed = new Set(input.confirmed);
       const { steps, preview } = await withClient((client) => prepare(client, jobs, input, confirmed));
@@ -51,9 +57,16 @@ export function createMoveHandlers(services: MoveServices): Pick<EndpointHandler
       const work = (job: RunningJob<'move'>): Promise<void> =>
         withClient((client) => {
           onAbort(job.signal, () => client.close());
-          return new MoveRun({ job, clock, client, handlers: handlers(), confirmed }).finish();
+          const { id } = job.record;
+          const run = new MoveRun({ job, clock, client, handlers: handlers(), confirmed });
+          runs.set(id, run);
+          return run.finish().finally(() => runs.delete(id));
         });
-      return { jobId: jobs.start('move', steps, work, input.request.kind === 'new' ? undefined : input.request.jobId) };
+      if (input.request.kind === 'new') return { jobId: jobs.start('move', steps, work) };
+      const { id, bytesPerSecond } = jobs.requireStopped('move', input.request.jobId);
+      const hasNewThrottle = !steps.isRestoring && steps.bytesPerSecond !== bytesPerSecond;
+      const limits = hasNewThrottle ? await applyThrottle(handlers(), steps) : {};
+      return { jobId: jobs.start('move', { ...steps, ...limits }, work, id) };
     },
   };
 }
@@ -70,7 +83,7 @@ async function prepare(
   const resume = request.kind === 'restore' ? planRestoration : planContinuation;
   const planned =
     'id' in subject ? resume(observeSteps(subject, topics, true), topics) : planMoveSteps(subject, topics);
-  const steps = { ...planned, bytesPerSecond };
+  const steps = { ...planned, bytesPerSecond, backlogGrowth: undefined };
   const review = reviewMoves(steps, reading, confirmed);
   const obstacles = [
     ...(await findMissingPermissions(client, steps)),

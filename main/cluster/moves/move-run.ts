@@ -4,9 +4,11 @@
 
 import { toErrorResponse, type EndpointHandlers } from '../../contract/host.ts';
 import {
+  isCopying,
   isFinishedStep,
   needsRequest,
   type MoveStep,
+  type MoveSteps,
   type SettingStep,
   type StepStatus,
 } from '../../contract/move-views.ts';
@@ -19,6 +21,7 @@ import { ErrorCode, isRetriable } from '../../wire/protocol/errors.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { RunningJob } from '../operations/saved-jobs.ts';
+import { BacklogTrend, measureBacklog } from './move-backlog.ts';
 import { completeReading, readMovedTopics, type TopicsAndMetadata } from './move-reading.ts';
 
 export type MoveRunOptions = {
@@ -44,15 +47,32 @@ const transientCodes: ReadonlySet<string> = new Set([
 const isTransient = (error: unknown): boolean =>
   error instanceof NetworkError || (error instanceof ClusterError && transientCodes.has(error.code));
 
+/** Applies a job's throttle to the moves that it has already started. */
+export async function applyThrottle(handlers: EndpointHandlers, { topics, bytesPerSecond }: MoveSteps) {
+  const names = topics.map(({ topic }) => topic);
+  return handlers['partitions.throttle']({ topics: names, bytesPerSecond, previewed: { topics } });
+}
+
 export class MoveRun {
   readonly #options: MoveRunOptions;
   readonly #job: RunningJob<'move'>;
   #pauseMs = pausesMs.first;
   #surprisingRounds = 0;
+  #backlog: BacklogTrend;
 
   constructor(options: MoveRunOptions) {
     this.#options = options;
     this.#job = options.job;
+    this.#backlog = new BacklogTrend(options.clock.monotonicMs());
+  }
+
+  async setThrottle(bytesPerSecond: number | null): Promise<Pick<MoveSteps, 'limitedBefore'>> {
+    if (!isCopying(this.#job.record))
+      throw new ClusterError('NO_REASSIGNMENT_IN_PROGRESS', 'this job is not copying any replica');
+    const { limitedBefore } = await applyThrottle(this.#options.handlers, { ...this.#job.record, bytesPerSecond });
+    this.#backlog = new BacklogTrend(this.#options.clock.monotonicMs());
+    this.#job.save({ bytesPerSecond, limitedBefore, backlogGrowth: undefined });
+    return { limitedBefore };
   }
 
   /** Waits out an unreachable cluster for as long as it takes, because giving up would leave the minimum ISR lowered. */
@@ -95,8 +115,18 @@ export class MoveRun {
       this.#tolerate(new ClusterError('CHANGE_NOT_REPORTED', 'the cluster does not report the new setting', advice));
     } else if (observed.moves.every((move) => isFinishedStep(move) || isUnderWay(move, reading.topics))) {
       this.#surprisingRounds = 0;
+      await this.#checkBacklog(reading);
     } else this.#countSurprise();
     return false;
+  }
+
+  async #checkBacklog({ topics }: TopicsAndMetadata): Promise<void> {
+    const { client, clock } = this.#options;
+    if (!isCopying(this.#job.record) || !this.#backlog.isDue(clock.monotonicMs())) return;
+    const moving = this.#job.record.moves.filter((move) => !isFinishedStep(move));
+    const bytes = await measureBacklog(client, moving, topics);
+    const backlogGrowth = this.#backlog.add(clock.monotonicMs(), bytes);
+    if (backlogGrowth !== this.#job.record.backlogGrowth) this.#job.report({ backlogGrowth });
   }
 
   async #isConfirmed(topics: TopicsAndMetadata): Promise<boolean> {

@@ -37,13 +37,35 @@ export class ReassignmentHandlers {
 
   handlers(): Pick<EndpointHandlers, keyof ReassignmentEndpointOutputs> {
     return {
-      'partitions.move': ({ moves, bytesPerSecond }) => {
-        // Requests take turns, because the throttle of each must also list the replicas of the one before it.
-        const result = this.#lastRequest.then(() => this.#reassign(moves, bytesPerSecond));
-        this.#lastRequest = Promise.allSettled([result]);
-        return result;
-      },
+      'partitions.move': ({ moves, bytesPerSecond }) => this.#serialize(() => this.#reassign(moves, bytesPerSecond)),
+      'partitions.throttle': ({ topics, bytesPerSecond }) =>
+        this.#serialize(() => this.#changeThrottle(new Set(topics), bytesPerSecond)),
     };
+  }
+
+  /** Requests take turns, because the throttle of each must also list the replicas of the one before it. */
+  #serialize<Result>(request: () => Promise<Result>): Promise<Result> {
+    const result = this.#lastRequest.then(request);
+    this.#lastRequest = Promise.allSettled([result]);
+    return result;
+  }
+
+  async #changeThrottle(
+    topics: ReadonlySet<string>,
+    bytesPerSecond: number | null,
+  ): Promise<ReassignmentEndpointOutputs['partitions.throttle']> {
+    const moving = (await this.#fetchPlacements(topics)).filter(({ adding }) => adding !== null);
+    if (bytesPerSecond === null) {
+      const others = new Set(moving.map(({ topic }) => topic).filter((topic) => !topics.has(topic)));
+      for (const topic of topics) await this.#throttle.release(topic, others);
+      return { limitedBefore: [] };
+    }
+    const ofTopics = moving.filter(({ topic }) => topics.has(topic));
+    const plan = planThrottle(ofTopics, []);
+    for (const topic of plan.topics.keys()) this.#throttleRemover.onThrottleSet(topic);
+    const limits = await this.#throttle.set(plan, bytesPerSecond);
+    for (const topic of plan.topics.keys()) this.#throttleRemover.onReassignmentRequested(topic);
+    return { limitedBefore: listLimits(limits) };
   }
 
   /** Returns the partitions of these topics, and every partition that is being reassigned. Throws ClusterError. */
@@ -89,7 +111,10 @@ export class ReassignmentHandlers {
         .map(({ topic, partition, errorCode, errorMessage: message }) => {
           return { topic, partition, code: errorName(errorCode), message };
         }),
-      limitedBefore: [...limits].map(([brokerId, limit]) => ({ brokerId, bytesPerSecond: limit })),
+      limitedBefore: listLimits(limits),
     };
   }
 }
+
+const listLimits = (limits: ReadonlyMap<number, number>) =>
+  [...limits].map(([brokerId, bytesPerSecond]) => ({ brokerId, bytesPerSecond }));

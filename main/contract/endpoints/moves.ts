@@ -24,17 +24,25 @@ export const reassignmentEndpointInputs = {
     ),
     bytesPerSecond: throttleSchema,
   }),
+  /** Changes the throttle of these topics' reassignments in progress. Null removes it, if Highwater set it. */
+  'partitions.throttle': v.object({
+    topics: v.pipe(v.array(v.string()), v.maxLength(reassignmentsPerRequestMax)),
+    bytesPerSecond: throttleSchema,
+  }),
+  'moves.setThrottle': v.object({ jobId: v.string(), bytesPerSecond: throttleSchema }),
   'moves.preview': v.object(moveJobInput),
   /** Starts the job if a new preview has no obstacle, and no conclusion beyond those in `confirmed`. */
   'moves.start': v.object({ ...moveJobInput, confirmed: v.pipe(v.array(v.string()), v.readonly()) }),
 } as const;
 
 export type MoveJobEndpointOutputs = {
+  'moves.setThrottle': ReassignmentEndpointOutputs['partitions.throttle'];
   'moves.preview': MovePreview;
   'moves.start': { readonly jobId: string };
 };
 
 export type ReassignmentEndpointOutputs = {
+  'partitions.throttle': Pick<ReassignmentEndpointOutputs['partitions.move'], 'limitedBefore'>;
   'partitions.move': {
     /** The partitions whose reassignment Kafka rejected. */
     readonly refused: readonly {

@@ -1,13 +1,13 @@
 <!-- The one confirmation of a fix, and of continuing or undoing a move that has stopped. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { needsRequest, type MoveRequest } from '../../../main/contract/move-views.ts';
+  import { isFinishedStep, megabyte, type MoveRequest } from '../../../main/contract/move-views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatList } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import NumberField from '../../ui/NumberField.svelte';
-  import { megabyte, MoveReview } from '../topics/move-review.svelte.ts';
+  import { MoveReview } from '../topics/move-review.svelte.ts';
   import MoveReviewText from '../topics/MoveReviewText.svelte';
 
   const props: { request: MoveRequest } = $props();
@@ -22,10 +22,10 @@
     continue: [`Continue the changes to ${topics}?`, 'Continue'] as const,
     restore: [`Restore the earlier settings of ${topics}?`, 'Restore'] as const,
   }[request.kind];
-  const startsMoves =
+  const hasMoves =
     request.kind === 'new'
       ? request.plan.moves.length > 0
-      : request.kind === 'continue' && job?.isRestoring === false && job.moves.some(needsRequest);
+      : request.kind === 'continue' && job?.isRestoring === false && !job.moves.every(isFinishedStep);
 
   let throttle = $state((job?.bytesPerSecond ?? 0) / megabyte);
   const review = new MoveReview(() => ({ request, bytesPerSecond: Math.round(throttle * megabyte) || null }));
@@ -53,7 +53,7 @@
       {/if}
     </p>
     {#snippet before()}
-      {#if startsMoves}
+      {#if hasMoves}
         <NumberField
           label="Throttle, MB/s"
           hint="0: none"

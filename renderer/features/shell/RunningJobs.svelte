@@ -1,8 +1,10 @@
 <!-- The rows of the status bar that show the progress of the cluster's running jobs. -->
 <script lang="ts">
+  import { isCopying } from '../../../main/contract/move-views.ts';
   import { summarizeJob } from '../../../main/wording/job-words.ts';
   import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
+  import ChangeThrottle from './ChangeThrottle.svelte';
 
   const { jobs } = getPage();
 </script>
@@ -10,14 +12,16 @@
 {#if jobs.running.length > 0}
   <section aria-label="Running jobs">
     {#each jobs.running as job (job.id)}
-      {@const { title, account, progress } = summarizeJob(job)}
+      {@const { title, account, progress, warning } = summarizeJob(job)}
       <div class="job">
         <progress aria-label={title} value={progress.done} max={Math.max(1, progress.of)}></progress>
         <span class="text" data-tip={account.join(' ')}>
           <strong>{title}</strong>
           {progress.text}
           {#if job.problem}<span class="problem">Waiting: {job.problem.message}</span>{/if}
+          {#if warning}<span class="problem">{warning}</span>{/if}
         </span>
+        {#if job.kind === 'move' && isCopying(job)}<ChangeThrottle {job} />{/if}
         <Button size="small" look="quiet" onclick={() => jobs.stop(job.id)}>Stop job</Button>
       </div>
     {/each}

@@ -31,6 +31,8 @@ export function describeRequestEffect(endpoint: string, input: unknown): string 
     'topic.alterConfigs': `changes configs of topic ${topic}`,
     'topic.addPartitions': `adds partitions to ${topic}, permanently: keys may map to other partitions`,
     'moves.start': 'moves replicas or changes topic configs, as the preview showed',
+    'moves.setThrottle': 'changes the throttle of a move',
+    'partitions.throttle': 'changes the throttle of a move',
     'partitions.move': 'moves replicas between brokers',
     'topic.electLeaders': `elects leaders of ${topic} from outside the ISR: records may be lost`,
     'broker.alterConfig': `changes ${name} ${brokerId === null ? 'of every broker' : `of broker ${brokerId}`}`,

@@ -28,7 +28,8 @@
     estimateReassignmentCost,
     type ReassignmentGoal,
   } from './move-plan.ts';
-  import { megabyte, MoveReview } from './move-review.svelte.ts';
+  import { megabyte } from '../../../main/contract/move-views.ts';
+  import { MoveReview } from './move-review.svelte.ts';
   import MoveReviewText from './MoveReviewText.svelte';
   import RackName from './RackName.svelte';
   import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';

@@ -9,7 +9,6 @@ import { isPreviewOutdated } from '../../state/previewed-topics.svelte.ts';
 
 type MoveInput = Omit<InputOf<'moves.preview'>, 'previewed'>;
 
-export const megabyte = 1_000_000;
 const debounceMs = 150;
 
 /** Create this while a component is initialized. */
