@@ -122,7 +122,7 @@ describe('programs and providers', () => {
     expect((await start(withEngine(), 'y')).question).toContain('Java code');
   });
 
-  test('a config provider is asked for with the file that it reads', async () => {
+  test('the prompt names a config provider and the file that it reads', async () => {
     const configs = {
       'config.providers': 'file',
       'config.providers.file.class': 'org.apache.kafka.common.config.provider.FileConfigProvider',

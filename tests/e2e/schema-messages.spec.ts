@@ -146,9 +146,15 @@ test('produces, reads, filters and exports Avro, Protobuf and JSON Schema messag
   await expect(page.getByRole('row', { name: '{"id":4,"status":"new"}' })).toBeVisible();
 });
 
-test('produces with an older version of a subject, which a reopened draft keeps', async ({ registryCluster: cluster, page }) => {
+test('produces with an older version of a subject, which a reopened draft keeps', async ({
+  registryCluster: cluster,
+  page,
+}) => {
   const [ui, registry] = [cluster.ready.uiUrl ?? '', cluster.ready.schemaRegistryUrl ?? ''];
-  const fields = [{ name: 'id', type: 'int' }, { name: 'note', type: 'string', default: 'new' }];
+  const fields = [
+    { name: 'id', type: 'int' },
+    { name: 'note', type: 'string', default: 'new' },
+  ];
   for (const count of [1, 2]) {
     const schema = JSON.stringify({ type: 'record', name: 'Ticket', fields: fields.slice(0, count) });
     await registerSchema(registry, 'tickets-value', { schema });

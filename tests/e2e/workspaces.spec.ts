@@ -142,7 +142,10 @@ test('imports and exports a cluster’s settings, and starts a stopped cluster f
   await expect(page.getByRole('grid', { name: 'Topics' })).toBeVisible();
 });
 
-test('an imported cluster writes outside its directory only after the user allows it, even after a reload', async ({ url, page }, testInfo) => {
+test('an imported cluster writes outside its directory only after the user allows it, even after a reload', async ({
+  url,
+  page,
+}, testInfo) => {
   const outside = testInfo.outputPath('outside');
   const configs = { 'metadata.log.dir': outside };
   const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs };

@@ -7,6 +7,7 @@ import { crc32 } from 'node:zlib';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { CompressionCodec, PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
+import { plural } from '../../../main/core/format.ts';
 import { RecordPacker, type RecordToProduce } from '../../../main/serde/records/packed-records.ts';
 import { BulkWriter } from '../../../main/records/bulk-writer.ts';
 import { countIndexes, isRefused, selectPending } from '../../../main/contract/write-account.ts';
@@ -200,6 +201,10 @@ export class RecordWriter {
     result.failed += outcome.refused;
     result.unconfirmed = countIndexes(account.unknown);
     result.resent = account.resent - start.account.resent;
+    if (outcome.resent !== undefined) {
+      const reason = 'a broker can forget a producer whose timestamps are a day old';
+      this.#report(`a retry may have stored ${plural(outcome.resent.length, 'record')} twice, because ${reason}`);
+    }
     result.left -= outcome.written + outcome.refused + result.unconfirmed;
     for (const { index, result: each } of outcome.told) {
       if ('offset' in each) result.first = { partition: each.partition, offset: each.offset };

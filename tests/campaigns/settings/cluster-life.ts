@@ -312,6 +312,8 @@ class ClusterLife {
     await app.request('workspaces.stop', { id: this.#id });
     await whileStopped?.();
     await app.request('workspaces.start', { id: this.#id });
+    const risks = (await app.home()).riskQuestion;
+    if (risks !== undefined) await app.request('workspaces.start', { id: this.#id, confirmed: risks.token });
     const confirmed = (await app.home()).retentionQuestion;
     if (confirmed !== undefined) await app.request('workspaces.start', { id: this.#id, confirmed });
     await eventually('the start ends', async () => (await app.home()).state !== 'starting', 90_000);
