@@ -8,7 +8,6 @@
   import { onMount, untrack } from 'svelte';
   import DrillDrop from './features/drills/DrillDrop.svelte';
   import GenerateDialog from './features/generate/GenerateDialog.svelte';
-  import GenerationBar from './features/generate/GenerationBar.svelte';
   import GroupAlerts from './features/groups/GroupAlerts.svelte';
   import OnCallBar from './features/incidents/OnCallBar.svelte';
   import ConfirmMoveDialog from './features/jobs/ConfirmMoveDialog.svelte';
@@ -37,7 +36,6 @@
   import { ClusterState } from './state/cluster-state.svelte.ts';
   import { type AppState, type ClusterPageState, setModel, setPage } from './state/context.ts';
   import { DrillProgressTracker } from './state/drill-feed.svelte.ts';
-  import { MessageGeneratorManager } from './state/generation.svelte.ts';
   import { JobTracker } from './state/job-feed.svelte.ts';
   import { PreferenceStore } from './state/preference-store.svelte.ts';
   import { ProbeProgressTracker } from './state/probe-feed.svelte.ts';
@@ -106,12 +104,10 @@
     );
     const drills = new DrillProgressTracker(link, owners.kept);
     const probes = new ProbeProgressTracker(link);
-    const generations = new MessageGeneratorManager(ownCluster.bridge);
     const thisWorkspace = {
       cluster: ownCluster,
       drills,
       probes,
-      generations,
       jobs: new JobTracker(link, notices),
       screen: ownScreen,
       actions: ownActions,
@@ -141,7 +137,6 @@
   onMount(() => cluster.follow());
   onMount(() => page.drills.follow());
   onMount(() => page.probes.follow());
-  onMount(() => () => page.generations.end());
   onMount(() => () => notices.leave());
   const thisWorkspace = $derived(workspaces.find(workspace));
   /** Whether the screen that lists all clusters is shown. That screen does not need a running cluster. */
@@ -273,7 +268,6 @@
         <ClusterHeader menu={thisWorkspace ? buildWorkspaceMenu(thisWorkspace, page.workspaceActions) : []} />
         <CourseBar />
         <OnCallBar />
-        <GenerationBar />
         <UnfinishedJobs />
       {/if}
       <!--

@@ -16,7 +16,6 @@ import { SavedSchemas } from './state/schemas.svelte.ts';
 import { WorkspaceActions } from './state/workspace-actions.svelte.ts';
 import { WorkspacesState } from './state/workspaces.svelte.ts';
 import { announceStart } from './state/start-notice.ts';
-import { hasRunningRecordJobs } from './features/messages/jobs/record-job.ts';
 
 /**
  * The page waits at most this long for the stored preferences before it renders, so that it does not flash the wrong
@@ -44,10 +43,6 @@ const preferenceStore = new PreferenceStore({
   imported: readBrowserPreferences(window),
 });
 addEventListener('pagehide', () => void preferenceStore.flush());
-// A browser asks before it closes a page that runs a job. The desktop app has its own question.
-addEventListener('beforeunload', (event) => {
-  if (location.protocol !== 'app:' && hasRunningRecordJobs()) event.preventDefault();
-});
 preferenceStore.follow();
 await Promise.race([preferenceStore.loaded, new Promise((resolve) => setTimeout(resolve, preferencesWaitMs))]);
 const router = new Router();

@@ -12,6 +12,7 @@ import { WebSocketServer } from 'ws';
 import { messageToEngineBytesMax } from '../../main/contract/contract.ts';
 import { openSession, type AppApi } from '../../main/contract/host.ts';
 import { localWebSocketOrigins } from '../../main/contract/page-policy.ts';
+import type { JobFiles } from '../../main/jobs/files/job-files.ts';
 import { requireNoPortConflict } from '../../main/runtime/node/shared-ports.ts';
 import { buildSecurityHeaders, readRendererFile } from '../renderer-files.ts';
 import { trackWindowPresence } from '../window-presence.ts';
@@ -42,7 +43,10 @@ const headers = buildSecurityHeaders(localWebSocketOrigins);
 const visibilitySchema = v.object({ type: v.literal('visibility'), isVisible: v.boolean() });
 
 /** Serves the files in `rendererDir` and the app's API on 127.0.0.1. Port 0 picks a free port. */
-export async function startUiServer(app: AppApi, options: { port: number; rendererDir: string }): Promise<UiServer> {
+export async function startUiServer(
+  app: AppApi & { readonly files?: JobFiles },
+  options: { port: number; rendererDir: string },
+): Promise<UiServer> {
   await requireNoPortConflict('127.0.0.1', options.port);
   const token = randomBytes(24).toString('base64url');
   const sockets = new WebSocketServer({
@@ -69,6 +73,9 @@ export async function startUiServer(app: AppApi, options: { port: number; render
       const location = hasToken(address, token) ? `/?code=${codes.issue()}` : '/';
       return void response.writeHead(303, { ...headers, location }).end();
     }
+    // Only a session learns the address of a download, so that address authenticates the request.
+    if (request.method === 'GET' && app.files?.serveDownload(address?.pathname ?? '', response) === true)
+      return exemptFromConnectionLimit(request.socket);
     void serveFile(request, response, options.rendererDir);
   });
   const exemptFromConnectionLimit = limitUnauthenticatedConnections(server);

@@ -5,7 +5,7 @@ import { BrowserWindow, ipcMain, type IpcMainEvent, type WebContents } from 'ele
 import { openSession, type AppApi, type EngineSession } from '../../main/contract/host.ts';
 import { trackWindowPresence } from '../window-presence.ts';
 
-/** The only IPC channel, used in both directions. */
+/** The IPC channel of the API, used in both directions. */
 const ipcChannel = 'highwater';
 
 /** Starts serving `app`. Messages from a page whose URL fails `isAppUrl` are ignored. */

@@ -13,6 +13,7 @@ import { silenceLibraryWarnings } from '../library-warnings.ts';
 import { isAppUrl, registerAppScheme, serveRendererFiles } from './app-protocol.ts';
 import { findDeepLink, deepLinkScheme } from './deep-links.ts';
 import { serveApiOverIpc } from './ipc-host.ts';
+import { connectFileDialogs } from './job-files.ts';
 import { prepareLocalDataDir } from './local-data-dir.ts';
 import { wasStartedAtLogin } from './login-item.ts';
 import { openAppWithPortPrompt } from './port-prompt.ts';
@@ -87,6 +88,7 @@ async function start(): Promise<void> {
   const api = withUserEnvironment(workspaces, waitForEnvironment);
   const pageApi = followTheme(api, (name) => workspaces.appPreference(name));
   serveApiOverIpc(pageApi, isAppUrl);
+  connectFileDialogs(workspaces.files);
   const home = { dataDir: options.engine.dataDir, bootstrap: engine?.view().bootstrap ?? null };
   shell = new DesktopIntegration({ home, workspaces, api, waitForEnvironment, distDir, localDataDir: localData });
   for (const open of pendingOpens) open(shell);

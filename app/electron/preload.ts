@@ -1,6 +1,6 @@
-// Exposes `request` and `subscribe` to the page. Nothing else may be exposed.
+// Exposes `request`, `subscribe` and `shareFile` to the page. Nothing else may be exposed.
 
-import { contextBridge, ipcRenderer } from 'electron';
+import { contextBridge, ipcRenderer, webUtils } from 'electron';
 import { EngineApiClient } from '../../main/contract/client.ts';
 import type { MessageFromEngine } from '../../main/contract/contract.ts';
 
@@ -15,4 +15,14 @@ const client = new EngineApiClient(
 );
 ipcRenderer.on(ipcChannel, (_event, message: MessageFromEngine) => client.receive(message));
 
-contextBridge.exposeInMainWorld('highwater', { request: client.request, subscribe: client.subscribe });
+/**
+ * Lets the engine read a file, and returns false if it is not on disk. Only a file that the user chose or dropped has a
+ * path, so the page can never name a path of its own choosing.
+ */
+function shareFile(fileId: string, file: File): boolean {
+  const path = webUtils.getPathForFile(file);
+  if (path !== '') ipcRenderer.send('highwater-file', { fileId, path, size: file.size, modifiedMs: file.lastModified });
+  return path !== '';
+}
+
+contextBridge.exposeInMainWorld('highwater', { request: client.request, subscribe: client.subscribe, shareFile });

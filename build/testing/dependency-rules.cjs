@@ -26,7 +26,7 @@ const realMachineFiles =
  */
 const layers = {
   main: `core runtime wire broker serde contract predictions results wording what-if explore search records snippets risks cluster registry connect
-    delivery-checks course incidents presets clients drills preset-trials labs probe project clone check host`,
+    delivery-checks course incidents presets clients drills preset-trials labs probe project clone jobs check host`,
   'main/runtime': 'node faulty simulated',
   'main/wire': 'protocol records net',
   'main/broker': `log metadata raft access replication controller coordinators share-delivery listeners quotas registration
@@ -172,7 +172,7 @@ module.exports = {
           // is tested.
           '^main/serde/.*\\.test-(kit|data)\\.ts$',
           '^main/broker/process\\.ts$',
-          '^main/(cluster/(copy|external|messages)|registry|preset-trials)/',
+          '^main/(cluster/(copy|external|messages)|jobs/files|registry|preset-trials)/',
           realMachineFiles,
           // These files use only the pure functions of node:path.
           '^main/cluster/supervisor/(cluster-directory|locked-directory|checkpoint-store)\\.ts$',

@@ -124,7 +124,11 @@ export type EndpointOutputs = AccessEndpointOutputs &
 
 export type Endpoint = keyof typeof endpointInputSchemas & keyof EndpointOutputs;
 /** Endpoints that address the app as a whole. */
-export type AppEndpoint = keyof WorkspaceEndpointOutputs | keyof PreferenceEndpointOutputs | keyof CloneEndpointOutputs;
+export type AppEndpoint =
+  | keyof WorkspaceEndpointOutputs
+  | keyof PreferenceEndpointOutputs
+  | keyof CloneEndpointOutputs
+  | keyof RecordJobEndpointOutputs;
 /** Endpoints that address one cluster. */
 export type ClusterEndpoint = Exclude<Endpoint, AppEndpoint>;
 type EndpointInputs = {

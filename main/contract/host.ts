@@ -23,6 +23,8 @@ import {
 } from './contract.ts';
 import { cloneEndpointInputs } from './endpoints/clone.ts';
 import { preferenceEndpointInputs } from './endpoints/preferences.ts';
+import { recordJobEndpointInputs } from './endpoints/record-jobs.ts';
+import type { JobKeeper } from './job-views.ts';
 import { workspaceEndpointInputs } from './endpoints/workspaces.ts';
 import { PushPacer } from './push-pacer.ts';
 import { findUnboundFact } from './bindings.ts';
@@ -33,13 +35,18 @@ import { parseIncidentAddress } from './placement.ts';
 export type EndpointHandlers = {
   readonly [Name in ClusterEndpoint]: (input: InputOf<Name>) => Promise<OutputOf<Name>> | OutputOf<Name>;
 };
+/** `address` names the cluster that the request was sent to. */
 export type AppHandlers = {
-  readonly [Name in AppEndpoint]: (input: InputOf<Name>) => Promise<OutputOf<Name>> | OutputOf<Name>;
+  readonly [Name in AppEndpoint]: (
+    input: InputOf<Name>,
+    address?: string | null,
+  ) => Promise<OutputOf<Name>> | OutputOf<Name>;
 };
 
 /** The endpoint handlers and push channels of one cluster. */
 export type ClusterApi = {
   readonly handlers: EndpointHandlers;
+  readonly jobs?: JobKeeper | undefined;
   /** The temporary cluster of the incident that the user is handling, if there is one. */
   readonly incidentCluster?: ClusterApi | undefined;
   /** Returns a function that unsubscribes. */
@@ -167,14 +174,14 @@ export function openSession(app: AppApi, send: (message: MessageFromEngine) => v
 }
 
 /** A request for an incident that has ended is refused, so that it can never change the user's cluster instead. */
-function findCluster(app: AppApi, address: string | null): ClusterApi {
+export function findCluster(app: AppApi, address: string | null): ClusterApi {
   const incident = parseIncidentAddress(address);
   const cluster = incident === null ? app.cluster(address) : app.cluster(incident.workspace).incidentCluster;
   if (cluster !== undefined) return cluster;
   throw Object.assign(new Error('the incident has ended, and its temporary cluster is gone'), { code: 'NO_INCIDENT' });
 }
 
-function subscribeTo(
+export function subscribeTo(
   app: AppApi,
   channel: PushChannel,
   address: string | null,
@@ -210,8 +217,10 @@ async function handleRequest(
   if (unboundFact !== undefined) return refuseInput(endpoint, `previewed.${unboundFact} does not apply`);
   try {
     const handlers = isAppEndpoint(endpoint) ? app.handlers : findClusterHandlers(app, workspace ?? null, endpoint);
-    const handler = (handlers as Record<string, (value: unknown) => unknown>)[endpoint];
-    return { type: 'answer', output: (await handler?.({ ...parsed.output, ...binding.output })) ?? null };
+    const handler = (handlers as Record<string, (value: unknown, address?: string) => unknown>)[endpoint];
+    const value = { ...parsed.output, ...binding.output };
+    const output = await (isAppEndpoint(endpoint) ? handler?.(value, workspace) : handler?.(value));
+    return { type: 'answer', output: output ?? null };
   } catch (error) {
     return { type: 'refusal', refusal: toErrorResponse(error) };
   }
@@ -240,8 +249,8 @@ function refuseInput(endpoint: string, problem: string): { type: 'refusal'; refu
 }
 
 function isAppEndpoint(name: Endpoint): name is AppEndpoint {
-  return [workspaceEndpointInputs, preferenceEndpointInputs, cloneEndpointInputs].some((inputs) =>
-    Object.hasOwn(inputs, name),
+  return [workspaceEndpointInputs, preferenceEndpointInputs, cloneEndpointInputs, recordJobEndpointInputs].some(
+    (inputs) => Object.hasOwn(inputs, name),
   );
 }
 

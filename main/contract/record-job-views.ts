@@ -4,8 +4,10 @@ import * as v from 'valibot';
 import type { FileImportChoices } from '../serde/import/read-file.ts';
 import { partitioners } from '../serde/records/key-placement.ts';
 import { maskingOptionsSchema } from './endpoints/copy.ts';
-import { messageEndpointInputs, sendBackRisks } from './endpoints/messages.ts';
+import { messageEndpointInputs, type PerRecordProduceResult, sendBackRisks } from './endpoints/messages.ts';
 import { previewedSchema } from './previewed.ts';
+import type { DecodeFailureCount } from './undecoded.ts';
+import type { PreviewRecord } from '../serde/import/import-job.ts';
 import { writeAccountSchema } from './write-account.ts';
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -22,7 +24,7 @@ const planSchema = v.variant('action', [
     action: v.literal('import'),
     /** Null for pasted text. */
     fileName: v.nullable(v.string()),
-    /** Identifies the file's contents, so that the import is not continued with another file. */
+    /** Identifies the file's contents, so that the import is not continued with another file. The engine sets it. */
     fingerprint: v.string(),
     choices: v.custom<FileImportChoices>((choices) => typeof choices === 'object' && choices !== null),
     partitioner,
@@ -88,4 +90,34 @@ export const recordJobEntries = {
   scanned: count,
   /** Sentences about records that were refused or could not be read. */
   warnings: v.array(v.string()),
+  /** The file that an import reads, or those that an export has saved. The files of a browser have no path. */
+  paths: v.optional(v.array(v.string())),
+  /** The number of the target's partitions at the latest start, if the job chooses partitions by key. */
+  partitionCount: v.optional(count),
+};
+
+/** The code of the problem with which an import stops until the user accepts its schema ids. */
+export const schemaConsentCode = 'SCHEMA_IDS_UNCONFIRMED';
+
+export type ExportCounts = {
+  readonly messages: number;
+  readonly scanned: number;
+  readonly uncommitted: number;
+  /** The number of records on which the filter threw an error. `failedReason` holds the first of these errors. */
+  readonly failed: number;
+  readonly failedReason?: string | undefined;
+  readonly undecoded: readonly DecodeFailureCount[];
+  /** The number of exported records whose key or value was decoded to JSON with a guessed format. */
+  readonly guessed: number;
+};
+
+/** The results that only the job's dialog shows. They can include record contents, so they are never saved. */
+export type RecordJobDetails = {
+  /** The results of the previewed and the refused records of an import, by their index in the file. */
+  outcomes?: Record<number, PerRecordProduceResult>;
+  /** The first refused records after the previewed ones. */
+  refusedRecords?: PreviewRecord[];
+  exported?: ExportCounts & { readonly warning: string };
+  /** Sentences about the masks of a copy that differ from its rules. */
+  maskingNotes?: readonly string[];
 };

@@ -472,6 +472,7 @@ export class Engine implements LocalOrExternalCluster {
         'fault.clearAll': () => this.#clearVisibleFaults(),
       }),
       subscribe: (channel, receive) => this.#subscribe(channel, receive),
+      jobs: this.savedJobs,
       incidentCluster: this.#experiments.drills.incidentCluster,
     };
   }

@@ -50,7 +50,6 @@ import {
 import { WatchService } from '../check/watch/watch-service.ts';
 import type { LocalOrExternalCluster } from './workspaces/hosted-cluster.ts';
 import { explainBrokenRoute, guardHandlers, type ConnectionPermissions } from './external-guards.ts';
-import { RecordJobLeases } from '../cluster/operations/record-job-leases.ts';
 
 export type ExternalClusterOptions = ConnectionPermissions & {
   readonly runtime: Runtime;
@@ -299,7 +298,9 @@ export class ExternalCluster implements LocalOrExternalCluster {
 
   /** Closes the connections without affecting the cluster. A running watch is finished and saved first. */
   async stop(): Promise<void> {
-    if (this.jobs.isRunning('watch')) await this.jobs.stop('watch');
+    // These jobs need their connections to clean up, or to learn the outcome of a write in flight.
+    for (const kind of ['watch', 'records', 'generation'] as const)
+      if (this.jobs.isRunning(kind)) await this.jobs.stop(kind);
     this.#watcher.stop();
     this.#lag.stop();
     this.#check.close();
@@ -314,6 +315,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
   api(): ClusterApi {
     return {
       handlers: this.#handlers,
+      jobs: this.savedJobs,
       subscribe: <Name extends ClusterPushChannel>(
         channel: Name,
         receive: (payload: PushChannelPayloads[Name]) => void,
@@ -368,7 +370,6 @@ export class ExternalCluster implements LocalOrExternalCluster {
     ).handlers();
     return {
       ...this.savedJobs.handlers(),
-      ...new RecordJobLeases(this.savedJobs, this.#runtime).handlers(),
       ...new ClusterAdmin(client).handlers(),
       ...this.#topics.handlers(),
       ...messageHandlers,

@@ -39,7 +39,6 @@ import { PresetCatalog } from '../presets/preset-catalog.ts';
 import { CheckEndpointHandlers } from '../check/check-endpoint-handlers.ts';
 import { ClientProblemRecorder } from './client-problem-recorder.ts';
 import { bindToPreviews } from '../cluster/admin/previewed-facts.ts';
-import { RecordJobLeases } from '../cluster/operations/record-job-leases.ts';
 
 export type LocalClusterHandlersOptions = {
   readonly runtime: Runtime;
@@ -71,7 +70,6 @@ export class LocalClusterHandlers {
   readonly #samples = new ClusterSampler();
   readonly #groups: GroupAdmin;
   readonly #lag: LagMonitor;
-  readonly #recordJobs: RecordJobLeases;
   readonly #access: AccessAdmin;
   readonly #quorum: QuorumReader;
   readonly #transactions: TransactionAdmin;
@@ -123,7 +121,6 @@ export class LocalClusterHandlers {
         supervisor.view.facts.engine?.name === 'apache-kafka' ? null : [...supervisor.consumerSignals.values()].flat(),
     });
     this.#problems = new ClientProblemRecorder(runtime.clock, supervisor);
-    this.#recordJobs = new RecordJobLeases(options.savedJobs, runtime);
     this.#access = new AccessAdmin(this.#client, runtime);
     this.#quorum = new QuorumReader(this.#client, runtime, (nodeId) => this.#controllerAddress(nodeId));
     this.#transactions = new TransactionAdmin(this.#client, runtime.clock);
@@ -158,7 +155,6 @@ export class LocalClusterHandlers {
       ...this.#messages.handlers(),
       ...this.#moves,
       ...this.#copy,
-      ...this.#recordJobs.handlers(),
       ...this.#logs.handlers(),
       ...this.#groups.handlers(),
       ...this.#lag.handlers(),

@@ -7,7 +7,8 @@ export type JobSummary = {
   readonly account: readonly string[];
   /** The reason why a running job may never end. */
   readonly warning?: string | undefined;
-  readonly progress: { readonly done: number; readonly of: number; readonly text: string };
+  /** `of` is null for a job without an end. */
+  readonly progress: { readonly done: number; readonly of: number | null; readonly text: string };
   /** False if anything is left, unknown or refused. The job then stays on screen until the user dismisses it. */
   readonly isComplete: boolean;
 };

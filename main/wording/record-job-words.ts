@@ -63,16 +63,26 @@ function nameTarget(plan: RecordJobPlan): string {
   return plan.action === 'send-to' ? ` to ${plan.target}${plan.workspace ? ` on ${plan.workspace.name}` : ''}` : '';
 }
 
-function describeExport({ total, account }: JobOf<'records'>, plan: PlanOf<'export'>): string[] {
-  const saved = plural(account.written, 'record');
-  const files = plan.savedFiles > 1 ? ` in ${plan.savedFiles} files` : '';
+/** A browser does not report whether it saved a download, so only files that the engine renamed are called saved. */
+function describeSaved({ state, account, paths = [] }: JobOf<'records'>, { savedFiles }: PlanOf<'export'>): string {
+  const records = plural(account.written, 'record');
+  if (savedFiles === 0) return state === 'running' ? 'Nothing is saved yet' : 'Nothing was saved';
+  if (paths.length === savedFiles) return `${records} saved in ${formatList(paths)}`;
+  if (paths.length > 0)
+    return `${records} exported to ${formatList([plural(savedFiles - paths.length, 'download'), ...paths])}`;
+  return `${records} sent to the browser${savedFiles > 1 ? ` in ${savedFiles} files` : ''}`;
+}
+
+function describeExport(job: JobOf<'records'>, plan: PlanOf<'export'>): string[] {
+  const { total, account } = job;
+  const saved = describeSaved(job, plan);
   if (plan.selection !== null)
-    return [`${saved} saved${files}${account.next < total ? `, ${formatCount(total - account.next)} left` : ''}.`];
+    return [`${saved}${account.next < total ? `, ${formatCount(total - account.next)} left` : ''}.`];
   const rangesByLabel = {
     Range: plan.ranges.map((range) => ({ ...range, until: range.next })),
     Left: plan.ranges.map((range) => ({ ...range, from: range.next })),
   };
-  const sentences = [`${saved} saved${files}.`];
+  const sentences = [`${saved}.`];
   for (const [label, all] of Object.entries(rangesByLabel)) {
     const ranges = all.filter(({ from, until }) => until > from);
     const listed = ranges

@@ -110,13 +110,11 @@ export class FixtureTopicEndpoints {
           }),
         } satisfies MessageEndpointOutputs['messages.produceMany'];
       case 'messages.import': {
-        const results = unpackRecords(Buffer.from(String(input['records']), 'base64')).map(
-          ({ partition, key, value }) => {
-            const base64 = (bytes: Uint8Array | null) => bytes && Buffer.from(bytes).toString('base64');
-            const produced = this.#produce(topic, { partition, key: base64(key), value: base64(value) });
-            return { partition: produced.partition, offset: produced.baseOffset ?? -1 };
-          },
-        );
+        const results = unpackRecords(input['records'] as Uint8Array).map(({ partition, key, value }) => {
+          const base64 = (bytes: Uint8Array | null) => bytes && Buffer.from(bytes).toString('base64');
+          const produced = this.#produce(topic, { partition, key: base64(key), value: base64(value) });
+          return { partition: produced.partition, offset: produced.baseOffset ?? -1 };
+        });
         return summarizeResults(results, Number(input['firstTold']));
       }
       case 'messages.checkAccess':

@@ -6,9 +6,11 @@ import { createServer } from 'node:http';
 import { extname, join, normalize } from 'node:path';
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { MessageToEngine, MessageFromEngine } from '../../main/contract/contract.ts';
+import { ClusterError, errorResponseToClusterError } from '../../main/cluster/cluster-error.ts';
+import { toErrorResponse } from '../../main/contract/host.ts';
 import { FixtureCluster } from './fixture-cluster.ts';
 import { FixtureRequestError, type FixtureScenario } from './fixture-world.ts';
-import { createFixtureJobHandlers } from './fixture-jobs.ts';
+import { createFixtureJobs } from './fixture-jobs.ts';
 
 /**
  * The interval between cluster updates. It is longer than the real engine's, because each update makes the page redraw
@@ -54,6 +56,7 @@ export async function startFixtureServer(
       response.destroy();
       return;
     }
+    if (jobs.files.serveDownload(request.url ?? '', response)) return;
     const path = normalize(new URL(request.url ?? '/', 'http://x').pathname);
     readFile(join(options.staticDir, path === '/' ? 'index.html' : path)).then(
       (body) =>
@@ -78,7 +81,15 @@ export async function startFixtureServer(
     sockets.handleUpgrade(request, socket, head, accept);
   });
 
-  const jobHandlers: Readonly<Record<string, (input: never) => unknown>> = createFixtureJobHandlers((payload) => {
+  async function requestFromFixture(endpoint: string, input: Record<string, unknown>): Promise<unknown> {
+    try {
+      return await cluster.request(endpoint, input);
+    } catch (error) {
+      throw error instanceof FixtureRequestError ? errorResponseToClusterError(error.refusal) : error;
+    }
+  }
+
+  const jobs = createFixtureJobs(requestFromFixture, (payload) => {
     const text = JSON.stringify({ type: 'push', channel: 'jobs.changed', payload } satisfies MessageFromEngine);
     for (const client of subscribers) client.send(text);
   });
@@ -100,13 +111,13 @@ export async function startFixtureServer(
     send: (message: MessageFromEngine) => void,
   ): Promise<void> {
     try {
-      const handle = jobHandlers[message.endpoint] ?? ((input) => cluster.request(message.endpoint, input));
+      const handle = jobs.handlers[message.endpoint] ?? ((input) => requestFromFixture(message.endpoint, input));
       const output = await handle(message.input as never);
       send({ type: 'answer', id: message.id, output });
     } catch (error) {
       const refusal =
-        error instanceof FixtureRequestError
-          ? error.refusal
+        error instanceof ClusterError
+          ? toErrorResponse(error)
           : { code: 'FIXTURE', message: String(error), advice: null };
       send({ type: 'refusal', id: message.id, refusal });
     }
@@ -142,6 +153,7 @@ export async function startFixtureServer(
     },
     async close() {
       clearInterval(timer);
+      await jobs.close();
       for (const client of sockets.clients) client.terminate();
       await new Promise((resolve) => http.close(resolve));
     },

@@ -9,7 +9,7 @@ import { createWebSocketLink } from './web-socket-link.ts';
 
 declare global {
   interface Window {
-    readonly highwater?: EngineTransport;
+    readonly highwater?: EngineTransport & { shareFile(fileId: string, file: File): boolean };
   }
 }
 

@@ -8,7 +8,6 @@ import type { ClusterState } from './cluster-state.svelte.ts';
 import type { UnsavedInput } from './unsaved-input.svelte.ts';
 import type { Notices, Notifier } from './notices.svelte.ts';
 import type { DrillProgressTracker } from './drill-feed.svelte.ts';
-import type { MessageGeneratorManager } from './generation.svelte.ts';
 import type { JobTracker } from './job-feed.svelte.ts';
 import type { ProbeProgressTracker } from './probe-feed.svelte.ts';
 import type { ProductionClusterGuard } from './production-cluster-guard.svelte.ts';
@@ -42,7 +41,6 @@ export type ClusterPageState = Omit<AppState, 'notices'> & {
   readonly drills: DrillProgressTracker;
   /** Whether `cluster` is the temporary cluster of an incident, and not the workspace's own. */
   readonly showsIncidentCluster: boolean;
-  readonly generations: MessageGeneratorManager;
   readonly jobs: JobTracker;
   readonly probes: ProbeProgressTracker;
   readonly screen: ClusterUiState;

@@ -11,6 +11,7 @@ export class JobTracker {
   open = $state.raw<readonly JobView[]>([]);
   /** The engine forgets a job once it has been announced, but a dialog may still show it. */
   readonly #announced = new SvelteMap<string, JobView>();
+  readonly #watchers = new Set<(jobs: readonly JobView[]) => void>();
   readonly #link: EngineLink;
   readonly #notices: Notifier;
 
@@ -33,6 +34,26 @@ export class JobTracker {
     return this.running.some((job) => job.kind === 'move' && job.topics.some((each) => each.topic === topic));
   }
 
+  /** Reports each state of a job that was just started. Resolves when it has ended, or when its cluster is left. */
+  watch(jobId: string, receive: (job: JobView) => void): Promise<void> {
+    return new Promise((resolve) => {
+      const check = (jobs: readonly JobView[]): void => {
+        const job = jobs.find(({ id }) => id === jobId) ?? this.#announced.get(jobId);
+        if (job !== undefined) receive(job);
+        if (job?.state === 'running') return;
+        this.#watchers.delete(check);
+        resolve();
+      };
+      this.#watchers.add(check);
+      check(this.open);
+    });
+  }
+
+  continueGenerating(jobId: string): void {
+    const request = withErrorNotices(this.#link.bridge, this.#notices);
+    void request('recordJobs.continueGenerating', { jobId }, 'The job could not be continued');
+  }
+
   stop(jobId: string): void {
     void withErrorNotices(this.#link.bridge, this.#notices)('jobs.stop', { jobId }, 'The job could not be stopped');
   }
@@ -51,7 +72,7 @@ export class JobTracker {
     return () => {
       endPushes();
       endConnection();
-      this.open = [];
+      this.#receive([]);
     };
   }
 
@@ -75,5 +96,6 @@ export class JobTracker {
       this.dismiss(job.id);
     }
     this.open = jobs.filter(({ id }) => !this.#announced.has(id));
+    for (const check of this.#watchers) check(jobs);
   }
 }

@@ -1,4 +1,4 @@
-// Saves text or bytes as a browser download. Nothing is sent over the network.
+// Saves text or bytes as a browser download. Nothing leaves this computer.
 
 export function saveFile(name: string, type: string, text: string): void {
   saveBlob(name, new Blob([text], { type }));
@@ -6,9 +6,14 @@ export function saveFile(name: string, type: string, text: string): void {
 
 export function saveBlob(name: string, blob: Blob): void {
   const url = URL.createObjectURL(blob);
+  startDownload(url, name);
+  URL.revokeObjectURL(url);
+}
+
+/** Without `name`, the server names the file. */
+export function startDownload(url: string, name = ''): void {
   const link = document.createElement('a');
   link.href = url;
   link.download = name;
   link.click();
-  URL.revokeObjectURL(url);
 }

@@ -36,15 +36,17 @@ test('generates messages from a schema and from a template at the requested rate
   await dialog.getByRole('button', { name: 'One hot key' }).click();
   await dialog.getByLabel('Records per second').fill('200');
   await dialog.getByRole('button', { name: 'Start' }).click();
-  const bar = page.getByRole('region', { name: 'Records generated into orders' });
+  const bar = page.getByRole('region', { name: 'Running jobs' });
+  await expect(bar).toContainText('The generator for orders is running');
+  await page.reload();
   // The achieved rate must be within about 10 % of the requested 200/s.
   await expect(bar.getByText(/\b(?:1[89]\d|20\d|21\d)\/s of 200\/s wanted, [\d,]+ written/)).toBeVisible();
   await page.getByRole('button', { name: 'Refresh' }).first().click();
   await expect(page.getByRole('row', { name: /customer-\d+.*"email":"[a-z.]+@example/ }).first()).toBeVisible();
   await expectAccessible(page);
   await bar.getByRole('button', { name: 'Stop' }).click();
-  await expect(bar.getByText(/orders received [\d,]+ generated records/)).toBeVisible();
-  await bar.getByRole('button', { name: 'Dismiss' }).click();
+  const notices = page.getByRole('region', { name: 'Notices' });
+  await expect(notices).toContainText(/The generator for orders has ended\. [\d,]+ records written/);
   await expect(bar).toBeHidden();
 
   await page.goto(`${ui}#/topics/notes`);
@@ -56,5 +58,5 @@ test('generates messages from a schema and from a template at the requested rate
   await notes.getByLabel('Duration in seconds').fill('1');
   await notes.getByLabel('Records per second').fill('50');
   await notes.getByRole('button', { name: 'Start' }).click();
-  await expect(page.getByText('notes received 50 generated records')).toBeVisible();
+  await expect(notices).toContainText('The generator for notes has ended. 50 records written.');
 });

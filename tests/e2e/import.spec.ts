@@ -150,7 +150,7 @@ test('imports gzip and Avro files, rejects unreadable ones, and asks about an un
   await expect(dialog.getByRole('list', { name: 'Notes' })).toHaveText('Not written: owner.');
   await expect(dialog).toContainText('2 records, 1 tombstone');
 
-  await test.step('an import outlives its screen, and continues with the same file after a reload', async () => {
+  await test.step('an import outlives its screen and its page, and warns about added partitions when it continues', async () => {
     const buffer = Buffer.from('line\n'.repeat(5000));
     await choose('slow.txt', buffer);
     await dialog.getByLabel('Records/s').fill('5');
@@ -159,25 +159,23 @@ test('imports gzip and Avro files, rejects unreadable ones, and asks about an un
     await page.getByRole('tab', { name: 'Configs' }).click();
     const running = page.getByRole('region', { name: 'Running jobs' });
     await expect(running).toContainText(/\d\d of 5,000/);
+    await page.reload();
+    await expect(running).toContainText('The import into binary is running');
     await running.getByRole('button', { name: 'Stop job' }).click();
     const unfinished = page.getByRole('region', { name: 'Unfinished jobs' });
     await expect(unfinished).toContainText(/\d+ records written, [\d,]+ left/);
+    await admin.connect();
+    await admin.createPartitions({ topicPartitions: [{ topic: 'binary', count: 2 }] });
     await page.reload();
     await unfinished.getByRole('button', { name: 'Continue…' }).click();
     const question = page.getByRole('dialog');
-    const continueWith = async (contents: Buffer): Promise<void> => {
-      await question
-        .getByLabel('Choose slow.txt again')
-        .setInputFiles({ name: 'slow.txt', mimeType: 'text/plain', buffer: contents });
-      await question.getByRole('button', { name: 'Continue' }).click();
-    };
-    await continueWith(Buffer.from('lane\n'.repeat(5000)));
-    await expect(question).toContainText('the contents differ');
+    await expect(question).toContainText('binary now has 2 partitions instead of 1');
+    await question.getByLabel('Write to the new partitions too').check();
     await question.getByLabel('Records/s').fill('');
-    await continueWith(buffer);
+    await question.getByRole('button', { name: 'Continue' }).click();
     await expect(page.getByRole('region', { name: 'Notices' })).toContainText('5,000 records written');
-    await admin.connect();
-    expect(await admin.fetchTopicOffsets('binary')).toMatchObject([{ high: '5003' }]);
+    const offsets = await admin.fetchTopicOffsets('binary');
+    expect(offsets.reduce((sum, { high }) => sum + Number(high), 0)).toBe(5003);
     await admin.disconnect();
   });
 });

@@ -10,7 +10,9 @@ import type { EngineTransport } from '../../main/contract/contract.ts';
 import { SchemaIdTranslator } from '../../main/records/schema-id-translator.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
-import { sendMessages } from '../../renderer/features/messages/send-messages.ts';
+import { createClusterWithJobs } from '../../renderer/dev/fixture-jobs.ts';
+import { openRecordJobs } from '../support/record-jobs.ts';
+import { tmpdir } from 'node:os';
 import { longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import type { RecordSelection } from '../../main/contract/record-job-views.ts';
@@ -148,7 +150,17 @@ test('Send to masks a key that repeats a masked field, even in a tombstone that 
   const records = keysAndValues.map((each) => ({ ...each, partition: 0, headers: [], timestamp: null }));
   await source('messages.produceMany', { topic: 'sent', compression: 'none', acks: -1, records });
   const switches = { samePartition: true, sameTimestamp: false, origin: false, registersSchemas: false };
-  const ends = { topic: 'sent', previewed: {}, target: 'sent', previewedTarget: {}, workspace: null };
+  const ends = {
+    topic: 'sent',
+    previewed: {},
+    target: 'sent',
+    previewedTarget: {},
+    workspace: { id: 'other', name: 'Other' },
+  };
+  const jobs = openRecordJobs(createClusterWithJobs(readOnlySource), {
+    directory: tmpdir(),
+    other: createClusterWithJobs(target),
+  });
   const options = {
     ...ends,
     ...switches,
@@ -159,8 +171,7 @@ test('Send to masks a key that repeats a masked field, even in a tombstone that 
   for (const offsets of [[0], [1, 2]]) {
     const selection: RecordSelection = offsets.map((offset) => [0, offset, 0]);
     const start = { plan: { ...options, selection, masking: { rules: masking.rules } }, total: offsets.length };
-    const context = { request: readOnlySource, onChange: () => undefined };
-    const { account } = await sendMessages(context, start, { otherCluster: target, secret: masking.secret });
+    const { account } = await jobs.run({ ...start, secret: masking.secret });
     expect(account.written).toBe(offsets.length);
   }
   const [record, , tombstone] = await read(target, 'sent');

@@ -2,32 +2,24 @@
 // job's account states, and every record once the job is continued. The trials of one test run side by side, each with
 // its own proxy and records, so that they share one restart of the broker.
 
-import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Kafka, Producer } from 'kafkajs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { connectInProcess } from '../../app/cli/in-process.ts';
 import type { RecordWriteResult } from '../../app/cli/records/record-writer.ts';
 import { resolveTargetConnection } from '../../app/cli/target/select-target.ts';
-import type { EngineTransport } from '../../main/contract/contract.ts';
-import type { RecordSelection } from '../../main/contract/record-job-views.ts';
+import type { EngineTransport, InputOf } from '../../main/contract/contract.ts';
+import type { PlanOf, RecordSelection } from '../../main/contract/record-job-views.ts';
 import { countIndexes } from '../../main/contract/write-account.ts';
 import { ExternalCluster } from '../../main/host/external-cluster.ts';
-import { toErrorResponse } from '../../main/contract/host.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { readBatches } from '../../main/serde/import/import-job.ts';
-import { inspectFile } from '../../main/serde/import/read-file.ts';
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
-import { RequestRefused } from '../../renderer/engine/engine-link.ts';
-import type { JobContext } from '../../renderer/features/messages/jobs/record-job.ts';
-import { planRangeExport, runExport } from '../../renderer/features/messages/jobs/run-export.ts';
-import { runImport } from '../../renderer/features/messages/jobs/run-import.ts';
-import { runSendBack } from '../../renderer/features/messages/jobs/run-send-back.ts';
-import { sendMessages } from '../../renderer/features/messages/send-messages.ts';
 import { createTemporaryDirectory, longTimeouts, TestCluster } from '../support/cluster.ts';
 import { InterruptingProxy, type ProxiedRequest } from '../support/interrupting-proxy.ts';
 import { createKafkaJsClient, createTopic, readAllRecords } from '../support/kafkajs.ts';
+import { openRecordJobs } from '../support/record-jobs.ts';
 import { createCommandRunner } from '../support/terminal-commands.ts';
 import { metadataApi } from '../../main/wire/protocol/messages/metadata.ts';
 
@@ -67,7 +59,6 @@ class Trial {
     value: `${this.name} ${at}`,
   }));
   readonly lines = this.records.map((record) => `${JSON.stringify(record)}\n`).join('');
-  readonly files: Blob[] = [];
   readonly proxy: InterruptingProxy;
   selection: RecordSelection = [];
   produced: RecordWriteResult | null = null;
@@ -92,9 +83,7 @@ class Trial {
 
   readonly request: EngineTransport['request'] = async (endpoint, input) => {
     if (this.isKilled || this.#app === null) throw new Error('the app is not running');
-    return connectInProcess(this.#app.api())
-      .request(endpoint, input)
-      .catch((error: unknown) => Promise.reject(new RequestRefused(toErrorResponse(error))));
+    return connectInProcess(this.#app.api()).request(endpoint, input);
   };
 
   async launch(): Promise<void> {
@@ -140,14 +129,31 @@ class Trial {
     return { written, unknown, isDone: stoppedBy === null };
   }
 
+  readExport(): string {
+    const names = readdirSync(this.#path).filter((name) => /\.(txt|csv)$/.test(name));
+    return names
+      .toSorted()
+      .map((name) => readFileSync(join(this.#path, name), 'utf8'))
+      .join('');
+  }
+
+  openJobs(deliveryTimeoutMs = patientMs) {
+    if (this.#app === null) throw new Error('the app is not running');
+    return openRecordJobs(this.#app.api(), { directory: this.#path, deliveryTimeoutMs });
+  }
+
   /** Starts the job, or continues it if it has a record. */
   async run(name: JobName, deliveryTimeoutMs: number): Promise<void> {
-    const context = { request: this.request, onChange: () => undefined, deliveryTimeoutMs };
-    await jobs[name](this, context, (await this.findJob())?.id);
+    if (name === 'produce') return produce(this, deliveryTimeoutMs);
+    const app = this.openJobs(deliveryTimeoutMs);
+    const jobId = (await this.findJob())?.id;
+    const fileId = name === 'import' ? await app.upload(this.lines) : undefined;
+    const ended =
+      jobId === undefined ? app.run({ ...jobs[name](this), total, fileId }) : app.continue({ jobId, fileId });
+    await ended.finally(() => Promise.all([app.service.close(), app.files.close()]));
   }
 }
 
-type Job = (trial: Trial, context: Required<JobContext>, id: string | undefined) => Promise<unknown>;
 const source = { topic: 'source', previewed: {} };
 const switches = {
   samePartition: false,
@@ -167,21 +173,34 @@ const copy = {
   masking: null,
 } as const;
 const query = { isolation: 'read_uncommitted', text: '', expression: '', control: false } as const;
-const exported = {
+const otherWorkspace = { id: 'other', name: 'Other' };
+const exported: PlanOf<'export'> = {
   ...source,
   action: 'export',
   format: 'raw',
   hasDecodedColumns: false,
   query,
   savedFiles: 0,
-} as const;
+  selection: null,
+  ranges: [],
+  unanswered: [],
+};
 
 type JobName = 'import' | 'produce' | 'Send to' | 'Send to another cluster' | 'Send back' | 'export';
-const jobs: Record<JobName, Job> = {
-  async import({ lines }, context, id) {
-    const file = { blob: new Blob([lines]), fileName: null };
-    const view = await inspectFile(file, {});
-    const plan = {
+
+async function produce(trial: Trial, deliveryTimeoutMs: number): Promise<void> {
+  const resume = trial.produced?.resumeFile ? ['--resume', trial.produced.resumeFile] : [];
+  const run = createCommandRunner('--bootstrap', trial.proxy.bootstrap, ...resume);
+  const { stdout } = await run(`produce target --json --delivery-timeout ${deliveryTimeoutMs / 1000}`, {
+    stdin: trial.lines,
+  });
+  trial.produced = JSON.parse(stdout || 'null') as RecordWriteResult | null;
+}
+
+const jobs: Record<Exclude<JobName, 'produce'>, (trial: Trial) => Omit<InputOf<'recordJobs.start'>, 'total'>> = {
+  // This rate splits the records into two requests.
+  import: () => ({
+    plan: {
       action: 'import',
       topic: 'target',
       previewed: {},
@@ -189,42 +208,17 @@ const jobs: Record<JobName, Job> = {
       fingerprint: '',
       choices: {},
       partitioner: 'murmur2',
-      rate: 0,
-    } as const;
-    return runImport(
-      context,
-      { id, plan, total },
-      {
-        fingerprint: '',
-        readBatches: (options) =>
-          readBatches(file, view, { ...options, limits: { records: total / 2, bytes: Infinity } }),
-        availablePartitions: [],
-        checksSchemas: true,
-      },
-    );
-  },
-  async produce(trial, { deliveryTimeoutMs }) {
-    const resume = trial.produced?.resumeFile ? ['--resume', trial.produced.resumeFile] : [];
-    const run = createCommandRunner('--bootstrap', trial.proxy.bootstrap, ...resume);
-    const { stdout } = await run(`produce target --json --delivery-timeout ${deliveryTimeoutMs / 1000}`, {
-      stdin: trial.lines,
-    });
-    trial.produced = JSON.parse(stdout || 'null') as RecordWriteResult | null;
-  },
-  'Send to': ({ selection }, context, id) =>
-    sendMessages(context, { id, plan: { ...copy, selection }, total }, { otherCluster: null, secret: '' }),
-  'Send to another cluster': ({ selection, request }, context, id) =>
-    sendMessages(context, { id, plan: { ...copy, selection }, total }, { otherCluster: request, secret: '' }),
-  'Send back': ({ selection }, context, id) =>
-    runSendBack(context, {
-      id,
-      total,
-      plan: { ...source, action: 'send-back', selection, targets: ['target'], removesHeaders: true, acceptedRisks: [] },
-    }),
-  async export(trial, context, id) {
-    const from = trial.selection[0]?.[1] ?? 0;
-    const start = await planRangeExport(context, exported, { partitions: null, from, until: from + total });
-    return runExport(context, { ...start, id }, { save: (_, blob) => void (trial.isKilled || trial.files.push(blob)) });
+      rate: 15,
+    },
+  }),
+  'Send to': ({ selection }) => ({ plan: { ...copy, selection } }),
+  'Send to another cluster': ({ selection }) => ({ plan: { ...copy, selection, workspace: otherWorkspace } }),
+  'Send back': ({ selection }) => ({
+    plan: { ...source, action: 'send-back', selection, targets: ['target'], removesHeaders: true, acceptedRisks: [] },
+  }),
+  export({ selection }) {
+    const from = selection[0]?.[1] ?? 0;
+    return { plan: exported, wanted: { partitions: null, from, until: from + total } };
   },
 };
 
@@ -245,8 +239,7 @@ function refuse(request: ProxiedRequest): Buffer | 'drop' {
 
 /** Returns the values that each trial has written or saved, in their stored order. */
 async function witness(name: JobName, trials: readonly Trial[]): Promise<string[][]> {
-  if (name === 'export')
-    return Promise.all(trials.map(async ({ files }) => (await new Blob(files).text()).split('\n').slice(0, -1)));
+  if (name === 'export') return trials.map((trial) => trial.readExport().split('\n').slice(0, -1));
   const values = (await readAllRecords(kafka, 'target')).map(({ value }) => value);
   return trials.map((trial) => values.filter((value) => value.startsWith(`${trial.name} `)));
 }
@@ -303,7 +296,7 @@ async function interrupt(
   }
 }
 
-describe.each(Object.keys(jobs) as JobName[])('%s', (name) => {
+describe.each(['produce', ...Object.keys(jobs)] as JobName[])('%s', (name) => {
   let requestCount = 0;
   beforeAll(async () => {
     const trial = await Trial.start();
@@ -398,26 +391,18 @@ test('copies leave out aborted records, exports mark them, and imports honor the
   await transactional.disconnect();
   await expect.poll(async () => (await command('consume mixed')).stdout).toBe('commit\n');
   const trial = await Trial.start();
-  const context = { request: trial.request, onChange: () => undefined };
+  const app = trial.openJobs();
   const selection: RecordSelection = [
     [0, 0, 0],
     [0, 2, 0],
   ];
-  for (const otherCluster of [null, trial.request])
-    await sendMessages(
-      context,
-      { plan: { ...copy, topic: 'mixed', target: 'copies', selection }, total: 2 },
-      { otherCluster, secret: '' },
-    );
-  const start = await planRangeExport(
-    context,
-    { ...exported, topic: 'mixed', format: 'csv' },
-    { partitions: null, from: 0, until: Infinity },
-  );
-  await runExport(context, start, { save: (_, blob) => void trial.files.push(blob) });
+  for (const workspace of [null, otherWorkspace])
+    await app.run({ plan: { ...copy, topic: 'mixed', target: 'copies', selection, workspace }, total: 2 });
+  const wanted = { partitions: null, from: 0, until: null };
+  await app.run({ plan: { ...exported, topic: 'mixed', format: 'csv' }, total: 0, wanted });
   await close(trial);
   const json = (await command('consume mixed --uncommitted --json')).stdout;
-  for (const stdin of [json, await new Blob(trial.files).text()])
+  for (const stdin of [json, trial.readExport()])
     expect(await command('produce copies', { stdin })).toMatchObject({
       code: 0,
       stderr: expect.stringContaining('are skipped'),

@@ -20,9 +20,10 @@ import { loadCompressionCodec } from '../../main/wire/records/compression/compre
 import { MessageFeed } from '../../renderer/features/messages/message-feed.svelte.ts';
 import { ResponseCache } from '../../renderer/state/response-cache.ts';
 import type { MessageFeedQuery } from '../../renderer/features/messages/feed-query.ts';
-import { planRangeExport, runExport } from '../../renderer/features/messages/jobs/run-export.ts';
-import type { ExportProgress } from '../../renderer/features/messages/jobs/export-file.ts';
-import { createFixtureJobHandlers } from '../../renderer/dev/fixture-jobs.ts';
+import { createClusterWithJobs } from '../../renderer/dev/fixture-jobs.ts';
+import { openRecordJobs } from '../support/record-jobs.ts';
+import { createTemporaryDirectory } from '../support/cluster.ts';
+import { readFileSync } from 'node:fs';
 import { assertDefined } from '../../main/core/assert.ts';
 
 const identity = <Value>(value: Value): Value => value;
@@ -105,25 +106,20 @@ export async function startMessageSearchHarness() {
     return { feed, query };
   }
 
-  // A job's lease runs on the real clock, so its requests must not advance the simulated one.
-  const jobs = connectInProcess({
-    handlers: createFixtureJobHandlers(() => undefined) as unknown as EndpointHandlers,
-    subscribe: () => () => undefined,
-  });
-  const requestForJob: EngineTransport['request'] = (endpoint, input) =>
-    (endpoint.startsWith('recordJobs.') ? jobs.request : request)(endpoint, input);
-
   /** Runs the same search through the Messages screen, an export and the MCP tool. */
   async function search(topic: string, expression: string, timeZone = 'UTC') {
     const { feed, query } = await page(topic, expression, { timeZone });
-    const context = { request: requestForJob, onChange: () => undefined };
-    const file = { format: 'json', hasDecodedColumns: true, savedFiles: 0 } as const;
-    const options = { ...file, action: 'export', topic, previewed: {}, query } as const;
-    const start = await planRangeExport(context, options, { partitions: null, from: 0, until: Infinity });
-    const [files, steps]: [Blob[], ExportProgress[]] = [[], []];
-    await runExport(context, start, { save: (_, blob) => files.push(blob), onProgress: (step) => steps.push(step) });
-    const exported = assertDefined(steps.at(-1), 'the progress of the export');
-    const lines = JSON.parse(await new Blob(files).text()) as readonly ExportedLine[];
+    const directory = createTemporaryDirectory();
+    const jobs = openRecordJobs(createClusterWithJobs(request), { directory: directory.path });
+    const file = { format: 'json', hasDecodedColumns: true, savedFiles: 0, selection: null } as const;
+    const { id, paths = [] } = await jobs.run({
+      plan: { ...file, action: 'export', topic, previewed: {}, query, ranges: [], unanswered: [] },
+      total: 0,
+      wanted: { partitions: null, from: 0, until: null },
+    });
+    const exported = assertDefined(jobs.service.detailsOf(id).exported, 'the progress of the export');
+    const lines = paths.flatMap((path) => JSON.parse(readFileSync(path, 'utf8')) as readonly ExportedLine[]);
+    directory.remove();
     const mcp = await readMessages(request, { topic, count: 100, expression, timeZone });
     return { feed, exported, lines, mcp };
   }

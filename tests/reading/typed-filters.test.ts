@@ -66,6 +66,6 @@ test('a field column shows the proto3 default for an omitted field, unless the f
 test('the UI, the export and MCP all name a path that no record has', async () => {
   const { feed, exported, mcp } = await readers.search('calls', 'value.legs.hops == 2 or value.legz.hops == 2');
   const warning = 'No record read so far has value.legz.hops.';
-  expect([feed.warnings, exported.warnings].map(formatReadWarnings)).toEqual([warning, warning]);
+  expect([formatReadWarnings(feed.warnings), exported.warning]).toEqual([warning, warning]);
   expect(mcp).toMatchObject({ matched: 1, missingPaths: warning });
 });

@@ -9,7 +9,7 @@ import { ClusterError } from '../cluster-error.ts';
 import { type DeliveryOptions, writeInProgressCode } from '../../contract/delivery.ts';
 
 const pollMs = 1000;
-/** A write whose caller has not polled for this long is no longer retried, because its page was probably closed. */
+/** A write whose caller has not polled for this long is no longer retried, because that process has probably ended. */
 const abandonedAfterMs = 10_000;
 const uncollectedResultsMax = 64;
 /** The defaults of Java's `retry.backoff.ms` and `retry.backoff.max.ms`. */

@@ -1,5 +1,5 @@
-// Produces generated test messages to a topic. The UI or CLI sends repeated requests, each for a given number of
-// messages, so generation stops when that client exits.
+// Produces generated test messages to a topic. A job or the CLI sends repeated requests, each for a given number of
+// messages, so generation stops when they end.
 
 import type { InputOf } from '../../contract/contract.ts';
 import type { MessageEndpointOutputs } from '../../contract/endpoints/messages.ts';

@@ -36,7 +36,7 @@ export async function checkTopicAccess(
     throw new ClusterError('TOPIC_AUTHORIZATION_FAILED', message, 'add an ACL that allows it, or use another login');
   }
   if (found.errorCode !== ErrorCode.NONE) throw clusterErrorFromCode(found.errorCode, `${topic} is not available`);
-  return { topic, topicId: found.topicId };
+  return { topic, topicId: found.topicId, partitionCount: found.partitions.length };
 }
 
 /** Samples the newest keys of a few partitions. Throws ClusterError if it finds none and a partition was unreadable. */

@@ -1,5 +1,6 @@
 // Serves the endpoints that preview, start, continue and undo a job that moves replicas or applies a fix.
 
+import type { RunningJob } from '../../contract/job-views.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import type { MoveJobEndpointOutputs } from '../../contract/endpoints/moves.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
@@ -16,7 +17,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { onAbort } from '../operations/job-runner.ts';
-import type { RunningJob, SavedJobs } from '../operations/saved-jobs.ts';
+import type { SavedJobs } from '../operations/saved-jobs.ts';
 import { findMissingPermissions } from './move-permissions.ts';
 import { completeReading, readMovedTopics } from './move-reading.ts';
 import { applyThrottle, MoveRun } from './move-run.ts';

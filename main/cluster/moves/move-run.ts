@@ -2,6 +2,7 @@
 // sends what the current phase still lacks. A request is repeated after a review, so a lost response, a failed poll and
 // a continuation after a relaunch all take the same path.
 
+import type { RunningJob } from '../../contract/job-views.ts';
 import { toErrorResponse, type EndpointHandlers } from '../../contract/host.ts';
 import {
   isCopying,
@@ -20,7 +21,6 @@ import { NetworkError, type Clock } from '../../runtime/runtime.ts';
 import { ErrorCode, isRetriable } from '../../wire/protocol/errors.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
-import type { RunningJob } from '../operations/saved-jobs.ts';
 import { BacklogTrend, measureBacklog } from './move-backlog.ts';
 import { completeReading, readMovedTopics, type TopicsAndMetadata } from './move-reading.ts';
 

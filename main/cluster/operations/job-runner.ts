@@ -18,6 +18,7 @@ const jobKinds = {
   measurement: ['changes', 'MEASUREMENT_RUNNING', 'a measurement of producer presets is running'],
   move: ['moves', 'MOVE_RUNNING', 'replicas are being moved'],
   records: ['apart', 'RECORD_JOB_RUNNING', 'records are being imported, copied or exported'],
+  generation: ['apart', 'RECORD_JOB_RUNNING', 'records are being generated'],
   probe: ['apart', 'PROBE_RUNNING', 'a probe is running'],
   rehearsal: ['apart', 'REHEARSAL_RUNNING', 'a rehearsal is already running'],
   watch: ['apart', 'WATCH_RUNNING', 'a watch is already running'],
@@ -28,7 +29,7 @@ export type JobKind = keyof typeof jobKinds | OperationKind;
 type Job = { readonly kind: JobKind; readonly use: ClusterUse; stop(): Promise<unknown> };
 
 /** Most screens show one job of their kind. These kinds appear in a list, so several can run at once. */
-const listedKinds: ReadonlySet<JobKind> = new Set(['clone', 'move', 'records']);
+const listedKinds: ReadonlySet<JobKind> = new Set(['clone', 'generation', 'move', 'records']);
 
 function ruleOf(kind: JobKind): JobRule {
   if (!isOperationKind(kind)) return jobKinds[kind];

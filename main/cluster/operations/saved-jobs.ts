@@ -3,28 +3,14 @@
 import type { ErrorResponse } from '../../contract/contract.ts';
 import type { JobEndpointOutputs } from '../../contract/endpoints/jobs.ts';
 import { toErrorResponse, type EndpointHandlers } from '../../contract/host.ts';
-import type { JobDetails, JobOf, JobView } from '../../contract/job-views.ts';
+import type { JobDetails, JobKeeper, JobOf, JobView, JobWork, RunningJob } from '../../contract/job-views.ts';
 import { DiskError, type Runtime } from '../../runtime/runtime.ts';
 import { ClusterError, DifferentClusterError } from '../cluster-error.ts';
 import { onAbort, type JobRunner } from './job-runner.ts';
 
 type Kind = JobView['kind'];
-type Change<K extends Kind> = Partial<JobDetails<K>> & { readonly problem?: ErrorResponse | null };
 
 export type JobStore = { read(): readonly JobView[]; write(jobs: readonly JobView[]): void };
-
-export type RunningJob<K extends Kind> = {
-  readonly record: JobOf<K>;
-  /** Aborted when the user stops the job or its cluster closes. The work must then throw soon. */
-  readonly signal: AbortSignal;
-  /** Writes the change to disk, or throws and leaves the record as it was. Call it before each change of the cluster. */
-  save(change: Change<K>): void;
-  /** Shows the change at once, but leaves it to the next write. The saved record must remain true without it. */
-  report(change: Change<K>): void;
-};
-
-/** The job is done if its work resolves, and stopped if it rejects. */
-type Work<K extends Kind> = (job: RunningJob<K>) => Promise<void>;
 
 type SavedJobsOptions = {
   readonly runtime: Pick<Runtime, 'random'>;
@@ -48,7 +34,7 @@ export function readEarlierJobs(store: JobStore | null): readonly JobView[] {
   );
 }
 
-export class SavedJobs {
+export class SavedJobs implements JobKeeper {
   readonly #options: SavedJobsOptions;
   readonly #stops = new Map<string, () => Promise<void>>();
   #jobs: readonly JobView[] | null = null;
@@ -60,15 +46,18 @@ export class SavedJobs {
   handlers(): Pick<EndpointHandlers, keyof JobEndpointOutputs> {
     return {
       'jobs.list': () => this.list(),
-      'jobs.stop': async ({ jobId }) => {
-        await this.#stops.get(jobId)?.();
-        return null;
-      },
+      'jobs.stop': ({ jobId }) => this.stop(jobId),
       'jobs.dismiss': ({ jobId }) => {
         this.#save(this.list().filter(({ id, state }) => id !== jobId || state === 'running'));
         return null;
       },
     };
+  }
+
+  /** Resolves when the job has ended. */
+  async stop(jobId: string): Promise<null> {
+    await this.#stops.get(jobId)?.();
+    return null;
   }
 
   /** The file is read on first use, so that a damaged one does not keep the cluster from opening. */
@@ -88,7 +77,7 @@ export class SavedJobs {
   }
 
   /** Saves the record and starts the work. `jobId` names a stopped job to continue. Returns the job's id. */
-  start<K extends Kind>(kind: K, details: JobDetails<K>, work: Work<K>, jobId?: string): string {
+  start<K extends Kind>(kind: K, details: JobDetails<K>, work: JobWork<K>, jobId?: string): string {
     const { runner, runtime, clusterId } = this.#options;
     if (jobId !== undefined) this.requireStopped(kind, jobId);
     runner.requireFree(kind);
@@ -96,11 +85,10 @@ export class SavedJobs {
     const record = { ...details, kind, id, clusterId: clusterId(), state: 'running', problem: null } as JobOf<K>;
     this.#save([...this.list().filter((each) => each.id !== id), record]);
     const controller = new AbortController();
-    const job = this.#open<K>(id, controller.signal);
     const ended = runner
       .run(kind, (signal) => {
         onAbort(signal, () => controller.abort(interruption));
-        return work(job);
+        return work(this.#open<K>(id, controller.signal, signal));
       })
       .then(
         () => this.#end(id, 'done', null),
@@ -116,13 +104,14 @@ export class SavedJobs {
     return id;
   }
 
-  #open<K extends Kind>(id: string, signal: AbortSignal): RunningJob<K> {
+  #open<K extends Kind>(id: string, signal: AbortSignal, closing: AbortSignal): RunningJob<K> {
     const find = () => this.list().find((each) => each.id === id) as JobOf<K>;
     return {
       get record() {
         return find();
       },
       signal,
+      closing,
       save: (change) => this.#save(this.#withChange(id, change)),
       report: (change) => this.#show(this.#withChange(id, change)),
     };

@@ -482,7 +482,8 @@ export type PlannedReturn = PartitionOffset & {
 };
 
 export type MessageEndpointOutputs = {
-  'messages.checkAccess': { readonly topic: string; readonly topicId: string };
+  /** Engines up to 0.9.0 do not report `partitionCount`. */
+  'messages.checkAccess': { readonly topic: string; readonly topicId: string; readonly partitionCount?: number };
   'messages.keyPlacement': KeyPlacement & { readonly topic: string; readonly partitionCount: number };
   'messages.awaitWrite': DeliveryResult;
   'messages.positions': {

@@ -23,6 +23,8 @@ import { testRegistryConnection } from '../../registry/client/test-registry.ts';
 import { convertKeyStoreToPem } from '../../cluster/external/key-store-file.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { DiskError, type Runtime, type Timer } from '../../runtime/runtime.ts';
+import { JobFiles } from '../../jobs/files/job-files.ts';
+import { createRecordJobHandlers, type RecordJobHandlers } from '../../jobs/record-job-handlers.ts';
 import { CloneJobManager } from './clone-job-manager.ts';
 import { ConnectSettingsStore } from './connect-settings.ts';
 import { noSecrets, resolveConnectionSecrets } from './connection-secrets.ts';
@@ -88,6 +90,8 @@ const runningPreferenceName = (id: string): string => `running:${id}`;
 export class WorkspaceManager implements AppApi {
   readonly handlers: AppHandlers;
   readonly homeId: string;
+  readonly files: JobFiles;
+  readonly #recordJobs: RecordJobHandlers;
   readonly #options: WorkspaceManagerOptions;
   readonly #store: WorkspaceStore;
   readonly #registries: SharedSchemaRegistrySettings;
@@ -128,6 +132,8 @@ export class WorkspaceManager implements AppApi {
       jobsOf: (id) => this.#lifecycles.get(id)?.cluster?.jobs,
       onChange: () => this.#schedulePublish(),
     });
+    this.files = new JobFiles(runtime, root);
+    this.#recordJobs = createRecordJobHandlers({ app: this, files: this.files, clock: runtime.clock });
     this.handlers = this.#handlers();
     if (home.cluster !== null) this.#workspace(this.homeId).attach(home.cluster, 'stopped');
     this.#tick();
@@ -231,6 +237,7 @@ export class WorkspaceManager implements AppApi {
     const clusters = hosted.map(({ cluster }) => cluster);
     const parts = [this.#clones, ...hosted];
     const ended = await Promise.allSettled([this.#jobs.stop(), ...parts.map((part) => part.close())]);
+    await this.#recordJobs.close();
     if (this.#options.isRootEphemeral) this.#options.runtime.disk.removeTree(this.#options.root);
     // Throw only after all workspaces have stopped, because the caller exits the process on an error.
     const failed = ended.find((each) => each.status === 'rejected');
@@ -290,6 +297,7 @@ export class WorkspaceManager implements AppApi {
     };
     return {
       ...this.#clones.handlers(),
+      ...this.#recordJobs.handlers,
       'workspaces.list': () => this.list(),
       'workspaces.create': async (file) => {
         const settings = restoreSecretValues(file.settings, null);

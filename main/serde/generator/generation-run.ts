@@ -1,7 +1,6 @@
 // Produces generated messages at a target rate, one batch at a time. All I/O is injected.
 //
-// A browser throttles the timers of a hidden tab, so this loop cannot control the rate by sleeping. The backend
-// controls it instead, by delaying its response to each batch until `atLeastMs` has passed.
+// The engine controls the rate by delaying its response to each batch until `atLeastMs` has passed.
 
 export type GeneratedMessageBatch = {
   /** The sequence number of the first message in the batch. */

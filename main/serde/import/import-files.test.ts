@@ -316,7 +316,7 @@ test('assigns keyless records to partitions round-robin across batches, and resu
     limits,
     availablePartitions: [0, 1, 2],
   })) {
-    const partitions = unpackRecords(Buffer.from(records, 'base64')).map(({ partition }) => partition);
+    const partitions = unpackRecords(Buffer.from(records)).map(({ partition }) => partition);
     portions.push([partitions, [...indexes], [...lines]]);
   }
   expect(portions).toEqual([

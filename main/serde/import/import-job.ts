@@ -1,7 +1,7 @@
 // Two passes over an import file. The first counts records and finds invalid rows, and the second yields batches to
 // produce. Memory use is bounded, because only counts, the first rows and the first errors are kept.
 
-import { encodeBase64, encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
+import { encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
 import { findSchemaHeader, type RecordPart, findSchemaIdOrGuid } from '../decoders/schema-reference.ts';
 import { RecordPacker } from '../records/packed-records.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
@@ -20,7 +20,7 @@ import {
 } from './read-file.ts';
 import { readSourcePlacement } from './exported-rows.ts';
 import { type KeyPlacement, measureKeyPlacement, type PlacedKey } from '../records/key-placement.ts';
-import { crc32 } from '../../core/crc32.ts';
+import { createRecordEncoder } from './record-encoding.ts';
 
 /** A record in the import dialog's preview table. */
 export type PreviewRecord = {
@@ -42,6 +42,8 @@ export type ImportScanStatistics = {
   /** The partitions that the first keys had in the exported topic. */
   readonly sourceKeys: KeyPlacement;
   readonly tombstones: number;
+  /** The number of records whose key or value is encoded with a schema of the topic. */
+  readonly encoded: number;
   /**
    * Whether any key, and whether any value, lacks a schema id. Covers the valid records read so far, and ignores null
    * keys and values.
@@ -64,7 +66,7 @@ export type ImportScanResult = ImportScanStatistics & {
   readonly shown: readonly PreviewRecord[];
 };
 
-const previewRowsMax = 200;
+export const previewRowsMax = 200;
 const previewProblemsMax = 500;
 const previewCharactersMax = 300;
 
@@ -115,7 +117,8 @@ async function* scanWithLikelyEncoding<Result>(
 async function* scanRows(source: ImportSource, inspected: InspectedFile): AsyncGenerator<ImportScanResult> {
   let view = inspected;
   let shown: readonly PreviewRecord[] = [];
-  let [records, leftOut, tombstones, uncommitted] = [0, 0, 0, 0];
+  let [records, leftOut, tombstones, uncommitted, encoded] = [0, 0, 0, 0, 0];
+  const encode = createRecordEncoder(view.encodeWith ?? {}, view);
   const placedKeys: PlacedKey[] = [];
   let sourceKeys = measureKeyPlacement(placedKeys, null);
   let oldestTimestamp: number | null = null;
@@ -128,8 +131,9 @@ async function* scanRows(source: ImportSource, inspected: InspectedFile): AsyncG
       const isFirst = records + leftOut < previewRowsMax;
       // After the preview rows, keys are encoded only to find out whether any key lacks a schema id. Once such a key is
       // found, `unframed.key` makes `rowToRecord` skip encoding keys. The same applies to values.
-      const record = isFirst ? rowToRecord(row, view) : rowToRecord(row, view, unframed);
-      collector.add(row, record);
+      const plain = isFirst || view.encodeWith ? rowToRecord(row, view) : rowToRecord(row, view, unframed);
+      collector.add(row, plain);
+      const record = encode(plain, row);
       if (isFirst && view.form.kind === 'table') firstRows.push(row);
       if (record.problem !== null) {
         leftOut += 1;
@@ -140,7 +144,8 @@ async function* scanRows(source: ImportSource, inspected: InspectedFile): AsyncG
         }
         continue;
       }
-      if (isFirst) newPreviewRecords.push(toPreviewRecord(record, records + leftOut));
+      if (isFirst) newPreviewRecords.push(toPreviewRecord(plain, records + leftOut));
+      if (record !== plain) encoded += 1;
       const placed = isFirst ? readSourcePlacement(row, record, view) : null;
       if (placed !== null) placedKeys.push(placed);
       records += 1;
@@ -173,6 +178,7 @@ async function* scanRows(source: ImportSource, inspected: InspectedFile): AsyncG
       uncommitted,
       sourceKeys,
       tombstones,
+      encoded,
       unframed: { ...unframed },
       oldestTimestamp,
       readBytes,
@@ -203,11 +209,8 @@ export function previewText(bytes: Uint8Array | null): string | null {
 
 /** A batch of records to produce, with each record's row index and line number in the file. */
 export type ImportBatch = {
-  /**
-   * The records in the format of main/serde/records/packed-records.ts, as Base64. One string is far cheaper for the
-   * page to receive than thousands of objects.
-   */
-  readonly records: string;
+  /** The records in the format of main/serde/records/packed-records.ts. */
+  readonly records: Uint8Array;
   readonly indexes: Float64Array;
   readonly lines: Float64Array;
   /**
@@ -219,7 +222,7 @@ export type ImportBatch = {
 
 export type BatchLimits = { readonly records: number; readonly bytes: number };
 
-export type ImportBatchOptions = {
+type ImportBatchOptions = {
   /** Index of the first row to send. It is greater than 0 when a stopped import resumes. */
   readonly begin: number;
   /** The indexes of the rows before `begin` that must be sent again. */
@@ -230,13 +233,15 @@ export type ImportBatchOptions = {
    * that a whole batch does not go to a single one.
    */
   readonly availablePartitions: readonly number[];
+  /** Awaited before each chunk of rows. It can throw to end the reading. */
+  readonly betweenChunks?: () => Promise<void>;
 };
 
 /** Yields batches of the valid records in file order, starting at the row `begin`. */
 export async function* readBatches(
   source: ImportSource,
   view: InspectedFile,
-  { begin, repeated, limits, availablePartitions }: ImportBatchOptions,
+  { begin, repeated, limits, availablePartitions, betweenChunks }: ImportBatchOptions,
 ): AsyncGenerator<ImportBatch> {
   const packer = new RecordPacker();
   const indexes = new Float64Array(limits.records);
@@ -244,17 +249,20 @@ export async function* readBatches(
   const framed = new Map<number, DecodedRecordJson>();
   const takeBatch = (): ImportBatch => {
     const { count } = packer;
-    const records = encodeBase64(packer.take());
+    const records = new Uint8Array(packer.take());
     const batch = { records, indexes: indexes.slice(0, count), lines: lines.slice(0, count), framed: new Map(framed) };
     framed.clear();
     return batch;
   };
   let [index, keyless] = [-1, 0];
+  const encode = createRecordEncoder(view.encodeWith ?? {}, view);
   for await (const { rows } of readRows(source, view)) {
+    await betweenChunks?.();
     for (const row of rows) {
       index += 1;
       if (index < begin && repeated?.has(index) !== true) continue;
-      const record = rowToRecord(row, view);
+      const plain = rowToRecord(row, view);
+      const record = encode(plain, row);
       if (record.problem !== null) continue;
       const bytes = (record.key?.length ?? 0) + (record.value?.length ?? 0);
       const isFull = packer.count >= limits.records || packer.sizeInBytes + bytes > limits.bytes;
@@ -262,21 +270,11 @@ export async function* readBatches(
       const isFree = record.key === null && record.partition === null;
       indexes[packer.count] = index;
       lines[packer.count] = record.line;
-      if (isFramed(record, 'key') || isFramed(record, 'value')) framed.set(packer.count, extractDecodedJson(row, view));
+      if (isFramed(plain, 'key') || isFramed(plain, 'value')) framed.set(packer.count, extractDecodedJson(row, view));
       packer.add(
         isFree ? { ...record, partition: availablePartitions[keyless++ % availablePartitions.length] ?? null } : record,
       );
     }
   }
   if (packer.count > 0) yield takeBatch();
-}
-
-const fingerprintPieceBytes = 4 * 1024 * 1024;
-
-/** Returns the size and the checksum of a whole file, with which a stopped import recognizes it. */
-export async function fingerprintFile({ blob }: ImportSource): Promise<string> {
-  let checksum = 0;
-  for (let at = 0; at < blob.size; at += fingerprintPieceBytes)
-    checksum = crc32(new Uint8Array(await blob.slice(at, at + fingerprintPieceBytes).arrayBuffer()), checksum);
-  return `${blob.size}:${checksum}`;
 }

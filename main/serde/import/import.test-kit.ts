@@ -30,7 +30,7 @@ export async function importedRecords(
   const plan = { begin: 0, limits: { records: 2, bytes: 1000 }, availablePartitions: [0, 1, 2] };
   const records: RecordToProduce[] = [];
   for await (const batch of readBatches(source, view, plan)) {
-    const unpacked = unpackRecords(Buffer.from(batch.records, 'base64'));
+    const unpacked = unpackRecords(Buffer.from(batch.records));
     expect([batch.indexes.length, batch.lines.length]).toEqual([unpacked.length, unpacked.length]);
     records.push(...unpacked);
   }

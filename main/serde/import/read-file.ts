@@ -14,13 +14,19 @@ import { createRowReader, wholeLineColumn } from './import-format.ts';
 import { createJsonLineReader } from './json-line-pattern.ts';
 import { LineReader, rowCharactersMax, rowTooLongError, type ImportRow, type RowReader } from './rows.ts';
 import { analyzeSample, type ImportChoices, type FileAnalysis } from './analyze-sample.ts';
+import type { TopicSchemasByPart } from './record-encoding.ts';
 import { skipIfUncommitted } from './exported-rows.ts';
 
-export type FileImportChoices = ImportChoices & { readonly encoding?: FileEncoding };
+export type FileImportChoices = ImportChoices & {
+  readonly encoding?: FileEncoding;
+  /** The schemas with which plain keys and values are encoded. Without them, all records are written unchanged. */
+  readonly encodeWith?: TopicSchemasByPart | undefined;
+};
 
 export type ImportSource = { readonly blob: FileBytes; readonly fileName: string | null };
 
-export type InspectedFile = FileAnalysis & { readonly encoding: FileEncoding; readonly packaging: ImportFilePackaging };
+export type InspectedFile = FileAnalysis &
+  Pick<FileImportChoices, 'encodeWith'> & { readonly encoding: FileEncoding; readonly packaging: ImportFilePackaging };
 
 /**
  * The sample sizes to try, in order, until the sample contains a complete row. The first size is nearly always enough.
@@ -47,7 +53,12 @@ export async function inspectFile(
       encoding = chooseFallbackEncoding(error, choices);
       piece = await firstPiece(blob, encoding, bytes);
     }
-    view = { ...analyzeSample(piece.text, piece.isLast, innerName, choices, known), encoding, packaging };
+    view = {
+      ...analyzeSample(piece.text, piece.isLast, innerName, choices, known),
+      encoding,
+      packaging,
+      encodeWith: choices.encodeWith,
+    };
     if (piece.isLast || view.hasRows) break;
   }
   if (view === null) throw new Error('no sample of the file was read');

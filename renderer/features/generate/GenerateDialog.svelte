@@ -21,7 +21,7 @@
   import { identifyTopics } from '../../../main/contract/previewed.ts';
 
   const { topic, workspace }: { topic: string; workspace: string | null } = $props();
-  const { cluster, generations, screen, workspaces, clusterPreferences } = getPage();
+  const { cluster, screen, workspaces, clusterPreferences } = getPage();
   const model = getModel();
   const form = new MessageGeneratorForm(cluster.bridge);
   // Load the schemas only once. `topic` never changes, because the dialog is recreated for each topic.
@@ -65,7 +65,8 @@
       topics: identifyTopics(model.current, [topic]),
       schemas: [],
     };
-    await generations.start({ topic, plan, previewed, perSecond, forMs: seconds === null ? null : seconds * 1000 });
+    const options = { topic, plan, previewed, perSecond, forMs: seconds === null ? null : seconds * 1000 };
+    await cluster.bridge.request('recordJobs.generate', { options });
     close();
   }
 </script>

@@ -1,7 +1,6 @@
 <!-- Exports messages to a file: the selected ones, those loaded in the list, all matches, or a range of offsets. -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-  import { formatReadWarnings } from '../../../main/search/read-obstacles.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatCount, plural } from '../../text/format.ts';
@@ -9,16 +8,15 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
-  import { saveBlob } from '../../ui/save-file.ts';
-  import { needsDecodedColumns, type ExportFormat, exportFormatLabels } from './export-messages.ts';
-  import { describeUndecodedRecords } from './undecoded-text.ts';
+  import { needsDecodedColumns, type ExportFormat, exportFormatLabels } from '../../../main/records/export-messages.ts';
+  import { describeUndecodedRecords } from '../../../main/wording/undecoded-text.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import JobStatus from './jobs/JobStatus.svelte';
-  import type { RecordJobView } from './jobs/record-job.ts';
-  import type { ExportProgress } from './jobs/export-file.ts';
-  import { type ExportOptions, planRangeExport, runExport } from './jobs/run-export.ts';
-  import { toSelection } from './jobs/selection.ts';
-  import { mergeMessagesInLogOrder } from './log-order.ts';
+  import { DialogJob } from './jobs/dialog-job.svelte.ts';
+  import type { PlanOf } from '../../../main/contract/record-job-views.ts';
+  import { requireLoadable } from './full-messages.ts';
+  import { toSelection } from '../../../main/records/selection.ts';
+  import { mergeMessagesInLogOrder } from '../../../main/records/log-order.ts';
   import { identifyTopics } from '../../../main/contract/previewed.ts';
 
   type Props = {
@@ -28,7 +26,7 @@
     chosen: readonly MessageView[];
   };
   let { open = $bindable(), feed, shown, chosen }: Props = $props();
-  const { cluster } = getPage();
+  const job = new DialogJob(getPage());
   const model = getModel();
 
   type ExportScope = 'chosen' | 'shown' | 'all' | 'range';
@@ -37,25 +35,22 @@
   let format = $state<ExportFormat>('ndjson');
   let from = $state(0);
   let to = $state(1000);
-  let progress = $state.raw<ExportProgress | null>(null);
-  let record = $state.raw<RecordJobView | null>(null);
+  const { record } = $derived(job);
+  const progress = $derived(job.details.exported);
   $effect(() => {
-    if (open) [selectedScope, progress, record] = [null, null, null];
+    if (!open) return;
+    selectedScope = null;
+    job.clear();
   });
 
-  /** Warnings that include missing offsets appear in the job's account instead. */
-  const warningsText = $derived(
-    progress === null || progress.warnings.gaps.length > 0 ? '' : formatReadWarnings(progress.warnings),
-  );
   const query = $derived(feed.query);
   const searching = $derived(query !== null && (query.text !== '' || query.expression !== ''));
 
   async function save(): Promise<void> {
     if (query === null) return;
-    [record, progress] = [null, null];
     const { topic, partitions, isolation, timeZone, control, decoders } = query;
     const { text, expression } = scope === 'all' ? query : { text: '', expression: '' };
-    const options: ExportOptions = {
+    const plan: PlanOf<'export'> = {
       action: 'export',
       topic,
       previewed: { topics: identifyTopics(model.current, [topic]) },
@@ -63,17 +58,16 @@
       hasDecodedColumns: needsDecodedColumns(query, Boolean(model.current.facts.schemaRegistryUrl)),
       query: { isolation, text, expression, timeZone, control, decoders },
       savedFiles: 0,
+      selection: null,
+      ranges: [],
+      unanswered: [],
     };
-    const context = { request: cluster.bridge.request, onChange: (changed: RecordJobView) => (record = changed) };
-    const output = { save: saveBlob, onProgress: (now: ExportProgress) => (progress = now) };
-    if (scope === 'all' || scope === 'range') {
-      const wanted = scope === 'all' ? { partitions, from: 0, until: Infinity } : { partitions, from, until: to };
-      await runExport(context, await planRangeExport(context, options, wanted), output);
-      return;
-    }
-    const listed = mergeMessagesInLogOrder(scope === 'chosen' ? chosen : shown);
-    const plan = { ...options, selection: toSelection(listed), ranges: [], unanswered: [] };
-    await runExport(context, { plan, total: listed.length }, { ...output, listed });
+    if (scope === 'all') return job.start({ plan, total: 0, wanted: { partitions, from: 0, until: null } });
+    if (scope === 'range') return job.start({ plan, total: 0, wanted: { partitions, from, until: to } });
+    const messages = mergeMessagesInLogOrder(scope === 'chosen' ? chosen : shown);
+    messages.forEach(requireLoadable);
+    const listed = messages.map((message) => (message.isWhole ? message : null));
+    await job.start({ plan: { ...plan, selection: toSelection(messages) }, total: messages.length, listed });
   }
 </script>
 
@@ -129,7 +123,7 @@
         default.
       </p>
     {/if}
-    {#if warningsText !== ''}<p class="note undecoded" role="status">{warningsText}</p>{/if}
+    {#if progress?.warning}<p class="note undecoded" role="status">{progress.warning}</p>{/if}
     {#if record?.state === 'stopped'}
       <p class="note">To export only the rest, close this dialog and choose Continue in the banner.</p>
     {/if}

@@ -19,7 +19,9 @@
   import ImportFoot from './import/ImportFoot.svelte';
   import ImportMapping from './import/ImportMapping.svelte';
   import ImportNotes from './import/ImportNotes.svelte';
-  import { loadValueSchema } from './import/load-value-schema.ts';
+  import { ImportSchemas } from './import/import-schemas.svelte.ts';
+  import SchemaVersions from './import/SchemaVersions.svelte';
+  import { DialogJob } from './jobs/dialog-job.svelte.ts';
   import ImportQuestions from './import/ImportQuestions.svelte';
   import InternalTopicConsent from './InternalTopicConsent.svelte';
   import { formatUtcTimestamp } from './message-parts.ts';
@@ -35,7 +37,8 @@
   type Props = { open: boolean; topic: string; partitions: readonly PartitionView[]; onimported: () => void };
   let { open = $bindable(), topic, partitions, onimported }: Props = $props();
   const { cluster, screen } = getPage();
-  const job = new FileImport();
+  const writing = new DialogJob(getPage());
+  const job = new FileImport(writing);
   const preview = new PreviewedTopics(() => [topic]);
   let partitioner = $state<Partitioner>('murmur2');
   let isDestroyed = false;
@@ -45,18 +48,13 @@
     job.end();
   });
 
-  let isLoadingSchema = $state(false);
+  const schemas = new ImportSchemas(cluster.bridge, () => topic);
   $effect(() => {
-    if (!open) return;
-    const wanted = topic;
-    let isCurrent = true;
-    isLoadingSchema = true;
-    void untrack(() => loadValueSchema(cluster.bridge, wanted)).then((schema) => {
-      if (!isCurrent) return;
-      job.setValueSchema(schema);
-      isLoadingSchema = false;
-    });
-    return () => (isCurrent = false);
+    if (open) untrack(() => schemas.load());
+  });
+  $effect(() => {
+    const { choices } = schemas;
+    untrack(() => job.setSchemas(choices));
   });
 
   // The text outlives this dialog, which is removed when its topic is recreated. Text that a job has taken over is
@@ -90,7 +88,8 @@
   );
   /** The preview rows. Progress updates replace `found` but keep this array, so they do not rebuild the table. */
   const previewRecords = $derived(found?.shown ?? []);
-  const rows = $derived(job.refusedRecords.length === 0 ? previewRecords : [...previewRecords, ...job.refusedRecords]);
+  const { refusedRecords = [], outcomes = {} } = $derived(writing.details);
+  const rows = $derived(refusedRecords.length === 0 ? previewRecords : [...previewRecords, ...refusedRecords]);
   const submitLabel = $derived.by(() => {
     if (job.record?.state === 'stopped') return 'Continue';
     return found === null || found.records === 0 ? 'Import' : `Import ${formatCount(found.records)}`;
@@ -100,7 +99,7 @@
   const debounceMs = 120;
   let debounceTimer: ReturnType<typeof setTimeout> | undefined;
   function handleInput(value: string): void {
-    text = value;
+    [text, schemas.jsonEncoding] = [value, 'unknown'];
     clearTimeout(debounceTimer);
     debounceTimer = setTimeout(() => job.take({ blob: new Blob([value]), fileName: null }), debounceMs);
   }
@@ -108,7 +107,7 @@
   function loadFile(chosen: File | undefined): void {
     if (!chosen) return;
     clearTimeout(debounceTimer);
-    text = '';
+    [text, schemas.jsonEncoding] = ['', 'unknown'];
     job.take({ blob: chosen, fileName: chosen.name });
   }
 
@@ -136,7 +135,7 @@
     // chooses a format.
     if (problem !== null && hasOpenQuestions) return { word: problem, tone: 'quiet' };
     if (problem !== null) return { word: `skipped: ${problem}`, tone: 'lost' };
-    const outcome = job.outcomes.get(index);
+    const outcome = outcomes[index];
     if (outcome === undefined) return { word: '', tone: 'quiet' };
     if ('offset' in outcome) return { word: `${outcome.partition} @ ${formatCount(outcome.offset)}`, tone: 'ok' };
     return { word: `${outcome.code}: ${outcome.message}`, tone: 'lost' };
@@ -174,7 +173,7 @@
     onclose={() => (open = false)}
     submit={submitLabel}
     close="Close"
-    disabled={!canImport || job.isRunning || isCheckingSchema || isLoadingSchema}
+    disabled={!canImport || job.isRunning || isCheckingSchema || schemas.loaded.loading}
   >
     <InternalTopicConsent {topic} />
     <div
@@ -218,9 +217,15 @@
         {:else}<span class="quiet">or drop it here; Avro and gzip files work too</span>{/if}
       </div>
     </div>
-    {#if job.failure !== null}<p class="lost" role="alert">{job.failure}</p>{/if}
+    {#if job.failure !== null}<p class="lost" role="alert">{job.failure}</p>
+      <!-- The failure can be a schema that cannot be compiled, so the user must be able to choose another. -->
+      {#if schemas.parts.length > 0}<fieldset><SchemaVersions {schemas} disabled={false} /></fieldset>{/if}{/if}
     {#if found !== null}
-      <ImportQuestions {found} onanswer={(choices) => job.choose(choices)} />
+      <ImportQuestions
+        {found}
+        onanswer={(choices) => job.choose(choices)}
+        ondecimals={(encoding) => (schemas.jsonEncoding = encoding)}
+      />
       <fieldset disabled={job.isRunning}>
         <ImportMapping
           {found}
@@ -228,6 +233,7 @@
           isFile={file !== null}
           onchange={(choices) => job.choose(choices)}
         />
+        <SchemaVersions {schemas} disabled={job.record !== null} />
         <NumberField label="Records/s" min={1} max={100_000} placeholder="no limit" bind:value={rate} />
       </fieldset>
       {#if !hasOpenQuestions}<ImportNotes notes={found.notes} />{/if}
@@ -241,6 +247,11 @@
       {#if job.record === null && found.view.mapping.partition === null && found.shown.some(({ key }) => key !== null)}
         <PartitionerWarning {topic} source={found.sourceKeys} bind:partitioner />
       {/if}
+    {/if}
+    {#if schemas.loaded.refusal !== null}
+      <p class="note">
+        Nothing is encoded, because the topic’s schemas could not be loaded: {schemas.loaded.refusal.message}
+      </p>
     {/if}
     <SchemaConsent
       {topic}

@@ -11,7 +11,7 @@
   import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
   import type { MessageFeed } from './message-feed.svelte.ts';
-  import { describeFilterFailures, describeUndecodedRecords } from './undecoded-text.ts';
+  import { describeFilterFailures, describeUndecodedRecords } from '../../../main/wording/undecoded-text.ts';
 
   type Props = { feed: MessageFeed; searching: boolean; onagain: () => void };
   const { feed, searching, onagain }: Props = $props();

@@ -25,26 +25,24 @@
   import FormConsent from '../../ui/FormConsent.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Switch from '../../ui/Switch.svelte';
-  import { mergeMessagesInLogOrder } from './log-order.ts';
+  import { mergeMessagesInLogOrder } from '../../../main/records/log-order.ts';
   import MaskEditor from './masking/MaskEditor.svelte';
   import TombstoneWarning from './TombstoneWarning.svelte';
   import RetentionWarning from './RetentionWarning.svelte';
   import SchemaConsent from './SchemaConsent.svelte';
-  import { sendMessages, identifyRecords } from './send-messages.ts';
   import { isPreviewOutdated, PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
   import { identifyTopics, type Previewed } from '../../../main/contract/previewed.ts';
   import JobStatus from './jobs/JobStatus.svelte';
-  import type { RecordJobView } from './jobs/record-job.ts';
+  import { DialogJob } from './jobs/dialog-job.svelte.ts';
   import PartitionerWarning from './PartitionerWarning.svelte';
   import type { PlanOf } from '../../../main/contract/record-job-views.ts';
   import { measureKeyPlacement, type Partitioner } from '../../../main/serde/records/key-placement.ts';
   import { isUncommitted } from '../../../main/serde/records/record-text.ts';
-  import { toSelection } from './jobs/selection.ts';
-  import { findKeptInput, keepInput } from './jobs/kept-inputs.ts';
+  import { identifyRecords, toSelection } from '../../../main/records/selection.ts';
 
   type Props = { open: boolean; topic: string; messages: readonly MessageView[] };
   let { open = $bindable(), topic, messages }: Props = $props();
-  const { cluster, link, router, workspaces } = getPage();
+  const { link, router, workspaces } = getPage();
   const model = getModel();
   // The messages were read before the dialog opened, so they belong to the topic for which the list was mounted.
   const preview = new PreviewedTopics(() => [topic]);
@@ -69,7 +67,6 @@
   let registersSchemas = $state(false);
   let masking = $state.raw<MaskingSettings | null>(null);
   let isMaskingValid = $state(true);
-  let maskingNotes = $state.raw<readonly string[]>([]);
 
   const allTargets = $derived(otherCluster === null ? model.current.topics : (snapshot.value?.view.topics ?? []));
   const targets = $derived(allTargets.filter((one) => !one.internal));
@@ -93,12 +90,15 @@
   let includesUncommitted = $state(false);
   let partitioner = $state<Partitioner>('murmur2');
   /** The job that was started since the dialog opened. An earlier one appears with the other jobs of the cluster. */
-  let record = $state.raw<RecordJobView | null>(null);
+  const job = new DialogJob(getPage());
+  const { record } = $derived(job);
   let isSending = $state(false);
   const stopped = $derived(record?.state === 'stopped' ? record : null);
   const isLocked = $derived(isSending || stopped !== null);
   $effect(() => {
-    if (open && !untrack(() => isSending)) [record, includesUncommitted] = [null, false];
+    if (!open || untrack(() => isSending)) return;
+    includesUncommitted = false;
+    job.clear();
   });
   const dataRecords = $derived(messages.filter((message) => message.control === null));
   const uncommittedCount = $derived(dataRecords.filter(isUncommitted).length);
@@ -153,19 +153,11 @@
   }
 
   async function send(): Promise<void> {
-    const earlier = stopped;
-    const plan = earlier?.plan.action === 'send-to' ? earlier.plan : planSend();
-    const secret = (earlier === null ? masking : findKeptInput(earlier.id))?.secret ?? '';
-    const onChange = (changed: RecordJobView): void => keepInput((record = changed), { secret });
-    [maskingNotes, record, isSending] = [[], earlier, true];
+    isSending = true;
     try {
-      await sendMessages(
-        { request: cluster.bridge.request, onChange },
-        { id: earlier?.id, plan, total: plan.selection.length },
-        { otherCluster: otherCluster?.request ?? null, secret, onMaskingNotes: (notes) => (maskingNotes = notes) },
-      );
+      if (stopped !== null) await job.continue({ jobId: stopped.id });
+      else await job.start({ plan: planSend(), total: sendable.length, secret: masking?.secret });
     } catch (error) {
-      record = earlier;
       if (isPreviewOutdated(error)) {
         if (otherCluster !== null) await loadOtherCluster();
         bindToTarget();
@@ -303,7 +295,7 @@
         Control records are transaction markers and are not sent: {messages.length - dataRecords.length} skipped.
       </p>
     {/if}
-    {#if record !== null}{#each maskingNotes as note (note)}<p class="note">{note}</p>{/each}{/if}
+    {#each job.details.maskingNotes ?? [] as note (note)}<p class="note">{note}</p>{/each}
     {#snippet before()}
       {#if record !== null}<JobStatus {record} label="Records sent" />{/if}
       {#if record !== null && !isSending}

@@ -14,7 +14,8 @@
     {#each jobs.running as job (job.id)}
       {@const { title, account, progress, warning } = summarizeJob(job)}
       <div class="job">
-        <progress aria-label={title} value={progress.done} max={Math.max(1, progress.of)}></progress>
+        {#if progress.of !== null}<progress aria-label={title} value={progress.done} max={Math.max(1, progress.of)}
+          ></progress>{/if}
         <span class="text" data-tip={account.join(' ')}>
           <strong>{title}</strong>
           {progress.text}

@@ -135,7 +135,7 @@ test('exports all matching messages and shows the searched offset range', async 
     .trim()
     .split('\r\n');
   expect(lines[0]).toBe('partition,offset,timestamp,timestampType,key,value,headers');
-  await expect(dialog.getByText(`${lines.length - 1} records saved.`)).toBeVisible();
+  await expect(dialog.getByText(`${lines.length - 1} records sent to the browser.`)).toBeVisible();
   expect(lines.slice(1).every((line) => line.startsWith('1,') && line.includes('customer-1'))).toBe(true);
 });
 

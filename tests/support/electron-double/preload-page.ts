@@ -59,7 +59,8 @@ function runPreload(names: Names, preload: Preload): void {
   };
   const require = (name: string): unknown => {
     if (name !== 'electron') throw new Error(`a sandboxed preload can't require ${name}`);
-    return { contextBridge, ipcRenderer };
+    // Chromium does not reveal paths, so the page uploads its files here.
+    return { contextBridge, ipcRenderer, webUtils: { getPathForFile: () => '' } };
   };
   const module = { exports: {} };
   preload(require, module, module.exports);

@@ -19,13 +19,12 @@
   import Switch from '../../../ui/Switch.svelte';
   import { cellText } from '../message-parts.ts';
   import ProductionConsent from '../ProductionConsent.svelte';
-  import { identifyRecords } from '../send-messages.ts';
+  import { identifyRecords } from '../../../../main/records/selection.ts';
   import { describeDestination, describeRisk, describeStatus } from './send-back-text.ts';
   import { PreviewedTopics } from '../../../state/previewed-topics.svelte.ts';
   import JobStatus from '../jobs/JobStatus.svelte';
-  import type { RecordJobView } from '../jobs/record-job.ts';
+  import { DialogJob } from '../jobs/dialog-job.svelte.ts';
   import type { PlanOf } from '../../../../main/contract/record-job-views.ts';
-  import { runSendBack } from '../jobs/run-send-back.ts';
 
   type Props = { topic: string; messages: readonly MessageView[]; onclose: () => void };
   const props: Props = $props();
@@ -56,29 +55,21 @@
   const targets = $derived(formatList([...new Set(returns.map(({ target }) => target))]));
   const isReadOnly = $derived(model.current.facts.external?.isReadOnly === true);
   let removesHeaders = $state(false);
-  let record = $state.raw<RecordJobView | null>(null);
+  const job = new DialogJob(getPage());
+  const { record } = $derived(job);
 
   async function send(): Promise<void> {
-    const stopped = record;
-    const confirmed: PlanOf<'send-back'> =
-      stopped?.plan.action === 'send-back'
-        ? stopped.plan
-        : {
-            action: 'send-back',
-            topic,
-            previewed: { topics: preview.topics, records: identifyRecords(topic, messages) },
-            selection: returns.map(({ partition, offset, sizeBytes }) => [partition, offset, sizeBytes]),
-            targets: [...new Set(returns.map(({ target }) => target))],
-            removesHeaders,
-            acceptedRisks,
-          };
-    const start = { id: stopped?.id, plan: confirmed, total: confirmed.selection.length };
-    try {
-      await runSendBack({ request: cluster.bridge.request, onChange: (changed) => (record = changed) }, start);
-    } catch (error) {
-      record = stopped;
-      throw error;
-    }
+    if (record !== null) return job.continue({ jobId: record.id });
+    const confirmed: PlanOf<'send-back'> = {
+      action: 'send-back',
+      topic,
+      previewed: { topics: preview.topics, records: identifyRecords(topic, messages) },
+      selection: returns.map(({ partition, offset, sizeBytes }) => [partition, offset, sizeBytes]),
+      targets: [...new Set(returns.map(({ target }) => target))],
+      removesHeaders,
+      acceptedRisks,
+    };
+    await job.start({ plan: confirmed, total: confirmed.selection.length });
   }
 
   const close = (): void => props.onclose();

@@ -12,6 +12,13 @@
 
 {#if record !== null}
   <JobStatus {record} label="Records written" />
+{:else if job.uploadedBytes !== null}
+  <ProgressBar
+    label="File uploaded"
+    done={job.uploadedBytes}
+    of={size}
+    text="Uploading: {formatBytes(job.uploadedBytes)} of {formatBytes(size)}"
+  />
 {:else if job.isReading && found}
   <ProgressBar
     label="File read"
@@ -24,10 +31,8 @@
     {#if found.view.questions.length > 0}
       Answer the question above to import the file.
     {:else}
-      {plural(found.records, 'record')}{#if found.tombstones > 0}, {plural(
-          found.tombstones,
-          'tombstone',
-        )}{/if}{#if found.leftOut > found.uncommitted}, <span class="lost"
+      {plural(found.records, 'record')}{#if found.encoded > 0}, {formatCount(found.encoded)} to encode with the schema{/if}{#if found.tombstones > 0},
+        {plural(found.tombstones, 'tombstone')}{/if}{#if found.leftOut > found.uncommitted}, <span class="lost"
           >{formatCount(found.leftOut - found.uncommitted)} can’t be read</span
         >{/if}
     {/if}

@@ -3,12 +3,17 @@
   start until every question is answered.
 -->
 <script lang="ts">
+  import { capitalize } from '../../../../main/core/format.ts';
   import Button from '../../../ui/Button.svelte';
   import type { ImportScanResult } from '../../../../main/serde/import/import-job.ts';
   import type { FileImportChoices } from '../../../../main/serde/import/read-file.ts';
 
-  type Props = { found: ImportScanResult; onanswer: (choices: FileImportChoices) => void };
-  const { found, onanswer }: Props = $props();
+  type Props = {
+    found: ImportScanResult;
+    onanswer: (choices: FileImportChoices) => void;
+    ondecimals: (encoding: 'plain' | 'avro') => void;
+  };
+  const { found, onanswer, ondecimals }: Props = $props();
   const { questions, firstLine } = $derived(found.view);
 </script>
 
@@ -40,6 +45,13 @@
     <p>Does <span class="mono">{firstLine.slice(0, 80)}</span> have headers before its key?</p>
     <Button size="small" onclick={() => onanswer({ hasConsoleHeaders: true })}>It has headers</Button>
     <Button size="small" onclick={() => onanswer({ hasConsoleHeaders: false })}>It has no headers</Button>
+  </div>
+{/if}
+{#if questions.includes('decimals')}
+  <div class="question" role="group" aria-label="Decimals">
+    <p>How are decimals in quotes written? {capitalize(found.view.unclearDecimal ?? '')}.</p>
+    <Button size="small" onclick={() => ondecimals('plain')}>Read them as numbers</Button>
+    <Button size="small" onclick={() => ondecimals('avro')}>Read them as Avro’s bytes</Button>
   </div>
 {/if}
 

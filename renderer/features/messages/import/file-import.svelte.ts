@@ -2,29 +2,17 @@
 // record of its job.
 
 import type { EngineTransport } from '../../../../main/contract/contract.ts';
-import type { PerRecordProduceResult } from '../../../../main/contract/endpoints/messages.ts';
-import { decodeBase64 } from '../../../../main/core/bytes.ts';
-import { unpackRecords } from '../../../../main/serde/records/packed-records.ts';
-import {
-  previewText,
-  type ImportScanResult,
-  type ImportBatch,
-  type PreviewRecord,
-} from '../../../../main/serde/import/import-job.ts';
-import type { ImportSchema } from '../../../../main/serde/import/schema-encoding.ts';
-import type { ImportWorkerResponse, ImportWorkerRequest } from './import-worker.ts';
+import type { JobOf } from '../../../../main/contract/job-views.ts';
+import { type PlanOf, schemaConsentCode } from '../../../../main/contract/record-job-views.ts';
+import type { ImportScanResult } from '../../../../main/serde/import/import-job.ts';
 import type { FileImportChoices, ImportSource } from '../../../../main/serde/import/read-file.ts';
-import type { PlanOf } from '../../../../main/contract/record-job-views.ts';
-import { type ChunkOutcome, isRefused } from '../../../../main/contract/write-account.ts';
-import { keepInput } from '../jobs/kept-inputs.ts';
-import type { RecordJobView } from '../jobs/record-job.ts';
-import { runImport, schemaConsentCode } from '../jobs/run-import.ts';
-import { startImportWorker, withBatchReader } from './batch-reader.ts';
+import type { DialogJob } from '../jobs/dialog-job.svelte.ts';
+import { supplyFile } from '../jobs/supply-file.ts';
+import type { ImportWorkerResponse, ImportWorkerRequest } from './import-worker.ts';
 
-const refusedShownMax = 500;
-
+type SchemaChoices = Pick<FileImportChoices, 'valueSchema' | 'encodeWith'>;
 type ImportWriteOptions = Pick<PlanOf<'import'>, 'topic' | 'previewed' | 'partitioner' | 'rate'> & {
-  readonly availablePartitions: readonly number[];
+  readonly availablePartitions: number[];
 };
 
 export class FileImport {
@@ -35,22 +23,25 @@ export class FileImport {
   isReading = $state(false);
   /** Why the file cannot be read, or null. */
   failure = $state.raw<string | null>(null);
-  /** The record of the job that writes this source, or null before the first write. */
-  record = $state.raw<RecordJobView | null>(null);
   isRunning = $state(false);
-  /** The produce result of each record in the preview table, by the record's index in the file. */
-  outcomes = $state.raw<ReadonlyMap<number, PerRecordProduceResult>>(new Map());
-  /**
-   * Extra table rows that show the errors of failed records outside the preview. At most `refusedShownMax` are kept.
-   */
-  refusedRecords = $state.raw<readonly PreviewRecord[]>([]);
+  /** The progress of a browser's upload, or null while there is none. */
+  uploadedBytes = $state<number | null>(null);
 
-  #valueSchema: ImportSchema | null = null;
+  readonly #writing: DialogJob;
+  #schemas: SchemaChoices = {};
   #worker: Worker | null = null;
   #job = 0;
-  #shown: ReadonlySet<number> = new Set();
   /** The choices of the latest scan, including the topic's schema. */
   #scanned: FileImportChoices = {};
+
+  constructor(writing: DialogJob) {
+    this.#writing = writing;
+  }
+
+  /** The record of the job that writes this source, or null before the first write. */
+  get record(): JobOf<'records'> | null {
+    return this.#writing.record;
+  }
 
   /**
    * The schema id error that stopped the import, or null. If the user continues despite this error, the remaining
@@ -71,21 +62,21 @@ export class FileImport {
     this.#startScan(this.source);
   }
 
-  /** Sets the schema of the topic's values, which decides whether a row is a value. Rescans a file not yet written. */
-  setValueSchema(schema: ImportSchema | null): void {
-    if (schema?.text === this.#valueSchema?.text) return;
-    this.#valueSchema = schema;
+  /** Sets the topic's schemas, and rescans a file that is not yet written. */
+  setSchemas(schemas: SchemaChoices): void {
+    if (JSON.stringify(schemas) === JSON.stringify(this.#schemas)) return;
+    this.#schemas = schemas;
     if (this.record === null) this.#startScan(this.source);
   }
 
   #startScan(source: ImportSource | null): void {
     if (this.isRunning) return;
-    Object.assign(this, { source, failure: null, record: null, outcomes: new Map(), refusedRecords: [] });
+    [this.source, this.failure] = [source, null];
+    this.#writing.clear();
     this.isReading = source !== null && source.blob.size > 0;
     const job = ++this.#job;
     if (source !== null && this.isReading) {
-      const valueSchema = this.#valueSchema;
-      const choices = valueSchema === null ? this.choices : { ...this.choices, valueSchema };
+      const choices = { ...this.choices, ...this.#schemas };
       this.#scanned = choices;
       this.#postToWorker({ kind: 'examine', job, source, choices });
     } else {
@@ -95,32 +86,31 @@ export class FileImport {
   }
 
   /** Writes the valid records or, after a stop, the rest of them. */
-  async write({ request }: EngineTransport, { availablePartitions, ...options }: ImportWriteOptions): Promise<void> {
+  async write(bridge: EngineTransport, { availablePartitions, ...options }: ImportWriteOptions): Promise<void> {
     const { source, found, record: stopped } = this;
     if (source === null || found === null) return;
     const choices = this.#scanned;
-    const checksSchemas = this.schemaProblem === null;
-    const preview = { countShown: this.#countPreviewed.bind(this), show: this.#recordOutcome.bind(this) };
-    const onChange = (record: RecordJobView): void => {
-      this.record = record;
-      keepInput(record, { source });
-    };
-    this.#shown = new Set(found.shown.map(({ index }) => index));
     this.isRunning = true;
     try {
-      await withBatchReader({ source, choices, view: found.view }, (reader) => {
-        const plan: PlanOf<'import'> =
-          stopped?.plan.action === 'import'
-            ? { ...stopped.plan, rate: options.rate }
-            : { ...options, action: 'import', fileName: source.fileName, fingerprint: reader.fingerprint, choices };
-        const start = { id: stopped?.id, plan, total: found.records };
-        return runImport({ request, onChange }, start, { ...reader, availablePartitions, checksSchemas, preview });
-      });
-    } catch (error) {
-      this.record = stopped;
-      throw error;
+      if (stopped !== null) return await this.#writing.continue({ jobId: stopped.id, rate: options.rate });
+      const fileId = await supplyFile(bridge, source.blob, (bytes) => (this.uploadedBytes = bytes));
+      const schemas = Object.values(choices.encodeWith ?? {}).flatMap((schema) =>
+        schema === undefined || found.encoded === 0
+          ? []
+          : { subject: schema.subject, id: schema.id, text: schema.text },
+      );
+      const previewed = { ...options.previewed, schemas };
+      const plan = {
+        ...options,
+        previewed,
+        action: 'import',
+        fileName: source.fileName,
+        fingerprint: '',
+        choices,
+      } as const;
+      await this.#writing.start({ plan, total: found.records, fileId, availablePartitions });
     } finally {
-      this.isRunning = false;
+      [this.isRunning, this.uploadedBytes] = [false, null];
     }
   }
 
@@ -130,41 +120,10 @@ export class FileImport {
     this.#worker = null;
   }
 
-  /** Returns how many records at the start of the batch are shown in the preview table. */
-  #countPreviewed({ indexes }: ImportBatch): number {
-    const first = indexes.findIndex((index) => !this.#shown.has(index));
-    return first < 0 ? indexes.length : first;
-  }
-
-  #recordOutcome({ records, indexes, lines }: ImportBatch, { told }: ChunkOutcome): void {
-    const outcomes = new Map<number, PerRecordProduceResult>();
-    const rest: { readonly at: number; readonly index: number }[] = [];
-    for (const { index: at, result } of told) {
-      const index = indexes[at];
-      if (index === undefined) continue;
-      const isShown = this.#shown.has(index);
-      if (!isShown && (!isRefused(result) || this.refusedRecords.length + rest.length >= refusedShownMax)) continue;
-      outcomes.set(index, result);
-      if (!isShown) rest.push({ at, index });
-    }
-    if (outcomes.size > 0) this.outcomes = new Map([...this.outcomes, ...outcomes]);
-    if (rest.length > 0) {
-      const sent = unpackRecords(decodeBase64(records));
-      const shown = rest.flatMap(({ at, index }): PreviewRecord[] => {
-        const record = sent[at];
-        if (record === undefined) return [];
-        const { key, value, timestamp } = record;
-        const texts = { key: previewText(key), value: previewText(value) };
-        return [{ index, line: lines[at] ?? 0, ...texts, timestamp, problem: null }];
-      });
-      this.refusedRecords = [...this.refusedRecords, ...shown];
-    }
-  }
-
   #postToWorker(message: ImportWorkerRequest): void {
     if (this.#worker === null) {
       if (message.kind === 'end') return;
-      this.#worker = startImportWorker();
+      this.#worker = new Worker(new URL('./import-worker.ts', import.meta.url), { type: 'module' });
       this.#worker.addEventListener('message', ({ data }: MessageEvent<ImportWorkerResponse>) =>
         this.#onWorkerMessage(data),
       );
@@ -183,9 +142,6 @@ export class FileImport {
       case 'counted':
         if (this.found !== null) this.found = { ...this.found, ...message.counts };
         this.isReading = !message.counts.isComplete;
-        return;
-      case 'portion':
-      case 'identified':
         return;
       case 'failed':
         Object.assign(this, { failure: message.message, isReading: false, found: null });

@@ -3,10 +3,10 @@
   import { summarizeRecordJob } from '../../../../main/wording/record-job-words.ts';
   import { getPage } from '../../../state/context.ts';
   import ProgressBar from '../../../ui/ProgressBar.svelte';
-  import type { RecordJobView } from './record-job.ts';
-  import { schemaConsentCode } from './run-import.ts';
+  import type { JobOf } from '../../../../main/contract/job-views.ts';
+  import { schemaConsentCode } from '../../../../main/contract/record-job-views.ts';
 
-  const { record, label }: { record: RecordJobView; label: string } = $props();
+  const { record, label }: { record: JobOf<'records'>; label: string } = $props();
   const { jobs } = getPage();
   const { account, progress, isComplete } = $derived(summarizeRecordJob(record));
   const { problem } = $derived(record);
@@ -16,7 +16,7 @@
   <ProgressBar
     {label}
     done={progress.done}
-    of={progress.of}
+    of={record.total}
     text={problem === null ? progress.text : `${progress.text}, retrying`}
     oncancel={() => jobs.stop(record.id)}
   />

@@ -1,12 +1,10 @@
 // Converts selected messages to the form in which a job saves them, and splits them into requests.
 
-import {
-  copiedRecordsMax,
-  type MessageView,
-  type PartitionOffset,
-} from '../../../../main/contract/endpoints/messages.ts';
-import type { RecordSelection } from '../../../../main/contract/record-job-views.ts';
-import { selectPending, type WriteAccount } from '../../../../main/contract/write-account.ts';
+import { copiedRecordsMax, type MessageView, type PartitionOffset } from '../contract/endpoints/messages.ts';
+import type { Previewed } from '../contract/previewed.ts';
+import { groupBy } from '../core/group-by.ts';
+import type { RecordSelection } from '../contract/record-job-views.ts';
+import { selectPending, type WriteAccount } from '../contract/write-account.ts';
 
 type SelectionChunk = { readonly indexes: number[]; readonly places: PartitionOffset[] };
 
@@ -37,4 +35,20 @@ export function splitPending(selection: RecordSelection, account: WriteAccount):
     bytes += size;
   }
   return chunks;
+}
+
+/**
+ * Returns the first and the last message of each partition and leader epoch. A truncation removes the end of a log, so
+ * if the last one is unchanged, so are those before it. The first one reveals a log that has not grown back that far.
+ */
+export function identifyRecords(topic: string, messages: readonly MessageView[]): NonNullable<Previewed['records']> {
+  const records = messages.map(({ partition, offset, batch }) => ({
+    topic,
+    partition,
+    offset,
+    leaderEpoch: batch.leaderEpoch,
+  }));
+  records.sort((a, b) => a.offset - b.offset);
+  const runs = groupBy(records, ({ partition, leaderEpoch }) => `${partition} ${leaderEpoch}`);
+  return [...runs.values()].flatMap((run) => run.filter((_, index) => index === 0 || index === run.length - 1));
 }

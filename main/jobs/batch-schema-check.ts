@@ -1,12 +1,11 @@
 // Checks the schema ids in the batches of an import, as `highwater produce` does.
 
-import type { EngineTransport } from '../../../../main/contract/contract.ts';
-import { listSubjects, RecordSchemaIdValidator } from '../../../../main/records/record-schema-id-validator.ts';
-import { decodeBase64 } from '../../../../main/core/bytes.ts';
-import type { ImportBatch } from '../../../../main/serde/import/import-job.ts';
-import { unpackRecords } from '../../../../main/serde/records/packed-records.ts';
-import { toDisplayableError } from '../../../engine/engine-link.ts';
-import { formatCount } from '../../../text/format.ts';
+import type { EngineTransport } from '../contract/contract.ts';
+import { listSubjects, RecordSchemaIdValidator } from '../records/record-schema-id-validator.ts';
+import { errorMessage } from '../core/error-message.ts';
+import type { ImportBatch } from '../serde/import/import-job.ts';
+import { unpackRecords } from '../serde/records/packed-records.ts';
+import { formatCount } from '../core/format.ts';
 
 /**
  * Returns a function that checks the schema ids in a batch. The function resolves to an error message, or to null if
@@ -21,7 +20,7 @@ export function createSchemaIdChecker(
     if (framed.size === 0) return null;
     try {
       check ??= new RecordSchemaIdValidator(bridge.request, topic, await listSubjects(bridge.request));
-      for (const [at, record] of unpackRecords(decodeBase64(records)).entries()) {
+      for (const [at, record] of unpackRecords(records).entries()) {
         const decoded = framed.get(at);
         if (decoded === undefined) continue;
         const problem =
@@ -31,7 +30,7 @@ export function createSchemaIdChecker(
       }
       return null;
     } catch (error) {
-      return `The schema ids could not be checked: ${toDisplayableError(error).message}`;
+      return `The schema ids could not be checked: ${errorMessage(error)}`;
     }
   };
 }

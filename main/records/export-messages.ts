@@ -2,11 +2,10 @@
 // main/serde/records/record-text.ts). The raw format holds only the values. The module does no I/O, so the caller saves
 // the file.
 
-import { decodedKeyAndValueText, toRawRecord } from '../../../main/records/decoded-parts.ts';
-import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { type DecoderChoice, isRawContentDecoder } from '../../../main/serde/decoders/schema-decoders.ts';
-import { csvHeader, formatRecordAsCsv, formatRecordAsJson } from '../../../main/serde/records/record-text.ts';
-import type { MessageSource } from './full-messages.ts';
+import { decodedKeyAndValueText, toRawRecord } from './decoded-parts.ts';
+import type { DecoderChoices, MessageView } from '../contract/endpoints/messages.ts';
+import { type DecoderChoice, isRawContentDecoder } from '../serde/decoders/schema-decoders.ts';
+import { csvHeader, formatRecordAsCsv, formatRecordAsJson } from '../serde/records/record-text.ts';
 
 export type ExportFormat = 'json' | 'ndjson' | 'csv' | 'raw';
 
@@ -32,7 +31,10 @@ export type ExportEncoder = {
  * Whether a CSV export needs columns for decoded keys and values. This cannot depend on the records, because the header
  * row is written before any record is read.
  */
-export function needsDecodedColumns({ topic, decoders }: MessageSource, hasRegistry: boolean): boolean {
+export function needsDecodedColumns(
+  { topic, decoders }: { readonly topic: string; readonly decoders: DecoderChoices },
+  hasRegistry: boolean,
+): boolean {
   const decodes = (choice: DecoderChoice): boolean =>
     !isRawContentDecoder(choice) || (hasRegistry && choice.id === 'auto');
   return topic.startsWith('__') || decodes(decoders.key) || decodes(decoders.value);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { DecodedKeyOrValue, MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { encodeBase64, encodeUtf8 } from '../../../main/core/bytes.ts';
+import type { DecodedKeyOrValue, MessageView } from '../contract/endpoints/messages.ts';
+import { encodeBase64, encodeUtf8 } from '../core/bytes.ts';
 import { type ExportFormat, createExportEncoder } from './export-messages.ts';
 
 const encoded = (text: string): string => encodeBase64(encodeUtf8(text));

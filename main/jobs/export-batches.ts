@@ -1,19 +1,16 @@
 // Reads the records that an export has not saved yet, and waits out a leader or a cluster that is unavailable.
 
-import type { OutputOf } from '../../../../main/contract/contract.ts';
-import {
-  type MessageView,
-  previewBytesForWholeRecord,
-  recordsPerReadMax,
-} from '../../../../main/contract/endpoints/messages.ts';
-import type { PlanOf, RecordSelection } from '../../../../main/contract/record-job-views.ts';
-import { isTransientError } from '../../../../main/contract/write-account.ts';
-import { defaultDeliveryTimeoutMs } from '../../../../main/records/bulk-writer.ts';
-import { RequestRefused, toDisplayableError } from '../../../engine/engine-link.ts';
-import { loadFullMessage } from '../full-messages.ts';
-import { mergeMessagesInLogOrder } from '../log-order.ts';
-import type { RecordJob } from './record-job.ts';
+import type { OutputOf } from '../contract/contract.ts';
+import { type MessageView, previewBytesForWholeRecord, recordsPerReadMax } from '../contract/endpoints/messages.ts';
+import type { PlanOf, RecordSelection } from '../contract/record-job-views.ts';
+import { isTransientError } from '../contract/write-account.ts';
+import { ClusterError } from '../cluster/cluster-error.ts';
+import { toErrorResponse } from '../contract/host.ts';
+import { mergeMessagesInLogOrder } from '../records/log-order.ts';
+import { type JobContext, pauseJob, type RecordJob } from './record-job.ts';
 
+/** The records of a selection, with null for those that must be read from the log. */
+export type ListedRecords = readonly (MessageView | null)[];
 type ExportPlan = PlanOf<'export'>;
 /** `ranges` are the plan's ranges after this batch. */
 export type ExportBatch = Pick<ExportPlan, 'ranges'> &
@@ -27,28 +24,33 @@ const concurrentRequestsMax = 4;
 const retryMs = 500;
 
 export function readExportBatches(
+  context: JobContext,
   job: RecordJob,
   plan: ExportPlan,
-  listed: readonly MessageView[],
-): AsyncIterable<ExportBatch> {
-  return plan.selection === null ? readRanges(job, plan) : readSelection(job, plan, plan.selection, listed);
+  listed: ListedRecords,
+): AsyncGenerator<ExportBatch, void> {
+  return plan.selection === null
+    ? readRanges(context, job, plan)
+    : readSelection(context, job, plan, plan.selection, listed);
 }
 
 async function* readSelection(
+  context: JobContext,
   job: RecordJob,
   plan: ExportPlan,
   selection: RecordSelection,
-  listed: readonly MessageView[],
+  listed: ListedRecords,
 ): AsyncGenerator<ExportBatch> {
   const source = { topic: plan.topic, decoders: plan.query.decoders };
-  if (listed.length < selection.length) await readWithRetries(job, () => requireSameTopic(job, plan));
+  if (listed.length < selection.length || listed.includes(null))
+    await readWithRetries(context, job, () => requireSameTopic(context, plan));
   for (let from = job.record.account.next; from < selection.length; from += concurrentRequestsMax) {
     const load = ([partition, offset]: RecordSelection[number], at: number): Promise<MessageView> => {
       const message = listed[from + at];
-      if (message !== undefined) return loadFullMessage(job.context, source, message);
-      return job.context.request('messages.one', { ...source, partition, offset });
+      if (message) return Promise.resolve(message);
+      return context.request('messages.one', { ...source, partition, offset });
     };
-    const messages = await readWithRetries(job, () =>
+    const messages = await readWithRetries(context, job, () =>
       Promise.all(selection.slice(from, from + concurrentRequestsMax).map(load)),
     );
     const undecoded = messages.flatMap(({ decoded: { failure } }) =>
@@ -58,17 +60,17 @@ async function* readSelection(
   }
 }
 
-async function* readRanges(job: RecordJob, plan: ExportPlan): AsyncGenerator<ExportBatch> {
+async function* readRanges(context: JobContext, job: RecordJob, plan: ExportPlan): AsyncGenerator<ExportBatch> {
   for (let rest = plan; rest.ranges.some(({ next, until }) => next < until);) {
     const current = rest;
-    const batch = await readWithRetries(job, () => readNext(job, current));
+    const batch = await readWithRetries(context, job, () => readNext(context, current));
     rest = { ...plan, ranges: batch.ranges };
     yield batch;
   }
 }
 
-async function readNext(job: RecordJob, plan: ExportPlan): Promise<ExportBatch> {
-  const response = await job.context.request('messages.read', {
+async function readNext(context: JobContext, plan: ExportPlan): Promise<ExportBatch> {
+  const response = await context.request('messages.read', {
     ...plan.query,
     topic: plan.topic,
     positions: plan.ranges.map(({ partition, next }) => ({ partition, offset: next })),
@@ -79,7 +81,7 @@ async function readNext(job: RecordJob, plan: ExportPlan): Promise<ExportBatch> 
     previewBytes: previewBytesForWholeRecord,
     omitVerbatim: true,
   });
-  await requireSameTopic(job, plan);
+  await requireSameTopic(context, plan);
   const positions = new Map(response.positions.map(({ partition, offset }) => [partition, offset]));
   const ranges = plan.ranges.map((range) => ({
     ...range,
@@ -88,32 +90,32 @@ async function readNext(job: RecordJob, plan: ExportPlan): Promise<ExportBatch> 
   // The planned ends decide, and not `atEnd`: a new leader can report a lower high watermark for a while.
   if (ranges.every(({ next }, at) => next === plan.ranges[at]?.next)) {
     const message = response.problems[0]?.message ?? 'the log ends before the range of the export';
-    throw new RequestRefused({ code: 'READ_TIMED_OUT', message, advice: null });
+    throw new ClusterError('READ_TIMED_OUT', message);
   }
   return { ...response, messages: mergeMessagesInLogOrder(response.messages), ranges };
 }
 
-async function requireSameTopic({ context }: RecordJob, { topic, previewed }: ExportPlan): Promise<void> {
+async function requireSameTopic(context: JobContext, { topic, previewed }: ExportPlan): Promise<void> {
   const { topicId } = await context.request('messages.checkAccess', { topic, operation: 'read' });
   if (previewed.topics?.some((each) => each.topicId !== topicId) !== true) return;
-  throw new RequestRefused({
-    code: 'PREVIEW_OUTDATED',
-    message: `topic ${topic} was deleted and created again`,
-    advice: null,
-  });
+  throw new ClusterError('PREVIEW_OUTDATED', `topic ${topic} was deleted and created again`);
 }
 
-async function readWithRetries<Result>(job: RecordJob, read: () => Promise<Result>): Promise<Result> {
-  const deadlineMs = performance.now() + (job.context.deliveryTimeoutMs ?? defaultDeliveryTimeoutMs);
+async function readWithRetries<Result>(
+  { clock, deliveryTimeoutMs }: JobContext,
+  job: RecordJob,
+  read: () => Promise<Result>,
+): Promise<Result> {
+  const deadlineMs = clock.monotonicMs() + deliveryTimeoutMs;
   for (;;) {
     job.signal.throwIfAborted();
     try {
       return await read();
     } catch (error) {
-      const problem = toDisplayableError(error);
-      if (!isTransientError(problem.code) || performance.now() >= deadlineMs) throw error;
-      job.show({ problem });
-      await job.pause(retryMs);
+      const problem = toErrorResponse(error);
+      if (!isTransientError(problem.code) || clock.monotonicMs() >= deadlineMs) throw error;
+      job.report({ problem });
+      await pauseJob(clock, job.signal, retryMs);
     }
   }
 }

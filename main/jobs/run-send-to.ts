@@ -1,57 +1,48 @@
 // The job that sends the messages selected on the Messages screen to a topic of the same or another cluster.
 
-import type { PageTransport } from '../../engine/page-transport.ts';
-import {
-  type MessageView,
-  type PartitionOffset,
-  type PerRecordProduceResult,
-} from '../../../main/contract/endpoints/messages.ts';
-import { MaskingSurvey } from '../../../main/records/masking-survey.ts';
-import { SchemaIdTranslator } from '../../../main/records/schema-id-translator.ts';
-import { encodeBase64, decodeBase64, encodeUtf8 } from '../../../main/core/bytes.ts';
-import type { MaskPlan } from '../../../main/serde/masking/mask-plan.ts';
-import { RecordPacker, unpackRecords, type RecordToProduce } from '../../../main/serde/records/packed-records.ts';
-import { RequestRefused } from '../../engine/engine-link.ts';
-import type { Previewed } from '../../../main/contract/previewed.ts';
-import { groupBy } from '../../../main/core/group-by.ts';
-import type { PlanOf } from '../../../main/contract/record-job-views.ts';
-import { emptyAccount, summarizeResults } from '../../../main/contract/write-account.ts';
-import type { Deliver } from '../../../main/records/bulk-writer.ts';
-import { createJobWriter, requireWritable } from './jobs/job-writer.ts';
-import { type JobContext, type JobStart, RecordJob, type RecordJobView } from './jobs/record-job.ts';
-import { splitPending } from './jobs/selection.ts';
-import { assertDefined } from '../../../main/core/assert.ts';
+import { ClusterError } from '../cluster/cluster-error.ts';
+import { type PartitionOffset, type PerRecordProduceResult } from '../contract/endpoints/messages.ts';
+import { MaskingSurvey } from '../records/masking-survey.ts';
+import { SchemaIdTranslator } from '../records/schema-id-translator.ts';
+import { decodeBase64, encodeUtf8 } from '../core/bytes.ts';
+import type { MaskPlan } from '../serde/masking/mask-plan.ts';
+import { RecordPacker, unpackRecords, type RecordToProduce } from '../serde/records/packed-records.ts';
+import type { PlanOf } from '../contract/record-job-views.ts';
+import { emptyAccount, summarizeResults } from '../contract/write-account.ts';
+import type { Deliver } from '../records/bulk-writer.ts';
+import { createJobWriter, requireWritable } from './job-writer.ts';
+import type { JobContext, RecordJobWork, Request } from './record-job.ts';
+import { splitPending } from '../records/selection.ts';
+import { assertDefined } from '../core/assert.ts';
 
 type SendInput = {
   /** Sends requests to the target cluster. Null if the target topic is in the source cluster. */
-  readonly otherCluster: PageTransport['request'] | null;
+  readonly otherCluster: Request | null;
   /** The secret for the plan's masks, if it has any. */
   readonly secret: string;
-  /** Called before the first write with sentences about masks that differ from the rules. */
-  readonly onMaskingNotes?: (notes: readonly string[]) => void;
 };
-type SendOptions = PlanOf<'send-to'> & SendInput & { readonly source: PageTransport['request'] };
+type SendOptions = PlanOf<'send-to'> & SendInput & Pick<JobContext, 'details'> & { readonly source: Request };
 /** Copies one chunk, and returns a result for each of its places. */
 type Copy = (places: PartitionOffset[], deliver: Deliver) => Promise<readonly PerRecordProduceResult[]>;
 
-export async function sendMessages(
+export async function prepareSendTo(
   context: JobContext,
-  start: JobStart<PlanOf<'send-to'>>,
+  plan: PlanOf<'send-to'>,
   input: SendInput,
-): Promise<RecordJobView> {
-  const options = { ...start.plan, ...input, source: context.request };
+): Promise<RecordJobWork> {
+  const options = { ...plan, ...input, details: context.details, source: context.request };
   const { source, otherCluster, target, previewedTarget, masking, selection, partitioner } = options;
   const request = otherCluster ?? source;
   const topics = await requireWritable(request, [target], previewedTarget);
-  const copy = otherCluster === null && masking === null ? copyInEngine(options) : await copyThroughPage(options);
-  return RecordJob.run(context, start, async (job) => {
-    const write = createJobWriter(job, { request, topics, partitioner });
+  const copy = otherCluster === null && masking === null ? copyUnchanged(options) : await readAndWrite(options);
+  return async (job) => {
+    const write = createJobWriter(context, job, { request, topics, partitioner });
     for (const { indexes, places } of splitPending(selection, job.record.account))
       await write(indexes, async (deliver) => summarizeResults(await copy(places, deliver), 0));
-  });
+  };
 }
 
-function copyInEngine(options: SendOptions): Copy {
+function copyUnchanged(options: SendOptions): Copy {
   const { source, topic, target, samePartition, sameTimestamp, origin, includesUncommitted } = options;
   const topics = [...(options.previewed.topics ?? []), ...(options.previewedTarget.topics ?? [])];
   const previewed = { topics, records: options.previewed.records ?? [] };
@@ -60,7 +51,7 @@ function copyInEngine(options: SendOptions): Copy {
     (await deliver((delivery) => source('messages.copy', { ...input, places, delivery }))).results;
 }
 
-async function copyThroughPage(options: SendOptions): Promise<Copy> {
+async function readAndWrite(options: SendOptions): Promise<Copy> {
   const { source, topic, otherCluster, target, includesUncommitted } = options;
   const previewed = { topics: options.previewed.topics ?? [], records: options.previewed.records ?? [] };
   const previewedTarget = { ...options.previewedTarget, topics: options.previewedTarget.topics ?? [], schemas: [] };
@@ -86,7 +77,7 @@ async function copyThroughPage(options: SendOptions): Promise<Copy> {
       else packer.add(toOutgoingRecord(record, offset, options));
     }
     const firstTold = packer.count;
-    const input = { topic: target, firstTold, records: encodeBase64(packer.take()), previewed: previewedTarget };
+    const input = { topic: target, firstTold, records: packer.take(), previewed: previewedTarget };
     const write = otherCluster ?? source;
     const outcome =
       firstTold === 0 ? null : await deliver((delivery) => write('messages.import', { ...input, delivery }));
@@ -100,22 +91,6 @@ async function copyThroughPage(options: SendOptions): Promise<Copy> {
 }
 
 /**
- * Returns the first and the last message of each partition and leader epoch. A truncation removes the end of a log, so
- * if the last one is unchanged, so are those before it. The first one reveals a log that has not grown back that far.
- */
-export function identifyRecords(topic: string, messages: readonly MessageView[]): NonNullable<Previewed['records']> {
-  const records = messages.map(({ partition, offset, batch }) => ({
-    topic,
-    partition,
-    offset,
-    leaderEpoch: batch.leaderEpoch,
-  }));
-  records.sort((a, b) => a.offset - b.offset);
-  const runs = groupBy(records, ({ partition, leaderEpoch }) => `${partition} ${leaderEpoch}`);
-  return [...runs.values()].flatMap((run) => run.filter((_, index) => index === 0 || index === run.length - 1));
-}
-
-/**
  * Surveys the messages to plan their masks. The topic's newest records are surveyed too, because a few messages may not
  * show the format of the keys, or which fields are copies.
  *
@@ -124,7 +99,7 @@ export function identifyRecords(topic: string, messages: readonly MessageView[])
  */
 async function planMasks(
   { rules, shown }: NonNullable<SendOptions['masking']>,
-  { source, topic, selection, onMaskingNotes }: SendOptions,
+  { source, topic, selection, details }: SendOptions,
 ): Promise<MaskPlan> {
   const survey = new MaskingSurvey(rules, shown);
   for (const { places } of splitPending(selection, emptyAccount))
@@ -133,14 +108,14 @@ async function planMasks(
   const unmatched = survey.misspelledPaths();
   if (unmatched.length === 0) {
     const { plan, notes } = survey.conclude(topic);
-    onMaskingNotes?.(notes);
+    details.maskingNotes = notes;
     return plan;
   }
-  throw new RequestRefused({
-    code: 'MASK_MATCHES_NOTHING',
-    message: `Nothing was sent, because no field of the selected records matches ${unmatched.join(', ')}.`,
-    advice: 'Check the spelling of each name, or remove the path.',
-  });
+  throw new ClusterError(
+    'MASK_MATCHES_NOTHING',
+    `Nothing was sent, because no field of the selected records matches ${unmatched.join(', ')}.`,
+    'Check the spelling of each name, or remove the path.',
+  );
 }
 
 function toOutgoingRecord(record: RecordToProduce, offset: number, options: SendOptions): RecordToProduce {

@@ -1,0 +1,48 @@
+// Encodes the plain keys and values of an import with the topic's schemas. The module does no I/O.
+
+import { decodeUtf8 } from '../../core/bytes.ts';
+import { findSchemaHeader, findSchemaIdOrGuid, type RecordPart } from '../decoders/schema-reference.ts';
+import { addConfluentFraming } from '../schemas/framing.ts';
+import { SchemaValueError } from '../schemas/value-problem.ts';
+import { readsRecordParts } from './exported-rows.ts';
+import { rowAsJsonColumn } from './import-format.ts';
+import type { ImportRecord, RowToRecordOptions } from './import-records.ts';
+import type { ImportRow } from './rows.ts';
+import { createSchemaTextEncoder, type ImportSchema } from './schema-encoding.ts';
+
+export type TopicSchema = ImportSchema & { readonly subject: string; readonly id: number };
+export type TopicSchemasByPart = { readonly [Part in RecordPart]?: TopicSchema | undefined };
+
+/**
+ * Returns a function that encodes a row's record, or gives it a problem if it does not match a schema. Null parts, binary
+ * parts, parts with a schema id and the rows of an export stay as they are. The plain key of a tombstone is encoded,
+ * because it must equal the key that it deletes. Throws InvalidSchema.
+ */
+export function createRecordEncoder(
+  schemas: TopicSchemasByPart,
+  view: RowToRecordOptions,
+): (record: ImportRecord, row: ImportRow) => ImportRecord {
+  const encoders = (['key', 'value'] as const).flatMap((part) => {
+    const schema = schemas[part];
+    return schema === undefined ? [] : [{ part, schema, encoder: createSchemaTextEncoder(schema) }];
+  });
+  return (record, row) => {
+    if (encoders.length === 0 || record.problem !== null) return record;
+    if (readsRecordParts(view) && row.cells.has('partition') && row.cells.has('offset')) return record;
+    let encoded = record;
+    for (const { part, schema, encoder } of encoders) {
+      const bytes = record[part];
+      if (bytes === null || findSchemaIdOrGuid(bytes, findSchemaHeader(part, record.headers)) !== null) continue;
+      const text = decodeUtf8(bytes);
+      if (text === null) continue;
+      try {
+        const body = encoder.encode(text, part === 'value' && view.mapping.value === rowAsJsonColumn);
+        encoded = { ...encoded, [part]: addConfluentFraming(schema.id, encoder.messageIndexes, body) };
+      } catch (error) {
+        if (!(error instanceof SchemaValueError)) throw error;
+        return { ...record, problem: `its ${part} does not match ${schema.subject}: ${error.message}` };
+      }
+    }
+    return encoded;
+  };
+}
