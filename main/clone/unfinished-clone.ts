@@ -1,7 +1,7 @@
-// Manages `unfinished-clone.json` and `clone-checkpoint.json`, which track a clone while it is being built. The user
+// Manages `unfinished-clone.json`, `clone-job.json` and `clone-checkpoint.json`, which track a clone's build. The user
 // cannot start a cluster in a directory that has `unfinished-clone.json`, so an interrupted clone never looks complete.
 //
-// Neither file stores the connection settings of the source cluster, the secret that masks record fields, or the record
+// No file stores the connection settings of the source cluster, the secret that masks record fields, or the record
 // filter expression.
 
 import * as v from 'valibot';
@@ -11,6 +11,8 @@ import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.t
 import { LockedDirectory } from '../cluster/supervisor/locked-directory.ts';
 import { removeHighwaterFolder } from '../cluster/supervisor/own-files.ts';
 import type { ClonePlan } from '../contract/clone-views.ts';
+import { jobSchema } from '../contract/job-views.ts';
+import type { JobStore } from '../cluster/operations/saved-jobs.ts';
 import type { Disk } from '../runtime/runtime.ts';
 
 const settings = v.record(v.string(), v.string());
@@ -50,6 +52,17 @@ export function markUnfinishedClone(
   isSecretTemporary: boolean,
 ): void {
   directory.writeDocument('unfinished-clone.json', { sourceClusterId, topicPattern, isSecretTemporary, plan });
+}
+
+/** The app's job is saved only while its clone is unfinished. Afterwards, the directory is a cluster or is gone. */
+export function cloneJobStoreOf(directory: ClusterDirectory): JobStore {
+  return {
+    read: () =>
+      directory.isUnfinishedClone ? (directory.readDocument('clone-job.json', v.array(jobSchema)) ?? []) : [],
+    write(jobs) {
+      if (directory.isUnfinishedClone) directory.writeDocument('clone-job.json', jobs);
+    },
+  };
 }
 
 export function checkpointStoreOf(directory: ClusterDirectory): CheckpointStore {

@@ -82,4 +82,10 @@ export type CloneJobView =
   | { readonly state: 'running'; readonly progress: CloneProgress }
   | { readonly state: 'complete'; readonly report: CloneReport }
   /** Cloning was cancelled or failed. If `canResume` is false, the user must start over. */
-  | { readonly state: 'stopped'; readonly problem: string; readonly canResume: boolean };
+  | {
+      readonly state: 'stopped';
+      readonly problem: string;
+      readonly canResume: boolean;
+      /** The unsaved inputs that `clone.resume` needs after a relaunch. */
+      readonly needs?: { readonly secret: boolean; readonly expression: boolean };
+    };

@@ -2,6 +2,7 @@
 // the job is written from it.
 
 import * as v from 'valibot';
+import { cloneJobEntries } from './clone-job-views.ts';
 import { generationEntries } from './generation-views.ts';
 import { moveJobEntries } from './move-views.ts';
 import { recordJobEntries } from './record-job-views.ts';
@@ -18,6 +19,7 @@ export const jobSchema = v.variant('kind', [
   v.object({ ...headEntries, kind: v.literal('move'), ...moveJobEntries }),
   v.object({ ...headEntries, kind: v.literal('records'), ...recordJobEntries }),
   v.object({ ...headEntries, kind: v.literal('generation'), ...generationEntries }),
+  v.object({ ...headEntries, kind: v.literal('clone'), ...cloneJobEntries }),
 ]);
 
 export type JobView = v.InferOutput<typeof jobSchema>;

@@ -105,6 +105,7 @@ export async function buildClone(options: CloneBuildOptions): Promise<CloneRepor
     locked.writeTopology(topology);
     locked.removeDocument('unfinished-clone.json');
     locked.removeDocument('clone-checkpoint.json');
+    locked.removeDocument('clone-job.json');
   });
   const summary = summarizeClone(prepared);
   return {

@@ -1,6 +1,6 @@
 // Describes a job of any kind from its record.
 
-import type { JobView } from '../contract/job-views.ts';
+import type { JobOf, JobView } from '../contract/job-views.ts';
 import { summarizeGeneration } from './generation-words.ts';
 import type { JobSummary } from './job-summary.ts';
 import { summarizeMoveJob } from './move-job-words.ts';
@@ -12,7 +12,22 @@ export function summarizeJob(job: JobView): JobSummary {
       return summarizeRecordJob(job);
     case 'generation':
       return summarizeGeneration(job);
+    case 'clone':
+      return summarizeClone(job);
     case 'move':
       return summarizeMoveJob(job);
   }
+}
+
+function summarizeClone({ state, records, progress: { text, done, total } }: JobOf<'clone'>): JobSummary {
+  const status = { running: 'is being built', stopped: 'is incomplete', done: 'is complete' };
+  return {
+    title: `The clone ${status[state]}`,
+    account: [
+      `${text}.`,
+      ...(records?.masking ? ['After a relaunch, it can be resumed only with its masking secret.'] : []),
+    ],
+    progress: { done, of: total, text },
+    isComplete: state === 'done',
+  };
 }

@@ -154,7 +154,7 @@ test('following the advice for each damaged or deleted file in highwater/ keeps 
     'highwater/checkpoints/1.hwcheckpoint/checkpoint.json',
   ];
   const optional =
-    'connect running throttles offsets cordons seeds project origin restored issued-ids sent-letters presets results clone-checkpoint workspace secrets preferences lag-history watched-groups ephemeral drills/owned drills/made-topics drills/changed-quotas';
+    'connect running throttles offsets cordons seeds project origin restored issued-ids sent-letters presets results clone-checkpoint clone-job workspace secrets preferences lag-history watched-groups ephemeral drills/owned drills/made-topics drills/changed-quotas';
   const others = ['lock', 'node-1.lock', ...optional.split(' ').map((name) => `${name}.json`)].map(
     (name) => `highwater/${name}`,
   );

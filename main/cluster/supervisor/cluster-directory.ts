@@ -75,6 +75,7 @@ type DocumentName =
   | 'measurements.json'
   | 'losses.json'
   | 'unfinished-clone.json'
+  | 'clone-job.json'
   | 'clone-checkpoint.json';
 
 /** A copy of cluster.json, which replaces that file if it is lost. */

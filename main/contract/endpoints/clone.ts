@@ -24,8 +24,8 @@ export const cloneEndpointInputs = {
   'clone.start': v.object({ ...selection, name, records: v.nullable(records) }),
   'clone.progress': v.object({ id }),
   'clone.cancel': v.object({ id }),
-  /** Resumes an interrupted clone. This is not possible once the app has been restarted. */
-  'clone.resume': v.object({ id }),
+  /** Resumes an interrupted clone. After a relaunch, it needs the original masking secret and filter again. */
+  'clone.resume': v.object({ id, secret: v.optional(v.string()), expression: v.optional(v.string()) }),
   'clone.compare': v.object({ first: id, second: id, topics }),
 } as const;
 

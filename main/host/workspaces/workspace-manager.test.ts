@@ -12,6 +12,7 @@ import type { Processes } from '../../runtime/processes.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { checkpointStoreOf } from '../../clone/unfinished-clone.ts';
+import { CloneJobs } from './clone-jobs.ts';
 import { Engine } from '../engine.ts';
 import type { LocalOrExternalCluster } from './hosted-cluster.ts';
 import { serializeWorkspaceFile } from './workspace-file.ts';
@@ -433,7 +434,7 @@ test('damaged preferences do not keep a cluster from starting', async () => {
 const waitOptions = { timeout: 10_000, interval: 5 };
 
 /** Starts a clone whose brokers never start. `interrupt` makes the job fail in a state from which it can be resumed. */
-async function startClone() {
+async function startClone(records: InputOf<'clone.start'>['records'] = null) {
   const { handlers, store, runtime, cluster } = createManager();
   const shape = { ...buildTestClusterShape({}), clusterId: 'original' };
   const api = { ...cluster.api(), handlers: { 'check.shape': () => shape } };
@@ -443,7 +444,7 @@ async function startClone() {
   onTestFinished(() => build.mockRestore());
   const { id: source } = await handlers['workspaces.create']({ name: 'orders', settings: local });
   await handlers['workspaces.start']({ id: source });
-  const { id } = await handlers['clone.start']({ source, name: 'copy', topics: '', withSchemas: false, records: null });
+  const { id } = await handlers['clone.start']({ source, name: 'copy', topics: '', withSchemas: false, records });
   await vi.waitFor(() => expect(build).toHaveBeenCalledOnce(), waitOptions);
   const progress = async () => handlers['clone.progress']({ id });
   const interrupt = async (): Promise<void> => {
@@ -451,7 +452,18 @@ async function startClone() {
     fail(new Error('interrupted'));
     await vi.waitFor(async () => expect(await progress()).toMatchObject({ canResume: true }), waitOptions);
   };
-  return { handlers, source, id, shape, build, progress, interrupt };
+  const relaunch = () =>
+    new CloneJobs({
+      runtime,
+      store,
+      brokerScript: '',
+      clusterOf: () => cluster.api(),
+      jobsOf: () => undefined,
+      onChange: () => undefined,
+    }).handlers();
+  const readSavedJob = () =>
+    Buffer.from(runtime.disk.readFile(`${store.pathOf(id)}/highwater/clone-job.json`)).toString();
+  return { handlers, relaunch, readSavedJob, source, id, shape, build, progress, interrupt };
 }
 
 test('the source of a running clone can be restarted, but not changed, reset or deleted', async () => {
@@ -467,6 +479,29 @@ test('the source of a running clone can be restarted, but not changed, reset or 
   await handlers['workspaces.stop']({ id });
   await interrupt();
   for (const change of changes) await change();
+});
+
+test('a clone is a running job, and resumes after a relaunch although its secret and its filter are not saved', async () => {
+  const [secret, expression] = ['a private and long secret', 'key == "private"'];
+  const masking = { rules: { mode: 'only' as const, paths: ['email'] }, secret };
+  const { handlers, id, build, interrupt, relaunch, readSavedJob } = await startClone({
+    count: null,
+    sinceMs: null,
+    bytesPerSecond: null,
+    expression,
+    masking,
+  });
+  const { workspaces } = await handlers['workspaces.list']({});
+  expect(workspaces.find((each) => each.id === id)?.openJobs).toMatchObject([{ isRunning: true }]);
+  await interrupt();
+  expect(readSavedJob()).not.toContain('private');
+  const relaunched = relaunch();
+  expect(relaunched['clone.progress']({ id })).toMatchObject({
+    canResume: true,
+    needs: { secret: true, expression: true },
+  });
+  await relaunched['clone.resume']({ id, secret, expression });
+  await vi.waitFor(() => expect(build).toHaveBeenCalledTimes(2), waitOptions);
 });
 
 test('a clone is resumed only if its source is still the same cluster', async () => {

@@ -25,7 +25,7 @@ import type { Processes } from '../../runtime/processes.ts';
 import { DiskError, type Runtime, type Timer } from '../../runtime/runtime.ts';
 import { JobFiles } from '../../jobs/files/job-files.ts';
 import { createRecordJobHandlers, type RecordJobHandlers } from '../../jobs/record-job-handlers.ts';
-import { CloneJobManager } from './clone-job-manager.ts';
+import { CloneJobs } from './clone-jobs.ts';
 import { ConnectSettingsStore } from './connect-settings.ts';
 import { noSecrets, resolveConnectionSecrets } from './connection-secrets.ts';
 import type { LocalOrExternalCluster } from './hosted-cluster.ts';
@@ -98,7 +98,7 @@ export class WorkspaceManager implements AppApi {
   readonly #connect: ConnectSettingsStore;
   readonly #preferences: PreferenceFiles;
   readonly #homeStopMarks: StopMarks;
-  readonly #clones: CloneJobManager;
+  readonly #clones: CloneJobs;
   /** Lets `close` cancel the copies in progress, and wait until their remains are gone. */
   readonly #jobs = new JobRunner();
   readonly #notices: string[] = [];
@@ -124,7 +124,7 @@ export class WorkspaceManager implements AppApi {
     this.#preferences = new PreferenceFiles(runtime.disk);
     this.#homeStopMarks = new StopMarks(runtime.disk, home.dataDir, home.ephemeral);
     this.#tests = new ConnectionTestRunner(runtime);
-    this.#clones = new CloneJobManager({
+    this.#clones = new CloneJobs({
       runtime,
       store: this.#store,
       brokerScript: options.brokerScript,

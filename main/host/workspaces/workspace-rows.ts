@@ -7,7 +7,7 @@ import type { OpenJob, WorkspaceList, WorkspaceView } from '../../contract/works
 import { hideSecretValues } from '../../core/secret-settings.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import { summarizeJob } from '../../wording/job-words.ts';
-import type { CloneJobManager } from './clone-job-manager.ts';
+import type { CloneJobs } from './clone-jobs.ts';
 import type { ConnectSettingsStore } from './connect-settings.ts';
 import { baseName } from './workspace-folders.ts';
 import type { WorkspaceLifecycle } from './workspace-lifecycle.ts';
@@ -18,7 +18,7 @@ type RowSources = {
   readonly machine: Machine;
   readonly store: WorkspaceStore;
   readonly connect: ConnectSettingsStore;
-  readonly clones: CloneJobManager;
+  readonly clones: CloneJobs;
   readonly lifecycles: ReadonlyMap<string, WorkspaceLifecycle>;
   isEphemeral(id: string): boolean;
 };
@@ -57,7 +57,7 @@ function buildRow(sources: RowSources, workspace: StoredWorkspace, damage: strin
       : undefined;
   const isHome = id === sources.store.homeId;
   const clone = sources.clones.stateOf(id);
-  const openJobs = runBy === null ? listOpenJobs(sources, id) : [];
+  const openJobs = runBy === null || clone === 'building' ? listOpenJobs(sources, id) : [];
   return {
     id,
     name,
@@ -78,10 +78,10 @@ function buildRow(sources: RowSources, workspace: StoredWorkspace, damage: strin
   };
 }
 
-function listOpenJobs({ lifecycles, store }: RowSources, id: string): readonly OpenJob[] {
+function listOpenJobs({ lifecycles, store, clones }: RowSources, id: string): readonly OpenJob[] {
   try {
     const jobs = lifecycles.get(id)?.savedJobs?.list() ?? readEarlierJobs(store.directoryOf(id).jobs);
-    return jobs.flatMap((job) => {
+    return jobs.concat(clones.runningJobOf(id) ?? []).flatMap((job) => {
       const { title, account } = summarizeJob(job);
       return job.state === 'done'
         ? []

@@ -7,6 +7,7 @@
   import { formatCount, plural } from '../../../text/format.ts';
   import Dialog from '../../../ui/Dialog.svelte';
   import DialogForm from '../../../ui/DialogForm.svelte';
+  import Field from '../../../ui/Field.svelte';
   import FormWarning from '../../../ui/FormWarning.svelte';
   import ProgressBar from '../../../ui/ProgressBar.svelte';
   import RefusalBox from '../../../ui/RefusalBox.svelte';
@@ -16,6 +17,8 @@
   const { router, workspaceActions } = getPage();
   const pollIntervalMs = 300;
 
+  let secret = $state('');
+  let expression = $state('');
   const request = new RequestState<CloneJobView>();
   const job = $derived(request.value);
   const load = () => request.load(workspaceActions.request('clone.progress', { id }));
@@ -37,7 +40,7 @@
   }
 
   async function resume(): Promise<void> {
-    await workspaceActions.request('clone.resume', { id });
+    await workspaceActions.request('clone.resume', { id, secret, expression });
     await load();
   }
 
@@ -57,7 +60,29 @@
       <p class="note">The clone continues if you close this dialog.</p>
     {:else if job?.state === 'stopped'}
       <p role="alert">{job.problem}</p>
-      {#if job.canResume}<p class="note">You can resume it until you quit Highwater.</p>{/if}
+      {#if job.canResume && job.needs?.secret}
+        <Field label="Secret" hint="the same as at the start">
+          {#snippet control(props)}<input
+              {...props}
+              type="password"
+              autocomplete="off"
+              required
+              bind:value={secret}
+            />{/snippet}
+        </Field>
+        <p class="note">The masking secret was not saved. If it was a random one, delete this clone and clone again.</p>
+      {/if}
+      {#if job.canResume && job.needs?.expression}
+        <Field label="Filter" hint="the same as at the start">
+          {#snippet control(props)}<input
+              {...props}
+              class="mono"
+              spellcheck="false"
+              required
+              bind:value={expression}
+            />{/snippet}
+        </Field>
+      {/if}
     {:else if job?.state === 'complete'}
       {@const { records, notes } = job.report}
       <p role="status">
