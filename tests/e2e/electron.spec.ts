@@ -2,7 +2,7 @@
 // `electron-double` runs this spec on a mock of Electron (see tests/support/electron-double/host.ts). The project
 // `electron` runs it on real Electron, if that is installed.
 
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -219,6 +219,45 @@ test('quitting asks about a running job, which the status bar shows and can stop
   await page.getByRole('button', { name: 'Stop job' }).click();
   await expect(page.getByRole('region', { name: 'Unfinished jobs' })).toContainText('slow-import');
   await expect(page.getByText('Unfinished job', { exact: true })).toBeVisible();
+});
+
+test('an import continues in the tray, and an export is saved only if the Save dialog is confirmed', async () => {
+  const highwater = (...args: string[]) => runHighwaterCli(...args, '--data', data);
+  const [source, saved] = [join(temporary.path, 'in.txt'), join(temporary.path, 'out.txt')];
+  const text = Array.from({ length: 20 }, (_, index) => `line${index}\n`).join('');
+  writeFileSync(source, text);
+  expect(await highwater('topic', 'create', 'tray', '--partitions', '1')).toMatchObject({ code: 0 });
+  await page.evaluate(`location.hash = '#/messages/tray'`);
+  await chooseTopicAction(page, 'Import');
+  await page.getByLabel('File of records').setInputFiles(source);
+  await page.getByLabel('Records/s').fill('5');
+  await page.getByRole('button', { name: 'Import 20' }).click();
+  await expect(page.getByRole('dialog').getByRole('status')).toContainText(/of 20|written/);
+  await stubMessageBoxResponse(1);
+  await app.evaluate(({ app: electronApp }) => setImmediate(() => electronApp.quit()) && null);
+  await expect.poll(() => page.isClosed()).toBe(true);
+  await expect.poll(async () => (await highwater('consume', 'tray')).stdout).toBe(text);
+
+  await app.evaluate(({ app: electronApp }) => electronApp.emit('activate') && null);
+  page = await app.window();
+  await page.evaluate(`location.hash = '#/messages/tray'`);
+  await app.evaluate(({ dialog }, filePath) => {
+    let count = 0;
+    Object.assign(dialog, { showSaveDialog: () => Promise.resolve({ canceled: ++count === 1, filePath }) });
+  }, saved);
+  await chooseTopicAction(page, 'Export');
+  const dialog = page.getByRole('dialog');
+  const save = dialog.getByRole('button', { name: 'Save' });
+  await dialog.getByText('All', { exact: true }).click();
+  await dialog.getByLabel('Format').selectOption('raw');
+  await save.click();
+  await expect(save).toBeEnabled();
+  await expect(dialog).not.toContainText('saved');
+  expect(existsSync(saved)).toBe(false);
+  await save.click();
+  await expect(dialog).toContainText(`20 records saved in ${saved}`);
+  expect(readFileSync(saved, 'utf8')).toBe(text);
+  await page.evaluate(`location.hash = '#/cluster'`);
 });
 
 test('the quit dialog can cancel, keep the app in the tray, or stop the brokers cleanly', async () => {

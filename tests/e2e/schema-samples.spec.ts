@@ -90,12 +90,19 @@ test('produces with schema references, and asks for confirmation when the topic�
   await expect(dialog.getByText('Nothing was written')).toBeVisible();
 });
 
-test('the Import and “Send to” dialogs ask for confirmation before writing records that are not encoded with the topic’s schema', async ({
+test('Import encodes with the chosen version of the topic’s schema, and Import and “Send to” ask before they write without it', async ({
   page,
 }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', ...longTimeouts, '--brokers', '1', '--schema-registry');
   try {
     await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'pay-value', { schema: record('Pay') });
+    const fields = [
+      { name: 'id', type: 'string' },
+      { name: 'note', type: 'string', default: 'new' },
+    ];
+    await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'pay-value', {
+      schema: JSON.stringify({ type: 'record', name: 'Pay', fields }),
+    });
     await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'pay', 1, 1);
     const dialog = page.getByRole('dialog');
     const consent = dialog.getByLabel('Send without a schema');
@@ -105,6 +112,9 @@ test('the Import and “Send to” dialogs ask for confirmation before writing r
     await chooseTopicAction(page, 'Import');
 
     await records.fill('{"key":"plain","value":{"id":1}}');
+    await expect(dialog).toContainText('its value does not match pay-value');
+    await expect(dialog.getByLabel('Value schema')).toHaveValue('2');
+    await dialog.getByLabel('Value schema').selectOption('none');
     await button('Import 1').click();
     await expect(dialog.getByText('Nothing was written')).toBeVisible();
     await consent.check();
@@ -115,7 +125,17 @@ test('the Import and “Send to” dialogs ask for confirmation before writing r
     await expect(consent).toBeHidden();
     await button('Import 1').click();
     await expect(dialog.getByText('0 @ 1')).toBeVisible();
+
+    for (const version of [1, 2]) {
+      await records.fill(`{"key":"k","value":{"id":"v${version}"}}`);
+      await dialog.getByLabel('Value schema').selectOption(String(version));
+      await expect(dialog).toContainText('1 to encode with the schema');
+      await button('Import 1').click();
+      await expect(dialog.getByText(`0 @ ${version + 1}`)).toBeVisible();
+    }
     await button('Close').first().click();
+    await expect(page.getByRole('row', { name: '{"id":"v1"}' })).toBeVisible();
+    await expect(page.getByRole('row', { name: '{"id":"v2","note":"new"}' })).toBeVisible();
 
     await page.getByRole('row', { name: 'framed' }).click();
     await expect(page.getByText('7 B, Avro, pay-value')).toBeVisible();

@@ -78,7 +78,7 @@ export class ElectronAppDouble extends EventEmitter {
   }
 
   getPath(name: string): string {
-    if (name === 'userData') return this.#userData;
+    if (name === 'userData' || name === 'downloads') return this.#userData;
     if (name === 'sessionData') return this.#sessionData ?? this.#userData;
     throw new Error(`the double has no path ${name}`);
   }
