@@ -96,7 +96,7 @@ export class QuitGuard {
 function buildQuitDialog(brokersUp: number): MessageBoxOptions {
   return {
     type: 'question',
-    message: `${brokersUp} broker${brokersUp === 1 ? ' is' : 's are'} running`,
+    message: `${brokersUp} broker${brokersUp === 1 ? ' is' : 's are'} up`,
     detail: 'The brokers shut down cleanly and keep their data. Connected clients will be disconnected.',
     buttons: [...choices],
     defaultId: 0,

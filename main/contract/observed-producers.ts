@@ -43,6 +43,8 @@ export type SeenProducer = CheckedProducer & {
   readonly firstSeenMs: number;
   /** The number of short processes that ran one after another with these settings, or 1 if it is unknown. */
   readonly runCount: number;
+  /** Set if it has not written since a producer with its library and default client id began, which may be the same program. */
+  readonly isSuperseded?: boolean;
 };
 
 export const toProducerKey = ({ clientId, topic, acks, isIdempotent }: CheckedProducer, software = ''): string =>

@@ -27,6 +27,8 @@ const costSchema = v.object({
   lost: claimSchema,
   duplicated: claimSchema,
   pause: claimSchema,
+  /** Whether producers with other settings or libraries used the client id. The counts of records include theirs. */
+  isIdShared: v.boolean(),
   isFinal: v.boolean(),
 });
 export type FailureCost = v.InferOutput<typeof costSchema>;
@@ -40,10 +42,21 @@ const producerSchema = v.object({
 });
 export type StoredProducer = v.InferOutput<typeof producerSchema>;
 
+const repetitionSchema = v.object({
+  cost: v.nullable(costSchema),
+  /** A sentence that says why the repetition proves nothing, or null if it ran as planned. */
+  doubt: v.nullable(v.string()),
+  /** Whether the producer and its topic had a green verdict at that time. */
+  wasSafe: v.boolean(),
+});
+export type RepetitionResult = v.InferOutput<typeof repetitionSchema>;
+
 export const storedLossSchema = v.object({
   topicId: v.string(),
   /** The producer with the settings that it had in the failure. */
   producer: producerSchema,
+  /** The keys of all producers that had its client id then. None of them can be its fixed successor. */
+  namesakeKeys: v.array(v.string()),
   cost: costSchema,
   /** Null if the failure cannot be repeated. */
   recipe: v.nullable(
@@ -56,13 +69,9 @@ export const storedLossSchema = v.object({
   ),
   /** The producer as it has returned with safer settings. */
   fixed: v.nullable(producerSchema),
-  repetition: v.nullable(
-    v.object({
-      cost: v.nullable(costSchema),
-      /** A sentence that says why the repetition proves nothing, or null if it ran as planned. */
-      doubt: v.nullable(v.string()),
-    }),
-  ),
+  repetition: v.nullable(repetitionSchema),
+  /** The last repetition before that one that ran as planned. */
+  earlierRepetition: v.nullable(repetitionSchema),
 });
 export type StoredLoss = v.InferOutput<typeof storedLossSchema>;
 export type FailureRecipe = NonNullable<StoredLoss['recipe']>;
@@ -85,6 +94,8 @@ export const topicRisks = ['offline', 'refusesWrites', 'failover', 'follower'] a
 export type TopicRisk = (typeof topicRisks)[number];
 
 export type RepetitionPlan = {
+  /** The producer whose fix is to be proven. */
+  readonly producer: ObservedProducer;
   readonly brokerId: number;
   readonly topic: string;
   readonly partition: number;
@@ -93,7 +104,7 @@ export type RepetitionPlan = {
   readonly losesQuorum: boolean;
   readonly topics: readonly { readonly topic: string; readonly risk: TopicRisk }[];
   /** The other producers of those topics. */
-  readonly producers: readonly (Writer & { readonly risk: 'loss' | 'duplicates' | 'pause' })[];
+  readonly producers: readonly (Writer & Pick<ObservedProducer, 'acks' | 'libraryTitle'> & { readonly risk: 'loss' | 'duplicates' | 'pause' })[];
 };
 
 export const findRepairMs = (failures: readonly LeaderFailure[]): number =>

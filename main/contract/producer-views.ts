@@ -43,6 +43,8 @@ export type InstanceKey = { readonly clientId: string; readonly topic: string; r
 /** The writes of one process to one topic, as far as the brokers can distinguish processes. */
 export type ProducerInstance = InstanceKey & {
   readonly identity: ProducerIdentity;
+  /** The library that its first connection reported. */
+  readonly software?: string | undefined;
   readonly acks: readonly number[];
   readonly partitions: readonly number[];
   readonly firstSeenMs: number;

@@ -1,6 +1,6 @@
 // Builds the small table that shows a design beside its fix, with one row for each kind of situation.
 
-import { capitalize, formatCount, formatList } from '../core/format.ts';
+import { capitalize, formatCount, formatDuration, formatList } from '../core/format.ts';
 import { offsetsTopic, transactionsTopic } from '../core/internal-topics.ts';
 import { describeFailures } from './failures.ts';
 import { keepFirstOfEachKind, listFindings, type Finding } from './findings.ts';
@@ -113,13 +113,15 @@ function buildCell(search: Search | null, row: string): ComparisonCell {
   if (first === undefined) return { state: 'unknown', harms: [], text: 'Does not apply' };
   const findings = listFindings(trials);
   const harms = [...new Map(findings.map(({ kind, harm: { measure } }) => [measure, { kind, measure }])).values()];
-  const worst = findings.find(({ isAvoidable }) => isAvoidable) ?? chooseIllustration(search, findings);
+  const worst = findings.find(({ isAvoidable }) => isAvoidable) ?? findings.find(({ schedule }) => row !== 'stall' || schedule === first.schedule);
   const steady = worst && findSteadyFinding(search, worst);
   const shown = steady ? { ...search, subject: toSteadySubject(search.subject) } : search;
+  const example = chooseExample(shown, first, steady ?? worst);
+  const durationMs = search.steadyTrials?.find(({ schedule }) => schedule === steady?.schedule)?.outcome?.durationMs;
   const known = {
     harms,
     figure: formatFigure(shown, steady ?? worst),
-    example: chooseExample(shown, first, steady ?? worst),
+    example: durationMs === undefined ? example : { ...example, sentence: `${example.sentence} The repair comes after ${formatDuration(durationMs)}.` },
     isSteady: steady !== undefined,
     doWritesWait: trials.some(({ outcome }) => (outcome?.measures['writesUnavailableMs'] ?? 0) >= notableWaitMs),
     paused: listPausedWork(harms),

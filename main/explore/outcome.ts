@@ -17,6 +17,8 @@ export type Outcome = {
   readonly harms: readonly Harm[];
   /** A measure is infinite if its harm lasted until the repair. */
   readonly measures: DrillVerdict['measures'];
+  /** The time from the first failure to the repair. */
+  readonly durationMs?: number;
   /** Why the schedule could not run or be judged. Its lack of a harm then proves nothing. */
   readonly problem: string | null;
 };
@@ -71,6 +73,7 @@ export function judgeRun({ verdict, steps }: Pick<DrillRunRecord, 'verdict' | 's
     'the wait for the clients',
   );
 
+  const failureMs = steps.find(({ kind }) => kind === 'fault')?.startMs;
   const lastingKeys = findLastingKeys(verdict, wait);
   const isLastingPause = ({ kind, name }: Harm): boolean => kind === 'unresolved' && lastingKeys.has(name);
   // Every producer gives up if its pause lasts long enough, so those sends are reported as the pause.
@@ -83,6 +86,7 @@ export function judgeRun({ verdict, steps }: Pick<DrillRunRecord, 'verdict' | 's
   const hasLastingHarm = harms.some(({ name }) => lastingKeys.has(name));
   return {
     harms,
+    ...(failureMs !== undefined && wait.endMs !== null && { durationMs: Math.round(wait.endMs - failureMs) }),
     measures: markEndless(verdict, lastingKeys),
     problem: findUncounted(verdict) ?? findUnexplainedWait(wait, hasLastingHarm),
   };

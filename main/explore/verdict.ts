@@ -1,7 +1,8 @@
 // Answers in one sentence whether a design is sound. A harm is stated as soon as one trial shows it, but its absence only
 // when every sequence of up to two failures has run.
 
-import type { Finding } from './findings.ts';
+import { hasBurst } from './failures.ts';
+import { listFindings, type Finding } from './findings.ts';
 import { columnOf, failureCounts, type Column, type Schedule } from './schedules.ts';
 import type { Search } from './search.ts';
 import type { HarmKind, Subject } from './subject.ts';
@@ -53,6 +54,12 @@ export function explainFinding({ harm: { measure, acks } }: Finding): string | n
   return acks === '1' ? 'It writes with acks=1, so the leader acknowledges records that no follower has yet.' : null;
 }
 
+/** A restart that loses records only in a race must not lead the verdict if a single failure loses them at any rate. */
+function isOutrankedRestart({ subject, trials }: Search, worst: Finding): boolean {
+  if (worst.kind !== 'lost' || columnOf(worst.schedule) !== 'restart' || !hasBurst(subject, worst.schedule)) return false;
+  return listFindings(trials).some(({ harm, schedule }) => harm.name === worst.harm.name && columnOf(schedule) === 'one' && !hasBurst(subject, schedule));
+}
+
 type Evidence = {
   /** The worst avoidable finding. */
   readonly worst: Finding | undefined;
@@ -67,6 +74,9 @@ export function decideVerdict(search: Search, evidence: Evidence): Verdict {
   const { worst, checksNothing, limits, hasGuesses } = evidence;
   const { subject, trials, listedCount, omitted, failuresMax } = search;
   const producer = evidence.producerLabel ?? nameProducers(subject, worst);
+  if (worst !== undefined && isOutrankedRestart(search, worst)) {
+    return { state: 'unsafe', sentence: `${causes.one} can ${describeRisk(worst, producer)}. With bad timing, so can a planned restart.` };
+  }
   if (worst !== undefined) {
     return { state: 'unsafe', sentence: `${causes[columnOf(worst.schedule)]} can ${describeRisk(worst, producer)}.` };
   }

@@ -143,7 +143,7 @@ test('three clicks fix an unsafe topic, and the result survives a relaunch until
     await producer
       .send({ topic: 'payments', acks: 1, messages: [{ value: 'paid' }] })
       .finally(() => producer.disconnect());
-    await expect(verdictOf(page)).toContainText('A planned restart can lose acknowledged records of “billing-api”.', {
+    await expect(verdictOf(page)).toContainText('One failure can lose acknowledged records of “billing-api”.', {
       timeout,
     });
     await click(page, 'Cancel');

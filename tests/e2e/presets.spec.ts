@@ -112,12 +112,12 @@ test('an unsafe producer leads from its loss to its fix and its proof, which sur
           { intervals: [100], timeout: 60_000 },
         )
         .toBe(1);
-    await writeUntil(page.getByText('The producer returned with acks=all.'));
+    await writeUntil(page.getByText('The producer returned with acks=all at'));
     await expect(row).toContainText(['Can duplicate records']);
     await click('Repeat that failure…');
     await writeUntil(page.getByText(/leads partition 0 of invoices. It will be cut off/));
     await click('Repeat the failure');
-    await writeUntil(proof.getByText('Your delivery timeout must outlast this pause.'));
+    await writeUntil(proof.getByText('Your delivery timeout must outlast the pause'));
     await expect(provenLosses).toHaveText(['2', '0']);
     await expect(
       page.getByRole('heading', { name: /the brokers kept every record that they acknowledged/ }),

@@ -189,6 +189,7 @@ test('every card counts at the observed rate, and a loss that needs a burst has 
       ),
     },
   });
+  expect(usual.verdict.sentence).toMatch(/^One failure can lose acknowledged records of “Shop_API”/);
   expect(usual.load).toContain('at 40 records per second, which is the observed rate');
   expect(usual.counts[0]).toBeLessThan(10);
   expect(Number(fast.counts[1]) / Number(usual.counts[1])).toBeCloseTo(4, 0);

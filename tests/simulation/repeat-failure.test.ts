@@ -66,14 +66,14 @@ async function loseRecords(seed: number, second?: 'kill' | 'pause' | 'stop' | 'p
   const cluster = new SimulatedCluster({ seed, configs: { 'min.insync.replicas': '2' }, firstTopics: { topics } });
   const app = await launch(cluster);
   const { supervisor, world } = cluster;
-  async function write(acks: 1 | -1, names = billing) {
+  async function write(acks: 1 | -1, names = billing, library: 'java' | 'librdkafka' = 'java') {
     const writer = new Writer(
       {
         ...names,
         acks,
-        application: `${names.topic} ${acks}`,
+        application: `${names.topic} ${acks} ${library}`,
         isIdempotent: acks === -1,
-        library: 'java',
+        library,
         partition: null,
         intervalMs: 50,
         requestTimeoutMs: 3000,
@@ -110,7 +110,7 @@ async function loseRecords(seed: number, second?: 'kill' | 'pause' | 'stop' | 'p
     return writes.filter(({ id, outcome }) => outcome === 'acknowledged' && !copies.has(id)).length;
   };
   const fix = () => cluster.settle(unsafe.end()).then(() => write(-1));
-  return { cluster, app, unsafe, brokerId, fix, recover, countLost };
+  return { cluster, app, write, unsafe, brokerId, fix, recover, countLost };
 }
 
 test.each([
@@ -130,7 +130,7 @@ test.each([
     const fixed = await fix();
     const plan = await app.plan();
     expect(plan.brokerId).not.toBe(brokerId);
-    expect(plan.producers).toEqual([{ ...billing, topic: 'clicks', risk: 'loss' }]);
+    expect(plan.producers).toMatchObject([{ ...billing, topic: 'clicks', risk: 'loss' }]);
     expect(plan.topics).toContainEqual({ topic: 'scratch', risk: 'offline' });
     await app.repeat();
     await recover();
@@ -187,6 +187,28 @@ test('a repetition proves nothing if the producer rests, and is refused if it is
   expect((await app.readHeadline())?.text).toMatch(/^There is no proof yet/);
   await cluster.settle(cluster.supervisor.kill(1));
   await expect(app.plan()).rejects.toThrow('the cluster is not healthy');
+});
+
+test('the writes of another program with the same client id prove nothing', async () => {
+  const { cluster, app, write, fix, recover } = await loseRecords(8);
+  const fixed = await fix();
+  await write(-1, billing, 'librdkafka');
+  expect((await app.plan()).producers).toContainEqual(expect.objectContaining({ ...billing, risk: 'pause' }));
+  fixed.isSending = false;
+  await cluster.world.runFor(3000);
+  await app.repeat();
+  await recover();
+  expect((await app.readHeadline())?.text).toMatch(/^There is no proof yet/);
+});
+
+test('an interrupted repetition keeps the earlier proof', async () => {
+  const { app, fix, recover } = await loseRecords(9);
+  await fix();
+  await app.repeat();
+  await recover();
+  await app.repeat();
+  await app.stop();
+  expect(await app.readHeadline()).toMatchObject({ tone: 'ok' });
 });
 
 test('a power loss is never repeated', async () => {

@@ -14,6 +14,7 @@ import type { ProducerSurroundings } from './producer-surroundings.ts';
 
 type Instance = {
   identity: ProducerIdentity;
+  readonly software: string | undefined;
   readonly acks: Set<number>;
   readonly gaps: ProducerGaps;
   readonly firstSeenMs: number;
@@ -131,11 +132,12 @@ export class ProducerInstances {
   listSince(fromMs: number): readonly ProducerInstance[] {
     return this.#instances
       .filter(({ lastSeenMs }) => lastSeenMs >= fromMs)
-      .map(({ identity, acks, gaps, firstSeenMs, lastSeenMs, sharedMs, exitedMs }) => ({
+      .map(({ identity, software, acks, gaps, firstSeenMs, lastSeenMs, sharedMs, exitedMs }) => ({
         clientId: this.#clientId,
         topic: this.topic,
         instance: gaps.instance,
         identity,
+        software,
         acks: [...acks],
         partitions: gaps.listPartitions(),
         firstSeenMs,
@@ -201,6 +203,7 @@ export class ProducerInstances {
     const { connectedMs } = connection;
     const instance: Instance = {
       identity: identify(connection),
+      software: connection.software,
       acks: new Set(),
       gaps: new ProducerGaps(
         { clientId: this.#clientId, topic: this.topic, instance: this.#nextNumber++ },

@@ -61,8 +61,9 @@ export class SeenProducers {
   /** `nowMs` is on the clock of the reports, and `wallMs` is the same moment on the wall clock. */
   list(nowMs: number, wallMs: number): readonly SeenProducer[] {
     return [...groupBy([...this.#entries.values()], toClientName).values()]
-      .flatMap((namesakes) => namesakes.filter((entry) => isListed(entry, namesakes, nowMs)))
-      .map((entry) => {
+      .flatMap((namesakes) => namesakes.filter((entry) => isListed(entry, namesakes, nowMs)).map((entry) => ({ entry, namesakes })))
+      .map(({ entry, namesakes }) => {
+        const isSuperseded = entry.brokerIds.size === 0 && namesakes.some(({ firstRequestMs }) => firstRequestMs > entry.lastRequestMs);
         const { clientId, topic, acks, isIdempotent, timeoutMs, runCount, discarded } = entry;
         entry.firstSeenMs ??= Math.round(wallMs - (nowMs - entry.firstRequestMs));
         return {
@@ -76,6 +77,7 @@ export class SeenProducers {
           isConnected: entry.brokerIds.size > 0,
           firstSeenMs: entry.firstSeenMs,
           runCount,
+          ...(isSuperseded && { isSuperseded }),
           ...(nowMs - discarded.atMs < disconnectedProducerListedMs && { discardedRecords: discarded.records }),
         };
       });
@@ -152,12 +154,14 @@ function update(entry: Entry, brokerId: number, connection: ProducerConnection):
 }
 
 function startsRun(
-  { run, hasExited, lastRequestMs }: Entry,
+  { run, runCount, hasExited, lastRequestMs }: Entry,
   brokerId: number,
   connection: ProducerConnection,
 ): boolean {
   const gapMs = connection.connectedMs - lastRequestMs;
-  if (!hasExited || gapMs <= 0 || lastRequestMs - run.startMs > shortRunMsMax) return false;
+  // A failover can prolong one run of a script.
+  const isScript = runCount > 1 || lastRequestMs - run.startMs <= shortRunMsMax;
+  if (!hasExited || gapMs <= 0 || !isScript) return false;
   if (connection.producerId !== null) return connection.producerId !== run.producerId;
   return run.brokerIds.has(brokerId) || gapMs > connectionSpreadMs;
 }

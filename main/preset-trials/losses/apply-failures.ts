@@ -3,8 +3,8 @@
 import { onAbort } from '../../cluster/operations/job-runner.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { LeaderFailure, RepetitionPlan } from '../../contract/producer-losses.ts';
-import type { ClusterView } from '../../contract/views.ts';
-import { waitAtMost } from '../../runtime/pause.ts';
+import type { ClusterView, PartitionView } from '../../contract/views.ts';
+import { pause, waitAtMost } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
 export type FailureControl = {
@@ -64,27 +64,25 @@ export async function applyFailures(
   const lastFailureMs = Math.max(...failures.map(({ fromMs }) => fromMs));
   const beginRecovery = steps.find(({ atMs }) => atMs > lastFailureMs)?.run;
 
-  /** A failover can take longer than the first time, for example if this broker is also the active controller. */
-  async function waitForNewLeader(): Promise<void> {
+  async function waitForPartition(isReady: (state: PartitionView) => boolean): Promise<void> {
     const deadlineMs = clock.monotonicMs() + failoverWait.maxMs;
-    const stillLeads = (): boolean =>
-      view().partitions.some(
-        (each) => each.topic === topic && each.partition === partition && each.leader === brokerId,
-      );
-    while (!signal.aborted && clock.monotonicMs() < deadlineMs && stillLeads())
-      await waitAtMost(clock, failoverWait.pollMs, aborted);
+    const isPending = (): boolean => view().partitions.some((each) => each.topic === topic && each.partition === partition && !isReady(each));
+    while (clock.monotonicMs() < deadlineMs && isPending()) await pause(clock, failoverWait.pollMs);
   }
 
   const startMs = clock.monotonicMs();
   try {
     for (const { atMs, run } of steps) {
       await waitAtMost(clock, Math.max(0, startMs + atMs - clock.monotonicMs()), aborted);
-      if (run === beginRecovery) await waitForNewLeader();
+      // A failover can take longer than the first time, for example if this broker is also the active controller.
+      if (run === beginRecovery) await waitForPartition(({ leader }) => signal.aborted || leader !== brokerId);
       if (signal.aborted) break;
       await run();
     }
   } finally {
     failures.forEach(repair);
     await Promise.all(started);
+    // The cluster may stop next, and the former leader must have stepped down by then.
+    await waitForPartition(({ inSyncReplicas }) => inSyncReplicas.includes(brokerId));
   }
 }

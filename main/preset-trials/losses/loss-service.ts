@@ -15,7 +15,8 @@ import {
 } from '../../contract/producer-losses.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { BuiltResult } from '../../results/episodes/build-result.ts';
-import { findFailureRecipe, findWriterCost, selectWriter } from '../../results/episodes/writer-cost.ts';
+import type { WriterEvidence } from '../../results/episodes/episode-evidence.ts';
+import { findFailureRecipe, findWriterCost, selectProcesses, selectWriter } from '../../results/episodes/writer-cost.ts';
 import { waitAtMost } from '../../runtime/pause.ts';
 import { applyFailures, type FailureControl } from './apply-failures.ts';
 import { interruptedDoubt, judgeRepetition } from './judge-repetition.ts';
@@ -51,6 +52,14 @@ function safetyOf({ acks, isIdempotent, discardedRecords }: StoredProducer): num
   if (acks !== -1) return acks;
   if (!isIdempotent) return 3;
   return discardedRecords === undefined ? 4 : 2;
+}
+
+const noRepetition = { repetition: null, earlierRepetition: null };
+
+/** Prefers a producer that is known to have written during the failure. */
+function findWeakest(namesakes: readonly SeenProducer[], evidence: WriterEvidence): SeenProducer | undefined {
+  const weakestFirst = namesakes.toSorted((one, other) => safetyOf(one) - safetyOf(other));
+  return weakestFirst.find((each) => selectProcesses(evidence, each).instances.length > 0) ?? weakestFirst[0];
 }
 
 export class LossService {
@@ -98,26 +107,22 @@ export class LossService {
   #recordLoss(built: BuiltResult, writer: Writer): void {
     const evidence = selectWriter(built.evidence, writer);
     if (evidence === null) return;
-    const cost = findWriterCost(built, evidence);
     const recipe = findFailureRecipe(built.result.episode, writer.topic);
     const known = this.#store.find(writer);
-    const same = known?.cost.startWallMs === cost.startWallMs ? known : undefined;
+    const same = known?.cost.startWallMs === built.result.startWallMs ? known : undefined;
+    const namesakes = this.#options.listSeen().filter((each) => isSameWriter(each, writer));
+    const producer = same?.producer ?? findWeakest(namesakes, evidence);
+    if (producer === undefined) return;
+    const cost = findWriterCost(built, evidence, producer);
     const { least, most } = cost.lost.bounds;
     // A possible loss needs a failed leader and unsafe settings, and does not displace a certain one.
     const isPossible = most !== 0 && cost.isFinal && recipe !== null && evidence.acks.some((acks) => acks !== -1);
     if (least === 0 && (!isPossible || (known !== same && known?.cost.lost.bounds.least !== 0))) return;
-    const producer = same?.producer ?? this.#findWeakest(writer, evidence.acks);
     const topicId = same?.topicId ?? [...this.#options.readTopicNames()].find(([, name]) => name === writer.topic)?.[0];
-    if (producer === undefined || topicId === undefined) return;
-    this.#store.set({ topicId, producer, cost, recipe, fixed: same?.fixed ?? null, repetition: null });
+    if (topicId === undefined) return;
+    const namesakeKeys = namesakes.filter(({ isConnected, runCount }) => isConnected || runCount > 1).map(({ key }) => key);
+    this.#store.set({ topicId, producer, namesakeKeys, fixed: null, ...noRepetition, ...same, cost, recipe });
     if (same === undefined) this.#store.save();
-  }
-
-  #findWeakest(writer: Writer, acks: readonly number[]): SeenProducer | undefined {
-    return this.#options
-      .listSeen()
-      .filter((each) => isSameWriter(each, writer) && (acks.length === 0 || acks.includes(each.acks)))
-      .sort((one, other) => safetyOf(one) - safetyOf(other))[0];
   }
 
   /** Returns the producer whose repetition this result describes, or null. */
@@ -125,8 +130,8 @@ export class LossService {
     const repetition = this.#repetition;
     if (repetition === null || (built.result.episode.endMs ?? Infinity) < repetition.startMs - roundingMs) return null;
     const { writer, plan, problem } = repetition;
-    const { cost, doubt } = judgeRepetition(built, writer, plan);
-    this.#store.update(writer, { repetition: { cost, doubt: problem ?? doubt } });
+    const { cost, doubt } = judgeRepetition(built, plan);
+    this.#store.update(writer, { repetition: { cost, doubt: problem ?? doubt, wasSafe: plan.producer.verdict.outcome === 'keeps' } });
     if (built.result.isFinal) {
       this.#repetition = null;
       repetition.onFinal();
@@ -135,16 +140,16 @@ export class LossService {
   }
 
   #noteFixes(seen: readonly SeenProducer[]): void {
-    for (const { producer, cost, fixed } of this.#store.all) {
+    for (const { producer, namesakeKeys, cost, fixed } of this.#store.all) {
       const safer = seen
-        .filter((each) => isSameWriter(each, producer) && each.software === producer.software)
+        .filter((each) => isSameWriter(each, producer) && each.software === producer.software && !namesakeKeys.includes(each.key))
         .find(
           (each) =>
             each.acks === -1 && each.firstSeenMs > cost.startWallMs && safetyOf(each) > safetyOf(fixed ?? producer),
         );
       if (safer === undefined) continue;
       // An earlier repetition does not describe the new settings.
-      this.#store.update(producer, { fixed: safer, repetition: null });
+      this.#store.update(producer, { fixed: safer, ...noRepetition });
       this.#store.save();
     }
   }
@@ -214,7 +219,8 @@ export class LossService {
     const ended = new Promise<void>((resolve) => onAbort(signal, (repetition.onFinal = resolve)));
     this.#repetition = repetition;
     // This is what the next launch shows if the app is killed. That launch starts every broker without faults.
-    this.#store.update(writer, { repetition: { cost: null, doubt: interruptedDoubt } });
+    const previous = this.#store.find(writer)?.repetition;
+    this.#store.update(writer, { repetition: { cost: null, doubt: interruptedDoubt, wasSafe: false }, ...(previous?.doubt === null && { earlierRepetition: previous }) });
     this.#store.save();
     try {
       await applyFailures(this.#options, plan, signal);
@@ -226,7 +232,7 @@ export class LossService {
     if (repetition.problem === null) await waitAtMost(clock, recoveryWaitMs, ended);
     else {
       const cost = this.#store.find(writer)?.repetition?.cost ?? null;
-      this.#store.update(writer, { repetition: { cost, doubt: repetition.problem } });
+      this.#store.update(writer, { repetition: { cost, doubt: repetition.problem, wasSafe: false } });
       // If nothing has failed, the next result belongs to another failure.
       if (this.#options.view().results?.at(-1)?.isFinal !== false) this.#repetition = null;
     }

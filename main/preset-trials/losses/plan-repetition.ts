@@ -19,7 +19,7 @@ const refuse = (message: string, advice: string): ClusterError => new ClusterErr
 
 /** Throws ClusterError if the failure cannot be repeated, or if repeating it would prove nothing. */
 export function planRepetition(
-  { producer, recipe }: StoredLoss,
+  { producer, fixed, recipe }: StoredLoss,
   view: ClusterView,
   observed: readonly ObservedProducer[],
 ): RepetitionPlan {
@@ -29,7 +29,9 @@ export function planRepetition(
   const written = listWrittenPartitions(producer, view, observed);
   const index = recipe.partitions.find((each) => written.includes(each)) ?? written[0];
   const target = view.partitions.find(({ topic, partition }) => topic === producer.topic && partition === index);
-  if (target === undefined)
+  const proven = observed.find(({ key }) => key === (fixed ?? producer).key);
+  // A script that runs repeatedly has no connection between its runs.
+  if (target === undefined || proven?.acks !== -1 || (!proven.isConnected && proven.runCount === 1))
     throw refuse('the producer is not writing', 'start it, and let it write throughout the failure');
 
   const brokerId = target.leader;
@@ -37,6 +39,7 @@ export function planRepetition(
   const risks = new Map(topics.map(({ topic, risk }) => [topic, risk]));
   const voterIds = view.quorum.voterIds ?? (view.controllers ?? view.brokers).map(({ id }) => id);
   return {
+    producer: proven,
     brokerId,
     topic: target.topic,
     partition: target.partition,
@@ -47,8 +50,8 @@ export function planRepetition(
     losesQuorum: voterIds.includes(brokerId) && voterIds.length < 3,
     topics,
     producers: observed
-      .filter((each) => risks.has(each.topic) && !isSameWriter(each, producer))
-      .map((each) => ({ clientId: each.clientId, topic: each.topic, risk: judgeRisk(each) })),
+      .filter((each) => risks.has(each.topic) && each !== proven && !(each.key === producer.key && each.isSuperseded))
+      .map((each) => ({ clientId: each.clientId, topic: each.topic, acks: each.acks, libraryTitle: each.libraryTitle, risk: judgeRisk(each) })),
   };
 }
 

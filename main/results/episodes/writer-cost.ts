@@ -2,8 +2,9 @@
 
 import type { Claim } from '../../contract/claims.ts';
 import type { Episode, EpisodeFailure } from '../../contract/episode-views.ts';
-import type { FailureCost, FailureRecipe, LeaderFailure, Writer } from '../../contract/producer-losses.ts';
+import type { FailureCost, FailureRecipe, LeaderFailure, StoredProducer, Writer } from '../../contract/producer-losses.ts';
 import { assertDefined } from '../../core/assert.ts';
+import { namesOnlyFirstConnection } from '../../core/client-libraries.ts';
 import { createNodeNamer } from '../../core/nodes.ts';
 import { topicOf } from '../claims/partition-subject.ts';
 import type { BuiltResult } from './build-result.ts';
@@ -26,7 +27,22 @@ export function selectWriter({ writers }: EpisodeEvidence, { clientId, topic }: 
   return { ...writer, instances, harms, acks, gaps: onTopic(writer.gaps), rejections: onTopic(writer.rejections) };
 }
 
-export function findWriterCost({ result, evidence }: BuiltResult, writer: WriterEvidence): FailureCost {
+/** Keeps the waits of the processes with one library and one set of settings. Receipts name only the client id. */
+export function selectProcesses(writer: WriterEvidence, producer: StoredProducer): WriterEvidence {
+  const own = producer.software ?? undefined;
+  const instances = writer.instances.filter(
+    ({ identity, software, acks }) =>
+      (software === own || (software === undefined && namesOnlyFirstConnection(own ?? ''))) &&
+      acks.includes(producer.acks) &&
+      (identity.kind === 'producerId') === producer.isIdempotent,
+  );
+  if (instances.length === writer.instances.length) return writer;
+  const gaps = writer.gaps.filter((gap) => instances.some(({ instance }) => instance === gap.instance));
+  return { ...writer, instances, gaps, rejections: [], isHidden: writer.isHidden || instances.length === 0 };
+}
+
+export function findWriterCost({ result, evidence }: BuiltResult, all: WriterEvidence, producer: StoredProducer): FailureCost {
+  const writer = selectProcesses(all, producer);
   const { failures, controllerIds, startMs } = result.episode;
   const claims = makeEpisodeClaims({ ...evidence, writers: [writer], readers: [] });
   const select = (measure: Claim['measure']): Claim =>
@@ -42,6 +58,7 @@ export function findWriterCost({ result, evidence }: BuiltResult, writer: Writer
     lost: select('lost'),
     duplicated: select('duplicated'),
     pause: select('writesUnavailableMs'),
+    isIdShared: writer !== all,
     isFinal: result.isFinal,
   };
 }

@@ -7,7 +7,7 @@
   import type { CheckEndpointOutputs } from '../../../main/contract/endpoints/check.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { formatList } from '../../text/format.ts';
+  import { formatList, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { findTopic, listFixedTopics, planFix } from './fix-steps.ts';
@@ -22,6 +22,8 @@
   onMount(() => void plan());
 
   const fixedTopics = $derived(listFixedTopics(planned.value?.fix.actions ?? []));
+  const namesLengthMax = 32;
+  const target = $derived(formatList(fixedTopics).length > namesLengthMax ? plural(fixedTopics.length, 'topic') : formatList(fixedTopics));
   let isBusy = $state(false);
 
   /** Plans again first, because a broker may have gone down since the tab was opened. */
@@ -49,7 +51,7 @@
     </div>
   {:else}
     <Button look={isPrimary ? 'primary' : 'plain'} disabled={isBusy} onclick={() => void apply()}
-      >{label ?? `Apply to ${formatList(fixedTopics)}…`}</Button
+      >{label ?? `Apply to ${target}…`}</Button
     >
   {/if}
   {#each topics.filter((topic) => findTopic(shape, topic) === undefined) as topic (topic)}

@@ -59,7 +59,7 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 4px 12px;
-    padding: 10px 0;
+    padding: 7px 0;
     border-top: 1px solid var(--line);
   }
   li:last-child {
@@ -70,7 +70,8 @@
     font-weight: 600;
   }
   .change {
-    flex: 0 0 max(250px, 28%);
+    flex: 0 0 max(250px, 32%);
+    white-space: pre-line;
   }
   .mono {
     font-size: var(--size-table);

@@ -66,9 +66,9 @@
       >
     {/if}
   </div>
-  <p>{now.example?.sentence}</p>
   {@render row(isOutdated ? 'At that time' : 'Now', now)}
   {#if fixed}{@render row('With the fix', fixed)}{/if}
+  <p>{now.example?.sentence}</p>
 </li>
 
 <style>
@@ -83,6 +83,14 @@
   .picture > :global(* > svg) {
     max-height: 130px;
   }
+  @media (max-height: 760px) {
+    .picture > :global(* > svg) {
+      max-height: 76px;
+    }
+    li :is(.title, dl) {
+      padding: 4px 0;
+    }
+  }
   .title,
   dl {
     display: flex;
@@ -93,7 +101,7 @@
     padding: 9px 0;
   }
   p {
-    margin: -4px 14px 9px;
+    margin: 0 14px 9px;
     font-size: var(--size-table);
     color: var(--text-2);
     overflow-wrap: anywhere;

@@ -81,11 +81,6 @@
   const saved = $derived(run ? null : readSavedSearch(clusterPreferences, { topic, topicId, preset: choice.id }));
   const found = $derived(run?.buildResult() ?? saved?.result);
   const result = $derived(found && adaptToLibrary(found, choice));
-  /** Whether the result describes settings that its producer has replaced since. */
-  const isSuperseded = $derived.by(() => {
-    const namesakes = reading.value?.producers?.filter(({ clientId }) => clientId === choice.producer?.clientId) ?? [];
-    return namesakes.length > 0 && namesakes.every(({ key }) => key !== choice.producer?.key);
-  });
   const status = $derived.by((): DesignStatus => {
     const searched = run?.topic?.design ?? saved?.design;
     return searched && design && reading.refusal === null ? compareDesigns(searched, design) : 'unconfirmed';
@@ -129,6 +124,7 @@
   /** The reading that a requested search must not use, because the cluster may have changed since. */
   let supersededReading = $state.raw<typeof reading.value>(null);
   function runAgain(): void {
+    if (choice.successor) return router.setQuery({ producer: choice.successor.key });
     supersededReading = reading.value;
     void reading.reload();
   }
@@ -151,7 +147,7 @@
   {run}
   result={isReading ? null : (result ?? null)}
   endedWallMs={(run ?? saved)?.endedWallMs ?? null}
-  isOutdated={status !== 'current' || isSuperseded || isApplying}
+  isOutdated={status !== 'current' || choice.successor !== undefined || isApplying}
   note={reading.value ? choice.note : ''}
   uncoveredRisks={describeUncoveredRisks(choice, reading.value?.producers ?? [])}
   onshowcode={showCode}
@@ -165,7 +161,7 @@
         choices={listChoices([...searchedProducers, ...(reading.value.producers ?? [])], reading.value.presets)}
         current={choice.id}
       />
-      {#if !isRunning || status !== 'current'}
+      {#if !isRunning || choice.successor || status !== 'current'}
         <Button look="quiet" disabled={isApplying} onclick={runAgain}>Run again</Button>
       {/if}
     {/if}

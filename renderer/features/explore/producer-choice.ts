@@ -10,6 +10,7 @@ import type { SearchResult } from './search-result.ts';
 export const searchedProducerSchema = v.object({
   ...checkedProducerSchema.entries,
   key: v.string(),
+  isSuperseded: v.optional(v.boolean()),
   verdict: v.object({ outcome: v.string(), condition: v.nullable(v.string()), needsProducerFix: v.boolean() }),
   preset: v.object({ name: v.string(), title: v.string(), definition: v.unknown() }),
   fix: v.nullable(
@@ -68,22 +69,22 @@ export function chooseProducer(
   presets: readonly Preset[],
   query: { readonly producer: string; readonly preset: string },
   searched: readonly SearchedProducer[] = [],
-): ProducerChoice & { readonly note: string } {
+): ProducerChoice & { readonly note: string; readonly successor?: SearchedProducer | undefined } {
   const isRequested = query.producer !== '';
   const wanted = isRequested || query.preset !== '' ? query.producer : (searched[0]?.key ?? '');
   const observed = producers?.find(({ key, clientId }) => wanted !== '' && [key, clientId].includes(wanted));
-  if (observed) return { ...fromProducer(observed), note: '' };
-  const successor = producers?.find((each) => isKeyOfClient(wanted, each));
-  const past = searched.find(({ key }) => key === wanted);
+  if (observed && !observed.isSuperseded) return { ...fromProducer(observed), note: '' };
+  const past = observed ?? searched.find(({ key }) => key === wanted);
+  const successor = producers?.find((each) => isKeyOfClient(past?.key ?? wanted, each) && !each.isSuperseded && (!past || each.software === past.software));
   if (past) {
     const change = successor
-      ? `now writes as “${fromProducer(successor).label}”, which you can choose above`
+      ? `now writes as “${fromProducer(successor).label}”, so run it again`
       : 'has not been observed recently';
-    return { ...fromProducer(past), note: `This result has been kept. Its producer ${change}.` };
+    return { ...fromProducer(past), successor, note: `This result has been kept. Its producer ${change}.` };
   }
   if (successor) return { ...fromProducer(successor), note: '' };
   const missing = 'The selected producer has not been observed recently';
-  const weakest = producers?.[0];
+  const weakest = producers?.find(({ isSuperseded }) => !isSuperseded);
   if (weakest && query.preset === '')
     return { ...fromProducer(weakest), note: isRequested ? `${missing}, so the topic’s weakest one is shown.` : '' };
   const name = query.preset || safePresetName;
@@ -102,7 +103,7 @@ export function adaptToLibrary(result: SearchResult, { producer }: ProducerChoic
   }
   const code = producer?.fix?.codes[0];
   if (code === undefined) return result;
-  const settings = code.lines.flatMap(({ change, text }) => (change === 'add' ? text : [])).join(' ') || code.copyText;
+  const settings = code.lines.flatMap(({ change, text }) => (change === 'add' ? text : [])).join('\n') || code.copyText;
   return {
     ...result,
     changes: result.changes.map((each) =>
@@ -115,7 +116,7 @@ export function adaptToLibrary(result: SearchResult, { producer }: ProducerChoic
 export function describeUncoveredRisks({ id }: ProducerChoice, producers: readonly SearchedProducer[]): string {
   const covered = producers.filter((each) => fromProducer(each).id === id);
   const sentences = new Set(covered.flatMap(({ verdict }) => verdict.condition ?? []));
-  const unsafe = producers.filter((each) => !covered.includes(each) && each.verdict.needsProducerFix);
+  const unsafe = producers.filter((each) => !covered.includes(each) && !each.isSuperseded && each.verdict.needsProducerFix);
   if (unsafe.length > 0)
     sentences.add(
       `This topic has ${plural(unsafe.length, 'other producer')} whose settings can lose or duplicate records.`,

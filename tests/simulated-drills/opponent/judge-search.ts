@@ -34,7 +34,7 @@ function isMatch({ schedule, harm: found }: ReportedCase, attack: Attack, harm: 
 
 /** The verdicts that announce a loss, indexed by the number of failures. */
 const lossSentences = [
-  /^A planned restart can lose /,
+  /^A planned restart can lose |can lose .* so can a planned restart/,
   /^(One failure|The failure of one rack) can lose /,
   /^Two failures can lose /,
   /^Three failures can lose /,

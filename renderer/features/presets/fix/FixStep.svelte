@@ -2,6 +2,7 @@
 <script lang="ts">
   import * as v from 'valibot';
   import { getPage } from '../../../state/context.ts';
+  import { formatTime } from '../../../text/date-time.ts';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import TopicFix from '../../check/TopicFix.svelte';
   import type { ProducerCase } from './producer-cases.ts';
@@ -19,6 +20,7 @@
   const code = $derived(fix?.codes.find(({ title }) => title === chosenTitle) ?? fix?.codes[0]);
   const counts = ['', 'one setting', 'two settings', 'three settings', 'four settings'];
   const title = $derived.by(() => {
+    if (code && code.lines.filter(({ change }) => change === 'add').length > code.settingCount) return 'Change these lines';
     if (code) return `Change ${counts[code.settingCount] || 'these settings'}`;
     return verdict.needsTopicFix ? 'Change the topic' : 'No setting to change';
   });
@@ -60,9 +62,9 @@
   {/if}
   {#each code?.notes ?? [verdict.condition ?? []].flat() as note (note)}<p class="note">{note}</p>{/each}
   {#snippet footer()}
-    {#if hasReturned && producer.fix === null}
+    {#if hasReturned && loss?.fixed && producer.fix === null}
       <span class="returned"
-        >✓ The producer returned with acks=all{producer.isIdempotent ? ' and idempotence' : ''}.</span
+        >✓ The producer returned with acks=all{producer.isIdempotent ? ' and idempotence' : ''} at {formatTime(loss.fixed.firstSeenMs)}.</span
       >
     {:else if hasReturned}The producer returned with a part of the fix.
     {:else if code}Restart the producer with this change and the same client id.{/if}

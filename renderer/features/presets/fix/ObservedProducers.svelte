@@ -1,7 +1,5 @@
 <!-- The user's producers with their verdicts: those with a real loss first, and then the weakest. -->
 <script lang="ts">
-  import { formatTime } from '../../../text/date-time.ts';
-  import { plural } from '../../../text/format.ts';
   import Button from '../../../ui/Button.svelte';
   import Card from '../../../ui/Card.svelte';
   import Chip from '../../../ui/Chip.svelte';
@@ -51,7 +49,7 @@
     <tbody>
       {#each rows as row (row.producer.key)}
         {@const { clientId, topic, libraryTitle, acks, isIdempotent, isConnected, runCount, verdict } = row.producer}
-        {@const fixed = isFixed(row) && verdict.outcome === 'keeps' ? row.loss?.fixed : null}
+        {@const showsFixed = isFixed(row) && verdict.outcome === 'keeps' }
         <tr class:selected={row === selected}>
           <th scope="row">
             <label>
@@ -66,7 +64,7 @@
               />
               <span
                 >{formatClientId(clientId)}
-                {#if runCount > 1}<small>{plural(runCount, 'short run')}</small>{:else if !isConnected}<small
+                {#if runCount > 1}<small>{runCount} short runs</small>{:else if !isConnected}<small
                     >disconnected</small
                   >{/if}</span
               >
@@ -79,7 +77,7 @@
             <Chip
               tone={isOutdated ? 'plain' : outcomeTones[verdict.outcome]}
               tip="{verdict.reason} {verdict.condition ?? ''}"
-              >{fixed ? `Fixed at ${formatTime(fixed.firstSeenMs)}` : verdict.label}</Chip
+              >{showsFixed ? 'Fixed' : verdict.label}</Chip
             >
           </td>
         </tr>

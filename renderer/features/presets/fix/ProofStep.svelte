@@ -5,13 +5,15 @@
   import { toDisplayableError } from '../../../engine/engine-link.ts';
   import { getPage } from '../../../state/context.ts';
   import { searchTabId } from '../../../state/topic-search.svelte.ts';
+  import { formatTime } from '../../../text/date-time.ts';
   import { formatDuration, plural, unknownValueText } from '../../../text/format.ts';
   import Button from '../../../ui/Button.svelte';
   import Chip from '../../../ui/Chip.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import Figure from '../../../ui/Figure.svelte';
   import type { SimulatedFailures } from '../simulated-failures.svelte.ts';
-  import { canProve, type ProducerCase } from './producer-cases.ts';
+  import { adviseTimeoutSeconds } from './case-words.ts';
+  import { canProve, selectRepetition, type ProducerCase } from './producer-cases.ts';
   import RepeatForm from './RepeatForm.svelte';
   import { readSimulatedFigures, simulatedNames } from './simulated-fix.ts';
   import Step from './Step.svelte';
@@ -41,8 +43,9 @@
     duplicated: toFigure(duplicated, 'plain'),
     pause: pause.bounds.most === 0 ? { text: 'none' } : toFigure(pause, 'plain'),
   });
-  /** A count of zero is not shown before it is final. */
-  const repeated = $derived(canProve(shown) && loss?.repetition?.cost?.isFinal ? loss.repetition.cost : null);
+  const repetition = $derived(selectRepetition(shown));
+  /** The zeros of a repetition that proved nothing would look like a pass. */
+  const repeated = $derived(repetition?.doubt === null || repetition?.cost?.lost.bounds.least ? repetition.cost : null);
   const hasFix = $derived(loss !== null || producer.fix !== null || producer.verdict.needsTopicFix);
   const columns = $derived.by((): Column[] => {
     if (loss) return [toColumn(loss.cost), repeated && toColumn(repeated)];
@@ -60,7 +63,7 @@
     if (loss.phase === 'recovering')
       return 'The leader has been repaired. The count follows when the clients have recovered.';
     if (repeated)
-      return 'Your delivery timeout must outlast this pause. Brokers cannot see sends that expire in the producer.';
+      return `Your delivery timeout must outlast the pause and the failure, so allow ${adviseTimeoutSeconds(repeated)} s or more. Brokers cannot see sends that expire in the producer.`;
     if (loss.recipe === null) return 'Only a kill, stop, freeze or cut of one leader can be repeated from here.';
     return canProve(shown)
       ? 'Keep the producer writing, and repeat the failure.'
@@ -123,6 +126,8 @@
     </tbody>
   </table>
   <p role="status">{note}</p>
+  {#if repeated && repetition !== loss?.repetition}<p>These figures are from {formatTime(repeated.startWallMs)}. A later attempt proved nothing. {loss?.repetition?.doubt}</p>{/if}
+  {#if loss?.cost.isIdShared || repeated?.isIdShared}<p>The counts include other producers with this client id. Give each its own id to distinguish them.</p>{/if}
   {#snippet footer()}
     <span>{loss ? 'Seen by the brokers' : ''}</span>
     <a href={router.href('topics', [producer.topic], { tab: searchTabId, producer: producer.key })}

@@ -6,7 +6,7 @@
   import DialogForm from '../../../ui/DialogForm.svelte';
   import FormWarning from '../../../ui/FormWarning.svelte';
   import RefusalBox from '../../../ui/RefusalBox.svelte';
-  import { formatClientId } from '../../producers/producer-writes.ts';
+  import { formatAcks, formatClientId } from '../../producers/producer-writes.ts';
   import { describeRepetition } from './case-words.ts';
 
   const { producer, onclose, onstarted }: { producer: Writer; onclose: () => void; onstarted: () => void } = $props();
@@ -36,7 +36,7 @@
         ...new Set(
           producers
             .filter((each) => each.risk === risk)
-            .map(({ clientId, topic }) => `${formatClientId(clientId)} on ${topic}`),
+            .map(({ clientId, topic, libraryTitle, acks }) => `${formatClientId(clientId)} (${libraryTitle ?? 'unknown library'}, acks=${formatAcks(acks)}) on ${topic}`),
         ),
       ],
     }));
@@ -79,14 +79,15 @@
     {#each groups as { title, isSevere, names } (title)}
       <details open={isSevere || names.length <= unfoldedNamesMax}>
         <summary class:severe={isSevere}>{title} ({names.length})</summary>
-        <p class="names">{names.join(', ')}</p>
+        <ul class="names">{#each names as name (name)}<li>{name}</li>{/each}</ul>
       </details>
     {/each}
   {/if}
 </DialogForm>
 
 <style>
-  p {
+  p,
+  li {
     overflow-wrap: anywhere;
   }
   summary {

@@ -27,25 +27,13 @@
     select(key);
     router.setQuery({ producer: null, topic: null });
   }
-
-  // With a library's default client id, the old row stays beside the fixed one. The selection follows the fix once.
-  let followedKey = '';
-  $effect(() => {
-    const key = selected?.producer.isConnected === false ? selected.loss?.fixed?.key : undefined;
-    if (key === undefined || key === followedKey || !cases.some(({ producer }) => producer.key === key)) return;
-    followedKey = key;
-    untrack(() => choose(key));
-  });
 </script>
 
 <ObservedProducers
   {cases}
   {selected}
   {isOutdated}
-  onselect={({ producer, loss }) => {
-    followedKey = loss?.fixed?.key ?? '';
-    choose(producer.key);
-  }}
+  onselect={({ producer }) => choose(producer.key)}
 />
 {#if isLinked && linked === undefined}<p role="status">
     The linked producer has not been observed recently, so another one is shown.

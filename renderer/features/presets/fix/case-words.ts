@@ -1,9 +1,9 @@
 // The sentences of a producer's path from its loss to its proof.
 
-import { findRepairMs, type LeaderFailure } from '../../../../main/contract/producer-losses.ts';
+import { findRepairMs, type FailureCost, type LeaderFailure } from '../../../../main/contract/producer-losses.ts';
 import { capitalize, formatDuration, formatList } from '../../../../main/core/format.ts';
 import { formatLoss } from '../../../../main/results/claims/claim-words.ts';
-import { canProve, type ProducerCase } from './producer-cases.ts';
+import { selectRepetition, type ProducerCase } from './producer-cases.ts';
 
 export const outcomeTones = { loses: 'lost', unknown: 'plain', duplicates: 'degraded', keeps: 'ok' } as const;
 type Headline = { readonly text: string; readonly tone: (typeof outcomeTones)[keyof typeof outcomeTones] };
@@ -23,12 +23,13 @@ export function writeCaseHeadline(shown: ProducerCase): Headline {
     return { text: predicates[outcome], tone: outcomeTones[outcome] };
   }
   if (loss.phase !== null) return { text: `The failure is being repeated for ${name}.`, tone: 'plain' };
-  if (loss.repetition && canProve(shown)) {
-    const { cost, doubt } = loss.repetition;
+  const repetition = selectRepetition(shown);
+  if (repetition) {
+    const { cost, doubt, wasSafe } = repetition;
     if (cost && cost.lost.bounds.least > 0)
       return { text: `In the repeated failure, ${name} ${formatLoss(cost.lost.bounds, true)}.`, tone: 'lost' };
     if (doubt !== null) return { text: `There is no proof yet. ${doubt}`, tone: 'degraded' };
-    if (outcome === 'keeps' && cost?.duplicated.bounds.most === 0)
+    if (wasSafe && outcome === 'keeps' && cost?.duplicated.bounds.most === 0)
       return { text: `With the fix, ${name} kept every acknowledged record.`, tone: 'ok' };
     return {
       text: `In the repeated failure, the brokers kept every record that they acknowledged to ${name}.`,
@@ -44,6 +45,10 @@ export function writeCaseHeadline(shown: ProducerCase): Headline {
     tone: 'lost',
   };
 }
+
+/** A short timeout also shortens the measured pause, so the advice covers the whole failure twice, and a slow failover. */
+export const adviseTimeoutSeconds = ({ pause: { bounds }, durationMs }: FailureCost): number =>
+  Math.max(30, 10 * Math.ceil((2 * Math.max(bounds.most ?? bounds.least, durationMs ?? 0)) / 10_000));
 
 function describeFailure(failure: LeaderFailure): string {
   if (failure.kind !== 'cut') return failure.kind;

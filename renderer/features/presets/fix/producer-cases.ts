@@ -1,7 +1,7 @@
 // Joins the observed producers with their recorded losses. A producer with a loss stays listed after it has gone.
 
 import { isKeyOfClient, type ObservedProducer } from '../../../../main/contract/observed-producers.ts';
-import { isSameWriter, type ProducerLoss } from '../../../../main/contract/producer-losses.ts';
+import { isSameWriter, type ProducerLoss, type RepetitionResult } from '../../../../main/contract/producer-losses.ts';
 
 export type ProducerCase = {
   readonly producer: ObservedProducer;
@@ -10,7 +10,7 @@ export type ProducerCase = {
   readonly hasReturned: boolean;
 };
 
-/** The producers with a loss come first, so that a fix does not move its row out of sight. */
+/** The producers with a loss come first, so that a fix does not move its row out of sight. The fixed row replaces the old one until that writes again. */
 export function listCases(observed: readonly ObservedProducer[], losses: readonly ProducerLoss[]): ProducerCase[] {
   const gone = losses
     .filter(({ producer, fixed }) => !observed.some(({ key }) => key === producer.key || key === fixed?.key))
@@ -20,8 +20,10 @@ export function listCases(observed: readonly ObservedProducer[], losses: readonl
       const loss = losses.find((each) => [each.producer.key, each.fixed?.key].includes(producer.key)) ?? null;
       return { producer, loss, hasReturned: loss?.fixed?.key === producer.key };
     })
+    .filter(({ producer, loss, hasReturned }) => hasReturned || !producer.isSuperseded || !observed.some(({ key }) => key === loss?.fixed?.key))
     .sort(
       (one, other) =>
+ Number(one.producer.isSuperseded ?? false) - Number(other.producer.isSuperseded ?? false) ||
         (other.loss?.cost.startWallMs ?? 0) - (one.loss?.cost.startWallMs ?? 0) ||
         Number(other.hasReturned) - Number(one.hasReturned),
     );
@@ -45,3 +47,11 @@ export const isFixed = ({ producer: { verdict }, hasReturned }: ProducerCase): b
 /** A repetition describes the settings with which the producer returned, or the same settings on a repaired topic. */
 export const canProve = ({ producer, loss, hasReturned }: ProducerCase): boolean =>
   loss !== null && producer.acks === -1 && (hasReturned || loss.fixed === null);
+
+/** A repetition that proved nothing does not displace an earlier one, unless it lost records. */
+export function selectRepetition(shown: ProducerCase): RepetitionResult | null {
+  if (shown.loss === null || shown.loss.phase !== null || !canProve(shown)) return null;
+  const { repetition, earlierRepetition } = shown.loss;
+  const isConclusive = repetition?.doubt === null || (repetition?.cost?.lost.bounds.least ?? 0) > 0;
+  return isConclusive ? repetition : (earlierRepetition ?? repetition);
+}
