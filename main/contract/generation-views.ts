@@ -15,7 +15,7 @@ export const generationEntries = {
     /** Null if the job runs until it is stopped. */
     forMs: v.nullable(v.pipe(v.number(), v.minValue(0))),
   }),
-  /** The number of records that were requested. Those that are neither written nor failed have an unknown outcome. */
+  /** The number of requested records. A record that is neither written nor failed has an unknown outcome. */
   requested: count,
   written: count,
   failed: count,

@@ -9,6 +9,9 @@ import type { ExportBatch } from './export-batches.ts';
 import type { ExportTarget } from './files/export-target.ts';
 import type { ExportCounts } from '../contract/record-job-views.ts';
 
+/** A batch is encoded in pieces of about this size, so that the engine can handle other events between them. */
+const pieceBytes = 512 * 1024;
+
 export class ExportFile {
   progress: ExportCounts & { readonly warnings: TopicReadWarnings } = {
     messages: 0,
@@ -31,8 +34,8 @@ export class ExportFile {
     const { progress } = this;
     const { messages } = batch;
     const { before, between } = this.#form;
-    if (messages.length > 0) {
-      const parts = [progress.messages > 0 ? between : before, ...this.#form.encodeChunk(messages)];
+    for (const [at, piece] of splitBySize(messages).entries()) {
+      const parts = [progress.messages > 0 || at > 0 ? between : before, ...this.#form.encodeChunk(piece)];
       await this.#target.write(
         Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part) : part))),
       );
@@ -54,6 +57,20 @@ export class ExportFile {
     await this.#target.write(Buffer.from(this.progress.messages > 0 ? after : before + after));
     return this.#target.commit(part);
   }
+}
+
+function splitBySize(messages: readonly MessageView[]): MessageView[][] {
+  const pieces: MessageView[][] = [];
+  let bytes = pieceBytes;
+  for (const message of messages) {
+    if (bytes >= pieceBytes) {
+      pieces.push([]);
+      bytes = 0;
+    }
+    pieces.at(-1)?.push(message);
+    bytes += message.keyBytes + message.valueBytes;
+  }
+  return pieces;
 }
 
 function hasGuessedDecoding({ decoded }: MessageView): boolean {

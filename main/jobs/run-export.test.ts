@@ -33,7 +33,17 @@ const empty = { messages: [], scanned: 0, failed: 0, undecoded: [], problems: []
 const at = (offset: number) => [{ partition: 0, offset }];
 
 const decoded = { key: null, value: null, failure: null };
-const record = { partition: 0, key: null, timestamp: 0, headers: [], transaction: null, decoded };
+const record = {
+  partition: 0,
+  key: null,
+  keyBytes: 0,
+  valueBytes: 1,
+  timestamp: 0,
+  timestampType: 'CreateTime',
+  headers: [],
+  transaction: null,
+  decoded,
+};
 const readOne = (offset: number, facts = {}) => ({
   messages: [{ ...record, offset, value: btoa(String(offset)), ...facts }],
   scanned: 200,
@@ -107,6 +117,17 @@ test('a stopped export saves a part without replacing any file, and continuing s
     'orders-part-1 (2).txt': '0\n200\n',
     'orders-part-2.txt': '400\n',
   });
+});
+
+test('a JSON list stays valid when its batches are written in several pieces', async () => {
+  const jobs = setUp((offset) => ({
+    ...readOne(offset),
+    messages: [offset, offset + 1].flatMap((each) => readOne(each, { valueBytes: 1_000_000 }).messages),
+  }));
+  await jobs.run({ plan: { ...plan, format: 'json' }, total: 600 });
+  expect(JSON.parse(jobs.readFolder()['orders.json'] ?? '')).toMatchObject(
+    [0, 1, 200, 201, 400, 401].map((offset) => ({ offset })),
+  );
 });
 
 test('a cancelled Save dialog starts no job', async () => {

@@ -97,3 +97,10 @@ test('a closing cluster gives up a request that hangs, and the generator continu
   await runGeneration(cluster, job, job.id);
   expect(cluster.starts).toEqual([0, 1, 51]);
 });
+
+test('the rate of a generator becomes unknown while a request hangs', async () => {
+  const cluster = createCluster((call) => call === 4 && new Promise(() => undefined));
+  await startGeneration(cluster, options);
+  await vi.advanceTimersByTimeAsync(7000);
+  expect(cluster.jobs.list()).toMatchObject([{ written: 101, measuredPerSecond: null }]);
+});

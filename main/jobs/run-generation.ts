@@ -40,7 +40,10 @@ async function generate(job: RunningJob<'generation'>, request: Request, clock: 
   let lastError: unknown = null;
   const produceBatch = async (batch: GeneratedMessageBatch): Promise<void> => {
     job.save({ requested: batch.from + batch.count });
-    const { written, failed, problem } = await request('messages.generate', { topic, plan, previewed, ...batch });
+    // While a request hangs, the last measured rate is no longer true.
+    const expiry = clock.at(clock.monotonicMs() + rateWindowMs, () => job.report({ measuredPerSecond: null }));
+    const input = { topic, plan, previewed, ...batch };
+    const { written, failed, problem } = await request('messages.generate', input).finally(() => expiry.cancel());
     lastError = null;
     job.report({
       written: job.record.written + written,

@@ -25,6 +25,7 @@ function summarizeClone({ state, records, progress: { text, done, total } }: Job
     title: `The clone ${status[state]}`,
     account: [
       `${text}.`,
+      'If it is interrupted before it copies records, it is discarded.',
       ...(records?.masking ? ['After a relaunch, it can be resumed only with its masking secret.'] : []),
     ],
     progress: { done, of: total, text },
