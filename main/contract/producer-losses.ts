@@ -17,7 +17,7 @@ const leaderFailureSchema = v.variant('kind', [
 ]);
 export type LeaderFailure = v.InferOutput<typeof leaderFailureSchema>;
 
-/** What one failure cost one client id on one topic, as the brokers saw it. */
+/** The cost of one failure to one client id on one topic, as the brokers saw it. */
 const costSchema = v.object({
   startWallMs: v.number(),
   /** A clause such as "broker 2 was killed". */
@@ -44,7 +44,7 @@ export type StoredProducer = v.InferOutput<typeof producerSchema>;
 
 const repetitionSchema = v.object({
   cost: v.nullable(costSchema),
-  /** A sentence that says why the repetition proves nothing, or null if it ran as planned. */
+  /** The reason why the repetition proves nothing, or null if it ran as planned. */
   doubt: v.nullable(v.string()),
   /** Whether the producer and its topic had a green verdict at that time. */
   wasSafe: v.boolean(),
@@ -89,7 +89,7 @@ export type Writer = v.InferOutput<typeof writerSchema>;
 export const isSameWriter = (one: Writer, other: Writer): boolean =>
   one.clientId === other.clientId && one.topic === other.topic;
 
-/** What the failure does to a topic, worst first. With `follower`, the failing broker leads none of its partitions. */
+/** The effects of the failure on a topic, worst first. With `follower`, the failing broker leads none of its partitions. */
 export const topicRisks = ['offline', 'refusesWrites', 'failover', 'follower'] as const;
 export type TopicRisk = (typeof topicRisks)[number];
 
@@ -104,7 +104,8 @@ export type RepetitionPlan = {
   readonly losesQuorum: boolean;
   readonly topics: readonly { readonly topic: string; readonly risk: TopicRisk }[];
   /** The other producers of those topics. */
-  readonly producers: readonly (Writer & Pick<ObservedProducer, 'acks' | 'libraryTitle'> & { readonly risk: 'loss' | 'duplicates' | 'pause' })[];
+  readonly producers: readonly (Writer &
+    Pick<ObservedProducer, 'acks' | 'libraryTitle'> & { readonly risk: 'loss' | 'duplicates' | 'pause' })[];
 };
 
 export const findRepairMs = (failures: readonly LeaderFailure[]): number =>

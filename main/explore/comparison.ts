@@ -113,7 +113,9 @@ function buildCell(search: Search | null, row: string): ComparisonCell {
   if (first === undefined) return { state: 'unknown', harms: [], text: 'Does not apply' };
   const findings = listFindings(trials);
   const harms = [...new Map(findings.map(({ kind, harm: { measure } }) => [measure, { kind, measure }])).values()];
-  const worst = findings.find(({ isAvoidable }) => isAvoidable) ?? findings.find(({ schedule }) => row !== 'stall' || schedule === first.schedule);
+  const worst =
+    findings.find(({ isAvoidable }) => isAvoidable) ??
+    findings.find(({ schedule }) => row !== 'stall' || schedule === first.schedule);
   const steady = worst && findSteadyFinding(search, worst);
   const shown = steady ? { ...search, subject: toSteadySubject(search.subject) } : search;
   const example = chooseExample(shown, first, steady ?? worst);
@@ -121,7 +123,10 @@ function buildCell(search: Search | null, row: string): ComparisonCell {
   const known = {
     harms,
     figure: formatFigure(shown, steady ?? worst),
-    example: durationMs === undefined ? example : { ...example, sentence: `${example.sentence} The repair comes after ${formatDuration(durationMs)}.` },
+    example:
+      durationMs === undefined
+        ? example
+        : { ...example, sentence: `${example.sentence} The repair comes after ${formatDuration(durationMs)}.` },
     isSteady: steady !== undefined,
     doWritesWait: trials.some(({ outcome }) => (outcome?.measures['writesUnavailableMs'] ?? 0) >= notableWaitMs),
     paused: listPausedWork(harms),

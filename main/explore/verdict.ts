@@ -56,8 +56,12 @@ export function explainFinding({ harm: { measure, acks } }: Finding): string | n
 
 /** A restart that loses records only in a race must not lead the verdict if a single failure loses them at any rate. */
 function isOutrankedRestart({ subject, trials }: Search, worst: Finding): boolean {
-  if (worst.kind !== 'lost' || columnOf(worst.schedule) !== 'restart' || !hasBurst(subject, worst.schedule)) return false;
-  return listFindings(trials).some(({ harm, schedule }) => harm.name === worst.harm.name && columnOf(schedule) === 'one' && !hasBurst(subject, schedule));
+  if (worst.kind !== 'lost' || columnOf(worst.schedule) !== 'restart' || !hasBurst(subject, worst.schedule))
+    return false;
+  return listFindings(trials).some(
+    ({ harm, schedule }) =>
+      harm.name === worst.harm.name && columnOf(schedule) === 'one' && !hasBurst(subject, schedule),
+  );
 }
 
 type Evidence = {
@@ -75,7 +79,10 @@ export function decideVerdict(search: Search, evidence: Evidence): Verdict {
   const { subject, trials, listedCount, omitted, failuresMax } = search;
   const producer = evidence.producerLabel ?? nameProducers(subject, worst);
   if (worst !== undefined && isOutrankedRestart(search, worst)) {
-    return { state: 'unsafe', sentence: `${causes.one} can ${describeRisk(worst, producer)}. With bad timing, so can a planned restart.` };
+    return {
+      state: 'unsafe',
+      sentence: `${causes.one} can ${describeRisk(worst, producer)}. With bad timing, so can a planned restart.`,
+    };
   }
   if (worst !== undefined) {
     return { state: 'unsafe', sentence: `${causes[columnOf(worst.schedule)]} can ${describeRisk(worst, producer)}.` };

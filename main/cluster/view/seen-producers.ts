@@ -61,9 +61,12 @@ export class SeenProducers {
   /** `nowMs` is on the clock of the reports, and `wallMs` is the same moment on the wall clock. */
   list(nowMs: number, wallMs: number): readonly SeenProducer[] {
     return [...groupBy([...this.#entries.values()], toClientName).values()]
-      .flatMap((namesakes) => namesakes.filter((entry) => isListed(entry, namesakes, nowMs)).map((entry) => ({ entry, namesakes })))
+      .flatMap((namesakes) =>
+        namesakes.filter((entry) => isListed(entry, namesakes, nowMs)).map((entry) => ({ entry, namesakes })),
+      )
       .map(({ entry, namesakes }) => {
-        const isSuperseded = entry.brokerIds.size === 0 && namesakes.some(({ firstRequestMs }) => firstRequestMs > entry.lastRequestMs);
+        const isSuperseded =
+          entry.brokerIds.size === 0 && namesakes.some(({ firstRequestMs }) => firstRequestMs > entry.lastRequestMs);
         const { clientId, topic, acks, isIdempotent, timeoutMs, runCount, discarded } = entry;
         entry.firstSeenMs ??= Math.round(wallMs - (nowMs - entry.firstRequestMs));
         return {

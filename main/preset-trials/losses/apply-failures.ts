@@ -66,7 +66,8 @@ export async function applyFailures(
 
   async function waitForPartition(isReady: (state: PartitionView) => boolean): Promise<void> {
     const deadlineMs = clock.monotonicMs() + failoverWait.maxMs;
-    const isPending = (): boolean => view().partitions.some((each) => each.topic === topic && each.partition === partition && !isReady(each));
+    const isPending = (): boolean =>
+      view().partitions.some((each) => each.topic === topic && each.partition === partition && !isReady(each));
     while (clock.monotonicMs() < deadlineMs && isPending()) await pause(clock, failoverWait.pollMs);
   }
 

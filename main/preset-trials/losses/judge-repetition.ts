@@ -2,7 +2,12 @@
 
 import { findRepairMs, type RepetitionPlan, type RepetitionResult } from '../../contract/producer-losses.ts';
 import type { BuiltResult } from '../../results/episodes/build-result.ts';
-import { findFailureRecipe, findWriterCost, selectProcesses, selectWriter } from '../../results/episodes/writer-cost.ts';
+import {
+  findFailureRecipe,
+  findWriterCost,
+  selectProcesses,
+  selectWriter,
+} from '../../results/episodes/writer-cost.ts';
 
 export const interruptedDoubt = 'The repetition was interrupted.';
 
@@ -13,7 +18,8 @@ export function judgeRepetition(built: BuiltResult, plan: RepetitionPlan): Omit<
   const { producer } = plan;
   const all = selectWriter(built.evidence, producer);
   const evidence = all && selectProcesses(all, producer);
-  if (all === null || !evidence?.instances.length) return { cost: null, doubt: 'The producer did not write during the failure.' };
+  if (all === null || !evidence?.instances.length)
+    return { cost: null, doubt: 'The producer did not write during the failure.' };
   const cost = findWriterCost(built, all, producer);
   const { episode } = built.result;
   const hasMetFailure = cost.pause.bounds.least > 0 || evidence.rejections.length > 0;

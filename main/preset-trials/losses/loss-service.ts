@@ -16,7 +16,12 @@ import {
 import { errorMessage } from '../../core/error-message.ts';
 import type { BuiltResult } from '../../results/episodes/build-result.ts';
 import type { WriterEvidence } from '../../results/episodes/episode-evidence.ts';
-import { findFailureRecipe, findWriterCost, selectProcesses, selectWriter } from '../../results/episodes/writer-cost.ts';
+import {
+  findFailureRecipe,
+  findWriterCost,
+  selectProcesses,
+  selectWriter,
+} from '../../results/episodes/writer-cost.ts';
 import { waitAtMost } from '../../runtime/pause.ts';
 import { applyFailures, type FailureControl } from './apply-failures.ts';
 import { interruptedDoubt, judgeRepetition } from './judge-repetition.ts';
@@ -120,7 +125,9 @@ export class LossService {
     if (least === 0 && (!isPossible || (known !== same && known?.cost.lost.bounds.least !== 0))) return;
     const topicId = same?.topicId ?? [...this.#options.readTopicNames()].find(([, name]) => name === writer.topic)?.[0];
     if (topicId === undefined) return;
-    const namesakeKeys = namesakes.filter(({ isConnected, runCount }) => isConnected || runCount > 1).map(({ key }) => key);
+    const namesakeKeys = namesakes
+      .filter(({ isConnected, runCount }) => isConnected || runCount > 1)
+      .map(({ key }) => key);
     this.#store.set({ topicId, producer, namesakeKeys, fixed: null, ...noRepetition, ...same, cost, recipe });
     if (same === undefined) this.#store.save();
   }
@@ -131,7 +138,9 @@ export class LossService {
     if (repetition === null || (built.result.episode.endMs ?? Infinity) < repetition.startMs - roundingMs) return null;
     const { writer, plan, problem } = repetition;
     const { cost, doubt } = judgeRepetition(built, plan);
-    this.#store.update(writer, { repetition: { cost, doubt: problem ?? doubt, wasSafe: plan.producer.verdict.outcome === 'keeps' } });
+    this.#store.update(writer, {
+      repetition: { cost, doubt: problem ?? doubt, wasSafe: plan.producer.verdict.outcome === 'keeps' },
+    });
     if (built.result.isFinal) {
       this.#repetition = null;
       repetition.onFinal();
@@ -142,7 +151,10 @@ export class LossService {
   #noteFixes(seen: readonly SeenProducer[]): void {
     for (const { producer, namesakeKeys, cost, fixed } of this.#store.all) {
       const safer = seen
-        .filter((each) => isSameWriter(each, producer) && each.software === producer.software && !namesakeKeys.includes(each.key))
+        .filter(
+          (each) =>
+            isSameWriter(each, producer) && each.software === producer.software && !namesakeKeys.includes(each.key),
+        )
         .find(
           (each) =>
             each.acks === -1 && each.firstSeenMs > cost.startWallMs && safetyOf(each) > safetyOf(fixed ?? producer),
@@ -218,9 +230,12 @@ export class LossService {
     };
     const ended = new Promise<void>((resolve) => onAbort(signal, (repetition.onFinal = resolve)));
     this.#repetition = repetition;
-    // This is what the next launch shows if the app is killed. That launch starts every broker without faults.
+    // The next launch shows this state if the app is killed. That launch starts every broker without faults.
     const previous = this.#store.find(writer)?.repetition;
-    this.#store.update(writer, { repetition: { cost: null, doubt: interruptedDoubt, wasSafe: false }, ...(previous?.doubt === null && { earlierRepetition: previous }) });
+    this.#store.update(writer, {
+      repetition: { cost: null, doubt: interruptedDoubt, wasSafe: false },
+      ...(previous?.doubt === null && { earlierRepetition: previous }),
+    });
     this.#store.save();
     try {
       await applyFailures(this.#options, plan, signal);

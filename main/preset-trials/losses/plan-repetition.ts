@@ -1,4 +1,4 @@
-// Decides whether a loss's failure can be repeated now, on which broker, and who else it puts at risk.
+// Decides whether a loss's failure can be repeated now, chooses its broker, and lists the clients and topics at risk.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { isBrokerUp } from '../../contract/broker-status.ts';
@@ -51,7 +51,13 @@ export function planRepetition(
     topics,
     producers: observed
       .filter((each) => risks.has(each.topic) && each !== proven && !(each.key === producer.key && each.isSuperseded))
-      .map((each) => ({ clientId: each.clientId, topic: each.topic, acks: each.acks, libraryTitle: each.libraryTitle, risk: judgeRisk(each) })),
+      .map((each) => ({
+        clientId: each.clientId,
+        topic: each.topic,
+        acks: each.acks,
+        libraryTitle: each.libraryTitle,
+        risk: judgeRisk(each),
+      })),
   };
 }
 

@@ -75,7 +75,7 @@ test.each([
   expect(checkProducerConfig({ text }).verdict).toBe('unknown');
 });
 
-test('pasted KafkaJS code is told how to send, and never to turn on idempotence', () => {
+test('pasted KafkaJS code gets advice on sending, and none to turn on idempotence', () => {
   const { fix, notes } = checkProducerConfig({ text: 'await kafka.producer().send({ topic, acks: 1 });' });
   expect(fix?.lines).toEqual([
     'for (const message of messages) await producer.send({ topic, messages: [message], acks: -1 });',

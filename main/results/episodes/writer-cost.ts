@@ -2,7 +2,13 @@
 
 import type { Claim } from '../../contract/claims.ts';
 import type { Episode, EpisodeFailure } from '../../contract/episode-views.ts';
-import type { FailureCost, FailureRecipe, LeaderFailure, StoredProducer, Writer } from '../../contract/producer-losses.ts';
+import type {
+  FailureCost,
+  FailureRecipe,
+  LeaderFailure,
+  StoredProducer,
+  Writer,
+} from '../../contract/producer-losses.ts';
 import { assertDefined } from '../../core/assert.ts';
 import { namesOnlyFirstConnection } from '../../core/client-libraries.ts';
 import { createNodeNamer } from '../../core/nodes.ts';
@@ -41,7 +47,11 @@ export function selectProcesses(writer: WriterEvidence, producer: StoredProducer
   return { ...writer, instances, gaps, rejections: [], isHidden: writer.isHidden || instances.length === 0 };
 }
 
-export function findWriterCost({ result, evidence }: BuiltResult, all: WriterEvidence, producer: StoredProducer): FailureCost {
+export function findWriterCost(
+  { result, evidence }: BuiltResult,
+  all: WriterEvidence,
+  producer: StoredProducer,
+): FailureCost {
   const writer = selectProcesses(all, producer);
   const { failures, controllerIds, startMs } = result.episode;
   const claims = makeEpisodeClaims({ ...evidence, writers: [writer], readers: [] });

@@ -23,7 +23,9 @@
 
   const fixedTopics = $derived(listFixedTopics(planned.value?.fix.actions ?? []));
   const namesLengthMax = 32;
-  const target = $derived(formatList(fixedTopics).length > namesLengthMax ? plural(fixedTopics.length, 'topic') : formatList(fixedTopics));
+  const target = $derived(
+    formatList(fixedTopics).length > namesLengthMax ? plural(fixedTopics.length, 'topic') : formatList(fixedTopics),
+  );
   let isBusy = $state(false);
 
   /** Plans again first, because a broker may have gone down since the tab was opened. */

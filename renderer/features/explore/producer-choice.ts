@@ -75,7 +75,10 @@ export function chooseProducer(
   const observed = producers?.find(({ key, clientId }) => wanted !== '' && [key, clientId].includes(wanted));
   if (observed && !observed.isSuperseded) return { ...fromProducer(observed), note: '' };
   const past = observed ?? searched.find(({ key }) => key === wanted);
-  const successor = producers?.find((each) => isKeyOfClient(past?.key ?? wanted, each) && !each.isSuperseded && (!past || each.software === past.software));
+  const successor = producers?.find(
+    (each) =>
+      isKeyOfClient(past?.key ?? wanted, each) && !each.isSuperseded && (!past || each.software === past.software),
+  );
   if (past) {
     const change = successor
       ? `now writes as “${fromProducer(successor).label}”, so run it again`
@@ -116,7 +119,9 @@ export function adaptToLibrary(result: SearchResult, { producer }: ProducerChoic
 export function describeUncoveredRisks({ id }: ProducerChoice, producers: readonly SearchedProducer[]): string {
   const covered = producers.filter((each) => fromProducer(each).id === id);
   const sentences = new Set(covered.flatMap(({ verdict }) => verdict.condition ?? []));
-  const unsafe = producers.filter((each) => !covered.includes(each) && !each.isSuperseded && each.verdict.needsProducerFix);
+  const unsafe = producers.filter(
+    (each) => !covered.includes(each) && !each.isSuperseded && each.verdict.needsProducerFix,
+  );
   if (unsafe.length > 0)
     sentences.add(
       `This topic has ${plural(unsafe.length, 'other producer')} whose settings can lose or duplicate records.`,

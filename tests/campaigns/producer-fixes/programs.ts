@@ -52,7 +52,7 @@ export const programs: readonly Program[] = [
     settings: ['await producer.send({ topic, messages, acks: 1 });'],
   },
   { name: 'platformatic', file: 'platformatic.mjs', title: 'Platformatic', settings: [] },
-  // These take no fix. They show that the failures do harm, and what the settings that are not advised would do.
+  // These take no fix. They show that the failures do harm, also with settings that we do not advise.
   { name: 'confluent-kafka-unfixed', file: 'with_confluent.py', settings: ['"acks": 1,'] },
   { name: 'kafkajs-unfixed', file: 'kafkajs.mjs', settings: ['await producer.send({ topic, messages });'] },
   { name: 'kafkajs-idempotent', file: 'kafkajs.mjs', settings: ['await producer.send({ topic, messages });'] },

@@ -20,7 +20,8 @@
   const code = $derived(fix?.codes.find(({ title }) => title === chosenTitle) ?? fix?.codes[0]);
   const counts = ['', 'one setting', 'two settings', 'three settings', 'four settings'];
   const title = $derived.by(() => {
-    if (code && code.lines.filter(({ change }) => change === 'add').length > code.settingCount) return 'Change these lines';
+    if (code && code.lines.filter(({ change }) => change === 'add').length > code.settingCount)
+      return 'Change these lines';
     if (code) return `Change ${counts[code.settingCount] || 'these settings'}`;
     return verdict.needsTopicFix ? 'Change the topic' : 'No setting to change';
   });
@@ -64,7 +65,9 @@
   {#snippet footer()}
     {#if hasReturned && loss?.fixed && producer.fix === null}
       <span class="returned"
-        >✓ The producer returned with acks=all{producer.isIdempotent ? ' and idempotence' : ''} at {formatTime(loss.fixed.firstSeenMs)}.</span
+        >✓ The producer returned with acks=all{producer.isIdempotent ? ' and idempotence' : ''} at {formatTime(
+          loss.fixed.firstSeenMs,
+        )}.</span
       >
     {:else if hasReturned}The producer returned with a part of the fix.
     {:else if code}Restart the producer with this change and the same client id.{/if}

@@ -49,7 +49,7 @@
     <tbody>
       {#each rows as row (row.producer.key)}
         {@const { clientId, topic, libraryTitle, acks, isIdempotent, isConnected, runCount, verdict } = row.producer}
-        {@const showsFixed = isFixed(row) && verdict.outcome === 'keeps' }
+        {@const showsFixed = isFixed(row) && verdict.outcome === 'keeps'}
         <tr class:selected={row === selected}>
           <th scope="row">
             <label>
@@ -64,8 +64,7 @@
               />
               <span
                 >{formatClientId(clientId)}
-                {#if runCount > 1}<small>{runCount} short runs</small>{:else if !isConnected}<small
-                    >disconnected</small
+                {#if runCount > 1}<small>{runCount} short runs</small>{:else if !isConnected}<small>disconnected</small
                   >{/if}</span
               >
             </label>
@@ -76,8 +75,7 @@
           <td class="verdict">
             <Chip
               tone={isOutdated ? 'plain' : outcomeTones[verdict.outcome]}
-              tip="{verdict.reason} {verdict.condition ?? ''}"
-              >{showsFixed ? 'Fixed' : verdict.label}</Chip
+              tip="{verdict.reason} {verdict.condition ?? ''}">{showsFixed ? 'Fixed' : verdict.label}</Chip
             >
           </td>
         </tr>

@@ -126,8 +126,13 @@
     </tbody>
   </table>
   <p role="status">{note}</p>
-  {#if repeated && repetition !== loss?.repetition}<p>These figures are from {formatTime(repeated.startWallMs)}. A later attempt proved nothing. {loss?.repetition?.doubt}</p>{/if}
-  {#if loss?.cost.isIdShared || repeated?.isIdShared}<p>The counts include other producers with this client id. Give each its own id to distinguish them.</p>{/if}
+  {#if repeated && repetition !== loss?.repetition}<p>
+      These figures are from {formatTime(repeated.startWallMs)}. A later attempt proved nothing. {loss?.repetition
+        ?.doubt}
+    </p>{/if}
+  {#if loss?.cost.isIdShared || repeated?.isIdShared}<p>
+      The counts include other producers with this client id. Give each its own id to distinguish them.
+    </p>{/if}
   {#snippet footer()}
     <span>{loss ? 'Seen by the brokers' : ''}</span>
     <a href={router.href('topics', [producer.topic], { tab: searchTabId, producer: producer.key })}

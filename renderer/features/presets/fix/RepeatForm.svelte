@@ -36,7 +36,10 @@
         ...new Set(
           producers
             .filter((each) => each.risk === risk)
-            .map(({ clientId, topic, libraryTitle, acks }) => `${formatClientId(clientId)} (${libraryTitle ?? 'unknown library'}, acks=${formatAcks(acks)}) on ${topic}`),
+            .map(
+              ({ clientId, topic, libraryTitle, acks }) =>
+                `${formatClientId(clientId)} (${libraryTitle ?? 'unknown library'}, acks=${formatAcks(acks)}) on ${topic}`,
+            ),
         ),
       ],
     }));
@@ -79,7 +82,9 @@
     {#each groups as { title, isSevere, names } (title)}
       <details open={isSevere || names.length <= unfoldedNamesMax}>
         <summary class:severe={isSevere}>{title} ({names.length})</summary>
-        <ul class="names">{#each names as name (name)}<li>{name}</li>{/each}</ul>
+        <ul class="names">
+          {#each names as name (name)}<li>{name}</li>{/each}
+        </ul>
       </details>
     {/each}
   {/if}

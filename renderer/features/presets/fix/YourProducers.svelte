@@ -29,12 +29,7 @@
   }
 </script>
 
-<ObservedProducers
-  {cases}
-  {selected}
-  {isOutdated}
-  onselect={({ producer }) => choose(producer.key)}
-/>
+<ObservedProducers {cases} {selected} {isOutdated} onselect={({ producer }) => choose(producer.key)} />
 {#if isLinked && linked === undefined}<p role="status">
     The linked producer has not been observed recently, so another one is shown.
   </p>{/if}

@@ -20,10 +20,13 @@ export function listCases(observed: readonly ObservedProducer[], losses: readonl
       const loss = losses.find((each) => [each.producer.key, each.fixed?.key].includes(producer.key)) ?? null;
       return { producer, loss, hasReturned: loss?.fixed?.key === producer.key };
     })
-    .filter(({ producer, loss, hasReturned }) => hasReturned || !producer.isSuperseded || !observed.some(({ key }) => key === loss?.fixed?.key))
+    .filter(
+      ({ producer, loss, hasReturned }) =>
+        hasReturned || !producer.isSuperseded || !observed.some(({ key }) => key === loss?.fixed?.key),
+    )
     .sort(
       (one, other) =>
- Number(one.producer.isSuperseded ?? false) - Number(other.producer.isSuperseded ?? false) ||
+        Number(one.producer.isSuperseded ?? false) - Number(other.producer.isSuperseded ?? false) ||
         (other.loss?.cost.startWallMs ?? 0) - (one.loss?.cost.startWallMs ?? 0) ||
         Number(other.hasReturned) - Number(one.hasReturned),
     );

@@ -1,4 +1,4 @@
-// The simulation that stands in for a real loss: a producer's settings and its fix, in the same failures.
+// The simulation that is shown until there is a real loss: a producer's settings and its fix, in the same failures.
 
 import type { DrillVerdict } from '../../../../main/contract/drill-views.ts';
 import type { ObservedProducer } from '../../../../main/contract/observed-producers.ts';
