@@ -16,10 +16,10 @@ export function connectFileDialogs(files: JobFiles): void {
     if (success) files.offer(output.fileId, output);
   });
   let lastDirectory: string | null = null;
-  files.chooseExportPath = async (fileName) => {
+  files.chooseExportPath = async (fileName, directory) => {
     const options: SaveDialogOptions = {
       title: `Save ${fileName}`,
-      defaultPath: join(lastDirectory ?? app.getPath('downloads'), fileName),
+      defaultPath: join(directory ?? lastDirectory ?? app.getPath('downloads'), fileName),
       properties: ['createDirectory', 'showOverwriteConfirmation'],
     };
     const window = BrowserWindow.getFocusedWindow();

@@ -30,6 +30,8 @@ const planSchema = v.variant('action', [
     partitioner,
     /** Records per second, or 0 for no limit. */
     rate: v.number(),
+    /** The number of invalid, aborted and uncommitted rows that the preview found. `total` does not include them. */
+    skippedRows: v.optional(count),
   }),
   v.object({
     ...common,
@@ -92,6 +94,8 @@ export const recordJobEntries = {
   warnings: v.array(v.string()),
   /** The file that an import reads, or those that an export has saved. The files of a browser have no path. */
   paths: v.optional(v.array(v.string())),
+  /** The path that the user last chose for an export, even if nothing was saved there. */
+  chosenPath: v.optional(v.string()),
   /** The number of the target's partitions at the latest start, if the job chooses partitions by key. */
   partitionCount: v.optional(count),
 };

@@ -1,5 +1,7 @@
 // Starts and continues the record jobs of all clusters of the app, and keeps the inputs that must not be saved.
 
+import { existsSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { ClusterError, errorResponseToClusterError } from '../cluster/cluster-error.ts';
 import { isBoundEndpoint } from '../contract/bindings.ts';
 import { EngineApiClient } from '../contract/client.ts';
@@ -67,7 +69,7 @@ export class RecordJobService {
     const kept = this.#kept.get(jobId);
     const partitionCount = await countTargetPartitions(this.#connectToOther(plan) ?? request, plan);
     return {
-      needsFile: plan.action === 'import' && kept?.file === undefined && job.paths?.[0] === undefined,
+      needsFile: plan.action === 'import' && kept?.file === undefined && !existsSync(job.paths?.[0] ?? ''),
       needsSecret: plan.action === 'send-to' && plan.masking !== null && kept?.secret === undefined,
       partitionWarning: describeAddedPartitions(job, partitionCount),
     };
@@ -167,8 +169,19 @@ export class RecordJobService {
         };
       }
       case 'export': {
-        const target = await this.#options.files.openExport(nameExportFile(plan), plan.format === 'csv');
-        return target && { record, target, work: (job) => runExport(context, job, { plan, target, listed }) };
+        const { chosenPath } = record;
+        const target = await this.#options.files.openExport(
+          nameExportFile(plan, chosenPath),
+          plan.format === 'csv',
+          chosenPath && dirname(chosenPath),
+        );
+        return (
+          target && {
+            record: { ...record, chosenPath: target.chosenPath },
+            target,
+            work: (job) => runExport(context, job, { plan, target, listed }),
+          }
+        );
       }
       case 'import': {
         if (file === undefined) throw new ClusterError('NO_FILE', 'the import has no file', 'select it again');

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { InputOf } from '../contract/contract.ts';
 import type { PlanOf } from '../contract/record-job-views.ts';
 import { summarizeRecordJob } from '../wording/record-job-words.ts';
@@ -176,4 +176,14 @@ test('a downloaded table has each row once, although a late record adds a column
   const lines = (await (await fetch((await startDownload(jobs, 'csv')).url)).text()).trim().split('\n');
   expect(lines).toHaveLength(4);
   expect(lines[0]).toContain('transaction');
+});
+
+test.each([
+  [0, 'march.txt'],
+  [200, 'march-part-2.txt'],
+])('an export that stopped at offset %i proposes %s in the chosen folder', async (end, name) => {
+  const jobs = setUp((offset) => (offset === end ? Promise.reject(new Error('denied')) : readOne(offset)));
+  jobs.files.chooseExportPath = vi.fn(() => Promise.resolve(join(jobs.directory, 'march.txt')));
+  await jobs.continue({ jobId: (await jobs.run({ plan, total: 600 })).id });
+  expect(jobs.files.chooseExportPath).toHaveBeenLastCalledWith(name, jobs.directory);
 });

@@ -9,6 +9,7 @@ import type { PlanOf } from '../contract/record-job-views.ts';
 import { summarizeResults } from '../contract/write-account.ts';
 import { crc32 } from '../core/crc32.ts';
 import { unpackRecords } from '../serde/records/packed-records.ts';
+import { summarizeRecordJob } from '../wording/record-job-words.ts';
 
 const plan: PlanOf<'import'> = {
   action: 'import',
@@ -118,4 +119,22 @@ test('an import encodes plain rows, skips those that do not match, and keeps exp
   await jobs.run({ ...start, plan: { ...plan, choices: { encodeWith } }, total: 4 });
   expect(topic.keys).toEqual(['\0\0\0\0\x01\x02a', '\0\0\0\0\x01\x02a', 'c', null]);
   expect(topic.values).toEqual(['\0\0\0\0\x02\x02', null, '2', '\0\0\0\0\x05\x06']);
+});
+
+test('an import reports its skipped rows when it stops and when it ends', async () => {
+  const { jobs, launch } = setUp(refuse);
+  const stopped = await jobs.run({ ...start, plan: { ...plan, skippedRows: 1 } });
+  expect(summarizeRecordJob(stopped).account.join(' ')).toContain('left, 1 row skipped.');
+  expect(summarizeRecordJob(await launch().continue({ jobId: stopped.id }))).toMatchObject({
+    account: ['50 records written, 1 row skipped.'],
+    isComplete: false,
+  });
+});
+
+test('continuing an import asks for its file if that is missing', async () => {
+  const { jobs, path } = setUp(refuse);
+  const { id: jobId } = await jobs.run(start);
+  rmSync(path);
+  expect(await jobs.service.previewContinue(jobId, null)).toMatchObject({ needsFile: true });
+  await expect(jobs.continue({ jobId })).rejects.toThrow('was moved, renamed or deleted');
 });

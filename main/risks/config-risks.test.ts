@@ -9,7 +9,7 @@ test('every broker config that takes a class is listed, with or without a listen
   for (const name of [...names, 'authorizer.class.name', 'metric.reporters', 'security.providers'])
     for (const prefix of ['', 'listener.name.ssl.'])
       expect(describeRisks({ [prefix + name]: 'a.Plugin' }), name).toEqual([
-        'Apache Kafka runs the Java class a.Plugin',
+        'if the cluster uses Apache Kafka, it runs the Java class a.Plugin',
       ]);
 });
 

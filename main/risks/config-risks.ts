@@ -21,7 +21,10 @@ export function listConfigRisks(configs: Readonly<Record<string, string>>, resol
     if (value === '') return [];
     const references = hasProviders ? (value.match(/\$\{[^{}]*\}/g) ?? []) : [];
     const risks: ConfigRisk[] = [
-      ...references.map((each) => ({ kind: 'secret', text: `Apache Kafka reads ${each} into ${name}` }) as const),
+      ...references.map(
+        (each) =>
+          ({ kind: 'secret', text: `if the cluster uses Apache Kafka, it reads ${each} into ${name}` }) as const,
+      ),
       ...judgeConfig(name, value, (path) => resolvePath(path, 'broker')),
     ];
     return risks.map((risk) => ({ ...risk, setting: ['cluster', 'configs', name] }));
@@ -34,23 +37,26 @@ function judgeConfig(name: string, value: string, resolvePath: (path: string) =>
     return { kind, path, text: `${use} ${path}` };
   };
   if (/config\.providers\..+\.class$/.test(name)) {
-    const text = `Apache Kafka loads the config provider ${value}, which can show your files or variables to clients`;
+    const text = `if the cluster uses Apache Kafka, it loads the config provider ${value}, which can show your files or variables to clients`;
     return [{ kind: 'secret', text }];
   }
   if (classSetting.test(name)) {
     const classes = value.split(',').map((each) => each.trim());
     return classes
       .filter((each) => !builtInClass.test(each))
-      .map((each) => ({ kind: 'program', text: `Apache Kafka runs the Java class ${each}` }));
+      .map((each) => ({ kind: 'program', text: `if the cluster uses Apache Kafka, it runs the Java class ${each}` }));
   }
   if (name.endsWith('.class.path')) {
     // A colon separates the entries, unless it follows a drive letter.
     const entries = value.split(/;|(?<!(?:^|;)[A-Z]):/).map((each) => each.replace(/\*$/, ''));
-    return entries.map((each) => usePath('program', 'Apache Kafka runs the Java code in', each));
+    return entries.map((each) =>
+      usePath('program', 'if the cluster uses Apache Kafka, it runs the Java code in', each),
+    );
   }
-  if (name.endsWith('.cmd')) return [usePath('program', 'Apache Kafka runs the program', value)];
+  if (name.endsWith('.cmd'))
+    return [usePath('program', 'if the cluster uses Apache Kafka, it runs the program', value)];
   if (name.endsWith('jaas.config') && !builtInLogin.test(value)) {
-    const text = `Apache Kafka runs the login modules of ${name}, which can use your files and the network`;
+    const text = `if the cluster uses Apache Kafka, it runs the login modules of ${name}, which can use your files and the network`;
     return [{ kind: 'program', text, hiddenValue: value }];
   }
   if (name === 'metadata.log.dir') return [usePath('path', 'the brokers write their metadata log to', value)];

@@ -25,8 +25,8 @@ function summarizeClone({ state, records, progress: { text, done, total } }: Job
     title: `The clone ${status[state]}`,
     account: [
       `${text}.`,
-      'If it is interrupted before it copies records, it is discarded.',
-      ...(records?.masking ? ['After a relaunch, it can be resumed only with its masking secret.'] : []),
+      'If it is interrupted before it copies records, you must clone the cluster again.',
+      ...(records?.masking ? ['Once it copies records, resuming it after a relaunch needs its masking secret.'] : []),
     ],
     progress: { done, of: total, text },
     isComplete: state === 'done',

@@ -12,7 +12,7 @@ export function summarizeRecordJob(job: JobOf<'records'>): JobSummary {
   const { plan, state, total, account, warnings } = job;
   const isExport = plan.action === 'export';
   const doubts = account.refused + account.resent + warnings.length + (isExport ? plan.unanswered.length : 0);
-  const isComplete = state === 'done' && doubts === 0;
+  const isComplete = state === 'done' && doubts + countSkippedRows(plan) === 0;
   const status = { running: 'is running', stopped: 'is not finished', done: isComplete ? 'is complete' : 'has ended' };
   const done = isExport ? job.scanned : account.written + account.refused;
   return {
@@ -21,6 +21,10 @@ export function summarizeRecordJob(job: JobOf<'records'>): JobSummary {
     progress: { done, of: total, text: `${formatCount(done)} of ${formatCount(total)}` },
     isComplete,
   };
+}
+
+function countSkippedRows(plan: RecordJobPlan): number {
+  return plan.action === 'import' ? (plan.skippedRows ?? 0) : 0;
 }
 
 function nameJob({ action, topic }: RecordJobPlan): string {
@@ -39,11 +43,13 @@ function describeWrite({ plan, state, total, account }: JobOf<'records'>): strin
   const unconfirmed = countIndexes(account.unknown);
   const [inFlight, unknown] = state === 'running' ? [unconfirmed, 0] : [0, unconfirmed];
   const left = total - written - refused - unconfirmed;
+  const skipped = countSkippedRows(plan);
   const counts = [
     ...(written === 0 && unknown > 0 ? [] : [describeWritten(plan, written, total)]),
     ...(refused > 0 ? [`${formatCount(refused)} refused`] : []),
     ...(inFlight > 0 ? [`${formatCount(inFlight)} being sent`] : []),
     ...(left > 0 ? [`${formatCount(left)} left`] : []),
+    ...(skipped > 0 ? [`${plural(skipped, 'row')} skipped`] : []),
   ];
   const sentences = counts.length === 0 ? [] : [`${counts.join(', ')}.`];
   if (unknown > 0)

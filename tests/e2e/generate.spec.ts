@@ -33,6 +33,7 @@ test('generates messages from a schema and from a template at the requested rate
   await expect(dialog.getByLabel('Example')).toContainText('@example');
   await expect(dialog.getByLabel('Key', { exact: true })).toHaveValue('field:customerId');
   await expectAccessible(page, '', '[role="dialog"]');
+  await expect(dialog).toContainText('Continues if you close this page.');
   await dialog.getByRole('button', { name: 'One hot key' }).click();
   await dialog.getByLabel('Records per second').fill('200');
   await dialog.getByRole('button', { name: 'Start' }).click();
@@ -44,8 +45,10 @@ test('generates messages from a schema and from a template at the requested rate
   await page.getByRole('button', { name: 'Refresh' }).first().click();
   await expect(page.getByRole('row', { name: /customer-\d+.*"email":"[a-z.]+@example/ }).first()).toBeVisible();
   await expectAccessible(page);
-  await bar.getByRole('button', { name: 'Stop' }).click();
   const notices = page.getByRole('region', { name: 'Notices' });
+  const noticesBottom = await notices.evaluate((list) => list.getBoundingClientRect().bottom);
+  expect((await bar.boundingBox())?.y).toBeGreaterThan(noticesBottom);
+  await bar.getByRole('button', { name: 'Stop' }).click();
   await expect(notices).toContainText(/The generator for orders has ended\. [\d,]+ records written/);
   await expect(bar).toBeHidden();
 

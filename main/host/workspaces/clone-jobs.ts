@@ -152,10 +152,15 @@ export class CloneJobs {
       const { message = 'the clone was cancelled', advice } = job.problem ?? {};
       const outcome = directory.isUnfinishedClone ? 'The clone is incomplete' : 'No clone was created';
       const lost = clone.inputs === null ? job.records : null;
+      const canResume = canResumeClone(directory);
+      const nextStep =
+        directory.isUnfinishedClone && !canResume
+          ? ' It had copied no records yet, so delete it and clone the cluster again.'
+          : '';
       return {
         state: 'stopped',
-        problem: `${outcome}: ${message}${advice ? ` (${advice})` : ''}.`,
-        canResume: canResumeClone(directory),
+        problem: `${outcome}: ${message}${advice ? ` (${advice})` : ''}.${nextStep}`,
+        canResume,
         needs: { secret: Boolean(lost?.masking), expression: lost?.hasFilter === true },
       };
     }
@@ -192,7 +197,8 @@ export class CloneJobs {
         clone.report = await this.#build(id, job, inputs, resumes);
         clone.inputs = null;
       } catch (error) {
-        if (canResumeClone(directory)) throw error;
+        // A closing app cannot report that it removed the clone, so the next launch shows it as incomplete.
+        if (job.closing.aborted || canResumeClone(directory)) throw error;
         clone.inputs = null;
         if (directory.isUnfinishedClone || !resumes) await this.#options.store.remove(id);
         throw error;

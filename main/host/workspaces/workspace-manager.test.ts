@@ -435,7 +435,7 @@ const waitOptions = { timeout: 10_000, interval: 5 };
 
 /** Starts a clone whose brokers never start. `interrupt` makes the job fail in a state from which it can be resumed. */
 async function startClone(records: InputOf<'clone.start'>['records'] = null) {
-  const { handlers, store, runtime, cluster } = createManager();
+  const { app, handlers, store, runtime, cluster } = createManager();
   const shape = { ...buildTestClusterShape({}), clusterId: 'original' };
   const api = { ...cluster.api(), handlers: { 'check.shape': () => shape } };
   Object.assign(cluster, { api: () => api });
@@ -463,8 +463,22 @@ async function startClone(records: InputOf<'clone.start'>['records'] = null) {
     }).handlers();
   const readSavedJob = () =>
     Buffer.from(runtime.disk.readFile(`${store.pathOf(id)}/highwater/clone-job.json`)).toString();
-  return { handlers, relaunch, readSavedJob, source, id, shape, build, progress, interrupt };
+  const quit = async (): Promise<void> => {
+    const closed = app.close();
+    fail(new Error('cancelled'));
+    await closed;
+  };
+  return { handlers, relaunch, readSavedJob, source, id, shape, build, progress, interrupt, quit };
 }
+
+test('the next launch shows a clone that was quit before it copied records', async () => {
+  const { id, quit, relaunch } = await startClone();
+  await quit();
+  expect(relaunch()['clone.progress']({ id })).toMatchObject({
+    problem: expect.stringMatching(/^The clone is incomplete: the app .* clone the cluster again\.$/),
+    canResume: false,
+  });
+});
 
 test('the source of a running clone can be restarted, but not changed, reset or deleted', async () => {
   const { handlers, source: id, interrupt } = await startClone();

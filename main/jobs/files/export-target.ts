@@ -10,6 +10,8 @@ import type { Disk } from '../../runtime/runtime.ts';
 
 export type ExportTarget = {
   readonly downloadPath: string | null;
+  /** Absent for a download. */
+  readonly chosenPath?: string;
   write(bytes: Uint8Array): Promise<void>;
   /** Drops everything that was written so far. */
   restart(): Promise<void>;
@@ -51,6 +53,7 @@ export async function openFileTarget(path: string, disk: Pick<Disk, 'syncDirecto
   };
   return {
     downloadPath: null,
+    chosenPath: path,
     async write(bytes) {
       size = await writeAt(handle, size, bytes).catch(fail);
     },
@@ -63,13 +66,15 @@ export async function openFileTarget(path: string, disk: Pick<Disk, 'syncDirecto
   };
 }
 
-function findUnusedPartPath(path: string, part: number): string {
+export function toPartPath(path: string, part: number): string {
   const { dir, name, ext } = parse(path);
+  return join(dir, `${name.replace(/-part-\d+$/, '')}-part-${part}${ext}`);
+}
+
+function findUnusedPartPath(path: string, part: number): string {
+  const { dir, name, ext } = parse(toPartPath(path, part));
   for (let attempt = 1; ; attempt++) {
-    const candidate = join(
-      dir,
-      `${name.replace(/-part-\d+$/, '')}-part-${part}${attempt > 1 ? ` (${attempt})` : ''}${ext}`,
-    );
+    const candidate = join(dir, `${name}${attempt > 1 ? ` (${attempt})` : ''}${ext}`);
     if (!existsSync(candidate)) return candidate;
   }
 }

@@ -19,7 +19,7 @@ const offersMax = 8;
 
 export class JobFiles {
   /** The desktop's Save dialog, which resolves to null if it is cancelled. Without it, exports are downloads. */
-  chooseExportPath: ((fileName: string) => Promise<string | null>) | null = null;
+  chooseExportPath: ((fileName: string, directory?: string) => Promise<string | null>) | null = null;
   readonly #runtime: Pick<Runtime, 'clock' | 'disk'>;
   readonly #directory: string;
   readonly #offers = new Map<string, ChosenFile | ImportFile>();
@@ -67,16 +67,18 @@ export class JobFiles {
   /** Opens the file that a saved job names. The caller must close it. */
   async reopen(path: string): Promise<ImportFile> {
     const handle = await open(path).catch((error: unknown) => {
+      if ((error as NodeJS.ErrnoException).code === 'ENOENT')
+        throw new ClusterError('FILE_FAILED', `${path} was moved, renamed or deleted`, 'choose the file again', error);
       throw toFileError('the file could not be opened', error);
     });
     return { handle, size: (await handle.stat()).size, path };
   }
 
   /** Resolves to null if the user cancels. The caller must close the target. */
-  async openExport(fileName: string, mayRestart: boolean): Promise<ExportTarget | null> {
+  async openExport(fileName: string, mayRestart: boolean, directory?: string): Promise<ExportTarget | null> {
     const { clock, disk } = this.#runtime;
     if (this.chooseExportPath !== null) {
-      const chosen = await this.chooseExportPath(fileName);
+      const chosen = await this.chooseExportPath(fileName, directory);
       return chosen === null ? null : openFileTarget(chosen, disk);
     }
     const path = `/api/downloads/${randomUUID()}`;

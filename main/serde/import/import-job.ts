@@ -20,7 +20,7 @@ import {
 } from './read-file.ts';
 import { readSourcePlacement } from './exported-rows.ts';
 import { type KeyPlacement, measureKeyPlacement, type PlacedKey } from '../records/key-placement.ts';
-import { createRecordEncoder } from './record-encoding.ts';
+import { createRecordEncoder, createRecordPreviewer } from './record-encoding.ts';
 
 /** A record in the import dialog's preview table. */
 export type PreviewRecord = {
@@ -39,6 +39,8 @@ export type ImportScanStatistics = {
   readonly leftOut: number;
   /** The number of rows in `leftOut` that are marked as aborted or uncommitted. */
   readonly uncommitted: number;
+  /** The number of rows in `leftOut` that have an error. A title or the console consumer's summary is not an error. */
+  readonly invalid: number;
   /** The partitions that the first keys had in the exported topic. */
   readonly sourceKeys: KeyPlacement;
   readonly tombstones: number;
@@ -117,8 +119,9 @@ async function* scanWithLikelyEncoding<Result>(
 async function* scanRows(source: ImportSource, inspected: InspectedFile): AsyncGenerator<ImportScanResult> {
   let view = inspected;
   let shown: readonly PreviewRecord[] = [];
-  let [records, leftOut, tombstones, uncommitted, encoded] = [0, 0, 0, 0, 0];
+  let [records, leftOut, tombstones, uncommitted, invalid, encoded] = [0, 0, 0, 0, 0, 0];
   const encode = createRecordEncoder(view.encodeWith ?? {}, view);
+  const toReadable = createRecordPreviewer(view.encodeWith ?? {}, view);
   const placedKeys: PlacedKey[] = [];
   let sourceKeys = measureKeyPlacement(placedKeys, null);
   let oldestTimestamp: number | null = null;
@@ -138,13 +141,14 @@ async function* scanRows(source: ImportSource, inspected: InspectedFile): AsyncG
       if (record.problem !== null) {
         leftOut += 1;
         if (row.isUncommitted === true) uncommitted += 1;
+        else if (row.isSkipped !== true) invalid += 1;
         if (isFirst || leftOut <= previewProblemsMax) {
           const text = row.text.slice(0, previewCharactersMax);
           newPreviewRecords.push({ ...toPreviewRecord(record, records + leftOut - 1), value: text });
         }
         continue;
       }
-      if (isFirst) newPreviewRecords.push(toPreviewRecord(plain, records + leftOut));
+      if (isFirst) newPreviewRecords.push(toPreviewRecord(toReadable(plain, record), records + leftOut));
       if (record !== plain) encoded += 1;
       const placed = isFirst ? readSourcePlacement(row, record, view) : null;
       if (placed !== null) placedKeys.push(placed);
@@ -165,7 +169,9 @@ async function* scanRows(source: ImportSource, inspected: InspectedFile): AsyncG
       const retyped = { ...view, textColumns };
       shown = shown.map((preview) => {
         const row = preview.problem === null ? firstRows[preview.index] : undefined;
-        return row === undefined ? preview : toPreviewRecord(rowToRecord(row, retyped), preview.index);
+        if (row === undefined) return preview;
+        const plain = rowToRecord(row, retyped);
+        return toPreviewRecord(toReadable(plain, encode(plain, row)), preview.index);
       });
       view = retyped;
     }
@@ -176,6 +182,7 @@ async function* scanRows(source: ImportSource, inspected: InspectedFile): AsyncG
       records,
       leftOut,
       uncommitted,
+      invalid,
       sourceKeys,
       tombstones,
       encoded,

@@ -1,6 +1,6 @@
 // Encodes the plain keys and values of an import with the topic's schemas. The module does no I/O.
 
-import { decodeUtf8 } from '../../core/bytes.ts';
+import { decodeUtf8, encodeUtf8 } from '../../core/bytes.ts';
 import { findSchemaHeader, findSchemaIdOrGuid, type RecordPart } from '../decoders/schema-reference.ts';
 import { addConfluentFraming } from '../schemas/framing.ts';
 import { SchemaValueError } from '../schemas/value-problem.ts';
@@ -40,9 +40,22 @@ export function createRecordEncoder(
         encoded = { ...encoded, [part]: addConfluentFraming(schema.id, encoder.messageIndexes, body) };
       } catch (error) {
         if (!(error instanceof SchemaValueError)) throw error;
-        return { ...record, problem: `its ${part} does not match ${schema.subject}: ${error.message}` };
+        return { ...record, problem: `${error.message} (its ${part} does not match ${schema.subject})` };
       }
     }
     return encoded;
+  };
+}
+
+/** Returns a function that gives a record's readable form. An encoded table row has the schema's types, not the guessed ones. */
+export function createRecordPreviewer(
+  { value: schema }: TopicSchemasByPart,
+  view: RowToRecordOptions,
+): (plain: ImportRecord, encoded: ImportRecord) => ImportRecord {
+  if (schema === undefined || view.mapping.value !== rowAsJsonColumn) return (plain) => plain;
+  const encoder = createSchemaTextEncoder(schema);
+  return (plain, encoded) => {
+    const text = plain.value === null || plain.value === encoded.value ? null : decodeUtf8(plain.value);
+    return text === null ? plain : { ...plain, value: encodeUtf8(encoder.formatRow(text)) };
   };
 }

@@ -2,7 +2,15 @@
 // yields the same records either way. The module does no I/O.
 
 import { formatIsoTime } from '../../core/iso-time.ts';
-import { isObject, JsonNumber, JsonParseError, parseJson, type Json } from '../json/json-tree.ts';
+import {
+  isObject,
+  JsonNumber,
+  JsonParseError,
+  parseJson,
+  printJson,
+  type Json,
+  type JsonObject,
+} from '../json/json-tree.ts';
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
 import { resolveType, type AvroType } from '../schemas/avro/avro-types.ts';
 import { AmbiguousDecimal } from '../schemas/avro/avro-writer.ts';
@@ -24,6 +32,8 @@ export type SchemaTextEncoder = {
    * guesses. Throws SchemaValueError.
    */
   encode(text: string, isTableRow: boolean): Uint8Array;
+  /** Returns a table row that `encode` accepts as JSON, with the names and types that the schema gives to its cells. */
+  formatRow(text: string): string;
 };
 
 /**
@@ -40,8 +50,7 @@ export function createSchemaTextEncoder(schema: ImportSchema): SchemaTextEncoder
   ];
   const isOnlyText = forms.every(({ kind }) => kind === 'text' || kind === 'null');
   const dateFields = schema.kind === 'AVRO' ? listDateFields(parseAvroDocument(schema.text)) : [];
-  const writeJson = (text: string, isTableRow: boolean): Uint8Array => {
-    if (!isTableRow) return writer.write(parseJson(text));
+  const writeTableRow = (text: string): WrittenRow => {
     const row = withFieldNames(parseJson(text), fieldNames);
     if (isObject(row)) for (const name of dateFields) rejectSpreadsheetDay(name, row.get(name));
     rowWriter ??= createMessageWriter({ ...schema, jsonEncoding: 'plain' }).writerFor(schema.message);
@@ -50,9 +59,10 @@ export function createSchemaTextEncoder(schema: ImportSchema): SchemaTextEncoder
   return {
     fieldNames,
     messageIndexes: writer.messageIndexes,
+    formatRow: (text) => printJson(writeTableRow(text).row),
     encode(text, isTableRow) {
       try {
-        return writeJson(text, isTableRow);
+        return isTableRow ? writeTableRow(text).bytes : writer.write(parseJson(text));
       } catch (error) {
         if (!(error instanceof JsonParseError || error instanceof SchemaValueError)) throw error;
         // Do not retry an object or array as a string, or a schema that also allows strings would hide its mistakes.
@@ -124,20 +134,39 @@ function withFieldNames(row: Json, fieldNames: readonly string[]): Json {
   return renamed.size === row.size ? renamed : row;
 }
 
+type WrittenRow = { readonly row: Json; readonly bytes: Uint8Array };
+
 /**
  * Encodes a row of a CSV or similar file with a schema. Cell types are only guessed, so if the schema rejects a cell,
  * it is retried once as another type: for example, the number 42 as the string "42".
  */
-function writeRow(writer: ValueWriter, row: Json, retried: ReadonlySet<string>): Uint8Array {
+function writeRow(writer: ValueWriter, row: Json, retried: ReadonlySet<string>): WrittenRow {
   try {
-    return writer.write(row);
+    return { row, bytes: writer.write(row) };
   } catch (error) {
     const [column] = error instanceof SchemaValueError ? error.path : [];
     if (!isObject(row) || typeof column !== 'string' || retried.has(column)) throw error;
+    rejectDecimalComma(writer, row, column);
     const other = reinterpretCell(row.get(column));
     if (other === undefined) throw error;
     return writeRow(writer, new Map([...row, [column, other]]), new Set([...retried, column]));
   }
+}
+
+/** Names the comma as the cause if the field accepts the cell with a point. It is not converted, because 1,234 is ambiguous. */
+function rejectDecimalComma(writer: ValueWriter, row: JsonObject, column: string): void {
+  const cell = row.get(column);
+  if (typeof cell !== 'string' || !/^-?\d+(?:\.\d{3})*,\d+$/.test(cell)) return;
+  try {
+    writer.write(new Map([...row, [column, new JsonNumber(cell.replaceAll('.', '').replace(',', '.'))]]));
+  } catch (error) {
+    if (!(error instanceof SchemaValueError)) throw error;
+    if (error.path[0] === column) return;
+  }
+  throw new SchemaValueError(
+    [column],
+    `"${cell}" has a comma; save numbers with a decimal point and no thousands separator`,
+  );
 }
 
 function reinterpretCell(cell: Json | undefined): Json | undefined {

@@ -50,7 +50,8 @@
     const file = event.dataTransfer?.files[0];
     if (!file || event.defaultPrevented) return;
     event.preventDefault();
-    const advice = 'Drill files and project files end in .yaml or .yml.';
+    const advice =
+      'Drill files and project files end in .yaml or .yml. For an exported cluster, choose Import on Clusters. For records, choose Import in their topic’s menu.';
     page.notices.refused('Not a drill file', {
       code: 'REQUEST_FAILED',
       message: `${file.name} is not a drill file or a project file.`,

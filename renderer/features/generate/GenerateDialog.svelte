@@ -177,7 +177,7 @@
     <Field label="Seed" hint="the same seed generates the same records">
       {#snippet control(props)}<input {...props} type="text" maxlength="100" bind:value={seed} />{/snippet}
     </Field>
-    {#snippet before()}<span class="quiet">Stops when this page is closed.</span>{/snippet}
+    {#snippet before()}<span class="quiet">Continues if you close this page.</span>{/snippet}
   </DialogForm>
 </Dialog>
 

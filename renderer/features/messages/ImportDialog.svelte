@@ -146,7 +146,7 @@
     { id: 'key', label: 'Key', width: 120, mono: true, cell: keyCell },
     { id: 'value', label: 'Value', width: 200, grow: true, mono: true, cell: valueCell },
     ...(hasTimes ? [{ id: 'time', label: 'Timestamp', width: 168, text: timeOf }] : []),
-    { id: 'result', label: 'Result', width: 260, cell: resultCell },
+    { id: 'result', label: 'Result', width: 260, grow: Boolean(found?.invalid), cell: resultCell },
   ]);
 
   function timeOf({ timestamp, problem }: PreviewRecord): string {

@@ -71,8 +71,8 @@
     z-index: 40;
     left: calc(var(--rail-width) + 12px);
     bottom: 38px;
-    /* Keep the notices above any element with the anchor name `--below-notices`, so that they do not cover it. */
-    bottom: calc(anchor(--below-notices top, 30px) + 8px);
+    /* Keep the notices above the running jobs, and above any element with the anchor name `--below-notices`. */
+    bottom: calc(anchor(--below-notices top, anchor(--running-jobs top, 30px)) + 8px);
     display: grid;
     gap: 8px;
     justify-items: start;

@@ -31,6 +31,7 @@
 
 <style>
   section {
+    anchor-name: --running-jobs;
     flex: none;
     max-height: 20vh;
     overflow-y: auto;

@@ -32,8 +32,8 @@
       Answer the question above to import the file.
     {:else}
       {plural(found.records, 'record')}{#if found.encoded > 0}, {formatCount(found.encoded)} to encode with the schema{/if}{#if found.tombstones > 0},
-        {plural(found.tombstones, 'tombstone')}{/if}{#if found.leftOut > found.uncommitted}, <span class="lost"
-          >{formatCount(found.leftOut - found.uncommitted)} can’t be read</span
+        {plural(found.tombstones, 'tombstone')}{/if}{#if found.invalid > 0}, <span class="lost"
+          >{formatCount(found.invalid)} can’t be read</span
         >{/if}
     {/if}
   </span>

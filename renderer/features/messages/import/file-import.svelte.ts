@@ -107,6 +107,7 @@ export class FileImport {
         fileName: source.fileName,
         fingerprint: '',
         choices,
+        skippedRows: found.invalid + found.uncommitted,
       } as const;
       await this.#writing.start({ plan, total: found.records, fileId, availablePartitions });
     } finally {
