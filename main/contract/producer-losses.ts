@@ -105,7 +105,9 @@ export type RepetitionPlan = {
   readonly topics: readonly { readonly topic: string; readonly risk: TopicRisk }[];
   /** The other producers of those topics. */
   readonly producers: readonly (Writer &
-    Pick<ObservedProducer, 'acks' | 'libraryTitle'> & { readonly risk: 'loss' | 'duplicates' | 'pause' })[];
+    Pick<ObservedProducer, 'acks' | 'isIdempotent' | 'libraryTitle'> & {
+      readonly risk: 'loss' | 'duplicates' | 'pause';
+    })[];
 };
 
 export const findRepairMs = (failures: readonly LeaderFailure[]): number =>

@@ -92,7 +92,7 @@ function chooseExample({ subject }: Search, first: Trial, worst: Finding | undef
   return { schedule, measure: harm.name, sentence: describeCase(subject, schedule, harm) };
 }
 
-/** Prefers the stall of a user topic's leader, because the picture shows the leader of an internal topic as a follower. */
+/** Prefers a failure of a user topic's leader, and of those a cut, which is the hardest test of its producer. */
 function chooseIllustration<Item extends { readonly schedule: Schedule }>(
   { subject }: Search,
   items: readonly Item[],
@@ -100,10 +100,8 @@ function chooseIllustration<Item extends { readonly schedule: Schedule }>(
   const leaders = subject.partitions
     .filter(({ family }) => family !== offsetsTopic && family !== transactionsTopic)
     .map(({ replicas }) => replicas[0]);
-  return (
-    items.find(({ schedule }) => rowOf(schedule) === 'stall' && leaders.some((id) => id === schedule[0]?.target)) ??
-    items[0]
-  );
+  const ofLeaders = items.filter(({ schedule }) => leaders.some((id) => id === schedule[0]?.target));
+  return ofLeaders.find(({ schedule }) => schedule[0]?.kind === 'isolate') ?? ofLeaders[0] ?? items[0];
 }
 
 function buildCell(search: Search | null, row: string): ComparisonCell {

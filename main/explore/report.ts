@@ -116,7 +116,9 @@ function describeLoad(subject: Subject): string {
   const total = toSteadySubject(subject).producers.reduce((sum, { rate }) => sum + rate, 0);
   const isClose = observedRate !== undefined && Math.abs(total - observedRate) <= total / 10;
   const origin =
-    observedRate === undefined ? '' : `, which is ${isClose ? '' : 'the nearest simulated rate to '}the observed rate`;
+    observedRate === undefined
+      ? ''
+      : `, which is ${isClose ? '' : 'the nearest simulated rate to '}the observed rate of the client id`;
   const possible =
     Object.keys(burstRates).length > 0 ? ' A harm that needs a burst or unlucky timing has no count.' : '';
   return `Each count is from one sequence of failures, at ${plural(total, 'record')} per second${origin}. A longer failure can cost more.${possible}`;

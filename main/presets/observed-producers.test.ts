@@ -97,6 +97,11 @@ test('short runs are counted once each, and the reconnections of a long run are 
   expect(listAfter([1, 0, { lastRequestMs: 60_000 }], [2, 61_000], [2, 62_000])).toMatchObject([{ runCount: 1 }]);
 });
 
+test('runs are still counted after a failover has prolonged one, and reconnections with acks=0 never are', () => {
+  expect(listAfter([1, 0], [1, 1000, { lastRequestMs: 20_000 }], [1, 21_000])).toMatchObject([{ runCount: 3 }]);
+  expect(listAfter([1, 0, { acks: 0 }], [1, 1000, { acks: 0 }])).toMatchObject([{ runCount: 1 }]);
+});
+
 test('a producer that returns to earlier settings is first seen at its return', () => {
   expect(listAfter([1, 0], [1, 1000, { acks: -1 }], [1, 2000])).toMatchObject([{ acks: 1, firstSeenMs: 1_002_000 }]);
 });

@@ -161,6 +161,8 @@ function startsRun(
   brokerId: number,
   connection: ProducerConnection,
 ): boolean {
+  // With acks=0, a broker reports an error by closing the connection, so a new one does not show a new process.
+  if (connection.acks === 0) return false;
   const gapMs = connection.connectedMs - lastRequestMs;
   // A failover can prolong one run of a script.
   const isScript = runCount > 1 || lastRequestMs - run.startMs <= shortRunMsMax;

@@ -50,20 +50,25 @@ export function planRepetition(
     losesQuorum: voterIds.includes(brokerId) && voterIds.length < 3,
     topics,
     producers: observed
-      .filter((each) => risks.has(each.topic) && each !== proven && !(each.key === producer.key && each.isSuperseded))
+      .filter((each) => risks.has(each.topic) && each !== proven && !each.isSuperseded)
       .map((each) => ({
         clientId: each.clientId,
         topic: each.topic,
         acks: each.acks,
+        isIdempotent: each.isIdempotent,
         libraryTitle: each.libraryTitle,
-        risk: judgeRisk(each),
+        risk: judgeRisk(each, risks.get(each.topic)),
       })),
   };
 }
 
-/** A producer of a topic that the broker only follows counts too, because a request that times out is sent again. */
-function judgeRisk({ verdict: { outcome } }: ObservedProducer): RepetitionPlan['producers'][number]['risk'] {
+/** A failing follower loses nothing, but a write that waits for it can time out and be sent again. */
+function judgeRisk(
+  { acks, verdict: { outcome } }: ObservedProducer,
+  ofTopic: TopicRisk | undefined,
+): RepetitionPlan['producers'][number]['risk'] {
   if (outcome === 'keeps') return 'pause';
+  if (ofTopic === 'follower') return acks === -1 ? 'duplicates' : 'pause';
   return outcome === 'duplicates' ? 'duplicates' : 'loss';
 }
 

@@ -63,7 +63,7 @@
         </h2>
         {@render controls?.()}
       </div>
-      {#if result?.cause && !isOutdated}<p>{result.cause}</p>
+      {#if result?.cause}<p>{isOutdated ? 'At that time: ' : ''}{result.cause}</p>
       {:else if result?.warnings[0]}<p><StatementText statement={result.warnings[0]} /></p>{/if}
       {#if uncoveredRisks}<p class="warning">{uncoveredRisks}</p>{/if}
       {#if caveats}<p class="small">{caveats}</p>{/if}

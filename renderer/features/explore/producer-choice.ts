@@ -122,9 +122,10 @@ export function describeUncoveredRisks({ id }: ProducerChoice, producers: readon
   const unsafe = producers.filter(
     (each) => !covered.includes(each) && !each.isSuperseded && each.verdict.needsProducerFix,
   );
-  if (unsafe.length > 0)
+  const [first, second] = unsafe;
+  if (first !== undefined)
     sentences.add(
-      `This topic has ${plural(unsafe.length, 'other producer')} whose settings can lose or duplicate records.`,
+      `This topic has ${plural(unsafe.length, 'other producer')} whose settings can lose or duplicate records${second ? ', such as' : ':'} ${fromProducer(first).label}.`,
     );
   return [...sentences].join(' ');
 }

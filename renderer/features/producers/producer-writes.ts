@@ -65,11 +65,12 @@ export const formatAcks = (acks: number): string => (acks === -1 ? 'all' : Strin
 
 export const formatClientId = (clientId: string): string => clientId || 'no client id';
 
-/** Returns the records per second that a client id writes to a topic, or undefined if it is not writing. */
+/** Returns the records per second that a client id writes to a topic, or undefined if it is idle or shared by different producers. */
 export function findObservedRate(
   { producers }: Pick<ClusterWideState, 'producers'>,
   { clientId, topic }: { readonly clientId: string; readonly topic: string },
 ): number | undefined {
   const traffic = producers?.find((each) => each.clientId === clientId && each.topic === topic);
+  if (traffic?.hasMixedAcks) return undefined;
   return traffic?.averagePerSecond || traffic?.recordsPerSecond || undefined;
 }

@@ -26,6 +26,7 @@ import {
   type StageInput,
   type StageState,
   type StageStatusColor,
+  nameLostRecord,
 } from './stage-state.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
 import { captionFault } from './fault-captions.ts';
@@ -387,7 +388,8 @@ function describeFailover(events: readonly JournalEvent[], all: readonly Journal
     const lost = countLost(producers);
     const unclean = lost !== 0 && elections.some((each) => each.unclean) ? 'The election was unclean.' : '';
     if (lost) {
-      const loss = partitions.length === 1 ? `It lacks ${plural(lost, 'acknowledged record')}.` : describeLoss(lost);
+      const loss =
+        partitions.length === 1 ? `It lacks ${plural(lost, nameLostRecord(producers))}.` : describeLoss(lost, scene);
       return caption('lost', cause, change, loss, unclean);
     }
     if (unclean !== '') return caption('degraded', cause, change, unclean);
@@ -406,7 +408,8 @@ function describeFailover(events: readonly JournalEvent[], all: readonly Journal
 }
 
 /** The producers count their losses over all partitions. */
-const describeLoss = (lost: number): string => `The topic has lost ${plural(lost, 'acknowledged record')}.`;
+const describeLoss = (lost: number, { producers }: Scene): string =>
+  `The topic has lost ${plural(lost, nameLostRecord(producers))}.`;
 
 function describeTruncation(events: readonly JournalEvent[], scene: Scene): StageCaption {
   const truncations = events.flatMap((event) =>
@@ -420,7 +423,7 @@ function describeTruncation(events: readonly JournalEvent[], scene: Scene): Stag
   const lost = countLost(scene.producers);
   if (lost === null) return caption('degraded', sentence, 'Any that had been acknowledged are lost.');
   if (lost === 0) return caption('degraded', sentence, 'None of them had been acknowledged.');
-  return caption('lost', sentence, describeLoss(lost));
+  return caption('lost', sentence, describeLoss(lost, scene));
 }
 
 /** Returns the known losses. A producer that was not counted rules out a result of 0, but hides no other's loss. */

@@ -92,6 +92,7 @@ export type StageProducer = ClientHarms & {
   /** The brokers' observations of one of the user's own producers. Absent for any other producer. */
   readonly observed?: Pick<
     ProducerView,
+    | 'acks'
     | 'failedRequests'
     | 'rejectedRecords'
     | 'lastError'
@@ -266,3 +267,9 @@ export function peerToLinkEnd({ peer }: Pick<StageLink, 'peer'>): LinkEnd {
 export function preferredStageHeight(brokerCount: number): number {
   return Math.max(200, Math.min(brokerCount, 3) * 106 + Math.max(0, brokerCount - 3) * 30 + 26);
 }
+
+/** No record is acknowledged with acks=0. */
+export const nameLostRecord = (producers: readonly StageProducer[]): string =>
+  producers.some(({ lost, observed }) => lost !== null && lost.most !== 0 && observed?.acks === 0)
+    ? 'record'
+    : 'acknowledged record';

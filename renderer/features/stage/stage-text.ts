@@ -11,6 +11,7 @@ import {
   type StageState,
   type StageStatusLabel,
   type StageGroupMember,
+  nameLostRecord,
 } from './stage-state.ts';
 import { nameLastBlockBound } from '../../../main/contract/waits.ts';
 import { listCardWarnings } from './stage-harms.ts';
@@ -184,7 +185,7 @@ export function describeStageAsText(stage: StageState): readonly string[] {
         stalledMs > 0 && `${producer.isSlow ? 'slow' : 'paused'} for ${formatDuration(stalledMs)}`,
         stalledMs > 0 && backlog !== null && `${plural(backlog, 'record')} waiting`,
         lost !== null &&
-          `${formatInterval(lost, (count) => plural(count, 'acknowledged record'), String)} lost ${lostPeriod}`.trim(),
+          `${formatInterval(lost, (count) => plural(count, nameLostRecord([producer])), String)} lost ${lostPeriod}`.trim(),
       ]);
     }),
     ...stage.controllers.map((node) =>

@@ -5,6 +5,7 @@
   import { formatTime } from '../../../text/date-time.ts';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import TopicFix from '../../check/TopicFix.svelte';
+  import { adviseTimeoutSeconds, nameTimeout } from './case-words.ts';
   import type { ProducerCase } from './producer-cases.ts';
   import Step from './Step.svelte';
 
@@ -52,6 +53,10 @@
       {/each}
     </div>
     <p>{fix.effect}</p>
+    {#if producer.acks !== -1}<p class="note">
+        Writes then wait through a failure, so {nameTimeout(producer)} must allow {adviseTimeoutSeconds(loss?.cost)} s or
+        more.
+      </p>{/if}
   {:else if !verdict.needsTopicFix}
     <p>No setting that the brokers can see would make this producer safer.</p>
   {/if}

@@ -4,8 +4,8 @@
   import Card from '../../../ui/Card.svelte';
   import Chip from '../../../ui/Chip.svelte';
   import { formatAcks, formatClientId } from '../../producers/producer-writes.ts';
-  import { outcomeTones } from './case-words.ts';
-  import { isFixed, type ProducerCase } from './producer-cases.ts';
+  import { outcomeTones, writeCaseHeadline } from './case-words.ts';
+  import type { ProducerCase } from './producer-cases.ts';
 
   type Props = {
     cases: readonly ProducerCase[];
@@ -49,7 +49,7 @@
     <tbody>
       {#each rows as row (row.producer.key)}
         {@const { clientId, topic, libraryTitle, acks, isIdempotent, isConnected, runCount, verdict } = row.producer}
-        {@const showsFixed = isFixed(row) && verdict.outcome === 'keeps'}
+        {@const isProven = row.loss !== null && writeCaseHeadline(row).tone === 'ok'}
         <tr class:selected={row === selected}>
           <th scope="row">
             <label>
@@ -75,7 +75,7 @@
           <td class="verdict">
             <Chip
               tone={isOutdated ? 'plain' : outcomeTones[verdict.outcome]}
-              tip="{verdict.reason} {verdict.condition ?? ''}">{showsFixed ? 'Fixed' : verdict.label}</Chip
+              tip="{verdict.reason} {verdict.condition ?? ''}">{isProven ? 'Fixed and proven' : verdict.label}</Chip
             >
           </td>
         </tr>

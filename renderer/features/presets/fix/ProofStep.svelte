@@ -65,6 +65,8 @@
     if (repeated)
       return `Your delivery timeout must outlast the pause and the failure, so allow ${adviseTimeoutSeconds(repeated)} s or more. Brokers cannot see sends that expire in the producer.`;
     if (loss.recipe === null) return 'Only a kill, stop, freeze or cut of one leader can be repeated from here.';
+    if (canProve(shown) && producer.runCount > 1)
+      return 'A short run can miss the failure. Let one run write throughout it, and repeat the failure.';
     return canProve(shown)
       ? 'Keep the producer writing, and repeat the failure.'
       : 'This waits until the producer returns with the fix.';

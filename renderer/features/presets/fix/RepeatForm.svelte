@@ -18,7 +18,7 @@
   const producerTitles = {
     loss: 'Producers that may lose records',
     duplicates: 'Producers that may duplicate records',
-    pause: 'Producers that may pause',
+    pause: 'Producers that may pause, and fail sends that time out',
   };
   const topicTitles = {
     offline: 'Topics with a partition that has no other replica',
@@ -26,7 +26,7 @@
     failover: 'Topics with a leader on this broker',
     follower: 'Topics with a follower on this broker',
   };
-  const unfoldedNamesMax = 6;
+  const unfoldedNamesMax = 3;
   const groups = $derived.by(() => {
     const { producers = [], topics = [] } = plan ?? {};
     const ofProducers = Object.entries(producerTitles).map(([risk, title]) => ({
@@ -37,8 +37,8 @@
           producers
             .filter((each) => each.risk === risk)
             .map(
-              ({ clientId, topic, libraryTitle, acks }) =>
-                `${formatClientId(clientId)} (${libraryTitle ?? 'unknown library'}, acks=${formatAcks(acks)}) on ${topic}`,
+              ({ clientId, topic, libraryTitle, acks, isIdempotent }) =>
+                `${formatClientId(clientId)} (${libraryTitle ?? 'unknown library'}, ${isIdempotent ? 'idempotent' : `acks=${formatAcks(acks)}`}) on ${topic}`,
             ),
         ),
       ],
@@ -78,7 +78,9 @@
     {#if plan.losesQuorum}<FormWarning
         >Without this broker, the controllers have no quorum, which affects every topic.</FormWarning
       >{/if}
-    {#if plan.producers.length === 0}<p>The brokers have seen no other producer on the affected topics.</p>{/if}
+    {#if plan.producers.length === 0}<p>
+        The brokers have seen no other producer of yours on the affected topics.
+      </p>{/if}
     {#each groups as { title, isSevere, names } (title)}
       <details open={isSevere || names.length <= unfoldedNamesMax}>
         <summary class:severe={isSevere}>{title} ({names.length})</summary>

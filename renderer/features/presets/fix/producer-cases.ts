@@ -43,10 +43,6 @@ export function findCase(cases: readonly ProducerCase[], name: string, topic = '
   );
 }
 
-/** Whether nothing is left to change, in the producer or in its topic. */
-export const isFixed = ({ producer: { verdict }, hasReturned }: ProducerCase): boolean =>
-  hasReturned && !verdict.needsProducerFix && !verdict.needsTopicFix;
-
 /** A repetition describes the settings with which the producer returned, or the same settings on a repaired topic. */
 export const canProve = ({ producer, loss, hasReturned }: ProducerCase): boolean =>
   loss !== null && producer.acks === -1 && (hasReturned || loss.fixed === null);
