@@ -54,8 +54,7 @@
     </div>
     <p>{fix.effect}</p>
     {#if producer.acks !== -1}<p class="note">
-        Writes then wait through a failure, so {nameTimeout(producer)} must allow {adviseTimeoutSeconds(loss?.cost)} s or
-        more.
+        To outlast a failure, keep {nameTimeout(producer)} at {adviseTimeoutSeconds(loss?.cost)} s or more.
       </p>{/if}
   {:else if !verdict.needsTopicFix}
     <p>No setting that the brokers can see would make this producer safer.</p>

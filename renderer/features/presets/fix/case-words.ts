@@ -46,16 +46,16 @@ export function writeCaseHeadline(shown: ProducerCase): Headline {
   };
 }
 
-/** A short timeout also shortens the measured pause, so the advice covers the whole failure twice, and a slow failover. */
+/** A short timeout also shortens the measured pause, so the advice covers the whole failure twice. It is never below Java's default. */
 export function adviseTimeoutSeconds(cost: FailureCost | undefined): number {
   const { least = 0, most = null } = cost?.pause.bounds ?? {};
   const longestMs = Math.max(most ?? least, cost?.durationMs ?? 0);
-  return Math.max(30, 10 * Math.ceil((2 * longestMs) / 10_000));
+  return Math.max(120, 10 * Math.ceil((2 * longestMs) / 10_000));
 }
 
 export function nameTimeout({ library }: ProducerCase['producer']): string {
   if (library === 'java') return 'delivery.timeout.ms';
-  return library === 'librdkafka' ? 'message.timeout.ms' : 'your timeouts and retries';
+  return library === 'librdkafka' ? 'message.timeout.ms' : 'the time for retries';
 }
 
 function describeFailure(failure: LeaderFailure): string {
