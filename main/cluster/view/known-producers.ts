@@ -180,18 +180,22 @@ export class KnownProducers implements ProducerAccount {
 
   /** Starts and ends the blocks of a producer's partitions, and returns the longest one. A proven block takes precedence. */
   #updatePartitions(producer: KnownProducer, nowMs: number): Interval | null {
-    const { assignmentOf, hasClientFault } = this.#surroundings;
+    const { assignmentOf, hasClientFault, isAlive, isReachable } = this.#surroundings;
     const isConnected = producer.brokerIds.size > 0;
     producer.instances.checkBrokers(nowMs);
     const coordinators = [...producer.transactionPartitions].flatMap(
       (partition) => assignmentOf(transactionsTopic, partition)?.leader ?? [],
     );
     const hung = this.#listHungBrokers(nowMs);
+    const unresponsiveIds = [...producer.brokerIds].filter((id) => isAlive(id) && !isReachable(id));
     const blocks = [...producer.partitions].flatMap(([partition, writes]) => {
       const leader = assignmentOf(producer.latest.topic, partition)?.leader;
       for (const [id, sinceMs] of hung)
         if (id !== leader && producer.instances.obstructAtFormerLeader(partition, id, sinceMs))
           writes.noteHungBroker(sinceMs, nowMs);
+      // A producer that has not learned of a failover still waits for its former leader.
+      for (const id of unresponsiveIds)
+        if (id !== leader) producer.instances.obstructAtFormerLeader(partition, id, nowMs);
       const neededIds = leader === undefined ? [] : [leader, ...coordinators];
       const state = this.#findLeaderState(neededIds);
       const hasObstacle = state !== 'reachable' || neededIds.some(hasClientFault);

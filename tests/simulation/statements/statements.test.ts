@@ -21,6 +21,11 @@ test.each([3, 5])('the results of untidy world %i are true, and do not depend on
   expect(await checkRenaming(seed, scenario, outcome)).toEqual([]);
 });
 
+test('a producer pauses while a replaced leader to which it still writes is frozen', async () => {
+  const seed = 910_058;
+  expect((await runScenario(seed, generateUntidyScenario(seed))).problems).toEqual([]);
+});
+
 test('the quorum survives when the disks of all brokers are replaced at the same time', async () => {
   const { problems, results } = await runScenario(2, withWipes(generateScenario(2)));
   expect(problems).toEqual([]);
