@@ -122,6 +122,18 @@ describe('programs and providers', () => {
     expect((await start(withEngine(), 'y')).question).toContain('Java code');
   });
 
+  test('a jar that is replaced while the prompt waits does not run', async () => {
+    write('shop/kafka/libs/kafka.jar', 'one');
+    const ask = async () => {
+      write('shop/kafka/libs/kafka.jar', 'two');
+      return 'y';
+    };
+    const parsed = parseArguments(['--file', withEngine()], commands.up);
+    await expect(
+      parseEngineOptions(parsed, join(root, 'usual', 'default'), confirmOnTerminal({ ask })),
+    ).rejects.toThrow('a program changed');
+  });
+
   test('the prompt names a config provider and the file that it reads', async () => {
     const configs = {
       'config.providers': 'file',

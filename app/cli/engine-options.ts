@@ -3,6 +3,7 @@
 
 import { dirname, join } from 'node:path';
 import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-marker.ts';
+import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import { localHosts } from '../../main/cluster/supervisor/cluster-definition.ts';
 import type { UnexpectedBrokerExit } from '../../main/cluster/supervisor/supervised-broker.ts';
 import type { FirstTopic } from '../../main/cluster/topics/first-topic.ts';
@@ -97,12 +98,19 @@ export async function parseEngineOptions(
   // The project file is compared with the stored settings, which a recovery can change.
   if (project !== null && !isTemporary)
     await recoverIfInterrupted({ runtime: nodeRuntime(), processes: nodeProcesses() }, ownDir);
-  const review = await reviewStart(isTemporary ? null : new ClusterDirectory(ownDir, disk), project);
+  const directory = isTemporary ? null : new ClusterDirectory(ownDir, disk);
+  const review = await reviewStart(directory, project);
   const takeover = project === null ? [] : listProjectConcerns(disk, isTemporary ? null : ownDir, project);
   const concerns = [...takeover, ...review.risks];
   const confirmation =
     parsed.values.yes === true ? 'all' : concerns.length > 0 && (await confirm(concerns)) ? 'asked' : undefined;
   if (confirmation !== 'asked') for (const risk of review.risks) warnOnce(risk);
+  else if ((await reviewStart(directory, project)).token !== review.token)
+    throw new ClusterError(
+      'RISKS_NOT_ACCEPTED',
+      'the cluster was not started, because a program changed while the question was open',
+      'run the command again to review it',
+    );
   // Create the temporary directory last, so that an invalid option leaves none behind.
   const dataDir = isTemporary ? makeTemporaryDirectory('highwater-') : ownDir;
   const given = { dataDir, ...options };
