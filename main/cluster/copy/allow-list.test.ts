@@ -187,3 +187,27 @@ test.each([
   const notes = survey.conclude('users').notes.filter((note) => note.startsWith('These joins break'));
   expect(notes).toEqual(breaks ? [expect.stringContaining('key with logins:key')] : []);
 });
+
+test.each(['copy.survey', 'copy.read'] as const)(
+  '%s lets other events run while it masks a chunk',
+  async (endpoint) => {
+    const source = createTestSource(recordsOf(times(40, (at) => ({ name: `Customer ${at}` }))));
+    const rules: MaskRules = { mode: 'allExcept', paths: [] };
+    const range = { positions: [{ partition: 0, offset: 0 }], until: [{ partition: 0, offset: 40 }] };
+    const input = {
+      topic: 'people',
+      ...range,
+      expression: '',
+      limit: 40,
+      rules,
+      masking: testCopyOptions(source, rules).masking,
+      plan: [],
+    };
+    // The first request loads the masking code, which lets other events run too.
+    await source(endpoint, input);
+    let hasEventRun = false;
+    setImmediate(() => (hasEventRun = true));
+    await source(endpoint, input);
+    expect(hasEventRun).toBe(true);
+  },
+);

@@ -55,8 +55,10 @@ export async function previewMask(source: CopySource, input: InputOf<'copy.previ
     rules,
     sample.map(({ record }) => record),
   );
-  const records = sample.map(({ partition, record }) => {
-    const masked = use((schemas) => masker.mask(record, schemas));
+  const results = await use((schemas) =>
+    sample.map((each) => ({ ...each, masked: masker.mask(each.record, schemas) })),
+  );
+  const records = results.map(({ partition, record, masked }) => {
     const after = typeof masked === 'string' ? masked : truncateRecord(decodeRecord(decoder, record, masked));
     return { partition, offset: record.offset, before: truncateRecord(decodeRecord(decoder, record, record)), after };
   });

@@ -21,7 +21,7 @@ export type LoadedSchemas = {
    * Runs a function that masks records. Throws ClusterError if it needed a schema whose lookup failed, so that a schema
    * registry outage does not cause skipped records.
    */
-  use<Result>(mask: (schemas: MaskingSchemas) => Result): Result;
+  use<Result>(mask: (schemas: MaskingSchemas) => Result | Promise<Result>): Promise<Result>;
 };
 
 const cachedSubjectsMax = 100;
@@ -62,9 +62,9 @@ export class MaskingSchemaLoader {
         else if (!error.code.startsWith('REGISTRY_404')) throw registryError(topic, error.message);
       }
     }
-    const use: LoadedSchemas['use'] = (mask) => {
+    const use: LoadedSchemas['use'] = async (mask) => {
       const failures: string[] = [];
-      const result = mask({
+      const result = await mask({
         find(part, reference) {
           if (typeof reference === 'number' && reference > schemaIdMax) return { status: 'unknown', reason: '' };
           const lookup = decoder.lookup(part, reference) ?? { status: 'failed', reason: 'a schema was not looked up' };

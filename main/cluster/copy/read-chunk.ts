@@ -1,6 +1,7 @@
 // Reads one chunk of the records to copy, and masks them if requested. Masking happens in memory, before the records
 // are returned.
 
+import { setImmediate } from 'node:timers/promises';
 import type { InputOf, OutputOf } from '../../contract/contract.ts';
 import type { RecordsReadForCopy, SurveyedChunk } from '../../contract/endpoints/copy.ts';
 import type { PartitionOffset } from '../../contract/endpoints/messages.ts';
@@ -8,7 +9,7 @@ import { MaskingSurvey } from '../../records/masking-survey.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import { findMaskRulesProblem, type MaskRules } from '../../serde/masking/mask-rules.ts';
 import type { RecordContents } from '../../serde/masking/record-fields.ts';
-import { RecordMasker } from '../../serde/masking/record-masker.ts';
+import { RecordMasker, type MaskingSchemas } from '../../serde/masking/record-masker.ts';
 import { surveyRecords } from '../../serde/masking/survey-records.ts';
 import { RecordPacker } from '../../serde/records/packed-records.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
@@ -90,7 +91,7 @@ export async function surveyChunk(
   requireValidRules(rules);
   const stored = records.map(({ record }) => record);
   const { use, unreadSubjects } = await source.schemas.load(topic, rules, stored);
-  return { ...use((schemas) => surveyRecords(topic, rules, stored, schemas)), unreadSubjects };
+  return { ...(await use((schemas) => runInSlices(surveyRecords(topic, rules, stored, schemas)))), unreadSubjects };
 }
 
 async function pack(
@@ -130,8 +131,26 @@ async function maskChunk(
     rules,
     records.map(({ record }) => record),
   );
-  const results = use((schemas) => records.map((each) => ({ ...each, masked: masker.mask(each.record, schemas) })));
+  const results: (SourceRecord & { masked: RecordContents | string })[] = [];
+  function* maskAll(schemas: MaskingSchemas): Generator<void, void> {
+    for (const each of records) {
+      yield;
+      results.push({ ...each, masked: masker.mask(each.record, schemas) });
+    }
+  }
+  await use((schemas) => runInSlices(maskAll(schemas)));
   return { results, matchedPaths: [...masker.matchedPaths] };
+}
+
+const recordsPerSlice = 20;
+
+/** Masking a chunk can take seconds, and the engine also serves the window and the other jobs. */
+async function runInSlices<Result>(work: Generator<void, Result>): Promise<Result> {
+  for (let count = 1; ; count++) {
+    const step = work.next();
+    if (step.done === true) return step.value;
+    if (count % recordsPerSlice === 0) await setImmediate();
+  }
 }
 
 function requireValidRules(rules: MaskRules | null): void {

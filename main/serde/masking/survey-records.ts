@@ -26,18 +26,23 @@ const binaryLengthMax = 64;
 const plausibleSchemaIdMax = 2 ** 24;
 const countOfKind = { text: 'texts', number: 'numbers', boolean: 'booleans' } as const;
 
-export function surveyRecords(
+/** Yields before each record, so that the caller can handle other events. */
+export function* surveyRecords(
   topic: string,
   rules: MaskRules | null,
   records: readonly RecordContents[],
   schemas: MaskingSchemas,
-): ChunkSurvey {
+): Generator<void, ChunkSurvey> {
   const survey = new TopicSurvey();
-  for (const record of records) countFormats(survey, topic, record, schemas);
+  for (const record of records) {
+    yield;
+    countFormats(survey, topic, record, schemas);
+  }
   const masker = new RecordMasker(topic, rules, trialHash, survey.conclude().plan);
   const words = new SharedWords();
   let decoded = 0;
   for (const record of records) {
+    yield;
     const inspected = masker.inspect(record, schemas);
     if (typeof inspected === 'string') continue;
     decoded += 1;
