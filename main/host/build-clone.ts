@@ -6,6 +6,7 @@ import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { copyRecords } from '../cluster/copy/copy-records.ts';
 import type { CopyOptions, CopyProgress, CopyResult } from '../cluster/copy/copy-types.ts';
+import { freeSpaceAdvice, isDiskFull } from '../cluster/operations/free-space.ts';
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { LockedDirectory } from '../cluster/supervisor/locked-directory.ts';
 import {
@@ -94,6 +95,10 @@ export async function buildClone(options: CloneBuildOptions): Promise<CloneRepor
   try {
     await engine.start();
     copy = await fillClone(options, engine);
+  } catch (error) {
+    // The copy sees only that the clone's brokers have stopped responding.
+    if (options.signal.aborted || !isDiskFull(runtime.disk, dataDir)) throw error;
+    throw new ClusterError('DISK_FULL', 'the clone stopped, because its disk is full', freeSpaceAdvice, error);
   } finally {
     await engine.stop();
   }

@@ -26,7 +26,11 @@ function summarizeClone({ state, records, progress: { text, done, total } }: Job
     account: [
       `${text}.`,
       'If it is interrupted before it copies records, you must clone the cluster again.',
-      ...(records?.masking ? ['Once it copies records, resuming it after a relaunch needs its masking secret.'] : []),
+      ...(records?.masking
+        ? [
+            'Once it copies records, resuming it after a relaunch needs its masking secret. A random secret is lost when you quit.',
+          ]
+        : []),
     ],
     progress: { done, of: total, text },
     isComplete: state === 'done',
