@@ -128,6 +128,45 @@ test('a reassignment in progress does not change the displayed replication facto
   }
 });
 
+test('the throttle of a job can be changed while it runs and when it is continued, and is removed afterwards', async () => {
+  const { dataDir } = externalCluster.ready;
+  const run = createCommandRunner('--data', dataDir);
+  await run('topic create busy --partitions 1 --replicas 1');
+  await eventually('the topic is seen', async () => (await partitionOf('busy')) !== undefined);
+  for (let batch = 0; batch < 4; batch++) await write('busy', 9, 100_000);
+  expect((await run('topic throttle busy 1')).stderr).toContain('no partition of busy is moving');
+  const leader = (await partitionOf('busy'))?.leader ?? -1;
+  const follower = (leader % 3) + 1;
+  const start = async (request: MoveRequest, bytesPerSecond: number) => {
+    const { conclusions } = await sendRequestToRunningCluster(dataDir, 'moves.preview', { request, bytesPerSecond });
+    return sendRequestToRunningCluster(dataDir, 'moves.start', { request, bytesPerSecond, confirmed: conclusions });
+  };
+  const readJobs = () => sendRequestToRunningCluster(dataDir, 'jobs.list', {});
+  const topics = [await callEndpoint('messages.checkAccess', { topic: 'busy', operation: 'read' })];
+  const moves = [{ topic: 'busy', partition: 0, before: [leader], replicas: [leader, follower] }];
+  const { jobId } = await start({ kind: 'new', plan: { topics, isFix: true, moves, settings: [] } }, 1000);
+  await eventually('the job copies', async () =>
+    (await readJobs()).some((job) => job.kind === 'move' && isCopying(job)),
+  );
+  await externalCluster.untilMetadataPropagated();
+
+  expect(await run('topic throttle busy 0.002')).toMatchObject({ code: 0 });
+  await externalCluster.untilMetadataPropagated();
+  expect(await ratesOf(follower)).toEqual(['2000', '2000']);
+  expect(await readJobs()).toMatchObject([{ state: 'running', bytesPerSecond: 2000 }]);
+
+  await sendRequestToRunningCluster(dataDir, 'jobs.stop', { jobId });
+  await start({ kind: 'continue', jobId }, 3000);
+  await externalCluster.untilMetadataPropagated();
+  expect(await ratesOf(leader)).toEqual(['3000', '3000']);
+
+  expect(await run('topic throttle busy 0')).toMatchObject({ code: 0 });
+  await eventually('the job is done', async () => (await readJobs())[0]?.state === 'done');
+  await externalCluster.untilMetadataPropagated();
+  expect(await throttleOfTopic('busy')).toEqual([null, null]);
+  for (const id of [leader, follower]) expect(await ratesOf(id)).toEqual([null, null]);
+});
+
 test('a finished reassignment removes its own throttle and keeps a throttle set by another tool', async () => {
   // Set the throttle configs that kafka-reassign-partitions leaves behind until it is run with --verify.
   const listed = Object.fromEntries(replicaConfigs.map((name) => [name, '0:1,0:2']));
@@ -196,43 +235,4 @@ test('reports what an unclean election may lose', async () => {
   expect(await callEndpoint('topic.electionLosses', { topic: 'audit' })).toEqual({
     losses: [{ partition: 0, brokerId: 3, logEndOffset: 10, lastEndOffset: 42 }],
   });
-});
-
-test('the throttle of a job can be changed while it runs and when it is continued, and is removed afterwards', async () => {
-  const { dataDir } = externalCluster.ready;
-  const run = createCommandRunner('--data', dataDir);
-  await run('topic create busy --partitions 1 --replicas 1');
-  await eventually('the topic is seen', async () => (await partitionOf('busy')) !== undefined);
-  for (let batch = 0; batch < 4; batch++) await write('busy', 9, 100_000);
-  expect((await run('topic throttle busy 1')).stderr).toContain('no partition of busy is moving');
-  const leader = (await partitionOf('busy'))?.leader ?? -1;
-  const follower = (leader % 3) + 1;
-  const start = async (request: MoveRequest, bytesPerSecond: number) => {
-    const { conclusions } = await sendRequestToRunningCluster(dataDir, 'moves.preview', { request, bytesPerSecond });
-    return sendRequestToRunningCluster(dataDir, 'moves.start', { request, bytesPerSecond, confirmed: conclusions });
-  };
-  const readJobs = () => sendRequestToRunningCluster(dataDir, 'jobs.list', {});
-  const topics = [await callEndpoint('messages.checkAccess', { topic: 'busy', operation: 'read' })];
-  const moves = [{ topic: 'busy', partition: 0, before: [leader], replicas: [leader, follower] }];
-  const { jobId } = await start({ kind: 'new', plan: { topics, isFix: true, moves, settings: [] } }, 1000);
-  await eventually('the job copies', async () =>
-    (await readJobs()).some((job) => job.kind === 'move' && isCopying(job)),
-  );
-  await externalCluster.untilMetadataPropagated();
-
-  expect(await run('topic throttle busy 0.002')).toMatchObject({ code: 0 });
-  await externalCluster.untilMetadataPropagated();
-  expect(await ratesOf(follower)).toEqual(['2000', '2000']);
-  expect(await readJobs()).toMatchObject([{ state: 'running', bytesPerSecond: 2000 }]);
-
-  await sendRequestToRunningCluster(dataDir, 'jobs.stop', { jobId });
-  await start({ kind: 'continue', jobId }, 3000);
-  await externalCluster.untilMetadataPropagated();
-  expect(await ratesOf(leader)).toEqual(['3000', '3000']);
-
-  expect(await run('topic throttle busy 0')).toMatchObject({ code: 0 });
-  await eventually('the job is done', async () => (await readJobs())[0]?.state === 'done');
-  await externalCluster.untilMetadataPropagated();
-  expect(await throttleOfTopic('busy')).toEqual([null, null]);
-  expect(await ratesOf(leader)).not.toContain('3000');
 });
