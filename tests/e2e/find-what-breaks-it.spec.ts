@@ -240,12 +240,12 @@ test('a read-only connection gets the commands, and a sequence of its search run
     );
     await expect(page.getByRole('button', { name: /^Apply/ })).toHaveCount(0);
     await cardsOf(page)
-      .getByRole('button', { name: /links are slow.*“writer” loses/ })
+      .getByRole('button', { name: /is cut off from the other nodes, the producer loses/ })
       .click({ timeout });
     // Reloading ends the search, which would take the cores from the real brokers.
     await page.reload();
     // The headline is the search's sentence, whereas the second count is measured by this run.
-    await expect(page.getByTestId('verdict')).toContainText(/“writer” loses ([\d,]+) .*\1 lost/s, {
+    await expect(page.getByTestId('verdict')).toContainText(/the producer loses ([\d,]+) .*\1 lost/s, {
       timeout,
     });
     await page.getByRole('button', { name: 'Run on real brokers' }).click();
