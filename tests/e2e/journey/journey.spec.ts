@@ -115,7 +115,7 @@ for (const [kind, prefix] of [
       const map = page.getByRole('region', { name: 'Flow map' });
       await expect(map.getByRole('group', { name: 'Topics' })).toContainText('customers');
       await expect(map.getByText('Producers cannot be seen')).toHaveCount(kind === 'external' ? 1 : 0);
-      await navigateToHash(page, `${prefix}producers`);
+      await navigateToHash(page, `${prefix}producers?tab=presets`);
       await expect(page.getByRole('button', { name: 'Copy code' })).toBeVisible();
       const notice = page.getByText(/does not report its\s+producers.*paste its configuration/s);
       await expect(notice).toHaveCount(kind === 'external' ? 1 : 0);
