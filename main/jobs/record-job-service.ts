@@ -1,7 +1,5 @@
 // Starts and continues the record jobs of all clusters of the app, and keeps the inputs that must not be saved.
 
-import { existsSync } from 'node:fs';
-import { dirname } from 'node:path';
 import { ClusterError, errorResponseToClusterError } from '../cluster/cluster-error.ts';
 import { isBoundEndpoint } from '../contract/bindings.ts';
 import { EngineApiClient } from '../contract/client.ts';
@@ -18,7 +16,7 @@ import type { ExportTarget } from './files/export-target.ts';
 import { checkBytes, type ImportFile, sizeInFingerprint } from './files/import-file.ts';
 import type { JobFiles } from './files/job-files.ts';
 import { type JobContext, type RecordJobWork, type Request, RequestCutoff } from './record-job.ts';
-import { nameExportFile, planRanges, runExport } from './run-export.ts';
+import { planRanges, runExport } from './run-export.ts';
 import { runGeneration, startGeneration } from './run-generation.ts';
 import { prepareImport } from './run-import.ts';
 import { prepareSendBack } from './run-send-back.ts';
@@ -69,7 +67,7 @@ export class RecordJobService {
     const kept = this.#kept.get(jobId);
     const partitionCount = await countTargetPartitions(this.#connectToOther(plan) ?? request, plan);
     return {
-      needsFile: plan.action === 'import' && kept?.file === undefined && !existsSync(job.paths?.[0] ?? ''),
+      needsFile: plan.action === 'import' && kept?.file === undefined && !this.#options.files.canReopen(job.paths?.[0]),
       needsSecret: plan.action === 'send-to' && plan.masking !== null && kept?.secret === undefined,
       partitionWarning: describeAddedPartitions(job, partitionCount),
     };
@@ -169,12 +167,7 @@ export class RecordJobService {
         };
       }
       case 'export': {
-        const { chosenPath } = record;
-        const target = await this.#options.files.openExport(
-          nameExportFile(plan, chosenPath),
-          plan.format === 'csv',
-          chosenPath && dirname(chosenPath),
-        );
+        const target = await this.#options.files.openExport(plan, record.chosenPath);
         return (
           target && {
             record: { ...record, chosenPath: target.chosenPath },

@@ -1,6 +1,5 @@
 // The job that exports records. If it stops, it saves what it has read, and continuing saves the rest as another file.
 
-import { basename } from 'node:path';
 import { onAbort } from '../cluster/operations/job-runner.ts';
 import type { InputOf } from '../contract/contract.ts';
 import type { PlanOf } from '../contract/record-job-views.ts';
@@ -11,7 +10,7 @@ import { isUncommitted } from '../serde/records/record-text.ts';
 import { describeFilterFailures } from '../wording/undecoded-text.ts';
 import { type ListedRecords, readExportBatches } from './export-batches.ts';
 import { ExportFile } from './export-file.ts';
-import { type ExportTarget, toPartPath } from './files/export-target.ts';
+import type { ExportTarget } from './files/export-target.ts';
 import { type JobContext, pauseJob, type RecordJob, type Request } from './record-job.ts';
 
 type ExportPlan = PlanOf<'export'>;
@@ -46,12 +45,6 @@ export async function planRanges(
     },
     total: ranges.reduce((sum, { from, until }) => sum + until - from, 0),
   };
-}
-
-export function nameExportFile({ topic, format, savedFiles }: ExportPlan, chosenPath: string | undefined): string {
-  // The name becomes part of the path that the Save dialog proposes, so it must not contain a separator.
-  const path = chosenPath ?? `${topic.replaceAll(/[^\w.-]/g, '_')}.${format === 'raw' ? 'txt' : format}`;
-  return basename(savedFiles > 0 ? toPartPath(path, savedFiles + 1) : path);
 }
 
 export async function runExport(context: JobContext, job: RecordJob, output: Export): Promise<void> {

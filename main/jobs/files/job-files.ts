@@ -1,14 +1,16 @@
 // The files that jobs may read and write. A path comes only from the desktop's dialogs, and never from a request.
 
 import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { InputOf } from '../../contract/contract.ts';
+import type { PlanOf } from '../../contract/record-job-views.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { Download } from './download.ts';
-import { type ExportTarget, openFileTarget, toFileError, writeAt } from './export-target.ts';
+import { type ExportTarget, openFileTarget, toFileError, toPartPath, writeAt } from './export-target.ts';
 import type { ImportFile } from './import-file.ts';
 
 /** A file that the user chose, with the size and the modification time that its preview saw. */
@@ -64,6 +66,10 @@ export class JobFiles {
     throw new ClusterError('SOURCE_CHANGED', 'the file was changed after you selected it', 'select it again');
   }
 
+  canReopen(path: string | undefined): boolean {
+    return path !== undefined && existsSync(path);
+  }
+
   /** Opens the file that a saved job names. The caller must close it. */
   async reopen(path: string): Promise<ImportFile> {
     const handle = await open(path).catch((error: unknown) => {
@@ -75,10 +81,12 @@ export class JobFiles {
   }
 
   /** Resolves to null if the user cancels. The caller must close the target. */
-  async openExport(fileName: string, mayRestart: boolean, directory?: string): Promise<ExportTarget | null> {
+  async openExport(plan: PlanOf<'export'>, earlierPath: string | undefined): Promise<ExportTarget | null> {
+    const fileName = nameExportFile(plan, earlierPath);
+    const mayRestart = plan.format === 'csv';
     const { clock, disk } = this.#runtime;
     if (this.chooseExportPath !== null) {
-      const chosen = await this.chooseExportPath(fileName, directory);
+      const chosen = await this.chooseExportPath(fileName, earlierPath && dirname(earlierPath));
       return chosen === null ? null : openFileTarget(chosen, disk);
     }
     const path = `/api/downloads/${randomUUID()}`;
@@ -112,4 +120,10 @@ export class JobFiles {
     await rm(path);
     return handle;
   }
+}
+
+function nameExportFile({ topic, format, savedFiles }: PlanOf<'export'>, chosenPath: string | undefined): string {
+  // The name becomes part of the path that the Save dialog proposes, so it must not contain a separator.
+  const path = chosenPath ?? `${topic.replaceAll(/[^\w.-]/g, '_')}.${format === 'raw' ? 'txt' : format}`;
+  return basename(savedFiles > 0 ? toPartPath(path, savedFiles + 1) : path);
 }
