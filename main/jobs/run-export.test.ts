@@ -141,7 +141,7 @@ test.each(['write', 'commit'])(
   'an export counts nothing and leaves nothing behind if its %s finds a full disk',
   async (step) => {
     const jobs = setUp(readOne);
-    const target = await jobs.files.openExport('orders.txt', false);
+    const target = await jobs.files.openExport(plan, undefined);
     const fail = () => Promise.reject(toFileError('it could not be saved', { code: 'ENOSPC' }));
     jobs.files.openExport = () => Promise.resolve(target && { ...target, [step]: fail });
     const job = await jobs.run({ plan, total: 600 });
