@@ -238,6 +238,15 @@ export type GroupPartitionView = {
   readonly isBeyondEnd?: boolean;
   /** True if the leader does not report the log end now, so `logEndOffset` is the last known one. */
   readonly isOld?: boolean;
+  /**
+   * The offset below which the group's consumer has fetched the records. It may not have processed them. Absent if the
+   * brokers do not report fetches, or if the fetches could belong to another consumer.
+   */
+  readonly fetchedOffset?: number;
+  /** Present if the same records were fetched `count` times, at least twice, and no commit has passed `offset`. */
+  readonly repeatedFetch?: { readonly offset: number; readonly count: number };
+  /** Present while the partition's last consumer is disconnected. `disconnectedMs` is a monotonic time. */
+  readonly lastOwner?: { readonly memberId: string; readonly clientId: string; readonly disconnectedMs: number };
 };
 
 export type GroupView = {
