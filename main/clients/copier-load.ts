@@ -9,6 +9,8 @@ import type { CopierPlan } from './client-plans.ts';
 import { Copier, parseSourcePartitionAndOffset, type CopierOptions } from './copier.ts';
 import { CopierProgress } from './copier-progress.ts';
 import type { CopierSample } from '../contract/drill-views.ts';
+import type { MemberReading, PartitionReading } from '../contract/reading-views.ts';
+import { PartitionTraces } from './partition-trace.ts';
 
 /**
  * The numbers of copied, lost and duplicated records. They cover only the input records written by the drill's
@@ -29,7 +31,7 @@ export type InputRecordWithOutputOffsets = {
 
 type CopierWorkloadOptions = Omit<
   CopierOptions,
-  'name' | 'copied' | 'beganTurn' | 'finishedTurn' | 'fenced' | 'worked'
+  'name' | 'traces' | 'copied' | 'beganTurn' | 'finishedTurn' | 'fenced' | 'worked'
 >;
 
 const readLimit = 1000;
@@ -38,6 +40,7 @@ const valueBytes = 200;
 
 export class CopierWorkload {
   readonly progress = new CopierProgress();
+  readonly traces = new PartitionTraces();
   /** The times of the samples at which no process was running. */
   readonly downAtMs: number[] = [];
   readonly #options: CopierWorkloadOptions;
@@ -91,6 +94,21 @@ export class CopierWorkload {
     return { copied: this.#copied, lag: this.progress.lag };
   }
 
+  /** Lists the processes that have not ended, and the latest one if it has crashed. */
+  describeMembers(): readonly MemberReading[] {
+    return this.#processes
+      .filter((each) => !each.isEnded || (each.hasCrashed && each === this.#processes.at(-1)))
+      .map(({ name, hasCrashed, isFrozen }) => ({
+        name,
+        state: hasCrashed ? 'crashed' : isFrozen ? 'frozen' : 'running',
+      }));
+  }
+
+  /** The latest process reads every partition. */
+  describeOwnership(): Pick<PartitionReading, 'owner'> {
+    return { owner: this.describeMembers().at(-1)?.name ?? null };
+  }
+
   get #nowMs(): number {
     return this.#options.runtime.clock.monotonicMs();
   }
@@ -101,6 +119,7 @@ export class CopierWorkload {
     const process: Copier = new Copier({
       ...this.#options,
       name,
+      traces: this.traces,
       copied: (count) => (this.#copied += count),
       beganTurn: (partition) => this.progress.beginTurn(partition, this.#nowMs),
       finishedTurn: (partition, nextOffset) => this.progress.finishTurn(partition, nextOffset, this.#nowMs),
@@ -108,7 +127,10 @@ export class CopierWorkload {
       worked: (partition, offsets) => {
         for (const offset of offsets) {
           const record = `${partition} ${offset}`;
-          if (this.#processedInputs.has(record)) this.#reprocessedCount += 1;
+          if (this.#processedInputs.has(record)) {
+            this.#reprocessedCount += 1;
+            this.traces.of(partition).repeat(offset);
+          }
           this.#processedInputs.add(record);
         }
       },

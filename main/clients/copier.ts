@@ -22,6 +22,8 @@ import { pause } from '../runtime/pause.ts';
 import type { Random, Runtime } from '../runtime/runtime.ts';
 import { describeCopierFaultPoint, type CopierPlan } from './client-plans.ts';
 import { javaClientOptions } from '../cluster/client/java-client-options.ts';
+import type { OffsetSpan } from '../contract/reading-views.ts';
+import type { PartitionTraces } from './partition-trace.ts';
 
 export type CopierOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
@@ -34,6 +36,7 @@ export type CopierOptions = {
   readonly to: string;
   /** The process name, such as `ledger-1`, which also labels its row in the drill's timeline. */
   readonly name: string;
+  readonly traces: PartitionTraces;
   addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void;
   copied(count: number): void;
   /** Reports that the process is about to read a partition. The turn lasts until `finishedTurn`, despite any errors. */
@@ -71,7 +74,14 @@ const fencingCodes: ReadonlySet<number> = new Set([
   ErrorCode.INVALID_PRODUCER_ID_MAPPING,
 ]);
 
-type CopyBatch = { readonly partition: number; readonly offsets: readonly number[]; readonly next: number };
+type CopyBatch = {
+  readonly partition: number;
+  readonly offsets: readonly number[];
+  readonly start: number;
+  readonly next: number;
+};
+
+const spanOf = ({ start, next }: CopyBatch): OffsetSpan => ({ from: start, to: next });
 
 export class Copier {
   readonly #options: CopierOptions;
@@ -109,6 +119,10 @@ export class Copier {
 
   get isEnded(): boolean {
     return this.#state === 'ended';
+  }
+
+  get hasCrashed(): boolean {
+    return this.#hasCrashed;
   }
 
   get isFrozen(): boolean {
@@ -252,6 +266,9 @@ export class Copier {
     if (failed !== undefined) return failed.errorCode;
     for (const { partitionIndex, committedOffset } of partitions) {
       this.#positions.set(partitionIndex, Math.max(0, committedOffset));
+      const trace = this.#options.traces.of(partitionIndex);
+      trace.commit(committedOffset < 0 ? null : committedOffset);
+      trace.moveTo(Math.max(0, committedOffset));
     }
     return ErrorCode.NONE;
   }
@@ -275,7 +292,9 @@ export class Copier {
         continue;
       }
       any = true;
+      this.#options.traces.of(partition).fetched = copyBatch.next;
       if (copyBatch.offsets.length > 0) await this.#copy(copyBatch);
+      else this.#reportProcessed(copyBatch);
       this.#positions.set(partition, copyBatch.next);
       this.#options.copied(copyBatch.offsets.length);
       this.#options.finishedTurn(partition, copyBatch.next);
@@ -313,14 +332,14 @@ export class Copier {
     }
     const last = offsets.at(-1);
     const next = last === undefined ? fetchedEndOffset : last + 1;
-    return next > fetchOffset ? { partition, offsets, next } : null;
+    return next > fetchOffset ? { partition, offsets, start: fetchOffset, next } : null;
   }
 
   async #copy(copyBatch: CopyBatch): Promise<void> {
     switch (this.#options.plan.mode) {
       case 'at-most-once':
         await this.#commit(copyBatch);
-        await this.#applyFaultBeforeCommit();
+        await this.#applyFaultBeforeCommit(copyBatch);
         this.#reportProcessed(copyBatch);
         // Do not retry the produce request in at-most-once mode, because a second attempt could write a duplicate.
         await this.#produceOnce(copyBatch).catch((error: unknown) => this.#addMark('error', String(error)));
@@ -328,20 +347,23 @@ export class Copier {
       case 'at-least-once':
         this.#reportProcessed(copyBatch);
         await this.#withRetries('Produce', () => this.#produceOnce(copyBatch));
-        await this.#applyFaultBeforeCommit();
+        await this.#applyFaultBeforeCommit(copyBatch);
         await this.#commit(copyBatch);
         return;
       case 'exactly-once':
         this.#reportProcessed(copyBatch);
         await this.#writeInTransaction(copyBatch);
-        await this.#applyFaultBeforeCommit();
+        await this.#applyFaultBeforeCommit(copyBatch);
         await this.#transactions.end(true);
+        this.#options.traces.of(copyBatch.partition).commit(copyBatch.next);
         return;
     }
   }
 
   /** Reports the batch as processed, simulating an external side effect that a transaction abort cannot undo. */
-  #reportProcessed({ partition, offsets }: CopyBatch): void {
+  #reportProcessed(copyBatch: CopyBatch): void {
+    const { partition, offsets } = copyBatch;
+    this.#options.traces.of(partition).process(spanOf(copyBatch));
     this.#options.worked(partition, offsets);
   }
 
@@ -349,10 +371,11 @@ export class Copier {
    * Crashes or freezes the copier if that was requested. Called between writing a batch and committing it. In
    * at-most-once mode, the commit comes before the write.
    */
-  async #applyFaultBeforeCommit(): Promise<void> {
+  async #applyFaultBeforeCommit({ partition, next }: CopyBatch): Promise<void> {
     const point = describeCopierFaultPoint(this.#options.plan.mode);
     if (this.#isCrashRequested) {
       this.#hasCrashed = true;
+      this.#options.traces.of(partition).markFault('crash', next);
       this.#addMark('crashed', `crashed ${point}`);
       throw new Ended();
     }
@@ -360,6 +383,7 @@ export class Copier {
     this.#isFreezeRequested = false;
     this.#addMark('frozen', `frozen ${point}`);
     this.#isFrozen = true;
+    this.#options.traces.of(partition).markFault('freeze', next);
     await new Promise<void>((resolve) => (this.#thaw = resolve));
     this.#thaw = null;
     this.#addMark('frozen', 'resumed where it had stopped');
@@ -379,7 +403,15 @@ export class Copier {
     const partitionData = [{ index, records: buildBatch({}, rows) }];
     const topicData = [{ name: to, topicId: this.#client.topic(to)?.topicId ?? '', partitionData }];
     const request = { transactionalId: null, acks: -1, timeoutMs: plan.requestTimeoutMs, topicData };
-    return getProduceErrorCode(await this.#client.send(this.#client.leaderOf(to, index), produceApi, request));
+    const trace = this.#options.traces.of(copyBatch.partition);
+    let code: number | null = null;
+    try {
+      code = getProduceErrorCode(await this.#client.send(this.#client.leaderOf(to, index), produceApi, request));
+      return code;
+    } finally {
+      if (code === ErrorCode.NONE) trace.copy(spanOf(copyBatch));
+      else trace.hasUnknownCopies = true;
+    }
   }
 
   /** Commits without group membership, like a consumer that assigns its partitions manually. */
@@ -397,6 +429,7 @@ export class Copier {
       });
       return response.topics[0]?.partitions[0]?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
     });
+    this.#options.traces.of(copyBatch.partition).commit(copyBatch.next);
   }
 
   async #writeInTransaction(copyBatch: CopyBatch): Promise<void> {
@@ -404,6 +437,7 @@ export class Copier {
     const { index, values, timestamp } = this.#copiesOf(copyBatch);
     await this.#transactions.addPartitions(to, [index]);
     await this.#transactions.produce(to, index, values, timestamp);
+    this.#options.traces.of(copyBatch.partition).copyInTransaction(spanOf(copyBatch));
     const offsets = [{ partitionIndex: copyBatch.partition, committedOffset: copyBatch.next }];
     await this.#transactions.commitOffsets(identity, from, offsets);
   }

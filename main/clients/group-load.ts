@@ -1,6 +1,7 @@
 // A consumer group in a drill or lab: manages its members and tracks partition ownership, consumed records and lag.
 
 import type { GroupSample } from '../contract/drill-views.ts';
+import type { MemberReading, PartitionReading } from '../contract/reading-views.ts';
 import { pause } from '../runtime/pause.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { OffsetSet } from './offset-set.ts';
@@ -8,11 +9,13 @@ import { ReadProgress } from './read-progress.ts';
 import { GroupMember } from './group-member.ts';
 import type { GroupMemberOptions } from './consumer/group-member-options.ts';
 import { GroupObservations, type StallReason } from './group-observations.ts';
+import { PartitionTraces } from './partition-trace.ts';
 import { PauseMeters } from './pause-meter.ts';
 
 export type ConsumerGroupWorkloadOptions = Omit<
   GroupMemberOptions,
   | 'name'
+  | 'traces'
   | 'owns'
   | 'read'
   | 'sought'
@@ -65,6 +68,8 @@ export class ConsumerGroupWorkload {
   readonly #partitions = new Map<number, PartitionProgress>();
   readonly #generations = new Set<number>();
   readonly pauses = new PauseMeters();
+  readonly traces = new PartitionTraces();
+  readonly #crashedMembers = new Set<string>();
   readonly observations = new GroupObservations();
   /** The bytes of record batches that the members have received, by broker id. */
   readonly fetchedBytes = new Map<number, number>();
@@ -100,8 +105,8 @@ export class ConsumerGroupWorkload {
 
   /** The total time that partitions spent without an owner after losing one. */
   unownedTotalMs = 0;
-  /** The partitions that lost their owner and were unassigned for some time. */
-  readonly #unowned = new Set<number>();
+  /** The partitions that lost their owner and were unassigned for some time, with the total of that time. */
+  readonly #unowned = new Map<number, number>();
   /**
    * The generation count when the group finished forming, or null until `markFormed` is called. Only later generations
    * count as rebalances.
@@ -160,6 +165,27 @@ export class ConsumerGroupWorkload {
     return [...this.#partitions].map(([partition, { nextOffset, owner }]) => ({ partition, nextOffset, owner }));
   }
 
+  /** Lists the current members, and the former ones whose partitions have not been released or reassigned yet. */
+  describeMembers(): readonly MemberReading[] {
+    const owners = [...this.#partitions.keys()].flatMap((partition) => this.describeOwnership(partition).owner ?? []);
+    return [...new Set([...this.memberNames, ...owners])].map((name) => {
+      if (this.#crashedMembers.has(name)) return { name, state: 'crashed' };
+      return { name, state: this.#members.some((each) => each.name === name && each.isHanging) ? 'hung' : 'running' };
+    });
+  }
+
+  describeOwnership(partition: number): Pick<PartitionReading, 'owner' | 'unownedMs' | 'poison'> {
+    const { owner = null, lastOwner = null, unownedSinceMs = null } = this.#partitions.get(partition) ?? {};
+    const currentMs = unownedSinceMs === null ? 0 : this.#nowMs - unownedSinceMs;
+    const unownedMs = Math.round((this.#unowned.get(partition) ?? 0) + currentMs);
+    const poison = this.#poison === 'next' || this.#sendsDeadLetters ? null : this.#poison;
+    return {
+      owner: owner ?? (lastOwner !== null && this.#crashedMembers.has(lastOwner) ? lastOwner : null),
+      ...(unownedMs > 0 && this.#generationsAtFormation !== null && { unownedMs }),
+      ...(poison?.partition === partition && { poison: { offset: poison.offset, crashes: this.#crashes } }),
+    };
+  }
+
   /** Makes the members pick up partitions that were added to the topic. */
   refreshTopic(): void {
     for (const member of this.#members) member.refreshTopic();
@@ -171,10 +197,14 @@ export class ConsumerGroupWorkload {
     const member: GroupMember = new GroupMember({
       ...this.#options,
       name,
+      traces: this.traces,
       owns: (partitions, generation) => this.#onAssignment(member, partitions, generation),
       read: (partition, offsets, position, highWatermark, idAt) => {
-        for (const offset of offsets)
-          if (this.#readProgress.add(partition, offset, idAt(offset))) this.#redeliveredCount += 1;
+        for (const offset of offsets) {
+          if (!this.#readProgress.add(partition, offset, idAt(offset))) continue;
+          this.#redeliveredCount += 1;
+          this.traces.of(partition).repeat(offset);
+        }
         this.#onRead(partition, offsets, position, highWatermark);
       },
       sought: (partition, offset) => this.seek(partition, offset),
@@ -184,6 +214,10 @@ export class ConsumerGroupWorkload {
         this.observations.addHighWatermark(partition, highWatermark, this.#nowMs);
       },
       observed: (kind, skipped = 0) => {
+        if (kind === 'crash' && !this.#isStopped) {
+          this.#crashedMembers.add(name);
+          for (const partition of member.owned) this.traces.of(partition).markFault('crash');
+        }
         if (kind === 'startedAtEnd' && this.isStarting) this.observations.skippedAtStart += skipped;
         else this.observations.incidents.push({ kind, atMs: this.#nowMs });
       },
@@ -254,6 +288,7 @@ export class ConsumerGroupWorkload {
    */
   #replace(member: GroupMember): void {
     this.#crashes += 1;
+    this.#crashedMembers.add(member.name);
     const index = this.#members.indexOf(member);
     if (index >= 0) this.#members.splice(index, 1);
     const { clock } = this.#options.runtime;
@@ -295,6 +330,7 @@ export class ConsumerGroupWorkload {
   /** Takes a position that was reached without reading. The log may be shorter than before, so its end is forgotten. */
   seek(partition: number, offset: number): void {
     const progress = this.#progress(partition);
+    this.traces.of(partition).moveTo(offset);
     progress.nextOffset = offset;
     progress.highWatermark = offset;
     progress.acknowledgedEnd = 0;
@@ -420,7 +456,7 @@ export class ConsumerGroupWorkload {
     if (progress.unownedSinceMs === null) return;
     this.#unownedMs = Math.max(this.#unownedMs, nowMs - progress.unownedSinceMs);
     this.unownedTotalMs += nowMs - progress.unownedSinceMs;
-    this.#unowned.add(partition);
+    this.#unowned.set(partition, (this.#unowned.get(partition) ?? 0) + nowMs - progress.unownedSinceMs);
     progress.unownedSinceMs = null;
   }
 

@@ -67,6 +67,7 @@ export class PacedProducer {
   readonly #closing: Promise<void>[] = [];
   #nextKey: KeyGenerator;
   #keys: ProducerKeyPlan;
+  readonly #hotKeyPartitions = new Map<string, number>();
   #rate: number;
   #timer: Timer | null = null;
   #recordsDue = 0;
@@ -168,6 +169,17 @@ export class PacedProducer {
 
   setRate(perSecond: number): void {
     this.#rate = perSecond;
+  }
+
+  /** Returns the current hot keys whose latest acknowledged record is in the partition. */
+  listHotKeys(partition: number): readonly string[] {
+    return this.#hotKeys.filter((key) => this.#hotKeyPartitions.get(key) === partition);
+  }
+
+  /** A key that is split by suffixes is no longer hot. */
+  get #hotKeys(): readonly string[] {
+    const keys = this.#keys;
+    return typeof keys === 'object' && keys.suffixes === undefined ? (keys.hot ?? []).map(({ key }) => key) : [];
   }
 
   setKeys(keys: ProducerKeyPlan): void {
@@ -292,6 +304,8 @@ export class PacedProducer {
         this.#recentLatencies.push(atMs - sentMs);
         sentRecord.offset = outcome.offset < 0 ? null : outcome.offset;
         if (outcome.offset >= 0) this.acknowledgedEnds.set(outcome.partition, outcome.offset + 1);
+        const hotKey = this.#hotKeys.find((each) => each === key?.toString());
+        if (hotKey !== undefined) this.#hotKeyPartitions.set(hotKey, outcome.partition);
         const keyField = key === null ? {} : { key: key.toString('latin1') };
         history.push({ type: 'acknowledged', ...eventFields, ...keyField, offset: sentRecord.offset, leader: null });
       } else {

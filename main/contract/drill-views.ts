@@ -9,6 +9,7 @@ import type { IncidentReport, OnCallView } from './incident-views.ts';
 import type { OutageRehearsalResult } from './rehearsal-result.ts';
 import type { ClusterDelta, ClusterView, ProducerView } from './views.ts';
 import type { WatchResult } from './watch-views.ts';
+import type { GroupReading } from './reading-views.ts';
 import type { Ownership } from './ownership.ts';
 import type { DrillStepRecord } from './drill-steps.ts';
 
@@ -76,7 +77,7 @@ export type DrillSample = {
 };
 
 /** `lag` is the number of input offsets that the copier has not passed yet. */
-export type CopierSample = { readonly copied: number; readonly lag: number };
+export type CopierSample = { readonly copied: number; readonly lag: number } & Pick<GroupSample, 'reading'>;
 
 /** The number of input records that have a result so far. */
 export type ProgramSample = { readonly handled: number };
@@ -129,6 +130,11 @@ export type GroupSample = {
    */
   readonly lag: number | null;
   readonly members: number;
+  /**
+   * The progress in each partition. With many partitions or in a long run, only some samples have it, and the latest one
+   * applies. Absent in probe runs, in watches and in runs saved by earlier versions.
+   */
+  readonly reading?: GroupReading;
 };
 
 /**

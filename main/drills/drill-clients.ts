@@ -11,6 +11,7 @@ import { PacedProducer } from '../clients/paced-producer.ts';
 import { SchemaRegistrationWorkload } from '../clients/schema-registration-load.ts';
 import { ProgramUnderTest } from './program/program-under-test.ts';
 import type { DrillPlan } from './drill-plan.ts';
+import { ReadingRecorder } from './reading-recorder.ts';
 import { TopicOffsets } from './topic-offsets.ts';
 import type { DrillEnvironment } from './drill-environment.ts';
 
@@ -37,6 +38,7 @@ export class DrillClients {
   readonly #originMs: number;
   readonly #marks: ClientTimelineEvent[] = [];
   readonly #offsets = new TopicOffsets();
+  readonly #readings: ReadingRecorder;
   #marksTaken = 0;
   /**
    * Indexes of the entries in `#marks` whose `count` increased after `newMarks` returned them. The next call returns
@@ -49,6 +51,7 @@ export class DrillClients {
     this.#world = world;
     this.#seed = seed;
     this.#originMs = originMs;
+    this.#readings = new ReadingRecorder(plan, world.prefix, this.producers);
   }
 
   get marks(): readonly ClientTimelineEvent[] {
@@ -247,7 +250,14 @@ export class DrillClients {
         if (highWatermark !== null) progress.noteHighWatermark(partition, highWatermark, nowMs);
       }
     }
-    const copiers = [...this.copiers].map(([name, copier]) => [name, copier.sample(nowMs)] as const);
+    const copiers = [...this.copiers].map(([name, copier]) => {
+      const { from, mode } = copier.plan;
+      return [name, { ...copier.sample(nowMs), ...this.#readings.sample(copier, from, view, mode) }] as const;
+    });
+    const groups = [...this.groups].map(
+      ([name, group]) =>
+        [name, { ...group.sample(nowMs), ...this.#readings.sample(group, group.plan.topic, view) }] as const,
+    );
     for (const program of this.programs.values()) program.observe();
     const programs = [...this.programs].flatMap(([name, { outputCollector, ignoresIds }]) =>
       ignoresIds ? [] : [[name, { handled: outputCollector.copies.size }] as const],
@@ -267,7 +277,7 @@ export class DrillClients {
       ...(programs.length === 0 ? {} : { programs: Object.fromEntries(programs) }),
       ...(copiers.length === 0 ? {} : { copiers: Object.fromEntries(copiers) }),
       producers: Object.fromEntries([...this.producers].map(([name, each]) => [name, sampleProducer(name, each)])),
-      groups: Object.fromEntries([...this.groups].map(([name, each]) => [name, each.sample(nowMs)])),
+      groups: Object.fromEntries(groups),
       topics: Object.fromEntries(
         this.#plan.topics.map(({ name }) => [name, this.#offsets.sample(this.#world.prefix + name, view.partitions)]),
       ),

@@ -124,7 +124,11 @@ export class OperatorActions {
         while ((await admin.previewReset(input)).blocked !== null && clock.nowMs < deadlineMs)
           await clock.pause(telemetryDelayMs);
         const { rows } = await admin.reset(input);
-        for (const { partition, after, error } of rows) if (error === null) group.seek(partition, after);
+        for (const { partition, after, error } of rows) {
+          if (error !== null) continue;
+          group.seek(partition, after);
+          group.traces.of(partition).commit(after);
+        }
         const error = rows.find((row) => row.error !== null)?.error ?? null;
         if (error !== null) throw new ClusterError(error, `the reset was rejected with ${error}`);
         const sum = (key: 'skipped' | 'readAgain') => formatCount(rows.reduce((total, row) => total + row[key], 0));
@@ -151,6 +155,8 @@ export class OperatorActions {
     this.recreations.push({ topic, atMs: clock.nowMs, readMs, logs });
     const groups = [...clients.groups.values()].filter(({ plan }) => plan.topic === name);
     for (const group of groups) for (const { partition } of group.partitionPositions()) group.seek(partition, 0);
+    const copiers = [...clients.copiers.values()].filter(({ plan }) => plan.from === name);
+    for (const { traces } of [...groups, ...copiers]) traces.clear();
     await this.#options.createTopic(name);
     return `${topic} has a new topic id`;
   }

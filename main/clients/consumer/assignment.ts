@@ -11,7 +11,7 @@ import type { TimelineEventCallback } from './member-marks.ts';
 
 export type AssignmentStateOptions = Pick<
   GroupMemberOptions,
-  'runtime' | 'topic' | 'groupId' | 'plan' | 'history' | 'owns' | 'sought' | 'observed'
+  'runtime' | 'topic' | 'groupId' | 'plan' | 'history' | 'traces' | 'owns' | 'sought' | 'observed'
 > & {
   readonly client: ClusterClient;
   /** The client that follows the partition leaders. It holds the member's only view of the topic. */
@@ -157,6 +157,8 @@ export class AssignmentState {
       const event = { topic, partition: partitionIndex, startMs, atMs: this.#nowMs, group: groupId, offset };
       history.push({ type: 'committedRead', ...event });
       this.#committed.set(partitionIndex, committedOffset);
+      this.#options.traces.of(partitionIndex).commit(offset);
+      this.#options.traces.of(partitionIndex).moveTo(start);
       this.#positions.set(partitionIndex, { offset: start, leaderEpoch: committedLeaderEpoch });
     }
   }
@@ -188,6 +190,7 @@ export class AssignmentState {
       session.check(errorCode);
       const offset = moved.find(([partition]) => partition === partitionIndex)?.[1].offset ?? 0;
       this.#committed.set(partitionIndex, offset);
+      this.#options.traces.of(partitionIndex).commit(offset);
       const event = { topic, partition: partitionIndex, startMs, atMs: this.#nowMs, group: groupId, offset };
       history.push({ type: 'committed', ...event });
     }

@@ -234,6 +234,7 @@ export class Fetcher {
     const batchEnds = Array.from(iterateBatches(bytes), ({ nextOffset, partitionLeaderEpoch }) => {
       return { offset: nextOffset, leaderEpoch: partitionLeaderEpoch };
     });
+    this.#options.traces.of(partition).fetched = (batchEnds.at(-1) ?? from).offset;
     this.buffer.push({ partition, leader, highWatermark, bytes, ids, offsets, from, batchEnds });
   }
 

@@ -6,6 +6,7 @@ import type { Random, Runtime } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { HistoryEvent, SentRecordId } from '../../delivery-checks/history.ts';
 import type { ConsumerGroupPlan } from '../client-plans.ts';
+import type { PartitionTraces } from '../partition-trace.ts';
 
 /** The events in a consumer that explain why records were skipped, repeated or late. */
 export type ConsumerIncident = 'startedAtEnd' | 'outOfRange' | 'truncated' | 'fetchTimeout' | 'pollTimeout' | 'crash';
@@ -20,6 +21,7 @@ export type GroupMemberOptions = {
   /** The member's name, such as `billing-1`, which also labels its row in the drill's timeline. */
   readonly name: string;
   readonly history: HistoryEvent[];
+  readonly traces: PartitionTraces;
   addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void;
   /** Reports the partitions that the member owns after each change. */
   owns(partitions: readonly number[], generation: number): void;

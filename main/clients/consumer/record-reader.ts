@@ -125,7 +125,9 @@ export class ConsumerPollLoop {
     if (!(await this.#handlePoisonRecord(partition, offsets, fetched.bytes))) return;
     const work = async (): Promise<void> => {
       await this.#simulateProcessing(offsets.length);
-      if (this.#state !== 'gone') read(partition, offsets, to.offset, highWatermark, (offset) => ids.get(offset));
+      if (this.#state === 'gone') return;
+      this.#options.traces.of(partition).process({ from: from.offset, to: to.offset });
+      read(partition, offsets, to.offset, highWatermark, (offset) => ids.get(offset));
     };
     // The position passes the records of a worker thread at once and may be committed, so a crash loses them.
     if (plan.worksInBackground) this.#background = this.#background.then(work);

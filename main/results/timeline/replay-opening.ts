@@ -14,6 +14,10 @@ import { nameStepBrokers } from './step-brokers.ts';
 export type ReplayFocus = { readonly topic: string; readonly partition: number | null };
 
 export type ReplayOpening = ReplayFocus & {
+  /** The view of the stage that shows the effect. Defaults to `replicas`. */
+  readonly view?: 'replicas' | 'consumers';
+  /** The group or copier that the Consumers view draws first, by its name in the drill's file. */
+  readonly group?: string;
   readonly atMs: number;
   /** The moment that shows what the headline states. */
   readonly effectMs: number;

@@ -2,6 +2,7 @@
 
 import { resolveConsumerSettings } from '../../../main/clients/consumer-settings.ts';
 import { GroupMember } from '../../../main/clients/group-member.ts';
+import { PartitionTraces } from '../../../main/clients/partition-trace.ts';
 import type { Runtime } from '../../../main/runtime/runtime.ts';
 import type { NodeEndpoint } from '../../../main/wire/net/node-connections.ts';
 import type { ReaderPlan } from './scenario.ts';
@@ -25,6 +26,7 @@ export class Reader {
     this.#runtime = runtime;
     let fetchedBytes = 0;
     this.#member = new GroupMember({
+      traces: new PartitionTraces(),
       runtime,
       random: runtime.random,
       bootstrap,
