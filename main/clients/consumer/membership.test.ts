@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { PartitionTraces } from '../partition-trace.ts';
 import { AssignmentState, type AssignmentStateOptions } from './assignment.ts';
 import { ClassicMembership } from './classic-membership.ts';
 import { Kip848Membership } from './consumer-membership.ts';
@@ -49,6 +50,7 @@ function memberOf(Protocol: typeof ClassicMembership | typeof Kip848Membership) 
       return this.client;
     },
     history: [],
+    traces: new PartitionTraces(),
     session,
     owns: ignore,
     addMark: ignore,
