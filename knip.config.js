@@ -19,7 +19,6 @@ export default {
     'renderer/dev/serve.ts',
     'renderer/{report-player,playable-page}.ts',
     'tests/campaigns/benchmarks/schema-registry.ts',
-    'tests/campaigns/benchmarks/bare-machine.ts',
     'tests/campaigns/benchmarks/cold-code.ts',
     'tests/campaigns/suites/client.mjs',
     'tests/campaigns/compatibility/clients/*/client.mjs',

@@ -4,19 +4,19 @@
 export const steps = {
   'kill stop start restart freeze resume': 'SIGKILL, controlled shutdown, start, stop and start, SIGSTOP, SIGCONT',
   powerOff: 'kills the process and discards its unsynced data',
-  wipe: 'kills the process if it runs, and starts it with an [empty disk](reference/faults.md#replacing-a-disk)',
+  wipe: 'kills the process if it runs, and starts it with an [empty disk](#replacing-a-disk)',
   'cutOff refuse flap delay loss bandwidth':
-    'network [faults](reference/faults.md): `{ of, from, direction }`; `from` is `brokers` (the default), `clients` or roles',
+    'network [faults](#faults): `{ of, from, direction }`; `from` is `brokers` (the default), `clients` or roles',
   'cutClientsOff slowDown':
     '`cutOff` from `clients`; a `delay` on all links, by default of 200 ms with 50 ms of jitter',
   'hold dropMessages':
     '`hold: { api, from, to, message, for }` holds the next matching message; `dropMessages` drops the held ones. If `from` names producers, only the first counts',
-  'failRequests diskFull slowDisk diskError clockSkew': 'other [faults](reference/faults.md): `of` and their settings',
+  'failRequests diskFull slowDisk diskError clockSkew': 'other [faults](#faults): `of` and their settings',
   heal: 'ends the faults on one broker or rack, or with `all` every fault of the drill',
   rollingRestart:
     'restarts each broker in turn; `downtime` keeps each down for a duration such as `5m`, and `between` is a condition to wait for after each',
   'upgrade upgradeFeatures':
-    '`{ broker, to }` restarts a broker on [another version of Apache Kafka](guides/apache-kafka.md), as `rollingRestart` does with `to`; raises the feature versions',
+    '`{ broker, to }` restarts a broker on [another version of Apache Kafka](guides/local-clusters.md#apache-kafka), as `rollingRestart` does with `to`; raises the feature versions',
   'startProducer stopProducer rate keys': 'control the load',
   'addMember stopMember crashMember': 'add or remove a consumer; the oldest member leaves first',
   'hangMember work':

@@ -4,18 +4,10 @@
 import { toJsonSchema, type JsonSchema } from '@valibot/to-json-schema';
 import type { CommandDefinition } from '../../app/cli/command-definition.ts';
 import { commands } from '../../app/cli/command-table.ts';
-import { faultKindOptions, faultKindSynopsis } from '../../app/cli/fault-options.ts';
-import type { OptionDefinition, OptionDefinitions } from '../../app/cli/parse-options.ts';
-import {
-  clusterSelectionOptions,
-  confirmationOptions,
-  jsonOption,
-  registryOption,
-} from '../../app/cli/shared-options.ts';
+import { faultKindSynopsis } from '../../app/cli/fault-options.ts';
 import { checkNames } from '../../main/contract/findings.ts';
 import { probeFaultKinds } from '../../main/contract/moment-kinds.ts';
 import { defaultPeerForFault, faultKindDefinition, faultKindNames } from '../../main/core/fault-kinds.ts';
-import { groupBy } from '../../main/core/group-by.ts';
 import { projectSchema } from '../../main/project/project-file.ts';
 import { actionNames, drillFileSchema } from '../../main/drills/drill-file.ts';
 import { faultStepName } from '../../main/core/menu-faults.ts';
@@ -57,68 +49,13 @@ export function replaceSection(page: string, name: string, content: string): str
   return `${page.slice(0, start)}${opening}\n\n${content}\n\n${page.slice(end)}`;
 }
 
-const commonOptions: OptionDefinitions = {
-  ...clusterSelectionOptions,
-  registry: registryOption,
-  ...confirmationOptions,
-  json: jsonOption,
-};
-
-function optionItem([name, option]: readonly [string, OptionDefinition]): string {
-  const value = option.type === 'boolean' ? '' : ` ${option.placeholder}${option.multiple ? '…' : ''}`;
-  return `- ${code(`--${name}${value}`)}: ${escapeHelp(option.help)}`;
-}
-
-const commandEntries = Object.entries<CommandDefinition>(commands);
-const optionNames = (keys: readonly string[]): string => keys.map((key) => code(`--${key}`)).join(', ');
-
-/** Returns the first command that has this option with the same help. */
-function firstCommandWith(entry: readonly [string, OptionDefinition]): string | undefined {
-  const item = optionItem(entry);
-  return commandEntries.find(([, { options }]) => Object.entries(options).map(optionItem).includes(item))?.[0];
-}
-
-/** Names the options that a command shares with an earlier one, or the exceptions if it shares most of them. */
-function sharedOptions(owner: string, shared: readonly string[], options: OptionDefinitions): string {
-  const link = `[${code(owner)}](#${owner})`;
-  const ownerKeys = Object.keys(commandEntries.find(([name]) => name === owner)?.[1].options ?? {});
-  if (shared.length <= ownerKeys.length / 2) return `${optionNames(shared)} as in ${link}`;
-  const missing = ownerKeys.filter((key) => !(key in options));
-  return `the other options of ${link}${missing.length > 0 ? ` except ${optionNames(missing)}` : ''}`;
-}
-
-/** Each option is described once. A command that shares it refers to the place where it is described. */
-function commandSection(name: string, { forms, options }: CommandDefinition): string {
-  const entries = Object.entries(options);
-  const sharedWith = (others: OptionDefinitions): string[] =>
-    // The help of a subcommand's option starts with the names of its subcommands.
-    entries.flatMap(([key, { help }]) => (others[key] !== undefined && help.endsWith(others[key].help) ? [key] : []));
-  const common = sharedWith(commonOptions);
-  const selectsCluster = common.includes('bootstrap');
-  const listed = common.filter((key) => !selectsCluster || !(key in clusterSelectionOptions));
-  const ofFaults = name === 'fault' ? sharedWith(faultKindOptions) : [];
-  const rest = entries.filter(([key]) => ![...common, ...ofFaults].includes(key));
-  const byOwner = groupBy(rest, (entry) => firstCommandWith(entry) ?? name);
-  const own = byOwner.get(name) ?? [];
-  byOwner.delete(name);
-  const others = [
-    ...(ofFaults.length > 0 ? ['the options of each [kind of fault](faults.md)'] : []),
-    ...(selectsCluster ? ['[cluster selection](#common-options)'] : []),
-    ...(listed.length > 0 ? [optionNames(listed)] : []),
-    ...[...byOwner].map(([owner, shared]) =>
-      sharedOptions(
-        owner,
-        shared.map(([key]) => key),
-        options,
-      ),
-    ),
-  ];
-  return [
-    `## ${name}`,
-    ...forms.map(([synopsis, text]) => `${code(`${name} ${synopsis}`.trimEnd())}: ${escapeHelp(text)}`),
-    ...(own.length > 0 ? [own.map(optionItem).join('\n')] : []),
-    ...(others.length > 0 ? [`Also: ${others.join('; ')}.`] : []),
-  ].join('\n\n');
+/** Lists the forms of every command. Their options are left to `highwater help`. */
+function commandForms(): string {
+  return Object.entries<CommandDefinition>(commands)
+    .flatMap(([name, { forms }]) =>
+      forms.map(([synopsis, text]) => `- ${code(`${name} ${synopsis}`.trimEnd())}: ${escapeHelp(text)}`),
+    )
+    .join('\n');
 }
 
 /** Returns the keys of an object, of the object in a union, or of the objects in a list or map. */
@@ -159,7 +96,7 @@ function projectKeys(path: readonly string[], shared?: { readonly command: strin
     ]);
   if (shared !== undefined) {
     const names = keys.filter(isShared).map(([key]) => code(key));
-    rows.push([names.join(', '), `Like the options of [${code(shared.command)}](commands.md#${shared.command}).`]);
+    rows.push([names.join(', '), `Like the options of ${code(`highwater ${shared.command}`)}.`]);
   }
   return rows.map((row) => `- ${row.join(': ')}`).join('\n');
 }
@@ -208,12 +145,8 @@ const conditionNames = (): string[] => keysAt(drillFileSchema, ['steps', 'wait']
 
 /** The generated sections of each page in docs/, by the name in their opening comment. */
 export const generatedSections: Readonly<Record<string, Readonly<Record<string, () => string>>>> = {
-  'reference/commands.md': {
-    common: () => Object.entries(commonOptions).map(optionItem).join('\n'),
-    commands: () => commandEntries.map(([name, command]) => commandSection(name, command)).join('\n\n'),
-  },
-  'reference/api.md': { faults: faultFields },
-  'reference/faults.md': { kinds: faultKinds },
+  'reference/commands.md': { commands: commandForms },
+  'guides/test-suites.md': { faults: faultFields },
   'reference/findings.md': {
     checks: () => table(['check', 'reported when'], describedRows(Object.keys(checkNames), descriptions.checks)),
   },
@@ -234,6 +167,7 @@ export const generatedSections: Readonly<Record<string, Readonly<Record<string, 
   },
   'DRILLS.md': {
     keys: drillKeys,
+    kinds: faultKinds,
     steps: () => table(['step', 'effect'], describedRows(actionNames, descriptions.steps)),
     conditions: () => table(['condition', 'value'], describedRows(conditionNames(), descriptions.conditions)),
     moments: () => table(['`by`', 'effect'], describedRows(probeFaultKinds, descriptions.moments)),

@@ -21,10 +21,6 @@ export const campaigns = {
     file: 'tests/campaigns/benchmarks/idle-app.ts',
     summary: 'the CPU that the open app uses while idle',
   },
-  'bench-restart': {
-    file: 'tests/campaigns/benchmarks/unchanged-start.ts',
-    summary: 'the start of an unchanged cluster, beside another build',
-  },
   'bench-single': {
     file: 'tests/campaigns/benchmarks/single-broker/run.ts',
     summary: 'one broker beside in-memory test brokers',
@@ -98,7 +94,6 @@ export const campaigns = {
     summary: 'one app through half an hour of failures, beside kafkajs',
   },
   mutations: { file: 'tests/simulation/mutations.ts', summary: 'deliberate bugs that the simulation must find' },
-  onboarding: { file: 'tests/campaigns/onboarding/run.ts', summary: "a new user's time to an explained failure" },
   package: { file: 'tests/package/run.ts', summary: 'the tarball, the git install and the single executable' },
   pictures: {
     file: 'tests/campaigns/screenshots/run.ts',
@@ -116,10 +111,6 @@ export const campaigns = {
   'open-screens': {
     file: 'tests/campaigns/open-screens/run.ts',
     summary: 'open screens while other clients change the cluster',
-  },
-  'idle-requests': {
-    file: 'tests/campaigns/open-screens/idle-requests.ts',
-    summary: 'the requests of an idle and a hidden page, beside an earlier release',
   },
   probes: { file: 'tests/campaigns/probe/run.ts', summary: 'the probe on weak and sound services in four languages' },
   'protocol-table': {
@@ -182,7 +173,6 @@ export const campaigns = {
     summary: 'the app with the untidy names and clients that users have',
   },
   watch: { file: 'tests/campaigns/watch/run.ts', summary: 'a watch of Apache Kafka beside third-party clients' },
-  'watch-scale': { file: 'tests/campaigns/watch/scale.ts', summary: 'memory and requests of an eight-hour watch' },
   windows: {
     file: 'tests/campaigns/systems/run.ts',
     args: ['--wine'],

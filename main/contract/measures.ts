@@ -74,7 +74,7 @@ const rows = {
   truncatedRecords: ['run', null, 'Records truncated by replicas', 'counted in the journal'],
   offlineMs: ['run', null, 'Longest time without a working leader', 'the longest time that a partition had no leader, or a leader that was dead, frozen or cut off from clients, except while writes with acks=all kept succeeding'],
   repairWaitMs: ['run', null, 'Longest time offline waiting for a repair', 'the longest part of such a time'],
-  violations: ['run', null, 'Violated guarantees', 'violations of [Kafka’s guarantees](TESTING.md#what-must-hold); expected to be 0 unless the file says otherwise'],
+  violations: ['run', null, 'Violated guarantees', 'violations of [Kafka’s guarantees](../tests/README.md#what-must-hold); expected to be 0 unless the file says otherwise'],
   busiestLinkShare: ['bandwidth', null, 'Bandwidth used by the hot broker', 'the fraction of its `bandwidth` limit towards clients that the busiest broker sent to the groups, in the two seconds in which it differed most from the idlest'],
   idlestLinkShare: ['bandwidth', null, 'Bandwidth used by the idlest broker meanwhile', 'the same for the idlest broker'],
   feltMs: ['incident', null, 'Time to the first symptom', 'from the fault until clients were affected'],

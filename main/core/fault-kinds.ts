@@ -1,5 +1,5 @@
 // Defines each kind of fault and its parameters. Validation schemas, command-line options, help, drill steps, limits,
-// descriptions and docs/reference/faults.md are all derived from these definitions. The module does no I/O.
+// descriptions and docs/DRILLS.md are all derived from these definitions. The module does no I/O.
 
 import type {
   ErrorResponseFault,
@@ -73,7 +73,7 @@ type FaultKindRow<F extends Fault> = {
     : F extends { peer: FaultPeer }
       ? 'message'
       : 'requests' | 'disk' | 'clock';
-  /** Describes the effect, for the help text and docs/reference/faults.md. */
+  /** Describes the effect, for the help text and docs/DRILLS.md. */
   readonly does: string;
   readonly amounts: {
     readonly [Name in keyof FaultParameters<F>]-?: ParameterFor<Exclude<FaultParameters<F>[Name], undefined>>;

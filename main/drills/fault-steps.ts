@@ -166,7 +166,7 @@ export const legacyFaultStepSchemas = {
   ),
 };
 
-/** Lists the YAML settings that are specific to a fault kind, as Markdown for docs/reference/faults.md. */
+/** Lists the YAML settings that are specific to a fault kind, as Markdown for docs/DRILLS.md. */
 export function formatFaultStepSettings(kind: FaultKind): string {
   return Object.values(faultKindDefinition(kind).amounts)
     .map(({ setting }) => `\`${setting}\``)

@@ -108,9 +108,9 @@ const screenList = [
     key: 'f',
     parts: [
       {
-        label: 'What if',
+        label: 'Outage impact',
         hint: 'Impact of losing a broker or a rack',
-        words: 'outage safe to restart rolling zone',
+        words: 'what if safe to restart rolling zone',
         query: { tab: 'what-if' },
       },
     ],

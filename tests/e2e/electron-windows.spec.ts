@@ -1,7 +1,7 @@
 // Tests the desktop app with several windows, each showing a different cluster. Deep links and the menu must select the
 // right window, and window bounds must be restored.
 //
-// The tests run on a mock of Electron, and on real Electron if it is installed (docs/TESTING.md).
+// The tests run on a mock of Electron, and on real Electron if it is installed (tests/README.md).
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

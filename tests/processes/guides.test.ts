@@ -65,9 +65,12 @@ async function run(directory: string, [program, ...args]: readonly string[]) {
   return { exitCode: child.signalCode ?? child.exitCode ?? 0, output };
 }
 
-async function follow(guide: string, folder = 'docs/guides'): Promise<string> {
+/** Follows a whole page, or only the section with the given heading. */
+async function follow(guide: string, heading?: string): Promise<string> {
   const directory = createProject();
-  const steps = readGuideSteps(readFileSync(join(root, folder, `${guide}.md`), 'utf8'));
+  const page = readFileSync(join(root, 'docs/guides', `${guide}.md`), 'utf8');
+  const sections = page.split(/^## /m).filter((text) => heading === undefined || text.startsWith(`${heading}\n`));
+  const steps = readGuideSteps(sections.join(''));
   expect(steps.some(({ kind }) => kind === 'command')).toBe(true);
   for (const step of steps) {
     if (step.kind === 'file') {
@@ -92,14 +95,14 @@ test('an excerpt matches other figures, but not other words or a count that is n
   expect(findMissingLines(shown, 'PASSED 464 acknowledged in 1.2 s, 3 lost\nread on shop')).toEqual(shown);
 });
 
-test('the drill in the README works as written', () => follow('README', '.'));
+test('the drill in the README works as written', () => follow('../../README'));
 
-test('the guide to test suites works as written', () => follow('test-suite'));
+test('the guide to test suites works as written', () => follow('test-suites'));
 
-test('the guide to rewinding works as written', () => follow('rewind'));
+test('the guide to what-ifs works as written', () => follow('drills', 'What-ifs'));
 
 test('the guide to the search works as written, and its saved cases are never replaced', async () => {
-  const directory = await follow('find-what-breaks-it');
+  const directory = await follow('drills', 'Find what breaks it');
   const explore = (args: string) => run(directory, `highwater drill explore ${args}`.split(' '));
   expect(await explore('orders.yaml --save cases')).toEqual({
     exitCode: 2,
@@ -111,27 +114,24 @@ test('the guide to the search works as written, and its saved cases are never re
 }, 600_000);
 
 test('the guide to drills in CI works as written', async () => {
-  const directory = await follow('drill-for-ci');
+  const directory = await follow('drills', 'A drill for CI');
   expect(readFileSync(join(directory, 'failover.xml'), 'utf8')).toContain('failures="0"');
 });
 
-test('the guide to the first failover works as written', () => follow('first-failover'));
+test('the guide to the first failover works as written', () => follow('start', 'Your first failover'));
 
-test('the guide to a working day works as written', () => follow('working-day'));
+test('the guide to a working day works as written', () => follow('start', 'A working day'));
 
-test('the guide to checking a cluster works as written', () => follow('check-a-cluster'));
+test('the guide to checking a cluster works as written', () => follow('connected-clusters'));
 
 test('the guide to cloning works as written, and its clone has no original address', async () => {
-  const { output } = await run(
-    await follow('clone-with-masking'),
-    'highwater consume customers --data copy --json'.split(' '),
-  );
+  const { output } = await run(await follow('records'), 'highwater consume customers --data copy --json'.split(' '));
   expect(output).toContain('"plan": "pro"');
   expect(output).not.toContain('@example.');
 });
 
 test('the guide to the probe works as written, and its fix makes the drill pass', async () => {
-  const directory = await follow('probe-your-service');
+  const directory = await follow('probe');
   const service = join(directory, 'service.mjs');
   writeFileSync(service, readFileSync(service, 'utf8').replace(/(.*commitOffsets.*\n)(.*producer\.send.*\n)/, '$2$1'));
   const { exitCode, output } = await run(directory, ['highwater', 'drill', 'run', 'found.yaml']);

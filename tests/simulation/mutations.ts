@@ -103,6 +103,6 @@ console.log(summary);
 if (values['write-docs'] === true && !values.statements) {
   const command = `npm run campaign -- mutations --seeds ${chosenSeeds}`;
   writeFileSync(detectingSeedsFile, `${JSON.stringify(detectingSeeds, null, 2)}\n`);
-  writeFiguresToReport('failures', command, [`**${summary}**`, ...missed].join('\n'), 'mutations');
+  writeFiguresToReport(command, [`**${summary}**`, ...missed].join('\n'), 'mutations');
 }
 process.exit(missed.length === 0 ? 0 : 1);

@@ -1,5 +1,5 @@
-// Writes measured results into the pages in docs/reports. Several campaigns and hand-written text share each page, so a
-// campaign replaces only the section between its markers, such as `<!-- clients -->` and `<!-- end of clients -->`.
+// Saves the results of campaigns. The main benchmark is a section of docs/measurements.md, and every other table is a
+// file in tests/campaigns/figures.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
@@ -24,8 +24,12 @@ export function replaceSection(page: string, section: string, content: string): 
   return `${page.slice(0, begin)}${opening}\n\n${content.trimEnd()}\n\n${page.slice(end)}`;
 }
 
-export function writeFiguresToReport(name: string, command: string, figures: string, section: string): void {
-  const path = join(projectRoot, 'docs/reports', `${name}.md`);
-  const content = `${formatMeasurementDetails(command)}\n\n${figures}`;
-  writeFileSync(path, replaceSection(readFileSync(path, 'utf8'), section, content));
+export const mainTable = 'figures';
+
+export function writeFiguresToReport(command: string, figures: string, table: string): void {
+  const content = `${formatMeasurementDetails(command)}\n\n${figures.trimEnd()}\n`;
+  const pagePath = join(projectRoot, 'docs/measurements.md');
+  if (table === mainTable) writeFileSync(pagePath, replaceSection(readFileSync(pagePath, 'utf8'), table, content));
+  else writeFileSync(join(projectRoot, 'tests/campaigns/figures', `${table.replaceAll(' ', '-')}.md`), content);
+  console.log('The table is saved. Review the sentences about it in docs/measurements.md.');
 }

@@ -1,4 +1,4 @@
-// Checks the cost of a watch on a virtual clock. `npm run campaign -- watch-scale` measures the memory of a whole process.
+// Checks the cost of a watch on a virtual clock.
 
 import { expect, test } from 'vitest';
 import type { ClusterObservation } from '../../cluster/external/observation.ts';

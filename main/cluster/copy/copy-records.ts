@@ -1,4 +1,4 @@
-// Copies a selected range of each topic's committed records to another cluster. See docs/concepts/masking.md.
+// Copies a selected range of each topic's committed records to another cluster. See docs/guides/records.md.
 //
 // Records keep their partition, order and timestamp, but not their offsets, so group offsets are translated. The source
 // is only read: the copy joins no group, commits no offset and creates no topic there.

@@ -161,7 +161,7 @@ export const messageEndpointInputs = {
     waitMs: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(10_000)),
     /** Case-insensitive text to find in the key, value or headers. */
     text: v.string(),
-    /** A filter expression. See docs/reference/records.md, "Filter expressions". */
+    /** A filter expression. See docs/guides/records.md, "Filter expressions". */
     expression: v.string(),
     /**
      * The time zone for dates in the filter expression that do not specify one. Defaults to the zone of the machine

@@ -1,5 +1,5 @@
 // States where Apache Kafka or its Java client is known to behave differently, in the results that this can affect.
-// docs/reports/failures.md has the measurements.
+// docs/measurements.md has the measurements.
 
 import { formatDuration } from '../../core/format.ts';
 import { chooseEligibleLeaderReplicas } from '../drill-engine.ts';

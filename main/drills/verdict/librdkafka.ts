@@ -1,5 +1,5 @@
 // Names the most serious way in which librdkafka would have fared differently from the drill's Java-like clients. Each
-// sentence rests on a scenario of the witness campaign (docs/reports/failures.md).
+// sentence rests on a scenario of the witness campaign (docs/measurements.md).
 
 import type { DrillVerdictInput } from './evidence.ts';
 import type { DrillMeasures } from './measures.ts';

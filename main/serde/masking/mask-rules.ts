@@ -1,4 +1,4 @@
-// The rules that select the fields to mask, and the syntax of their paths. See docs/concepts/masking.md. The module
+// The rules that select the fields to mask, and the syntax of their paths. See docs/guides/records.md. The module
 // does no I/O.
 
 export type MaskRules = {

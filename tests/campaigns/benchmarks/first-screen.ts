@@ -89,4 +89,4 @@ if (findElectronBinary() === null) console.error('Electron is not measured, beca
 else rows.push(await measure('the desktop app on Electron', startOnElectron));
 console.log(rows.join('\n'));
 if (process.argv.includes('--write-docs'))
-  writeFiguresToReport('benchmarks', 'npm run campaign -- bench-first-screen', rows.join('\n'), 'first screen');
+  writeFiguresToReport('npm run campaign -- bench-first-screen', rows.join('\n'), 'first screen');

@@ -2,7 +2,7 @@
 // alone with the stage visible, and with the window hidden. It needs Linux, Electron and a build.
 //
 //   --other PATH   runs the built checkout of another version at the same time; the screen must be 2,880 pixels wide
-//   --write-docs   writes the table to docs/reports/benchmarks.md
+//   --write-docs   writes the table to tests/campaigns/figures
 
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -85,5 +85,5 @@ rows.push('', describeStealTime());
 console.log(rows.join('\n'));
 if (values['write-docs'] === true) {
   const command = `npm run campaign -- bench-idle${values.other === undefined ? '' : ' --other PATH'}`;
-  writeFiguresToReport('benchmarks', command, rows.join('\n'), 'idle app');
+  writeFiguresToReport(command, rows.join('\n'), 'idle app');
 }

@@ -1,12 +1,12 @@
 // `npm run campaign -- bench` benchmarks Highwater, optionally side by side with Apache Kafka. See
-// docs/reports/benchmarks.md.
+// docs/measurements.md.
 
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { isProfileName, brokerConfigProfiles, type ProfileName } from '../../../main/core/broker-profiles.ts';
 import { startApacheKafka } from './clusters/apache-cluster.ts';
-import { writeFiguresToReport } from '../../support/reports.ts';
+import { mainTable, writeFiguresToReport } from '../../support/reports.ts';
 import { type BenchmarkCluster, type ProductName } from './clusters/cluster.ts';
 import { startHighwater } from './clusters/highwater-cluster.ts';
 import { ClusterObserver } from './observer.ts';
@@ -14,7 +14,7 @@ import { hasKafkaTools } from './load/kafka-tools.ts';
 import { coldVersusWarmBenchmark } from './parts/cold-and-warm.ts';
 import { compactionBenchmark } from './parts/compaction.ts';
 import { failoverBenchmark } from './parts/failover.ts';
-import type { BenchmarkMetric, Benchmark, BenchmarkOptions, ReportSection, SamplesByMetric } from './parts/figures.ts';
+import type { BenchmarkMetric, Benchmark, BenchmarkOptions, SamplesByMetric } from './parts/figures.ts';
 import { hostileClientsBenchmark } from './parts/hostile.ts';
 import { idleClusterBenchmark } from './parts/idle.ts';
 import { latencyBenchmark } from './parts/latency.ts';
@@ -59,7 +59,7 @@ const usage = `usage: npm run campaign -- bench [options]
   --topics 10  --partitions 1000   size of the partitions part
   --search-records 1000000         size of the search part
   --json FILE           save every sample as JSON
-  --write-docs          write each part's figures to its table in docs/reports: benchmarks.md or stress.md`;
+  --write-docs          write each part's figures to its table in docs/measurements.md or tests/campaigns/figures`;
 
 const optionTypes = {
   'kafka-libs': { type: 'string' },
@@ -94,7 +94,6 @@ const backgroundLoad: BenchmarkMetric = {
 const backgroundSampleMs = 3000;
 const backgroundPercentMax = 10;
 const describeStealTime = trackStealTime();
-const mainTable: ReportSection = { page: 'benchmarks', section: 'figures' };
 
 type Configs = Readonly<Record<string, string>>;
 
@@ -153,20 +152,18 @@ async function main(): Promise<number> {
   return failures === 0 ? 0 : 1;
 }
 
-/** Replaces each table in docs/reports to which one of the benchmarks belongs. */
+/** Replaces each table to which one of the benchmarks belongs. */
 function writeReports(
   benchmarks: readonly Benchmark[],
   results: ReadonlyMap<ProductName, SamplesByMetric>,
   conditions: string,
 ): void {
-  const tables = new Map<string, ReportSection & { readonly figures: readonly BenchmarkMetric[] }>();
-  for (const { report = mainTable, figures } of benchmarks) {
-    const key = `${report.page}#${report.section}`;
-    tables.set(key, { ...report, figures: [...(tables.get(key)?.figures ?? []), ...figures] });
-  }
+  const tables = new Map<string, readonly BenchmarkMetric[]>();
+  for (const { table = mainTable, figures } of benchmarks)
+    tables.set(table, [...(tables.get(table) ?? []), ...figures]);
   const command = `npm run campaign -- bench ${shownArguments()}`;
-  for (const { page, section, figures } of tables.values())
-    writeFiguresToReport(page, command, `${conditions}\n\n${formatResultTable(figures, results)}`, section);
+  for (const [table, figures] of tables)
+    writeFiguresToReport(command, `${conditions}\n\n${formatResultTable(figures, results)}`, table);
 }
 
 /** Splits the benchmarks into groups that each run on one cluster. */

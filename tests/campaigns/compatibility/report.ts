@@ -1,4 +1,4 @@
-// Formats the client matrix for the terminal and for docs/reports/compatibility.md.
+// Formats the client matrix for the terminal and for tests/campaigns/figures.
 
 import type { OutputDifference } from './programs/differences.ts';
 import type { ProgramResult } from './programs/program.ts';
@@ -30,7 +30,7 @@ export function formatClientMatrixTable(rows: readonly ClientMatrixRow[]): strin
   return [format(head), rule, ...body.map(format)].join('\n');
 }
 
-/** The data shown in docs/reports/compatibility.md. */
+/** The data shown in tests/campaigns/figures. */
 export type ClientReportData = {
   readonly rows: readonly ClientMatrixRow[];
   readonly results: readonly ProgramResult[];

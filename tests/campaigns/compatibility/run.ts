@@ -43,7 +43,7 @@ const usage = `usage: npm run campaign -- clients [options]
   --json FILE              save the outcomes as JSON after every case
   --versions               record each client's API versions through a proxy, for docs/reference/protocol.md
   --with FILE,…            include the outcomes of earlier runs in the report
-  --write-docs             write the results to docs/reports/compatibility.md`;
+  --write-docs             write the results to tests/campaigns/figures`;
 
 async function main(): Promise<number> {
   const { values } = parseArgs({
@@ -131,7 +131,7 @@ async function main(): Promise<number> {
   if (values['write-docs'] === true) {
     const report = renderReport({ rows, results, differences, comparedCases, product });
     const command = `npm run campaign -- clients${differences === null ? '' : ' --against kafka'} --write-docs`;
-    writeFiguresToReport('compatibility', command, report, 'clients');
+    writeFiguresToReport(command, report, 'clients');
   }
   const areSame = differences?.every(({ reason }) => reason !== null) ?? true;
   return rows.every(allStepsPassed) && results.every(allCasesPassed) && areSame ? 0 : 1;

@@ -1,4 +1,4 @@
-// The reasons for the failures and differences in docs/reports/compatibility.md. Name load as a cause only after a
+// The reasons for the failures and differences in tests/campaigns/figures. Name load as a cause only after a
 // rerun has confirmed it.
 
 import type { Explanation } from './table.ts';

@@ -1,5 +1,5 @@
 // `npm run campaign -- engines [DRILL…]`: runs the drill library and some random drills on Highwater's brokers and on
-// Apache Kafka, and writes the outcomes side by side to docs/reports/compatibility.md.
+// Apache Kafka, and writes the outcomes side by side to tests/campaigns/figures.
 // Needs `npm run build` and Java 17.
 //
 //   DRILL…          runs these drills even if they have a result; `random-N` is the random drill with seed N,
@@ -95,7 +95,7 @@ const report = formatEngineReport({
   explanations,
   isSupported: (drill, column) => engineFor(drill, column) !== null,
 });
-writeFiguresToReport('compatibility', 'npm run campaign -- engines', report, 'engines');
+writeFiguresToReport('npm run campaign -- engines', report, 'engines');
 const unexplained = listUnexplainedDrills(results, explanations);
-console.log(`Updated docs/reports/compatibility.md. Unexplained: ${unexplained.join(', ') || 'none'}.`);
+console.log(`Updated tests/campaigns/figures. Unexplained: ${unexplained.join(', ') || 'none'}.`);
 process.exitCode = unexplained.length === 0 ? 0 : 1;

@@ -1,4 +1,4 @@
-// Formats the results of the `engines` campaign for docs/reports/compatibility.md, and finds the rows that need an
+// Formats the results of the `engines` campaign for tests/campaigns/figures, and finds the rows that need an
 // explanation.
 
 export type EngineResult = {

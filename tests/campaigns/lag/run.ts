@@ -1,6 +1,6 @@
 // `npm run campaign -- lag` compares the consumer lag that Highwater shows with the output of kafka-consumer-groups and
 // kafka-share-groups. It runs first against Apache Kafka, and then against a Highwater cluster. See
-// docs/reports/management.md.
+// docs/measurements.md.
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';

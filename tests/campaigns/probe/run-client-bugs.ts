@@ -1,6 +1,6 @@
 // `npm run campaign -- client-bugs` runs `highwater probe` on correct services whose client library has a published
 // bug, and again with the release that fixes it. It stores each JSON report, and writes a table into
-// docs/reports/failures.md. Repeating the command skips the runs that already have a result. Needs Python 3 and Go.
+// tests/campaigns/figures. Repeating the command skips the runs that already have a result. Needs Python 3 and Go.
 //
 //   --only TEXT,…   selects the bugs whose name contains one of these texts
 //   --parallel N    runs N probes at the same time
@@ -134,7 +134,7 @@ if (!values.install) {
   await Promise.all(Array.from({ length: parallel }, runWorker));
   const figures = formatTable();
   const command = ['npm run campaign -- client-bugs --parallel', parallel, ...limit].join(' ');
-  if (figures !== null) writeFiguresToReport('failures', command, figures, 'client bugs');
+  if (figures !== null) writeFiguresToReport(command, figures, 'client bugs');
   const missing = runs.filter(({ bug, release }) => readResult(bug, release, values.engine) === null).length;
   console.log(`${runs.length - missing} of ${runs.length} runs have a report in ${resultsDirectory}.`);
   process.exitCode = missing === 0 ? 0 : 1;

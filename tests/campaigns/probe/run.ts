@@ -3,7 +3,7 @@
 // drills (replayable fault scenarios).
 //
 // Every finished run is appended to a results file, so repeating the command resumes after an interruption.
-// Use a new `--results` directory after changing the probe. The totals are written to docs/reports/failures.md.
+// Use a new `--results` directory after changing the probe. The totals are written to tests/campaigns/figures.
 //
 // Needs Go, Python 3, a JDK with Maven, curl, kcat and PostgreSQL, and skips the services whose tools are missing.
 //
@@ -183,7 +183,7 @@ try {
 
 const limit = values.for === undefined ? '' : ` --for ${values.for}`;
 const command = `npm run campaign -- probes --runs ${runs} --drills ${drills} --parallel ${parallel}${limit}${isLoaded ? ' --load' : ''}`;
-if (results.length > 0) writeFiguresToReport('failures', command, formatResults(results), 'services');
+if (results.length > 0) writeFiguresToReport(command, formatResults(results), 'services');
 const wrongResults = results.filter(
   (each) => each.wrong !== null && selected.some(({ name }) => name === each.service),
 );

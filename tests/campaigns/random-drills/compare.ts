@@ -6,7 +6,10 @@ import type { Episode, Period } from '../../../main/contract/episode-views.ts';
 import { brokerIds, partitionCount, type RandomStep } from './generate-drill.ts';
 import type { WitnessedRun } from './witnessed-run.ts';
 
-/** The largest permitted difference for each comparison, in milliseconds. docs/reports/failures.md explains them. */
+/**
+ * The largest permitted difference for each comparison, in milliseconds. They allow for reconnects, handovers and the
+ * producer's timeouts.
+ */
 export const tolerancesMs = {
   /** How far inside a reported outage the witness completed a write with acks=all. */
   servedWhileOffline: 100,

@@ -101,7 +101,7 @@ async function takeAll(
 
 /** Starts the app with a named cluster and its own home, in a directory that holds the probe guide's service. */
 function startAppInProject(directory: string, options: readonly string[]): Promise<TestCluster> {
-  const guide = readFileSync(join(root, 'docs/guides/probe-your-service.md'), 'utf8');
+  const guide = readFileSync(join(root, 'docs/guides/probe.md'), 'utf8');
   writeFileSync(join(directory, 'service.mjs'), /```js\n(.*?)```/s.exec(guide)?.[1] ?? '');
   symlinkSync(join(root, 'node_modules'), join(directory, 'node_modules'), 'junction');
   process.chdir(directory);

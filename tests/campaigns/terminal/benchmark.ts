@@ -161,7 +161,7 @@ try {
   console.log(rows.join('\n'));
   const args = process.argv.slice(2).filter((arg) => arg !== '--write-docs');
   const command = ['npm run campaign -- bench-terminal', ...args].join(' ');
-  if (options['write-docs']) writeFiguresToReport('benchmarks', command, rows.join('\n'), 'terminal');
+  if (options['write-docs']) writeFiguresToReport(command, rows.join('\n'), 'terminal');
 } finally {
   await cluster.down();
   folder.remove();

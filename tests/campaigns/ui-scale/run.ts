@@ -1,5 +1,5 @@
 // `npm run campaign -- ui-scale` measures the app on a large cluster and prints a table. --write-docs saves it in
-// docs/reports/benchmarks.md.
+// tests/campaigns/figures.
 //
 // Options and their defaults: `--topics 200 --partitions 50 --replication 1 --records 10000000 --members 50 --rate
 // 2000` (records per second).
@@ -123,7 +123,7 @@ try {
   await app.down();
 }
 if (values['write-docs'] === true)
-  writeFiguresToReport('benchmarks', 'npm run campaign -- ui-scale', rows.join('\n'), 'large cluster');
+  writeFiguresToReport('npm run campaign -- ui-scale', rows.join('\n'), 'large cluster');
 
 async function measureScrolling(page: Page, session: CDPSession, name: string, selector: string): Promise<Scroll> {
   await waitUntilScrollable(page, selector);

@@ -1,4 +1,4 @@
-// Formats the comparisons as tables for docs/reports/failures.md.
+// Formats the comparisons as tables for tests/campaigns/figures.
 
 import { isPause, toleranceMs, type Comparison } from './compare.ts';
 import { findKnownDifference } from './known-differences.ts';

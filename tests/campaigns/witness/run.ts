@@ -1,5 +1,5 @@
 // `npm run campaign -- witness` runs each scenario as a simulated drill, and compares its verdict with the figures that
-// Java clients counted on Apache Kafka (observed.jsonl). A run of all scenarios writes docs/reports/failures.md.
+// Java clients counted on Apache Kafka (observed.jsonl). A run of all scenarios writes tests/campaigns/figures.
 //
 //   --only NAMES       runs only these scenarios, separated by commas
 //   --seeds RANGE      the seeds of the simulation (default: 1..3)
@@ -60,9 +60,4 @@ for (const scenario of selected) {
   all.push(...comparisons);
 }
 if (values.only === undefined)
-  writeFiguresToReport(
-    'failures',
-    `npm run campaign -- witness --seeds ${values.seeds}`,
-    formatComparisons(all),
-    'witness',
-  );
+  writeFiguresToReport(`npm run campaign -- witness --seeds ${values.seeds}`, formatComparisons(all), 'witness');

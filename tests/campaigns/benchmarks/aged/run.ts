@@ -1,5 +1,5 @@
 // `npm run campaign -- bench-aged` measures a cluster with leftover topics, groups and producers. It needs a build,
-// Linux and a C compiler. docs/reports/benchmarks.md describes the method.
+// Linux and a C compiler. docs/measurements.md describes the method.
 //
 //   --baseline DIR       also measure another built copy of Highwater
 //   --kafka-libs DIR     also measure Apache Kafka 4.3.1 from these jars
@@ -9,7 +9,7 @@
 //   --topics 500  --groups 3000  --producers 2000
 //   --settle-seconds 20  --idle-seconds 10
 //   --limit-seconds 20   how long an expiry is observed, and how long a stop is awaited
-//   --write-docs         write the table to docs/reports/benchmarks.md
+//   --write-docs         write the table to tests/campaigns/figures
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -179,7 +179,7 @@ try {
   }
   console.log(formatTable());
   const command = 'npm run campaign -- bench-aged --baseline DIR --kafka-libs DIR --write-docs';
-  if (values['write-docs'] === true) writeFiguresToReport('benchmarks', command, formatTable(), 'aged cluster');
+  if (values['write-docs'] === true) writeFiguresToReport(command, formatTable(), 'aged cluster');
 } finally {
   rmSync(values.keep === undefined ? root : directory, { recursive: true, force: true });
 }

@@ -27,7 +27,7 @@ const defaultBackoffMs = 15_000;
 
 export const compactionBenchmark: Benchmark = {
   name: 'compaction',
-  report: { page: 'stress', section: 'compaction and recovery' },
+  table: 'compaction and recovery',
   profile: 'kafka',
   figures: [compactionTime, cpu],
   run: async (input) => {

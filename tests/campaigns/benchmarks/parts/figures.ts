@@ -38,8 +38,6 @@ export type BenchmarkContext = {
   log(text: string): void;
 };
 
-export type ReportSection = { readonly page: string; readonly section: string };
-
 export type Benchmark = {
   readonly name: string;
   /**
@@ -50,8 +48,8 @@ export type Benchmark = {
   readonly figures: readonly BenchmarkMetric[];
   /** True if the benchmark must be the first on its cluster, because earlier load would change its results. */
   readonly needsNewCluster?: boolean;
-  /** The section that `--write-docs` replaces. The default is the main table of docs/reports/benchmarks.md. */
-  readonly report?: ReportSection;
+  /** The table that `--write-docs` replaces. The default is the main table of docs/measurements.md. */
+  readonly table?: string;
   run(input: BenchmarkContext): Promise<void>;
 };
 

@@ -115,7 +115,7 @@ async function sendCorruptedRequests(node: NodeAddress): Promise<void> {
 
 export const hostileClientsBenchmark: Benchmark = {
   name: 'hostile',
-  report: { page: 'stress', section: 'hostile' },
+  table: 'hostile',
   profile: 'kafka',
   figures: [
     silentFetchMemory,

@@ -45,7 +45,7 @@ type Partition = {
 
 export const manyPartitionsBenchmark: Benchmark = {
   name: 'partitions',
-  report: { page: 'stress', section: 'partitions' },
+  table: 'partitions',
   // Use Kafka's default timeouts. With a broker session timeout of one second, Apache Kafka's brokers would be fenced
   // repeatedly on a two-core machine.
   profile: 'kafka',

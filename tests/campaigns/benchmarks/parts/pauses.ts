@@ -19,7 +19,7 @@ const timeoutMs = 120_000;
 
 export const brokerPausesBenchmark: Benchmark = {
   name: 'pauses',
-  report: { page: 'stress', section: 'pauses' },
+  table: 'pauses',
   profile: 'laptop',
   figures: [compactionWait, joinWait, joinTime],
   run: async (input) => {

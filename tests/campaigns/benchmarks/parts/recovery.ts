@@ -29,7 +29,7 @@ const timeoutMs = 60_000;
 
 export const crashRecoveryBenchmark: Benchmark = {
   name: 'recovery',
-  report: { page: 'stress', section: 'compaction and recovery' },
+  table: 'compaction and recovery',
   profile: 'kafka',
   figures: [recoveryTime, cpu],
   run: async ({ cluster, observer, recordSample: note, log }) => {

@@ -45,7 +45,7 @@ const schemas = [fields, [...fields, { name: 'vip', type: 'boolean', default: fa
 
 export const messageSearchBenchmark: Benchmark = {
   name: 'search',
-  report: { page: 'benchmarks', section: 'search' },
+  table: 'search',
   profile: 'kafka',
   figures: Object.values(figures),
   run: async (input) => {

@@ -36,7 +36,7 @@ const tailBytesPerSecond = 20e6;
 
 export const steadyLoadBenchmark: Benchmark = {
   name: 'steady',
-  report: { page: 'stress', section: 'steady' },
+  table: 'steady',
   profile: 'kafka',
   figures: [single, tail],
   run: async (input) => {

@@ -66,7 +66,7 @@ try {
   ].join('\n');
   console.log(table);
   if (process.argv.includes('--write-docs'))
-    writeFiguresToReport('benchmarks', 'npm run campaign -- bench-single', table, 'single broker');
+    writeFiguresToReport('npm run campaign -- bench-single', table, 'single broker');
 } finally {
   rmSync(directory, { recursive: true, force: true });
 }

@@ -96,7 +96,7 @@ try {
     if (!isClean || seconds > stopSecondsMax) process.exitCode = 1;
   }
   if (process.argv.includes('--write-docs'))
-    writeFiguresToReport('stress', 'npm run campaign -- slow-stop', rows.join('\n'), 'slow stop');
+    writeFiguresToReport('npm run campaign -- slow-stop', rows.join('\n'), 'slow stop');
 } finally {
   rmSync(directory, { recursive: true, force: true });
 }

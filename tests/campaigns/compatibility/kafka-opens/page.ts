@@ -1,4 +1,4 @@
-// Formats the outcomes of a run for docs/reports/compatibility.md.
+// Formats the outcomes of a run for tests/campaigns/figures.
 
 import { interoperabilityTests } from './stages.ts';
 

@@ -1,6 +1,6 @@
 // `npm run campaign -- kafka-opens --kafka-libs DIR` runs Apache Kafka 4.3.1 on Highwater's data directories, Highwater
 // on Kafka's, and clusters that mix both. It checks that topics, records, configs and offsets are preserved. The
-// results are in docs/reports/compatibility.md.
+// results are in tests/campaigns/figures.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -20,7 +20,7 @@ const usage = `usage: npm run campaign -- kafka-opens --kafka-libs DIR [options]
   --keep DIR         create the data directories in DIR and keep them
   --json FILE        save the outcomes as JSON
   --with FILE,…      include the outcomes of earlier runs in the report
-  --write-docs       write the outcomes to docs/reports/compatibility.md`;
+  --write-docs       write the outcomes to tests/campaigns/figures`;
 
 async function main(): Promise<number> {
   const { values } = parseArgs({
@@ -71,12 +71,7 @@ async function main(): Promise<number> {
   );
   if (values['write-docs'] === true) {
     const command = 'npm run campaign -- kafka-opens --kafka-libs DIR --write-docs';
-    writeFiguresToReport(
-      'compatibility',
-      command,
-      formatStageOutcomes([...earlier, ...outcomes]),
-      'shared directories',
-    );
+    writeFiguresToReport(command, formatStageOutcomes([...earlier, ...outcomes]), 'shared directories');
   }
   return printAndReturn(`${outcomes.length - failed} passed, ${failed} failed`, failed === 0 ? 0 : 1);
 }

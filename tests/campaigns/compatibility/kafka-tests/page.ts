@@ -1,4 +1,4 @@
-// Formats the results of Apache Kafka's own tests for docs/reports/compatibility.md.
+// Formats the results of Apache Kafka's own tests for tests/campaigns/figures.
 
 import { testClassGroups } from './classes.ts';
 import { countOutcomes, simpleClassName, type KafkaTestOutcome } from './outcomes.ts';

@@ -22,7 +22,7 @@ const usage = `usage: npm run campaign -- kafka-tests [options]
   --parallel N     run N classes at the same time (default 1)
   --json FILE      save the results as JSON after every class
   --with FILE,…    continue from saved results; their classes are not run again
-  --write-docs     write the results to docs/reports/compatibility.md`;
+  --write-docs     write the results to tests/campaigns/figures`;
 
 const artifacts = [
   ...['kafka_2.13', 'kafka-tools', 'kafka-streams', 'kafka-streams-test-utils', 'kafka-test-common-runtime'],
@@ -92,7 +92,7 @@ async function main(): Promise<number> {
   const outcomes = results.map(classifyResult);
   if (values['write-docs']) {
     const command = 'npm run campaign -- kafka-tests --write-docs';
-    writeFiguresToReport('compatibility', command, renderReport(outcomes), 'kafka tests');
+    writeFiguresToReport(command, renderReport(outcomes), 'kafka tests');
   }
   const unexplained = outcomes.filter(({ is }) => is === 'failed');
   console.log(`${outcomes.filter(({ is }) => is === 'passed').length} passed, ${unexplained.length} failed`);
