@@ -76,6 +76,10 @@ export const campaigns = {
     summary: "Apache Kafka's integration tests",
   },
   lag: { file: 'tests/campaigns/lag/run.ts', summary: 'lag figures compared with kafka-consumer-groups' },
+  'consumer-mistakes': {
+    file: 'tests/campaigns/lag/mistakes.ts',
+    summary: 'statuses of faulty librdkafka and Java consumers',
+  },
   'group-status': {
     file: 'tests/campaigns/lag/statuses.ts',
     summary: 'group statuses compared with generated consumers',

@@ -509,6 +509,7 @@ class BrokerNode implements RunningBroker {
         groups: () => this.#services.takeGroupReports(),
         deliveries: () => this.#services.consumerTraffic.takeReports(),
         consumerSignals: () => this.#services.consumerSignals.takeReport(),
+        consumerActivity: () => this.#services.consumerSignals.activity.takeReport(),
         producers: (isLast) => this.#producerTraffic.takeReports(isLast),
         quorum: () => this.#quorum.raft.report(),
         counters: () =>

@@ -2,6 +2,7 @@
 // to the broker and reports from it. All messages are plain, JSON-safe data. This is the only file of the broker that
 // the supervisor and the built-in clients may import.
 
+import type { ConsumerActivity } from '../core/consumer-activity.ts';
 import type { ConsumerSignal } from '../core/consumer-signals.ts';
 import type { Delivery } from '../core/deliveries.ts';
 import type { JournalEvent } from '../core/journal.ts';
@@ -379,6 +380,7 @@ export type BrokerReport =
       readonly deliveries?: readonly Delivery[];
       /** All of the broker's current signals. Absent if they have not changed since the last report. */
       readonly consumerSignals?: readonly ConsumerSignal[];
+      readonly consumerActivity?: ConsumerActivity;
       /**
        * The topics whose metadata changed since they were last reported. Only the active controller fills in `topics`
        * and `controllerBrokers`. A newly elected controller reports all topics again.

@@ -128,6 +128,7 @@ export type Evidence<Needs extends DataKind> = Readable<
     logDirs: 'log-dirs';
     earlier: 'progress';
     readGroups: never;
+    diagnosedGroups: never;
     producers: never;
     maxTimestamps: 'offsets' | 'timestamps';
     expiringBelow: 'record-ages' | 'topic-settings';

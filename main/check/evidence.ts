@@ -35,6 +35,10 @@ export type CheckInput = ClusterSnapshot & {
   readonly earlier: ClusterSnapshot | null;
   /** The groups that a consumer reads for without membership. Absent unless the brokers are Highwater's own. */
   readonly readGroups?: readonly string[] | undefined;
+  /** The groups that local brokers have diagnosed, which takes longer than the two samples of a check. */
+  readonly diagnosedGroups?:
+    | readonly { readonly groupId: string; readonly isStalled: boolean; readonly reason: string }[]
+    | undefined;
   /** Absent if the cluster's producers cannot be observed. */
   readonly producers?: readonly CheckedProducer[] | undefined;
   readonly maxTimestamps: ReadonlyMap<string, number>;

@@ -84,6 +84,10 @@ describe('the stalled group check', () => {
       expect.not.stringContaining('delete'),
     ]);
     expect(findingOf(shape, 'stalled-group:no-members', { readGroups: [] }).fix.text).toContain('delete');
+    const diagnosedGroups = shape.groups.map(({ groupId }) => ({ groupId, isStalled: true, reason: 'It restarts.' }));
+    expect(listFindingIds(shape, { diagnosedGroups }).filter((id) => id.startsWith('stalled'))).toEqual([
+      'stalled-group:observed',
+    ]);
     const ids = listFindingIds(shape, { readGroups: shape.groups.map(({ groupId }) => groupId) });
     expect(ids.filter((id) => id.startsWith('stalled-group'))).toEqual(['stalled-group:reading']);
   });

@@ -49,7 +49,12 @@ export const retentionCheck = defineCheck({ needs: retentionData, worstLevel: 'c
 export const stalledGroupCheck = defineCheck({
   needs: progressData,
   worstLevel: 'warning',
-  run: (evidence) => [...checkProgress(evidence), ...checkUnassigned(evidence), ...checkUncommitted(evidence)],
+  run: (evidence) => [
+    ...checkDiagnosed(evidence),
+    ...checkProgress(evidence),
+    ...checkUnassigned(evidence),
+    ...checkUncommitted(evidence),
+  ],
 });
 
 export const offsetExpiryCheck = defineCheck({ needs: expiryData, worstLevel: 'warning', run: checkExpiry });
@@ -192,10 +197,39 @@ function resetFix(advice: string, positions: readonly GroupPosition[]): CheckFin
   return { text, commands, actions: [] };
 }
 
+const isDiagnosed = ({ diagnosedGroups = [] }: Evidence<ProgressData>, group: GroupWith<never>): boolean =>
+  diagnosedGroups.some(({ groupId }) => groupId === group.groupId);
+
+function checkDiagnosed({ diagnosedGroups = [] }: Evidence<ProgressData>): CheckFinding[] {
+  const stalled = diagnosedGroups.filter(({ isStalled }) => isStalled);
+  const reading = diagnosedGroups.filter(({ isStalled }) => !isStalled);
+  const fieldsOf = (groups: typeof diagnosedGroups) => ({
+    affected: { groups: groups.map(({ groupId }) => groupId) },
+    details: groups.map(({ groupId, reason }) => `${groupId}: ${reason}`),
+    areGroupsInDetails: true as const,
+  });
+  return [
+    ...buildFindingsFromDraft('stalled-group:observed', {
+      level: 'warning',
+      title: `${formatCountWithPlural(stalled.length, 'group is', 'groups are')} stalled`,
+      consequence: 'The committed offsets do not advance, so every restart reads the same records again.',
+      ...fieldsOf(stalled),
+      fix: 'Check the consumers’ logs for the possible cause that is given for each group.',
+    }),
+    ...buildFindingsFromDraft('stalled-group:uncommitted-position', {
+      level: 'info',
+      title: `${formatCountWithPlural(reading.length, 'group is', 'groups are')} reading, but not committing the current position`,
+      consequence: 'After a restart, a commit that is too low repeats a record, and a missing commit can skip records.',
+      ...fieldsOf(reading),
+      fix: 'Commit the offset of the next record to read, in every partition.',
+    }),
+  ];
+}
+
 /** Judges the positions of one group from the two samples. Records that arrived between them do not count. */
 function judgePositions(evidence: Evidence<ProgressData>, positions: readonly TrackedPosition[]) {
   const group = positions[0]?.group;
-  if (group === undefined) return [];
+  if (group === undefined || isDiagnosed(evidence, group)) return [];
   const isBehind = (each: TrackedPosition) => hasUnreadRecordsBeforeOffset(evidence, each, each.before?.highWatermark);
   const draining = new Set(positions.filter((each) => hasMoved(each) && isBehind(each)).map(({ name }) => name));
   const ofBusyMembers = new Set(
@@ -310,10 +344,11 @@ function checkUnassigned({ shape, earlier }: Evidence<ProgressData>): CheckFindi
 }
 
 /** Reports assigned partitions that hold records but have no offset, because `checkProgress` cannot judge them. */
-function checkUncommitted({ shape }: Evidence<ProgressData>): CheckFinding[] {
+function checkUncommitted(evidence: Evidence<ProgressData>): CheckFinding[] {
+  const { shape } = evidence;
   const topics = new Map(shape.topics.map((topic) => [topic.name, topic]));
   const uncommitted = shape.groups.flatMap((group): GroupPartition[] => {
-    if (group.type === 'share' || group.offsets === null) return [];
+    if (group.type === 'share' || group.offsets === null || isDiagnosed(evidence, group)) return [];
     const committed = new Set(group.offsets.map(({ topic, partition }) => partitionName(topic, partition)));
     return group.assignment.flatMap(({ topic: name, partitions }) => {
       const topic = topics.get(name);

@@ -164,7 +164,8 @@ function describeAbandonedTopics(group: GroupAssignment): string | null {
 export function listLagWarnings(
   group: GroupAssignment & Pick<GroupView, 'uncommittedPartitions' | 'judgment'>,
 ): readonly string[] {
-  const abandoned = describeAbandonedTopics(group);
+  // A consumer whose commits are refused still reads the topic.
+  const abandoned = group.judgment?.cause === 'commits-refused' ? null : describeAbandonedTopics(group);
   return [...(abandoned === null ? [] : [abandoned]), ...listOffsetWarnings(group)];
 }
 
@@ -195,7 +196,7 @@ export function listOffsetWarnings(
     (names) => `The committed offset of ${names} is beyond the log end, so its lag is unknown.`,
   );
   warn(
-    (each) => hasUnknownLag(each) && getGroupPosition(each) === null,
+    (each) => hasUnknownLag(each) && getGroupPosition(each) === null && each.firstFetchOffset !== each.logEndOffset,
     (names) => `The lag is incomplete: the group has no offset for ${names}.`,
   );
   warn(

@@ -10,6 +10,7 @@ import type { ClientLogin, Environment } from './connection-views.ts';
 import type { FailureResultView, StoredResult } from './episode-views.ts';
 import type { RegistrySettings } from './registry-settings.ts';
 import type { OwnedResource } from './ownership.ts';
+import type { GroupJudgment, GroupStatus } from './group-status.ts';
 
 export type {
   ActiveFault,
@@ -173,50 +174,7 @@ export type QuorumView = {
   }[];
 };
 
-export type GroupStatus =
-  | 'caught-up'
-  | 'catching-up'
-  | 'falling-behind'
-  | 'stalled'
-  | 'stopped'
-  | 'rewound'
-  | 'reading';
-
-/** The rule that decided a group's status, or the reason why the status is unknown. */
-export type GroupStatusCause =
-  | 'all-read'
-  | 'keeping-up'
-  | 'caught-up-where-visible'
-  | 'shrinking'
-  | 'growing'
-  | 'no-commit'
-  | 'unassigned'
-  | 'rewound'
-  | 'no-members'
-  | 'no-membership'
-  | 'unobserved'
-  | 'unknown-lag'
-  | 'old-log-end'
-  | 'old-offsets';
-
-export type GroupJudgment = {
-  /** The `Coverage` of the readings from which the status and the lag are derived. */
-  readonly coverage: 'complete' | 'partial' | 'old';
-  readonly cause: GroupStatusCause;
-  /** The part of the group that decides its status. Absent if the cause applies to the whole group. */
-  readonly subject?: {
-    readonly memberId: string | null;
-    /** The first few of the member's `partitionCount` deciding partitions, as `topic-partition`. */
-    readonly partitions: readonly string[];
-    readonly partitionCount: number;
-    /** The number of other members' partitions to which the cause applies as well. */
-    readonly otherPartitionCount: number;
-  };
-  /** The topics of the group's listed partitions that the login cannot see. Absent if there are none. */
-  readonly hiddenTopics?: readonly string[];
-  /** Set if the reading is old while these brokers reject the login. */
-  readonly brokersRejectingLogin?: readonly number[];
-};
+export type { GroupJudgment, GroupStatus, GroupStatusCause } from './group-status.ts';
 
 export type GroupPartitionView = {
   readonly topic: string;
@@ -243,6 +201,8 @@ export type GroupPartitionView = {
    * brokers do not report fetches, or if the fetches could belong to another consumer.
    */
   readonly fetchedOffset?: number;
+  /** The offset at which the member began to fetch. Present only until the group commits in the partition. */
+  readonly firstFetchOffset?: number;
   /** Present if the same records were fetched `count` times, at least twice, and no commit has passed `offset`. */
   readonly repeatedFetch?: { readonly offset: number; readonly count: number };
   /** Present while the partition's last consumer is disconnected. `disconnectedMs` is a monotonic time. */

@@ -7,6 +7,7 @@ import type { EndpointHandlers } from '../contract/host.ts';
 import type { GroupAlert } from '../contract/lag-views.ts';
 import type { RequestDetails } from '../contract/request-views.ts';
 import { sampleIntervalMs, type ClusterMetricsSample } from '../contract/sample-views.ts';
+import { listDiagnosedGroups } from '../wording/group-status-words.ts';
 import { listReadGroups } from '../wording/reader-words.ts';
 import { AccessAdmin } from '../cluster/admin/access-admin.ts';
 import { ClusterAdmin } from '../cluster/admin/cluster-admin.ts';
@@ -130,7 +131,11 @@ export class LocalClusterHandlers {
     this.#check = new CheckEndpointHandlers(
       runtime.clock,
       () => new ClusterClient({ runtime, bootstrap, clientId: 'highwater-ui-check' }),
-      () => ({ readGroups: listReadGroups(supervisor.view.facts), producers: this.#listProducers() }),
+      () => ({
+        readGroups: listReadGroups(supervisor.view.facts),
+        diagnosedGroups: listDiagnosedGroups(supervisor.view.samplingView().groups),
+        producers: this.#listProducers(),
+      }),
     );
     this.#moves = createMoveHandlers({
       clock: runtime.clock,

@@ -2,7 +2,7 @@
 
 import { describeRejectedLogin, visibleTopicsPhrase } from '../contract/coverage.ts';
 import { getGroupPosition } from '../contract/lag-views.ts';
-import type { GroupStatusCause, GroupView } from '../contract/views.ts';
+import type { GroupJudgment, GroupStatusCause, GroupView } from '../contract/views.ts';
 import { formatCount, formatList, plural } from '../core/format.ts';
 import { partitionName } from '../core/ids.ts';
 import { buildMemberDisplayNames } from '../results/timeline/member-name.ts';
@@ -42,7 +42,19 @@ export function explainGroupStatus(group: JudgedGroup): string | null {
   const reader =
     memberId === null ? 'The group' : `Member ${buildMemberDisplayNames(group.members).get(memberId) ?? memberId}`;
   const rejection = brokersRejectingLogin === undefined ? '' : `: ${describeRejectedLogin(brokersRejectingLogin)}`;
+  const { observation } = group.judgment;
+  const stalled = `${observation?.clientId ? `Client “${observation.clientId}”` : 'A consumer'} is stalled on ${names}.`;
   const sentences: Readonly<Record<GroupStatusCause, string>> = {
+    restarting: stalled,
+    rejoining: stalled,
+    refetching: stalled,
+    'left-group': stalled,
+    'commits-ended': stalled,
+    'last-record': `${reader} stays one record behind in ${names}.`,
+    'commits-refused': `The commits for ${names} are refused.`,
+    'one-short': `${reader} stays one record behind in ${names}.`,
+    'started-at-end': `${reader} waits for new records in ${names}.`,
+    fetching: `${reader} is reading ${names}.`,
     'all-read': 'The group has read everything.',
     'keeping-up': 'The group keeps up with the writes in every partition.',
     'caught-up-where-visible': `The group is caught up on ${visibleTopicsPhrase}.`,
@@ -64,7 +76,47 @@ export function explainGroupStatus(group: JudgedGroup): string | null {
   const others =
     otherPartitionCount > 0 ? ` The same applies to ${plural(otherPartitionCount, 'other partition')}.` : '';
   const isPartial = coverage === 'partial' && cause !== 'caught-up-where-visible';
-  return `${sentences[cause]}${others}${isPartial ? ` This covers ${visibleTopicsPhrase}.` : ''}${hidden && ` This login cannot see ${hidden}.`}`;
+  const detail = describeObservation(group.judgment);
+  return `${sentences[cause]}${detail === null ? '' : ` ${detail}`}${others}${isPartial ? ` This covers ${visibleTopicsPhrase}.` : ''}${hidden && ` This login cannot see ${hidden}.`}`;
+}
+
+/** States what local brokers observed, with a possible cause. Returns null if the status follows from offsets alone. */
+export function describeObservation({ cause, observation }: GroupJudgment): string | null {
+  const { count = 0, error = '', isFromMember, clientId = '' } = observation ?? {};
+  const times = plural(count, 'time');
+  const outsider =
+    isFromMember === false && error === 'UNKNOWN_MEMBER_ID'
+      ? '; it is not a member, so another service may use the same group.id'
+      : '';
+  const sentences: Partial<Record<GroupStatusCause, string>> = {
+    restarting: `It fetched the same records and disconnected ${times} without a commit; one of them may make it crash.`,
+    rejoining: `It fetched the same records ${times}, and rejoined without a commit; it may exceed max.poll.interval.ms.`,
+    refetching: `It fetched the same records ${times} without a commit; it may be retrying one of them.`,
+    'left-group':
+      'It left the group with uncommitted records, but is still connected; it may have exceeded max.poll.interval.ms.',
+    'commits-refused': `${plural(count, 'commit')} of client “${clientId}” failed with ${error}${outsider}.`,
+    'commits-ended':
+      'It is connected without membership, but its regular commits have stopped; its handler may be blocked.',
+    'one-short':
+      'Its commits end one record before the log end; it may commit a record’s offset instead of the next offset.',
+    'started-at-end':
+      'It started at the log end, as with auto.offset.reset=latest, and has had nothing to commit there.',
+    'last-record':
+      'Only the last record is uncommitted; it may be stuck there, or commit a record’s offset instead of the next offset.',
+    fetching: 'It is fetching, but too few commits have been observed to show whether it keeps up.',
+  };
+  return sentences[cause] ?? null;
+}
+
+/** Lists the groups whose status a check cannot derive from their offsets. */
+export function listDiagnosedGroups(groups: readonly GroupView[]) {
+  return groups
+    .filter(({ judgment }) => judgment && judgment.cause !== 'fetching' && describeObservation(judgment) !== null)
+    .map((group) => ({
+      groupId: group.groupId,
+      isStalled: group.status === 'stalled',
+      reason: explainGroupStatus(group) ?? '',
+    }));
 }
 
 function describeBacklog({ partitions }: JudgedGroup, names: readonly string[]): string {

@@ -205,7 +205,7 @@ export const lagStatusStyles: Readonly<Record<GroupStatus, StatusStyle>> = {
     word: 'Stalled',
     shape: 'triangle',
     tone: 'lost',
-    meaning: 'Records have waited in a partition for at least a minute, and its offset has not advanced.',
+    meaning: 'An offset has not advanced for a minute although records wait, or the brokers see why it cannot advance.',
   },
   'falling-behind': {
     word: 'Falling behind',
@@ -225,7 +225,7 @@ export const lagStatusStyles: Readonly<Record<GroupStatus, StatusStyle>> = {
     word: 'Reading',
     shape: 'half',
     tone: 'accent',
-    meaning: 'A consumer reads without membership. The lag shows only its last commit.',
+    meaning: 'A consumer is fetching, but its commits do not show whether it has caught up.',
   },
   'catching-up': {
     word: 'Catching up',

@@ -282,9 +282,9 @@ test('the Producers screen lists a client that writes, and a group’s page trac
   await openScreen(app, 'Groups');
   await app.getByRole('link', { name: 'routing' }).click();
   await expect(
-    app.getByText('parcels-2 holds all of the lag, and the key acme is 80 % of its unread records.'),
+    app.getByText('Partition 2 holds all of the lag, and the key acme is 80 % of its unread records.'),
   ).toBeVisible();
-  await app.getByRole('row', { name: /parcels-2/ }).click();
+  await app.getByRole('link', { name: 'Open those records' }).click();
   await expect(app.getByRole('complementary', { name: 'Selected record' })).toContainText('@ 10');
 
   await openScreen(app, 'Presets');

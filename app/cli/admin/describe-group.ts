@@ -9,7 +9,7 @@ import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { escapeToOneLine } from '../output/terminal.ts';
 import { didYouMean } from '../usage.ts';
-import { chooseStatus } from './group-statuses.ts';
+import { addFirstFetches, chooseStatus } from './group-statuses.ts';
 
 export type GroupDescription = Awaited<ReturnType<typeof describeGroup>>;
 
@@ -78,7 +78,7 @@ export async function measureLag(request: EngineTransport['request'], polled: Gr
     isTimeBehindPartial: times?.isPartial ?? true,
     expiresInMs: times?.expiresInMs ?? null,
     warnings: [
-      ...listLagWarnings(group),
+      ...listLagWarnings({ ...group, ...judged, partitions: addFirstFetches(group, polled) }),
       ...failures,
       ...(problem === undefined ? [] : [`Some times are unknown: ${problem}.`]),
     ],

@@ -10,11 +10,22 @@ export function chooseStatus(
 ): Pick<GroupView, 'judgment'> & Required<Pick<GroupView, 'status'>> {
   const cause = newer.judgment?.cause;
   const refutes = observed.status === 'caught-up' && (cause === 'unassigned' || newer.judgment?.coverage === 'old');
-  const { status = null, judgment } =
-    cause === 'all-read' || refutes || observed.judgment === undefined ? newer : observed;
+  // Commits can be refused in a topic that no member subscribes to, which a single poll does not judge.
+  const isAllRead = cause === 'all-read' && observed.judgment?.cause !== 'commits-refused';
+  const { status = null, judgment } = isAllRead || refutes || observed.judgment === undefined ? newer : observed;
   // Records may have arrived since the longer observation found none.
   const hasNewRecords = judgment?.cause === 'all-read' && cause !== 'all-read';
   return { status, judgment: hasNewRecords ? { ...judgment, cause: 'keeping-up' } : judgment };
+}
+
+/** Returns the partitions of `newer`, with the offsets at which members without a commit were observed to start. */
+export function addFirstFetches(newer: GroupView, observed: GroupView): GroupView['partitions'] {
+  const started = observed.partitions.filter(({ firstFetchOffset }) => firstFetchOffset !== undefined);
+  return newer.partitions.map((each) => {
+    const { firstFetchOffset } =
+      started.find(({ topic, partition }) => topic === each.topic && partition === each.partition) ?? {};
+    return firstFetchOffset === undefined || each.committedOffset !== null ? each : { ...each, firstFetchOffset };
+  });
 }
 
 /** Adds the statuses, diagnoses and readers that the `running` cluster has observed to a view that was just polled. */
@@ -23,7 +34,13 @@ export function addObservedStatuses(polled: ClusterView, running: ClusterView): 
   const groups = polled.groups.map((group) => {
     const observed = observedGroups.get(group.groupId) ?? group;
     const { diagnosis, unassignedTopics } = observed;
-    return { ...group, ...chooseStatus(observed, group), diagnosis, ...(unassignedTopics && { unassignedTopics }) };
+    return {
+      ...group,
+      ...chooseStatus(observed, group),
+      partitions: addFirstFetches(group, observed),
+      diagnosis,
+      ...(unassignedTopics && { unassignedTopics }),
+    };
   });
   const { absentGroups = [], readers, monotonicMs } = running;
   return { ...polled, groups, absentGroups, monotonicMs, ...(readers && { readers }) };

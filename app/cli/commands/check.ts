@@ -7,6 +7,7 @@ import { checkSampleIntervalMsMax } from '../../../main/contract/endpoints/check
 import { checkNames, findingSeverities } from '../../../main/contract/findings.ts';
 import type { ControllerRacks } from '../../../main/contract/controller-racks.ts';
 import { formatOutageTarget, parseOutageTarget } from '../../../main/predictions/outage-targets.ts';
+import { listDiagnosedGroups } from '../../../main/wording/group-status-words.ts';
 import { listReadGroups } from '../../../main/wording/reader-words.ts';
 import type { OutageToRehearse } from '../../../main/contract/rehearsal-views.ts';
 import {
@@ -87,10 +88,17 @@ async function check(parsed: ArgumentsOf<'check'>, io: CommandConsole): Promise<
       const verdict = failOn === undefined ? null : computeOutageVerdict(outage);
       return finish(outage, formatOutage(name, outage), () => renderOutageReportHtml(name, outage), verdict);
     }
-    const readGroups =
-      target.kind === 'local' ? listReadGroups(await fetchRunningClusterView(target.dataDir)) : undefined;
+    const running = target.kind === 'local' ? await fetchRunningClusterView(target.dataDir) : undefined;
+    const readGroups = running && listReadGroups(running);
+    const diagnosedGroups = running && listDiagnosedGroups(running.groups);
     const producers = target.kind === 'local' ? await fetchObservedProducers(target.dataDir) : undefined;
-    const report = await client.request('check.run', { observeMs, controllerRacks, readGroups, producers });
+    const report = await client.request('check.run', {
+      observeMs,
+      controllerRacks,
+      readGroups,
+      diagnosedGroups,
+      producers,
+    });
     requireDedicatedControllers(report.shape, controllerRacks);
     const summary = summarizeCheck(report);
     const verdict = failOn === undefined ? null : computeCheckVerdict(summary, failOn, ignored);

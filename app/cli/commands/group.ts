@@ -55,6 +55,7 @@ function formatStatus({ status, judgment }: Pick<GroupView, 'status' | 'judgment
 
 /** Whether a group's row needs its reason. A single poll normally observes too few commits, so that is left out. */
 function needsReason({ status, judgment }: Pick<GroupView, 'status' | 'judgment'>): boolean {
+  if (judgment?.cause === 'one-short' || judgment?.cause === 'started-at-end') return true;
   return status === 'stalled' || status === 'falling-behind' || judgment?.coverage === 'old';
 }
 

@@ -58,6 +58,7 @@ test('the lag explanation names unassigned partitions, even if another partition
   const before = group([partition(0, 0, 900), partition(1, 10, 20, null)]);
   const now = group([partition(0, 10, 900), partition(1, 10, 20, null)]);
   expect(explainCauses(before, now)).toContain('No member reads orders-1, which has a backlog of 10.');
+  expect(explainCauses(before, now)).toContain('orders-0 accounts for 890 of the total lag of 900');
 });
 
 test('reports the cause of lag as unknown when the first poll had no committed offset', () => {

@@ -2,7 +2,7 @@
 
 import { listLagWarnings, getGroupPosition } from '../../../main/contract/lag-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
-import { explainGroupStatus } from '../../../main/wording/group-status-words.ts';
+import { describeObservation, explainGroupStatus } from '../../../main/wording/group-status-words.ts';
 
 export type LagReport = {
   readonly group: string;
@@ -22,6 +22,8 @@ export type LagReport = {
 
 /** The number of partitions whose rates are put into words if the status names none. */
 const describedPartitionsMax = 3;
+/** A partition with at least this share of the total lag is reported as a possible cause. */
+const hotPartitionLagFraction = 0.6;
 
 export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: number): LagReport {
   const rate = (later: number | null, earlier: number | null | undefined): number | null =>
@@ -53,6 +55,8 @@ function causesOf(group: GroupView, partitions: LagReport['partitions']): readon
   const reason = explainGroupStatus(group) ?? 'The status is not known yet.';
   if (status === 'caught-up' || judgment?.cause === 'caught-up-where-visible' || judgment?.coverage === 'old')
     return [reason];
+  if (judgment !== undefined && judgment.cause !== 'fetching' && describeObservation(judgment) !== null)
+    return [reason];
   if (group.totalLag === null) return [reason, ...listLagWarnings(group)];
   const behind = partitions.filter(({ lag }) => (lag ?? 0) > 0);
   if (members.length === 0 && group.areMembersHidden !== true && behind.length > 0) {
@@ -67,7 +71,15 @@ function causesOf(group: GroupView, partitions: LagReport['partitions']): readon
   const described = status
     ? behind.filter(({ partition }) => judgment?.subject?.partitions.includes(partition))
     : behind.toSorted((one, other) => (other.lag ?? 0) - (one.lag ?? 0)).slice(0, describedPartitionsMax);
-  return [reason, ...described.map(describeRates)];
+  return [reason, ...described.map(describeRates), ...describeHotPartition(partitions, group.totalLag)];
+}
+
+function describeHotPartition(partitions: LagReport['partitions'], totalLag: number): readonly string[] {
+  const hottest = partitions.find(({ lag }) => (lag ?? 0) >= totalLag * hotPartitionLagFraction);
+  if (!hottest?.lag || hottest.member === null || partitions.length === 1) return [];
+  return [
+    `${hottest.partition} accounts for ${hottest.lag} of the total lag of ${totalLag}: check its keys and its member.`,
+  ];
 }
 
 function describeRates({

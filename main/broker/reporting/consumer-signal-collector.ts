@@ -22,6 +22,7 @@ import type { ShareFetchRequest, ShareFetchResponse } from '../../wire/protocol/
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { isBrokerClientId } from '../listeners/connection-origin.ts';
 import { collectErrorCodesAndRecordSets } from '../../wire/protocol/message-scan.ts';
+import { ConsumerActivityRecorder } from './consumer-activity-recorder.ts';
 import { FetchingConnections } from './fetching-connections.ts';
 
 /** Beyond this number, the oldest signals are dropped. It also limits the remembered log ends and each partition list. */
@@ -37,11 +38,17 @@ const permanentError =
   /^(?:INVALID_(?!.*EPOCH|RECORD_STATE)|UNSUPPORTED_|CLUSTER_AUTH|TRANSACTIONAL_ID_AUTH)|_DISABLED$|_INSTANCE_ID$|^(?:POLICY_VIOLATION|INCONSISTENT_GROUP_PROTOCOL|GROUP_MAX_SIZE_REACHED|NON_EMPTY_GROUP|OFFSET_METADATA_TOO_LARGE|PRODUCER_FENCED)$/;
 /** Scanning these responses would slow down the data path. Rejected writes are counted by `ProducerTraffic`. */
 const dataApis: ReadonlySet<number> = new Set([ApiKey.Produce, ApiKey.Fetch, ApiKey.ShareFetch]);
+/** A healthy consumer gets these errors for a commit during a rebalance or a change of its coordinator. */
+const routineCommitError =
+  /COORDINATOR|^(?:REBALANCE_IN_PROGRESS|STALE_MEMBER_EPOCH|REQUEST_TIMED_OUT|UNKNOWN_TOPIC_.*)$/;
 
 type Observer = (context: RequestContext, request: never, response: never) => void;
 type SignalSource = Pick<RequestContext, 'connectionId' | 'clientAddress' | 'principal' | 'clientId'>;
 
 export class ConsumerSignalCollector {
+  readonly activity = new ConsumerActivityRecorder();
+  /** When recent connections closed. A delayed response, such as that of a fetch, can complete after that. */
+  readonly #closedMs = new Map<string, number>();
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   readonly #topicNameOf: (topicId: string) => string | null;
   readonly #signals = new Map<string, ConsumerSignal>();
@@ -103,7 +110,9 @@ export class ConsumerSignalCollector {
   }
 
   connectionClosed(connectionId: string): void {
-    this.#fetching.remove(connectionId);
+    setBounded(this.#closedMs, connectionId, this.#clock.monotonicMs(), signalsMax);
+    this.activity.connectionClosed(connectionId, this.#clock.monotonicMs());
+    if (this.#fetching.remove(connectionId)) this.onSignal();
     for (const [key, signal] of this.#signals) {
       if (signal.connectionId !== connectionId) continue;
       this.#signals.set(key, { ...signal, closedMs: this.#clock.monotonicMs() });
@@ -158,6 +167,8 @@ export class ConsumerSignalCollector {
     response: Encodable<OffsetFetchResponse>,
   ): void => {
     const groups = response.groups ?? [{ groupId: request.groupId, topics: response.topics ?? [] }];
+    // A consumer names its partitions, whereas a monitoring tool requests all offsets of a group.
+    const namesPartitions = (response.groups === undefined ? request : request.groups[0])?.topics !== null;
     for (const { groupId = '', topics = [] } of groups) {
       const rows = topics.flatMap(
         ({ partitions = [] }): readonly { readonly errorCode?: number | undefined }[] => partitions,
@@ -167,6 +178,14 @@ export class ConsumerSignalCollector {
       this.#update(context, groupId, { kind: 'offsetsHeld', groupId }, isHeld);
       for (const each of topics) {
         const topic = this.#nameOf(each.name, 'topicId' in each ? String(each.topicId) : '');
+        const { connectionId } = context;
+        const [clientId, atMs] = [context.clientId ?? '', this.#clock.monotonicMs()];
+        for (const { partitionIndex = 0, committedOffset: offset = -1, errorCode } of each.partitions ?? []) {
+          if (errorCode || !namesPartitions) continue;
+          const partition = partitionName(topic, partitionIndex);
+          this.activity.noteOffsetRead({ groupId, connectionId, clientId, partition, offset, atMs });
+          this.onSignal();
+        }
         const partitions = (each.partitions ?? [])
           .filter(({ committedOffset = -1, errorCode }) => committedOffset < 0 && !errorCode)
           .slice(0, signalsMax)
@@ -183,10 +202,26 @@ export class ConsumerSignalCollector {
 
   readonly #onOffsetCommit = (
     context: RequestContext,
-    { groupId, generationIdOrMemberEpoch }: OffsetCommitRequest,
+    request: OffsetCommitRequest,
     { topics = [] }: Encodable<OffsetCommitResponse>,
   ): void => {
-    if (generationIdOrMemberEpoch >= 0) return;
+    const { groupId } = request;
+    const isFromMember = request.generationIdOrMemberEpoch >= 0;
+    for (const { name, topicId, partitions = [] } of topics) {
+      for (const { partitionIndex = 0, errorCode } of partitions) {
+        const error = errorCode ? errorName(errorCode) : null;
+        if (error === null ? isFromMember : routineCommitError.test(error)) continue;
+        const topic = this.#nameOf(name, topicId);
+        const requested = request.topics.find((each) => this.#nameOf(each.name, each.topicId) === topic)?.partitions;
+        const offset = requested?.find((each) => each.partitionIndex === partitionIndex)?.committedOffset ?? -1;
+        const [clientId, partition] = [context.clientId ?? '', partitionName(topic, partitionIndex)];
+        this.activity.noteCommit(
+          { groupId, clientId, partition, offset, error, isFromMember },
+          this.#clock.monotonicMs(),
+        );
+      }
+    }
+    if (isFromMember) return;
     if (!topics.some(({ partitions = [] }) => partitions.some(({ errorCode }) => !errorCode))) return;
     this.#update(context, groupId, {
       kind: 'committed',
@@ -216,17 +251,24 @@ export class ConsumerSignalCollector {
 
   readonly #onFetch = (context: RequestContext, request: FetchRequest, response: Encodable<FetchResponse>): void => {
     const topics = request.topics.map(({ topic, topicId }) => this.#nameOf(topic, topicId));
-    this.#fetching.add(context, topics, request.sessionEpoch > 0, this.#clock.monotonicMs());
+    const [clientId, atMs] = [context.clientId ?? '', this.#clock.monotonicMs()];
+    if (!this.#closedMs.has(context.connectionId)) {
+      this.#fetching.add(context, topics, request.sessionEpoch > 0, atMs);
+      for (const [index, { partitions }] of request.topics.entries())
+        for (const { partition, fetchOffset } of partitions)
+          this.activity.noteFetch(context, topics[index] ?? '', partition, fetchOffset, atMs);
+    }
     if (this.#logEnds.size > 0) this.#noteStartsAtEnd(context, request);
     for (const each of response.responses ?? []) {
       const topic = this.#nameOf(each.topic, each.topicId);
       const rows = each.partitions ?? [];
       const isDenied = rows.some(({ errorCode }) => errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED);
       this.#update(context, `Read ${topic}`, { kind: 'topicDenied', topic, operation: 'Read' }, isDenied);
-      for (const { partitionIndex = 0, highWatermark = 0, records } of rows) {
-        const [clientId, atMs] = [context.clientId ?? '', this.#clock.monotonicMs()];
-        if (records?.length)
-          this.#served.add({ clientId, partition: partitionName(topic, partitionIndex), highWatermark, atMs });
+      for (const { partitionIndex = 0, highWatermark = 0, records, errorCode } of rows) {
+        if (errorCode) this.activity.noteFetchError(context, topic, partitionIndex, atMs);
+        if (!records?.length) continue;
+        this.activity.noteRecords(context, topic, partitionIndex);
+        this.#served.add({ clientId, partition: partitionName(topic, partitionIndex), highWatermark, atMs });
       }
       if (request.isolationLevel !== readCommitted) continue;
       for (const { partitionIndex = 0, lastStableOffset: offset = -1, highWatermark = -1 } of rows) {
@@ -293,7 +335,12 @@ export class ConsumerSignalCollector {
     const source = { clientId: context.clientId ?? '', address, principal, connectionId };
     // A lag monitor lists every partition, which must not push the rarer signals out.
     if (known === undefined && this.#signals.size >= signalsMax) this.#makeRoom();
-    const signal = { ...observation, ...source, sinceMs: this.#clock.monotonicMs(), closedMs: null };
+    const signal = {
+      ...observation,
+      ...source,
+      sinceMs: this.#clock.monotonicMs(),
+      closedMs: this.#closedMs.get(connectionId) ?? null,
+    };
     setBounded(this.#signals, key, signal, signalsMax);
     this.#hasChanged = true;
     this.onSignal();

@@ -39,8 +39,11 @@ export class FetchingConnections {
     }
   }
 
-  remove(connectionId: string): void {
-    if (this.#connections.delete(connectionId)) this.#hasChanged = true;
+  /** Returns whether the connection was fetching. */
+  remove(connectionId: string): boolean {
+    const wasFetching = this.#connections.delete(connectionId);
+    this.#hasChanged ||= wasFetching;
+    return wasFetching;
   }
 
   /** Forgets the topics that are no longer fetched, and returns whether anything has changed since the last call. */

@@ -18,6 +18,7 @@ import {
   type PartitionRegistration,
   type TopicImage,
 } from '../metadata/topics-image.ts';
+import type { ConsumerActivity } from '../../core/consumer-activity.ts';
 import type { ConsumerSignal } from '../../core/consumer-signals.ts';
 import type { Delivery } from '../../core/deliveries.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
@@ -42,6 +43,7 @@ export type TelemetrySources<Replica = ReplicaReport, Group = GroupReport, Count
   deliveries?(): readonly Delivery[];
   /** Returns null if the signals have not changed. Absent if the node cannot observe its consumers. */
   consumerSignals?(): readonly ConsumerSignal[] | null;
+  consumerActivity?(): ConsumerActivity | null;
   quorum(): QuorumReport | null;
   counters(): Counters;
   /** Whether this node is the active controller. Only the active controller reports topics and broker registrations. */
@@ -188,6 +190,7 @@ export class TelemetryReporter<Replica = ReplicaReport, Group = GroupReport, Cou
     const producers = this.#sources.producers?.(max === Infinity);
     const deliveries = this.#sources.deliveries?.() ?? [];
     const consumerSignals = this.#sources.consumerSignals?.();
+    const consumerActivity = this.#sources.consumerActivity?.();
     this.#lastSentMs = this.#clock.monotonicMs();
     this.#send({
       type: 'telemetry',
@@ -202,6 +205,7 @@ export class TelemetryReporter<Replica = ReplicaReport, Group = GroupReport, Cou
       ...(producers && { producers }),
       ...(deliveries.length > 0 && { deliveries }),
       ...(consumerSignals && { consumerSignals }),
+      ...(consumerActivity && { consumerActivity }),
       topics,
       removedTopics,
       controllerBrokers,

@@ -77,7 +77,8 @@ export function diagnoseGroup(group: GroupView, evidence: DiagnosisEvidence): Gr
     explainMissingTopic([...subscribed, ...listMissingTopics(own)], evidence) ??
     explainDeadMember(group) ??
     explainLongRebalance(group, evidence) ??
-    explainRebalances(evidence) ??
+    // The status already names the cause of the rebalances of a consumer that keeps restarting or rejoining.
+    (group.judgment?.observation?.offset === undefined ? explainRebalances(evidence) : undefined) ??
     (hasMembers ? explainUnwrittenTopic(topics, evidence) : undefined) ??
     explainHeldOffsets(own, evidence) ??
     explainOpenTransaction(group, evidence) ??

@@ -3,9 +3,12 @@
 import { listSubscribedTopics } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
 import { commitOverdueMsMin, CommitRhythm } from '../../core/pauses.ts';
+import type { KnownGroup } from '../view/known-group.ts';
 import { CommitTrend } from './commit-trend.ts';
+import { ConsumerEvidence, type GroupActivity } from './consumer-evidence.ts';
 import { judgeGroup, stoppedAfterMs, type GroupVerdict, type MemberEvidence } from './judge-group.ts';
 import { PartitionProgress, type ProgressContext, type UnreadRecordLookup } from './partition-progress.ts';
+import { ShortCommits } from './short-commits.ts';
 
 /** If two observations of a group are further apart than this, the group's earlier observations are discarded. */
 const observationGapMsMax = 5 * 60_000;
@@ -14,6 +17,10 @@ export type GroupSurroundings = {
   readonly lookUp: UnreadRecordLookup;
   /** True if a consumer is known to read without membership. */
   readonly isRead?: boolean | undefined;
+  /** True if a client that has committed without membership is still connected. */
+  readonly hasConnectedCommitter?: boolean | undefined;
+  /** Absent if the brokers have observed nothing that belongs to the group. */
+  readonly activity?: GroupActivity | undefined;
   /** Present only if ACLs may hide topics from the login. */
   readonly isTopicVisible?: ((topic: string) => boolean) | undefined;
 };
@@ -25,6 +32,7 @@ class MemberProgress {
   /** The shortest wait that a commit ended in the current observation, or Infinity if there was no commit. */
   endedWaitMs = Infinity;
   committedAtMs = -Infinity;
+  shortestGapMs = Infinity;
   backlogCommitAtMs = -Infinity;
   backlogTrend: CommitTrend | null = null;
   /** True once two successive commits have been observed. The wait for the first one is only a lower bound. */
@@ -46,6 +54,17 @@ export class GroupStatusTracker {
   #interruptedMs = 0;
   #waiting: GroupPartitionView[] = [];
   #steadyUntilMs = -Infinity;
+  #consumers: ConsumerEvidence | undefined;
+  #shortCommits: ShortCommits | undefined;
+  #wasRead = false;
+  #wasStalled = false;
+  /** The fetches that the last observation attributed to the group, for its next view. */
+  fetches: KnownGroup['fetches'];
+
+  /** Whether the last observation found a consumer without membership. */
+  get isRead(): boolean {
+    return this.#wasRead;
+  }
 
   /**
    * Before this time, further observations of the same view and the same lookup results would neither change
@@ -89,11 +108,14 @@ export class GroupStatusTracker {
   }
 
   /** Adds an observation of the group, which was read at `readMs`, and judges the group. */
-  observe(
-    group: GroupView,
-    readMs: number,
-    { lookUp, isRead = false, isTopicVisible }: GroupSurroundings,
-  ): GroupVerdict {
+  observe(group: GroupView, readMs: number, surroundings: GroupSurroundings): GroupVerdict {
+    const { lookUp, activity, isTopicVisible } = surroundings;
+    // A Java consumer that hangs stops fetching, but keeps its connections.
+    const isSilentReader = this.#wasRead && surroundings.hasConnectedCommitter === true && group.members.length === 0;
+    const isRead = (this.#wasRead = surroundings.isRead === true || isSilentReader);
+    const observed = activity && (this.#consumers ??= new ConsumerEvidence()).observe(group, activity, readMs, lookUp);
+    this.fetches = observed?.fetches;
+    const short = activity && (this.#shortCommits ??= new ShortCommits()).observe(group, readMs, lookUp);
     if (this.#isInterrupted) this.#interruptedMs += readMs - (this.#observedAtMs ?? readMs);
     this.#observedAtMs = readMs;
     const nowMs = readMs - this.#interruptedMs;
@@ -109,6 +131,7 @@ export class GroupStatusTracker {
       isSettled,
       areMembersHidden,
       isShareGroup: group.protocolType === 'share',
+      shortMembers: short?.memberIds,
     };
     // Old offsets for a topic that the members no longer subscribe to would make a healthy group look stalled.
     const judged = group.partitions.filter(
@@ -121,7 +144,7 @@ export class GroupStatusTracker {
     const hidden = isTopicVisible && group.partitions.filter(({ topic }) => !isTopicVisible(topic));
     const hiddenReaders = new Set(hidden?.map(({ memberId }) => memberId));
     const partitions = [];
-    this.#waiting = [];
+    this.#waiting = short?.lookups ?? [];
     for (const [memberId, member] of this.#members) {
       const tracked = this.#trackMember(memberId, member, nowMs);
       // A member that reads a hidden topic may be working off a backlog there, so no wait proves that it has stalled.
@@ -139,14 +162,21 @@ export class GroupStatusTracker {
     const isSubscriptionUnknown = group.members.length > 0 && group.state !== 'Stable' && subscribed.size === 0;
     const abandonedMs = this.#trackAbandonment(isEmpty, nowMs);
     this.#steadyUntilMs =
-      abandonedMs === undefined || isRead ? -Infinity : this.#findNextDeadlineMs(context, abandonedMs, lookUpAfterMs);
-    return judgeGroup({
+      abandonedMs === undefined || isRead || observed?.isActive === true
+        ? -Infinity
+        : this.#findNextDeadlineMs(context, abandonedMs, lookUpAfterMs);
+    const verdict = judgeGroup({
+      wasStalled: this.#wasStalled,
       partitions,
       coverage: mayHideTopics || areMembersHidden ? 'partial' : 'complete',
       hasUnlistedPartitions: isSubscriptionUnknown || (group.uncommittedPartitions ?? 0) > 0,
       abandonedMs,
+      obstacles: observed?.obstacles.concat(short?.obstacles ?? []),
+      commitsOften: observed?.commitsOften,
       isReadWithoutMembership: isRead,
     });
+    this.#wasStalled = verdict.status === 'stalled';
+    return verdict;
   }
 
   /** Returns when an abandoned group next reaches one of the durations on which its verdict and its lookups depend. */
@@ -218,6 +248,7 @@ export class GroupStatusTracker {
       if (isWhole && !member.isIntervalKnown) member.rhythm = new CommitRhythm();
       if (isWhole || !member.rhythm.isKnown) member.rhythm.addWait(waitedMs);
       member.isIntervalKnown ||= isWhole;
+      member.shortestGapMs = Math.min(member.shortestGapMs, nowMs - member.committedAtMs);
       member.committedAtMs = nowMs;
       if (member.isIntervalKnown) this.#rhythm = member.rhythm;
       if (member.backlogCommitAtMs === nowMs) {
@@ -228,7 +259,15 @@ export class GroupStatusTracker {
     const { overdueMs, stallMs } = this.#rhythmOf(member);
     const trend = member.backlogTrend?.trend ?? null;
     const sinceBacklogCommitMs = nowMs - member.backlogCommitAtMs;
-    return { memberId, overdueMs, stallMs, isIntervalUnknown: !member.isIntervalKnown, sinceBacklogCommitMs, trend };
+    return {
+      memberId,
+      overdueMs,
+      stallMs,
+      isIntervalUnknown: !member.isIntervalKnown,
+      sinceBacklogCommitMs,
+      trend,
+      shortestGapMs: member.shortestGapMs,
+    };
   }
 
   #rhythmOf({ rhythm }: MemberProgress): CommitRhythm {

@@ -21,6 +21,8 @@ export type MemberEvidence = {
   readonly stallMs: number;
   /** True if no whole commit interval has been observed, so a wait beyond `overdueMs` may be normal. */
   readonly isIntervalUnknown?: boolean;
+  /** The shortest observed time between two commits, which is an upper bound of the commit interval. */
+  readonly shortestGapMs?: number;
   /** The time since the consumer last advanced in a partition in which it is behind. Absent if it never has. */
   readonly sinceBacklogCommitMs?: number;
   /** The trend of the consumer's whole backlog. It applies to the partitions that wait for their turn. */
@@ -31,19 +33,49 @@ export type PartitionEvidence = {
   /** The partition's name, as `topic-partition`. */
   readonly name: string;
   readonly member: MemberEvidence;
-  /** `unchecked` is lag that may consist only of markers and aborted records. */
-  readonly unread: 'none' | 'records' | 'unchecked' | 'unknown';
+  /**
+   * `unchecked` is lag that may consist only of markers and aborted records. `skipped` is a partition without a
+   * commit that has had no record since its member started at the log end.
+   */
+  readonly unread: 'none' | 'skipped' | 'records' | 'unchecked' | 'unknown';
   /** How long the partition has had lag without a commit. */
   readonly waitedMs: number;
   readonly trend?: Trend | null;
   /** True if the group is stable and subscribes to the partition, but no member has it. */
   readonly isUnassigned?: boolean;
+  /** True if the partition's member is known to fetch it. */
+  readonly isFetched?: boolean;
+  /** True if the commits appear to be one too low. `unread` then leaves out the record at the committed offset. */
+  readonly isOneShort?: boolean;
   readonly isRewound?: boolean;
   /** True if the log end could not be read again, so more records may be unread. */
   readonly isOld?: boolean;
 };
 
+/** The observations that explain why an offset does not advance, from the most to the least specific. */
+const obstacleCauses = [
+  'restarting',
+  'rejoining',
+  'commits-refused',
+  'refetching',
+  'left-group',
+  'last-record',
+] as const;
+
+/** An obstacle outlasts the members that meet it, and can be in a partition that the group does not list. */
+export type Obstacle = {
+  readonly name: string;
+  readonly memberId: string | null;
+  readonly cause: (typeof obstacleCauses)[number];
+  readonly observation?: NonNullable<GroupJudgment['observation']>;
+};
+
 export type GroupEvidence = {
+  /** True if the previous verdict was "stalled". A restart of the consumer does not end a stall. */
+  readonly wasStalled?: boolean;
+  readonly obstacles?: readonly Obstacle[] | undefined;
+  /** True if the brokers have accepted frequent commits from a consumer without membership. */
+  readonly commitsOften?: boolean | undefined;
   readonly partitions: readonly PartitionEvidence[];
   /** Whether the group's offsets are current, and `partitions` covers all of its topics. */
   readonly coverage: Coverage;
@@ -75,6 +107,7 @@ const outcomes = {
   stopped: ['stopped', 'no-members'],
   neglected: ['stalled', 'unassigned'],
   stalled: ['stalled', 'no-commit'],
+  hung: ['stalled', 'commits-ended'],
   unassigned: ['falling-behind', 'unassigned'],
   overdue: ['falling-behind', 'no-commit'],
   growing: ['falling-behind', 'growing'],
@@ -83,6 +116,9 @@ const outcomes = {
   shrinking: ['catching-up', 'shrinking'],
   unknown: [null, 'unknown-lag'],
   unobserved: [null, 'unobserved'],
+  short: ['reading', 'one-short'],
+  fetching: ['reading', 'fetching'],
+  skipped: ['reading', 'started-at-end'],
   'keeping-up': ['caught-up', 'keeping-up'],
   read: ['caught-up', 'all-read'],
 } as const satisfies Record<string, readonly [GroupStatus | null, GroupStatusCause]>;
@@ -110,6 +146,17 @@ export function judgeGroup(group: GroupEvidence): GroupVerdict {
   });
   const [status, cause] = outcomes[worst];
   if (group.coverage === 'old') return unnamed(null, 'old-offsets');
+  for (const each of obstacleCauses) {
+    const found = group.obstacles?.filter((obstacle) => obstacle.cause === each) ?? [];
+    if (found[0] === undefined) continue;
+    const { observation } = found[0];
+    const subject = nameSubject(found.map(({ name, memberId }) => ({ name, member: { memberId } })));
+    return {
+      status: 'stalled',
+      judgment: { coverage, cause: each, subject, ...(observation && { observation }) },
+      partitions,
+    };
+  }
   if (status !== 'caught-up')
     return { status, judgment: { coverage, cause, subject: nameSubject(deciding) }, partitions };
   if (partitions.length === 0 || group.hasUnlistedPartitions === true)
@@ -122,22 +169,34 @@ function judgePartition(partition: PartitionEvidence, waitedMs: number, group: G
   // An old log end is a lower bound. It can prove that records wait, but neither a trend nor that none wait.
   const isProven = worstFirst.indexOf(outcome) <= worstFirst.indexOf('overdue');
   if (partition.isOld === true && !isProven) return 'old';
+  // Fetches show that a consumer reads, but not that it has processed anything, so they never prove "caught up".
+  if (partition.isOneShort === true && (outcome === 'unobserved' || outcomes[outcome][0] === 'caught-up'))
+    return 'short';
+  if (outcome === 'unobserved' && partition.isFetched === true) return 'fetching';
   return group.isReadWithoutMembership === true && outcomes[outcome][0] === null ? 'reading' : outcome;
 }
 
 function judgeProgress(partition: PartitionEvidence, waitedMs: number, group: GroupEvidence): Outcome {
   const { unread, member, trend } = partition;
   if (unread === 'none') return 'read';
-  if (unread === 'unknown') return 'unknown';
+  if (unread === 'unknown' || unread === 'skipped') return unread;
   if (partition.isRewound === true) return 'rewound';
-  if (group.isReadWithoutMembership === true)
+  if (group.isReadWithoutMembership === true) {
+    const hasRhythm = group.commitsOften === true || member.isIntervalUnknown === false;
+    if (hasRhythm && unread === 'records' && waitedMs >= Math.max(member.stallMs, member.overdueMs)) return 'hung';
     return partition.waitedMs >= member.overdueMs ? 'reading' : (trend ?? 'reading');
-  if (group.abandonedMs !== undefined) return group.abandonedMs >= stoppedAfterMs ? 'stopped' : 'unobserved';
+  }
+  if ((group.abandonedMs ?? 0) >= stoppedAfterMs) return 'stopped';
+  if (group.wasStalled === true && group.abandonedMs !== undefined && waitedMs >= commitStallMsMin) return 'stalled';
+  if (group.abandonedMs !== undefined) return 'unobserved';
   if (partition.isUnassigned === true)
     return unread === 'records' && waitedMs >= member.stallMs ? 'neglected' : 'unassigned';
   if (waitedMs >= Math.min(member.overdueMs, member.stallMs)) {
     if (unread === 'unchecked') return 'unobserved';
     if (member.isIntervalUnknown === true && waitedMs < commitStallMsMin) return 'unobserved';
+    // On a quiet topic, the few waits that were observed can all be far shorter than the commit interval.
+    if (partition.isFetched === true && waitedMs < Math.min(member.stallMs, member.shortestGapMs ?? 0))
+      return 'unobserved';
     return waitedMs >= member.stallMs ? 'stalled' : 'overdue';
   }
   // An interval that was only guessed, for example from another member, is no evidence that this one keeps up.
@@ -148,7 +207,9 @@ function judgeProgress(partition: PartitionEvidence, waitedMs: number, group: Gr
 }
 
 /** Names the first member among the deciding partitions, and its share of them. */
-function nameSubject(deciding: readonly PartitionEvidence[]): NonNullable<GroupJudgment['subject']> {
+function nameSubject(
+  deciding: readonly { readonly name: string; readonly member: Pick<MemberEvidence, 'memberId'> }[],
+): NonNullable<GroupJudgment['subject']> {
   const memberId = deciding[0]?.member.memberId ?? null;
   const own = deciding.filter(({ member }) => member.memberId === memberId);
   return {

@@ -69,6 +69,8 @@ export class LagMonitor {
   /** The facts of the cluster on which every group's assessment depended at the last observation. */
   #clusterKey = '';
   #historyInterval: number | null = null;
+  /** The groups in which a connected client has committed without membership. */
+  #groupsWithCommitter: ReadonlySet<string> = new Set();
   #isRefreshing = false;
   #isStopped = false;
 
@@ -103,10 +105,15 @@ export class LagMonitor {
     const signals = this.#options.consumerSignals?.() ?? null;
     let hasChanged = this.#diagnoser.update(groups, signals, nowMs);
     this.#wakeAffectedGroups(brokers);
+    this.#groups.wake(view.consumers.attribute(nowMs));
+    this.#groupsWithCommitter = new Set(
+      signals?.flatMap((each) => (each.kind === 'committed' && each.closedMs === null ? each.groupId : [])),
+    );
     const assess = this.#createAssessor(brokers);
     const waiting: (readonly GroupPartitionView[])[] = [];
     for (const [group, state] of this.#groups.update(groups, nowMs, this.#readingTimeMs())) {
       if (view.updateGroupAssessment(group.groupId, assess(group, state))) hasChanged = true;
+      if (view.setGroupFetches(group.groupId, state.progress.fetches)) hasChanged = true;
       waiting.push(this.#scheduleLookups(group, state, nowMs));
     }
     this.#extendHistories();
@@ -134,7 +141,7 @@ export class LagMonitor {
   #scheduleLookups({ members }: GroupView, state: MonitoredGroup, nowMs: number): readonly GroupPartitionView[] {
     const due = [];
     for (const partition of state.progress.waitingPartitions) {
-      if (members.length === 0 && (partition.lag ?? 0) > markerLagMax) continue;
+      if (members.length === 0 && !state.progress.isRead && (partition.lag ?? 0) > markerLagMax) continue;
       const expiresMs = this.#oldestUnreadRecords.expiresMs(partition);
       state.dueMs = Math.min(state.dueMs, expiresMs);
       if (expiresMs <= nowMs) due.push(partition);
@@ -185,7 +192,13 @@ export class LagMonitor {
       const isRead = findReader(view.facts, group.groupId) !== undefined;
       const { status, judgment } = isOld
         ? judgeGroup({ partitions: [], coverage: 'old' })
-        : state.progress.observe(group, readMs, { lookUp, isRead, isTopicVisible });
+        : state.progress.observe(group, readMs, {
+            lookUp,
+            isRead,
+            isTopicVisible,
+            activity: view.consumers.find(group.groupId),
+            hasConnectedCommitter: this.#groupsWithCommitter.has(group.groupId),
+          });
       state.dueMs = isOld ? Infinity : state.progress.steadyUntilMs;
       const isRejected = judgment.coverage === 'old' && brokersRejectingLogin.length > 0;
       const isWatched = this.#store.watched.has(group.groupId);

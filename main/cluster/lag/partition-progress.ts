@@ -25,6 +25,8 @@ export type ProgressContext = {
   readonly isSettled: boolean;
   /** True if the members are unknown, so an offset that never moves may belong to a topic that they have left. */
   readonly areMembersHidden: boolean;
+  /** The members whose commits appear to be one too low. */
+  readonly shortMembers: ReadonlySet<string | null> | undefined;
 };
 
 type LogEnd = { readonly atMs: number; readonly end: number };
@@ -59,7 +61,8 @@ export class PartitionProgress {
 
   /** Records that were written before the first observation, and have no commit, count as a backlog too. */
   get isBehind(): boolean {
-    if (this.#position === null) return (this.#firstEnd ?? 0) > 0 && this.backlog > 0;
+    if (this.#position === null)
+      return (this.#firstEnd ?? 0) > (this.searched.firstFetchOffset ?? 0) && this.backlog > 0;
     return this.#trend?.trend === 'shrinking' || this.#trend?.trend === 'growing';
   }
 
@@ -106,8 +109,10 @@ export class PartitionProgress {
     this.#firstEnd ??= end;
     this.searched = view;
     this.backlog = view.lag ?? Math.max(0, (end ?? 0) - (position ?? view.logStartOffset ?? 0));
+    const skipped = position === null ? (view.firstFetchOffset ?? 0) - (view.logStartOffset ?? 0) : 0;
     this.#unread = end === null ? 'unknown' : this.#findUnread(view, end, context);
-    if (this.#unread === 'none' || this.#unread === 'unknown') this.#wait = this.#growth = null;
+    if (skipped > 0) this.backlog = Math.max(0, this.backlog - skipped);
+    if (this.#unread !== 'records' && this.#unread !== 'unchecked') this.#wait = this.#growth = null;
     if (position !== null && view.lag !== null && view.isOld !== true) {
       // A share group's lag leaves out the records that were acknowledged beyond its start offset.
       const due = position + view.lag;
@@ -122,7 +127,8 @@ export class PartitionProgress {
     return hasAdvanced ? waitedMs : null;
   }
 
-  toEvidence(member: MemberEvidence, { nowMs, isSettled }: ProgressContext): PartitionEvidence {
+  toEvidence(member: MemberEvidence, { nowMs, isSettled, shortMembers }: ProgressContext): PartitionEvidence {
+    const { memberId, fetchedOffset } = this.searched;
     return {
       name: this.#name,
       member,
@@ -130,6 +136,8 @@ export class PartitionProgress {
       waitedMs: this.waitedMs(nowMs),
       trend: this.#trend?.trend ?? null,
       isUnassigned: isSettled && this.searched.memberId === null,
+      isFetched: memberId !== null && fetchedOffset !== undefined,
+      isOneShort: this.#position !== null && shortMembers?.has(memberId) === true,
       isRewound: nowMs - this.#rewoundAtMs < rewoundForMs,
       isOld: this.searched.isOld === true,
     };
@@ -141,9 +149,14 @@ export class PartitionProgress {
     if (context.isShareGroup && view.lag === null) return 'unknown';
     // A consumer without a commit may have started at the log end, so only the records written since then wait for it.
     const mayHaveSkipped = this.#position === null && !(context.isSettled && view.memberId === null);
+    const withoutNewRecords = view.firstFetchOffset === undefined ? 'unknown' : 'skipped';
     if (mayHaveSkipped) {
-      if (end <= (this.#firstEnd ?? end)) return 'unknown';
-      this.searched = { ...view, committedOffset: this.#firstEnd };
+      const from = view.firstFetchOffset ?? this.#firstEnd ?? end;
+      if (end <= from) return withoutNewRecords;
+      this.searched = { ...view, committedOffset: from };
+    } else if (this.#position !== null && context.shortMembers?.has(view.memberId) === true) {
+      if (this.backlog === 1) return 'none';
+      this.searched = { ...view, committedOffset: this.#position + 1 };
     }
     const found = context.lookUp(this.searched);
     // Without the leader, nothing shows whether the lag is more than markers and aborted records.
@@ -151,7 +164,7 @@ export class PartitionProgress {
     // A consumer has not read the records that retention deleted, although none of them waits any more.
     const hasMissedRecords = (view.deletedUnread ?? 0) > 0;
     if (found?.kind === 'none' && !(hasMissedRecords && context.isEmpty))
-      return hasMissedRecords || mayHaveSkipped ? 'unknown' : 'none';
+      return hasMissedRecords ? 'unknown' : mayHaveSkipped ? withoutNewRecords : 'none';
     const now = { atMs: context.nowMs, end };
     this.#wait ??= now;
     if (end > this.#wait.end) this.#growth ??= now;

@@ -437,6 +437,7 @@ export class Supervisor implements ClusterControlOperations {
         onBrokerExit: () => {
           this.#faults.onBrokerExit(brokerId);
           this.consumerSignals.delete(brokerId);
+          this.view.endFetchesOf(brokerId);
           this.requestListener?.onBrokerExit(brokerId);
         },
         onFailure: (failure) => {

@@ -29,6 +29,7 @@ import type { ObservedBrokerTelemetry, ObservedReplica, SharePartitionOffsets } 
 import { CounterRates } from './counter-rates.ts';
 import { EventBuffer, type EventHistoryCategory } from './event-buffer.ts';
 import type { KnownGroup } from './known-group.ts';
+import { KnownConsumers } from './known-consumers.ts';
 import { KnownGroups } from './known-groups.ts';
 import { LatestDeliveries } from '../../core/deliveries.ts';
 import { KnownProducers } from './known-producers.ts';
@@ -78,7 +79,9 @@ export class ClusterViewBuilder {
   readonly #brokers = new Map<number, KnownBroker>();
   readonly #topics = new Map<string, TopicReport>();
   readonly #partitions = new Map<string, KnownPartition>();
+  readonly consumers = new KnownConsumers();
   readonly #groups = new KnownGroups({
+    consumers: this.consumers,
     brokers: this.#brokers,
     topics: this.#topics,
     partitions: this.#partitions,
@@ -272,6 +275,16 @@ export class ClusterViewBuilder {
     return this.#groups.assess(groupId, change);
   }
 
+  /** Call this when a broker's process has exited, because it cannot report that its connections have closed. */
+  endFetchesOf(brokerId: number): void {
+    this.consumers.endRunsOf(brokerId, this.#monotonicMs);
+  }
+
+  /** Sets the fetches that were attributed to a group. Returns whether the view changed. */
+  setGroupFetches(groupId: string, fetches: KnownGroup['fetches']): boolean {
+    return this.#groups.setFetches(groupId, fetches);
+  }
+
   /** Sets a share group's offsets. Returns whether the view changed. */
   setShareOffsets(groupId: string, shareOffsets: readonly SharePartitionOffsets[]): boolean {
     return this.#groups.setShareOffsets(groupId, shareOffsets);
@@ -294,12 +307,16 @@ export class ClusterViewBuilder {
     broker.recordCounters(report.monotonicMs, report.counters);
     this.#changes.brokers.touch(brokerId);
     for (const topic of report.topics) this.#applyTopic(topic);
-    for (const topic of report.removedTopics) this.#removeTopic(topic);
+    for (const topic of report.removedTopics) {
+      this.#removeTopic(topic);
+      this.consumers.forgetTopic(topic);
+    }
     for (const replica of report.replicas) this.#applyReplica(broker, replica, report.monotonicMs);
     const ledTopics = new Set(report.replicas.flatMap(({ role, topic }) => (role === 'leader' ? topic : [])));
     for (const topic of ledTopics) this.#groups.onLogChange(topic);
     this.#decayIdleRates(brokerId, broker, report);
     for (const delivery of report.deliveries ?? []) this.deliveries.add(delivery);
+    if (report.consumerActivity) this.consumers.apply(brokerId, report.consumerActivity);
     for (const key of report.removedReplicas) {
       const topic = broker.replicas.get(key)?.topic;
       if (topic !== undefined) this.#groups.invalidateTopic(topic);
@@ -309,8 +326,11 @@ export class ClusterViewBuilder {
     for (const group of report.groups)
       this.ownership.observeGroup(group.groupId, this.#groups.apply(group, brokerId).topics);
     this.#groups.releaseDue();
-    for (const groupId of report.removedGroups)
-      if (this.#groups.remove(groupId, brokerId)) this.ownership.forgetGroup(groupId);
+    for (const groupId of report.removedGroups) {
+      if (!this.#groups.remove(groupId, brokerId)) continue;
+      this.ownership.forgetGroup(groupId);
+      this.consumers.forgetGroup(groupId);
+    }
     for (const registration of report.controllerBrokers ?? []) {
       const registered = this.#brokers.get(registration.brokerId);
       if (registered?.setRegistration(registration) !== true) continue;

@@ -4,6 +4,7 @@ import { hasUnknownLag, sumKnownLag } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { ObservedGroup } from './cluster-report.ts';
+import type { KnownGroup, PartitionFetches } from './known-group.ts';
 
 export type PartitionLogRange = {
   readonly start: number | null;
@@ -28,6 +29,7 @@ export function buildGroupView(
   coordinator: number,
   rangeOf: (partition: string) => PartitionLogRange,
   unclaimed: readonly { readonly topic: string; readonly partition: number }[],
+  fetches?: KnownGroup['fetches'],
 ): GroupView {
   const owners = new Map<string, string>();
   const names = new Map<string, { topic: string; partition: number }>();
@@ -61,6 +63,7 @@ export function buildGroupView(
       ...(deletedUnread > 0 ? { deletedUnread } : {}),
       ...(isBeyondEnd ? { isBeyondEnd } : {}),
       ...(range.freshness === 'unreadable' && { isOld: true }),
+      ...clampFetches(fetches?.[key], committedOffset, range.end),
     };
   });
   partitions.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
@@ -83,6 +86,15 @@ export function buildGroupView(
     ...(report.unassignedTopics && { unassignedTopics: report.unassignedTopics }),
     ...(report.areMembersHidden === true && { areMembersHidden: true }),
     ...(report.awaitedMembers && { awaitedMembers: report.awaitedMembers }),
+  };
+}
+
+/** Fetches are sampled less often than commits and log ends, which must not put them out of order. */
+function clampFetches(fetches: PartitionFetches | undefined, committedOffset: number | null, end: number | null) {
+  if (fetches?.fetchedOffset === undefined) return fetches;
+  return {
+    ...fetches,
+    fetchedOffset: Math.max(committedOffset ?? 0, Math.min(fetches.fetchedOffset, end ?? Infinity)),
   };
 }
 

@@ -1,6 +1,6 @@
 // The state that the cluster view keeps for one group.
 
-import type { GroupView } from '../../contract/views.ts';
+import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import { merge } from '../../core/merge.ts';
 import type { ObservedGroup } from './cluster-report.ts';
@@ -32,7 +32,14 @@ export type KnownGroup = {
   readonly isSettled: boolean;
   /** The group's health status, its diagnosis and whether the user watches its lag. The lag monitor sets them. */
   assessment: Pick<GroupView, 'status' | 'judgment' | 'diagnosis' | 'isWatched'>;
+  /** The attributed fetches by partition name. The lag monitor sets them. */
+  fetches: Readonly<Record<string, PartitionFetches>> | undefined;
 };
+
+export type PartitionFetches = Pick<
+  GroupPartitionView,
+  'fetchedOffset' | 'firstFetchOffset' | 'repeatedFetch' | 'lastOwner'
+>;
 
 /**
  * Returns a group's state after a report from its coordinator. Values that the report lacks, such as the status and the
@@ -69,6 +76,7 @@ export function mergeGroupReport(
         ? commits
         : new Set([...commits.keys(), ...others.map(({ topic, partition }) => partitionName(topic, partition))]),
     assessment: before?.assessment ?? {},
+    fetches: before?.fetches,
   };
 }
 

@@ -10,6 +10,7 @@ import { ChangedKeys } from './changed-keys.ts';
 import type { ObservedGroup, SharePartitionOffsets } from './cluster-report.ts';
 import { buildGroupView, type PartitionLogRange } from './group-view.ts';
 import type { KnownBroker } from './known-broker.ts';
+import type { KnownConsumers } from './known-consumers.ts';
 import { listTopicsRead, mergeGroupReport, type KnownGroup, type KnownOffsetCommit } from './known-group.ts';
 import { lastKnownHighWatermark, leaderHighWatermark, type KnownPartition } from './partition-view.ts';
 
@@ -31,6 +32,7 @@ type ClusterOfGroups = {
   readonly brokers: ReadonlyMap<number, KnownBroker>;
   readonly topics: ReadonlyMap<string, TopicReport>;
   readonly partitions: ReadonlyMap<string, KnownPartition>;
+  readonly consumers: KnownConsumers;
   isLocal(): boolean;
   nowMs(): number;
 };
@@ -69,6 +71,9 @@ export class KnownGroups {
     const reportedMs = this.#cluster.nowMs();
     const known = this.#entries.get(report.groupId);
     const group = mergeGroupReport(known?.group, report, coordinator, reportedMs);
+    for (const [name, commit] of group.commits)
+      if (commit !== known?.group.commits.get(name))
+        this.#cluster.consumers.applyCommit(report.groupId, name, commit.offset);
     if (known !== undefined) this.#unlink(known);
     const entry = { group, view: null, reportedMs };
     this.#entries.set(report.groupId, entry);
@@ -100,6 +105,15 @@ export class KnownGroups {
     entry.group.assessment = merge(entry.group.assessment, change);
     entry.view &&= merge(entry.view, change);
     this.changes.touch(groupId);
+    return true;
+  }
+
+  /** Returns whether the fetches changed. */
+  setFetches(groupId: string, fetches: KnownGroup['fetches']): boolean {
+    const entry = this.#entries.get(groupId);
+    if (entry === undefined || JSON.stringify(entry.group.fetches) === JSON.stringify(fetches)) return false;
+    entry.group.fetches = fetches;
+    this.#republish(entry);
     return true;
   }
 
@@ -199,7 +213,7 @@ export class KnownGroups {
     const { report, coordinator, commits, assessment, isSettled } = group;
     const unclaimed = this.#listUnclaimed(group);
     const rangeOf = (key: string) => this.#logRange(key, commits.get(key));
-    const view = buildGroupView(report, coordinator, rangeOf, isSettled ? unclaimed : []);
+    const view = buildGroupView(report, coordinator, rangeOf, isSettled ? unclaimed : [], group.fetches);
     const uncommittedPartitions = (isSettled ? [] : unclaimed)
       .map(({ topic, partition }) => rangeOf(partitionName(topic, partition)))
       .filter(({ start, end, freshness }) => freshness === 'unreadable' || (end ?? 0) > (start ?? 0)).length;

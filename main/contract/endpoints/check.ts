@@ -21,6 +21,8 @@ export const checkEndpointInputs = {
   'check.run': v.object({
     /** The groups that a consumer reads for without membership, if the caller knows them from the brokers. */
     readGroups: v.optional(v.array(v.string())),
+    /** The groups whose status follows from the fetches and commits that local brokers have observed. */
+    diagnosedGroups: v.optional(v.array(v.object({ groupId: v.string(), isStalled: v.boolean(), reason: v.string() }))),
     producers: v.optional(v.pipe(v.array(checkedProducerSchema), v.readonly())),
     controllerRacks,
     observeMs: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(checkSampleIntervalMsMax))),

@@ -23,7 +23,6 @@
   import GroupLagSummary from './GroupLagSummary.svelte';
   import { formatTimeUntilRecordDeletion, timeUntilDeletionTip, formatTimeBehind, timeLagTooltip } from './lag-text.ts';
   import { queryForFirstUnread } from './lag-explanation.ts';
-  import LagExplanation from './LagExplanation.svelte';
   import { TimeLagPoller } from './lag-times.svelte.ts';
   import { reconcileLagTimes } from './reconcile-lag-times.ts';
 
@@ -118,8 +117,7 @@
   />
 {/snippet}
 
-<LagExplanation {group} rates={samples.list.at(-1)} />
-<GroupLagSummary {group} times={lagTimes} failure={feed.refusal?.message ?? null} />
+<GroupLagSummary {group} rates={samples.list.at(-1)} times={lagTimes} failure={feed.refusal?.message ?? null} />
 <div class="charts">
   <TimeChart
     label="Lag over the last five minutes"

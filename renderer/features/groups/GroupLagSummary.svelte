@@ -1,11 +1,14 @@
-<!-- A group's status and main lag figures, with warnings if the lag may be misleading. -->
+<!-- A group's headline, its diagnosis and its main lag figures, with warnings if the lag may be misleading. -->
 <script lang="ts">
   import { listLagWarnings, type GroupLagTimes } from '../../../main/contract/lag-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { lagStatusStyles } from '../../state/status-styles.ts';
-  import { unknownValueText } from '../../text/format.ts';
+  import Figure from '../../ui/Figure.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
+  import type { MetricTile } from '../../ui/Tiles.svelte';
+  import { buildHeadline } from './group-headline.ts';
+  import type { GroupRates } from './lag-explanation.ts';
+  import LagExplanation from './LagExplanation.svelte';
   import { lagText } from './group-rows.ts';
   import {
     formatTimeUntilRecordDeletion,
@@ -17,31 +20,30 @@
 
   type Props = {
     group: GroupView;
+    rates: GroupRates | undefined;
     times: GroupLagTimes | undefined;
     /** The error message if the group's lag in time (`times`) could not be loaded, otherwise null. */
     failure: string | null;
   };
-  const { group, times: measured, failure }: Props = $props();
+  const { group, rates, times: measured, failure }: Props = $props();
   const times = $derived(group.judgment?.cause === 'old-offsets' ? undefined : measured);
   const status = $derived(group.judgment?.cause === 'caught-up-where-visible' ? 'caught-up' : group.status);
   const style = $derived(status ? lagStatusStyles[status] : null);
   const scope = $derived(group.judgment?.coverage === 'partial' ? 'visible topics only' : undefined);
   const tiles: readonly MetricTile[] = $derived([
     {
-      label: 'Progress',
-      value: style?.word ?? unknownValueText,
-      note: scope,
-      tip: style?.meaning ?? unknownLagStatusTooltip,
-      tone: style?.tone === 'lost' || style?.tone === 'degraded' ? style.tone : undefined,
-    },
-    {
-      label: 'Total lag',
+      label: 'Lag',
       value: lagText(group),
       note: group.totalLag === null && group.partitions.length > 0 ? 'incomplete' : scope,
     },
-    { label: 'Time behind', value: formatTimeBehind(times), tip: timeLagTooltip },
     {
-      label: 'Unread records expire in',
+      label: 'Time behind',
+      value: formatTimeBehind(times),
+      tone: status === 'stalled' ? 'lost' : undefined,
+      tip: timeLagTooltip,
+    },
+    {
+      label: 'Expires in',
       value: formatTimeUntilRecordDeletion(times),
       tip: timeUntilDeletionTip,
       tone: times?.expiresInMs === 0 ? 'lost' : undefined,
@@ -53,7 +55,25 @@
   });
 </script>
 
-<Tiles label="Lag summary" {tiles} />
+<section aria-label="Group status">
+  <div class="words">
+    <h2>
+      <span data-tip={style?.meaning ?? unknownLagStatusTooltip}
+        ><StateGlyph shape={style?.shape ?? 'clock'} tone={style?.tone ?? 'muted'} size={12} /></span
+      >
+      {buildHeadline(group)}
+    </h2>
+    <LagExplanation {group} {rates} {times} />
+  </div>
+  <dl aria-label="Lag summary">
+    {#each tiles as { label, value, tip, tone, note } (label)}
+      <div data-tip={tip}>
+        <dt class="caption">{label}{note ? ` (${note})` : ''}</dt>
+        <dd><Figure {value} {tone} /></dd>
+      </div>
+    {/each}
+  </dl>
+</section>
 {#if warnings.length > 0}
   <ul aria-label="Lag warnings">
     {#each warnings as warning, index (index)}
@@ -63,6 +83,39 @@
 {/if}
 
 <style>
+  section {
+    flex: none;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px 32px;
+    padding: 12px 16px;
+    border-bottom: 1px solid var(--line);
+    background: var(--surface-1);
+  }
+  .words {
+    flex: 1 1 360px;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  h2 {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    font-size: var(--size-headline);
+    line-height: 24px;
+    font-weight: 600;
+  }
+  h2 span {
+    display: flex;
+  }
+  dl {
+    display: flex;
+    gap: 32px;
+    margin: 0;
+    text-align: right;
+    white-space: nowrap;
+  }
   ul {
     flex: none;
     padding: 6px 16px;

@@ -2,26 +2,33 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { recordsPerReadMax } from '../../../main/contract/endpoints/messages.ts';
+  import type { GroupLagTimes } from '../../../main/contract/lag-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
+  import { explainLag, findWaitingRecords } from './group-headline.ts';
   import {
-    explainLag,
     findHotKey,
     findLaggingPartition,
     type GroupRates,
     type HotKey,
     planKeySample,
+    queryForFirstUnread,
   } from './lag-explanation.ts';
 
-  const { group, rates }: { group: GroupView; rates: GroupRates | undefined } = $props();
-  const { cluster } = getPage();
+  type Props = { group: GroupView; rates: GroupRates | undefined; times: GroupLagTimes | undefined };
+  const { group, rates, times }: Props = $props();
+  const { cluster, router } = getPage();
+  const waiting = $derived(findWaitingRecords(group));
+  const waitingTimes = $derived(
+    times?.partitions.find(({ topic, partition }) => topic === waiting?.topic && partition === waiting.partition),
+  );
   const sampleIntervalMs = 15_000;
   const lagging = $derived(findLaggingPartition(group));
   const laggingKey = $derived(lagging?.key);
   let sample = $state.raw<{ key: string; hotKey: HotKey | null; problem: string | null } | null>(null);
   const current = $derived(sample?.key === laggingKey ? sample : null);
-  // “The group has read everything” would contradict a diagnosis above it.
+  // “It has read everything” would contradict a diagnosis above it.
   const sentence = $derived(
     group.diagnosis && group.totalLag === 0 && group.judgment?.coverage !== 'old'
       ? null
@@ -70,19 +77,22 @@
 {#if sentence !== null}
   <p>
     {sentence}
+    {#if waiting !== null}
+      <a href={router.href('messages', [waiting.topic], queryForFirstUnread(waiting, waitingTimes))}
+        >Open those records</a
+      >
+    {/if}
     {#if current?.problem}<span class="caption">Its keys could not be read: {current.problem}</span>{/if}
   </p>
 {/if}
 
 <style>
   p {
-    flex: none;
-    padding: 10px 16px;
-    border-bottom: 1px solid var(--line);
-    background: var(--surface-1);
-    font-size: var(--size-heading);
-    line-height: 20px;
-    font-weight: 500;
-    overflow-wrap: anywhere;
+    margin-top: 4px;
+    color: var(--text-2);
+  }
+  a {
+    white-space: nowrap;
+    text-decoration: underline;
   }
 </style>

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { GroupView } from '../../../main/contract/views.ts';
-import { explainLag, findHotKey, planKeySample, queryForFirstUnread, withRecentPeak } from './lag-explanation.ts';
+import { buildHeadline, explainLag, findWaitingRecords } from './group-headline.ts';
+import { findHotKey, planKeySample, queryForFirstUnread, withRecentPeak } from './lag-explanation.ts';
 import { buildGroupPartitionRows } from './group-rows.ts';
 import { listLagWarnings } from '../../../main/contract/lag-views.ts';
 
@@ -30,9 +31,9 @@ const records = (count: number, key: string | null, keyBytes = key?.length ?? 0)
   }));
 
 test.each([
-  [[6, 6, 88], 'aaa', 'parcels-2 holds 88 % of the lag.'],
-  [[6, 6, 88], 'aa', 'parcels-2 holds 88 % of the lag, and it is unassigned.'],
-  [[null, 0, 88], '', 'parcels-2 holds all of the known lag.'],
+  [[6, 6, 88], 'aaa', 'Partition 2 holds 88 % of the lag.'],
+  [[6, 6, 88], 'aa', 'Partition 2 holds 88 % of the lag, and it is unassigned.'],
+  [[null, 0, 88], '', 'Partition 2 holds all of the known lag.'],
   [[30, 30, 30, 4, 3, 3], 'aaabbb', 'The 3 partitions of member a hold 90 % of the lag.'],
   [[40, 30, 30, 0], 'aaaa', 'The lag is spread over 3 partitions, and none of them stands out.'],
   [[55, 45], '', 'The lag is spread over 2 partitions, and the group has no members.'],
@@ -49,13 +50,13 @@ test('does not blame a partition while the group keeps up', () => {
       { ...groupOf([1, 99], 'aa'), status: 'caught-up', judgment: { coverage: 'complete', cause: 'keeping-up' } },
       null,
     ),
-  ).toContain('keeps up');
+  ).toContain('keep up');
 });
 
 test('names a hot key, and states whether all unread records were sampled', () => {
   const sample = [...records(10, 'other'), ...records(80, 'acme'), ...records(10, null)];
   const explain = (isComplete: boolean) => explainLag(groupOf([6, 6, 88]), findHotKey(sample, isComplete));
-  expect(explain(true)).toBe('parcels-2 holds 88 % of the lag, and the key acme is 80 % of its unread records.');
+  expect(explain(true)).toBe('Partition 2 holds 88 % of the lag, and the key acme is 80 % of its unread records.');
   expect(explain(false)).toContain('80 % of a sample of 100 of its unread records');
 });
 
@@ -76,10 +77,10 @@ test('the first unread message is after any records that retention deleted', () 
 });
 
 test.each([
-  [[40, 30, 30], 10, 'routing reads 10 records/s, but 39 arrive.'],
-  [[6, 6, 88], 10, 'routing reads 10 records/s, but 39 arrive. parcels-2 holds 88 % of the lag.'],
-  [[6, 6, 88], 38, 'parcels-2 holds 88 % of the lag.'],
-  [[6, 6, 88], null, 'parcels-2 holds 88 % of the lag.'],
+  [[40, 30, 30], 10, 'Reads 10/s, but 39/s arrive.'],
+  [[6, 6, 88], 10, 'Reads 10/s, but 39/s arrive; partition 2 holds 88 % of the lag.'],
+  [[6, 6, 88], 38, 'Partition 2 holds 88 % of the lag.'],
+  [[6, 6, 88], null, 'Partition 2 holds 88 % of the lag.'],
 ])('explains the lags %j of a group that reads %s of 39 records per second', (lags, consumedPerSecond, sentence) => {
   expect(explainLag(groupOf(lags, 'aaa'), null, { consumedPerSecond, producedPerSecond: 39 })).toBe(sentence);
 });
@@ -118,6 +119,20 @@ test('leads with the member that is behind, and lists its partitions after those
     status: 'falling-behind',
     judgment: { coverage: 'complete', cause: 'growing', subject },
   };
-  expect(explainLag(group, null)).toBe('Member b is behind in parcels-1, and its lag is not shrinking.');
+  expect(explainLag(group, null)).toBe('It commits, but its lag is not shrinking.');
+  expect(buildHeadline(group)).toBe('One member is falling behind on partition 1.');
   expect(buildGroupPartitionRows(group).map(({ partition }) => partition)).toEqual([4, 1, 3, 0, 2]);
+});
+
+test('links to the records that a restarting consumer fetches, even if its group lists no partition', () => {
+  const subject = { memberId: null, partitions: ['parcels-4', 'parcels-5'], partitionCount: 2, otherPartitionCount: 0 };
+  const observation = { clientId: 'rdkafka', count: 7, offset: 5112 };
+  const group: GroupView = {
+    ...groupOf([]),
+    status: 'stalled',
+    judgment: { coverage: 'complete', cause: 'restarting', subject, observation },
+  };
+  expect(buildHeadline(group)).toBe('One consumer is stalled on partitions 4 and 5.');
+  expect(explainLag(group, null)).toMatch(/^It fetched the same records and disconnected 7 times/);
+  expect(findWaitingRecords(group)).toMatchObject({ topic: 'parcels', partition: 4, committedOffset: 5112 });
 });

@@ -1,10 +1,10 @@
-// Explains a consumer group's status and where its lag is, and finds the first unread message of a partition.
+// Explains where a consumer group's lag is, and finds the first unread message of a partition.
 
 import type { RawMessageView } from '../../../main/contract/endpoints/messages.ts';
 import {
   getGroupPosition,
   lagHistoryIntervalMs,
-  listAbandonedTopics,
+  listGroupTopics,
   sumKnownLag,
   type LagHistoryView,
   type PartitionLagTimes,
@@ -12,7 +12,6 @@ import {
 import type { GroupMetricsSample } from '../../../main/contract/sample-views.ts';
 import type { GroupPartitionView, GroupView } from '../../../main/contract/views.ts';
 import { decodeBase64 } from '../../../main/core/bytes.ts';
-import { explainGroupStatus } from '../../../main/wording/group-status-words.ts';
 import type { RouteQuery } from '../../state/route.ts';
 import { formatCount, formatPercent, formatRate, plural } from '../../text/format.ts';
 import { buildGroupPartitionRows, type GroupPartitionRow } from './group-rows.ts';
@@ -94,30 +93,25 @@ export function findHotKey(
   return { text: shortText, share: count / sampled, sampled, isComplete };
 }
 
-/**
- * Leads with the member or partition that decides the status, and adds where the lag is. Returns null if neither is
- * known. `hotKey` belongs to the result of `findLaggingPartition`.
- */
-export function explainLag(group: GroupView, hotKey: HotKey | null, rates?: GroupRates): string | null {
-  const { status, judgment } = group;
-  if (status === 'caught-up' && listAbandonedTopics(group).length > 0 && group.totalLag !== 0)
-    return 'The group keeps up with the topics that its members read, but the lag of the others does not drain.';
-  const reason = explainGroupStatus(group);
-  if (reason === null || (judgment?.cause === 'unobserved' && judgment.coverage === 'complete'))
-    return locateLag(group, hotKey, rates) ?? reason;
-  if (!status || status === 'caught-up' || judgment?.cause === 'unassigned') return reason;
-  const skew = findLaggingPartition(group) === null ? null : describeSkew(group, sumKnownLag(group) ?? 0, hotKey);
-  return [reason, describeSlowReads(group, rates), skew].filter((each) => each !== null).join(' ');
+/** Returns the rates and the partition that explain a backlog, or null if neither stands out. */
+export function describeLagEvidence(group: GroupView, hotKey: HotKey | null, rates?: GroupRates): string | null {
+  const isNotable = findLaggingPartition(group) !== null && (group.partitions.length > 1 || hotKey !== null);
+  return joinClauses(describeSlowReads(rates), isNotable ? describeSkew(group, sumKnownLag(group) ?? 0, hotKey) : null);
 }
 
-function locateLag(group: GroupView, hotKey: HotKey | null, rates?: GroupRates): string | null {
+/** Each clause starts with an ordinary word, because a name must not be capitalized. */
+function joinClauses(...clauses: readonly (string | null)[]): string | null {
+  const text = clauses.filter((each) => each !== null).join('; ');
+  return text === '' ? null : `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+}
+
+/** Describes the lag of a group that has no status yet. */
+export function locateLag(group: GroupView, hotKey: HotKey | null, rates?: GroupRates): string | null {
   const total = sumKnownLag(group);
   const isComplete = group.totalLag !== null;
   if (total === null || total === 0) return isComplete && total === 0 ? 'The group has no lag.' : null;
-  const sentences = [describeSlowReads(group, rates), describeSkew(group, total, hotKey)].filter(
-    (each) => each !== null,
-  );
-  if (sentences.length > 0) return sentences.join(' ');
+  const sentence = joinClauses(describeSlowReads(rates), describeSkew(group, total, hotKey));
+  if (sentence !== null) return sentence;
   const count = group.partitions.filter(({ lag }) => lag !== null && lag !== 0).length;
   const spread = `The ${isComplete ? '' : 'known '}lag is spread over ${plural(count, 'partition')}`;
   return group.members.length === 0 && group.areMembersHidden !== true
@@ -125,11 +119,11 @@ function locateLag(group: GroupView, hotKey: HotKey | null, rates?: GroupRates):
     : `${spread}, and none of them stands out.`;
 }
 
-function describeSlowReads({ groupId }: GroupView, rates: GroupRates | undefined): string | null {
+function describeSlowReads(rates: GroupRates | undefined): string | null {
   const { consumedPerSecond: read = null, producedPerSecond: written = null } = rates ?? {};
   // A rate of 0 can also mean that the group commits rarely.
   if (read === null || written === null || read === 0 || read > written * slowShareMax) return null;
-  return `${groupId} reads ${formatRate(read)} records/s, but ${formatRate(written)} arrive.`;
+  return `reads ${formatRate(read)}/s, but ${formatRate(written)}/s arrive`;
 }
 
 /** Names the partition or the member that holds most of the lag, or returns null if none does. */
@@ -139,19 +133,20 @@ function describeSkew(group: GroupView, total: number, hotKey: HotKey | null): s
     `${lag === total ? 'all' : formatPercent(lag / total)} of the ${isComplete ? '' : 'known '}lag`;
   const lagging = findLaggingPartition(group);
   if (lagging !== null) {
-    const start = `${lagging.key} holds ${shareOf(lagging.lag ?? 0)}`;
+    const name = listGroupTopics(group).length === 1 ? lagging.partition : lagging.key;
+    const start = `partition ${name} holds ${shareOf(lagging.lag ?? 0)}`;
     if (hotKey === null)
-      return `${start}${group.members.length > 0 && lagging.owner === null ? ', and it is unassigned' : ''}.`;
+      return `${start}${group.members.length > 0 && lagging.owner === null ? ', and it is unassigned' : ''}`;
     const key = hotKey.text === '' ? 'the empty key' : `the key ${hotKey.text}`;
     const records = `${hotKey.isComplete ? '' : `a sample of ${formatCount(hotKey.sampled)} of `}its unread records`;
-    return `${start}, and ${key} is ${formatPercent(hotKey.share)} of ${records}.`;
+    return `${start}, and ${key} is ${formatPercent(hotKey.share)} of ${records}`;
   }
   const rows = buildGroupPartitionRows(group).filter(({ lag }) => lag !== null);
   for (const owner of new Set(rows.map((row) => row.owner))) {
     const owned = rows.filter((row) => row.owner === owner);
     const lag = sumKnownLag({ partitions: owned }) ?? 0;
     if (owner !== null && isSkewed(lag / total, owned.length / rows.length))
-      return `The ${plural(owned.length, 'partition')} of member ${owner} hold ${shareOf(lag)}.`;
+      return `the ${plural(owned.length, 'partition')} of member ${owner} hold ${shareOf(lag)}`;
   }
   return null;
 }

@@ -21,6 +21,8 @@ import { retry } from '../compatibility/kafka-opens/wire.ts';
 import { retentionMs, seededGroups, createLagTestFixture, shareGroupId, type LagTestFixture } from './seed.ts';
 
 const extraGroups = 2000;
+/** The last offset of the batch that holds the seeded groups' oldest unread record, by topic. */
+const lastOffsetsOfBatches: Readonly<Record<string, number>> = { plain: 99, truncated: 99, transactional: 31, open: 9 };
 const toolTimeoutMs = 600_000;
 
 /** Runs a tool's `--describe`, and returns the given columns of its rows, sorted. */
@@ -97,9 +99,8 @@ async function checkTimes({ request }: EngineTransport, seeded: LagTestFixture):
         `${groupId} is ${timeBehindMs} ms behind`,
       );
       // The newest record of the batch decides the expiry, and it can be newer than the oldest unread one.
-      const batchAgeMs = retentionMs - Number(expiresInMs);
-      if (topic === 'compacted') assert.equal(expiresInMs, 'never', groupId);
-      else assert.ok(batchAgeMs > 0 && batchAgeMs <= (timeBehindMs ?? NaN), groupId);
+      const expiresAtMs = seeded.timestampAt(lastOffsetsOfBatches[topic] ?? NaN) + retentionMs;
+      assert.equal(expiresInMs, topic === 'compacted' ? 'never' : expiresAtMs - measuredAtMs, groupId);
     }
   }
   assert.equal((await timesOf('g-truncated')).group.partitions[0]?.deletedUnread, 50);

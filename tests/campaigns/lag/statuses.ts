@@ -1,7 +1,9 @@
 // `npm run campaign -- group-status --first N --seeds N` checks the statuses of generated groups against what their
-// consumers processed. With `--cost`, it measures a poll of 1,000 groups instead.
+// consumers processed. With `--local`, the judge also has the fetches and commits that local brokers observe. With
+// `--cost`, it measures a poll of 1,000 groups instead.
 
 import { parseArgs } from 'node:util';
+import { runLocalSeed } from '../../simulation/group-status/run-local-seed.ts';
 import { connectToWorkload, runGroupStatusSeed } from '../../simulation/group-status/run-seed.ts';
 import { tickMs } from '../../simulation/group-status/workload.ts';
 
@@ -18,6 +20,20 @@ async function checkSeeds(first: number, count: number): Promise<void> {
   for (const [status, times] of samples) console.log(`${status}: ${((100 * times) / total).toFixed(1)} %`);
   console.log(`${count - failed} of ${count} seeds passed, with ${total} samples.`);
   if (failed > 0 || total === 0) process.exitCode = 1;
+}
+
+function checkLocalSeeds(first: number, count: number): void {
+  let [failed, samples, unknown] = [0, 0, 0];
+  for (let seed = first; seed < first + count; seed++) {
+    const { violations, healthy } = runLocalSeed(seed);
+    for (const violation of violations) console.log(`seed ${seed}: ${violation}`);
+    if (violations.length > 0) failed += 1;
+    samples += healthy.samples;
+    unknown += healthy.unknown;
+  }
+  console.log(`${count - failed} of ${count} seeds passed.`);
+  console.log(`Healthy groups were unknown in ${((100 * unknown) / samples).toFixed(1)} % of ${samples} samples.`);
+  if (failed > 0 || unknown >= 0.03 * samples) process.exitCode = 1;
 }
 
 /** The CPU time includes the responses of the model's brokers, but not its producers and consumers. */
@@ -43,9 +59,11 @@ const { values } = parseArgs({
   options: {
     first: { type: 'string', default: '1' },
     seeds: { type: 'string', default: '500' },
+    local: { type: 'boolean' },
     cost: { type: 'boolean' },
   },
 });
-await (values.cost === true
-  ? measurePoll(Number(values.first))
-  : checkSeeds(Number(values.first), Number(values.seeds)));
+const [first, count] = [Number(values.first), Number(values.seeds)];
+if (values.cost === true) await measurePoll(first);
+else if (values.local === true) checkLocalSeeds(first, count);
+else await checkSeeds(first, count);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { runLocalSeed } from './run-local-seed.ts';
 import { runGroupStatusSeed } from './run-seed.ts';
 
 test('the statuses of generated groups agree with the records that their consumers processed', async () => {
@@ -12,4 +13,22 @@ test('the statuses of generated groups agree with the records that their consume
   expect([...seen]).toEqual(
     expect.arrayContaining(['caught-up', 'catching-up', 'falling-behind', 'stalled', ...unknown]),
   );
+});
+
+test('the fetches and commits that local brokers observe give each faulty consumer a steady and true status', () => {
+  const results = [5, 23, 93, 96, 142, 236, 249, 391].map(runLocalSeed);
+  expect(results.flatMap(({ violations }) => violations)).toEqual([]);
+  expect(results.flatMap(({ causes }) => [...causes])).toEqual(
+    expect.arrayContaining([
+      'restarting',
+      'rejoining',
+      'left-group',
+      'commits-ended',
+      'commits-refused',
+      'one-short',
+      'started-at-end',
+    ]),
+  );
+  const sum = (name: 'samples' | 'unknown') => results.reduce((total, { healthy }) => total + healthy[name], 0);
+  expect(sum('unknown') / sum('samples')).toBeLessThan(0.03);
 });

@@ -1,0 +1,153 @@
+// Turns the fetches and commits that local brokers observed into evidence about one group. The caller passes the time.
+
+import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
+import { partitionName } from '../../core/ids.ts';
+import { commitOverdueMsMin, commitStallMsMin } from '../../core/pauses.ts';
+import type { PartitionActivity } from '../view/known-consumers.ts';
+import type { PartitionFetches } from '../view/known-group.ts';
+import type { Obstacle } from './judge-group.ts';
+import type { UnreadRecordLookup } from './partition-progress.ts';
+
+export type GroupActivity = ReadonlyMap<string, Readonly<PartitionActivity>>;
+
+/** Fewer attempts, or attempts within a shorter time, also occur in a deployment or a rebalance. */
+const attemptsMin = 3;
+const attemptSpanMsMin = 10_000;
+/** A consumer that closes leaves its group first, so an open connection means nothing until this time has passed. */
+const closingMs = 3000;
+
+type Attempts = { readonly count: number; readonly firstMs: number; readonly lastMs: number };
+type Owner = { readonly memberId: string; readonly clientId: string; readonly seenMs: number };
+
+const meanGapMs = ({ count, firstMs, lastMs }: Attempts): number => (lastMs - firstMs) / Math.max(1, count - 1);
+
+/** Whether the attempts have lasted for a while, and the next one can still be expected. */
+function arePersistent(attempts: Attempts, nowMs: number): boolean {
+  const patienceMs = Math.min(15 * 60_000, Math.max(30_000, 3 * meanGapMs(attempts)));
+  return attempts.lastMs - attempts.firstMs >= attemptSpanMsMin && nowMs - attempts.lastMs < patienceMs;
+}
+
+export class ConsumerEvidence {
+  readonly #owners = new Map<string, Owner>();
+  /** The partitions whose consumer left the group but stayed connected. Only a commit or a new connection ends this. */
+  readonly #departures = new Map<string, { readonly connectionId: string; readonly committedOffset: number | null }>();
+  /** When each partition last had no unread record. Earlier repeats fetched only markers and aborted records. */
+  readonly #allReadMs = new Map<string, number>();
+
+  observe(group: GroupView, activities: GroupActivity, nowMs: number, lookUp: UnreadRecordLookup) {
+    const views = new Map(group.partitions.map((each) => [partitionName(each.topic, each.partition), each]));
+    const clientIds = new Map(group.members.map(({ memberId, clientId }) => [memberId, clientId]));
+    for (const [name, { memberId }] of views)
+      if (memberId !== null)
+        this.#owners.set(name, { memberId, clientId: clientIds.get(memberId) ?? '', seenMs: nowMs });
+    const fetches: Record<string, PartitionFetches> = {};
+    const obstacles: Obstacle[] = [];
+    let [commitsOften, isActive] = [false, false];
+    for (const [name, activity] of activities) {
+      const { run, commits } = activity;
+      const [view, owner] = [views.get(name), this.#owners.get(name)];
+      const isOutside = owner !== undefined && !clientIds.has(owner.memberId) && nowMs - owner.seenMs >= closingMs;
+      // A run that started later belongs to another consumer, such as one that assigns its partitions.
+      const hasLeft = isOutside && run?.end === null && run.startedMs < owner.seenMs + closingMs;
+      const isWaiting = hasFetchedUnread(activity, view, lookUp);
+      if (view !== undefined && lookUp(view)?.kind === 'none') this.#allReadMs.set(name, nowMs);
+      this.#trackDeparture(name, activity, view, hasLeft && isWaiting);
+      fetches[name] = describeFetches(activity, view, owner, group);
+      commitsOften ||=
+        commits?.error === null && commits.count >= attemptsMin && meanGapMs(commits) <= commitOverdueMsMin;
+      const found =
+        (isWaiting ? this.#findLoop(name, activity, view, nowMs) : undefined) ?? findRefusal(activity, view, nowMs);
+      if (found !== undefined) obstacles.push({ ...found, name, memberId: view?.memberId ?? null });
+      isActive ||= found !== undefined || run?.end === null;
+    }
+    obstacles.sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
+    return { fetches, obstacles, commitsOften, isActive };
+  }
+
+  #trackDeparture(
+    name: string,
+    { run }: PartitionActivity,
+    view: GroupPartitionView | undefined,
+    hasLeft: boolean,
+  ): void {
+    const committedOffset = view?.committedOffset ?? null;
+    const connectionId = run?.end === null || run?.end.cause === 'rewound' ? run.connectionId : undefined;
+    const known = this.#departures.get(name);
+    if (known?.connectionId !== connectionId || known?.committedOffset !== committedOffset)
+      this.#departures.delete(name);
+    if (hasLeft && connectionId !== undefined && !view?.memberId)
+      this.#departures.set(name, { connectionId, committedOffset });
+  }
+
+  #findLoop(
+    name: string,
+    { run, repeats }: PartitionActivity,
+    view: GroupPartitionView | undefined,
+    nowMs: number,
+  ): Finding {
+    const clientId = run?.clientId ?? '';
+    const departure: Finding = this.#departures.has(name)
+      ? { cause: 'left-group', observation: { clientId, count: 1 } }
+      : undefined;
+    if (repeats === undefined || (view?.committedOffset ?? repeats.offset) !== repeats.offset) return departure;
+    const { offset, count, disconnects, rejoins } = repeats;
+    const observation = { clientId, offset, count };
+    if (departure !== undefined) return count > 1 ? { cause: 'rejoining', observation } : departure;
+    const spanMs = repeats.lastMs - Math.max(repeats.firstMs, this.#allReadMs.get(name) ?? -Infinity);
+    if (count < attemptsMin || spanMs < attemptSpanMsMin || !arePersistent(repeats, nowMs)) return undefined;
+    if (disconnects >= attemptsMin) return { cause: 'restarting', observation: { ...observation, count: disconnects } };
+    // Other members cause rebalances too, so the remaining repeats count only once they have lasted as long as a stall.
+    if (spanMs < commitStallMsMin || disconnects >= count - 1) return undefined;
+    return { cause: rejoins > 0 ? 'rejoining' : 'refetching', observation };
+  }
+}
+
+type Finding = Pick<Obstacle, 'cause' | 'observation'> | undefined;
+
+function findRefusal({ commits }: PartitionActivity, view: GroupPartitionView | undefined, nowMs: number): Finding {
+  if (!commits?.error || commits.count < attemptsMin || !arePersistent(commits, nowMs)) return undefined;
+  const { clientId, count, error, offset, isFromMember } = commits;
+  if (offset <= (view?.committedOffset ?? 0)) return undefined;
+  return { cause: 'commits-refused', observation: { clientId, count, error, isFromMember } };
+}
+
+/** A group without members does not list the partitions in which it has no offset, so `view` can be undefined. */
+function hasFetchedUnread(
+  { run, repeats }: PartitionActivity,
+  view: GroupPartitionView | undefined,
+  lookUp: UnreadRecordLookup,
+): boolean {
+  if (run?.hasRecords !== true && repeats === undefined) return false;
+  if (view === undefined || view.committedOffset === null) return true;
+  const kind = lookUp(view)?.kind;
+  // A lag of 1 is often a transaction marker.
+  return kind !== 'none' && (view.lag ?? 0) > (kind === 'record' ? 0 : 1);
+}
+
+function describeFetches(
+  { run, repeats, startOffset }: PartitionActivity,
+  view: GroupPartitionView | undefined,
+  owner: Owner | undefined,
+  { awaitedMembers = [] }: GroupView,
+): PartitionFetches {
+  if (run === undefined) return {};
+  const { clientId, end } = run;
+  const committedOffset = view?.committedOffset ?? null;
+  const hasMember = typeof view?.memberId === 'string';
+  const isCurrent = !hasMember || owner?.clientId === clientId;
+  const isRepeated = repeats !== undefined && repeats.count > 1 && repeats.offset >= (committedOffset ?? 0);
+  // A member that is still in the group may only have replaced a connection.
+  const isAbsent = !hasMember || awaitedMembers.some((each) => each.clientId === clientId);
+  const isGone = isAbsent && isCurrent && end?.cause === 'disconnected';
+  // A consumer can join and crash between two observations, so that its member id is never seen.
+  const memberId = owner?.clientId === clientId ? owner.memberId : clientId;
+  return {
+    ...(isCurrent && (end === null || end.cause === 'rewound') && { fetchedOffset: run.offset }),
+    ...(hasMember &&
+      isCurrent &&
+      committedOffset === null &&
+      startOffset !== undefined && { firstFetchOffset: startOffset }),
+    ...(isRepeated && { repeatedFetch: { offset: repeats.offset, count: repeats.count } }),
+    ...(isGone && { lastOwner: { memberId, clientId, disconnectedMs: end.atMs } }),
+  };
+}

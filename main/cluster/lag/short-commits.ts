@@ -1,0 +1,66 @@
+// Recognizes a member that commits the offset of its last record instead of the next offset. A member that hangs on the
+// last record of a partition looks the same, so a single such commit still counts as a stall after a minute.
+
+import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
+import { partitionName } from '../../core/ids.ts';
+import { commitStallMsMin } from '../../core/pauses.ts';
+import type { Obstacle } from './judge-group.ts';
+import type { UnreadRecordLookup } from './partition-progress.ts';
+
+/** The leader can report a record this much later than the coordinator reports its commit. */
+const reportDelayMs = 1500;
+/** A commit is inspected once it has been the latest one for this long, which is twice the default commit interval. */
+const restMs = 10_000;
+
+type Commit = {
+  readonly offset: number;
+  readonly memberId: string;
+  /** The time and the log end at which the commit was first seen. */
+  readonly seenMs: number;
+  readonly end: number;
+  kind: 'unchecked' | 'short' | 'other';
+};
+
+export class ShortCommits {
+  readonly #commits = new Map<string, Commit>();
+  /** The number of each member's commits that ended one record early, or -Infinity if one reached the log end. */
+  readonly #counts = new Map<string, number>();
+
+  /** Returns the members whose commits appear to be one too low, and the lookups that the caller must make. */
+  observe({ members, partitions }: GroupView, nowMs: number, lookUp: UnreadRecordLookup) {
+    for (const id of this.#counts.keys()) if (!members.some(({ memberId }) => memberId === id)) this.#counts.delete(id);
+    const lookups: GroupPartitionView[] = [];
+    const obstacles: Obstacle[] = [];
+    for (const view of partitions) {
+      const { committedOffset: offset, logEndOffset: end, memberId } = view;
+      if (offset === null || end === null || memberId === null) continue;
+      const count = this.#counts.get(memberId) ?? 0;
+      if (count < 0) continue;
+      const name = partitionName(view.topic, view.partition);
+      let commit = this.#commits.get(name);
+      if (commit?.offset !== offset || commit.memberId !== memberId) {
+        // An offset that was at the log end from the start may have been committed by an earlier member.
+        const kind = commit?.memberId !== memberId && offset >= end ? 'other' : 'unchecked';
+        this.#commits.set(name, (commit = { offset, memberId, end, seenMs: nowMs, kind }));
+      }
+      const restedMs = nowMs - commit.seenMs;
+      if (commit.kind === 'short' && count === 1 && restedMs >= commitStallMsMin && end === commit.end)
+        obstacles.push({ name, memberId, cause: 'last-record' });
+      if (commit.kind !== 'unchecked') continue;
+      if (offset === end && restedMs >= reportDelayMs) this.#counts.set(memberId, -Infinity);
+      if (offset >= commit.end || restedMs < restMs || (view.fetchedOffset ?? 0) <= offset) continue;
+      // Transaction markers and aborted records can follow the last record.
+      const searches = end === offset + 1 ? [view] : [view, { ...view, committedOffset: offset + 1 }];
+      const [first, next] = searches.map((each) => lookUp(each));
+      if (first === null || next === null) {
+        if (end === commit.end) lookups.push(...searches);
+        continue;
+      }
+      const isLast = next === undefined || next.kind === 'none';
+      commit.kind = first?.kind === 'record' && first.offset === offset && isLast ? 'short' : 'other';
+      if (commit.kind === 'short') this.#counts.set(memberId, count + 1);
+    }
+    const memberIds = new Set([...this.#counts].filter(([, count]) => count > 0).map(([memberId]) => memberId));
+    return { memberIds, lookups, obstacles };
+  }
+}

@@ -1,0 +1,67 @@
+// The status of a consumer group, and the reason for it.
+
+export type GroupStatus =
+  | 'caught-up'
+  | 'catching-up'
+  | 'falling-behind'
+  | 'stalled'
+  | 'stopped'
+  | 'rewound'
+  | 'reading';
+
+/** The rule that decided a group's status, or the reason why the status is unknown. */
+export type GroupStatusCause =
+  | 'all-read'
+  | 'keeping-up'
+  | 'caught-up-where-visible'
+  | 'shrinking'
+  | 'growing'
+  | 'no-commit'
+  | 'unassigned'
+  | 'rewound'
+  | 'no-members'
+  | 'no-membership'
+  | 'restarting'
+  | 'rejoining'
+  | 'refetching'
+  | 'left-group'
+  | 'commits-refused'
+  | 'commits-ended'
+  | 'one-short'
+  | 'last-record'
+  | 'started-at-end'
+  | 'fetching'
+  | 'unobserved'
+  | 'unknown-lag'
+  | 'old-log-end'
+  | 'old-offsets';
+
+export type GroupJudgment = {
+  /** The `Coverage` of the readings from which the status and the lag are derived. */
+  readonly coverage: 'complete' | 'partial' | 'old';
+  readonly cause: GroupStatusCause;
+  /** The part of the group that decides its status. Absent if the cause applies to the whole group. */
+  readonly subject?: {
+    readonly memberId: string | null;
+    /** The first few of the member's `partitionCount` deciding partitions, as `topic-partition`. */
+    readonly partitions: readonly string[];
+    readonly partitionCount: number;
+    /** The number of other members' partitions to which the cause applies as well. */
+    readonly otherPartitionCount: number;
+  };
+  /** The brokers' observation in the first of the subject's partitions, if it decides the status. */
+  readonly observation?: {
+    readonly clientId: string;
+    /** The number of disconnects, fetches or refused commits, depending on the cause. */
+    readonly count: number;
+    /** The offset from which records were fetched repeatedly. */
+    readonly offset?: number;
+    /** The error with which commits were refused, and whether they came from a member. */
+    readonly error?: string;
+    readonly isFromMember?: boolean;
+  };
+  /** The topics of the group's listed partitions that the login cannot see. Absent if there are none. */
+  readonly hiddenTopics?: readonly string[];
+  /** Set if the reading is old while these brokers reject the login. */
+  readonly brokersRejectingLogin?: readonly number[];
+};
