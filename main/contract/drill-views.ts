@@ -394,6 +394,16 @@ export const drillChartKinds = [
 ] as const;
 export type DrillChartKind = (typeof drillChartKinds)[number];
 
+/** The answer that one run gives to the question on its drill's card. */
+export type DrillAnswer = {
+  readonly question: string;
+  readonly sentence: string;
+  /** The measures behind the answer, most important first. */
+  readonly figures: readonly { readonly key: string; readonly label: string }[];
+  /** The moment that shows the answer. Absent if the subject of the result determines it. */
+  readonly atMs?: number;
+};
+
 export type DrillVerdict = {
   readonly passed: boolean;
   /** Set if the run was simulated. Its latencies are then null, because computation took no time. */
@@ -402,6 +412,8 @@ export type DrillVerdict = {
   readonly isOutage?: true;
   /** A one-sentence summary. */
   readonly summary: string;
+  /** Set if a bundled drill ran with its own clients and steps, passed, and has the evidence for an answer. */
+  readonly answer?: DrillAnswer;
   /**
    * The lesson stated in the drill file. Absent in probe runs (fault tests of a user's program), in outage rehearsals
    * and in runs saved by earlier Highwater versions.

@@ -64,6 +64,7 @@ const rows = {
   elections: ['run', null, 'Partition elections', 'counted in the journal'],
   uncleanElections: ['run', null, 'Unclean elections', 'counted in the journal'],
   controllerElections: ['run', null, 'Controller elections', 'counted in the journal'],
+  pauseWithoutControllerMs: ['run', null, 'Writes paused without a controller', 'the longest part of a pause of writes between the failure of the active controller and the election of the next; slow writes do not count, and it is unknown without such an election'],
   electionMs: ['run', null, 'Fault to first acknowledgement', 'the total of the next four; each includes any wait for a repair'],
   detectionMs: ['run', null, 'Fault to detection', 'the time from the failure to its detection'],
   voteMs: ['run', null, 'Detection to new controller', 'the time for the quorum’s vote'],

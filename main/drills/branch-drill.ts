@@ -15,7 +15,7 @@ import {
   type BranchChange,
   type Fork,
 } from '../what-if/branches.ts';
-import { describeSettingChange, omit, withSetting } from '../what-if/drill-variants.ts';
+import { describeSettingChange, mergeChange, omit, withSetting } from '../what-if/drill-variants.ts';
 import { requireEditedDrill, type EditedDrill } from '../what-if/edited-drill.ts';
 import { isActionName } from './drill-file.ts';
 import { planDrill } from './plan-drill.ts';
@@ -59,15 +59,29 @@ export function branchDrill(
   steps: readonly DrillStepRecord[],
   change: BranchChange,
 ): { source: string; fork: Fork } {
+  const branch = applyChange(source, steps, change);
+  return change.label === undefined ? branch : { ...branch, fork: { ...branch.fork, opening: `when ${change.label}` } };
+}
+
+function applyChange(
+  source: string,
+  steps: readonly DrillStepRecord[],
+  change: BranchChange,
+): { source: string; fork: Fork } {
   const file = requireEditedDrill(readYamlMap(source));
   const records = steps.filter(({ isCleanUp }) => !isCleanUp);
   if (change.kind === 'setting') {
     const { setting, value, definition } = change;
     const changed = withSetting(file, setting, value, definition);
-    const opening = describeSettingChange({ setting: { ...setting, value }, before: setting.value });
+    const opening = describeSettingChange({ setting: { ...setting, value } });
     // A remedy can change the steps and the cluster, and its expectations were written for the drill's own waits.
     const branch = setting.kind === 'remedy' ? changed : withSchedule(changed, readSchedule(changed, records, 0));
     return { source: print(branch), fork: { change, atMs: 0, position: null, opening } };
+  }
+  if (change.kind === 'edit') {
+    const changed = requireEditedDrill(mergeChange(file, change.patch));
+    const branch = withSchedule(changed, readSchedule(changed, records, 0));
+    return { source: print(branch), fork: { change, atMs: 0, position: null, opening: 'with the change' } };
   }
   if (change.kind === 'expose') return exposeProducer(file, records, change);
   const record = change.kind === 'act' ? undefined : records[change.index];
@@ -120,7 +134,10 @@ function exposeProducer(
   };
 }
 
-function changeAction(action: TimedAction, change: Exclude<BranchChange, { kind: 'setting' | 'expose' }>): TimedAction {
+function changeAction(
+  action: TimedAction,
+  change: Exclude<BranchChange, { kind: 'setting' | 'expose' | 'edit' }>,
+): TimedAction {
   const { step, atMs } = action;
   switch (change.kind) {
     case 'act':
@@ -130,8 +147,9 @@ function changeAction(action: TimedAction, change: Exclude<BranchChange, { kind:
     case 'delay':
       return { ...action, atMs: atMs + change.byMs };
     case 'replace': {
-      const verb = findFailureVerb(step);
-      if (verb === undefined) throw new ClusterError('BAD_BRANCH', 'only the failure of a broker can be replaced');
+      const verb = 'crashMember' in step ? 'crashMember' : findFailureVerb(step);
+      if (verb === undefined)
+        throw new ClusterError('BAD_BRANCH', 'only the failure of a broker or a consumer can be replaced');
       return { ...action, step: { [change.verb]: step[verb], ...omit(step, [verb]) } };
     }
   }

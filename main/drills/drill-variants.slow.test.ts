@@ -87,7 +87,7 @@ test('the sentence names the change and its effects, but neither noise nor figur
   const after = verdict({ lost: 0, failed: 3, writesUnavailableMs: 4200, offlineMs: 1200 });
   const single = findSingleChange(saved, change('min.insync.replicas', '3'));
   expect(describeRunDifference(before, after, describeSettingChange(assertDefined(single, 'the change')))).toBe(
-    'With the min.insync.replicas of orders at 3 instead of the default, lost records fell from 52 to 0 and the longest wait for a write rose from 1.1 s to 4.2 s.',
+    'When orders had min.insync.replicas=3, lost records fell from 52 to 0 and the longest wait for a write rose from 1.1 s to 4.2 s.',
   );
   expect(describeRunDifference(before, verdict({ lost: 0 }, 'no leader within 30 s'))).toBe(
     'Compared with the other run, this run did not finish: no leader within 30 s.',

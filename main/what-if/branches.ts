@@ -9,19 +9,26 @@ import { capitalize, formatDuration, formatList } from '../core/format.ts';
 import { readYamlMap, updateYaml, type YamlMap } from '../serde/yaml/edit-yaml.ts';
 import type { DrillSetting } from './drill-variants.ts';
 import { readEditedDrill, requireEditedDrill, type EditedDrill, type EditedTopic } from './edited-drill.ts';
-import { describeRunDifference } from './run-difference.ts';
+import { describeRunDifference, type ChangeScope } from './run-difference.ts';
 import { nameStepBrokers } from '../results/timeline/step-brokers.ts';
 
-/** `index` is that of a step's record in the run that is branched. */
-export type BranchChange =
+/** `index` is that of a step's record in the run that is branched. `label` has the words of a suggestion. */
+export type BranchChange = { readonly label?: string } &
   /** `step` is one step in YAML, which names its brokers by number. */
-  | { readonly kind: 'act'; readonly atMs: number; readonly step: string }
-  | { readonly kind: 'skip'; readonly index: number }
-  | { readonly kind: 'delay'; readonly index: number; readonly byMs: number }
-  | { readonly kind: 'replace'; readonly index: number; readonly verb: string }
-  /** The producer uses acks=1, and `node` is cut off shortly before the step makes it fail. */
-  | { readonly kind: 'expose'; readonly index: number; readonly setting: DrillSetting; readonly node: string }
-  | { readonly kind: 'setting'; readonly setting: DrillSetting; readonly value: string; readonly definition: unknown };
+  (
+    | { readonly kind: 'act'; readonly atMs: number; readonly step: string }
+    | { readonly kind: 'skip'; readonly index: number }
+    | { readonly kind: 'delay'; readonly index: number; readonly byMs: number }
+    | { readonly kind: 'replace'; readonly index: number; readonly verb: string }
+    /** The producer uses acks=1, and `node` is cut off shortly before the step makes it fail. */
+    | { readonly kind: 'expose'; readonly index: number; readonly setting: DrillSetting; readonly node: string }
+    | { readonly kind: 'setting'; readonly setting: DrillSetting; readonly value: string; readonly definition: unknown }
+    /** `patch` is merged into the drill file. */
+    | { readonly kind: 'edit'; readonly patch: YamlMap; readonly label: string }
+  );
+
+/** `label` completes the words "What if". */
+export type SuggestedChange = { readonly label: string; readonly change: BranchChange };
 
 export type SimulationRequest = {
   readonly source: string;
@@ -139,8 +146,22 @@ export const quoteStep = (text: string): string => `step “${text.replace(/“(
 export function describeTrade(parent: Future, { run, fork }: Future): string {
   const added = run.steps.find((step) => positionOf(step) === fork?.position);
   if (added?.miss?.kind === 'failedAction') return `The ${quoteStep(added.text)} failed: ${added.miss.reason}.`;
-  return describeRunDifference(parent.run.verdict, run.verdict, fork?.opening);
+  return describeRunDifference(
+    parent.run.verdict,
+    run.verdict,
+    fork?.opening,
+    fork ? findChangeScope(fork.change) : {},
+  );
 }
+
+function findChangeScope(change: BranchChange): ChangeScope {
+  if (change.kind === 'setting') return findSettingScope(change.setting);
+  if (change.kind === 'expose') return { shiftsTiming: true };
+  return change.kind === 'edit' ? { shiftsTiming: true, isOfClient: !('topics' in change.patch) } : {};
+}
+
+export const findSettingScope = ({ kind, of }: DrillSetting): ChangeScope =>
+  kind === 'preset' ? { shiftsTiming: true, isOfClient: true, producer: of } : { shiftsTiming: true };
 
 /** The outcomes on which the simulation and real brokers should agree, although their counts depend on timing. */
 export const confirmedMeasures = { lost: 'lost', duplicated: 'duplicated', failed: 'refused' } as const;

@@ -74,7 +74,7 @@ export function withRemedy({ remedy, ...file }: EditedDrill): EditedDrill {
 }
 
 /** Maps are merged. A map that meets a list, such as `steps`, changes the keys that each item already has. */
-function mergeChange(value: unknown, change: unknown): unknown {
+export function mergeChange(value: unknown, change: unknown): unknown {
   if (!isYamlMap(change)) return change;
   if (Array.isArray(value))
     return value.map((item) =>
@@ -200,10 +200,14 @@ export function findSingleChange(original: string, variant: string): SettingChan
   return null;
 }
 
-export const describeSettingChange = ({ setting, before }: SettingChange): string =>
-  setting.kind === 'remedy'
-    ? `with ${setting.of}`
-    : `with the ${nameDrillSetting(setting)} at ${setting.value} instead of ${before ?? 'the default'}`;
+export function describeSettingChange({ setting: { kind, of, value } }: Pick<SettingChange, 'setting'>): string {
+  return {
+    remedy: `with ${of}`,
+    preset: `when “${of}” used the ${value} preset`,
+    [minInSyncKey]: `when ${of} had ${minInSyncKey}=${value}`,
+    'replication factor': `when ${of} had a replication factor of ${value}`,
+  }[kind];
+}
 
 export const omit = <Value>(map: Readonly<Record<string, Value>>, keys: readonly string[]): Record<string, Value> =>
   Object.fromEntries(Object.entries(map).filter(([key]) => !keys.includes(key)));

@@ -29,7 +29,17 @@ const topic = v.object({
   configs: settings,
 });
 
-const producer = v.object({ topic: text, preset: text, timeouts: text, settings });
+const producer = v.object({ topic: text, preset: text, timeouts: text, settings, keys: v.optional(v.unknown()) });
+const group = v.object({
+  topic: v.string(),
+  members: number,
+  protocol: text,
+  assignor: text,
+  offsetReset: text,
+  deadLetters: text,
+  background: v.optional(v.boolean()),
+  maxPollInterval: v.optional(v.unknown()),
+});
 const condition = v.object({ inSync: v.optional(v.object({ of: v.string(), size: v.number() })) });
 
 const step = v.object({
@@ -45,6 +55,8 @@ const editedDrillSchema = v.object({
   topics: v.record(v.string(), topic),
   presets: v.optional(map),
   producers: v.optional(v.record(v.string(), producer)),
+  groups: v.optional(v.record(v.string(), group)),
+  copiers: v.optional(v.record(v.string(), v.object({ mode: text }))),
   steps: v.array(step),
   expect: v.optional(map),
   remedy: v.optional(v.object({ say: v.string(), change: map, expect: map })),

@@ -36,3 +36,11 @@ test('the drill’s own measure leads, and a smaller lag is not blamed for drain
     'So, the highest lag fell from 495 to 33.',
   );
 });
+
+test('a change to a client is not blamed for the length of an election or for a slightly longer pause', () => {
+  const before = verdict({ lost: 51, offlineMs: 1700, writesUnavailableMs: 1700 });
+  const after = verdict({ lost: 0, offlineMs: 3000, writesUnavailableMs: 2000 });
+  expect(describeRunDifference(before, after, 'so', { shiftsTiming: true, isOfClient: true })).toBe(
+    'So, lost records fell from 51 to 0.',
+  );
+});

@@ -11,6 +11,16 @@ import { findStatedValue } from '../results/claims/drill-claims.ts';
 
 type NamedMeasure = readonly [measure: string, noun: string];
 
+/** Limits the differences that a sentence may attribute to a change. */
+export type ChangeScope = {
+  /** The runs differ from their start, so their heartbeats and retries fall at other times even with the same seed. */
+  readonly shiftsTiming?: boolean;
+  /** Only a client changed, which cannot affect the length of an election. */
+  readonly isOfClient?: boolean;
+  /** Only this producer changed, so the waits of other producers do not count. */
+  readonly producer?: string;
+};
+
 /** The figures that the sentence compares, most important first. */
 const comparedMeasures: readonly NamedMeasure[] = [
   ['lost', 'lost records'],
@@ -30,6 +40,7 @@ const consumerMeasures: readonly NamedMeasure[] = [
   ['copiesLost', 'records without a copy'],
   ['copiesDuplicated', 'extra copies'],
   ['deliveredAgain', 'records read again'],
+  ['partitionsUnowned', 'the number of unassigned partitions'],
   ['unownedMs', 'the longest time without a consumer'],
   ['readsUnavailableMs', 'the longest pause of reads'],
   ['commitsUnavailableMs', 'the longest time unable to commit'],
@@ -37,7 +48,15 @@ const consumerMeasures: readonly NamedMeasure[] = [
   ['maxLag', 'the highest lag'],
   ['drainMs', 'the time to drain the lag'],
 ];
-const nouns = new Map([...comparedMeasures, ...consumerMeasures]);
+const nouns = new Map([
+  ...comparedMeasures,
+  ...consumerMeasures,
+  ['overtaken', 'records read out of key order'],
+  ['workedAgain', 'records processed again'],
+  ['crashes', 'crashes'],
+]);
+/** These counts depend on the moment of the last poll or commit before a failure. */
+const timedCounts = ['maxLag', 'deliveredAgain', 'overtaken', 'workedAgain'];
 
 /** The value is infinite for an outage that only the drill's clean-up ended, and null if it was not measured. */
 type Figure = { readonly value: number | null; readonly text: string };
@@ -62,9 +81,9 @@ function readFigure(verdict: DrillVerdict, name: string): Figure {
 }
 
 /** Lists the figures of the runs: harm to records first, then the drill's own measures, lasting outages and pauses. */
-function rankFigures(verdicts: readonly DrillVerdict[]) {
+function rankFigures(verdicts: readonly DrillVerdict[], { shiftsTiming, isOfClient, producer }: ChangeScope) {
   const isRepeatable = verdicts.every(({ isSimulated }) => isSimulated);
-  const { ms, share } = isRepeatable ? simulatedNoise : noise;
+  const { ms, share } = isRepeatable && !shiftsTiming ? simulatedNoise : noise;
   const harms = verdicts.flatMap(listHarms);
   const expected = verdicts.flatMap(({ expectations }) => expectations.map(({ measure }) => toMeasure(measure)));
   // Real consumers vary between runs, so their pauses count only if the drill has an expectation about them.
@@ -75,9 +94,12 @@ function rankFigures(verdicts: readonly DrillVerdict[]) {
     ...harms.filter(({ kind }) => kind === 'unresolved').map(({ measure }) => measure),
     ...(isRepeatable ? nouns : new Map(comparedMeasures)).keys(),
   ]);
+  if (isOfClient) measures.delete('offlineMs');
+  const isOneOfSeveral = producer !== undefined && verdicts.some(({ producers }) => producers.length > 1);
   const areWritesSlow = verdicts.some(({ producers }) => producers.some(({ isSlow }) => isSlow));
   return [...measures].map((measure) => {
-    const figures = verdicts.map((verdict) => readFigure(verdict, measure));
+    const isOwnWait = isOneOfSeveral && measure === 'writesUnavailableMs';
+    const figures = verdicts.map((verdict) => readFigure(verdict, isOwnWait ? `${measure}.${producer}` : measure));
     const values = figures.flatMap(({ value }) => value ?? []);
     const [least, most] = [Math.min(...values), Math.max(...values)];
     // Lags of different heights take different times to drain, so only a lag that never drained is a difference.
@@ -85,10 +107,12 @@ function rankFigures(verdicts: readonly DrillVerdict[]) {
       most < Infinity &&
       (measure === 'drainMs' ||
         (measure === 'deleted' && most - least < most / 100) ||
+        (shiftsTiming === true && timedCounts.includes(measure) && most - least < share * most) ||
         (isDurationKey(measure) && most - least < Math.max(ms, share * most)));
     const noun =
       measure === 'writesUnavailableMs' && areWritesSlow ? 'the time with slow or paused writes' : nouns.get(measure);
-    return { measure, noun: noun ?? `“${formatMeasureLabel(measure)}”`, figures, differs: most > least && !isNoise };
+    const words = `${noun ?? `“${formatMeasureLabel(measure)}”`}${isOwnWait ? ` of “${producer}”` : ''}`;
+    return { measure, noun: words, figures, differs: most > least && !isNoise };
   });
 }
 
@@ -114,6 +138,7 @@ export function describeRunDifference(
   other: DrillVerdict,
   run: DrillVerdict,
   opening = 'compared with the other run',
+  scope: ChangeScope = {},
 ): string {
   // The figures of a run that ended early cover fewer steps, so they cannot be compared.
   if (run.failure !== null || other.failure !== null) {
@@ -121,7 +146,7 @@ export function describeRunDifference(
     const outcome = run.failure === null ? 'this run finished, but the other did not' : 'this run did not finish';
     return capitalize(`${opening}, ${outcome}: ${reason}.`);
   }
-  const ranked = rankFigures([other, run]);
+  const ranked = rankFigures([other, run], scope);
   const [lead, ...rest] = ranked.flatMap(({ measure, noun, differs, figures: [before, after] }) => {
     if (!differs || !before || !after) return [];
     const isGain = Number(after.value) < Number(before.value);
@@ -147,7 +172,8 @@ export function describeRunDifference(
   const isRepeatable = run.isSimulated === true && other.isSimulated === true;
   if (pairs.length === 0) return 'The two runs have no figures about losses or pauses in common.';
   if (kept) return capitalize(`${opening}, no figure changed much${remainder}.`);
-  const isComplete = isRepeatable && pairs.length === comparedMeasures.length;
-  const unchanged = isComplete ? ['losses', 'duplicates', 'pauses'] : pairs.map(({ noun }) => noun);
+  const isComplete = isRepeatable && pairs.length === comparedMeasures.length - (scope.isOfClient ? 1 : 0);
+  const lag = run.measures['maxLag'] === undefined ? [] : ['lag'];
+  const unchanged = isComplete ? ['losses', 'duplicates', 'pauses', ...lag] : pairs.map(({ noun }) => noun);
   return capitalize(`${opening}, ${formatList(unchanged)} stayed about the same.`);
 }

@@ -2,12 +2,10 @@
 
 import type { DrillRunRecord, DrillStepRecord, DrillVerdict } from '../contract/drill-views.ts';
 import { chooseResultSubject, type ResultSubject } from '../results/timeline/result-subject.ts';
-import { findFailureVerb, listActions, positionOf, quoteStep, type BranchChange } from './branches.ts';
+import { findFailureVerb, listActions, positionOf, quoteStep, type SuggestedChange } from './branches.ts';
 import { listDrillSettings, type DrillSetting } from './drill-variants.ts';
 import { readEditedDrill } from './edited-drill.ts';
-
-/** `label` completes the words "What if". */
-export type SuggestedChange = { readonly label: string; readonly change: BranchChange };
+import { suggestClientChanges, suggestEdit } from './suggest-client-changes.ts';
 
 const suggestionsMax = 2;
 
@@ -26,12 +24,28 @@ export function suggestChanges(run: DrillRunRecord): SuggestedChange[] {
   const settings = listDrillSettings(source);
   const ofSettings = [
     ...suggestFixes(settings, verdict, subject),
+    ...suggestFlush(run, subject),
     ...suggestRisks(settings, { ...run, verdict }, subject),
   ];
-  return [...ofSettings.slice(0, 1), ...suggestStepChanges(run, subject), ...ofSettings.slice(1)].slice(
-    0,
-    suggestionsMax,
-  );
+  const ofClients = suggestClientChanges(run, subject.harm);
+  // A consumer's crash sets up the question, so a run without it would show nothing.
+  const others = ofClients.length > 0 ? ofClients : suggestStepChanges(run, subject);
+  return [...ofSettings.slice(0, 1), ...others, ...ofSettings.slice(1)].slice(0, suggestionsMax).map(withOwnWords);
+}
+
+/** The result repeats the words that the user clicked. The sentence of a drill's own fix already has them. */
+function withOwnWords({ label, change }: SuggestedChange): SuggestedChange {
+  const isFix = change.kind === 'setting' && change.setting.kind === 'remedy';
+  return { label, change: isFix ? change : { ...change, label } };
+}
+
+/** Flushing saves records from a power loss, and makes writes wait for a slow disk. */
+function suggestFlush({ source }: DrillRunRecord, { harm }: ResultSubject): SuggestedChange[] {
+  const { producers = {}, topics = {}, steps = [] } = readEditedDrill(source) ?? {};
+  const topic = (producers[harm?.client ?? ''] ?? Object.values(producers)[0])?.topic;
+  const matters = steps.some((step) => (harm?.measure === 'lost' ? 'powerOff' : 'slowDisk') in step);
+  if (!matters || topic === undefined || topics[topic]?.configs?.['flush.messages'] !== undefined) return [];
+  return [suggestEdit(`${topic} had flush.messages=1`, 'topics', topic, { configs: { 'flush.messages': 1 } })];
 }
 
 const withValue = (setting: DrillSetting, value: string, label: string): SuggestedChange => ({
@@ -55,7 +69,8 @@ function suggestFixes(
     }
     const isOfSubject = producers.length === 1 || partition?.includes(`${of}-`) === true;
     const wasAlone = isLoss && (measures['uncleanElections'] ?? 0) > 0 && value === '1' && (range?.max ?? 0) > 1;
-    return kind === 'min.insync.replicas' && isOfSubject && wasAlone
+    const wasTooStrict = Number(value) > 2 && (measures['refusedAttempts'] ?? 0) > 0;
+    return kind === 'min.insync.replicas' && isOfSubject && (wasAlone || wasTooStrict)
       ? withValue(setting, '2', `${of} had min.insync.replicas=2`)
       : [];
   });
@@ -101,10 +116,11 @@ function suggestStepChanges({ source, steps }: DrillRunRecord, { harm }: ResultS
     return state === 'done' && step !== undefined ? { ...step, text } : [];
   });
   const worst = [...absenceWords.keys()].flatMap((verb) => done.findLast((step) => verbOf(step) === verb) ?? []);
-  const faults = done.filter(({ kind, disruptsClient }) => kind === 'fault' || disruptsClient);
+  const isSetup = (step: DrillStepRecord): boolean => 'bandwidth' in (fileSteps[positionOf(step)] ?? {});
+  const faults = done.filter((step) => step.kind === 'fault' && !isSetup(step));
   // A drill that compares clients does the same to each of them, and the result is about one.
   const ofClient = faults.filter(({ client }) => client !== undefined && client === harm?.client);
-  const ranked = [...new Set([...ofClient.slice(0, 1), ...worst, ...ofClient, ...faults, ...done])];
+  const ranked = [...new Set([...ofClient.slice(0, 1), ...worst, ...ofClient, ...faults])];
   const changes = ranked.map((step): SuggestedChange => {
     const { index, text, roles = [] } = step;
     const node = roles.length === 1 ? roles[0]?.[1] : undefined;
@@ -115,10 +131,5 @@ function suggestStepChanges({ source, steps }: DrillRunRecord, { harm }: ResultS
       return { label: `${node} was stopped cleanly`, change: { kind: 'replace', index, verb: 'stop' } };
     return { label: `${node} ${absence}`, change: { kind: 'skip', index } };
   });
-  const delays = ranked.map(({ index, text }): SuggestedChange => ({
-    label: `the ${quoteStep(text)} came 1 s later`,
-    change: { kind: 'delay', index, byMs: 1000 },
-  }));
-  const all = [...changes, ...delays];
-  return all.filter(({ label }, place) => all.findIndex((each) => each.label === label) === place);
+  return changes.filter(({ label }, place) => changes.findIndex((each) => each.label === label) === place);
 }

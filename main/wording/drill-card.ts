@@ -5,9 +5,10 @@ import type { DrillVerdict } from '../contract/drill-views.ts';
 import { isKeyOf, pauseMeasures } from '../contract/measures.ts';
 import { formatCount, plural } from '../core/format.ts';
 import { chooseResultSubject } from '../results/timeline/result-subject.ts';
+import { describeAnswer } from './drill-answer.ts';
 import { buildDrillTables } from './drill-card-tables.ts';
 import { buildFailureTables } from './failure-card.ts';
-import { describeHarmAndCause, listStatedHarms, type Harm, wasStopped } from './harms.ts';
+import { describeHarm, describeHarmAndCause, listStatedHarms, type Harm, wasStopped } from './harms.ts';
 import { describeShortenedTimeouts, formatWaitCaveat } from './measure-words.ts';
 import type { CardRemark, CardTable, ResultCard } from './result-card.ts';
 import { describeSafeRecords, listKeyNotes, toStatement, type Statement } from './subject-words.ts';
@@ -24,6 +25,21 @@ function buildStoppedHead({ userImpact }: DrillVerdict): Pick<ResultCard, 'headl
   const stop = 'The run was stopped before it finished.';
   if (userImpact === undefined || userImpact.lost.most === 0) return { headline: stop, tone: 'degraded', cause: null };
   return { headline: userImpact.summary, tone: userImpact.lost.least > 0 ? 'lost' : 'degraded', cause: stop };
+}
+
+/** Returns the card that answers the drill's question, or the ordinary card if the run has no answer. */
+export function buildAnswerCard(verdict: DrillVerdict): ResultCard {
+  const card = buildDrillCard(verdict);
+  const answer = describeAnswer(verdict);
+  if (answer === null) return card;
+  const { sentence, tone, cause, question, figures } = answer;
+  // Repeated reads follow almost every crash, so they stay among the details unless the question is about them.
+  const remarks = listStatedHarms(verdict)
+    .filter(({ kind, name }) => kind === 'records' && !isKeyOf(name, 'deliveredAgain', 'workedAgain'))
+    .filter(({ name }) => !figures.some(({ key }) => key === name))
+    .map((harm): CardRemark => ({ sentence: `${describeHarm(harm)}.`, tone: harm.tone }));
+  if (verdict.userImpact !== undefined) remarks.push({ sentence: verdict.userImpact.summary, tone: 'ok' });
+  return { ...card, headline: sentence, tone, cause, remarks, answer: { question, figures } };
 }
 
 export function buildDrillCard(verdict: DrillVerdict, { lead = null, before }: CardOptions = {}): ResultCard {

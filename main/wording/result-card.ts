@@ -45,7 +45,14 @@ export type CardTable = {
 
 export type CardRemark = { readonly sentence: string; readonly tone: StatusColor };
 
+export type CardAnswer = {
+  readonly question: string;
+  readonly figures: readonly (CardFigure & { readonly label: string })[];
+};
+
 export type ResultCard = {
+  /** Set if the headline answers a question. Its figures are then shown, and the tables are among the details. */
+  readonly answer?: CardAnswer;
   readonly headline: string;
   readonly tone: StatusColor;
   readonly cause: string | null;

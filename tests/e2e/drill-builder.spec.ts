@@ -149,10 +149,9 @@ expect: { lost: 0 }
   await page.getByRole('button', { name: 'On real brokers' }).click();
   await page.getByRole('button', { name: 'Run and compare' }).click();
   const comparison = page.getByRole('region', { name: 'Verdict' });
-  await expect(comparison).toContainText(
-    /With the preset of checkout at durable instead of leader-only, lost records fell from \d+ to 0/,
-    { timeout: 90_000 },
-  );
+  await expect(comparison).toContainText(/When “checkout” used the durable preset, lost records fell from \d+ to 0/, {
+    timeout: 90_000,
+  });
   await page.getByRole('button', { name: 'All figures' }).click();
   await expect(page.getByRole('row', { name: /^Outcome/ }).getByRole('cell')).toHaveText(['Failed', 'Passed']);
   await expectAccessible(page, 'comparison');

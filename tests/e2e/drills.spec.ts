@@ -38,13 +38,14 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   const verdict = page.getByTestId('verdict');
   await expect(verdict).toContainText('Passed', { timeout: 60_000 });
   await expect(verdict).toContainText('Correct: No');
-  await expect(figuresOf(page, 'checkout').nth(1)).toHaveText('0');
-  await figuresOf(page, 'checkout').last().getByRole('button').click();
-  await expect(verdict.getByRole('cell', { name: /^Producer “checkout” was/ })).toBeVisible();
+  await expect(verdict).toContainText(/No acknowledged record was lost, and writes were (paused|slow) for \d/);
   await expect(page.getByRole('list', { name: 'Lanes' })).toContainText('killed');
   const evidence = page.getByRole('region', { name: 'Evidence' });
   await expect(evidence).toBeHidden();
   await page.getByRole('button', { name: 'All figures' }).click();
+  await expect(figuresOf(page, 'checkout').nth(1)).toHaveText('0');
+  await figuresOf(page, 'checkout').last().getByRole('button').click();
+  await expect(page.getByRole('cell', { name: /^Producer “checkout” was/ })).toBeVisible();
   // On a busy machine, working off the backlog takes longer than the election, so most of the outage is slow writes.
   // The chart follows the headline, which is about the group if that paused much longer than the producer.
   await expect(page.getByRole('region', { name: 'Main chart' })).toContainText(/(writes|reads) (paused|slow) \d/);
@@ -112,6 +113,7 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   // The downloaded report must replay the run by itself: without the app, and under its own content security policy.
   const reader = await page.context().newPage();
   await reader.setContent(report);
+  await reader.getByText('Figures by client').click();
   await expect(figuresOf(reader, 'quick').nth(1)).toHaveText(String(cells[1]));
   await reader.getByRole('slider', { name: 'Moment of the run' }).press('End');
   await expect(reader.getByRole('region', { name: 'Stage' })).toContainText(/Producer “quick” \(acks=1\) lost \d+/);

@@ -124,9 +124,7 @@ test('the released page breaks a broker and a link, branches again, and changes 
   await page.getByRole('button', { name: 'something else changed…' }).click();
   await page.getByLabel('New value').selectOption('fire-and-forget');
   await page.getByRole('button', { name: 'Run and compare' }).click();
-  await expect(outcomes).toContainText(
-    /With the preset of checkout at fire-and-forget instead of durable, lost records rose from 0/,
-  );
+  await expect(outcomes).toContainText(/When “checkout” used the fire-and-forget preset, lost records rose from 0/);
 
   await page.getByLabel('Moment of the run').fill('0');
   await page.getByRole('button', { name: 'Actions for broker 1' }).click();

@@ -202,6 +202,6 @@ test('the first drill offers acks=1 with a fault under which it loses records', 
   const { label, change } = suggestChanges(parent.run)[0] ?? expect.fail('no suggestion');
   expect(label).toMatch(/^“checkout” used acks=1, and broker \d was cut off first$/);
   expect(describeTrade(parent, await simulateFuture({ source, seed, branch: { change, steps } }))).toMatch(
-    /^With acks=1 for “checkout”.*lost records rose from 0 to \d{2,3}/,
+    /^When “checkout” used acks=1, and broker \d was cut off first, lost records rose from 0 to \d{2,3}/,
   );
 });

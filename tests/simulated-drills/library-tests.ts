@@ -11,6 +11,9 @@ import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.t
 import { listSimulatedPlans, planRemedy } from './library.ts';
 import { simulateBundledDrill } from './shared-runs.ts';
 import { withNewCauses } from '../../main/wording/subject-words.ts';
+import { suggestChanges } from '../../main/what-if/suggest-changes.ts';
+import { describeAnswer, formatAnswerFigures } from '../../main/wording/drill-answer.ts';
+import { checkAnswer } from './check-answer.ts';
 import { checkCard, checkSuggestions } from './check-card.ts';
 import { checkFrames } from './check-frames.ts';
 import { canBranch, checkBranches } from './check-branches.ts';
@@ -30,7 +33,17 @@ function formatTranscript(run: DrillRunRecord, verdict: DrillVerdict): string {
     atMs: startMs,
     text: `> ${text}${typeof brokerId === 'number' ? ` [${brokerId}]` : ''}`,
   }));
+  const answer = describeAnswer(verdict);
+  const { view = 'replicas', partition, effectMs } = opening;
+  const answerLines = answer && [
+    `${answer.question} ${answer.sentence}`,
+    formatAnswerFigures(answer),
+    `Opens on the ${view} of ${topic}${partition === null ? '' : `-${partition}`} at ${(effectMs / 1000).toFixed(1)} s.`,
+    ...suggestChanges(run).map(({ label }) => `What if ${label}?`),
+    '',
+  ];
   return [
+    ...(answerLines ?? []),
     `${status}: ${sentence}`,
     ...(cause === null ? [] : [cause]),
     ...withNewCauses(others, cause).map((line) => `- ${line}`),
@@ -57,6 +70,7 @@ export function defineLibraryTests(part: 1 | 2 | 3): void {
       if (plan.outage) expect(verdict.summary).toContain(/^remedy:/m.test(run.source) ? 'Reproduced: ' : 'Fixed: ');
       checkFrames(run, writes, (kind, isTrue, statement) => expect.soft(isTrue, `${kind}: ${statement}`).toBe(true));
       checkCard(verdict);
+      checkAnswer(plan, run);
       await checkSuggestions(run);
       await expect(formatTranscript(run, verdict)).toMatchFileSnapshot(`transcripts/${name}.txt`);
     },

@@ -15,7 +15,7 @@ producers:
   checkout: { topic: payments, preset: durable, rate: 300 }
 predict:
   - ask: Do writes pause while there is no active controller?
-    measure: writesUnavailableMs
+    measure: pauseWithoutControllerMs
     answers: [{ say: 'No', upTo: 500 }, { say: For a moment, upTo: 3000 }, { say: 'Yes' }]
   - ask: How long does it take to elect a new controller?
     measure: electionMs

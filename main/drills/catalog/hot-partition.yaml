@@ -7,10 +7,10 @@ situation: Three products get 60 % of the orders on twelve partitions. The group
 story: >
   Twelve partitions, three consumers, and three products with 60 % of the orders. Records with the same key go to the
   same partition, so three partitions get most of the traffic. All three belong to one consumer, whose lag grows while
-  the others are idle. Three more consumers join, the hot partitions get different owners, and the lag drains. Only a
-  key that overloads a consumer by itself needs a composite key (the product and a small number). Its records then lose
-  their order, and during the switch new ones are read before the backlog. Compaction, joins and totals by product need
-  the plain key.
+  the others are idle. Three more consumers join, and the range assignor gives each member two partitions. Two hot
+  partitions still share a member, but it has no others now, so the lag drains. Only a key that overloads a consumer by
+  itself needs a composite key (the product and a small number). Its records then lose their order, and during the
+  switch new ones are read before the backlog. Compaction, joins and totals by product need the plain key.
 level: basic
 tags: [partitioning, lag, keys]
 topics:

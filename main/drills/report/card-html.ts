@@ -1,7 +1,7 @@
 // Draws the result card in the HTML report. It needs no script, so the causes and the caveats are in a disclosure.
 
 import { escapeMarkup as text } from '../../wording/escape-markup.ts';
-import type { CardBar, CardFigure, CardTable, ResultCard } from '../../wording/result-card.ts';
+import type { CardAnswer, CardBar, CardFigure, CardTable, ResultCard } from '../../wording/result-card.ts';
 
 export const cardCss = `
 .card{margin:16px 0;padding:14px 18px;border:1px solid var(--line);border-radius:10px}.card p{margin:2px 0;overflow-wrap:anywhere}
@@ -11,26 +11,35 @@ export const cardCss = `
 .card thead th:first-child{width:18%}.card .text{width:28%}.card tbody th{color:var(--fg);font-weight:600;overflow-wrap:anywhere}
 .card small{font-size:12px;font-weight:400;color:var(--soft)}.figure{font-size:22px;font-weight:600}.figure.is-muted{font-weight:400;color:var(--soft)}
 .total{display:flex;align-items:center;gap:2px}.total i{min-width:3px;height:10px;border-radius:2px;background:currentColor}.total small{width:48px}
+.card .answer{width:auto;min-width:0}.card .answer th,.card .answer td{padding-right:28px;text-align:left}.card .answer th{font-size:12px;font-weight:400;color:var(--soft)}
 .card summary{margin:8px 0 0;font-size:13px;font-weight:500;color:var(--accent)}`;
 
 export function renderCardHtml(card: ResultCard): string {
-  const { headline, tone, cause, status, output, tables, unmet = [], remarks = [], caveats = [] } = card;
+  const { answer, headline, tone, cause, status, output, tables, unmet = [], remarks = [], caveats = [] } = card;
   const causes = tables.flatMap(({ rows }) =>
     rows.flatMap(({ figures }) => figures.flatMap((each) => each.cause ?? [])),
   );
   const notes = [...new Set(causes), ...caveats.map((each) => each.text)].map((note) => `<p>${text(note)}</p>`);
   const summary = ['Causes', ...caveats.map(({ label }) => label)].join(' · ');
+  const tablesHtml = tables.map(renderTable).join('');
   const parts = [
     status ? `<b class="status${status.hasFailed ? ' is-lost' : ''}">${text(status.text)}</b>` : '',
+    answer ? `<p class="soft">${text(answer.question)}</p>` : '',
     `<p class="sentence"><i class="is-${tone}" aria-hidden="true"></i>${text(headline)}</p>`,
     cause === null ? '' : `<p class="soft">${text(cause)}</p>`,
     output ? `<pre>${text(output)}</pre>` : '',
     ...unmet.map((each) => `<p class="is-lost"><b>Expectation not met.</b> ${text(each)}</p>`),
-    ...tables.map(renderTable),
+    answer ? renderAnswerFigures(answer) : tablesHtml,
     ...remarks.map((each) => `<p class="is-${each.tone}">${text(each.sentence)}</p>`),
+    answer ? `<details><summary>Figures by client</summary>${tablesHtml}</details>` : '',
     notes.length === 0 ? '' : `<details><summary>${text(summary)}</summary>${notes.join('')}</details>`,
   ];
   return `<section class="card" aria-label="Verdict">${parts.join('')}</section>`;
+}
+
+function renderAnswerFigures({ figures }: CardAnswer): string {
+  const heads = figures.map(({ label }) => `<th>${text(label)}</th>`).join('');
+  return `<table class="answer"><tr>${heads}</tr><tr>${figures.map(renderFigure).join('')}</tr></table>`;
 }
 
 function renderTable({ title, barTitle, columns, rows }: CardTable): string {

@@ -12,7 +12,7 @@ import { buildDrillCharts, chooseMainChart } from '../../results/timeline/run-ch
 import { buildDrillTimelineLanes, timelineInputFromRun } from '../../results/timeline/run-lanes.ts';
 import { DrillCommentaryGenerator } from '../../wording/drill-commentary-generator.ts';
 import { parseDrillFile } from '../parse-drill-file.ts';
-import { buildDrillCard } from '../../wording/drill-card.ts';
+import { buildAnswerCard, buildDrillCard } from '../../wording/drill-card.ts';
 import { cardCss, renderCardHtml } from './card-html.ts';
 import { chartHtml, renderTimelineSvg, legendHtml } from './charts.ts';
 import { clientOutagesHtml, clientOutagesCss } from './clients.ts';
@@ -64,7 +64,7 @@ ${renderCardHtml(buildDrillCard(verdict))}${renderWatchHtml(verdict, verdict.wat
     return renderReportPage({ title: run.title, kind: 'watch report', style, body, scriptSha256: player?.sha256 });
   }
   const body = `<p class="soft">${text(run.drill)} · ${verdict?.isSimulated ? 'simulated' : formatReportTime(run.startedWallMs)} · ${text(describeNodeCounts(run.brokers, run.snapshot.controllers?.length))} · ${text(formatRunEngine(run))} · profile ${text(run.profile)} · ${(run.elapsedMs / 1000).toFixed(1)} s · recorded by Highwater</p>
-${verdict === null ? '<p>No verdict.</p>' : renderCardHtml(buildDrillCard(verdict))}
+${verdict === null ? '<p>No verdict.</p>' : renderCardHtml(buildAnswerCard(verdict))}
 ${verdict?.rehearsal ? renderOutageRehearsalHtml(verdict.rehearsal) : ''}
 ${renderReplayHtml(run, player)}
 ${chartsHtml(true)}

@@ -3,6 +3,7 @@
 import { formatRunEngine } from '../../wording/run-engine.ts';
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import { stripTerminalCodes } from '../../core/terminal-codes.ts';
+import { describeAnswer } from '../../wording/drill-answer.ts';
 import { escapeMarkup } from '../../wording/escape-markup.ts';
 import { formatMeasureValue } from '../../wording/measure-words.ts';
 import { renderWatchText } from './watch-report.ts';
@@ -24,11 +25,13 @@ export function renderJunitReport(runs: readonly DrillRunRecord[]): string {
     const ending = failure === null ? '' : renderError(stripTerminalCodes(failure));
     cases.push(`    <testcase classname="${name}" name="runs to its end">${ending}</testcase>`);
     const failures = expectations.filter((each) => !each.passed).length;
+    const answer = verdict && describeAnswer(verdict);
     const time = (run.elapsedMs / 1000).toFixed(3);
     return [
       `  <testsuite name="${name}" tests="${cases.length}" failures="${failures}" errors="${failure === null ? 0 : 1}" time="${time}">`,
       `    <properties><property name="seed" value="${escapeMarkup(run.seed)}"/><property name="engine" value="${escapeMarkup(formatRunEngine(run))}"/></properties>`,
       ...cases,
+      ...(answer ? [`    <system-out>${escapeMarkup(`${answer.question} ${answer.sentence}`)}</system-out>`] : []),
       // A watch has findings that no expectation covers, such as a stalled group.
       ...(verdict?.watch
         ? [`    <system-out>${escapeMarkup(renderWatchText(verdict, verdict.watch))}</system-out>`]

@@ -6,6 +6,7 @@ import { wereWritesSlow } from '../../results/claims/drill-claims.ts';
 import { describeEpisodes } from '../../results/episodes/episode-words.ts';
 import { durationOf } from '../../results/episodes/periods.ts';
 import { buildDrillResultHeadline } from '../../wording/verdict-headline.ts';
+import { describeAnswer, formatAnswerFigures } from '../../wording/drill-answer.ts';
 import { compareWithOriginal } from '../../wording/original-result.ts';
 import { plural, formatCount } from '../../core/format.ts';
 import {
@@ -76,7 +77,9 @@ function listOpeningParagraphs(verdict: DrillVerdict): Paragraph[] {
   const comparison = compareWithOriginal(verdict).map(
     ({ label, original, drill }) => `  ${label}: ${original} originally, ${drill} in this drill`,
   );
+  const answer = describeAnswer(verdict);
   return [
+    answer === null ? [] : [answer.question, answer.sentence, formatAnswerFigures(answer)],
     [`${label.toUpperCase()}  ${qualifiers}${sentence}`, ...(cause === null ? [] : [cause])],
     output === null ? [] : [output],
     withNewCauses(others, cause).map((line) => `• ${line}`),

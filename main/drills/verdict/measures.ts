@@ -263,6 +263,20 @@ export function computeClusterMeasures(
   };
 }
 
+/** Returns no measure unless the active controller failed and was replaced. */
+export function measurePauseWithoutController(
+  elections: readonly Pick<ElectionRecord, 'of' | 'faultAtMs' | 'decidedAtMs'>[],
+  gaps: readonly ClientOutage[],
+): MeasureValues {
+  const pauses = gaps.filter(({ kind, isSlow }) => kind === 'writes' && isSlow !== true);
+  const overlapsMs = elections.flatMap(({ of, faultAtMs, decidedAtMs }) => {
+    if (of !== 'quorum' || faultAtMs === null) return [];
+    return [0, ...pauses.map(({ fromMs, toMs }) => Math.min(toMs, decidedAtMs) - Math.max(fromMs, faultAtMs))];
+  });
+  const longestMs = largestOf(overlapsMs);
+  return longestMs === null ? {} : { pauseWithoutControllerMs: Math.round(longestMs) };
+}
+
 function sumIfKnown(values: readonly (number | null)[]): number | null {
   return values.reduce((total, value) => (total === null || value === null ? null : total + value), 0);
 }

@@ -4,6 +4,7 @@
 import type { DrillVerdict, LostRecord } from '../../contract/drill-views.ts';
 import { describeDisturbance } from '../../wording/verdict-headline.ts';
 import { makeDrillClaims } from '../../results/claims/drill-claims.ts';
+import { answerQuestion } from '../answers/answer-question.ts';
 import { computeGroupVerdicts, computeProducerVerdict } from './client-verdicts.ts';
 import { findCleanedRecords } from './cleaned-records.ts';
 import { logsWithoutDeadLetters } from './dead-letters.ts';
@@ -15,6 +16,7 @@ import {
   computeClientMeasures,
   computeClusterMeasures,
   computeIncidentMeasures,
+  measurePauseWithoutController,
   withoutPartitionLogMeasures,
   type DrillMeasures,
 } from './measures.ts';
@@ -68,9 +70,11 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
   );
   const groups = computeGroupVerdicts(evidence, episodes, brokenMs);
   const violations = isRead ? findGuaranteeViolations(evidence) : { count: 0, messages: [] };
+  const elections = episodes.flatMap((episode) => episode.elections);
   const measured: DrillMeasures = {
     ...computeClientMeasures(producers, groups, evidence, { brokenMs, episodes, unverified, gaps }),
     ...computeClusterMeasures(episodes, evidence),
+    ...(producers.length > 0 && evidence.isJournalComplete !== false && measurePauseWithoutController(elections, gaps)),
     violations: violations.count,
     ...(incident === null ? {} : computeIncidentMeasures(incident)),
   };
@@ -88,7 +92,7 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
   const summary = evidence.isSimulated === true ? `Simulated. ${outcome}` : outcome;
   if (incident !== null) expectations.push(...checkIncidentExpectations(incident, measures));
   const longestGaps = new Set(gaps.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs)).slice(0, gapsMax));
-  return {
+  const verdict: DrillVerdict = {
     passed: failure === null && disturbance === null && expectations.every((each) => each.passed),
     ...(evidence.isSimulated === true && { isSimulated: true }),
     ...outage,
@@ -107,7 +111,7 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
     producers,
     groups,
     episodes: episodes.slice(0, episodesMax),
-    elections: episodes.flatMap(({ elections }) => elections),
+    elections,
     gaps: gaps.filter((gap) => longestGaps.has(gap)),
     lostRecords: lostRecords.slice(0, lostRecordsMax),
     ledgers: isRead
@@ -124,6 +128,8 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
     questions: gradePredictions(evidence, measures),
     incident,
   };
+  const answer = answerQuestion(plan, verdict, evidence.steps);
+  return answer === null ? verdict : { ...verdict, answer };
 }
 
 /** The run's own failure stays on the first line, which becomes the headline. */

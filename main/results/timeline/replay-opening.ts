@@ -5,6 +5,7 @@ import { type DrillRunRecord, isWaitStep } from '../../contract/drill-views.ts';
 import type { Episode } from '../../contract/episode-views.ts';
 import { failureVerbs } from '../episodes/episode-words.ts';
 import { nodeNamerOf } from '../../core/nodes.ts';
+import { findConsumerFocus, findRegroupedMs } from './consumer-focus.ts';
 import { findLossMs, sampleAgeMsMax } from './loss-time.ts';
 import { findClientTopic } from './replayed-harms.ts';
 import { chooseResultSubject, type ResultSubject } from './result-subject.ts';
@@ -15,9 +16,9 @@ export type ReplayFocus = { readonly topic: string; readonly partition: number |
 
 export type ReplayOpening = ReplayFocus & {
   /** The view of the stage that shows the effect. Defaults to `replicas`. */
-  readonly view?: 'replicas' | 'consumers';
+  readonly view?: 'replicas' | 'consumers' | undefined;
   /** The group or copier that the Consumers view draws first, by its name in the drill's file. */
-  readonly group?: string;
+  readonly group?: string | undefined;
   readonly atMs: number;
   /** The moment that shows what the headline states. */
   readonly effectMs: number;
@@ -44,7 +45,10 @@ export function openBefore({ topic, partition }: ReplayFocus, causeAtMs: number,
 /** `measure` is the key of the measure that the run was opened to demonstrate. */
 export function findReplayOpening(run: DrillRunRecord, measure?: string): ReplayOpening {
   const { verdict, steps, topics } = run;
-  const subject = chooseResultSubject(verdict ?? { measures: {}, producers: [] }, { steps, measure });
+  const subject = chooseResultSubject(verdict ?? { measures: {}, producers: [] }, {
+    steps,
+    measure: measure ?? verdict?.answer?.figures[0]?.key,
+  });
   const clientTopic = subject.client === null ? undefined : findClientTopic(run, subject.client);
   const focus = parseFocus(subject.partition, topics) ?? { topic: clientTopic ?? topics[0] ?? '', partition: null };
 
@@ -55,13 +59,16 @@ export function findReplayOpening(run: DrillRunRecord, measure?: string): Replay
     return openBefore(parseFocus(rewind.partition, topics) ?? focus, rewind.atMs, `${rewind.partition} lost records`);
 
   const readyMs = findFirstPictureMs(run, focus.topic);
-  const effectMs = Math.min(Math.floor(run.elapsedMs), Math.ceil(Math.max(readyMs, findEffectMs(run, subject))));
+  const answerMs = measure === undefined ? verdict?.answer?.atMs : undefined;
+  const shownMs = answerMs ?? findRegroupedMs(run, subject) ?? findEffectMs(run, subject);
+  const effectMs = Math.min(Math.floor(run.elapsedMs), Math.ceil(Math.max(readyMs, shownMs)));
+  const consumers = findConsumerFocus(run, subject, effectMs);
   if (subject.causeAtMs === null || subject.causeAtMs <= readyMs) {
     const caption = 'The replay starts at the beginning of the run.';
-    return { ...focus, atMs: readyMs, effectMs, caption };
+    return { ...focus, ...consumers, atMs: readyMs, effectMs, caption };
   }
   const opening = openBefore(focus, subject.causeAtMs, describeCause(subject, run));
-  return { ...opening, atMs: Math.max(opening.atMs, readyMs), effectMs };
+  return { ...opening, ...consumers, atMs: Math.max(opening.atMs, readyMs), effectMs };
 }
 
 /** Records that have no time of their own, such as skipped ones, are counted in the last frame. */

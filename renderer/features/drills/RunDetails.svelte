@@ -33,9 +33,10 @@
     place: Pick<Router, 'query' | 'setQuery'>;
     atMs: number;
     compare: Snippet | undefined;
+    children: Snippet;
     onseek: (atMs: number) => void;
   };
-  const { run, sides, place, atMs, compare, onseek }: Props = $props();
+  const { run, sides, place, atMs, compare, children, onseek }: Props = $props();
 
   let heading = $state<HTMLElement>();
   export function reveal(): void {
@@ -97,6 +98,7 @@
     <h2 tabindex="-1" bind:this={heading}>All figures</h2>
     {@render compare?.()}
   </header>
+  {@render children()}
   {#if sides.length > 0}<RunDifferences {sides} />{/if}
   {#if run.verdict}<OriginalResult verdict={run.verdict} /><VerdictDetails verdict={run.verdict} />{/if}
   <section class="main-chart" aria-label="Main chart">

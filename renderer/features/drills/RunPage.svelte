@@ -17,7 +17,7 @@
   import { editDrillOfRun } from './open-drill.ts';
   import RunAgain from './RunAgain.svelte';
   import { describeSettingChange, findSingleChange } from '../../../main/what-if/drill-variants.ts';
-  import { describeSideEffects } from '../../../main/what-if/branches.ts';
+  import { describeSideEffects, findSettingScope } from '../../../main/what-if/branches.ts';
   import { describeRunDifference } from '../../../main/what-if/run-difference.ts';
   import Menu from '../../ui/Menu.svelte';
   import RunView from './RunView.svelte';
@@ -63,7 +63,14 @@
     if (!run?.verdict || !other?.verdict) return null;
     const change = findSingleChange(other.source, run.source);
     return {
-      sentence: describeRunDifference(other.verdict, run.verdict, change ? describeSettingChange(change) : undefined),
+      sentence: change
+        ? describeRunDifference(
+            other.verdict,
+            run.verdict,
+            describeSettingChange(change),
+            findSettingScope(change.setting),
+          )
+        : describeRunDifference(other.verdict, run.verdict),
       sideEffects: change && describeSideEffects(other.steps, run.steps),
       sides: [
         { name: 'Other run', run: { ...other, verdict: other.verdict }, isShown: false },

@@ -7,7 +7,7 @@
   import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
   import { findReplayOpening, openBefore } from '../../../main/results/timeline/replay-opening.ts';
   import { buildComparisonCard, type RunComparison } from '../../../main/what-if/comparison-card.ts';
-  import { buildDrillCard } from '../../../main/wording/drill-card.ts';
+  import { buildAnswerCard, buildDrillCard } from '../../../main/wording/drill-card.ts';
   import type { ResultLead } from '../../../main/wording/verdict-headline.ts';
   import type { Router } from '../../state/router.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -69,9 +69,10 @@
 
   const sides = $derived(comparison?.sides ?? []);
   const otherSide = $derived(sides.findLast(({ isShown }) => !isShown));
-  const card = $derived(
-    comparison ? buildComparisonCard(comparison) : run.verdict && buildDrillCard(run.verdict, { lead }),
-  );
+  const card = $derived.by(() => {
+    if (comparison) return buildComparisonCard(comparison);
+    return run.verdict && (lead === null ? buildAnswerCard(run.verdict) : buildDrillCard(run.verdict, { lead }));
+  });
   const pendingCard = $derived({
     headline: 'Simulating the change…',
     tone: 'muted' as const,
@@ -89,13 +90,18 @@
     const first = sides.find((side) => side.run.drill === run.drill)?.run;
     if (first === undefined || openMeasure !== null) return own;
     // A comparison keeps the partition of its first run, so that it shows the effect that a change removed.
-    const { topic, partition, effectMs } = findReplayOpening(first, measure);
-    if (!fork?.atMs) return { ...own, topic, partition };
+    const { topic, partition, view, group, effectMs } = findReplayOpening(first, measure);
+    if (!fork?.atMs) return { ...own, topic, partition, view, group };
     const before = openBefore({ topic, partition }, fork.atMs, 'the change that the what-if makes');
     // If nothing happens after the change, the stage rests where the original run showed its effect.
     // It rests at the end instead if a step had no effect, because the caption would announce that step.
     const fallbackMs = run.steps.some(({ hasNoEffect }) => hasNoEffect) ? Math.floor(run.elapsedMs) : effectMs;
-    return { ...before, effectMs: [own.effectMs, fallbackMs].find((each) => each > fork.atMs) ?? before.effectMs };
+    return {
+      ...before,
+      view,
+      group,
+      effectMs: [own.effectMs, fallbackMs].find((each) => each > fork.atMs) ?? before.effectMs,
+    };
   });
   const atMs = $derived(Math.min(Number(place.query('at') || opening.effectMs) || 0, fork?.lengthMs ?? run.elapsedMs));
   /** An address with a zoomed time range refers to the timeline, which is among the details. */
@@ -198,7 +204,14 @@
   {#if run.verdict?.incident}<div class="panel-surface">
       <IncidentReport report={run.verdict.incident} onseek={seek} />
     </div>{/if}
-  {#if showsDetails}<RunDetails bind:this={details} {run} {sides} {place} {atMs} {compare} onseek={seek} />{/if}
+  {#if showsDetails}<RunDetails bind:this={details} {run} {sides} {place} {atMs} {compare} onseek={seek}>
+      {#if card?.answer && run.verdict}<ResultCard
+          card={buildDrillCard(run.verdict)}
+          label="Figures by client"
+          isBare
+          onfigure={showEffect}
+        />{/if}
+    </RunDetails>{/if}
   {@render children?.()}
 </DrillLayout>
 

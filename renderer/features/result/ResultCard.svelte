@@ -6,6 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import Chip from '../../ui/Chip.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import AnswerFigures from './AnswerFigures.svelte';
   import ResultTable from './ResultTable.svelte';
 
   type Props = {
@@ -20,7 +21,8 @@
     children?: Snippet | undefined;
   };
   const { card, label = 'Verdict', isBare = false, onfigure, actions, children }: Props = $props();
-  const { headline, tone, cause, status, output, tables, unmet = [], remarks = [], caveats = [] } = $derived(card);
+  const { answer, headline, tone, cause, status, output, unmet = [], remarks = [], caveats = [] } = $derived(card);
+  const tables = $derived(answer ? [] : card.tables);
 
   const unbreakablePhrase = /(\d[\d.,]* (?:ms|s|min)\b|broker \d+)/;
   const toneShapes = { ok: 'disc', degraded: 'half', lost: 'cross' } as const;
@@ -39,14 +41,18 @@
   }
 </script>
 
+{#snippet sentence()}
+  <p class="headline" aria-live="polite">
+    {#if tone !== 'muted'}<StateGlyph shape={toneShapes[tone]} {tone} size={16} />{/if}
+    {#each headline.split(unbreakablePhrase) as piece, index (index)}<span class:unbroken={index % 2 === 1}
+        >{piece}</span
+      >{/each}
+  </p>
+{/snippet}
+
 <section class:panel-surface={!isBare} aria-label={label}>
   <header>
-    <p class="headline" aria-live="polite">
-      {#if tone !== 'muted'}<StateGlyph shape={toneShapes[tone]} {tone} size={16} />{/if}
-      {#each headline.split(unbreakablePhrase) as piece, index (index)}<span class:unbroken={index % 2 === 1}
-          >{piece}</span
-        >{/each}
-    </p>
+    {#if answer}<p class="question">{answer.question}</p>{:else}{@render sentence()}{/if}
     <div class="actions">
       {#if status?.hasFailed}<Chip tone="lost">{status.text}</Chip>{:else if status}<span class="status"
           >{status.text}</span
@@ -55,7 +61,15 @@
       {@render actions?.()}
     </div>
   </header>
-  {#if cause}<p class="cause">{cause}</p>{/if}
+  {#if answer}
+    <div class="answer">
+      <div>
+        {@render sentence()}
+        {#if cause}<p class="cause">{cause}</p>{/if}
+      </div>
+      <AnswerFigures figures={answer.figures} />
+    </div>
+  {:else if cause}<p class="cause">{cause}</p>{/if}
   {#if output}
     <!-- A scrollable region must be focusable by keyboard. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -119,6 +133,22 @@
     line-height: 24px;
     font-weight: 600;
     letter-spacing: -0.01em;
+  }
+  .question {
+    flex: 1 1 300px;
+    line-height: 24px;
+    color: var(--text-2);
+  }
+  .answer {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px 32px;
+  }
+  .answer > div {
+    display: grid;
+    flex: 1 1 360px;
+    align-content: start;
+    gap: 3px;
   }
   .unbroken {
     white-space: nowrap;

@@ -116,6 +116,10 @@ export class ReplayedHarms {
     const duplicates = measure === 'duplicated' ? this.#countDuplicates(client, atMs) : 0;
     if (duplicates > 0)
       return { tone: 'degraded', text: `Producer ${client} has written ${plural(duplicates, 'duplicate')}.` };
+    const waits = this.#gaps.flatMap((gap) => (gap.client === client && isOngoing(gap, atMs) ? (gap.waits ?? []) : []));
+    const refusals = waits.filter(({ reason }) => reason === 'refused');
+    if (refusals.some(({ fromMs }) => fromMs <= atMs))
+      return { tone: 'degraded', text: `The leader rejected writes from ${client} with NOT_ENOUGH_REPLICAS.` };
     const pauses = this.#subjectCommitPauses;
     if (pauses.some((pause) => isOngoing(pause, atMs)))
       return { tone: 'degraded', text: `Group ${client} cannot commit offsets.` };

@@ -7,12 +7,13 @@
     explainNoAction,
     writeBranchFile,
     type BranchChange,
+    type SuggestedChange,
     type Future,
     type PresetChoice,
   } from '../../../main/what-if/branches.ts';
   import { simulationNote } from '../../../main/wording/measure-words.ts';
   import type { PlayableDrill } from '../../../main/what-if/playable-page.ts';
-  import { suggestChanges, type SuggestedChange } from '../../../main/what-if/suggest-changes.ts';
+  import { suggestChanges } from '../../../main/what-if/suggest-changes.ts';
   import Button from '../../ui/Button.svelte';
   import Chip from '../../ui/Chip.svelte';
   import PageHead, { type Breadcrumb } from '../../ui/PageHead.svelte';

@@ -11,6 +11,6 @@ export async function runFromMenu(page: Page, item: 'Run on this cluster' | 'Sim
 /** Returns the cells of a client's row in the result card: its total, followed by its figures. */
 export const figuresOf = (page: Page, client: string): Locator =>
   page
-    .getByRole('region', { name: 'Verdict' })
+    .getByRole('region', { name: /^(Verdict|Figures by client)$/ })
     .getByRole('row', { name: new RegExp(`^${client}`) })
     .getByRole('cell');
