@@ -55,8 +55,8 @@ const nouns = new Map([
   ['workedAgain', 'records processed again'],
   ['crashes', 'crashes'],
 ]);
-/** These counts depend on the moment of the last poll or commit before a failure. */
-const timedCounts = ['maxLag', 'deliveredAgain', 'overtaken', 'workedAgain'];
+/** Timing alone can change these counts by this factor. Repeated work depends on the last commit before a crash. */
+const timingFactors: Readonly<Record<string, number>> = { maxLag: 1.3, overtaken: 1.3, deliveredAgain: 4, workedAgain: 4 };
 
 /** The value is infinite for an outage that only the drill's clean-up ended, and null if it was not measured. */
 type Figure = { readonly value: number | null; readonly text: string };
@@ -89,6 +89,7 @@ function rankFigures(verdicts: readonly DrillVerdict[], { shiftsTiming, isOfClie
   // Real consumers vary between runs, so their pauses count only if the drill has an expectation about them.
   const measures = new Set([
     ...harms.filter(({ tone }) => tone === 'lost').map(({ measure }) => measure),
+    ...['partitionsUnowned', 'unownedMs'].filter((measure) => expected.includes(measure)),
     ...harms.filter(({ kind }) => kind === 'records').map(({ measure }) => measure),
     ...[...nouns.keys()].filter((measure) => expected.includes(measure)),
     ...harms.filter(({ kind }) => kind === 'unresolved').map(({ measure }) => measure),
@@ -107,7 +108,7 @@ function rankFigures(verdicts: readonly DrillVerdict[], { shiftsTiming, isOfClie
       most < Infinity &&
       (measure === 'drainMs' ||
         (measure === 'deleted' && most - least < most / 100) ||
-        (shiftsTiming === true && timedCounts.includes(measure) && most - least < share * most) ||
+        (shiftsTiming === true && most < least * (timingFactors[measure] ?? 1)) ||
         (isDurationKey(measure) && most - least < Math.max(ms, share * most)));
     const noun =
       measure === 'writesUnavailableMs' && areWritesSlow ? 'the time with slow or paused writes' : nouns.get(measure);

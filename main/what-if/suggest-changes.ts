@@ -2,7 +2,7 @@
 
 import type { DrillRunRecord, DrillStepRecord, DrillVerdict } from '../contract/drill-views.ts';
 import { chooseResultSubject, type ResultSubject } from '../results/timeline/result-subject.ts';
-import { findFailureVerb, listActions, positionOf, quoteStep, type SuggestedChange } from './branches.ts';
+import { findFailureVerb, listActions, positionOf, type SuggestedChange } from './branches.ts';
 import { listDrillSettings, type DrillSetting } from './drill-variants.ts';
 import { readEditedDrill } from './edited-drill.ts';
 import { suggestClientChanges, suggestEdit } from './suggest-client-changes.ts';
@@ -29,7 +29,8 @@ export function suggestChanges(run: DrillRunRecord): SuggestedChange[] {
   ];
   const ofClients = suggestClientChanges(run, subject.harm);
   // A consumer's crash sets up the question, so a run without it would show nothing.
-  const others = ofClients.length > 0 ? ofClients : suggestStepChanges(run, subject);
+  const others =
+    ofClients.length > 0 ? ofClients : [...suggestStepChanges(run, subject), ...suggestReplication(settings, run, subject)];
   return [...ofSettings.slice(0, 1), ...others, ...ofSettings.slice(1)].slice(0, suggestionsMax).map(withOwnWords);
 }
 
@@ -108,28 +109,45 @@ function suggestRisks(
   ];
 }
 
+/** If the replicas kept every record through a failure, other settings show what that depended on. */
+function suggestReplication(
+  settings: readonly DrillSetting[],
+  { source, verdict }: DrillRunRecord,
+  { harm }: ResultSubject,
+): SuggestedChange[] {
+  if (verdict === null || harm?.kind === 'records' || !verdict.measures['isrShrinks']) return [];
+  const { producers = {}, steps = [] } = readEditedDrill(source) ?? {};
+  const producer = verdict.producers.find((each) => each.producer === harm?.client) ?? verdict.producers[0];
+  if (producer?.acks !== 'all') return [];
+  const topic = producers[producer.producer]?.topic;
+  const wasRefused = verdict.gaps.some(({ waits = [] }) => waits.some(({ reason }) => reason === 'refused'));
+  const wasLeaderIsolated = Boolean(verdict.measures['truncatedRecords']) && steps.some((step) => 'cutOff' in step);
+  return settings.flatMap((setting) => {
+    const { kind, of, value, range } = setting;
+    if (kind === 'preset' && of === producer.producer && wasLeaderIsolated)
+      return withValue(setting, 'leader-only', `“${of}” used acks=1`);
+    const minimum = String(wasRefused ? 1 : range?.max);
+    if (kind !== 'min.insync.replicas' || of !== topic || value === minimum) return [];
+    return withValue(setting, minimum, `${of} had min.insync.replicas=${minimum}`);
+  });
+}
+
 function suggestStepChanges({ source, steps }: DrillRunRecord, { harm }: ResultSubject): SuggestedChange[] {
   const fileSteps = readEditedDrill(source)?.steps ?? [];
   const verbOf = (step: DrillStepRecord): string => findFailureVerb(fileSteps[positionOf(step)] ?? {}) ?? '';
-  const done = listActions(steps).flatMap(({ index, state, text }) => {
+  const done = listActions(steps).flatMap(({ index, state }) => {
     const step = steps.find((each) => each.index === index);
-    return state === 'done' && step !== undefined ? { ...step, text } : [];
+    return state === 'done' && step !== undefined ? step : [];
   });
   const worst = [...absenceWords.keys()].flatMap((verb) => done.findLast((step) => verbOf(step) === verb) ?? []);
-  const isSetup = (step: DrillStepRecord): boolean => 'bandwidth' in (fileSteps[positionOf(step)] ?? {});
-  const faults = done.filter((step) => step.kind === 'fault' && !isSetup(step));
-  // A drill that compares clients does the same to each of them, and the result is about one.
-  const ofClient = faults.filter(({ client }) => client !== undefined && client === harm?.client);
-  const ranked = [...new Set([...ofClient.slice(0, 1), ...worst, ...ofClient, ...faults])];
-  const changes = ranked.map((step): SuggestedChange => {
-    const { index, text, roles = [] } = step;
+  const failures = done.filter((step) => absenceWords.has(verbOf(step)));
+  const changes = [...new Set([...worst, ...failures])].flatMap((step): SuggestedChange | [] => {
+    const { index, roles = [] } = step;
     const node = roles.length === 1 ? roles[0]?.[1] : undefined;
-    const absence = absenceWords.get(verbOf(step));
-    if (node === undefined || absence === undefined)
-      return { label: `the ${quoteStep(text)} was skipped`, change: { kind: 'skip', index } };
-    if (harm?.kind === 'pause' && verbOf(step) === 'kill')
+    if (node === undefined) return [];
+    if (harm?.kind === 'pause' && ['kill', 'powerOff'].includes(verbOf(step)))
       return { label: `${node} was stopped cleanly`, change: { kind: 'replace', index, verb: 'stop' } };
-    return { label: `${node} ${absence}`, change: { kind: 'skip', index } };
+    return { label: `${node} ${absenceWords.get(verbOf(step))}`, change: { kind: 'skip', index } };
   });
   return changes.filter(({ label }, place) => changes.findIndex((each) => each.label === label) === place);
 }

@@ -85,7 +85,7 @@ test('an outage offers its remedy on both engines, and Runs keeps the branch aft
   for (const item of ['Run on this cluster', 'Simulate'] as const) {
     await navigateToHash(page, '#/drills/outage-size-limits');
     await runFromMenu(page, item);
-    await expect(card).toContainText(/^\s*Producer “mirror” gave up.*Reproduced/s, { timeout: 90_000 });
+    await expect(card).toContainText(/Reproduced.*No\. The topic with the old limit/s, { timeout: 90_000 });
     await page.getByRole('button', { name: /^the fix was applied/ }).click();
     await expect(card).toContainText(fixed, { timeout: 90_000 });
     await expect(page.getByRole('button', { name: 'Export' })).toBeInViewport({ ratio: 1 });

@@ -86,7 +86,9 @@ export function checkCard(verdict: DrillVerdict): void {
 /** Each suggestion must give a valid drill, also once the run's brokers have been fixed in their roles, and acks=1 must lose records. */
 export async function checkSuggestions(run: DrillRunRecord): Promise<void> {
   for (const { label, change } of suggestChanges(run)) {
-    const plan = planDrill(branchDrill(keepRecordedRoles(run), run.steps, change).source, label);
+    const { source, fork } = branchDrill(keepRecordedRoles(run), run.steps, change);
+    expect(fork.opening).toContain(label.replace('the fix was applied: ', ''));
+    const plan = planDrill(source, label);
     if (!label.includes('acks=1')) continue;
     const { verdict } = await simulateDrill({ plan, seed: run.seed });
     expect(verdict?.measures['lost'], label).toBeGreaterThan(0);

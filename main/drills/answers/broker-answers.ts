@@ -22,7 +22,7 @@ export const brokerAnswers: Readonly<Record<string, AnswerRule>> = {
   },
   'clean-election-waits': {
     scenario: '89d43ae9',
-    figures: { 'writesUnavailableMs.checkout': 'Longest wait for a write', 'lost.checkout': 'Records lost' },
+    figures: { 'writesUnavailableMs.checkout': 'Longest pause', 'lost.checkout': 'Records lost' },
     cases: [
       [
         'No. The partition stayed offline until the last in-sync replica returned.',
@@ -47,7 +47,7 @@ export const brokerAnswers: Readonly<Record<string, AnswerRule>> = {
   },
   'controllers-down': {
     scenario: '196937d4',
-    figures: { 'writesUnavailableMs.checkout': 'Longest wait for a write', 'lost.checkout': 'Records lost' },
+    figures: { 'writesUnavailableMs.checkout': 'Longest pause', 'lost.checkout': 'Records lost' },
     cases: [
       [
         'Writes, reads and transactions still worked, but a dead leader was not replaced.',
@@ -64,16 +64,17 @@ export const brokerAnswers: Readonly<Record<string, AnswerRule>> = {
         { elections: some, lost: 0, duplicated: 0, violations: 0 },
       ],
     ],
+    restsBefore: 'resume',
   },
   'full-disk': {
     scenario: 'a2d9549d',
-    figures: { 'writesUnavailableMs.checkout': 'Longest wait for a write', 'lost.checkout': 'Records lost' },
+    figures: { 'writesUnavailableMs.checkout': 'Longest pause', 'lost.checkout': 'Records lost' },
     cases: [['No. It shut down, and another broker took over its partition.', { elections: some }]],
     restsBefore: 'start',
   },
   'leader-and-controller': {
     scenario: '9eb9abb6',
-    figures: { 'writesUnavailableMs.checkout': 'Longest wait for a write', 'lost.checkout': 'Records lost' },
+    figures: { 'writesUnavailableMs.checkout': 'Longest pause', 'lost.checkout': 'Records lost' },
     cases: [
       [
         'Writes were {writes}, with one election for the controller and one for the leader.',
@@ -84,13 +85,13 @@ export const brokerAnswers: Readonly<Record<string, AnswerRule>> = {
   },
   'leader-crash': {
     scenario: '742ee21d',
-    figures: { 'writesUnavailableMs.checkout': 'Longest wait for a write', 'lost.checkout': 'Records lost' },
+    figures: { 'writesUnavailableMs.checkout': 'Longest pause', 'lost.checkout': 'Records lost' },
     cases: [['No acknowledged record was lost, and writes were {writes}.', { lost: 0, elections: some }]],
   },
   'min-isr-refuses': {
     scenario: 'c4d9f1e5',
     figures: {
-      'writesUnavailableMs.checkout': 'Longest wait for a write',
+      'writesUnavailableMs.checkout': 'Longest pause',
       'refusedAttempts.checkout': 'Rejected attempts',
     },
     cases: [
@@ -114,7 +115,7 @@ export const brokerAnswers: Readonly<Record<string, AnswerRule>> = {
   },
   'one-way-cut': {
     scenario: '94eb3462',
-    figures: { 'writesUnavailableMs.checkout': 'Longest wait for a write', elections: 'Leader elections' },
+    figures: { 'writesUnavailableMs.checkout': 'Longest pause', elections: 'Leader elections' },
     cases: [['Yes. Another broker took over, although the old leader could still send.', { elections: some }]],
     restsBefore: 'heal',
   },
@@ -151,7 +152,7 @@ export const brokerAnswers: Readonly<Record<string, AnswerRule>> = {
   },
   'quorum-lost': {
     scenario: 'e78ed097',
-    figures: { 'writesUnavailableMs.checkout': 'Longest wait for a write', 'lost.checkout': 'Records lost' },
+    figures: { 'writesUnavailableMs.checkout': 'Longest pause', 'lost.checkout': 'Records lost' },
     cases: [
       [
         'No. With both followers dead, writes with acks=all were not acknowledged.',
@@ -166,7 +167,7 @@ export const brokerAnswers: Readonly<Record<string, AnswerRule>> = {
   },
   'rolling-restart': {
     scenario: '2ee748f3',
-    figures: { 'writesUnavailableMs.checkout': 'Longest wait for a write', 'lost.checkout': 'Records lost' },
+    figures: { 'writesUnavailableMs.checkout': 'Longest pause', 'lost.checkout': 'Records lost' },
     cases: [['Writes were {writes}, and no acknowledged record was lost.', { lost: 0, elections: some }]],
   },
   'schemas-leader-crash': {
@@ -181,7 +182,7 @@ export const brokerAnswers: Readonly<Record<string, AnswerRule>> = {
   },
   'slow-disk': {
     scenario: '9ac14d8e',
-    figures: { 'writesUnavailableMs.checkout': 'Longest wait for a write' },
+    figures: { 'writesUnavailableMs.checkout': 'Longest pause' },
     cases: [
       [
         'No. Every write was acknowledged in less time than one slow fsync takes.',
@@ -195,7 +196,7 @@ export const brokerAnswers: Readonly<Record<string, AnswerRule>> = {
   },
   'slow-follower': {
     scenario: '42e62c39',
-    figures: { 'writesUnavailableMs.checkout': 'Longest wait for a write', 'lost.checkout': 'Records lost' },
+    figures: { 'writesUnavailableMs.checkout': 'Longest pause', 'lost.checkout': 'Records lost' },
     cases: [
       [
         'Writes were {writes}, and continued once the follower had left the ISR.',
@@ -206,8 +207,8 @@ export const brokerAnswers: Readonly<Record<string, AnswerRule>> = {
   'two-zones-or-three': {
     scenario: '505b3378',
     figures: {
-      'writesUnavailableMs.in-two': 'Wait on two-zones',
-      'writesUnavailableMs.in-three': 'Wait on three-zones',
+      'writesUnavailableMs.in-two': 'Pause of two-zones',
+      'writesUnavailableMs.in-three': 'Pause of three-zones',
     },
     cases: [
       [
@@ -226,7 +227,7 @@ export const brokerAnswers: Readonly<Record<string, AnswerRule>> = {
   'upgrade-to-kafka-4': {
     scenario: 'a3b398c0',
     figures: {
-      'writesUnavailableMs.checkout': 'Longest wait for a write',
+      'writesUnavailableMs.checkout': 'Longest pause',
       'failed.checkout': 'Failed writes',
       'lost.checkout': 'Records lost',
     },

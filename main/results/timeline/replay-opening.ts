@@ -62,7 +62,7 @@ export function findReplayOpening(run: DrillRunRecord, measure?: string): Replay
   const answerMs = measure === undefined ? verdict?.answer?.atMs : undefined;
   const shownMs = answerMs ?? findRegroupedMs(run, subject) ?? findEffectMs(run, subject);
   const effectMs = Math.min(Math.floor(run.elapsedMs), Math.ceil(Math.max(readyMs, shownMs)));
-  const consumers = findConsumerFocus(run, subject, effectMs);
+  const consumers = { ...findConsumerFocus(run, subject, effectMs), ...parseFocus(subject.partition, topics) };
   if (subject.causeAtMs === null || subject.causeAtMs <= readyMs) {
     const caption = 'The replay starts at the beginning of the run.';
     return { ...focus, ...consumers, atMs: readyMs, effectMs, caption };
@@ -75,6 +75,9 @@ export function findReplayOpening(run: DrillRunRecord, measure?: string): Replay
 function findEffectMs(run: DrillRunRecord, { harm, client, pause, failure }: ResultSubject): number {
   const { verdict, elapsedMs } = run;
   const middleOf = (fromMs: number, toMs: number | null): number => (fromMs + (toMs ?? elapsedMs)) / 2;
+  const [election, second] = verdict?.elections ?? [];
+  if (harm === null && election?.of === 'quorum' && election.faultAtMs !== null && second === undefined)
+    return middleOf(election.faultAtMs, election.decidedAtMs);
   if (harm === null) return failure === null ? elapsedMs : middleOf(failure.atMs, failure.repairedAtMs);
   const producer = verdict?.producers.find((each) => each.producer === client);
   if (harm.measure === 'lost' && client !== null) {

@@ -67,6 +67,7 @@ export class ReplayedHarms {
   readonly #commitPauses: readonly Pause[];
   readonly #subjectCommitPauses: readonly Pause[];
   readonly #producers: readonly ProducerVerdict[];
+  readonly #repairsMs: readonly number[];
   readonly #endMs: number;
 
   constructor(run: DrillReplayData) {
@@ -76,6 +77,7 @@ export class ReplayedHarms {
     this.#commitPauses = run.verdict?.commitPauses ?? [];
     this.#subjectCommitPauses = listSubjectCommitPauses(run.verdict);
     this.#producers = run.verdict?.producers ?? [];
+    this.#repairsMs = run.events.filter(({ entry }) => entry.kind === 'process.started' || entry.kind === 'fault.cleared').map(({ atMs }) => Math.floor(atMs));
     this.#endMs = Math.floor(run.elapsedMs);
   }
 
@@ -116,9 +118,7 @@ export class ReplayedHarms {
     const duplicates = measure === 'duplicated' ? this.#countDuplicates(client, atMs) : 0;
     if (duplicates > 0)
       return { tone: 'degraded', text: `Producer ${client} has written ${plural(duplicates, 'duplicate')}.` };
-    const waits = this.#gaps.flatMap((gap) => (gap.client === client && isOngoing(gap, atMs) ? (gap.waits ?? []) : []));
-    const refusals = waits.filter(({ reason }) => reason === 'refused');
-    if (refusals.some(({ fromMs }) => fromMs <= atMs))
+    if (this.#gaps.some((gap) => gap.client === client && this.#isRefused(gap, atMs)))
       return { tone: 'degraded', text: `The leader rejected writes from ${client} with NOT_ENOUGH_REPLICAS.` };
     const pauses = this.#subjectCommitPauses;
     if (pauses.some((pause) => isOngoing(pause, atMs)))
@@ -131,6 +131,12 @@ export class ReplayedHarms {
   listSubjectStops(): readonly number[] {
     const timesMs = this.#subjectCommitPauses.flatMap(({ fromMs, toMs }) => [fromMs + pauseMsMin, toMs]);
     return timesMs.map((atMs) => Math.ceil(atMs)).filter((atMs) => atMs < this.#endMs);
+  }
+
+  /** Once a repair has begun, its progress matters more than the rejections. */
+  #isRefused(gap: ClientOutage, atMs: number): boolean {
+    if (!isOngoing(gap, atMs) || this.#repairsMs.some((each) => each > gap.fromMs && each <= atMs)) return false;
+    return (gap.waits ?? []).some(({ reason, fromMs }) => reason === 'refused' && fromMs <= atMs);
   }
 
   #countDuplicates(client: string | null, atMs: number): number {
