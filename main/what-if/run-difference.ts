@@ -56,7 +56,12 @@ const nouns = new Map([
   ['crashes', 'crashes'],
 ]);
 /** Timing alone can change these counts by this factor. Repeated work depends on the last commit before a crash. */
-const timingFactors: Readonly<Record<string, number>> = { maxLag: 1.3, overtaken: 1.3, deliveredAgain: 4, workedAgain: 4 };
+const timingFactors: Readonly<Record<string, number>> = {
+  maxLag: 1.3,
+  overtaken: 1.3,
+  deliveredAgain: 4,
+  workedAgain: 4,
+};
 
 /** The value is infinite for an outage that only the drill's clean-up ended, and null if it was not measured. */
 type Figure = { readonly value: number | null; readonly text: string };

@@ -30,7 +30,9 @@ export function suggestChanges(run: DrillRunRecord): SuggestedChange[] {
   const ofClients = suggestClientChanges(run, subject.harm);
   // A consumer's crash sets up the question, so a run without it would show nothing.
   const others =
-    ofClients.length > 0 ? ofClients : [...suggestStepChanges(run, subject), ...suggestReplication(settings, run, subject)];
+    ofClients.length > 0
+      ? ofClients
+      : [...suggestStepChanges(run, subject), ...suggestReplication(settings, run, subject)];
   return [...ofSettings.slice(0, 1), ...others, ...ofSettings.slice(1)].slice(0, suggestionsMax).map(withOwnWords);
 }
 

@@ -77,7 +77,9 @@ export class ReplayedHarms {
     this.#commitPauses = run.verdict?.commitPauses ?? [];
     this.#subjectCommitPauses = listSubjectCommitPauses(run.verdict);
     this.#producers = run.verdict?.producers ?? [];
-    this.#repairsMs = run.events.filter(({ entry }) => entry.kind === 'process.started' || entry.kind === 'fault.cleared').map(({ atMs }) => Math.floor(atMs));
+    this.#repairsMs = run.events
+      .filter(({ entry }) => entry.kind === 'process.started' || entry.kind === 'fault.cleared')
+      .map(({ atMs }) => Math.floor(atMs));
     this.#endMs = Math.floor(run.elapsedMs);
   }
 
