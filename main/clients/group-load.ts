@@ -69,6 +69,8 @@ export class ConsumerGroupWorkload {
   readonly #generations = new Set<number>();
   readonly pauses = new PauseMeters();
   readonly traces = new PartitionTraces();
+  /** The partitions that were released only because the group was stopped. */
+  readonly #finishedPartitions = new Set<number>();
   readonly #crashedMembers = new Set<string>();
   readonly observations = new GroupObservations();
   /** The bytes of record batches that the members have received, by broker id. */
@@ -170,6 +172,7 @@ export class ConsumerGroupWorkload {
     const owners = [...this.#partitions.keys()].flatMap((partition) => this.describeOwnership(partition).owner ?? []);
     return [...new Set([...this.memberNames, ...owners])].map((name) => {
       if (this.#crashedMembers.has(name)) return { name, state: 'crashed' };
+      if (this.#isStopped) return { name, state: 'finished' };
       return { name, state: this.#members.some((each) => each.name === name && each.isHanging) ? 'hung' : 'running' };
     });
   }
@@ -178,9 +181,10 @@ export class ConsumerGroupWorkload {
     const { owner = null, lastOwner = null, unownedSinceMs = null } = this.#partitions.get(partition) ?? {};
     const currentMs = unownedSinceMs === null ? 0 : this.#nowMs - unownedSinceMs;
     const unownedMs = Math.round((this.#unowned.get(partition) ?? 0) + currentMs);
+    const keepsOwner = this.#finishedPartitions.has(partition) || this.#crashedMembers.has(lastOwner ?? '');
     const poison = this.#poison === 'next' || this.#sendsDeadLetters ? null : this.#poison;
     return {
-      owner: owner ?? (lastOwner !== null && this.#crashedMembers.has(lastOwner) ? lastOwner : null),
+      owner: owner ?? (keepsOwner ? lastOwner : null),
       ...(unownedMs > 0 && this.#generationsAtFormation !== null && { unownedMs }),
       ...(poison?.partition === partition && { poison: { offset: poison.offset, crashes: this.#crashes } }),
     };
@@ -436,7 +440,8 @@ export class ConsumerGroupWorkload {
       if (progress.owner !== member.name || partitions.includes(partition)) continue;
       progress.owner = null;
       this.pauses.of(partition).release(nowMs);
-      if (!this.#isStopped) progress.unownedSinceMs = nowMs;
+      if (this.#isStopped) this.#finishedPartitions.add(partition);
+      else progress.unownedSinceMs = nowMs;
     }
     if (this.isStarting && [...this.#partitions.values()].every(({ owner }) => owner !== null))
       this.pauses.start(nowMs);

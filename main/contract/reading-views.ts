@@ -38,7 +38,11 @@ export type PartitionReading = {
   readonly hasUnknownCopies?: true;
 };
 
-export type MemberReading = { readonly name: string; readonly state: 'running' | 'crashed' | 'hung' | 'frozen' };
+/** A `finished` member was stopped by the end of the drill, and keeps its partitions in the reading. */
+export type MemberReading = {
+  readonly name: string;
+  readonly state: 'running' | 'crashed' | 'hung' | 'frozen' | 'finished';
+};
 
 export type GroupReading = {
   /** The name of the topic in the cluster. */

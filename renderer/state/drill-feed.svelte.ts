@@ -5,6 +5,7 @@ import { mergeClientTimelineEvents } from '../../main/results/timeline/drill-mar
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { EngineLink } from '../engine/engine-link.ts';
 import { DrillDrafts } from './drill-drafts.svelte.ts';
+import { DrillQueue } from './drill-queue.svelte.ts';
 import type { UnsavedInput } from './unsaved-input.svelte.ts';
 
 /**
@@ -18,6 +19,7 @@ export class DrillProgressTracker {
   /** The progress of the current or most recent drill. Null until this tracker has received any progress. */
   run = $state.raw<DrillProgress | null>(null);
   readonly drafts: DrillDrafts;
+  readonly queue = new DrillQueue((request) => this.#link.bridge.request('drill.run', request));
   readonly #link: EngineLink;
 
   constructor(link: EngineLink, kept: UnsavedInput) {
@@ -31,7 +33,10 @@ export class DrillProgressTracker {
 
   /** Subscribes to the engine's updates. Returns an unsubscribe function. */
   follow(): () => void {
-    const endPushes = this.#link.bridge.subscribe('drill.progress', (progress) => this.#merge(progress));
+    const endPushes = this.#link.bridge.subscribe('drill.progress', (progress) => {
+      this.#merge(progress);
+      if (progress.isOver) void this.queue.continueAfter(progress);
+    });
     const endConnection = this.#link.watch(({ phase }) => {
       if (phase === 'connected') void this.#load();
     });
@@ -47,6 +52,7 @@ export class DrillProgressTracker {
       if (current !== null) this.run = current;
       // The backend reports that no drill is running, so the displayed run has ended.
       else if (this.run !== null) this.run = { ...this.run, isOver: true };
+      if (current === null && this.run !== null && !this.queue.isStarting) await this.queue.continueAfter(this.run);
     } catch {
       // The request failed, usually because the connection was lost. It is repeated on reconnect.
     }

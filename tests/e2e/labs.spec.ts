@@ -101,6 +101,8 @@ test('the delivery lab shows that lost responses cause duplicates without idempo
     twice: [...counts.values()].filter((count) => count > 1).length,
   });
 
+  await cell('Write, then commit offset').click();
+  await expect(page.getByRole('group', { name: /^at-least-once reads/ })).toContainText('its copies');
   await cell('acks=all, not idempotent').click();
   const biographies = page.getByRole('grid', { name: 'Records with this outcome' });
   await expect(biographies.getByRole('row').nth(1)).toContainText(/written at \d+.*offsets \d+ and \d+/);
@@ -115,11 +117,12 @@ test('the rebalance lab shows that sticky protocols move only the partitions of 
 }) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/rebalances?event=leaves`);
   await page.getByRole('button', { name: 'Run it', exact: true }).click();
-  const group = (title: string) => page.getByRole('region', { name: title });
+  const group = (title: string) => page.getByRole('group', { name: / reads / }).filter({ hasText: title });
   await expect(group('KIP-848, server-side assignment')).toContainText('4 partitions moved', { timeout: 90_000 });
   await expect(group('Classic, cooperative-sticky')).toContainText('4 partitions moved');
   await expect(group('Classic, eager (range)')).toContainText('6 partitions moved');
-  await expect(group('Classic, eager (range)').getByRole('list')).toContainText('Unassigned');
+  await expect(group('Classic, eager (range)')).toContainText('12 of 12 partitions paused');
+  await expect(group('Classic, cooperative-sticky')).toContainText('4 of 12 partitions paused');
   await expectAccessible(page, 'rebalances');
 });
 

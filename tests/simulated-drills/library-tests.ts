@@ -15,6 +15,7 @@ import { suggestChanges } from '../../main/what-if/suggest-changes.ts';
 import { describeAnswer, formatAnswerFigures } from '../../main/wording/drill-answer.ts';
 import { checkAnswer } from './check-answer.ts';
 import { checkCard, checkSuggestions } from './check-card.ts';
+import { checkConsumers } from './check-consumers.ts';
 import { checkFrames } from './check-frames.ts';
 import { canBranch, checkBranches } from './check-branches.ts';
 
@@ -64,11 +65,12 @@ export function defineLibraryTests(part: 1 | 2 | 3): void {
   test.each(plans.map((plan) => [plan.name, plan] as const))(
     '%s passes, shows true frames and figures, and matches its transcript',
     async (name, plan) => {
-      const { run, writes } = await simulateBundledDrill(plan);
+      const { run, writes, offsets } = await simulateBundledDrill(plan);
       const { verdict } = run;
       expect(verdict.passed, verdict.summary).toBe(true);
       if (plan.outage) expect(verdict.summary).toContain(/^remedy:/m.test(run.source) ? 'Reproduced: ' : 'Fixed: ');
       checkFrames(run, writes, (kind, isTrue, statement) => expect.soft(isTrue, `${kind}: ${statement}`).toBe(true));
+      checkConsumers(run, offsets);
       checkCard(verdict);
       checkAnswer(plan, run);
       await checkSuggestions(run);

@@ -5,6 +5,7 @@ import { assertDefined } from '../../main/core/assert.ts';
 import type { DrillPlan } from '../../main/drills/drill-plan.ts';
 import * as search from '../../main/host/simulation/prepare-search.ts';
 import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
+import { OffsetWitness, type SeenOffset } from './offset-witness.ts';
 import { WireWitness, type Write } from './wire-witness.ts';
 
 /** Results are stored serialized, so that a test cannot change them and the garbage collector does not scan them. */
@@ -21,16 +22,19 @@ function share<Input, Result>(simulate: (input: Input) => Promise<Result>): (inp
 export const prepareSearch = share(search.prepareSearch);
 export const trySchedule = share(search.trySchedule);
 
-/** Returns the run with seed 1, and the writes that a witness saw on its network. */
+/** Returns the run with seed 1, and the writes and offsets that a witness saw on its network. */
 export const simulateBundledDrill = share(async (plan: DrillPlan) => {
   let writes: readonly Write[] = [];
+  let offsets: readonly SeenOffset[] = [];
   const run = await simulateDrill({
     plan,
     seed: 1,
     onStart: (_run, { world, supervisor }) => {
       const ports = new Map(supervisor.topology.brokers.map(({ port, id }) => [port, id]));
-      writes = new WireWitness(world, ports).writes;
+      const offsetWitness = new OffsetWitness(world);
+      offsets = offsetWitness.seen;
+      writes = new WireWitness(world, ports, offsetWitness).writes;
     },
   });
-  return { run: { ...run, verdict: assertDefined(run.verdict, 'the verdict of a finished run') }, writes };
+  return { run: { ...run, verdict: assertDefined(run.verdict, 'the verdict of a finished run') }, writes, offsets };
 });

@@ -9,6 +9,7 @@ import { listOffsetsApi } from '../../main/wire/protocol/messages/list-offsets.t
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { WireReader } from '../../main/wire/protocol/wire-reader.ts';
 import { parseBatches } from './disk-witness.ts';
+import type { OffsetWitness } from './offset-witness.ts';
 
 /** One partition's share of a Produce request. It ends with the response, or when the client closes the connection. */
 export type Write = {
@@ -40,11 +41,13 @@ export class WireWitness {
   readonly writes: Write[] = [];
   readonly deliveries: Delivery[] = [];
   readonly #world: SimulatedWorld;
+  readonly #offsets: OffsetWitness | undefined;
   readonly #taps = new Map<SimulatedConnection, Tap>();
   readonly #unpassed = new Map<string, Delivery[]>();
 
-  /** `ports` maps each broker's client port to its id. */
-  constructor(world: SimulatedWorld, ports: ReadonlyMap<number, number>) {
+  /** `ports` maps each broker's client port to its id. If `offsets` is given, it gets the fetches instead. */
+  constructor(world: SimulatedWorld, ports: ReadonlyMap<number, number>, offsets?: OffsetWitness) {
+    this.#offsets = offsets;
     this.#world = world;
     const { network } = world;
     const [send, forget] = [network.send.bind(network), network.forget.bind(network)];
@@ -68,7 +71,9 @@ export class WireWitness {
     const onSent = splitFrames((frame) => {
       const reader = new WireReader(frame);
       const { api, apiVersion, correlationId, clientId } = readRequestHeader(reader);
-      if (api.key === produceApi.key)
+      const onResponse = this.#offsets?.onRequest(api.key, apiVersion, clientId, reader);
+      if (onResponse) pending.set(correlationId, { writes: [], onResponse });
+      else if (api.key === produceApi.key)
         pending.set(correlationId, this.#onProduce(reader, apiVersion, clientId, brokerId));
       else if (api.key === fetchApi.key && clientId.startsWith('billing'))
         pending.set(correlationId, this.#onFetch(reader, apiVersion, clientId));

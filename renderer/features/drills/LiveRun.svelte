@@ -14,6 +14,7 @@
   import Chip from '../../ui/Chip.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import { buildClusterModel } from '../../state/cluster-model.ts';
+  import LagCurve from '../stage/consumers/LagCurve.svelte';
   import DrillStage from '../stage/DrillStage.svelte';
   import ResultCard from '../result/ResultCard.svelte';
   import ScrubberLanes from '../stage/ScrubberLanes.svelte';
@@ -73,10 +74,11 @@
   {#snippet top()}<ResultCard {card} label="Current run" />{/snippet}
   {#snippet stage()}
     <DrillStage {run} cluster={runModel} ageMs={run.isOnOwnCluster ? 0 : cluster.extrapolatedMs}>
-      {#snippet lanes(partition)}<ScrubberLanes
+      {#snippet lanes(partition, history)}<ScrubberLanes
           lanes={buildLiveLanes(timeline, partition)}
           lengthMs={axisLengthMs(run.elapsedMs)}
-        />{/snippet}
+          >{#if history}<LagCurve {history} toMs={axisLengthMs(run.elapsedMs)} />{/if}</ScrubberLanes
+        >{/snippet}
     </DrillStage>
   {/snippet}
   {#snippet side()}<StepsPanel><RunSteps steps={run.steps} atMs={run.elapsedMs} /></StepsPanel>{/snippet}

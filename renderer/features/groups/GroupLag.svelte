@@ -15,6 +15,9 @@
   import { formatCount, formatDuration, formatRate, formatCompactNumber, unknownValueText } from '../../text/format.ts';
   import CutText from '../../ui/CutText.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
+  import Segmented from '../../ui/Segmented.svelte';
+  import LiveConsumers from '../stage/consumers/LiveConsumers.svelte';
+  import StageFocus from '../stage/StageFocus.svelte';
   import Sparkline from '../../ui/Sparkline.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import TimeChart from '../../ui/TimeChart.svelte';
@@ -82,6 +85,18 @@
     new Set(rows.filter((row, index) => row.memberId !== rows[index - 1]?.memberId).map(({ key }) => key)),
   );
   const statusStyle = $derived(notableLagStyle(group.status));
+
+  const view = $derived(router.query('view') === 'table' || rows.length === 0 ? 'table' : 'picture');
+  const topics = $derived([...new Set(rows.map((row) => row.topic))].sort());
+  /** The picture opens on the topic that decides the group's status. */
+  const topic = $derived.by(() => {
+    const deciding = statusStyle && rows.find(({ key }) => key === group.judgment?.subject?.partitions[0]);
+    return topics.find((name) => name === router.query('topic')) ?? deciding?.topic ?? topics[0] ?? '';
+  });
+  function unreadHref(name: string, partition: number): string {
+    const row = rows.find(({ key }) => key === `${name}-${partition}`);
+    return router.href('messages', [name], row && unreadQuery(row));
+  }
 </script>
 
 {#snippet memberCell(row: GroupPartitionRow)}
@@ -118,112 +133,141 @@
 {/snippet}
 
 <GroupLagSummary {group} rates={samples.list.at(-1)} times={lagTimes} failure={feed.refusal?.message ?? null} />
-<div class="charts">
-  <TimeChart
-    label="Lag over the last five minutes"
-    {times}
-    {spanMs}
-    everyMs={intervalMs}
-    syncKey="group"
-    whole
-    format={(value) => formatCompactNumber(Math.round(value))}
-    series={[{ label: 'Lag', colour: 'accent', fill: true, values: samples.list.map((sample) => sample.lag) }]}
-  />
-  <TimeChart
-    label="Records per second, last five minutes"
-    {times}
-    {spanMs}
-    everyMs={intervalMs}
-    syncKey="group"
-    format={(value) => formatRate(value)}
-    series={[
-      { label: 'Consumed /s', colour: 'accent', values: samples.list.map((sample) => sample.consumedPerSecond) },
+{#if rows.length > 0}
+  <div class="views">
+    <Segmented
+      label="View of the lag"
+      choices={[
+        { value: 'picture', label: 'Picture' },
+        { value: 'table', label: 'Table' },
+      ]}
+      value={view}
+      onchange={(next) => router.setQuery({ view: next === 'picture' ? null : next })}
+    />
+    {#if view === 'picture'}<StageFocus
+        label="Topic in the picture"
+        {topics}
+        {topic}
+        onchange={(name) => router.setQuery({ topic: name })}
+      />{/if}
+  </div>
+{/if}
+{#if view === 'picture'}<LiveConsumers {group} {topic} hrefOf={unreadHref} />{:else}
+  <div class="charts">
+    <TimeChart
+      label="Lag over the last five minutes"
+      {times}
+      {spanMs}
+      everyMs={intervalMs}
+      syncKey="group"
+      whole
+      format={(value) => formatCompactNumber(Math.round(value))}
+      series={[{ label: 'Lag', colour: 'accent', fill: true, values: samples.list.map((sample) => sample.lag) }]}
+    />
+    <TimeChart
+      label="Records per second, last five minutes"
+      {times}
+      {spanMs}
+      everyMs={intervalMs}
+      syncKey="group"
+      format={(value) => formatRate(value)}
+      series={[
+        { label: 'Consumed /s', colour: 'accent', values: samples.list.map((sample) => sample.consumedPerSecond) },
+        {
+          label: 'Produced /s',
+          colour: 'epoch-1',
+          dashed: true,
+          values: samples.list.map((sample) => sample.producedPerSecond),
+        },
+      ]}
+    />
+    <GroupLagHistory {groupId} samples={samples.list} />
+  </div>
+  <DataTable
+    label="Partitions of the group"
+    {rows}
+    bind:sort
+    keyOf={(row) => row.key}
+    onopen={(row) => router.go('messages', [row.topic], unreadQuery(row))}
+    columns={[
+      { id: 'owner', label: 'Member', width: 190, text: ownerText, cell: memberCell, sortBy: (row) => row.owner },
       {
-        label: 'Produced /s',
-        colour: 'epoch-1',
-        dashed: true,
-        values: samples.list.map((sample) => sample.producedPerSecond),
+        id: 'partition',
+        label: 'Partition',
+        width: 160,
+        grow: true,
+        tip: 'Each row opens the partition’s first unread record',
+        text: (row) => row.key,
+        cell: partitionCell,
+        sortBy: (row) => row.key,
       },
-    ]}
+      {
+        id: 'committed',
+        label: isShareGroup ? 'Start offset' : 'Committed',
+        width: 100,
+        align: 'end',
+        tip: 'From the group’s coordinator; exact',
+        text: (row) => formatCount(getGroupPosition(row)),
+        sortBy: getGroupPosition,
+      },
+      {
+        id: 'end',
+        label: 'Log end',
+        width: 100,
+        align: 'end',
+        tip: 'From the partition’s leader; exact. ≥ means that the leader’s last report is outdated',
+        text: formatLogEnd,
+        sortBy: (row) => getDisplayedLogEnd(row).offset,
+      },
+      {
+        id: 'trail',
+        label: 'Lag over time',
+        width: 130,
+        cell: sparklineCell,
+        hideable: true,
+        tip: `The last ${samplingText}; one scale for all partitions`,
+      },
+      { id: 'lag', label: 'Lag', width: 160, align: 'end', cell: lagCell, sortBy: (row) => row.lag },
+      {
+        id: 'behind',
+        label: 'Time behind',
+        width: 104,
+        align: 'end',
+        tip: timeLagTooltip,
+        text: (row) => formatTimeBehind(timesByKey.get(row.key)),
+        sortBy: (row) => timesByKey.get(row.key)?.timeBehindMs ?? null,
+      },
+      {
+        id: 'expiry',
+        label: 'Until deletion',
+        width: 116,
+        align: 'end',
+        tip: timeUntilDeletionTip,
+        text: (row) => formatTimeUntilRecordDeletion(timesByKey.get(row.key)),
+      },
+      {
+        id: 'peak',
+        hideable: true,
+        label: 'Peak',
+        width: 90,
+        align: 'end',
+        tip: `Maximum of the last ${samplingText}`,
+        text: (row) => formatCount(peakOf(row)),
+        sortBy: peakOf,
+      },
+    ] satisfies Column<GroupPartitionRow>[]}
   />
-  <GroupLagHistory {groupId} samples={samples.list} />
-</div>
-<DataTable
-  label="Partitions of the group"
-  {rows}
-  bind:sort
-  keyOf={(row) => row.key}
-  onopen={(row) => router.go('messages', [row.topic], unreadQuery(row))}
-  columns={[
-    { id: 'owner', label: 'Member', width: 190, text: ownerText, cell: memberCell, sortBy: (row) => row.owner },
-    {
-      id: 'partition',
-      label: 'Partition',
-      width: 160,
-      grow: true,
-      tip: 'Each row opens the partition’s first unread record',
-      text: (row) => row.key,
-      cell: partitionCell,
-      sortBy: (row) => row.key,
-    },
-    {
-      id: 'committed',
-      label: isShareGroup ? 'Start offset' : 'Committed',
-      width: 100,
-      align: 'end',
-      tip: 'From the group’s coordinator; exact',
-      text: (row) => formatCount(getGroupPosition(row)),
-      sortBy: getGroupPosition,
-    },
-    {
-      id: 'end',
-      label: 'Log end',
-      width: 100,
-      align: 'end',
-      tip: 'From the partition’s leader; exact. ≥ means that the leader’s last report is outdated',
-      text: formatLogEnd,
-      sortBy: (row) => getDisplayedLogEnd(row).offset,
-    },
-    {
-      id: 'trail',
-      label: 'Lag over time',
-      width: 130,
-      cell: sparklineCell,
-      hideable: true,
-      tip: `The last ${samplingText}; one scale for all partitions`,
-    },
-    { id: 'lag', label: 'Lag', width: 160, align: 'end', cell: lagCell, sortBy: (row) => row.lag },
-    {
-      id: 'behind',
-      label: 'Time behind',
-      width: 104,
-      align: 'end',
-      tip: timeLagTooltip,
-      text: (row) => formatTimeBehind(timesByKey.get(row.key)),
-      sortBy: (row) => timesByKey.get(row.key)?.timeBehindMs ?? null,
-    },
-    {
-      id: 'expiry',
-      label: 'Until deletion',
-      width: 116,
-      align: 'end',
-      tip: timeUntilDeletionTip,
-      text: (row) => formatTimeUntilRecordDeletion(timesByKey.get(row.key)),
-    },
-    {
-      id: 'peak',
-      hideable: true,
-      label: 'Peak',
-      width: 90,
-      align: 'end',
-      tip: `Maximum of the last ${samplingText}`,
-      text: (row) => formatCount(peakOf(row)),
-      sortBy: peakOf,
-    },
-  ] satisfies Column<GroupPartitionRow>[]}
-/>
+{/if}
 
 <style>
+  .views {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 12px;
+    padding: 8px 16px 4px;
+    background: var(--surface-1);
+  }
   .charts {
     display: grid;
     grid-template-columns: repeat(3, minmax(0, 1fr));

@@ -4,8 +4,6 @@
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
-  import { untrack } from 'svelte';
-  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import {
     deliveryLabConsumers,
     generateDeliverySemanticsDrill,
@@ -16,7 +14,6 @@
     deliveryLabProducers,
   } from '../../../main/labs/models/delivery-lab.ts';
   import type { DrillRunSummary, LedgerCounts } from '../../../main/contract/drill-views.ts';
-  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { runStateLabels } from '../drills/drill-words.ts';
@@ -34,13 +31,10 @@
   const runs = new RequestState<readonly DrillRunSummary[]>();
 
   const activeRun = $derived(feed.isRunning ? feed.run : null);
-  let queuedFaults = $state.raw<readonly DeliveryLabFault[]>([]);
-  let queuedPlacement: Placement = {};
-  let starting = $state(false);
+  const { queue } = feed;
   /** Whether a drill is running, starting or queued. */
-  const busy = $derived(activeRun !== null || starting || queuedFaults.length > 0);
-  let refusal = $state.raw<ErrorResponse | null>(null);
-  let panelHeight = $state(210);
+  const busy = $derived(activeRun !== null || queue.isStarting || queue.waiting.length > 0);
+  let panelHeight = $state(280);
 
   const latestRuns = $derived(
     new Map(
@@ -52,36 +46,19 @@
   const isRunning = ({ name }: DeliveryLabFault): boolean => activeRun?.drill === deliveryDrillName(name);
 
   $effect(() => {
-    // Faults are tested one at a time. When no test is running, reload the results and start the next one in
-    // `queuedFaults`.
-    if (activeRun !== null) return;
-    void runs.load(cluster.bridge.request('drill.runs', {}).then((response) => response.runs));
-    const [next, ...others] = untrack(() => queuedFaults);
-    if (next === undefined) return;
-    queuedFaults = others;
-    void start(next, queuedPlacement);
+    if (activeRun === null) void runs.load(cluster.bridge.request('drill.runs', {}).then((response) => response.runs));
   });
 
-  async function start(fault: DeliveryLabFault, placement: Placement): Promise<void> {
-    refusal = null;
-    starting = true;
-    try {
-      await cluster.bridge.request('drill.run', { source: generateDeliverySemanticsDrill(fault), ...placement });
-    } catch (error) {
-      queuedFaults = [];
-      refusal = toDisplayableError(error);
-    } finally {
-      starting = false;
-    }
-  }
-  function runAll(placement: Placement): void {
-    queuedPlacement = placement;
-    const [first, ...others] = deliveryFaults;
-    queuedFaults = others;
-    if (first) void start(first, placement);
+  function start(faults: readonly DeliveryLabFault[], placement: Placement): Promise<void> {
+    return queue.run(
+      faults.map((fault) => ({
+        name: fault.name,
+        request: { source: generateDeliverySemanticsDrill(fault), ...placement },
+      })),
+    );
   }
   function stop(): void {
-    queuedFaults = [];
+    queue.clear();
     void cluster.bridge.request('drill.abort', {});
   }
 
@@ -97,8 +74,9 @@
   {#if busy}
     <Button onclick={stop}>Stop and heal</Button>
   {:else}
-    <RunButton source={deliveryFaults[0] && generateDeliverySemanticsDrill(deliveryFaults[0])} onrun={runAll}
-      ><Play size={14} /> Run all five faults</RunButton
+    <RunButton
+      source={deliveryFaults[0] && generateDeliverySemanticsDrill(deliveryFaults[0])}
+      onrun={(placement) => start(deliveryFaults, placement)}><Play size={14} /> Run all five faults</RunButton
     >
   {/if}
 {/snippet}
@@ -151,10 +129,10 @@
                   look="quiet"
                   disabled={busy}
                   label="Run {fault.title}"
-                  onrun={(placement) => start(fault, placement)}
+                  onrun={(placement) => start([fault], placement)}
                   ><Play size={12} />{isRunning(fault)
                     ? 'runs'
-                    : queuedFaults.includes(fault)
+                    : queue.waiting.some(({ name }) => name === fault.name)
                       ? 'waits'
                       : latestRuns.get(fault.name)
                         ? 'again'
@@ -181,10 +159,11 @@
 {/snippet}
 
 <LabFrame current="delivery" about="every client gets the same records and the same real fault" {actions}>
-  {#if refusal}<RefusalBox {refusal} />{/if}
+  {#if queue.refusal}<RefusalBox refusal={queue.refusal} />{/if}
   <p class="said" role="status">
     {#if activeRun}<b>{runStateLabels[activeRun.state]}, {(activeRun.elapsedMs / 1000).toFixed(0)} s.</b>
       {activeRun.narration}
+      {#if queue.waiting.length > 0}The remaining faults run as long as this cluster stays open in this window.{/if}
     {:else if cellParts[0] === ''}Run a fault, then select a cell to see its records.
     {:else}{chosenFault?.description ?? ''}{/if}
   </p>

@@ -15,6 +15,8 @@
   import PanelHead from '../../ui/PanelHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
+  import ConsumerView from '../stage/consumers/ConsumerView.svelte';
+  import { RecordedConsumers } from '../stage/consumers/recorded-consumers.ts';
 
   const { runId, client, title }: { runId: string; client: string; title: string } = $props();
   const { cluster, router } = getPage();
@@ -22,6 +24,12 @@
   $effect(() => {
     const id = runId;
     untrack(() => void run.load(cluster.bridge.request('drill.get', { runId: id })));
+  });
+
+  const pictures = $derived.by(() => {
+    if (!run.value) return [];
+    const recorded = new RecordedConsumers(run.value.samples, run.value.verdict);
+    return run.value.topics.flatMap((topic) => recorded.at(Infinity, topic)).filter(({ name }) => name === client);
   });
 
   const buckets: readonly LedgerOutcome[] = ['lost', 'twice', 'unknown', 'once'];
@@ -129,6 +137,7 @@
     {/snippet}
   </PanelHead>
   {#if run.refusal}<RefusalBox refusal={run.refusal} />{/if}
+  {#if pictures.length > 0}<div class="picture"><ConsumerView {pictures} /></div>{/if}
   <DataTable
     label="Records with this outcome"
     rows={records}
@@ -152,6 +161,10 @@
     height: 100%;
     min-height: 0;
     background: var(--surface-1);
+  }
+  .picture {
+    flex: none;
+    padding-top: 6px;
   }
   output {
     min-width: 0;

@@ -1,6 +1,6 @@
 <!--
   The rebalance lab. It runs three consumer groups with different rebalance protocols through the same event, such as a
-  member joining, and compares their timelines.
+  member joining, and compares which of their partitions pause.
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
@@ -20,14 +20,15 @@
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { runStateLabels } from '../drills/drill-words.ts';
-  import { formatDuration, plural } from '../../text/format.ts';
+  import { plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
-  import PanelHead from '../../ui/PanelHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import RebalanceLanes from '../groups/RebalanceLanes.svelte';
+  import { type ConsumerPicture, listRows } from '../stage/consumers/consumer-picture.ts';
+  import ConsumerView from '../stage/consumers/ConsumerView.svelte';
+  import { RecordedConsumers } from '../stage/consumers/recorded-consumers.ts';
   import LabFrame from './LabFrame.svelte';
   import type { Placement } from '../../../main/contract/placement.ts';
   import RunButton from '../shell/RunButton.svelte';
@@ -53,6 +54,14 @@
   }
 
   const rebalances = $derived(lastRun.value ? findRebalancesInRun(lastRun.value) : []);
+  const liveRun = $derived(event && activeRun?.drill === rebalanceDrillName(event.name) ? activeRun : null);
+  const pictures = $derived.by(() => {
+    const shown = liveRun ?? lastRun.value;
+    if (!shown) return [];
+    // After its last step, the drill stops the groups.
+    const atMs = shown.state === 'running' ? Infinity : (shown.steps.at(-1)?.endMs ?? Infinity);
+    return new RecordedConsumers(shown.samples).at(atMs, shown.topics[0] ?? '');
+  });
   const timeouts = $derived(describeShortenedTimeouts(lastRun.value?.verdict?.shortTimeouts));
 
   async function run(placement: Placement): Promise<void> {
@@ -68,7 +77,21 @@
     rebalanceLabGroups.find(({ group }) => groupId.endsWith(group))?.title ?? groupId;
 </script>
 
+{#snippet heading(picture: ConsumerPicture)}
+  {@const rows = listRows(picture)}
+  {@const result = liveRun ? undefined : rebalances.find(({ groupId }) => groupId.endsWith(picture.name))}
+  <h2>{titleOf(picture.name)}</h2>
+  <strong>{rows.filter(({ unownedMs }) => unownedMs).length} of {plural(rows.length, 'partition')} paused</strong>
+  <p class="moved">
+    {#if result}{plural(result.moved, 'partition')} moved in {plural(result.rounds, 'round')}.{/if}
+  </p>
+{/snippet}
+
 {#snippet actions()}
+  {#if lastRun.value && !activeRun}<Button
+      look="quiet"
+      onclick={() => router.go('drills', ['runs', lastRun.value?.runId ?? ''])}>Replay</Button
+    >{/if}
   {#if activeRun}
     <Button onclick={() => void cluster.bridge.request('drill.abort', {})}>Stop</Button>
   {:else}
@@ -96,32 +119,26 @@
     </p>
   </Toolbar>
   {#if refusal}<RefusalBox {refusal} />{/if}
-  <div class="groups">
-    {#if timeouts !== null && rebalances.length > 0}<p class="timeouts">{timeouts}</p>{/if}
-    {#each rebalances as groupResult (groupResult.groupId)}
-      <section aria-label={titleOf(groupResult.groupId)}>
-        <PanelHead title={titleOf(groupResult.groupId)}>
-          {#snippet facts()}
-            <p>
-              <b>{plural(groupResult.moved, 'partition')}</b> moved in {plural(groupResult.rounds, 'round')};
-              {#if groupResult.unowned === 0}none was ever unassigned{:else}<b>{groupResult.unowned}</b>
-                {groupResult.unowned === 1 ? 'was' : 'were'} unassigned for up to
-                <b>{formatDuration(groupResult.longestMs)}</b>, {formatDuration(groupResult.totalMs)} in total{/if}
-            </p>
-          {/snippet}
-          {#snippet actions()}
-            <Button size="small" look="quiet" onclick={() => router.go('drills', ['runs', lastRun.value?.runId ?? ''])}
-              >Replay</Button
-            >
-          {/snippet}
-        </PanelHead>
-        <RebalanceLanes picture={groupResult.picture} rebalance={groupResult.rebalance} />
-      </section>
+  <!-- A scrollable region must be focusable by keyboard. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div class="groups" role="group" aria-label="Protocols" tabindex="0">
+    {#if pictures.length > 0}
+      <ConsumerView {pictures} {heading} showsPauses />
+      <p class="note">
+        An eager rebalance pauses every partition until the slowest member has rejoined, so one busy member holds up the
+        whole group. The other two protocols pause only the partitions that move, but those can wait longer, because the
+        handover takes a second step.
+      </p>
+      {#if timeouts !== null}<p class="note">{timeouts}</p>{/if}
+    {:else if liveRun}<EmptyState title="Starting the groups" />
+    {:else if lastRun.value}<EmptyState title="The last run did not record its partitions"
+        >Run it again to compare the three protocols.</EmptyState
+      >
     {:else}
       <EmptyState title={lastRun.loading ? 'Loading the last run' : 'Not run yet'}>
         Run it to compare the three protocols.
       </EmptyState>
-    {/each}
+    {/if}
   </div>
 </LabFrame>
 
@@ -132,11 +149,23 @@
     overflow: auto;
     background: var(--surface-1);
   }
-  .timeouts {
-    padding: 8px 16px 0;
+  .note {
+    max-width: 900px;
+    padding: 4px 16px;
   }
-  section {
-    --head-inset: 16px;
+  h2 {
+    margin-top: 12px;
+    font-size: var(--size-body);
+    font-weight: 500;
+    color: var(--text-2);
+  }
+  strong {
+    font-size: var(--size-headline);
+    line-height: 26px;
+    font-weight: 600;
+  }
+  .moved {
+    height: 22px;
   }
   p {
     min-width: 0;

@@ -1,6 +1,6 @@
 <!-- Shows the live cluster on the stage (the animated cluster diagram), with menus for its brokers, racks and links. -->
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { type Snippet, tick } from 'svelte';
   import { listClusterNodes } from '../../state/cluster-model.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
@@ -8,10 +8,14 @@
   import { formatBrokerLossImpact, buildBrokerMenu } from '../brokers/broker-menu.ts';
   import { buildRackMenu } from '../brokers/rack-menu.ts';
   import { isSteady, LiveStageBuilder } from '../stage/live-stage.ts';
-  import type { StageLink } from '../stage/stage-state.ts';
+  import type { StageLink, StageView } from '../stage/stage-state.ts';
   import { linkName } from '../stage/stage-text.ts';
   import Stage from '../stage/Stage.svelte';
   import StageFocus from '../stage/StageFocus.svelte';
+  import StageViewSwitch from '../stage/StageViewSwitch.svelte';
+  import ConsumerView from '../stage/consumers/ConsumerView.svelte';
+  import LiveConsumers from '../stage/consumers/LiveConsumers.svelte';
+  import { listGroupsOf } from '../stage/consumers/observed-consumers.ts';
   import ClusterButtons from './ClusterButtons.svelte';
   import { buildNetworkLinkMenu } from './link-menu.ts';
   import MatrixEmpty from './MatrixEmpty.svelte';
@@ -34,6 +38,16 @@
     ].filter(Boolean),
   );
   const chosenPartition = $derived(router.query('partition') === '' ? null : Number(router.query('partition')));
+
+  const view = $derived(router.query('stage') === 'consumers' ? 'consumers' : 'replicas');
+  /** Each view has its own toolbar, so the keyboard focus must move to the new switch. */
+  async function chooseView(next: StageView): Promise<void> {
+    router.setQuery({ stage: next === 'replicas' ? null : next });
+    await tick();
+    document.querySelector<HTMLElement>('[aria-label="Stage options"] [role="group"] [aria-pressed="true"]')?.focus();
+  }
+  const groups = $derived(listGroupsOf(model.current, topic));
+  const group = $derived(groups.find(({ groupId }) => groupId === router.query('group')) ?? groups[0]);
 
   const diagramBuilder = new LiveStageBuilder();
   const ageMs = $derived(isSteady(model.current) ? 0 : cluster.extrapolatedMs);
@@ -63,23 +77,38 @@
       {#if topics.length === 1}<b class="truncate">{topic}</b>{/if}
       <StageFocus {topics} {topic} onchange={chooseTopic} />
     </span>
+    {#if topic !== ''}<StageViewSwitch {view} onchange={(next) => void chooseView(next)} />{/if}
     {@render partitionSummary()}
     <ClusterButtons view="stage" />
   </Toolbar>
   {#if topic === '' || model.current.facts.state === 'failed'}<MatrixEmpty isOnStage />{/if}
 {/snippet}
 
-<Stage
-  {stage}
-  hidesCaption
-  isStill={cluster.freshness !== 'live' || cluster.rest.isResting}
-  onpartition={(partition) => router.setQuery({ topic, partition: partition === null ? null : String(partition) })}
-  {toolbar}
-  onkill={model.current.facts.external === null ? (id) => void actions.broker('kill', id) : undefined}
-  onbroker={openMenu}
-  onrack={model.current.facts.external === null ? openMenu : undefined}
-  onlink={model.current.facts.external === null ? openMenu : undefined}
-/>
+{#snippet groupChoice()}
+  <StageFocus
+    label="Group on the stage"
+    topics={groups.map(({ groupId }) => groupId)}
+    topic={group?.groupId ?? ''}
+    onchange={(groupId) => router.setQuery({ group: groupId })}
+  />
+{/snippet}
+
+{#if view === 'consumers'}
+  {@render toolbar(groupChoice)}
+  {#if group}{#key group.groupId}<LiveConsumers {group} {topic} />{/key}{:else}<ConsumerView pictures={[]} />{/if}
+{:else}
+  <Stage
+    {stage}
+    hidesCaption
+    isStill={cluster.freshness !== 'live' || cluster.rest.isResting}
+    onpartition={(partition) => router.setQuery({ topic, partition: partition === null ? null : String(partition) })}
+    {toolbar}
+    onkill={model.current.facts.external === null ? (id) => void actions.broker('kill', id) : undefined}
+    onbroker={openMenu}
+    onrack={model.current.facts.external === null ? openMenu : undefined}
+    onlink={model.current.facts.external === null ? openMenu : undefined}
+  />
+{/if}
 {#if menu}
   {@const { target, anchor } = menu}
   <Menu

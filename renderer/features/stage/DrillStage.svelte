@@ -4,9 +4,14 @@
   import type { DrillProgress } from '../../../main/contract/drill-views.ts';
   import type { ClusterModel } from '../../state/cluster-model.ts';
   import { LiveStageBuilder } from './live-stage.ts';
-  import { hasOnlyProducers, preferredStageHeight } from './stage-state.ts';
+  import { hasOnlyProducers, preferredStageHeight, type StageView } from './stage-state.ts';
   import Stage from './Stage.svelte';
   import StageFocus from './StageFocus.svelte';
+  import StageViewSwitch from './StageViewSwitch.svelte';
+  import ConsumerView from './consumers/ConsumerView.svelte';
+  import { drawObservedGroups } from './consumers/observed-consumers.ts';
+  import { RecordedConsumers } from './consumers/recorded-consumers.ts';
+  import type { LagHistory } from './consumers/lag-curve.ts';
 
   type ShownRun = Pick<DrillProgress, 'topics' | 'state' | 'narration' | 'samples' | 'marks' | 'originMs'>;
   type Props = {
@@ -14,7 +19,7 @@
     cluster: ClusterModel;
     ageMs: number;
     /** Draws the lanes for the partition on the stage. With lanes, the stage fills its flex container. */
-    lanes?: Snippet<[partition: string]>;
+    lanes?: Snippet<[partition: string, lagHistory: LagHistory | null]>;
   };
   const { run, cluster, ageMs, lanes }: Props = $props();
 
@@ -26,14 +31,24 @@
     // Unless the drill's steps are running, show its status text as the diagram's caption.
     return run.state === 'running' ? state : { ...state, caption: { text: run.narration, tone: 'plain' as const } };
   });
+
+  let view = $state<StageView>('replicas');
+  const hasConsumers = $derived(view === 'consumers' || stage.groups.length > 0);
+  const recorded = $derived(new RecordedConsumers(run.samples));
+  const pictures = $derived(recorded.has(topic) ? recorded.at(Infinity, topic) : drawObservedGroups(cluster, topic));
+  const lagHistory = $derived(view === 'consumers' ? recorded.lagHistory(topic) : null);
 </script>
+
+{#snippet consumers()}<ConsumerView {pictures} fills={lanes !== undefined} />{/snippet}
 
 <Stage
   {stage}
+  consumers={view === 'consumers' ? consumers : undefined}
   hidesEmptyGroups={hasOnlyProducers(run.samples.at(-1))}
   {...lanes ? { grows: true } : { height: preferredStageHeight(cluster.brokers.length) }}
   onpartition={(partition) => (chosen = { topic, partition })}
 >
   <StageFocus topics={run.topics} {topic} onchange={(name) => (chosen = { topic: name, partition: null })} />
+  {#if hasConsumers}<StageViewSwitch {view} onchange={(next) => (view = next)} />{/if}
 </Stage>
-{@render lanes?.(`${topic}-${stage.focus?.partition ?? 0}`)}
+{@render lanes?.(`${topic}-${stage.focus?.partition ?? 0}`, lagHistory)}

@@ -21,9 +21,14 @@
   import Menu from '../../ui/Menu.svelte';
   import { ReplayStageBuilder } from './replay-stage.ts';
   import ScrubberLanes from './ScrubberLanes.svelte';
-  import { hasOnlyProducers, preferredStageHeight, type StageLink } from './stage-state.ts';
+  import { hasOnlyProducers, preferredStageHeight, type StageLink, type StageView } from './stage-state.ts';
   import Stage from './Stage.svelte';
   import StageFocus from './StageFocus.svelte';
+  import StageViewSwitch from './StageViewSwitch.svelte';
+  import ConsumerView from './consumers/ConsumerView.svelte';
+  import { drawObservedGroups } from './consumers/observed-consumers.ts';
+  import { RecordedConsumers } from './consumers/recorded-consumers.ts';
+  import LagCurve from './consumers/LagCurve.svelte';
 
   type Props = {
     run: DrillReplayData;
@@ -96,6 +101,21 @@
   const lanesOf = (each: DrillReplayData) => buildScrubberLanes(timelineInputFromRun(each), partition, each.verdict);
   const lanes = $derived(lanesOf(run));
   const otherLanes = $derived(other ? lanesOf(other.run) : []);
+
+  const recorded = $derived(new RecordedConsumers(run.samples, run.verdict));
+  const isRecorded = $derived(recorded.has(topic));
+  const hasConsumers = $derived(isRecorded || stage.groups.length > 0);
+  const openingView = $derived(opening.view ?? 'replicas');
+  /** The user's choice holds until the replay opens on another view. */
+  let chosenView: StageView = $derived(openingView);
+  const showsConsumers = $derived(hasConsumers && chosenView === 'consumers');
+  // The pictures change only with a sample, so they are not computed for every animation frame.
+  const sampleMs = $derived(run.samples.findLast((sample) => sample.atMs <= nowMs)?.atMs ?? 0);
+  const sampledCluster = $derived(replay.clusterAt(nowMs));
+  const pictures = $derived(
+    isRecorded ? recorded.at(sampleMs, topic, opening.group) : drawObservedGroups(sampledCluster, topic),
+  );
+  const lagHistory = $derived(isRecorded ? recorded.lagHistory(topic) : replay.observedLagHistory(topic));
 
   const height = $derived.by(() => {
     const preferred = preferredStageHeight(stage.brokers.length);
@@ -170,17 +190,25 @@
   });
 </script>
 
+{#snippet consumers()}<ConsumerView
+    {pictures}
+    fills={grows}
+    partition={chosen.partition ?? opening.partition}
+  />{/snippet}
+
 <div class="frame" bind:this={container}>
   <Stage
     {stage}
     {...grows ? { grows } : { height }}
     hidesEmptyGroups={hasOnlyProducers(run.samples.at(-1))}
+    consumers={showsConsumers ? consumers : undefined}
     clockMs={nowMs}
     onbroker={ontarget && openTarget}
     onlink={ontarget && openTarget}
     onpartition={(partition) => (chosen = { topic, partition })}
   >
     <StageFocus topics={run.topics} {topic} onchange={(name) => (chosen = { topic: name, partition: null })} />
+    {#if hasConsumers}<StageViewSwitch view={chosenView} onchange={(view) => (chosenView = view)} />{/if}
   </Stage>
 </div>
 <div class="controls" role="group" aria-label="Replay">
@@ -203,7 +231,9 @@
   {#if other}<span class="key">Dashed: {other.name.toLowerCase()}</span>{/if}
   {@render children?.()}
 </div>
-<ScrubberLanes {lanes} {otherLanes} {lengthMs} forkMs={fork?.atMs} playhead={{ atMs: nowMs, seek, step }} />
+<ScrubberLanes {lanes} {otherLanes} {lengthMs} forkMs={fork?.atMs} playhead={{ atMs: nowMs, seek, step }}>
+  {#if showsConsumers && lagHistory}<LagCurve history={lagHistory} toMs={lengthMs} atMs={nowMs} />{/if}
+</ScrubberLanes>
 
 <style>
   .frame {

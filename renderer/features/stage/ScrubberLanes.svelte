@@ -3,6 +3,7 @@
   covers them, so that pointers, keyboards and screen readers all get a native control.
 -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { TimelineSpan } from '../../../main/results/timeline/lane-types.ts';
   import type { ScrubberLane } from '../../../main/results/timeline/scrubber-lanes.ts';
   import { observeSize } from '../../ui/observe-size.ts';
@@ -16,8 +17,10 @@
     forkMs?: number | undefined;
     /** Absent while the run is in progress. */
     playhead?: { readonly atMs: number; seek(atMs: number): void; step(direction: 1 | -1): void };
+    /** A chart above the lanes, on the same time axis. */
+    children?: Snippet;
   };
-  const { lanes, otherLanes = [], lengthMs, forkMs, playhead }: Props = $props();
+  const { lanes, otherLanes = [], lengthMs, forkMs, playhead, children }: Props = $props();
 
   /** A replay leaves out the empty lanes. A live run keeps up to this many, so that they do not move as it proceeds. */
   const quietLanesMax = 6;
@@ -73,6 +76,7 @@
 </script>
 
 <div class="lanes" class:compared={otherLanes.length > 0}>
+  {@render children?.()}
   <ul aria-label="Lanes">
     {#each rows as { id, label, spans, others } (id)}
       <li>
@@ -126,6 +130,9 @@
     font-size: var(--size-caption);
     line-height: 18px;
     white-space: nowrap;
+  }
+  .lanes:has(:global(figure)) {
+    --name-width: 120px;
   }
   li {
     display: grid;

@@ -9,7 +9,7 @@
   import { formatCount } from '../../text/format.ts';
   import { observeSize } from '../../ui/observe-size.ts';
   import { computeStageLayout } from './stage-layout.ts';
-  import type { StageLink, StageState } from './stage-state.ts';
+  import type { StageCaption, StageLink, StageState } from './stage-state.ts';
   import { describeStageAsText } from './stage-text.ts';
   import StageBroker from './StageBroker.svelte';
   import StageClient from './StageClient.svelte';
@@ -30,6 +30,8 @@
     hidesEmptyGroups?: boolean;
     /** Controls that are shown beside the caption. */
     children?: Snippet;
+    /** The Consumers view, which is then drawn instead of the replicas. */
+    consumers?: Snippet | undefined;
     /** The playback time of a replay. If undefined, the diagram shows a live cluster. */
     clockMs?: number;
     /** Stops the traffic animation, for use while the live data is paused or stale, or the diagram rests. */
@@ -82,7 +84,12 @@
       stage.partitionCount === 1 &&
       [...layout.brokers].every(([id, box]) => id < 100 && box.width >= 560),
   );
-  const captionLeadIn = $derived(stage.caption.leadIn ?? '');
+  const consumersIntroduction: StageCaption = {
+    text: 'Each partition is read by one consumer of a group.',
+    tone: 'plain',
+  };
+  const caption = $derived(props.consumers && stage.caption.isIntroduction ? consumersIntroduction : stage.caption);
+  const captionLeadIn = $derived(caption.leadIn ?? '');
   const sides = $derived([
     {
       title: 'Producers',
@@ -117,103 +124,105 @@
 >
   {#if !props.hidesCaption}
     <div class="top">
-      <p class="stage-caption {stage.caption.tone}" aria-live="polite">
-        <span><span class="lead-in">{captionLeadIn}</span>{stage.caption.text.slice(captionLeadIn.length)}</span>
+      <p class="stage-caption {caption.tone}" aria-live="polite">
+        <span><span class="lead-in">{captionLeadIn}</span>{caption.text.slice(captionLeadIn.length)}</span>
       </p>
       {@render props.children?.()}
     </div>
   {/if}
-  <StageTiles {stage} onchoose={props.onpartition} toolbar={props.toolbar} />
-  {#if stage.controllers.length > 0 && size !== null && !isText}
-    <StageControllers {stage} width={size.width} inset={layout.columns.producers.x} onopen={props.onbroker} />
-  {/if}
-  <!-- A scrollable region must be focusable by keyboard. -->
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div
-    class="view"
-    role="group"
-    aria-label="Cluster diagram"
-    tabindex={isText || width > (size?.width ?? width) || layout.height > (size?.height ?? Infinity) + 1
-      ? 0
-      : undefined}
-    style:min-height={heightMin === null ? null : `${heightMin}px`}
-    {@attach observeSize((box) => (size = { width: box.width, height: box.height }))}
-  >
-    <ul class={isText ? 'text' : 'visually-hidden'} aria-label="The stage as text">
-      {#each describeStageAsText(stage) as sentence, index (index)}<li>{sentence}</li>{/each}
-    </ul>
-    {#if size !== null && !isText}
-      <div class="picture" style:width="{width}px" style:height="{layout.height}px">
-        <span class="title" aria-hidden="true" style:left="{layout.columns.brokers.x}px">
-          {hasOneHeader && stage.focus
-            ? `Brokers · ${stage.topic}-${stage.focus.partition}`
-            : 'Brokers'}{#if stage.controllerId === null && !stage.isExternal && stage.controllers.length === 0}<b
-              >No active controller</b
-            >{/if}
-        </span>
-        {#each layout.racks as rack (rack.name)}
-          <StageRack box={rack} onopen={props.onrack} />
-        {/each}
-        {#each stage.brokers as broker (broker.id)}
-          {@const box = layout.brokers.get(broker.id)}
-          {#if box}<StageBroker
-              {stage}
-              {broker}
-              {box}
-              {scale}
-              {hasOneHeader}
-              growth={layout.growth}
-              onkill={props.onkill}
-              onopen={props.onbroker}
-            />{/if}
-        {/each}
-        <!-- The badge is keyed by partition, so that the same element moves to the new leader after an election. -->
-        {#key `${stage.topic}-${stage.focus?.partition}`}
-          {#if leaderCard}
-            {@const isOffline = stage.focus?.health === 'offline'}
-            <span
-              class="leader"
-              class:offline={isOffline}
-              class:in-header={hasOneHeader}
-              class:compact={layout.growth < 0}
-              aria-hidden="true"
-              style:left="{leaderCard.x}px"
-              style:translate="0 {leaderCard.y}px"
-              >{#if isOffline}Offline{:else}<i></i>Leader{/if}</span
-            >
-          {/if}
-        {/key}
-        {#each hasGroupColumn ? sides : sides.slice(0, 1) as { title, none, column, boxes, clients } (title)}
-          <span class="title" aria-hidden="true" style:left="{column.x}px">{title}</span>
-          {#each clients as client (client.name)}
-            {@const box = boxes.get(client.name)}
-            {@const isMisdirected =
-              'backlog' in client &&
-              stage.links.some(({ peer, state }) => peer === client.name && state === 'misdirected')}
-            {#if box}<StageClient {client} {box} {isMisdirected} focus={stage.focus?.partition ?? null} />{/if}
-          {:else}
-            <span
-              class="none"
-              style:top="{layout.middle - 20}px"
-              style:left="{column.x}px"
-              style:width="{column.width}px">{none}</span
-            >
-          {/each}
-          {#if clients.length > boxes.size}
-            <span class="more" style:left="{column.x}px">and {formatCount(clients.length - boxes.size)} more</span>
-          {/if}
-        {/each}
-        <StageLinks
-          links={stage.links}
-          {layout}
-          clockMs={props.clockMs}
-          isMoving={isVisible && !props.isStill}
-          onopen={props.onlink}
-        />
-      </div>
+  {#if props.consumers}{@render props.consumers()}{:else}
+    <StageTiles {stage} onchoose={props.onpartition} toolbar={props.toolbar} />
+    {#if stage.controllers.length > 0 && size !== null && !isText}
+      <StageControllers {stage} width={size.width} inset={layout.columns.producers.x} onopen={props.onbroker} />
     {/if}
-  </div>
-  <StageLegend isExternal={stage.isExternal} recordsPerCell={scale?.recordsPerCell ?? null} bind:isText />
+    <!-- A scrollable region must be focusable by keyboard. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div
+      class="view"
+      role="group"
+      aria-label="Cluster diagram"
+      tabindex={isText || width > (size?.width ?? width) || layout.height > (size?.height ?? Infinity) + 1
+        ? 0
+        : undefined}
+      style:min-height={heightMin === null ? null : `${heightMin}px`}
+      {@attach observeSize((box) => (size = { width: box.width, height: box.height }))}
+    >
+      <ul class={isText ? 'text' : 'visually-hidden'} aria-label="The stage as text">
+        {#each describeStageAsText(stage) as sentence, index (index)}<li>{sentence}</li>{/each}
+      </ul>
+      {#if size !== null && !isText}
+        <div class="picture" style:width="{width}px" style:height="{layout.height}px">
+          <span class="title" aria-hidden="true" style:left="{layout.columns.brokers.x}px">
+            {hasOneHeader && stage.focus
+              ? `Brokers · ${stage.topic}-${stage.focus.partition}`
+              : 'Brokers'}{#if stage.controllerId === null && !stage.isExternal && stage.controllers.length === 0}<b
+                >No active controller</b
+              >{/if}
+          </span>
+          {#each layout.racks as rack (rack.name)}
+            <StageRack box={rack} onopen={props.onrack} />
+          {/each}
+          {#each stage.brokers as broker (broker.id)}
+            {@const box = layout.brokers.get(broker.id)}
+            {#if box}<StageBroker
+                {stage}
+                {broker}
+                {box}
+                {scale}
+                {hasOneHeader}
+                growth={layout.growth}
+                onkill={props.onkill}
+                onopen={props.onbroker}
+              />{/if}
+          {/each}
+          <!-- The badge is keyed by partition, so that the same element moves to the new leader after an election. -->
+          {#key `${stage.topic}-${stage.focus?.partition}`}
+            {#if leaderCard}
+              {@const isOffline = stage.focus?.health === 'offline'}
+              <span
+                class="leader"
+                class:offline={isOffline}
+                class:in-header={hasOneHeader}
+                class:compact={layout.growth < 0}
+                aria-hidden="true"
+                style:left="{leaderCard.x}px"
+                style:translate="0 {leaderCard.y}px"
+                >{#if isOffline}Offline{:else}<i></i>Leader{/if}</span
+              >
+            {/if}
+          {/key}
+          {#each hasGroupColumn ? sides : sides.slice(0, 1) as { title, none, column, boxes, clients } (title)}
+            <span class="title" aria-hidden="true" style:left="{column.x}px">{title}</span>
+            {#each clients as client (client.name)}
+              {@const box = boxes.get(client.name)}
+              {@const isMisdirected =
+                'backlog' in client &&
+                stage.links.some(({ peer, state }) => peer === client.name && state === 'misdirected')}
+              {#if box}<StageClient {client} {box} {isMisdirected} focus={stage.focus?.partition ?? null} />{/if}
+            {:else}
+              <span
+                class="none"
+                style:top="{layout.middle - 20}px"
+                style:left="{column.x}px"
+                style:width="{column.width}px">{none}</span
+              >
+            {/each}
+            {#if clients.length > boxes.size}
+              <span class="more" style:left="{column.x}px">and {formatCount(clients.length - boxes.size)} more</span>
+            {/if}
+          {/each}
+          <StageLinks
+            links={stage.links}
+            {layout}
+            clockMs={props.clockMs}
+            isMoving={isVisible && !props.isStill}
+            onopen={props.onlink}
+          />
+        </div>
+      {/if}
+    </div>
+    <StageLegend isExternal={stage.isExternal} recordsPerCell={scale?.recordsPerCell ?? null} bind:isText />
+  {/if}
 </section>
 
 <style>
@@ -234,6 +243,9 @@
    */
   .fills > :global(.legend) {
     anchor-name: --below-notices;
+  }
+  .grows {
+    --consumers-height-min: 330px;
   }
   .grows,
   .grows .view {

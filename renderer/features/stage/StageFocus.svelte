@@ -1,7 +1,7 @@
-<!-- Selects the topic that the cluster diagram shows. -->
+<!-- Selects the topic that the stage shows, or with another label, the group. -->
 <script lang="ts">
-  type Props = { topics: readonly string[]; topic: string; onchange: (topic: string) => void };
-  const { topics, topic, onchange }: Props = $props();
+  type Props = { topics: readonly string[]; topic: string; label?: string; onchange: (topic: string) => void };
+  const { topics, topic, label = 'Topic on the stage', onchange }: Props = $props();
 
   // True once the user has hovered over or focused the select. A long option list is rendered only then, because a
   // cluster can have thousands of topics.
@@ -11,7 +11,7 @@
 
 {#if topics.length > 1}
   <select
-    aria-label="Topic on the stage"
+    aria-label={label}
     value={topic}
     onpointerenter={() => (hasInteracted = true)}
     onfocus={() => (hasInteracted = true)}

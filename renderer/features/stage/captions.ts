@@ -467,9 +467,6 @@ function describeState(scene: Scene): StageCaption {
     followers === 0
       ? 'There are no followers, so each record has one copy.'
       : 'A record is committed once every in-sync follower has copied it.';
-  return caption(
-    'ok',
-    `${leadersText} ${leaders.length === 1 ? 'leads' : 'lead'} ${partitionsText(scene, partitions)}.`,
-    copies,
-  );
+  const leadership = `${leadersText} ${leaders.length === 1 ? 'leads' : 'lead'} ${partitionsText(scene, partitions)}.`;
+  return { ...caption('ok', leadership, copies), isIntroduction: true };
 }

@@ -1,10 +1,13 @@
 // Computes the state of the cluster diagram at any point in time of a saved drill run.
 
 import type { DrillReplayData, ProducerVerdict } from '../../../main/contract/drill-views.ts';
-import type { JournalEvent } from '../../../main/contract/views.ts';
+import type { GroupPartitionView, JournalEvent } from '../../../main/contract/views.ts';
 import { findLossMs, sampleAgeMsMax } from '../../../main/results/timeline/loss-time.ts';
 import { applyDelta, buildClusterModel, type ClusterModel } from '../../state/cluster-model.ts';
 import { buildStageState } from './build-stage.ts';
+import { sumKnown } from './consumers/consumer-picture.ts';
+import { type LagHistory, summarizeLines } from './consumers/lag-curve.ts';
+import { listGroupsOf } from './consumers/observed-consumers.ts';
 import { groupNotableEvents } from './moments.ts';
 import { findDrillClients, addMonotonicTimesToClientEvents } from './stage-clients.ts';
 import type { StageClientEvent, StageState } from './stage-state.ts';
@@ -141,6 +144,24 @@ export class ReplayStageBuilder {
     return [...stopsMs].sort((one, other) => one - other);
   }
 
+  /** Returns the lag of the topic's groups as the brokers saw it, or null if no group reads the topic. */
+  observedLagHistory(topic: string): LagHistory | null {
+    const lags = this.#samples.map(
+      ({ cluster }) =>
+        new Map(
+          listGroupsOf(cluster, topic).map(({ groupId, partitions }) => [
+            groupId,
+            sumKnown(partitions.filter((each) => each.topic === topic).map(({ lag }) => lag)),
+          ]),
+        ),
+    );
+    const lines = [...(lags.at(-1)?.keys() ?? [])].map((label) => ({
+      label,
+      values: lags.map((each) => each.get(label) ?? null),
+    }));
+    return lines.length === 0 ? null : { timesMs: this.#samples.map(({ atMs }) => atMs), lines: summarizeLines(lines) };
+  }
+
   #subjectPartitionOf(topic: string): number | null {
     return this.#focus?.topic === topic ? this.#focus.partition : null;
   }
@@ -199,8 +220,17 @@ function toRunTime(
     ...fault,
     sinceMonotonicMs: fault.sinceMonotonicMs - originMs,
   }));
+  const shift = ({ lastOwner, ...partition }: GroupPartitionView): GroupPartitionView => ({
+    ...partition,
+    ...(lastOwner && { lastOwner: { ...lastOwner, disconnectedMs: lastOwner.disconnectedMs - originMs } }),
+  });
   return {
     ...cluster,
+    groups: cluster.groups.map((group) =>
+      group.partitions.some(({ lastOwner }) => lastOwner)
+        ? { ...group, partitions: group.partitions.map(shift) }
+        : group,
+    ),
     facts: { ...cluster.facts, monotonicMs: atMs, faults, external: cluster.facts.external ?? null },
     partitions:
       leftovers.length === 0

@@ -9,6 +9,8 @@ import type { LinkEnd } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import type { HarmSoFar } from '../../../main/results/timeline/replayed-harms.ts';
 
+export type StageView = 'replicas' | 'consumers';
+
 export type StageStatusColor = 'plain' | 'ok' | 'degraded' | 'lost' | 'frozen' | 'accent';
 
 /** An event of a drill's client, with its time on the same clock as `StageInput.nowMs`. */
@@ -216,6 +218,8 @@ export type StageCaption = {
   readonly text: string;
   /** The start of `text`, which leads up to its emphasized last statement. */
   readonly leadIn?: string;
+  /** Set if nothing has happened, and the caption only explains the replicas. */
+  readonly isIntroduction?: true;
   readonly tone: StageStatusColor;
 };
 

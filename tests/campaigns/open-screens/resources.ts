@@ -85,7 +85,7 @@ export function listResources(environment: Environment): readonly Resource[] {
       },
     },
     {
-      routes: ['groups?q=audit', 'groups/audit'],
+      routes: ['groups?q=audit', 'groups/audit?view=table'],
       write: () => run(`commit audit ${random.below(10)} ledger`),
       remove: () => run('delete-group audit'),
     },

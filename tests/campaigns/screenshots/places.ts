@@ -329,7 +329,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       // Wait for the run to start and then to end. Otherwise the previous run's result would be captured.
       await page.getByRole('button', { name: 'Stop' }).waitFor();
       await start.waitFor({ timeout: 90_000 });
-      await page.getByRole('region', { name: 'KIP-848, server-side assignment' }).waitFor();
+      await page.getByRole('heading', { name: 'KIP-848, server-side assignment' }).waitFor();
     },
   },
   {

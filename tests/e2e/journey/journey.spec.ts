@@ -188,7 +188,7 @@ for (const [kind, prefix] of [
       const screens: Record<string, Locator> = {
         cluster: page.getByRole('group', { name: 'Cluster diagram' }).getByText('orders').first(),
         'cluster?view=table': page.getByRole('grid').getByText('orders').first(),
-        'groups/billing': page.getByRole('row', { name: 'orders' }).first(),
+        'groups/billing': page.getByRole('img', { name: /^orders-/ }).first(),
         ...(kind === 'local' ? { requests: page.getByRole('row', { name: 'Produce' }).first() } : {}),
       };
       for (const [address, content] of Object.entries(screens)) {
@@ -233,7 +233,7 @@ for (const [kind, prefix] of [
       await expect.poll(() => column(grid, 'High watermark')).toEqual(ends.map(({ high }) => high));
       expect((await column(grid, 'Leader')).map((text) => Number(/\d+/.exec(text)?.[0]))).toEqual(leaders);
 
-      await open(page, journey, 'groups/audit');
+      await open(page, journey, 'groups/audit?view=table');
       const lags = ends.map(({ high }, partition) => String(Number(high) - Number(committed[partition])));
       await expect.poll(async () => (await column(grid, 'Lag')).toSorted()).toEqual(lags.toSorted());
       expect((await column(grid, 'Committed')).toSorted()).toEqual(committed.toSorted());

@@ -1,0 +1,54 @@
+<!-- The Consumers view of one group and topic in the running cluster, with the lag of its partitions over time. -->
+<script lang="ts">
+  import { type GroupMetricsSample, sampleIntervalMs } from '../../../../main/contract/sample-views.ts';
+  import type { GroupView } from '../../../../main/contract/views.ts';
+  import { getModel, getPage } from '../../../state/context.ts';
+  import { MetricSamples } from '../../../state/samples.svelte.ts';
+  import { formatPeriod } from '../../../text/format.ts';
+  import ConsumerView from './ConsumerView.svelte';
+  import { summarizeLines } from './lag-curve.ts';
+  import LagCurve from './LagCurve.svelte';
+  import { drawObservedGroup } from './observed-consumers.ts';
+
+  type Props = { group: GroupView; topic: string; hrefOf?: (topic: string, partition: number) => string };
+  const { group, topic, hrefOf }: Props = $props();
+  const { cluster } = getPage();
+  const model = getModel();
+
+  const samples = new MetricSamples<GroupMetricsSample>();
+  const groupId = $derived(group.groupId);
+  const isConnected = $derived(cluster.connected);
+  $effect(() => {
+    if (!isConnected) return;
+    return samples.follow(
+      cluster.bridge,
+      cluster.bridge.request('samples.group', { groupId }),
+      (each) => each.groups[groupId],
+    );
+  });
+
+  const pictures = $derived([drawObservedGroup(group, topic, model.current)]);
+  const prefix = $derived(`${topic}-`);
+  const history = $derived.by(() => {
+    const { list } = samples;
+    const lines = Object.keys(list.at(-1)?.partitionLags ?? {})
+      .filter((key) => key.slice(0, key.lastIndexOf('-') + 1) === prefix)
+      .map((key) => ({
+        label: `P${key.slice(prefix.length)}`,
+        values: list.map(({ partitionLags }) => partitionLags[key] ?? null),
+      }));
+    // A partition without an offset would make every sum unknown, so the total then comes from the group.
+    const isComplete = lines.length > 0 && lines.every(({ values }) => values.at(-1) !== null);
+    return {
+      timesMs: list.map(({ wallMs }) => wallMs),
+      lines: isComplete ? summarizeLines(lines) : [{ label: 'Group', values: list.map(({ lag }) => lag) }],
+    };
+  });
+  const toMs = $derived(history.timesMs.at(-1) ?? 0);
+  const spanMs = $derived(60_000 * Math.max(1, Math.round((toMs - (history.timesMs[0] ?? 0)) / 60_000 + 0.4)));
+  const everyMs = $derived(Math.max(sampleIntervalMs, model.current.facts.external?.everyMs ?? 0));
+</script>
+
+<ConsumerView {pictures} {hrefOf} fills>
+  <LagCurve {history} label="Lag over the last {formatPeriod(spanMs)}" fromMs={toMs - spanMs} {toMs} {everyMs} />
+</ConsumerView>

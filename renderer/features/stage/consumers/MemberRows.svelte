@@ -1,0 +1,192 @@
+<!-- The members of one group, each beside the rows of its partitions. A row slides to its new owner in a rebalance. -->
+<script lang="ts">
+  import { formatCount, formatDuration, formatRate, plural, unknownValueText } from '../../../text/format.ts';
+  import CutText from '../../../ui/CutText.svelte';
+  import CellStrip from './CellStrip.svelte';
+  import { type ConsumerRow, describeRow, sumKnown } from './consumer-picture.ts';
+  import type { MemberLayout } from './member-layout.ts';
+  import { type CellKind, cellPitch, historyCells } from './offset-cells.ts';
+
+  type Props = {
+    topic: string;
+    layout: MemberLayout;
+    cells: ReadonlyMap<number, readonly CellKind[]>;
+    rowHeight: number;
+    showsPauses: boolean;
+    hrefOf: ((topic: string, partition: number) => string) | undefined;
+  };
+  const { topic, layout, cells, rowHeight, showsPauses, hrefOf }: Props = $props();
+</script>
+
+{#snippet figures(rows: readonly ConsumerRow[])}
+  {#if showsPauses}
+    {@const pausedMs = sumKnown(rows.map(({ unownedMs = 0 }) => unownedMs))}
+    <span class="figure" class:paused={pausedMs}>{pausedMs ? formatDuration(pausedMs) : 'no'}</span>
+  {:else}
+    {@const rate = sumKnown(rows.map((row) => row.arrivingPerSecond))}
+    <span class="figure">{rate === null ? unknownValueText : `${formatRate(rate)}/s`}</span>
+    <span class="figure lag">{formatCount(sumKnown(rows.map((row) => row.lag)))}</span>
+  {/if}
+{/snippet}
+
+<div class="head" aria-hidden="true">
+  <span class="first">Member</span>
+  <span class="track"
+    >{#if !showsPauses}<span class="axis" style:left="{historyCells * cellPitch}px">committed offset</span>{/if}</span
+  >
+  {#if showsPauses}<span class="figure">Paused</span>{:else}<span class="figure">Arriving</span><span class="figure"
+      >Lag</span
+    >{/if}
+</div>
+<div class="body" style:height="{layout.height}px" style:--height="{rowHeight}px">
+  <ul aria-label="Members">
+    {#each layout.cards as { member, top, height } (member.id)}
+      <li
+        class="member"
+        class:absent={member.isAbsent}
+        data-tone={member.status.tone}
+        style:translate="0 {top}px"
+        style:height="{height}px"
+      >
+        <b><CutText text={member.name} /></b>
+        <span class="truncate">{member.status.text}</span>
+      </li>
+    {/each}
+  </ul>
+  <ul aria-label="Partitions">
+    {#each layout.rows as { row, member, top } (row.partition)}
+      {@const kinds = cells.get(row.partition) ?? []}
+      {@const used = Math.max(historyCells, kinds.findLastIndex((kind) => kind !== 'empty') + 1)}
+      {@const hasNotes = row.notes.length > 0 && !showsPauses}
+      {@const description = describeRow(row, topic, member.name)}
+      <li class="row" data-tone={member.status.tone} style:translate="0 {top}px">
+        <span class="partition"
+          >{#if hrefOf}<a href={hrefOf(topic, row.partition)}>P{row.partition}</a>{:else}P{row.partition}{/if}</span
+        >
+        <span class="track" role="img" aria-label={description} data-tip={description}>
+          <CellStrip
+            cells={hasNotes ? kinds.slice(0, Math.max(used, historyCells + 3)) : kinds}
+            height={Math.min(18, rowHeight - 6)}
+          />
+          {#if row.committed !== null && !showsPauses}<i style:left="{historyCells * cellPitch - 1}px"></i>{/if}
+          {#if hasNotes}<span class="notes truncate"
+              >{#each row.notes as { text, tone }, index (index)}<span data-tone={tone}>{text}</span>{/each}</span
+            >{/if}
+        </span>
+        {@render figures([row])}
+      </li>
+    {/each}
+    {#each layout.folds as { rows, member, top } (member.id)}
+      <li class="row" data-tone="plain" style:translate="0 {top}px">
+        <span class="partition track"
+          >{plural(rows.length, rows.length < member.rows.length ? 'more partition' : 'partition')}</span
+        >
+        {@render figures(rows)}
+      </li>
+    {/each}
+  </ul>
+</div>
+
+<style>
+  .head,
+  .row,
+  .track,
+  .partition {
+    display: flex;
+    align-items: center;
+    white-space: nowrap;
+  }
+  .head {
+    height: 20px;
+    font-size: var(--size-caption);
+    color: var(--text-3);
+  }
+  .first {
+    width: calc(var(--member-width) + var(--column-width));
+  }
+  .axis {
+    position: absolute;
+    translate: -50%;
+  }
+  .body {
+    position: relative;
+  }
+  .member,
+  .row {
+    position: absolute;
+    top: 0;
+    contain: layout;
+    transition:
+      translate 350ms var(--ease),
+      height 350ms var(--ease);
+  }
+  .member {
+    display: flex;
+    flex-direction: column;
+    justify-content: center;
+    width: var(--member-width);
+    padding: 0 10px;
+    border: 1px solid var(--tone);
+    border-radius: 8px;
+    background: var(--soft);
+    color: var(--ink);
+    line-height: 16px;
+  }
+  .member[data-tone='plain']:not(.absent) {
+    border-color: var(--line);
+  }
+  .absent {
+    border-style: dashed;
+  }
+  b {
+    display: flex;
+    font-size: var(--size-body);
+    font-weight: 600;
+    color: var(--text-1);
+    white-space: nowrap;
+  }
+  .row {
+    inset-inline: var(--member-width) 0;
+    height: var(--height);
+    color: var(--text-2);
+  }
+  .partition,
+  .figure {
+    flex: none;
+    width: var(--column-width);
+  }
+  .partition::before {
+    content: '';
+    flex: none;
+    width: 10px;
+    margin-right: 5px;
+    border-top: 1px solid var(--tone);
+  }
+  .track {
+    position: relative;
+    flex: 1;
+    min-width: 0;
+    height: 100%;
+  }
+  i {
+    position: absolute;
+    inset-block: 1px;
+    border-left: 2px solid var(--text-1);
+  }
+  .notes span {
+    margin-left: 8px;
+    color: var(--ink);
+  }
+  .figure {
+    display: flex;
+    justify-content: flex-end;
+    width: var(--figure-width);
+  }
+  .row:not([data-tone='plain']) .lag {
+    font-weight: 600;
+    color: var(--ink);
+  }
+  .paused {
+    color: var(--degraded-text);
+  }
+</style>

@@ -1,0 +1,125 @@
+import { expect, test } from 'vitest';
+import type { DrillSample } from '../../../../main/contract/drill-views.ts';
+import type { GroupReading, PartitionReading } from '../../../../main/contract/reading-views.ts';
+import type { GroupPartitionView, GroupView } from '../../../../main/contract/views.ts';
+import { assertDefined } from '../../../../main/core/assert.ts';
+import { drawCloseUp } from './close-up.ts';
+import { type ConsumerPicture, listRows } from './consumer-picture.ts';
+import { summarizeLines } from './lag-curve.ts';
+import { layOutMembers } from './member-layout.ts';
+import { drawObservedGroup } from './observed-consumers.ts';
+import { historyCells, listRowCells } from './offset-cells.ts';
+import { RecordedConsumers } from './recorded-consumers.ts';
+
+const totals = { consumed: 0, consumedPerSecond: 0, lag: 0, members: 1 };
+
+function record(changes: readonly Partial<PartitionReading>[], mode?: GroupReading['mode']): ConsumerPicture {
+  const partitions = changes.map((change, partition) => ({
+    partition,
+    owner: 'billing-1',
+    committed: 100,
+    processed: 100,
+    fetched: 100,
+    end: 100,
+    ...change,
+  }));
+  const reading = { topic: 'orders', members: [], partitions, ...(mode && { mode }) };
+  const sample: DrillSample = { atMs: 0, producers: {}, groups: { billing: { ...totals, reading } } };
+  return assertDefined(new RecordedConsumers([sample]).at(0, 'orders')[0], 'a picture');
+}
+
+function observe(change: Partial<GroupPartitionView>): ConsumerPicture {
+  const group: GroupView = {
+    groupId: 'billing',
+    protocolType: 'consumer',
+    state: 'Empty',
+    generation: null,
+    coordinator: 1,
+    members: [],
+    totalLag: null,
+    partitions: [
+      { topic: 'orders', partition: 0, committedOffset: 100, logEndOffset: 130, lag: 30, memberId: null, ...change },
+    ],
+  };
+  return drawObservedGroup(group, 'orders', { partitions: new Map(), facts: { monotonicMs: 5000 } });
+}
+
+/** Returns the cells of ten records each, from the last one before the committed offset. */
+const cellsOf = (picture: ConsumerPicture): string =>
+  listRows(picture)
+    .flatMap((row) => listRowCells(row, historyCells + 4, 10).slice(historyCells - 1))
+    .join(' ');
+
+test('a row shows the processed, fetched and waiting records after the committed offset', () => {
+  expect(cellsOf(record([{ processed: 110, fetched: 120, end: 121 }]))).toBe(
+    'committed processed fetched waiting empty',
+  );
+});
+
+test('records that were committed before they were processed are drawn as fetched', () => {
+  expect(cellsOf(record([{ processed: 50 }]))).toBe('fetched empty empty empty empty');
+});
+
+test('a connected cluster shows no fetched or waiting records, and no lag without a commit', () => {
+  expect(cellsOf(observe({}))).toBe('committed uncommitted uncommitted uncommitted empty');
+  expect(cellsOf(observe({ committedOffset: null, lag: null }))).toBe('empty empty empty empty empty');
+});
+
+test('a partition stays with its disconnected consumer, and marks the repeated fetch', () => {
+  const lastOwner = { memberId: 'a', clientId: 'renderer', disconnectedMs: 3000 };
+  const picture = observe({ lastOwner, fetchedOffset: 120, repeatedFetch: { offset: 100, count: 7 } });
+  expect(picture.members).toMatchObject([
+    { name: 'renderer', isAbsent: true, status: { text: 'disconnected 2 s ago' } },
+  ]);
+  expect(cellsOf(picture)).toBe('committed stuck fetched waiting empty');
+});
+
+test('partitions without an owner come first', () => {
+  expect(record([{}, { owner: null }]).members.map(({ name }) => name)).toEqual(['No owner', 'billing-1']);
+});
+
+test('a wide topic folds its healthy partitions and keeps the lagging one', () => {
+  const picture = record(
+    Array.from({ length: 200 }, (_, index) => ({ owner: `billing-${index % 10}`, end: index === 177 ? 9000 : 101 })),
+  );
+  const { rows, folds, cards } = layOutMembers(picture, 24, false);
+  expect(cards[0]?.member.name).toBe('billing-7');
+  expect(rows.map(({ row }) => row.partition)).toEqual([7, 17, 177]);
+  expect(folds.flatMap((fold) => fold.rows)).toHaveLength(197);
+  expect(layOutMembers(picture, 24, true).rows).toHaveLength(200);
+});
+
+test('the gap in a copier’s output lies below the records that it skipped', () => {
+  const copies = [
+    { from: 0, to: 40, kind: 'once' },
+    { from: 45, to: 100, kind: 'once' },
+  ] as const;
+  expect(drawCloseUp(record([{}, { skipped: [{ from: 40, to: 45 }], copies }], 'at-most-once'), 30)).toMatchObject({
+    partition: 1,
+    figure: { text: '5 missing' },
+    inputMark: { from: 10, to: 15 },
+    output: { mark: { from: 10, to: 10, text: 'no copy of offsets 40 to 44' } },
+  });
+});
+
+test('a copier with a failed write is not said to have copied each record once', () => {
+  const picture = record([{ copies: [{ from: 0, to: 100, kind: 'once' }], hasUnknownCopies: true }], 'at-least-once');
+  expect(drawCloseUp(picture, 30)?.figure.text).toBe('A write failed');
+});
+
+test('a run that was saved without readings has no recorded consumers', () => {
+  expect(new RecordedConsumers([{ atMs: 0, producers: {}, groups: { billing: totals } }]).has('orders')).toBe(false);
+});
+
+test('the lag curve names the partitions that stand out, and an unknown lag makes the sum unknown', () => {
+  const lines = [
+    [1, 1],
+    [2, null],
+    [5, 900],
+    [3, 3],
+  ].map((values, index) => ({ label: `P${index}`, values }));
+  expect(summarizeLines(lines)).toEqual([
+    { label: 'P2', values: [5, 900] },
+    { label: 'Others', values: [6, null] },
+  ]);
+});

@@ -1,0 +1,116 @@
+// Builds the Consumers view from the brokers' view of a group. Brokers do not know which records were processed, and a
+// connected cluster does not report fetches either.
+
+import { getDisplayedLogEnd, getGroupPosition } from '../../../../main/contract/lag-views.ts';
+import type { GroupPartitionView, GroupView } from '../../../../main/contract/views.ts';
+import type { ClusterModel } from '../../../state/cluster-model.ts';
+import { formatCount, formatPeriod, plural } from '../../../text/format.ts';
+import { compareNames } from '../../../text/name-order.ts';
+import type { StageStatusLabel } from '../stage-state.ts';
+import {
+  arrangeMembers,
+  type ConsumerMember,
+  type ConsumerPicture,
+  type ConsumerRow,
+  findLargest,
+} from './consumer-picture.ts';
+
+type Cluster = Pick<ClusterModel, 'partitions'> & { readonly facts: Pick<ClusterModel['facts'], 'monotonicMs'> };
+
+/** Clients commit every 5 s by default. With room for several such intervals, a healthy row stays short. */
+const extentSeconds = 20;
+
+/** Lists the groups that read a topic, beginning with those that have members. */
+export function listGroupsOf({ groups }: Pick<ClusterModel, 'groups'>, topic: string): readonly GroupView[] {
+  const isActive = ({ members }: GroupView): number => Number(members.length > 0);
+  return groups
+    .filter(({ partitions }) => partitions.some((each) => each.topic === topic))
+    .sort((one, other) => isActive(other) - isActive(one) || compareNames(one.groupId, other.groupId));
+}
+
+export function drawObservedGroup(group: GroupView, topic: string, cluster: Cluster): ConsumerPicture {
+  const rates = new Map(cluster.partitions.get(topic)?.map((each) => [each.partition, each.messagesInPerSecond]));
+  const partitions = group.partitions.filter((each) => each.topic === topic);
+  const isShared = group.protocolType === 'share';
+  const rows = partitions.map((each): ConsumerRow => ({
+    partition: each.partition,
+    owner: isShared ? null : (each.memberId ?? each.lastOwner?.memberId ?? null),
+    start: each.logStartOffset ?? 0,
+    committed: getGroupPosition(each),
+    fetched: each.fetchedOffset ?? null,
+    processed: null,
+    end: getDisplayedLogEnd(each).offset,
+    lag: each.lag,
+    arrivingPerSecond: rates.get(each.partition) ?? null,
+    stuckAt: each.repeatedFetch?.offset,
+    notes: listNotes(each),
+  }));
+  const idle = group.members.filter(({ partitionCount }) => partitionCount === 0 && !isShared);
+  const members = arrangeMembers(
+    rows,
+    idle.map(({ memberId }) => memberId),
+    (id, owned) => {
+      if (id === null) return describeUnowned(group, owned);
+      const gone = partitions.find(({ lastOwner }) => lastOwner?.memberId === id)?.lastOwner;
+      const name = (gone ?? group.members.find(({ memberId }) => memberId === id))?.clientId || id;
+      if (gone === undefined) return { name, isAbsent: false, status: describeMember(group, id, owned) };
+      const seconds = Math.max(1, Math.round((cluster.facts.monotonicMs - gone.disconnectedMs) / 1000));
+      return {
+        name,
+        isAbsent: true,
+        status: { text: `disconnected ${formatPeriod(seconds * 1000)} ago`, tone: 'lost' },
+      };
+    },
+  );
+  const meanRate = rows.reduce((sum, row) => sum + (row.arrivingPerSecond ?? 0), 0) / findLargest([1, rows.length]);
+  return { name: group.groupId, topic, members, extent: meanRate * extentSeconds };
+}
+
+/** A consumer that assigns its own partitions is no member, so a partition without a member may still be read. */
+function describeUnowned(group: GroupView, rows: readonly ConsumerRow[]): Omit<ConsumerMember, 'id' | 'rows'> {
+  if (group.protocolType === 'share')
+    return { name: 'Shared', isAbsent: false, status: { text: plural(group.members.length, 'member'), tone: 'plain' } };
+  if (group.areMembersHidden === true)
+    return { name: 'Unknown member', isAbsent: true, status: { text: 'hidden from this login', tone: 'plain' } };
+  return { name: 'No member', isAbsent: true, status: describeMember(group, null, rows) };
+}
+
+/** Repeats the group's status only for the members to which it applies. */
+function describeMember(
+  { status, judgment }: GroupView,
+  id: string | null,
+  rows: readonly ConsumerRow[],
+): StageStatusLabel {
+  if (rows.length === 0) return { text: 'has no partition', tone: 'plain' };
+  if (status === 'caught-up') return { text: 'caught up', tone: 'plain' };
+  if (!status || judgment?.subject?.memberId !== id) return { text: plural(rows.length, 'partition'), tone: 'plain' };
+  const isProgressing = status === 'catching-up' || status === 'reading';
+  return {
+    text: status.replace('-', ' '),
+    tone: status === 'stalled' ? 'lost' : isProgressing ? 'accent' : 'degraded',
+  };
+}
+
+function listNotes(partition: GroupPartitionView): StageStatusLabel[] {
+  const { repeatedFetch, deletedUnread, isBeyondEnd, isOld } = partition;
+  const notes: StageStatusLabel[] = [];
+  if (repeatedFetch)
+    notes.push({
+      text: `fetched ${formatCount(repeatedFetch.count)} times from ${formatCount(repeatedFetch.offset)}`,
+      tone: 'lost',
+    });
+  if (deletedUnread) notes.push({ text: `${formatCount(deletedUnread)} deleted unread`, tone: 'lost' });
+  if (isBeyondEnd) notes.push({ text: 'committed beyond the end', tone: 'degraded' });
+  if (isOld) notes.push({ text: 'the log end is outdated', tone: 'degraded' });
+  if (getGroupPosition(partition) === null) notes.push({ text: 'no committed offset', tone: 'plain' });
+  return notes;
+}
+
+/** A topic can have thousands of abandoned groups. */
+const groupsMax = 8;
+
+export function drawObservedGroups(cluster: ClusterModel, topic: string): readonly ConsumerPicture[] {
+  return listGroupsOf(cluster, topic)
+    .slice(0, groupsMax)
+    .map((group) => drawObservedGroup(group, topic, cluster));
+}
