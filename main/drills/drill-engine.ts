@@ -10,6 +10,7 @@ import {
 } from '../core/broker-engine.ts';
 import { listRisks } from '../risks/list-risks.ts';
 import type { DrillAction, DrillPlan } from './drill-plan.ts';
+import { predictReachedLimit } from './run-limits.ts';
 
 type DrillSteps = Pick<DrillPlan, 'steps' | 'incident'>;
 
@@ -71,8 +72,15 @@ export function findSimulationProblem(plan: DrillPlan): string | null {
   return listUpgradeEngines(plan).length > 0 ? 'it upgrades Apache Kafka' : null;
 }
 
-/** Throws ClusterError if the drill's engine cannot run one of its steps. */
+/** Throws ClusterError if the drill would exceed a limit, or if its engine cannot run one of its steps. */
 export function requireSupportedDrill(plan: DrillPlan): void {
+  const excess = predictReachedLimit(plan);
+  if (excess !== null)
+    throw new ClusterError(
+      'INVALID_REQUEST',
+      `${plan.name} cannot run: ${excess}`,
+      'shorten its waits or lower its rates',
+    );
   if (plan.engine === simulationEngine) {
     const obstacle = findSimulationProblem(plan);
     if (obstacle === null) return;

@@ -4,6 +4,7 @@
 import type { PacedProducer } from '../clients/paced-producer.ts';
 import type { ClusterView } from '../contract/views.ts';
 import { formatCount, formatPeriod } from '../core/format.ts';
+import type { DrillPlan } from './drill-plan.ts';
 
 export const defaultRunLimits = {
   recordsPerProducer: 500_000,
@@ -38,4 +39,34 @@ export function findReachedLimit(
   return elapsedMs >= limits.durationMs
     ? `the run reached a drill’s limit of ${formatPeriod(limits.durationMs)}; shorten its waits`
     : null;
+}
+
+/**
+ * Returns a phrase about a limit that the drill's fixed waits would already reach, or null. A wait for a condition has
+ * no known length, so it counts as zero.
+ */
+export function predictReachedLimit({ steps, producers, brokers }: DrillPlan): string | null {
+  const { durationMs, recordsPerProducer } = defaultRunLimits;
+  const loads = new Map(producers.map(({ name, rate, atStart }) => [name, { rate, isOn: atStart, records: 0 }]));
+  let elapsedMs = 0;
+  for (const { action } of steps.filter(({ isSkipped }) => isSkipped !== true)) {
+    const load = 'producer' in action ? loads.get(action.producer) : undefined;
+    if (load && action.kind === 'rate') load.rate = action.perSecond;
+    if (load && action.kind === 'startProducer') load.isOn = true;
+    if (load && action.kind === 'stopProducer') load.isOn = false;
+    const downtimeMs = action.kind === 'rollingRestart' ? brokers * (action.downtimeMs ?? 0) : 0;
+    const waitMs = action.kind === 'pause' ? action.forMs : downtimeMs;
+    elapsedMs += waitMs;
+    for (const each of loads.values()) if (each.isOn) each.records += (each.rate * waitMs) / 1000;
+  }
+  if (elapsedMs >= durationMs)
+    return `its waits last ${formatPeriod(elapsedMs)}, and a drill must end within ${formatPeriod(durationMs)}`;
+  // These steps change a rate at a time or to a value that the loop above does not follow.
+  const isLoadKnown = steps.every(
+    ({ action, afterMs }) =>
+      action.kind !== 'rollBackClient' && action.kind !== 'quota' && !(afterMs && 'producer' in action),
+  );
+  const [name, load] = [...loads].find(([, { records }]) => isLoadKnown && records > recordsPerProducer) ?? [];
+  if (load === undefined) return null;
+  return `producer ${name} would send ${formatCount(Math.round(load.records))} records, and the limit is ${formatCount(recordsPerProducer)}`;
 }
