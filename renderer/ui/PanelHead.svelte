@@ -4,6 +4,8 @@
 
   type Props = {
     title: string;
+    /** Keeps the end of the title if it does not fit, because names often share a long prefix. */
+    isName?: boolean;
     /** Id of the title element, for the panel's `aria-labelledby`. */
     id?: string | undefined;
     meta?: string | undefined;
@@ -13,11 +15,11 @@
     /** Draws a bottom border, for content that has no top border of its own. */
     edge?: boolean;
   };
-  const { title, id, meta, facts, actions, edge = true }: Props = $props();
+  const { title, isName = false, id, meta, facts, actions, edge = true }: Props = $props();
 </script>
 
 <header class:edge>
-  <h2 {id} class="truncate">{title}</h2>
+  <h2 {id} class="truncate" class:keep-end={isName}><bdi>{title}</bdi></h2>
   {#if facts}{@render facts()}{:else if meta}<span class="caption truncate">{meta}</span>{/if}
   <span class="space"></span>
   {@render actions?.()}

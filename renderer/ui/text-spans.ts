@@ -88,7 +88,7 @@ function jsonTokens(text: string, countMax: number): readonly Range[] {
  * Finds the search matches with a case-insensitive regular expression. Lowercasing the text instead would shift the
  * offsets, because it changes the length of some characters.
  */
-function findMatches(text: string, search: string, countMax: number): readonly Range[] {
+export function findMatches(text: string, search: string, countMax: number): readonly Range[] {
   if (search === '' || search.length > text.length) return [];
   const ranges: Range[] = [];
   for (const { 0: found, index } of text.matchAll(new RegExp(search.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'), 'giu'))) {

@@ -31,7 +31,9 @@
 
   type ExportScope = 'chosen' | 'shown' | 'all' | 'range';
   let selectedScope = $state<ExportScope | null>(null);
-  const scope = $derived<ExportScope>(selectedScope ?? (chosen.length > 0 ? 'chosen' : 'shown'));
+  /** Only the list holds the latest value of each key, so that view exports its rows. */
+  const unselectedScope = $derived(feed.query?.from.kind === 'latest' ? 'shown' : 'all');
+  const scope = $derived<ExportScope>(selectedScope ?? (chosen.length > 0 ? 'chosen' : unselectedScope));
   let format = $state<ExportFormat>('ndjson');
   let from = $state(0);
   let to = $state(1000);

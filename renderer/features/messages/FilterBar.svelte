@@ -81,7 +81,10 @@
       }}
     />
     <datalist id="message-filters">
-      {#each preferences.messageFilters as used (used)}<option value={used}></option>{/each}
+      <!-- A suggestion that equals the applied filter would reopen the browser's list over the results. -->
+      {#each expressionInput !== '' && expressionInput === appliedExpression ? [] : preferences.messageFilters as used (used)}<option
+          value={used}
+        ></option>{/each}
     </datalist>
   </form>
   {@render after?.()}

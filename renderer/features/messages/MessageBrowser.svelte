@@ -31,6 +31,7 @@
   import SendToDialog from './SendToDialog.svelte';
   import { BrowsingPreferences } from './browsing/browser-memory.ts';
   import ColumnsDialog from './browsing/ColumnsDialog.svelte';
+  import { chooseDefaultFields } from './browsing/default-columns.ts';
   import LatestNotice from './browsing/LatestNotice.svelte';
   import { readOrigin } from '../../../main/records/dead-letter-origin.ts';
   import SendBackDialog from './dead-letters/SendBackDialog.svelte';
@@ -228,9 +229,12 @@
   let pair = $state.raw<readonly [MessageView, MessageView] | null>(null);
   let exportOpen = $state(false);
   let importOpen = $state(false);
-  let columnsDialog = $state<{ show(): void }>();
+  let columnsDialog = $state<{ show(current: readonly string[]): void }>();
+  let defaultFields: readonly string[] = [];
+  const chosenFields = $derived(new BrowsingPreferences(clusterPreferences).columns(topic));
+  const fields = $derived.by(() => chosenFields ?? (defaultFields = chooseDefaultFields(rows, defaultFields)));
   export const menuActions = [
-    { label: 'Columns…', run: () => columnsDialog?.show() },
+    { label: 'Columns…', run: () => columnsDialog?.show(fields) },
     { label: 'Export records…', run: () => (exportOpen = true) },
     { label: 'Import records…', run: () => (importOpen = true) },
   ];
@@ -355,6 +359,9 @@
       bind:this={table}
       {topic}
       {rows}
+      {fields}
+      areFieldsChosen={chosenFields !== null}
+      {expression}
       {marked}
       {newestFirst}
       onmark={toggleMark}

@@ -3,23 +3,43 @@
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
   import { formatHeaderName } from '../../../main/core/header-name.ts';
   import { getPage } from '../../state/context.ts';
+  import { plural } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
   import ColoredText from '../../ui/ColoredText.svelte';
-  import { cellText, type KeyOrValue } from './message-parts.ts';
+  import { cellText, decodeHeaderValue, excerptAtMatch, type KeyOrValue } from './message-parts.ts';
 
   type Props = { message: MessageView; part: KeyOrValue };
   const { message, part }: Props = $props();
   const { router } = getPage();
-  const search = $derived(router.query('text'));
+  const search = $derived(router.query('text').normalize());
   const shown = $derived(message.decoded[part]);
+  /** True if the record matches the search in a place that neither its key cell nor its value cell shows. */
+  const isMatchElsewhere = $derived(
+    search !== '' &&
+      [message.decoded.key, message.decoded.value].every(
+        (decoded) => decoded === null || excerptAtMatch(cellText(decoded, search), search) === null,
+      ),
+  );
+  const headerLines = $derived(
+    message.headers.map(({ key, value }) => `${formatHeaderName(key)}: ${decodeHeaderValue(value) ?? 'null'}`),
+  );
 </script>
 
 {#if part === 'value' && message.control !== null}
   <Badge tone="frozen" tip="Written by a coordinator, not by a producer">{message.control}</Badge>
 {:else}
   {#if part === 'value'}
-    {#if message.headers.length > 0}<Badge
-        tip={message.headers.map((header) => formatHeaderName(header.key)).join(', ')}>{message.headers.length} H</Badge
+    {#if isMatchElsewhere}
+      {@const excerpt = headerLines.map((line) => excerptAtMatch(line, search)).find((each) => each !== null)}
+      {#if excerpt === undefined}<Badge tip="The match is in a part or a spelling that this row does not show"
+          >open to see the match</Badge
+        >
+      {:else}<span class="header mono truncate" data-tip="The match is in a header"
+          ><ColoredText text={excerpt} {search} /></span
+        >{/if}
+    {:else if message.headers.length > 0 && search === ''}<Badge
+        tip={message.headers.map((header) => formatHeaderName(header.key)).join(', ')}
+        >{plural(message.headers.length, 'header')}</Badge
       >{/if}
     {#if message.transaction === 'aborted'}<Badge
         tone="lost"
@@ -35,11 +55,15 @@
     >{:else}{#if shown.problem !== null}<Badge tone="degraded" tip={shown.problem}>not decoded</Badge
       >{:else if shown.guess !== null}<span class="null" data-tip="A guess: {shown.guess}">guess</span
       >{:else if shown.kind === 'hex'}<span class="null" data-tip="Binary data, shown as hex">hex</span>{/if}<span
-      class="mono truncate"><ColoredText text={cellText(shown)} {search} /></span
+      class="mono truncate"><ColoredText text={cellText(shown, search)} {search} /></span
     >{/if}
 {/if}
 
 <style>
+  .header {
+    flex: none;
+    max-width: 100%;
+  }
   .null {
     color: var(--text-2);
     font-style: italic;

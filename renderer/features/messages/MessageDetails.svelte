@@ -123,7 +123,7 @@
 </script>
 
 <aside class="details" aria-label="Selected record">
-  <PanelHead title="{topic}-{message.partition}" edge={false}>
+  <PanelHead title="{topic}-{message.partition}" isName edge={false}>
     {#snippet facts()}<span class="offset">@ {formatCount(message.offset)}</span>{/snippet}
     {#snippet actions()}
       {#if onopen}<Button size="small" onclick={onopen}>Open in topic</Button>{/if}

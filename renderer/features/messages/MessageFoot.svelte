@@ -6,7 +6,7 @@
   import { describeRejectingLeaders } from '../../text/external-words.ts';
   import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatBytes, formatCount, formatList, plural } from '../../text/format.ts';
-  import { describeSearchedRange } from './searched-range.ts';
+  import { describeSearchedRange, summarizeSearchedRange } from './searched-range.ts';
   import Button from '../../ui/Button.svelte';
   import SearchAllButton from './search/SearchAllButton.svelte';
   import { formatTime } from '../../text/date-time.ts';
@@ -62,32 +62,31 @@
   );
   const unreadCount = $derived(feed.problems.length + feed.unanswered.length);
   const hasNoReadablePartition = $derived(unreadCount > 0 && feed.problems.length >= feed.positions.length);
+  const total = $derived.by(() => {
+    if (isAwaitingFirstResponse) return 'Reading…';
+    if (hasReadFailed) return 'Not read';
+    if (isPerKey) return plural(feed.messages.length, 'key');
+    if (searching) return plural(feed.messages.length + feed.older + feed.dropped, 'match', 'matches');
+    return plural(feed.messages.length, 'record');
+  });
+  const hasRange = $derived(feed.bounds.length > 0 && !isAwaitingFirstResponse && !hasReadFailed);
+  const rangeTip = $derived(
+    `${searching ? 'Searched' : 'Read'} ${describeSearchedRange(feed.started, feed.positions, bounds)}\n` +
+      `${plural(feed.scanned, 'record')}${isPerKey ? '' : `, ${formatBytes(feed.scannedBytes)}`} scanned`,
+  );
 </script>
 
 <div class="foot">
   <!-- Screen readers should not announce the constantly changing counts of a live view. -->
   <div class="words" role="status" aria-live={live ? 'off' : 'polite'}>
-    <span
-      >{isAwaitingFirstResponse
-        ? 'Reading…'
-        : hasReadFailed
-          ? 'Not read'
-          : plural(feed.messages.length, isPerKey ? 'key' : 'record')}</span
-    >
+    <b data-tip={hasRange ? rangeTip : undefined}>{total}</b>
     {#if lostCount > 0}<span class="lost">{formatCount(lostCount)} lost</span>{/if}
     {#if deletedCount > 0}<span class="degraded">{formatCount(deletedCount)} since deleted</span>{/if}
     {#if feed.dropped > 0}<span class="degraded">{formatCount(feed.dropped)} older records dropped</span>{/if}
-    {#if feed.bounds.length > 0 && !isAwaitingFirstResponse && !hasReadFailed}
-      <span
-        class="truncate"
-        data-tip="{formatCount(feed.scanned)} records{isPerKey ? '' : `, ${formatBytes(feed.scannedBytes)}`} scanned"
-        >{#if searching || older === null}{`${searching ? 'searched' : 'read'} ${describeSearchedRange(feed.started, feed.positions, bounds)}`}{:else if older > 0}the
-          newest; {formatCount(older)} older offsets not shown{:else}nothing older{/if}</span
-      >
+    {#if hasRange && !live && unreadCount === 0}
+      {#if searching}<span data-tip={rangeTip}>{summarizeSearchedRange(feed.started, feed.positions, bounds)}</span>
+      {:else if older !== null}<span>{older > 0 ? 'the newest' : 'nothing older'}</span>{/if}
     {/if}
-    {#if searching && !isPerKey && !isAwaitingFirstResponse && !hasReadFailed}<span
-        >{formatCount(feed.messages.length + feed.older + feed.dropped)} of {formatCount(feed.scanned)} scanned match</span
-      >{/if}
     {#if feed.stopped}<span class="degraded">stopped</span>{/if}
     {#if feed.failed > 0}<span class="degraded">{formatCount(feed.failed)} could not be evaluated by the filter</span
       >{/if}
@@ -124,10 +123,11 @@
   .foot {
     display: flex;
     align-items: center;
-    gap: 12px;
+    flex-wrap: wrap;
+    gap: 4px 12px;
     flex: none;
-    height: 34px;
-    padding: 0 8px 0 16px;
+    min-height: 34px;
+    padding: 4px 8px 4px 16px;
     background: var(--surface-1);
     border-top: 1px solid var(--line);
     font-size: var(--size-table);
@@ -137,10 +137,16 @@
   }
   .words {
     display: flex;
-    flex: 1;
-    gap: 12px;
+    flex: 1 1 auto;
+    flex-wrap: wrap;
+    gap: 0 12px;
+    max-height: 3lh;
     min-width: 0;
     overflow: hidden;
+  }
+  b {
+    font-weight: 600;
+    color: var(--text-1);
   }
   .degraded {
     color: var(--degraded-text);

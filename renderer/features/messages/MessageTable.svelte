@@ -15,14 +15,23 @@
   import Badge from '../../ui/Badge.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import type { TableScrollAnchor } from '../../ui/window-of-rows.ts';
-  import { BrowsingPreferences } from './browsing/browser-memory.ts';
+  import {
+    findFilteredFields,
+    labelOfField,
+    measureFieldColumn,
+    measureKeyColumn,
+  } from './browsing/default-columns.ts';
   import FieldCell from './browsing/FieldCell.svelte';
   import MessageCell from './MessageCell.svelte';
   import { timestampText } from './message-parts.ts';
 
   type Props = {
     topic: string;
-    rows: readonly MessageView[];
+    rows: readonly ListedMessage[];
+    fields: readonly string[];
+    /** Columns that the user has chosen are never hidden for lack of space. */
+    areFieldsChosen: boolean;
+    expression: string;
     marked: ReadonlyMap<string, MessageView>;
     newestFirst: boolean;
     onmark: (message: MessageView) => void;
@@ -31,9 +40,30 @@
     onplace: (anchor: TableScrollAnchor | null) => void;
     empty: Snippet;
   };
-  const { topic, rows, marked, newestFirst, onmark, onview, returnTo, onplace, empty }: Props = $props();
-  const { router, clusterPreferences } = getPage();
-  const fields = $derived(new BrowsingPreferences(clusterPreferences).columns(topic));
+  const {
+    topic,
+    rows,
+    fields,
+    areFieldsChosen,
+    expression,
+    marked,
+    newestFirst,
+    onmark,
+    onview,
+    returnTo,
+    onplace,
+    empty,
+  }: Props = $props();
+  const { router } = getPage();
+  const filteredFields = $derived(findFilteredFields(expression, rows));
+
+  /** A column never shrinks, so that a live list does not shift with every record. */
+  const widths = new Map<string, number>();
+  function widen(id: string, needed: number): number {
+    const width = Math.max(needed, widths.get(id) ?? 0);
+    widths.set(id, width);
+    return width;
+  }
 
   let table = $state<{ follow(): void }>();
   export function follow(): void {
@@ -46,7 +76,8 @@
     {
       id: 'mark',
       label: 'Select',
-      width: 60,
+      hidesLabel: true,
+      width: rows.some(({ isLost }) => isLost) ? 60 : 40,
       cell: markCell,
       tip: 'x selects the record, to send, compare or export several',
     },
@@ -56,12 +87,20 @@
       width: showsDates ? 188 : 116,
       text: (row) => (showsDates ? timestampText(row.timestamp) : formatTimeOfDayWithMillis(Number(row.timestamp))),
       quiet: true,
+      hideable: true,
     },
     { id: 'partition', label: 'Partition', width: 68, align: 'end', text: (row) => `${row.partition}` },
     { id: 'offset', label: 'Offset', width: 88, align: 'end', text: (row) => formatCount(row.offset) },
-    { id: 'key', label: 'Key', width: 130, cell: keyCell },
-    ...fields.map((id) => ({ id, label: id.replace(/^value\./, ''), tip: id, width: 130, cell: fieldCell })),
-    { id: 'value', label: 'Value', width: 200, grow: true, cell: valueCell },
+    { id: 'key', label: 'Key', width: widen('key', measureKeyColumn(rows)), cell: keyCell },
+    ...[...new Set([...filteredFields, ...fields])].map((id) => ({
+      id,
+      label: labelOfField(id),
+      tip: id,
+      width: widen(id, measureFieldColumn(id, rows)),
+      hideable: !areFieldsChosen && !filteredFields.includes(id),
+      cell: fieldCell,
+    })),
+    { id: 'value', label: 'Value', width: filteredFields.length > 0 ? 140 : 220, grow: true, cell: valueCell },
     {
       id: 'size',
       label: 'Bytes',

@@ -9,27 +9,46 @@ export function describeSearchedRange(
   positions: readonly PartitionOffset[],
   bounds: readonly PartitionBounds[],
 ): string {
-  const from = new Map(started.map(({ partition, offset }) => [partition, offset]));
-  const to = new Map(positions.map(({ partition, offset }) => [partition, offset]));
+  const { covered, before, after } = countOffsets(started, positions, bounds);
   const [only] = bounds;
   if (only !== undefined && bounds.length === 1) {
-    const begin = from.get(only.partition) ?? only.logStartOffset;
-    const end = Math.max(begin, to.get(only.partition) ?? begin);
+    const begin = started.find(({ partition }) => partition === only.partition)?.offset ?? only.logStartOffset;
+    const end = begin + covered;
     return `offsets ${formatCount(begin)} to ${formatCount(end)} of ${formatCount(only.logStartOffset)} to ${formatCount(only.endOffset)}`;
-  }
-  let covered = 0;
-  let before = 0;
-  let after = 0;
-  for (const { partition, logStartOffset, endOffset } of bounds) {
-    const begin = from.get(partition) ?? logStartOffset;
-    const end = Math.max(begin, to.get(partition) ?? begin);
-    covered += end - begin;
-    before += Math.max(0, begin - logStartOffset);
-    after += Math.max(0, endOffset - end);
   }
   const missing = [
     ...(before > 0 ? [`${formatCount(before)} older`] : []),
     ...(after > 0 ? [`${formatCount(after)} newer`] : []),
   ];
   return `${formatCount(covered)} of ${formatCount(covered + before + after)} offsets${missing.length > 0 ? `, excluding ${missing.join(' and ')}` : ''}`;
+}
+
+/** States in a few words whether a count of matches is complete. */
+export function summarizeSearchedRange(
+  started: readonly PartitionOffset[],
+  positions: readonly PartitionOffset[],
+  bounds: readonly PartitionBounds[],
+): string {
+  const { covered, before, after } = countOffsets(started, positions, bounds);
+  if (before + after === 0) return 'all records searched';
+  const percent = Math.floor((100 * covered) / (covered + before + after));
+  return `${percent === 0 ? 'under 1' : percent} % searched`;
+}
+
+function countOffsets(
+  started: readonly PartitionOffset[],
+  positions: readonly PartitionOffset[],
+  bounds: readonly PartitionBounds[],
+): Readonly<Record<'covered' | 'before' | 'after', number>> {
+  const from = new Map(started.map(({ partition, offset }) => [partition, offset]));
+  const to = new Map(positions.map(({ partition, offset }) => [partition, offset]));
+  const counts = { covered: 0, before: 0, after: 0 };
+  for (const { partition, logStartOffset, endOffset } of bounds) {
+    const begin = from.get(partition) ?? logStartOffset;
+    const end = Math.max(begin, to.get(partition) ?? begin);
+    counts.covered += end - begin;
+    counts.before += Math.max(0, begin - logStartOffset);
+    counts.after += Math.max(0, endOffset - end);
+  }
+  return counts;
 }

@@ -261,7 +261,10 @@ for (const [kind, prefix] of [
       // Changing the start position while the expression is being validated must not discard the expression.
       await page.getByLabel('Start position').selectOption('Newest');
       releaseValidation();
-      await expect(page.getByText(`${wanted.length} of ${customerRecords.length} scanned match`)).toBeVisible();
+      await expect(page.getByText(new RegExp(`^${wanted.length} match`))).toHaveAttribute(
+        'data-tip',
+        new RegExp(`\\n${customerRecords.length} records`),
+      );
       for (const customer of wanted) {
         await expect(page.getByRole('row', { name: JSON.stringify(customer) })).toBeVisible();
       }

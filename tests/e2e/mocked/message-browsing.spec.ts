@@ -118,9 +118,11 @@ test('a JSON value gets syntax and search highlighting, and embedded HTML is sho
   const value = '{"n":1,"ok":true,"note":"<b>Needle</b>"}';
   produce(server, value);
   await page.goto(`${server.url}#/messages/payments?text=needle`);
-  const row = page.getByRole('row', { name: value });
+  const row = page.getByRole('row', { name: '<b>Needle</b>"}' });
+  await expect(page.getByRole('columnheader', { name: 'note' })).toBeVisible();
   await row.click();
-  await expect(row.locator('mark')).toHaveText('Needle');
+  await expect(row.locator('mark').last()).toHaveText('Needle');
+  await expect(row.locator('mark').last()).toBeInViewport({ ratio: 1 });
   const text = page.getByRole('region', { name: 'Text of the value' });
   await expect(text.locator('mark')).toHaveText('Needle');
   expect(await text.textContent()).toBe(JSON.stringify(JSON.parse(value), null, 2));

@@ -123,10 +123,13 @@ test('compares selected messages and copies them to another topic', async ({ pag
 
 test('exports all matching messages and shows the searched offset range', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/orders?partition=1&text=customer-1`);
-  await expect(page.getByText(/searched offsets [\d,]+ to [\d,]+ of [\d,]+ to [\d,]+/)).toBeVisible();
+  await expect(page.getByText(/^[\d,]+ matches$/)).toHaveAttribute(
+    'data-tip',
+    /Searched offsets [\d,]+ to [\d,]+ of [\d,]+ to [\d,]+/,
+  );
   await chooseTopicAction(page, 'Export');
   const dialog = page.getByRole('dialog', { name: 'Export records' });
-  await dialog.getByRole('button', { name: 'All that match' }).click();
+  await expect(dialog.getByRole('button', { name: 'All that match', pressed: true })).toBeVisible();
   await dialog.getByLabel('Format').selectOption('csv');
   await expectAccessible(page, '', '[role="dialog"]');
   const download = page.waitForEvent('download');
@@ -172,6 +175,7 @@ test('validates a pasted schema and uses the schema to decode values', async ({ 
   await expect(page.getByText('Could not be decoded:')).toHaveCount(0);
   // The filter expression is remembered and suggested after a reload.
   await page.reload();
+  await page.getByLabel('Filter expression').fill('value');
   await expect(page.locator('#message-filters option')).toHaveAttribute('value', 'value == null');
 });
 

@@ -6,11 +6,11 @@
   import DialogForm from '../../../ui/DialogForm.svelte';
   import Field from '../../../ui/Field.svelte';
   import { BrowsingPreferences } from './browser-memory.ts';
+  import { fieldColumnsMax } from './default-columns.ts';
   import { parseFieldPath, suggestFields } from './field-columns.ts';
 
   const { topic, messages }: { topic: string; messages: readonly MessageView[] } = $props();
   const browsingPreferences = new BrowsingPreferences(getPage().clusterPreferences);
-  const columnsMax = 12;
 
   let open = $state(false);
   let suggestedFields = $state.raw<readonly string[]>([]);
@@ -27,9 +27,9 @@
     awaitsMessages = false;
   });
 
-  export function show(): void {
+  export function show(current: readonly string[]): void {
     awaitsMessages = messages.length === 0;
-    checked = [...browsingPreferences.columns(topic)];
+    checked = [...current];
     suggestedFields = [...new Set([...checked, ...suggestFields(messages)])];
     fieldInput = '';
     error = null;
@@ -49,7 +49,7 @@
 <Dialog bind:open title="Columns" description="Choose the fields that are shown as columns for {topic}.">
   <DialogForm
     submit="Apply columns"
-    disabled={fields.length > columnsMax}
+    disabled={fields.length > fieldColumnsMax}
     onsubmit={apply}
     onclose={() => (open = false)}
   >
@@ -76,7 +76,7 @@
         />
       {/snippet}
     </Field>
-    {#snippet before()}{fields.length} of at most {columnsMax}{/snippet}
+    {#snippet before()}{fields.length} of at most {fieldColumnsMax}{/snippet}
   </DialogForm>
 </Dialog>
 

@@ -70,13 +70,13 @@ export class BrowsingPreferences {
     this.#store.set(favoritePrefix + topic, isFavorite ? true : null);
   }
 
-  /** The paths of the fields that are shown as columns. */
-  columns(topic: string): readonly string[] {
-    return this.#store.get(columnsPrefix + topic, v.array(v.string()), []);
+  /** The paths of the fields that the user has chosen as columns, or null if the topic has its default columns. */
+  columns(topic: string): readonly string[] | null {
+    return this.#store.get<readonly string[] | null>(columnsPrefix + topic, v.array(v.string()), null);
   }
 
   setColumns(topic: string, fields: readonly string[]): void {
-    this.#store.set(columnsPrefix + topic, fields.length === 0 ? null : fields);
+    this.#store.set(columnsPrefix + topic, fields);
   }
 
   savedQueries(topic: string): readonly SavedQuery[] {

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import type { MessageView } from '../../../../main/contract/endpoints/messages.ts';
+import { chooseDefaultFields, findFilteredFields } from './default-columns.ts';
+
+const recordsOf = (...values: unknown[]) =>
+  values.map((value) => ({
+    control: null,
+    isWhole: true,
+    headers: [{ key: 'trace-id', value: 'YQ==' }],
+    decoded: { key: null, value: value === null ? null : { text: JSON.stringify(value), problem: null } },
+  })) as unknown as MessageView[];
+
+test('the default columns are the fields of most values, and tombstones do not count', () => {
+  const records = recordsOf({ id: 1, sum: { net: 2 } }, null, null, { id: 2, sum: { net: 3 } }, { id: 3, rare: true });
+  expect(chooseDefaultFields(records, [])).toEqual(['value.id', 'value.sum.net']);
+  expect(chooseDefaultFields(recordsOf('text', 7), [])).toEqual([]);
+});
+
+test('a column keeps its position until no record has its field', () => {
+  const records = recordsOf({ id: 1 }, { id: 2 }, { id: 3, rare: true });
+  expect(chooseDefaultFields(records, ['value.gone', 'value.rare'])).toEqual(['value.rare', 'value.id']);
+  expect(chooseDefaultFields([], ['value.id'])).toEqual(['value.id']);
+});
+
+test.each([
+  ['value.status == "value.id"', ['value.status']],
+  ['value.lines.sku == "A" or value.lines[].sku == "B"', ['value.lines']],
+  ['headers["trace-id"] == "a" and value.lines[0].sku != null', ['headers["trace-id"]', 'value.lines[0].sku']],
+  ['not exists(value.missing) and offset > 3', []],
+])('the filter %s gets the columns %j', (expression, fields) => {
+  expect(findFilteredFields(expression, recordsOf({ id: 1, status: 'x', lines: [{ sku: 'A' }] }))).toEqual(fields);
+});
