@@ -89,8 +89,14 @@
   nav + .title {
     font-size: var(--size-headline);
   }
+  /* A name gets its room before the tabs, which move to a second line. */
+  .head:has(.tabs) {
+    flex-wrap: wrap;
+  }
   .title:has(~ .tabs) {
-    flex: 0 1 auto;
+    flex: none;
+    white-space: normal;
+    overflow-wrap: anywhere;
   }
   .gives + .title:not(.long) {
     flex: none;
@@ -139,6 +145,7 @@
     align-items: center;
     gap: 8px;
     flex: none;
+    margin-left: auto;
   }
   /* At a high zoom level, the row wraps so that every action stays within reach. */
   @media (max-width: 959px) {
@@ -156,7 +163,6 @@
     }
     .actions {
       max-width: 100%;
-      margin-left: auto;
     }
   }
 </style>

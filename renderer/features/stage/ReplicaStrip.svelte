@@ -61,8 +61,8 @@
 <div class="strip {replica.role}" class:compact={growth < 0} class:one-header={hasOneHeader}>
   <div class="line">
     <span class="role">{replica.role === 'leader' ? '' : roleLabels[replica.role]}</span>
-    {#if !hasOneHeader}<span class="name truncate"
-        ><span class="topic">{topic}-</span><span class="short">P</span>{partition.partition}</span
+    {#if !hasOneHeader}<span class="name truncate keep-end"
+        ><bdi><span class="topic">{topic}-</span><span class="short">P</span>{partition.partition}</bdi></span
       >
     {/if}
     {#if !isExternal || replica.role === 'leader'}

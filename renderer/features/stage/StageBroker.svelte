@@ -91,7 +91,7 @@
       {broker.id}
     </span>
     {#if broker.isController}
-      <span class="label controller"
+      <span class="label controller" data-tip="The active controller, which elects the leaders of partitions"
         ><Crown size={12} /><span class="wide">{broker.isDedicatedController ? 'Active' : 'Controller'}</span></span
       >
     {/if}

@@ -7,7 +7,7 @@
   import { type Box, clientHeights, extraHeightOf } from './stage-layout.ts';
   import type { StageConsumerGroup, StageProducer } from './stage-state.ts';
   import { formatPartitions, formatMemberName } from './stage-text.ts';
-  import CutText from '../../ui/CutText.svelte';
+  import { splitName } from './name-lines.ts';
   import { listCardWarnings } from './stage-harms.ts';
 
   type Props = { client: StageProducer | StageConsumerGroup; box: Box; focus: number | null; isMisdirected: boolean };
@@ -24,15 +24,23 @@
   const observed = $derived(producer?.observed);
   const members = $derived('members' in client ? client.members : []);
   const rowCount = $derived(
-    Math.max(0, Math.floor((box.height - clientHeights.group - extraHeightOf(client)) / clientHeights.member)),
+    Math.max(
+      0,
+      Math.floor((box.height - clientHeights.group - extraHeightOf(client, box.width)) / clientHeights.member),
+    ),
   );
   const shownMembers = $derived(members.slice(0, members.length > rowCount ? Math.max(0, rowCount - 1) : rowCount));
   const rowHeight = 16;
+  const spareRows = $derived(Math.max(0, Math.floor((box.height - 44) / rowHeight)));
+  const hasLoss = $derived(lost !== null && lost.most !== 0);
+  /** The name gets its room first, except for one row if the client has a loss or a warning. */
+  const nameLines = $derived(
+    splitName(client.name, box.width, Math.min(3, spareRows + (hasLoss || warnings.length > 0 ? 0 : 1))),
+  );
   /** The room for rows below the name and the rate. */
-  const noteCount = $derived(Math.max(0, Math.floor((box.height - 44) / rowHeight)));
+  const noteCount = $derived(spareRows - nameLines.length + 1);
   /** The rows that fit, chosen in order of importance. */
   const shown = $derived.by(() => {
-    const hasLoss = lost !== null && lost.most !== 0;
     const wanted = {
       loss: hasLoss,
       ...Object.fromEntries(warnings.map((warning) => [warning, true])),
@@ -57,14 +65,16 @@
   class:stalled={isStalled || warnings.length > 0}
   class:paused={isStalled && client.perSecond === 0}
   class:misdirected={isMisdirected}
-  class:loser={lost !== null && lost.most !== 0}
+  class:loser={hasLoss}
   aria-hidden="true"
   style:left="{box.x}px"
   style:top="{box.y}px"
   style:width="{box.width}px"
   style:height="{box.height}px"
 >
-  <div class="name"><CutText text={client.name} /></div>
+  <div class="name" data-tip={nameLines.length > 1 ? client.name : undefined}>
+    {#each nameLines as line, index (index)}<span class="truncate keep-end"><bdi>{line}</bdi></span>{/each}
+  </div>
   {#if shown.has('detail')}<div class="detail truncate">{client.detail}</div>{/if}
   <div class="rate">
     {#if producer && isStalled && client.perSecond === 0}
@@ -110,8 +120,8 @@
       {#each shownMembers as member, index (index)}
         {@const { name, partitions } = member}
         <div class="member" class:problem={name === null} class:owner={focus !== null && partitions.includes(focus)}>
-          <span class="truncate" data-tip={name}>{formatMemberName(member)}</span><b class="truncate"
-            >{formatPartitions(partitions)}</b
+          <span class="truncate keep-end" data-tip={name}><bdi>{formatMemberName(member)}</bdi></span><b
+            class="truncate">{formatPartitions(partitions)}</b
           >
         </div>
       {/each}

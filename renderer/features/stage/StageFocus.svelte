@@ -25,7 +25,10 @@
 
 <style>
   select {
-    max-width: 220px;
+    field-sizing: content;
+    min-width: 120px;
+    max-width: 380px;
+    text-overflow: ellipsis;
     font-variant-numeric: normal;
   }
 </style>

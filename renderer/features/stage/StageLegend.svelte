@@ -1,5 +1,6 @@
 <!-- The legend for the cells that have no label of their own, and a switch between the diagram and its text version. -->
 <script lang="ts">
+  import Crown from '@lucide/svelte/icons/crown';
   import { plural } from '../../text/format.ts';
 
   type Props = { isExternal: boolean; recordsPerCell: number | null; isText: boolean };
@@ -8,6 +9,7 @@
 
 <div class="legend">
   <span><i class="committed"></i><i class="committed follower"></i>committed</span>
+  <span><Crown size={12} />active controller</span>
   {#if recordsPerCell !== null}<span class="scale">1 cell ≈ {plural(recordsPerCell, 'record')}</span>{/if}
   {#if isExternal}<p class="scale truncate">Producers’ names, sessions and votes are not visible from outside.</p>{/if}
   <button type="button" aria-pressed={isText} onclick={() => (isText = !isText)}>Show as text</button>

@@ -7,6 +7,7 @@
 
 import { keepActive } from '../../state/activity.ts';
 import type { StageConsumerGroup, StageLink, StageProducer, StageState } from './stage-state.ts';
+import { splitName } from './name-lines.ts';
 import { listCardWarnings } from './stage-harms.ts';
 
 export type Box = { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
@@ -41,7 +42,7 @@ export type StageLayout = {
 };
 
 export const cellPitch = 11;
-export const clientHeights = { producer: 108, group: 94, member: 18, warning: 16, least: 46 } as const;
+export const clientHeights = { producer: 108, group: 94, member: 18, warning: 16, nameLine: 16, least: 46 } as const;
 /** A broker's card is large if the broker has a replica of the displayed partition, and otherwise a slim row. */
 const brokerHeights = { large: 92, slim: 24 } as const;
 /** In a tall window, the large cards grow by up to this much, and so do the logs in them. */
@@ -61,8 +62,9 @@ const clamp = (value: number, min: number, max: number): number => Math.round(Ma
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const middleOf = ({ y, height }: Box): number => y + height / 2;
 
-/** A client's card has room for one warning, and grows for each further one. */
-export const extraHeightOf = (client: StageProducer | StageConsumerGroup): number =>
+/** A client's card has room for one warning, and grows for each further one and for a long name. */
+export const extraHeightOf = (client: StageProducer | StageConsumerGroup, width: number): number =>
+  clientHeights.nameLine * (splitName(client.name, width).length - 1) +
   clientHeights.warning * Math.max(0, listCardWarnings(client).length - 1);
 
 /**
@@ -138,12 +140,14 @@ export function computeStageLayout(
   });
   const middle = firstY + used / 2;
   const producerHeights = new Map(
-    stage.producers.map((producer) => [producer.name, clientHeights.producer + extraHeightOf(producer)]),
+    stage.producers.map((producer) => [producer.name, clientHeights.producer + extraHeightOf(producer, side)]),
   );
   const groupHeights = new Map(
     stage.groups.map((group) => [
       group.name,
-      clientHeights.group + extraHeightOf(group) + clientHeights.member * Math.min(memberRowsMax, group.members.length),
+      clientHeights.group +
+        extraHeightOf(group, side) +
+        clientHeights.member * Math.min(memberRowsMax, group.members.length),
     ]),
   );
   const boxes = {

@@ -1,0 +1,9 @@
+import { expect, test } from 'vitest';
+import { splitName } from './name-lines.ts';
+
+test('a long name breaks after its separators, and keeps all its characters', () => {
+  expect(splitName('checkout', 120)).toEqual(['checkout']);
+  expect(splitName('acme.billing.pdf_renderer', 160)).toEqual(['acme.billing.pdf_', 'renderer']);
+  expect(splitName('x'.repeat(60), 120).map(({ length }) => length)).toEqual([13, 13, 34]);
+  expect(splitName('acme.billing.pdf_renderer', 160, 1)).toEqual(['acme.billing.pdf_renderer']);
+});
