@@ -9,6 +9,7 @@ import { clusterStatusOf, formatClusterStatus } from './cluster-watch.ts';
 
 export type MenuActions = {
   navigate(hash: string): void;
+  moveInHistory(steps: -1 | 1): void;
   chooseFile(): void;
   /** Without an id, it applies to the cluster of the focused window. */
   copyBootstrap(id?: string): void;
@@ -79,7 +80,7 @@ export function buildAppMenuTemplate(
       ],
     },
     { role: 'editMenu' },
-    { label: '&Go', submenu: goItems(actions) },
+    { label: '&Go', submenu: [...historyItems(actions, isMac), separator, ...goItems(actions)] },
     {
       label: '&Cluster',
       submenu: [
@@ -105,7 +106,22 @@ export function buildAppMenuTemplate(
         })),
       ],
     },
-    { role: 'viewMenu' },
+    {
+      label: '&View',
+      submenu: [
+        { role: 'reload' },
+        { role: 'forceReload' },
+        { role: 'toggleDevTools' },
+        separator,
+        { role: 'resetZoom' },
+        { role: 'zoomIn' },
+        // The role's own shortcut needs Shift on keyboards that have + and = on one key.
+        { role: 'zoomIn', accelerator: 'CmdOrCtrl+=', visible: false },
+        { role: 'zoomOut' },
+        separator,
+        { role: 'togglefullscreen' },
+      ],
+    },
     { role: 'windowMenu' },
     {
       role: 'help',
@@ -115,6 +131,18 @@ export function buildAppMenuTemplate(
         ...(updates === null ? [] : [separator, ...updateItems(actions, updates), separator]),
         ...(isMac ? [] : [{ role: 'about' } as const]),
       ],
+    },
+  ];
+}
+
+function historyItems(actions: MenuActions, isMac: boolean): MenuItemConstructorOptions[] {
+  return [
+    { id: 'back', label: 'Back', accelerator: isMac ? 'Cmd+[' : 'Alt+Left', click: () => actions.moveInHistory(-1) },
+    {
+      id: 'forward',
+      label: 'Forward',
+      accelerator: isMac ? 'Cmd+]' : 'Alt+Right',
+      click: () => actions.moveInHistory(1),
     },
   ];
 }

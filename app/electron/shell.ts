@@ -5,7 +5,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { app, dialog, Menu, Notification, powerMonitor, powerSaveBlocker, shell } from 'electron';
+import { app, BrowserWindow, dialog, Menu, Notification, powerMonitor, powerSaveBlocker, shell } from 'electron';
 import * as v from 'valibot';
 import type { AppApi } from '../../main/contract/host.ts';
 import { errorMessage } from '../../main/core/error-message.ts';
@@ -220,6 +220,7 @@ export class DesktopIntegration {
   #actions({ home, api, waitForEnvironment, distDir, localDataDir }: DesktopOptions): MenuActions {
     const actions: MenuActions = {
       navigate: (hash) => this.#windows.showCurrent(hash),
+      moveInHistory: (steps) => BrowserWindow.getFocusedWindow()?.webContents.navigationHistory.goToOffset(steps),
       showWindow: () => this.#windows.showCurrent(),
       openWorkspace: (id) => this.#windows.show(id),
       chooseFile: () => void this.#chooseFile(),

@@ -27,6 +27,7 @@
   $effect(() => {
     if (!page.screen.paletteOpen) searchText = '';
   });
+  let palette = $state<HTMLElement>();
   let pendingCommand: PageCommand | null = null;
 
   function run(command: PageCommand): void {
@@ -39,6 +40,11 @@
   <Dialog.Portal>
     <Dialog.Overlay class="dialog-overlay" />
     <Dialog.Content
+      onOpenAutoFocus={(event) => {
+        // By default, the focus moves with the next frame, and the keys that are typed before it are lost.
+        event.preventDefault();
+        palette?.querySelector('input')?.focus();
+      }}
       onCloseAutoFocus={() => {
         // Run the command after focus has been restored, so that the command can move focus elsewhere.
         const command = pendingCommand;
@@ -47,7 +53,7 @@
       }}
     >
       {#snippet child({ props })}
-        <div {...props} class="palette">
+        <div {...props} class="palette" bind:this={palette}>
           <Dialog.Title class="visually-hidden">All actions</Dialog.Title>
           <Command.Root label="All actions" loop shouldFilter={false}>
             <Command.Input class="palette-input" placeholder="What do you want to do?" bind:value={searchText} />

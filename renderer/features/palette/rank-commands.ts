@@ -25,6 +25,10 @@ const exactTermScore = 3;
 const exactLabelScore = 4;
 const searchScore = 0.5;
 
+/** These verbs are interchangeable, so that "new topic" finds "Create topic". */
+const creationVerbs = ['create', 'new', 'add'];
+const creationVerb = new RegExp(`^(${creationVerbs.join('|')})(?= )`, 'i');
+
 type Rankable = Pick<PaletteCommand, 'group' | 'label' | 'hint' | 'words' | 'isDangerous'>;
 
 /**
@@ -36,7 +40,10 @@ export function rankCommands<Item extends Rankable>(
 ): readonly (readonly [PaletteCommand['group'], readonly Item[]])[] {
   const text = typed.trim();
   const ranked = commands
-    .map((command) => ({ command, score: text === '' ? 1 : scoreOf(command, text) }))
+    .map((command) => ({
+      command,
+      score: text === '' ? 1 : scoreWithSynonyms(command, text),
+    }))
     .filter(({ score }) => score > 0)
     .toSorted((a, b) => b.score - a.score || groupIndex(a.command) - groupIndex(b.command))
     .map(({ command }) => command);
@@ -51,6 +58,13 @@ const hasWordStartingWith = (text: string, prefix: string): boolean =>
     .split(prefix)
     .slice(0, -1)
     .some((before) => !/[a-z\d]$/.test(before));
+
+/** Another verb than the typed one counts only if the label matches. */
+function scoreWithSynonyms(command: Rankable, text: string): number {
+  const phrasings = creationVerb.test(text) ? creationVerbs.map((verb) => text.replace(creationVerb, verb)) : [];
+  const scores = phrasings.map((each) => scoreOf(command, each)).filter((score) => score >= wordScores.prefixInLabel);
+  return Math.max(scoreOf(command, text), ...scores);
+}
 
 function scoreOf({ group, label, hint = '', words = '', isDangerous }: Rankable, text: string): number {
   if (group === 'Search') return searchScore;

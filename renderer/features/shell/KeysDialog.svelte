@@ -5,7 +5,7 @@
   import Dialog from '../../ui/Dialog.svelte';
 
   const { screen } = getPage();
-  const palette = navigator.platform.startsWith('Mac') ? '⌘ K' : 'Ctrl K';
+  const [palette, back] = navigator.platform.startsWith('Mac') ? ['⌘ K', '⌘ ['] : ['Ctrl K', 'Alt ←'];
 
   type Line = { readonly keys: readonly string[]; readonly does: string };
   const groups: readonly { readonly title: string; readonly lines: readonly Line[] }[] = [
@@ -13,6 +13,7 @@
       title: 'Everywhere',
       lines: [
         { keys: [palette], does: 'find any action by name' },
+        { keys: [back], does: 'go back' },
         { keys: ['/'], does: 'search the current view' },
         { keys: ['F1'], does: 'explain the Kafka terms on this screen' },
         { keys: ['Space'], does: 'pause or resume the view' },

@@ -31,6 +31,8 @@
   $effect(() => {
     const requestedCount = newCount;
     if (!open || !Number.isInteger(requestedCount)) return;
+    // The refusal of an earlier count would block Enter until this one has been validated.
+    refusal = null;
     return sendDebouncedRequest(
       200,
       () => cluster.bridge.request('topic.addPartitions', { topic, count: requestedCount, validateOnly: true }),

@@ -91,10 +91,10 @@
     const configLabel = `${config.name} of ${topic}`;
     const change = { name: config.name, before: config.value, after: set[config.name] ?? inherited?.value ?? null };
     const format = (value: string): string => readableConfigValue(change.name, value) ?? (value || 'empty');
-    checking = true;
+    saving = true;
     const prompt =
       promptForSettingChange(change, topic, format) ?? (await promptForMinInSyncChange(change, topic, cluster.bridge));
-    checking = false;
+    saving = false;
     if (!(await screen.confirmDataLoss(prompt))) return false;
     saving = true;
     saveError = null;
@@ -171,7 +171,7 @@
         tip={config.source === 'topic' ? undefined : 'Not overridden for this topic'}
         onclick={() => void reset()}>Reset to {inherited?.value ?? 'default'}</Button
       >
-      <Button look="primary" type="submit" disabled={!changed || checking || saving || validationError !== null}
+      <Button look="primary" type="submit" disabled={!changed || saving || (validationError !== null && !checking)}
         >{saving ? 'Saving…' : 'Save'}</Button
       >
     </div>
@@ -186,7 +186,7 @@
       </li>
     {/each}
   </ol>
-  <p class="caption">The first value applies. From DescribeConfigs, exact.</p>
+  <p class="caption">The first value applies.</p>
 </section>
 
 <style>

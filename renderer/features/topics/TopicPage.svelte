@@ -263,7 +263,7 @@
       <span>RF {view.replicationFactor}</span>
       {#if row}<span data-tip={tiles[0]?.tip}>Records: {formatTopicRecordsOrSize(row, 'records')}</span>{/if}
       {#if view.internal}<Badge>internal</Badge>{/if}
-      <span class="id mono" data-tip="Topic id">{view.topicId}</span>
+      {#if tab === 'partitions'}<span class="id mono" data-tip="Topic id">{view.topicId}</span>{/if}
     {/if}
   {/snippet}
   {#if view}

@@ -65,7 +65,7 @@ test('every screen opens with its shortcut, and an address that names a topic’
   }
   await page.getByRole('row', { name: /^retention\.ms/ }).click();
   await page.getByRole('textbox', { name: 'Value' }).fill('30d');
-  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await page.keyboard.press('Enter');
   await expect(page.getByRole('row', { name: /^retention\.ms/ })).toContainText('2592000000');
   await page.getByRole('button', { name: 'Produce', exact: true }).click();
   await expect(page.getByRole('dialog', { name: /^Produce/ })).toBeVisible();
@@ -92,6 +92,18 @@ test('the palette replays a failure from another screen, and lists the actions o
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await cluster.run('replay');
   await expect(page.getByRole('dialog', { name: /broker 3/ })).toBeVisible();
+});
+
+test('the palette takes the keys that are typed before its first frame, and “new topic” creates one', async ({
+  page,
+  url,
+}) => {
+  await new ClusterPage(page).open(url);
+  await page.evaluate('void (window.requestAnimationFrame = () => 0)');
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('new topic');
+  await expect(page.getByPlaceholder('What do you want to do?')).toHaveValue('new topic');
+  await expect(page.getByRole('option', { name: /^Create (a )?topic/, selected: true })).toHaveCount(1);
 });
 
 test('a sidebar click survives a change of the old screen’s query, and navigation focuses the content', async ({
