@@ -90,9 +90,17 @@ test('an outage offers its remedy on both engines, and Runs keeps the branch aft
     await expect(card).toContainText(fixed, { timeout: 90_000 });
     await expect(page.getByRole('button', { name: 'Export' })).toBeInViewport({ ratio: 1 });
   }
+  await page.getByRole('button', { name: 'Run on real brokers' }).click();
+  await expect(card).toContainText(/The run on real brokers (agrees|differs)/, { timeout: 90_000 });
   await navigateToHash(page, '#/drills/runs');
   const rows = page.getByRole('grid', { name: 'Runs' }).getByRole('row');
-  await expect(rows).toHaveText([/Outcome/, /Fixed.*Simulated/, /Fixed.*Simulated/, /Reproduced/]);
+  await expect(rows).toHaveText([
+    /Outcome/,
+    /Fixed(?!.*Simulated)/,
+    /Fixed.*Simulated/,
+    /Fixed.*Simulated/,
+    /Reproduced/,
+  ]);
   await page.reload();
   await rows.filter({ hasText: 'Simulated' }).first().click();
   await expect(card).toContainText(fixed);
