@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import type { BrokerView, GroupView, JournalEntry, PartitionView } from '../../main/contract/views.ts';
 import { eventFamilies } from '../../main/results/timeline/journal-sentences.ts';
 import { predictBrokerLossImpact } from '../features/brokers/blast-radius.ts';
-import { describeBrokerLossImpact } from '../features/brokers/blast-sentences.ts';
 import { describeEventBurst } from '../features/events/burst-sentences.ts';
 import { buildClusterStatusSummary } from '../features/events/headline.ts';
 import { ownedByDrill } from '../../main/contract/ownership.test-kit.ts';
@@ -41,13 +40,8 @@ test('a broker’s counts and its menu separate the hidden partitions and groups
   const model = buildModel();
   expect(formatSplitCount(countBrokerReplicas(model.partitions, hidden)(1).leaders)).toBe('6 + 51 hidden');
   expect(formatSplitCount(countBrokerReplicas(model.partitions, nothingHidden)(2).replicas)).toBe('57');
-  const impact = predictBrokerLossImpact(model, 1, hidden);
-  expect(impact && describeBrokerLossImpact(impact).slice(1)).toEqual([
-    '6 partitions get a new leader.',
-    '6 partitions lose an in-sync replica.',
-    '51 hidden partitions get a new leader.',
-    '1 group needs a new coordinator.',
-  ]);
+  const alone = buildModel(() => ({ inSyncReplicas: [1] }));
+  expect(predictBrokerLossImpact(alone, 1, hidden)?.mayBeLeaderless).toEqual({ shown: 6, hidden: 51 });
 });
 
 test('the headline counts the visible partitions, and still reports a problem of a hidden one', () => {

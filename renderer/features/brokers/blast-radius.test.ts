@@ -40,17 +40,12 @@ function cluster(brokers: readonly BrokerView[]): ClusterModel {
   );
 }
 
-test('counts the partitions and records that losing a broker would affect', () => {
+test('counts the partitions and groups that losing a broker would affect', () => {
   expect(predictBrokerLossImpact(cluster([broker(1), broker(2), broker(3)]), 1)).toEqual({
-    moved: count(1),
     leaderless: count(0),
     mayBeLeaderless: count(1),
     writesRefused: count(2),
     groupsStopped: count(1),
-    shrunk: count(5),
-    uncommitted: 7,
-    groups: count(1),
-    isController: true,
     losesMajority: false,
   });
 });
@@ -59,7 +54,6 @@ test('predicts that the quorum loses its majority if one of three voters is down
   const model = cluster([broker(1), broker(2, 'killed'), broker(3)]);
   expect(predictBrokerLossImpact(model, 3)).toMatchObject({
     losesMajority: true,
-    moved: count(0),
     leaderless: count(5),
   });
 });
@@ -93,16 +87,8 @@ test('losing a dedicated controller affects only the quorum, and losing a broker
   const quorum = { ...facts.quorum, leaderId: 101, voterIds: [101, 102, 103] };
   const model = { ...combined, facts: { ...facts, controllers, quorum } };
   expect(predictBrokerLossImpact(model, 101)).toMatchObject({
-    isController: true,
     losesMajority: true,
-    shrunk: count(0),
   });
   expect(predictBrokerLossImpact(model, 103)).toBeNull();
-  expect(predictBrokerLossImpact(model, 1)).toMatchObject({ isController: false, losesMajority: false });
-});
-
-test('counts the leaders of internal topics separately', () => {
-  const topics = [buildTestTopicView('__consumer_offsets', 1, true)];
-  const model = { ...cluster([broker(1), broker(2), broker(3)]), topics };
-  expect(predictBrokerLossImpact(model, 2)).toMatchObject({ moved: count(3, 1), shrunk: count(5, 1) });
+  expect(predictBrokerLossImpact(model, 1)).toMatchObject({ losesMajority: false });
 });

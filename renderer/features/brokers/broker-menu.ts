@@ -9,7 +9,6 @@ import Power from '@lucide/svelte/icons/power';
 import RotateCw from '@lucide/svelte/icons/rotate-cw';
 import Skull from '@lucide/svelte/icons/skull';
 import Sun from '@lucide/svelte/icons/sun';
-import { coverageOf, visibleTopicsPhrase } from '../../../main/contract/coverage.ts';
 import type { BrokerView } from '../../../main/contract/views.ts';
 import LogOut from '@lucide/svelte/icons/log-out';
 import { brokerActions, type BrokerAction } from '../../../main/core/menu-faults.ts';
@@ -37,7 +36,7 @@ export const actionIcons: Readonly<Record<BrokerAction, Component<{ size?: numbe
 };
 
 /**
- * Returns the sentences about the impact of losing the broker, which the menu shows above its actions. There are none
+ * Returns the warning that the menu shows above its actions. There is none if the cluster can do without the broker, or
  * if the broker is already down, paused or shutting down.
  */
 export function formatBrokerLossImpact(
@@ -46,8 +45,8 @@ export function formatBrokerLossImpact(
   hidden: HiddenResources,
 ): readonly string[] {
   const radius = predictBrokerLossImpact(model, brokerId, hidden);
-  const scope = coverageOf(model.facts, 'topics') === 'partial' ? ` on ${visibleTopicsPhrase}` : '';
-  return radius === null ? [] : [`Impact${scope} if it goes down:`, ...describeBrokerLossImpact(radius)];
+  const warning = radius && describeBrokerLossImpact(radius);
+  return warning === null ? [] : [warning];
 }
 
 /**

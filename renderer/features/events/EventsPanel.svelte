@@ -1,11 +1,9 @@
 <!--
   The Events panel, which lists the cluster's events as sentences, newest first. Related events share one row (a
-  burst), and selecting a row shows its details. Consecutive routine events are collapsed.
+  burst), and selecting a row shows its details. Routine events are hidden unless the filter includes them.
 -->
 <script lang="ts">
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
-  import ChevronDown from '@lucide/svelte/icons/chevron-down';
-  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import ListFilter from '@lucide/svelte/icons/list-filter';
   import { untrack } from 'svelte';
   import { eventsMaxOf } from '../../../main/contract/event-retention.ts';
@@ -20,13 +18,13 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EventDetails from './EventDetails.svelte';
   import { formatAffectedBroker } from './event-subject.ts';
-  import { collapseRoutineEvents, createStartupEventTest } from './routine-folds.ts';
+  import { createStartupEventTest, findNotableBursts } from './routine-events.ts';
   import { eventToneStyles } from './tone-styles.ts';
 
   const { screen, preferences } = getPage();
   const model = getModel();
 
-  const bursts = $derived(
+  const allBursts = $derived(
     groupEventsIntoBursts(model.current.events, screen.families)
       .filter(
         (burst) =>
@@ -36,6 +34,13 @@
       )
       .toReversed(),
   );
+  let showsRoutine = $state(false);
+  const notable = $derived(findNotableBursts(allBursts, createStartupEventTest(model.current.events)));
+  const bursts = $derived(
+    allBursts.filter(
+      (burst) => showsRoutine || notable.has(burst) || burst.events.some(({ id }) => id === screen.selectedEvent),
+    ),
+  );
   const selectedIndex = $derived(
     screen.selectedEvent === null
       ? -1
@@ -43,23 +48,12 @@
   );
   const selected = $derived(bursts[selectedIndex] ?? null);
 
-  const isStartup = $derived(createStartupEventTest(model.current.events));
-  /**
-   * Routine events are collapsed into groups. This set holds the row keys of the groups that the user has expanded. The
-   * group with the selected row is always expanded, even if none of its keys is in the set.
-   */
-  let expandedKeys = $state.raw<ReadonlySet<string>>(new Set());
-  const rows = $derived(
-    collapseRoutineEvents(bursts, isStartup, selected ? new Set([...expandedKeys, selected.key]) : expandedKeys),
-  );
-
   // Rows wrap, so their heights differ and the list cannot be virtualized. It renders the newest rows, and more as the
   // user scrolls. The browser's scroll anchoring keeps the visible rows in place when new ones are prepended.
   const rowsPerPage = 30;
   const loadsMoreWithinPx = 400;
   let rowsWanted = $state(rowsPerPage);
-  const selectedRow = $derived(rows.findIndex(({ key }) => key === selected?.key));
-  const shownRows = $derived(rows.slice(0, Math.max(rowsWanted, selectedRow + rowsPerPage / 2)));
+  const shownRows = $derived(bursts.slice(0, Math.max(rowsWanted, selectedIndex + rowsPerPage / 2)));
   let scroller = $state<HTMLElement>();
   let isScrolled = false;
   let unseenCount = $state(0);
@@ -90,12 +84,6 @@
     }
   }
 
-  function toggleFold(fold: readonly EventBurst[], isOpen: boolean): void {
-    const keys = new Set(fold.map(({ key }) => key));
-    expandedKeys = new Set(isOpen ? [...expandedKeys].filter((key) => !keys.has(key)) : [...expandedKeys, ...keys]);
-    if (isOpen && selected && keys.has(selected.key)) screen.selectedEvent = null;
-  }
-
   function select(burst: EventBurst | undefined): void {
     if (burst) screen.selectedEvent = burst.events[0].id;
   }
@@ -118,7 +106,13 @@
       toggle: () => screen.toggleFamily(family),
     })),
     { kind: 'separator' as const },
-    { kind: 'action' as const, label: 'Show all', run: () => screen.showAllFamilies() },
+    {
+      kind: 'check' as const,
+      label: 'Routine events',
+      checked: showsRoutine,
+      toggle: () => void (showsRoutine = !showsRoutine),
+    },
+    { kind: 'action' as const, label: 'Show all kinds', run: () => screen.showAllFamilies() },
   ]);
   const allShown = $derived(screen.families.size === eventFamilies.length);
 </script>
@@ -138,7 +132,7 @@
           aria-label="Filter events: {screen.families.size} of {eventFamilies.length} kinds shown"
         >
           <ListFilter size={14} />
-          {allShown ? 'All kinds' : `${screen.families.size} of ${eventFamilies.length} kinds`}
+          {allShown ? 'Filter' : `${screen.families.size} of ${eventFamilies.length} kinds`}
         </button>
       {/snippet}
     </Menu>
@@ -159,59 +153,41 @@
       {onscroll}
       onkeydown={moveSelection}
     >
-      {#each shownRows as row (row.key)}
-        {#if row.kind === 'fold'}
-          {@const Chevron = row.isOpen ? ChevronDown : ChevronRight}
-          <!--
-            This row needs no key handler. The list's arrow keys step through all events, and a collapsed group expands
-            when the selection enters it.
-          -->
-          <!-- svelte-ignore a11y_click_events_have_key_events -->
-          <div
-            role="option"
-            tabindex="-1"
-            aria-selected="false"
-            class="fold"
-            onclick={() => toggleFold(row.bursts, row.isOpen)}
-          >
-            <Chevron size={12} />{row.isOpen ? 'Hide' : 'Show'}
-            {`${formatCount(row.bursts.length)} ${row.storms.length === 0 ? 'routine events' : 'events'}`}
-            {#each row.storms as storm (storm)}<span class="storm">{storm}</span>{/each}
+      {#each shownRows as burst (burst.key)}
+        {@const event = burst.events[0]}
+        {@const count = listNotableEvents(burst, model.hidden.hasTopic).length}
+        {@const reading = eventStyleOf(event.entry)}
+        {@const eventStyle = eventToneStyles[reading.tone]}
+        <!-- svelte-ignore a11y_click_events_have_key_events -->
+        <div
+          role="option"
+          tabindex="-1"
+          id="event-{burst.key}"
+          aria-selected={burst === selected}
+          class="event"
+          onclick={() => (screen.selectedEvent = burst === selected ? null : event.id)}
+        >
+          <div class="meta">
+            <StateGlyph shape={eventStyle.shape} tone={eventStyle.tone} size={10} />
+            <span class="label {reading.tone}">{reading.label}</span>
+            {#if count > 1}<span class="times">×{count}</span>{/if}
+            <span class="truncate">{formatAffectedBroker(burst.events)}</span>
+            <span class="gap"></span>
+            {#if burst.sinceFaultMs !== null}<span class="since" data-tip="Time since the previous fault (exact)"
+                >+{formatDuration(burst.sinceFaultMs)}</span
+              >{/if}
+            <time datetime={new Date(event.wallMs).toISOString()}>{formatTime(event.wallMs)}</time>
           </div>
-        {:else}
-          {@const { burst } = row}
-          {@const event = burst.events[0]}
-          {@const count = listNotableEvents(burst, model.hidden.hasTopic).length}
-          {@const reading = eventStyleOf(event.entry)}
-          {@const eventStyle = eventToneStyles[reading.tone]}
-          <!-- svelte-ignore a11y_click_events_have_key_events -->
-          <div
-            role="option"
-            tabindex="-1"
-            id="event-{burst.key}"
-            aria-selected={burst === selected}
-            class="event"
-            class:folded={row.isInFold}
-            onclick={() => (screen.selectedEvent = burst === selected ? null : event.id)}
-          >
-            <div class="meta">
-              <StateGlyph shape={eventStyle.shape} tone={eventStyle.tone} size={10} />
-              <span class="label {reading.tone}">{reading.label}</span>
-              {#if count > 1}<span class="times">×{count}</span>{/if}
-              <span class="truncate">{formatAffectedBroker(burst.events)}</span>
-              <span class="gap"></span>
-              {#if burst.sinceFaultMs !== null}<span class="since" data-tip="Time since the previous fault (exact)"
-                  >+{formatDuration(burst.sinceFaultMs)}</span
-                >{/if}
-              <time datetime={new Date(event.wallMs).toISOString()}>{formatTime(event.wallMs)}</time>
-            </div>
-            <div class="sentence">{describeEventBurst(burst, model.hidden.hasTopic)}</div>
+          <div class="sentence" class:storm={notable.get(burst)}>
+            {notable.get(burst) ?? describeEventBurst(burst, model.hidden.hasTopic)}
           </div>
-        {/if}
+        </div>
       {/each}
     </div>
     {#if bursts.length === 0}
-      <p class="empty">{allShown ? 'Nothing has happened yet.' : 'No events of the selected kinds.'}</p>
+      <p class="empty">
+        {allShown && allBursts.length === 0 ? 'Nothing has happened yet.' : 'No events match the filter.'}
+      </p>
     {/if}
   </div>
   {#if selected}<EventDetails burst={selected} />{/if}
@@ -255,27 +231,9 @@
     border-bottom: 1px solid var(--line);
     contain: content;
   }
-  .event.folded {
-    box-shadow: inset 2px 0 0 var(--line-strong);
-  }
-  .fold {
-    display: flex;
-    align-items: center;
-    flex-wrap: wrap;
-    gap: 0 4px;
-    min-height: 24px;
-    padding: 0 12px 0 11px;
-    border-bottom: 1px solid var(--line);
-    font-size: var(--size-caption);
-    color: var(--text-3);
-    user-select: none;
-  }
   .storm {
-    flex-basis: 100%;
-    padding-bottom: 4px;
     color: var(--degraded-text);
   }
-  .fold:hover,
   .event:hover {
     background: var(--surface-2);
   }

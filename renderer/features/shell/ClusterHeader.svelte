@@ -1,10 +1,8 @@
 <!-- The page header, with the cluster's name, status and bootstrap address. -->
 <script lang="ts">
   import { formatBrokerEngine } from '../../../main/core/broker-engine.ts';
-  import { BrokerFaultTracker, findExpiredSessionMs } from '../../state/bursts.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { clusterStatus } from '../../state/cluster-status.ts';
-  import { formatDuration } from '../../text/format.ts';
   import { clusterStatusStyles, timingProfileDescriptions } from '../../state/status-styles.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -21,11 +19,6 @@
   const statusStyle = $derived(clusterStatusStyles[status]);
   const name = $derived(
     facts.ephemeral ? 'Ephemeral cluster' : ((facts.dataDir ?? '').split(/[\\/]/).filter(Boolean).at(-1) ?? 'Cluster'),
-  );
-  const events = $derived(model.current.events);
-  // After a failure, the start-up time would be mistaken for the time of the recovery.
-  const hasFailed = $derived(
-    events.some((event) => new BrokerFaultTracker().isFault(event.entry) || findExpiredSessionMs(event) !== null),
   );
   const mac = navigator.platform.startsWith('Mac');
 </script>
@@ -44,11 +37,6 @@
       ? ' (visible topics)'
       : ''}</span
   >
-  {#if facts.readyMs !== null && statusStyle.tone === 'ok' && !hasFailed}<span
-      class="caption spare"
-      data-tip="Time from the start command until every broker was unfenced and visible to clients (exact)"
-      >ready in {formatDuration(facts.readyMs)}</span
-    >{/if}
   {#if facts.engine !== undefined && facts.engine.name !== 'highwater'}<Chip
       tip="The program that this cluster’s brokers run">{formatBrokerEngine(facts.engine)}</Chip
     >{/if}

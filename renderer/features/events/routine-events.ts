@@ -1,4 +1,4 @@
-// Collapses consecutive routine events into one row, so that faults and their consequences stand out.
+// Selects the events that the Events panel shows by default, so that faults and their consequences stand out.
 
 import type { JournalEvent, JournalKind } from '../../../main/contract/views.ts';
 import { isInternalOrSchemasTopic } from '../../../main/core/internal-topics.ts';
@@ -6,17 +6,6 @@ import { eventStyleOf } from '../../../main/results/timeline/journal-sentences.t
 import { BrokerFaultTracker, type EventBurst, findExpiredSessionMs } from '../../state/bursts.ts';
 import { isSlowWrite, outageMsMin } from './burst-sentences.ts';
 import { describeRebalanceStorms } from './rebalance-storms.ts';
-
-export type EventListRow =
-  | { readonly kind: 'burst'; readonly key: string; readonly burst: EventBurst; readonly isInFold: boolean }
-  | {
-      readonly kind: 'fold';
-      readonly key: string;
-      readonly bursts: readonly EventBurst[];
-      readonly isOpen: boolean;
-      /** Sentences about the rebalance storms among the collapsed events, which are then not called routine. */
-      readonly storms: readonly string[];
-    };
 
 /** Event kinds that are shown despite their low display priority (`weight`). */
 const alwaysShown: ReadonlySet<JournalKind> = new Set([
@@ -53,7 +42,7 @@ export function createStartupEventTest(events: readonly JournalEvent[]): EventTe
   };
 }
 
-/** Whether an event is unimportant enough to be collapsed in the event list. */
+/** Whether an event is unimportant enough to be left out of the event list. */
 function isRoutine(event: JournalEvent, isStartup: EventTest): boolean {
   const { kind } = event.entry;
   const { tone, weight } = eventStyleOf(event.entry);
@@ -81,35 +70,26 @@ function findRepeatedRecoveries(bursts: readonly EventBurst[]): ReadonlySet<Even
 }
 
 /**
- * Builds the rows of the event list, collapsing consecutive routine entries into one expandable row. `bursts` are
- * groups of related events, newest first. A collapsed row is expanded if `opened` contains the key of any of its
- * bursts.
+ * Returns the bursts that are not routine. The newest rebalance of each storm is among them, and maps to a sentence
+ * about that storm. `bursts` are ordered newest first.
  */
-export function collapseRoutineEvents(
+export function findNotableBursts(
   bursts: readonly EventBurst[],
   isStartup: EventTest,
-  opened: ReadonlySet<string>,
-): readonly EventListRow[] {
-  const rows: EventListRow[] = [];
-  const add = (burst: EventBurst, isInFold: boolean) => rows.push({ kind: 'burst', key: burst.key, burst, isInFold });
-  let run: EventBurst[] = [];
+): ReadonlyMap<EventBurst, string | null> {
   const recoveries = findRepeatedRecoveries(bursts.toReversed());
   const stormOf = describeRebalanceStorms(bursts.toReversed().flatMap(({ events }) => events));
-  const endRun = (): void => {
-    const isFolded = run.length > 1;
-    const isOpen = run.some(({ key }) => opened.has(key));
-    const storms = [...new Set(run.flatMap(({ events }) => events.flatMap((event) => stormOf.get(event) ?? [])))];
-    if (isFolded) rows.push({ kind: 'fold', key: `fold-${run.at(-1)?.key}`, bursts: run, isOpen, storms });
-    if (!isFolded || isOpen) for (const burst of run) add(burst, isFolded);
-    run = [];
-  };
+  const notable = new Map<EventBurst, string | null>();
+  const namedStorms = new Set<string>();
   for (const burst of bursts) {
-    if (isRoutine(burst.events[0], isStartup) || isSlowWrite(burst) || recoveries.has(burst)) run.push(burst);
-    else {
-      endRun();
-      add(burst, false);
-    }
+    const storm = burst.events
+      .map((event) => stormOf.get(event))
+      .find((each) => each !== undefined && !namedStorms.has(each));
+    if (storm !== undefined) {
+      namedStorms.add(storm);
+      notable.set(burst, storm);
+    } else if (!isRoutine(burst.events[0], isStartup) && !isSlowWrite(burst) && !recoveries.has(burst))
+      notable.set(burst, null);
   }
-  endRun();
-  return rows;
+  return notable;
 }
