@@ -36,7 +36,7 @@ function staticLucideIcons(): Plugin {
     transform: {
       filter: { id: /@lucide\/svelte\/dist\/icons\/[\w-]+\.svelte$/ },
       handler(code) {
-        const data = /const iconData = (\{.*\});/.exec(code)?.[1];
+        const data = /iconData = (\{.*\});/.exec(code)?.[1];
         if (data === undefined) this.error('the icon’s source has an unexpected format: see renderer/vite.config.ts');
         const { node } = JSON.parse(data) as { node: readonly [string, Readonly<Record<string, string>>][] };
         const shapes = node.map(([tag, values]) => `<${tag}${attributes(values)} />`).join('');
