@@ -63,7 +63,7 @@ test('returning to the Records screen restores the user’s last query, but not 
   await expression.fill('value.rare == 1');
   await expression.press('Enter');
   await expect(page).toHaveURL(/where=/);
-  await page.getByRole('row', { name: 'rare' }).click();
+  await page.getByRole('row', { name: '{"rare":1}' }).click();
   const address = page.url();
   await screenLink(page, 'Topics').click();
   await page.keyboard.type('gm');
