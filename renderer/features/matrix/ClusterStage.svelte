@@ -74,7 +74,7 @@
   <Toolbar label="Stage options" edge={false}>
     <span class="topic">
       {#if topic !== ''}<span class="caption">Topic</span>{/if}
-      {#if topics.length === 1}<b class="truncate">{topic}</b>{/if}
+      {#if topics.length === 1}<b class="truncate keep-end"><bdi>{topic}</bdi></b>{/if}
       <StageFocus {topics} {topic} onchange={chooseTopic} />
     </span>
     {#if topic !== ''}<StageViewSwitch {view} onchange={(next) => void chooseView(next)} />{/if}
@@ -128,7 +128,7 @@
     display: flex;
     align-items: center;
     gap: 8px;
-    max-width: 30%;
+    max-width: min(440px, 100%);
     padding-left: 4px;
   }
   .topic > :global(:not(.caption)) {
