@@ -74,6 +74,7 @@
    * first one after the tab was hidden.
    */
   const frameMsMax = 100;
+  const captionIntervalMs = 50;
 
   /** In a short window, the brokers get compact cards, so that all of them fit below a verdict. */
   const isShort = new MediaQuery('max-height: 760px');
@@ -96,7 +97,15 @@
   const nowMs = $derived(savedFrameMs ?? playheadMs ?? atMs);
   /** From the resting frame and from the end, playback starts again just before the cause. */
   const startsAgain = $derived(atMs === opening.effectMs || atMs >= Math.floor(lengthMs));
-  const stage = $derived(replay.at(nowMs, topic, chosen.partition));
+  const openingView = $derived(opening.view ?? 'replicas');
+  /** The user's choice holds until the replay opens on another view. */
+  let chosenView: StageView = $derived(openingView);
+  const sampleMs = $derived(run.samples.findLast((sample) => sample.atMs <= nowMs)?.atMs ?? 0);
+  /** The Consumers view changes only with a sample, so its caption is not computed for every animation frame. */
+  const stageMs = $derived(
+    isPlaying && chosenView === 'consumers' ? Math.floor(nowMs / captionIntervalMs) * captionIntervalMs : nowMs,
+  );
+  const stage = $derived(replay.at(stageMs, topic, chosen.partition));
   const partition = $derived(`${topic}-${stage.focus?.partition ?? 0}`);
   const lanesOf = (each: DrillReplayData) => buildScrubberLanes(timelineInputFromRun(each), partition, each.verdict);
   const lanes = $derived(lanesOf(run));
@@ -105,12 +114,7 @@
   const recorded = $derived(new RecordedConsumers(run.samples, run.verdict));
   const isRecorded = $derived(recorded.has(topic));
   const hasConsumers = $derived(isRecorded || stage.groups.length > 0);
-  const openingView = $derived(opening.view ?? 'replicas');
-  /** The user's choice holds until the replay opens on another view. */
-  let chosenView: StageView = $derived(openingView);
   const showsConsumers = $derived(hasConsumers && chosenView === 'consumers');
-  // The pictures change only with a sample, so they are not computed for every animation frame.
-  const sampleMs = $derived(run.samples.findLast((sample) => sample.atMs <= nowMs)?.atMs ?? 0);
   const sampledCluster = $derived(replay.clusterAt(nowMs));
   const pictures = $derived(
     isRecorded ? recorded.at(sampleMs, topic, opening.group) : drawObservedGroups(sampledCluster, topic),

@@ -258,6 +258,7 @@
     border-left: 1px solid var(--text-3);
   }
   .playhead {
+    will-change: translate;
     inset: -3px auto 16px -1px;
     border-left: 2px solid var(--text-1);
   }

@@ -81,7 +81,10 @@
     const fixed =
       groups.length * headingHeight + members.length * cardGap + closeUps.filter(Boolean).length * closeUpHeight;
     // Links need more room than labels, to be easy to hit.
-    return Math.max(hrefOf ? 24 : 18, Math.min(36, Math.floor((fullHeight - fixed) / Math.max(1, rows.length))));
+    return Math.max(
+      hrefOf ? 24 : 18,
+      Math.min(rows.length > 4 ? 36 : 48, Math.floor((fullHeight - fixed) / Math.max(1, rows.length))),
+    );
   });
   const sections = $derived(
     pictures.map((picture, index) => {
@@ -175,7 +178,7 @@
   .fills .scroll {
     min-height: 80px;
     overflow: auto;
-    contain: size;
+    contain: strict;
     scrollbar-gutter: stable;
     outline-offset: -2px;
   }

@@ -16,7 +16,8 @@
   };
   const { history, label = 'Lag', fromMs = 0, toMs, atMs = Infinity, everyMs = Infinity }: Props = $props();
 
-  const colors = ['var(--accent)', 'var(--degraded)', 'var(--epoch-1)', 'var(--text-3)'];
+  const palette = ['var(--degraded)', 'var(--accent)', 'var(--epoch-1)'];
+  const colors = $derived(history.lines.map(({ isRest }, index) => (isRest ? 'var(--text-3)' : palette[index])));
   const peak = $derived(findLargest(history.lines.map(({ values }) => findLargest(values))));
   const current = $derived(history.timesMs.findLastIndex((timeMs) => timeMs <= atMs));
   const paths = $derived(
@@ -54,6 +55,7 @@
 
 <style>
   figure {
+    contain: strict;
     display: grid;
     grid-template-columns: var(--name-width, 98px) minmax(0, 1fr);
     flex: none;

@@ -23,9 +23,10 @@
     {@const pausedMs = sumKnown(rows.map(({ unownedMs = 0 }) => unownedMs))}
     <span class="figure" class:paused={pausedMs}>{pausedMs ? formatDuration(pausedMs) : 'no'}</span>
   {:else}
+    {@const lag = sumKnown(rows.map((row) => row.lag))}
     {@const rate = sumKnown(rows.map((row) => row.arrivingPerSecond))}
     <span class="figure">{rate === null ? unknownValueText : `${formatRate(rate)}/s`}</span>
-    <span class="figure lag">{formatCount(sumKnown(rows.map((row) => row.lag)))}</span>
+    <span class="figure" class:lag>{formatCount(lag)}</span>
   {/if}
 {/snippet}
 

@@ -83,10 +83,14 @@ function drawOutput(
   const cells: CellKind[] = [];
   const gap = skipped?.[0];
   let gapAt = 0;
+  let written = 0;
   let mark: CellMark | null = null;
   for (const span of clipSpans(copies, bounds)) {
     const from = cells.length;
-    for (let offset = span.from; offset < span.to; offset += cellSize) cells.push(outputKinds[span.kind]);
+    written += span.to - span.from;
+    // Short spans share a cell, but the first one that is marked always gets its own.
+    const cellsMin: number = span.kind !== 'once' && mark === null ? from + 1 : 0;
+    while (cells.length < Math.max(cellsMin, written / cellSize)) cells.push(outputKinds[span.kind]);
     if (gap && span.to <= gap.from) gapAt = cells.length;
     // A transaction is open for a moment in every batch, so only one that a fault has left open gets a label.
     const isNotable = span.kind !== 'once' && (span.kind !== 'open' || span.to === fault?.offset);

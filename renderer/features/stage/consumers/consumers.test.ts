@@ -102,7 +102,7 @@ test('the gap in a copier’s output lies below the records that it skipped', ()
   });
 });
 
-test('a copier with a failed write is not said to have copied each record once', () => {
+test('a copier with a failed write is not reported as copying each record once', () => {
   const picture = record([{ copies: [{ from: 0, to: 100, kind: 'once' }], hasUnknownCopies: true }], 'at-least-once');
   expect(drawCloseUp(picture, 30)?.figure.text).toBe('A write failed');
 });
@@ -120,6 +120,6 @@ test('the lag curve names the partitions that stand out, and an unknown lag make
   ].map((values, index) => ({ label: `P${index}`, values }));
   expect(summarizeLines(lines)).toEqual([
     { label: 'P2', values: [5, 900] },
-    { label: 'Others', values: [6, null] },
+    { label: 'Others', isRest: true, values: [6, null] },
   ]);
 });

@@ -2,7 +2,11 @@
 
 import { findLargest, sumKnown } from './consumer-picture.ts';
 
-export type LagLine = { readonly label: string; readonly values: readonly (number | null)[] };
+export type LagLine = {
+  readonly label: string;
+  readonly isRest?: boolean;
+  readonly values: readonly (number | null)[];
+};
 
 /** Each line has a value for each time. A null value is unknown, and breaks the line. */
 export type LagHistory = { readonly timesMs: readonly number[]; readonly lines: readonly LagLine[] };
@@ -19,5 +23,5 @@ export function summarizeLines(lines: readonly LagLine[]): readonly LagLine[] {
   const named = ranked.slice(0, namedMax).flatMap(({ line, peak }) => (peak > 3 * ordinaryPeak + 10 ? line : []));
   const others = lines.filter((line) => !named.includes(line));
   const values = others[0]?.values.map((_, index) => sumKnown(others.map((line) => line.values[index] ?? null))) ?? [];
-  return [...named, { label: named.length > 0 ? 'Others' : 'Total', values }];
+  return [...named, { label: named.length > 0 ? 'Others' : 'Total', isRest: named.length > 0, values }];
 }
