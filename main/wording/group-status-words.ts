@@ -89,7 +89,7 @@ export function describeObservation({ cause, observation }: GroupJudgment): stri
       ? '; it is not a member, so another service may use the same group.id'
       : '';
   const sentences: Partial<Record<GroupStatusCause, string>> = {
-    restarting: `It fetched the same records and disconnected ${times} without a commit; one of them may make it crash.`,
+    restarting: `It fetched the same records and disconnected ${times} without a commit; a record may make it crash.`,
     rejoining: `It fetched the same records ${times}, and rejoined without a commit; it may exceed max.poll.interval.ms.`,
     refetching: `It fetched the same records ${times} without a commit; it may be retrying one of them.`,
     'left-group':

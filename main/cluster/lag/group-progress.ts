@@ -131,7 +131,7 @@ export class GroupStatusTracker {
       isSettled,
       areMembersHidden,
       isShareGroup: group.protocolType === 'share',
-      shortMembers: short?.memberIds,
+      shortMembers: short?.counts,
     };
     // Old offsets for a topic that the members no longer subscribe to would make a healthy group look stalled.
     const judged = group.partitions.filter(

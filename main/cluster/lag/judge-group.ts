@@ -45,8 +45,8 @@ export type PartitionEvidence = {
   readonly isUnassigned?: boolean;
   /** True if the partition's member is known to fetch it. */
   readonly isFetched?: boolean;
-  /** True if the commits appear to be one too low. `unread` then leaves out the record at the committed offset. */
-  readonly isOneShort?: boolean;
+  /** The member's commits that appear to be one too low. If any do, `unread` omits the record at the committed offset. */
+  readonly shortCommitCount?: number;
   readonly isRewound?: boolean;
   /** True if the log end could not be read again, so more records may be unread. */
   readonly isOld?: boolean;
@@ -170,7 +170,9 @@ function judgePartition(partition: PartitionEvidence, waitedMs: number, group: G
   const isProven = worstFirst.indexOf(outcome) <= worstFirst.indexOf('overdue');
   if (partition.isOld === true && !isProven) return 'old';
   // Fetches show that a consumer reads, but not that it has processed anything, so they never prove "caught up".
-  if (partition.isOneShort === true && (outcome === 'unobserved' || outcomes[outcome][0] === 'caught-up'))
+  const { shortCommitCount = 0 } = partition;
+  if (shortCommitCount === 1 && outcome === 'read') return 'fetching';
+  if (shortCommitCount > 1 && (outcome === 'unobserved' || outcomes[outcome][0] === 'caught-up'))
     return 'short';
   if (outcome === 'unobserved' && partition.isFetched === true) return 'fetching';
   return group.isReadWithoutMembership === true && outcomes[outcome][0] === null ? 'reading' : outcome;

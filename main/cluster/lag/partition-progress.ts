@@ -25,8 +25,8 @@ export type ProgressContext = {
   readonly isSettled: boolean;
   /** True if the members are unknown, so an offset that never moves may belong to a topic that they have left. */
   readonly areMembersHidden: boolean;
-  /** The members whose commits appear to be one too low. */
-  readonly shortMembers: ReadonlySet<string | null> | undefined;
+  /** The members whose commits appear to be one too low, each with the number of such commits. */
+  readonly shortMembers: ReadonlyMap<string | null, number> | undefined;
 };
 
 type LogEnd = { readonly atMs: number; readonly end: number };
@@ -137,7 +137,7 @@ export class PartitionProgress {
       trend: this.#trend?.trend ?? null,
       isUnassigned: isSettled && this.searched.memberId === null,
       isFetched: memberId !== null && fetchedOffset !== undefined,
-      isOneShort: this.#position !== null && shortMembers?.has(memberId) === true,
+      shortCommitCount: this.#position === null ? 0 : (shortMembers?.get(memberId) ?? 0),
       isRewound: nowMs - this.#rewoundAtMs < rewoundForMs,
       isOld: this.searched.isOld === true,
     };

@@ -26,7 +26,7 @@ export class ShortCommits {
   /** The number of each member's commits that ended one record early, or -Infinity if one reached the log end. */
   readonly #counts = new Map<string, number>();
 
-  /** Returns the members whose commits appear to be one too low, and the lookups that the caller must make. */
+  /** Returns the number of short commits of each member that has any, and the lookups that the caller must make. */
   observe({ members, partitions }: GroupView, nowMs: number, lookUp: UnreadRecordLookup) {
     for (const id of this.#counts.keys()) if (!members.some(({ memberId }) => memberId === id)) this.#counts.delete(id);
     const lookups: GroupPartitionView[] = [];
@@ -58,9 +58,9 @@ export class ShortCommits {
       }
       const isLast = next === undefined || next.kind === 'none';
       commit.kind = first?.kind === 'record' && first.offset === offset && isLast ? 'short' : 'other';
-      if (commit.kind === 'short') this.#counts.set(memberId, count + 1);
+      if (first?.kind === 'none') this.#counts.set(memberId, -Infinity);
+      else if (commit.kind === 'short') this.#counts.set(memberId, count + 1);
     }
-    const memberIds = new Set([...this.#counts].filter(([, count]) => count > 0).map(([memberId]) => memberId));
-    return { memberIds, lookups, obstacles };
+    return { counts: new Map([...this.#counts].filter(([, count]) => count > 0)), lookups, obstacles };
   }
 }

@@ -28,6 +28,8 @@ const causesBetweenCommits: ReadonlySet<GroupStatusCause | undefined> = new Set(
   'shrinking',
   'growing',
   'unobserved',
+  'fetching',
+  'started-at-end',
 ] as const);
 
 /**
