@@ -9,7 +9,11 @@ import { summarizePartitions } from './matrix-rows.ts';
 export function isGroupInUse({ members, state, status, judgment, diagnosis, isWatched }: GroupView): boolean {
   if (members.length > 0 || state === 'Stable' || diagnosis !== undefined || isWatched === true) return true;
   return (
-    status === 'stalled' || status === 'reading' || status === 'catching-up' || status === 'falling-behind' || judgment?.cause === 'keeping-up'
+    status === 'stalled' ||
+    status === 'reading' ||
+    status === 'catching-up' ||
+    status === 'falling-behind' ||
+    judgment?.cause === 'keeping-up'
   );
 }
 

@@ -172,8 +172,7 @@ function judgePartition(partition: PartitionEvidence, waitedMs: number, group: G
   // Fetches show that a consumer reads, but not that it has processed anything, so they never prove "caught up".
   const { shortCommitCount = 0 } = partition;
   if (shortCommitCount === 1 && outcome === 'read') return 'fetching';
-  if (shortCommitCount > 1 && (outcome === 'unobserved' || outcomes[outcome][0] === 'caught-up'))
-    return 'short';
+  if (shortCommitCount > 1 && (outcome === 'unobserved' || outcomes[outcome][0] === 'caught-up')) return 'short';
   if (outcome === 'unobserved' && partition.isFetched === true) return 'fetching';
   return group.isReadWithoutMembership === true && outcomes[outcome][0] === null ? 'reading' : outcome;
 }

@@ -56,6 +56,8 @@ export class ShortCommits {
         if (end === commit.end) lookups.push(...searches);
         continue;
       }
+      // The next record may belong to a transaction that is still to be aborted.
+      if (next?.kind === 'record' && first?.kind === 'record' && first.offset === offset) continue;
       const isLast = next === undefined || next.kind === 'none';
       commit.kind = first?.kind === 'record' && first.offset === offset && isLast ? 'short' : 'other';
       if (first?.kind === 'none') this.#counts.set(memberId, -Infinity);
