@@ -43,7 +43,7 @@ test('an offset reset is refused while the group has members, and an empty group
   await app.getByRole('button', { name: 'Start the demo workload' }).click();
   await app.getByRole('grid', { name: 'Consumer groups' }).getByRole('link', { name: 'billing' }).click();
   await expect(app.getByRole('figure', { name: /Lag over the last/ })).toContainText('Lag');
-  await expect(app.getByRole('img', { name: /^orders-\d \(highwater-demo.*committed \d/ })).toHaveCount(6);
+  await expect(app.getByRole('img', { name: /^demo-orders-\d \(highwater-demo.*committed \d/ })).toHaveCount(6);
   await expectAccessible(app);
   await app.getByRole('button', { name: 'Table', exact: true }).click();
   const committed = app.getByRole('grid', { name: 'Partitions of the group' }).getByRole('row').nth(1);

@@ -188,7 +188,7 @@ for (const [kind, prefix] of [
       const screens: Record<string, Locator> = {
         cluster: page.getByRole('group', { name: 'Cluster diagram' }).getByText('orders').first(),
         'cluster?view=table': page.getByRole('grid').getByText('orders').first(),
-        'groups/billing': page.getByRole('img', { name: /^orders-/ }).first(),
+        'groups/billing': page.getByRole('img', { name: /orders-\d/ }).first(),
         ...(kind === 'local' ? { requests: page.getByRole('row', { name: 'Produce' }).first() } : {}),
       };
       for (const [address, content] of Object.entries(screens)) {
