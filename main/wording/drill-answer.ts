@@ -23,7 +23,9 @@ export function describeAnswer(verdict: DrillVerdict): (Statement & CardAnswer) 
   const { harm } = chooseResultSubject(verdict, { measure: figures[0]?.key });
   const isExplained = harm !== null && (harm.measure === 'maxLag' || figures.some(({ key }) => key === harm.name));
   const lasting = listStatedHarms(verdict).filter(({ kind }) => kind !== 'pause');
-  const tone = lasting[0]?.tone ?? (harm?.measure === 'maxLag' || verdict.isOutage ? 'degraded' : 'ok');
+  // A pause that stayed within the drill's limit is an ordinary failover, and the news is that the records are safe.
+  const isWithinLimit = verdict.expectations.some((each) => each.isUpperBound && each.measure === harm?.measure);
+  const tone = lasting[0]?.tone ?? (isExplained && !isWithinLimit ? 'degraded' : 'ok');
   // The cause of a pause is complete in itself, whereas that of a count refers to the sentence before it.
   const cause = isExplained ? (harm.kind === 'pause' ? harm.cause : describeHarmAndCause(harm)) : null;
   return { question: answer.question, sentence: answer.sentence, figures, tone, cause };
