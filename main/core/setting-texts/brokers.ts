@@ -35,13 +35,14 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'controller.quorum.auto.join.enable': 'Let a controller join the quorum as a voter automatically.',
   'controller.quorum.bootstrap.servers': 'Addresses at which a node finds the quorum, as host:port pairs.',
   'controller.quorum.election.backoff.max.ms':
-    'The maximum backoff before a controller starts a new election after one without a winner.',
+    'The longest wait before a voter starts an election after the leader has resigned. The preferred successors wait less.',
   'controller.quorum.election.timeout.ms': 'How long a controller without a leader waits before it starts an election.',
-  'controller.quorum.fetch.max.bytes': 'The maximum amount of metadata log data in one response between controllers.',
+  'controller.quorum.fetch.max.bytes':
+    'The maximum amount of metadata log data in one fetch response. A larger single batch is still sent.',
   'controller.quorum.fetch.snapshot.max.bytes':
     'The maximum amount of snapshot data in one response between controllers.',
   'controller.quorum.fetch.timeout.ms':
-    'How long a controller waits without a fetch response from the leader before it starts an election. A leader without a majority resigns after the same time.',
+    'How long a controller waits without a fetch response from the leader before it starts an election. A leader without a majority resigns after one and a half times as long.',
   'controller.quorum.request.timeout.ms': 'How long a controller waits for a response from another.',
   'controller.quorum.retry.backoff.ms': 'The pause before a controller repeats a failed request.',
   'controller.quorum.voters':
@@ -68,14 +69,15 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'group.coordinator.background.threads': 'The number of threads for a group coordinator’s longer tasks.',
   'group.coordinator.cached.buffer.max.bytes':
     'The maximum size of the write buffer that a group coordinator keeps for reuse.',
-  'group.coordinator.rebalance.protocols': 'The group protocols that clients can use.',
+  'group.coordinator.rebalance.protocols':
+    'The group protocols that clients can use. Deprecated: use the feature versions.',
   'group.coordinator.threads': 'The number of threads that serve groups.',
   'group.initial.rebalance.delay.ms':
     'How long an empty classic group waits for more members before the first assignment. 0 is best for tests.',
   'group.max.session.timeout.ms': 'The longest session.timeout.ms that members of classic groups can set.',
   'group.max.size': 'The maximum number of members in a classic group.',
   'group.min.session.timeout.ms': 'The shortest session.timeout.ms that members of classic groups can set.',
-  'group.share.assignors': 'The assignors for share groups.',
+  'group.share.assignors': 'The assignor for share groups. Only one can be listed.',
   'group.share.max.share.sessions': 'The maximum number of share sessions on a broker.',
   'group.share.max.size': 'The maximum number of members in a share group.',
   'group.streams.max.size': 'The maximum number of members in a streams group.',
@@ -96,7 +98,7 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'log.cleaner.io.buffer.size': 'How much memory compaction uses for reading and writing.',
   'log.cleaner.io.max.bytes.per.second': 'How fast compaction may read and write.',
   'log.cleaner.threads': 'The number of compaction threads.',
-  'log.dir': 'The log directory when log.dirs is not set.',
+  'log.dir': 'The log directories when log.dirs is not set.',
   'log.dir.failure.timeout.ms':
     'How long a broker with a failed log directory keeps running when it can’t report the failure to a controller.',
   'log.dirs': 'The directories that hold partitions, ideally each on a separate disk.',
@@ -137,7 +139,7 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'metrics.sample.window.ms': 'The length of each metrics sample.',
   'node.id': 'The unique id of this node.',
   'num.io.threads': 'The number of threads that process requests.',
-  'num.network.threads': 'The number of threads that read requests and send responses.',
+  'num.network.threads': 'The number of threads per listener that read requests and send responses.',
   'num.partitions': 'The number of partitions of topics that are created without specifying one.',
   'num.recovery.threads.per.data.dir':
     'The number of threads per log directory for recovery at start and flushing at shutdown.',
@@ -148,7 +150,7 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'offsets.load.buffer.size': 'The read size with which a group coordinator loads __consumer_offsets.',
   'offsets.retention.check.interval.ms': 'How often expired offsets are removed.',
   'offsets.retention.minutes':
-    'How long the offsets of a group without members are kept. A consumer that returns later starts according to auto.offset.reset. With latest, the default, it skips all records written in the meantime.',
+    'How long the offsets of a group without members are kept, as are those of a topic that it no longer subscribes to. A consumer that returns later starts according to auto.offset.reset. With latest, the default, it skips all records written in the meantime.',
   'offsets.topic.compression.codec': 'The compression of __consumer_offsets: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.',
   'offsets.topic.num.partitions':
     'The number of partitions of __consumer_offsets. Don’t change it once the topic exists: groups would lose their offsets.',
@@ -157,7 +159,7 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
     'The segment size of __consumer_offsets. Small segments are compacted sooner and load faster.',
   'process.roles': 'Whether the node is a broker, a controller, or both.',
   'producer.id.expiration.ms':
-    'How long a partition remembers an idle producer. After that a repeated batch is not recognized.',
+    'How long a partition remembers an idle producer without an open transaction. Retention can make it forget sooner. After that a repeated batch is not recognized.',
   'producer.purgatory.purge.interval.requests': 'The purge interval of the produce purgatory, in requests.',
   'queued.max.request.bytes': 'How many bytes of requests can be queued before the broker stops reading. -1: no limit.',
   'queued.max.requests': 'How many requests can be queued before the broker stops reading.',
@@ -200,12 +202,13 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'replica.fetch.max.bytes':
     'The maximum number of bytes per partition in a follower’s fetch. A larger single batch is still sent.',
   'replica.fetch.min.bytes': 'How much data a leader collects before it responds to a follower’s fetch.',
-  'replica.fetch.response.max.bytes': 'The maximum size of a fetch response to a follower.',
+  'replica.fetch.response.max.bytes':
+    'The maximum size of a fetch response to a follower. A larger single batch is still sent.',
   'replica.fetch.wait.max.ms':
     'How long a leader without new records delays its response to a follower. It must be below replica.lag.time.max.ms.',
   'replica.high.watermark.checkpoint.interval.ms': 'How often high watermarks are written to the disk.',
   'replica.lag.time.max.ms':
-    'How long a follower may lag before it is out of sync. Until then writes with acks=all wait for it, even if it hangs.',
+    'How long a follower may lag before it is out of sync. Until then writes with acks=all wait for it. A dead or hung broker leaves the ISR sooner if broker.session.timeout.ms fences it first.',
   'replica.selector.class':
     'The class that chooses the replica a consumer reads from. org.apache.kafka.common.replica.RackAwareReplicaSelector: one in the consumer’s rack.',
   'replica.socket.receive.buffer.bytes': 'The socket receive buffer of connections to leaders.',

@@ -15,7 +15,7 @@ export const securitySettingDescriptions: Readonly<Record<string, string>> = {
   'principal.builder.class': 'The class that derives the user from a client’s certificate or login.',
   'sasl.client.callback.handler.class': 'The class that provides this broker’s credentials when it logs in to others.',
   'sasl.enabled.mechanisms':
-    'The login mechanisms that clients can use: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER.',
+    'The login mechanisms that clients can use: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER. Apache Kafka also has GSSAPI.',
   'sasl.jaas.config':
     'The login module and its options. For one listener and mechanism: listener.name.<listener>.<mechanism>.sasl.jaas.config.',
   'sasl.kerberos.kinit.cmd': 'The path of the kinit command.',

@@ -2,13 +2,13 @@
 
 export const topicSettingDescriptions: Readonly<Record<string, string>> = {
   'cleanup.policy':
-    'What happens to old segments. delete: removed after retention.ms or retention.bytes. compact: only the newest record of each key is kept. Both: compacted, and removed later. Empty: everything is kept.',
+    'What happens to old segments. delete: removed after retention.ms or retention.bytes. compact: at least the newest record of each key is kept. Both: compacted, and removed later. Empty: everything is kept.',
   'compression.gzip.level':
     'Compression level when the broker compresses with gzip: 1 is fastest, 9 smallest, -1 the default.',
   'compression.lz4.level':
     'Compression level when the broker compresses with lz4: a higher level is smaller and slower.',
   'compression.type':
-    'How records are compressed on the disk. producer: as the producer sent them, which costs the broker nothing. With any other value the broker recompresses batches that arrive with another codec.',
+    'How records are compressed on the disk. producer: as the producer sent them, without recompressing them. With any other value the broker recompresses batches that arrive with another codec.',
   'compression.zstd.level':
     'Compression level when the broker compresses with zstd: a higher level is smaller and slower.',
   'delete.retention.ms':
@@ -21,21 +21,21 @@ export const topicSettingDescriptions: Readonly<Record<string, string>> = {
   'follower.replication.throttled.replicas':
     'Replicas whose copying is limited to follower.replication.throttled.rate of their broker: partition:broker pairs, or * for all.',
   'index.interval.bytes':
-    'How many bytes of records lie between two entries of the offset index. A smaller value makes lookups slightly faster and the index larger.',
+    'The minimum number of bytes between two entries of the offset index. A smaller value makes lookups slightly faster and the index larger.',
   'leader.replication.throttled.replicas':
     'Replicas that, as leaders, send to out-of-sync followers at no more than leader.replication.throttled.rate of their broker: partition:broker pairs, or * for all.',
   'local.retention.bytes':
     'With tiered storage: how much of a partition stays on the broker after it was copied. -2: the same as retention.bytes.',
   'local.retention.ms':
-    'With tiered storage: how long records stay on the broker after they were copied. -2: the same as retention.ms.',
+    'With tiered storage: the age at which a copied segment is deleted from the broker. -2: the same as retention.ms.',
   'max.compaction.lag.ms':
     'The maximum time before a record becomes eligible for compaction, even if little space would be gained.',
   'max.message.bytes':
     'The largest record batch that the topic accepts, after compression. Consumers and followers can still read larger ones.',
   'message.timestamp.after.max.ms':
-    'How far a record’s timestamp may be ahead of the broker’s clock. Records beyond that are rejected.',
+    'How far a record’s timestamp may be ahead of the broker’s clock. With CreateTime, records beyond that are rejected.',
   'message.timestamp.before.max.ms':
-    'How far a record’s timestamp may be behind the broker’s clock. Records beyond that are rejected.',
+    'How far a record’s timestamp may be behind the broker’s clock. With CreateTime, records beyond that are rejected.',
   'message.timestamp.type':
     'The kind of timestamp that records have: CreateTime is set by the producer, LogAppendTime by the broker when it writes them.',
   'min.cleanable.dirty.ratio':
@@ -43,7 +43,7 @@ export const topicSettingDescriptions: Readonly<Record<string, string>> = {
   'min.compaction.lag.ms':
     'How long a record is protected from compaction, so that consumers that keep up see every value.',
   'min.insync.replicas':
-    'How many replicas, including the leader, must be in sync for a write with acks=all. With fewer the write fails. With 2 of 3, one broker can be lost without losing acknowledged records.',
+    'How many replicas, including the leader, must be in sync for a write with acks=all. With fewer the write fails, and consumers see no new records, not even those written with acks=1. With 2 of 3, one broker can be lost without losing a record written with acks=all.',
   preallocate: 'Reserve the whole size of a new segment on the disk.',
   'remote.log.copy.disable': 'With tiered storage: stop copying. Copied segments can still be read.',
   'remote.log.delete.on.disable':
@@ -52,14 +52,15 @@ export const topicSettingDescriptions: Readonly<Record<string, string>> = {
     'Copy closed segments of the topic to tiered storage. Requires remote.log.storage.system.enable on the brokers. Highwater has no tiered storage and keeps all segments local.',
   'retention.bytes': 'How large a partition may become before its oldest segments are deleted. -1: no limit.',
   'retention.ms':
-    'The minimum time for which records are kept. A segment is deleted when its newest record is older, so records stay somewhat longer. -1: forever.',
+    'With cleanup.policy=delete, a segment is deleted once its newest record is older than this, so older records in it stay longer. retention.bytes can delete it sooner. -1: no time limit.',
   'segment.bytes':
-    'How large a segment becomes before the next one begins. Only closed segments are deleted or compacted.',
+    'How large a segment becomes before the next one begins. The active segment is never compacted. If all its records expire, it is rolled and then deleted.',
   'segment.index.bytes': 'How large a segment’s index may become. A new segment starts when it is full.',
   'segment.jitter.ms': 'The maximum random jitter subtracted from segment.ms, so that not all partitions roll at once.',
-  'segment.ms': 'The time after which a segment is rolled even if it is not full, so that old records can be deleted.',
+  'segment.ms':
+    'The age from which the next write rolls a segment even if it is not full, so that old records can be deleted.',
   'unclean.leader.election.enable':
-    'Allow a replica that was not in sync to become leader when no other is left. The partition becomes available again, and acknowledged records are lost.',
+    'Allow a replica that was not in sync to become leader when no other is left. The partition becomes available again, and acknowledged records can be lost.',
 };
 
 export const groupSettingDescriptions: Readonly<Record<string, string>> = {

@@ -27,7 +27,7 @@ incident:
   signals:
     - when: { event: { kind: process.exited } }
       sees: one broker has crashed
-      screen: Brokers, and the header of the matrix on Cluster
+      screen: Cluster, Brokers
       metric: kafka_controller_kafkacontroller_fencedbrokercount
       command: kafka-broker-api-versions.sh lists one broker fewer
     - when: { refused: { by: checkout, error: NOT_ENOUGH_REPLICAS } }

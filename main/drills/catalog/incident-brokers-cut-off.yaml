@@ -27,7 +27,7 @@ incident:
   signals:
     - when: { event: { kind: partition.isrShrunk } }
       sees: two brokers are missing only from the ISR of each other's partitions
-      screen: Cluster, the matrix
+      screen: Cluster, Partitions and replicas
       metric: kafka_server_replicamanager_underreplicatedpartitions
       command: kafka-topics.sh --describe --under-replicated-partitions
   cure:

@@ -18,8 +18,8 @@ steps:
 incident:
   cause: { kind: clients-cut-off, at: victim }
   why: >
-    Clients could not reach one broker, but all brokers could. Nothing changed in the cluster: no election, no ISR
-    change. The partitions of that broker could be neither written nor read.
+    Clients could not reach one broker, but all brokers could. That alone causes neither an election nor an ISR
+    change, so the partitions of that broker could be neither written nor read.
   well:
     - answered: { by: checkout, within: 1s }
   signals:

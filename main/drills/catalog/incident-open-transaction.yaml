@@ -31,7 +31,7 @@ incident:
   signals:
     - when: { lag: { of: billing, atLeast: 300 } }
       sees: one transaction is open much longer than the others; only read_committed consumers are stuck
-      screen: Producers, Transactions
+      screen: Activity, Transactions
       metric: kafka_cluster_partition_laststableoffsetlag
       command: kafka-transactions.sh list, then describe; find-hanging for those that no coordinator knows
   cure:

@@ -29,6 +29,6 @@ incident:
     - when: { refused: { by: checkout, error: MESSAGE_TOO_LARGE } }
       sees: records fail with MESSAGE_TOO_LARGE
       screen: Requests, errors only
-      metric: kafka_server_brokertopicmetrics_failedproducerequests_total
+      metric: kafka_server_brokertopicmetrics_bytesrejected_total
   cure:
     - config: { topic: payments, set: { max.message.bytes: 1048588 } }

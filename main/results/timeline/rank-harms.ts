@@ -170,7 +170,7 @@ function listOutages(evidence: HarmEvidence): Harm[] {
         // The cause, and the partitions in `state`, are those of the longest pause.
         const isLongest = !hadLongerOutage.includes(each.name);
         const { subject, verb } = nameSubject(each, 'unresolved', evidence);
-        const predicate = `${verb} ${isLongest ? state : usualState} for ${formatDuration(lastedMs)}, until ${end}`;
+        const predicate = `${verb} ${isLongest || each.measure === 'offlineMs' ? state : usualState} for ${formatDuration(lastedMs)}, until ${end}`;
         const cause = isLongest ? each.cause : null;
         harms.push({
           ...each,
@@ -234,7 +234,12 @@ function describeLength(
 
 /** Returns the state of a producer or a reading group with its partitions, since it may have kept using the others. */
 function describeState({ measure, client }: Measured, evidence: HarmEvidence): string | null {
-  const { producers, gaps = [] } = evidence;
+  const { producers, gaps = [], episodes = [] } = evidence;
+  if (measure === 'offlineMs') {
+    // Kafka does not call a partition offline while it has a live leader.
+    const waits = episodes.flatMap(({ outages }) => outages.flatMap((outage) => outage.waits));
+    return waits.some(({ reason }) => reason === 'leaderUnreachable') ? 'unavailable to clients' : null;
+  }
   if (measure !== 'writesUnavailableMs' && measure !== 'readsUnavailableMs') return null;
   const producer = measure === 'writesUnavailableMs' ? producers.find((each) => each.producer === client) : undefined;
   if (producer !== undefined && wereWritesSlow(evidence, client)) return 'slowed down';

@@ -100,8 +100,9 @@
   <section aria-labelledby="epochs-title">
     <h2 id="epochs-title">Leader epochs</h2>
     <p>
-      The start offset of each epoch. A returning follower requests the end offset of its last epoch and truncates its
-      log there. Logs have diverged if they assign the same offset to different epochs.
+      The start offset of each epoch. A returning follower names its last epoch in an ordinary fetch. If its log has
+      diverged, the response says where to truncate it. Logs have diverged if they assign the same offset to different
+      epochs.
     </p>
     <table class="plain-table">
       <thead>
