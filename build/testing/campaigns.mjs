@@ -98,6 +98,10 @@ export const campaigns = {
     summary: 'one app through half an hour of failures, beside kafkajs',
   },
   mutations: { file: 'tests/simulation/mutations.ts', summary: 'deliberate bugs that the simulation must find' },
+  'on-call': {
+    file: 'tests/simulated-drills/on-call/run.ts',
+    summary: 'every on-call exercise with its fix, with no action and with shortcuts',
+  },
   package: { file: 'tests/package/run.ts', summary: 'the tarball, the git install and the single executable' },
   pictures: {
     file: 'tests/campaigns/screenshots/run.ts',

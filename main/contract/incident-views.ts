@@ -94,7 +94,8 @@ export const incidentRemedies: Readonly<Record<IncidentCauseKind, string>> = {
   'more-load': 'Roll the producer back to its previous release.',
   'consumer-hangs': 'Restart the processes of that client.',
   'slow-consumer': 'Roll the consumers back to their previous release.',
-  'open-transaction': 'Restart the processes of that client, or fence it on Producers under Transactions.',
+  'open-transaction':
+    'Restart the processes of that client. Fencing it under Activity → Transactions frees the consumers, but leaves it hung.',
 };
 export const incidentCauseKinds = Object.keys(incidentCauses) as readonly IncidentCauseKind[];
 
@@ -125,6 +126,7 @@ export const incidentRepairs = {
     sentence: 'Roll {target} back to its previous release',
     at: 'client',
   },
+  'add-consumer': { label: 'Add a consumer to a group', sentence: 'Add a consumer to {target}', at: 'consumer' },
 } as const satisfies Readonly<Record<string, Choice>>;
 export type RepairKind = keyof typeof incidentRepairs;
 export const repairKinds = Object.keys(incidentRepairs) as readonly RepairKind[];
@@ -155,6 +157,20 @@ export type OnCallView = {
   readonly diagnoses: readonly Diagnosis[];
   readonly repairs: readonly RepairAttempt[];
   readonly isClosed: boolean;
+  /** Absent until the clients show a symptom. `hint` names the screens on which the cause can be found. */
+  readonly alert?: { readonly text: string; readonly hint: string | null };
+};
+
+/** A change that the learner made. `atMs` is null if it is known only from the cluster's final state. */
+export type ClusterChange = { readonly atMs: number | null; readonly text: string };
+
+/** The state in which the learner left the cluster, in sentences. */
+export type IncidentFinalState = {
+  /** The things that are still broken. */
+  readonly leftovers: readonly string[];
+  /** The ways in which the records are less safe than at the start. */
+  readonly risks: readonly string[];
+  readonly changes: readonly ClusterChange[];
 };
 
 /** A symptom of the incident, with the screen, metric and command in which it can be seen. */
@@ -184,9 +200,11 @@ export type IncidentReport = {
   readonly feltAtMs: number | null;
   readonly wellAtMs: number | null;
   readonly signals: readonly IncidentSymptom[];
+  /** Absent if a script handled the incident, if it was stopped, or if Highwater 0.9.0 or earlier saved it. */
+  readonly finalState?: IncidentFinalState;
   /** The user's diagnoses and repairs, or null if a script handled the incident instead of a user. */
   readonly onCall:
-    | (Omit<OnCallView, 'level' | 'places' | 'isClosed'> & {
+    | (Omit<OnCallView, 'level' | 'places' | 'isClosed' | 'alert'> & {
         /**
          * When the user settled on the correct diagnosis, with no wrong one after it. Null if there was no diagnosis or
          * the last one was wrong.
@@ -221,11 +239,28 @@ export function areClientsHealthy({ brokeAtMs, feltAtMs, wellAtMs }: IncidentRep
   return brokeAtMs !== null && (wellAtMs !== null || feltAtMs === null);
 }
 
+/** An incident is `mitigated` if its clients recovered although something is still broken. */
+export type IncidentResolution = 'fixed' | 'mitigated' | 'unsafe' | 'unresolved';
+
+export function resolutionOf(report: IncidentReport): IncidentResolution {
+  const { risks = [], leftovers = [] } = report.finalState ?? {};
+  if (risks.length > 0) return 'unsafe';
+  if (!areClientsHealthy(report)) return 'unresolved';
+  if (leftovers.length === 0) return 'fixed';
+  // Without a symptom so far, healthy clients may only mean that the exercise was closed early.
+  return report.feltAtMs === null ? 'unresolved' : 'mitigated';
+}
+
+const outcomeLabels: Readonly<Record<IncidentResolution, { readonly found: string; readonly missed: string }>> = {
+  fixed: { found: 'Found and fixed', missed: 'Fixed, cause not found' },
+  mitigated: { found: 'Found and mitigated', missed: 'Mitigated, cause not found' },
+  unsafe: { found: 'Found, but made unsafe', missed: 'Made unsafe, cause not found' },
+  unresolved: { found: 'Found, not fixed', missed: 'Neither found nor fixed' },
+};
+
 /** Summarizes whether the cause was found and whether the incident was fixed. */
 export function describeIncidentOutcome(report: IncidentReport): string {
-  const { onCall } = report;
-  const isFixed = areClientsHealthy(report);
-  if (onCall === null) return isFixed ? 'Fixed by the drill’s scripted steps' : 'Not fixed';
-  if (onCall.diagnosedAtMs !== null) return isFixed ? 'Found and fixed' : 'Found, not fixed';
-  return isFixed ? 'Fixed, cause not found' : 'Neither found nor fixed';
+  const resolution = resolutionOf(report);
+  if (report.onCall === null) return resolution === 'fixed' ? 'Fixed by the drill’s scripted steps' : 'Not fixed';
+  return outcomeLabels[resolution][report.onCall.diagnosedAtMs === null ? 'missed' : 'found'];
 }

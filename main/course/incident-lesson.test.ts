@@ -47,3 +47,14 @@ test("describeIncidentOutcome reports separately whether the user found an incid
     'Neither found nor fixed',
   );
 });
+
+test('the time after the recovery is not blamed for the length of an incident', () => {
+  expect(formatIncidentFeedback(report(73_000, 74_000, 58_600))).toContain('had recovered before you submitted');
+});
+
+test('closing an incident before its symptom appears fixes nothing', () => {
+  const finalState = { leftovers: ['The cause has not been removed.'], risks: [], changes: [] };
+  expect(describeIncidentOutcome({ ...report(11_000, 12_000, null), feltAtMs: null, finalState })).toBe(
+    'Found, not fixed',
+  );
+});

@@ -21,7 +21,8 @@ import type { DrillPlan, IncidentPlan, PlannedStep, TopicPlan } from './drill-pl
 import type { DrillEnvironment } from './drill-environment.ts';
 import { removeEarlierRunResources, type EarlierDrillTopicLookup, adoptUnrecordedLeftovers } from './earlier-run.ts';
 import { createOffsetsTopic, fetchProducerQuota } from './drill-admin.ts';
-import { isCauseRemoved } from './incident-cause.ts';
+import { isCauseRemoved, type PostIncidentState } from './incident-cause.ts';
+import { judgeFinalState, type ExerciseStart } from './incident-debrief.ts';
 import { IncidentMonitor } from './incident-monitor.ts';
 import { listClientTargets } from './incident-targets.ts';
 import { describeOutsideChanges } from './outside-changes.ts';
@@ -203,6 +204,7 @@ export class DrillRun {
       await this.#network.open();
       await startDrillClients(plan, this.#clients, () => this.#poll());
       this.#enterState('running');
+      const start = this.onCall && { atMs: this.#clock.elapsedMs, view: world.view() };
       if (this.onCall !== null)
         await this.#clock.pause(
           incidentDelayMs.least + this.#random.below(incidentDelayMs.most - incidentDelayMs.least),
@@ -210,7 +212,7 @@ export class DrillRun {
       // Do not inject the fault if the user has already ended the exercise.
       const steps = this.onCall?.isClosed === true ? [] : plan.steps;
       await this.#runSteps(steps);
-      if (plan.incident !== null && steps.length > 0) await this.#awaitIncidentEnd(plan.incident);
+      if (plan.incident !== null && steps.length > 0) await this.#awaitIncidentEnd(plan.incident, start);
     } catch (error) {
       this.#isInterrupted ||= error instanceof VerifyInterruptedError;
       failure = error;
@@ -408,8 +410,8 @@ export class DrillRun {
    * Waits for the troubleshooting exercise to end, then checks whether the fault was fixed. An interactive run ends
    * when the user finishes or time runs out. An unattended run fixes the fault itself.
    */
-  async #awaitIncidentEnd(incident: IncidentPlan): Promise<void> {
-    const { world } = this.#options;
+  async #awaitIncidentEnd(incident: IncidentPlan, start: ExerciseStart | null): Promise<void> {
+    const { world, plan } = this.#options;
     const isTopic = incidentCauses[incident.cause].at === 'topic';
     const lastAction = this.#progress.steps.findLast(({ kind }) => kind !== 'wait');
     const targets = incident.at.map((at) => {
@@ -427,14 +429,18 @@ export class DrillRun {
     await this.#incident?.untilDecided(
       this.#clock,
       () => onCall?.isRepairing === true,
-      () => this.#isCauseRemoved(incident),
+      () => isCauseRemoved(plan.steps, incident.cure, this.#readIncidentState()),
     );
+    if (onCall === null || start === null || this.#incident === null) return;
+    const run = { plan, start, steps: this.#progress.steps, events: this.#recording.timedEvents() };
+    const cluster = { view: world.view(), faults: world.control.listFaults(), state: this.#readIncidentState() };
+    this.#incident.finalState = await this.#clock.pollWhile(judgeFinalState({ ...run, ...cluster, ...onCall.view() }));
   }
 
-  #isCauseRemoved({ cure }: IncidentPlan): Promise<boolean> {
-    const { plan, world } = this.#options;
+  #readIncidentState(): PostIncidentState {
+    const { world } = this.#options;
     const { producers, groups, copiers } = this.#clients;
-    return isCauseRemoved(plan.steps, cure, {
+    return {
       brokers: listNodes(world.view()).filter(({ id }) => world.changeTracker.nodeIds.includes(id)),
       faultCount: world.control.listFaults().length,
       events: this.#recording.events,
@@ -443,7 +449,7 @@ export class DrillRun {
       groups,
       copiers,
       fetchQuota: (producer) => fetchProducerQuota(this.#client, producer),
-    });
+    };
   }
 
   /** Called during every wait: checks for an abort, takes samples and publishes progress. */
@@ -524,7 +530,7 @@ export class DrillRun {
   #publishProgress(): void {
     const { plan, runId, onProgress } = this.#options;
     if (onProgress === undefined) return;
-    const onCall = this.onCall?.view() ?? null;
+    const onCall = this.onCall && { ...this.onCall.view(), ...this.#incident?.alert(plan.name) };
     const marks = this.#clients.newMarks();
     onProgress({
       runId,

@@ -115,8 +115,8 @@ export class DrillService {
       'drill.runs': () => ({ current: this.#progress, runs: this.#runStore.list() }),
       'drill.get': ({ runId }) => this.#read(runId),
       'drill.report': ({ runId, form }) => exportRun(this.#read(runId), form, this.#options),
-      'incident.start': ({ level = null, seed = null, ...placement }) =>
-        this.#startIncident(level, seed, choosesTemporaryCluster(placement, incidentLimits)),
+      'incident.start': ({ name = null, level = null, seed = null, ...placement }) =>
+        this.#startIncident(name, level, seed, choosesTemporaryCluster(placement, incidentLimits)),
       'incident.notice': () => {
         this.#onCall.notice();
         return null;
@@ -206,10 +206,17 @@ export class DrillService {
     return this.#onCallSession;
   }
 
-  #startIncident(level: string | null, wanted: number | null, isApart: boolean): StartResult['started'] {
+  #startIncident(
+    chosen: string | null,
+    level: string | null,
+    wanted: number | null,
+    isApart: boolean,
+  ): StartResult['started'] {
     const { random } = this.#options.runtime;
     const engine = brokerEngineNameOf(this.#options.world().view().engine?.name);
-    const plans = this.#library.plans().filter((plan) => findDrillEngineProblem(plan, engine) === null);
+    const plans = this.#library
+      .plans()
+      .filter((plan) => (chosen === null ? findDrillEngineProblem(plan, engine) === null : plan.name === chosen));
     const known = this.#runStore.list().filter(({ runId }) => runId.startsWith(incidentRunIdPrefix));
     const isKnown = (name: string) => known.slice(0, recentIncidentsAvoided).some(({ drill }) => drill === name);
     let seed = wanted ?? random.below(seedsMax);

@@ -28,15 +28,16 @@ export async function isCauseRemoved(
   state: PostIncidentState,
 ): Promise<boolean> {
   if (state.faultCount > 0 || state.brokers.some(({ process }) => process !== 'running')) return false;
-  for (const { action } of steps) if (!(await isUndone(action, fixSteps, state))) return false;
+  for (const { action } of steps) if ((await isUndone(action, fixSteps, state)) !== true) return false;
   return true;
 }
 
-async function isUndone(
+/** Returns null if the action's effect cannot be checked. The caller must check the brokers and the faults. */
+export async function isUndone(
   action: DrillAction,
   fixSteps: readonly PlannedStep[],
   state: PostIncidentState,
-): Promise<boolean> {
+): Promise<boolean | null> {
   switch (action.kind) {
     // `isCauseRemoved` has already checked that all brokers are running and no fault is active, so the following cases
     // need no further check.
@@ -64,7 +65,7 @@ async function isUndone(
     case 'config':
       return Object.keys(action.set).every((name) => isSettingRestored(action.topic, name, fixSteps, state));
     default:
-      return false;
+      return null;
   }
 }
 

@@ -7,6 +7,7 @@ import {
   type IncidentReport,
   type OnCallView,
 } from '../contract/incident-views.ts';
+import { onCallExercises } from '../course/exercises.ts';
 import { checkWaitCondition, type DrillObservations } from './conditions.ts';
 import type { IncidentPlan, WaitCondition } from './drill-plan.ts';
 import type { DrillClock } from './drill-clock.ts';
@@ -31,6 +32,7 @@ const closingMsMax = 120_000;
 const healthyWindowMs = 2500;
 
 export class IncidentMonitor {
+  finalState: IncidentReport['finalState'];
   readonly #plan: IncidentPlan;
   readonly #originMs: number;
   readonly #symptoms = new SymptomTracker();
@@ -57,6 +59,13 @@ export class IncidentMonitor {
   recordFault(atMs: number, targets: readonly string[]): void {
     this.#faultAtMs = atMs;
     this.#faultTargets = targets;
+  }
+
+  /** Returns the alert once the clients have shown a symptom. `name` is that of the drill. */
+  alert(name: string): Pick<OnCallView, 'alert'> {
+    if (this.#symptoms.firstSymptomAt(this.#faultAtMs ?? Infinity) === null) return {};
+    const text = onCallExercises.find((each) => each.name === name)?.alert ?? 'The clients are not working normally.';
+    return { alert: { text, hint: this.#plan.signals[0]?.screen ?? null } };
   }
 
   observe(facts: DrillObservations): void {
@@ -155,6 +164,7 @@ export class IncidentMonitor {
       signals: signals.map(({ sees, screen, metric, command }, index) => {
         return { atMs: sinceStart(this.#seenMs[index] ?? null), sees, screen, metric, command };
       }),
+      ...(this.finalState && { finalState: this.finalState }),
       onCall: call === null ? null : this.#buildOnCallReport(call),
     };
   }

@@ -5,6 +5,7 @@ import { faultKinds } from '../core/fault-kinds.ts';
 import type { Fault } from '../contract/views.ts';
 import type { RepairKind } from '../contract/incident-views.ts';
 import type { ClusterControlOperations } from '../cluster/supervisor/cluster-control.ts';
+import { ClusterError } from '../cluster/cluster-error.ts';
 import type { DrillClients } from './drill-clients.ts';
 
 export type IncidentRepairContext = {
@@ -33,11 +34,16 @@ export async function performIncidentRepair(
     case 'restart-client':
       return clients.restart(target);
     case 'roll-back-client':
+      // A rollback deploys new processes, so it also replaces a hung one.
       clients.rollBack(target);
+      return clients.restart(target);
+    case 'add-consumer':
+      if (clients.groups.get(target)?.addMember() === undefined)
+        throw new ClusterError('UNKNOWN_PLACE', `${target} runs as a single process`, 'choose a consumer group');
   }
 }
 
-function familyOf({ kind }: Fault): RepairKind {
+export function familyOf({ kind }: Fault): RepairKind {
   const { on } = faultKinds[kind];
   return on === 'disk' || on === 'clock' ? on : 'network';
 }

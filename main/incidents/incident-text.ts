@@ -5,11 +5,10 @@ import {
   areClientsHealthy,
   incidentCauses,
   formatCauseOrRepair,
-  incidentRepairs,
   type IncidentReport,
 } from '../contract/incident-views.ts';
 import { formatDuration } from '../core/format.ts';
-import { formatIncidentFeedback } from '../course/incident-lesson.ts';
+import { formatIncidentFeedback, listLearnerActions } from '../course/incident-lesson.ts';
 
 export function formatIncidentReport(report: IncidentReport): string {
   const { cause, at, why, cure, brokeAtMs, feltAtMs, wellAtMs, onCall } = report;
@@ -27,22 +26,11 @@ export function formatIncidentReport(report: IncidentReport): string {
     `first symptom     ${after(feltAtMs)}`,
   ];
   if (onCall !== null) {
-    const diagnosisLines = onCall.diagnoses.map(
-      (each) => `${after(each.atMs)} ${formatCauseOrRepair(incidentCauses[each.cause], [each.place])}`,
+    const done = listLearnerActions(report).map(
+      ({ atMs, text }) => `${atMs === null ? 'by the end' : after(atMs)} ${text}`,
     );
-    const done = onCall.repairs.map((each) => {
-      const refusal = each.refusal === null ? '' : ` (failed: ${each.refusal})`;
-      return `${after(each.atMs)} ${formatCauseOrRepair(incidentRepairs[each.repair], [each.place])}${refusal}`;
-    });
     lines.push(`noticed           ${after(onCall.noticedAtMs)}`, `correct diagnosis ${after(onCall.diagnosedAtMs)}`);
-    lines.push(
-      `fixed             ${recoveryText}`,
-      '',
-      'Your diagnoses',
-      ...indentedList(diagnosisLines),
-      'Your repairs',
-      ...indentedList(done),
-    );
+    lines.push(`clients recovered ${recoveryText}`, '', 'Your actions', ...indentedList(done));
   } else lines.push(`fixed             ${recoveryText}`);
   lines.push('', 'Signs of the cause');
   for (const { atMs, sees, screen, metric, command } of report.signals) {

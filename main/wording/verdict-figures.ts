@@ -147,8 +147,8 @@ export function buildIncidentSummaryStatistics(report: IncidentReport): readonly
           { label: 'Correct diagnosis', value: after(onCall.diagnosedAtMs) },
         ]),
     {
-      label: 'Fixed',
-      value: after(wellAtMs, isFixed ? 'in time' : 'never'),
+      label: 'Clients recovered',
+      value: after(wellAtMs, isFixed ? 'not affected' : 'never'),
       tip: 'When the clients had recovered, as measured by the clients',
       tone: isFixed ? undefined : 'lost',
     },

@@ -7,6 +7,7 @@ import {
   describeIncidentOutcome,
   formatCauseOrRepair,
   incidentCauses,
+  resolutionOf,
   type IncidentReport,
 } from '../contract/incident-views.ts';
 import { classifyPass, listStatedHarms, passLabels } from './harms.ts';
@@ -97,8 +98,17 @@ function describeOwnClients(verdict: DrillVerdict, lead: ResultLead | null): Dri
     };
   }
   const unmet = describeUnmet(verdict);
-  if (incident)
-    return { ...common, unmet, status: describeIncidentOutcome(incident), ...joinClauses(describeIncident(incident)) };
+  if (incident) {
+    const { risks = [], leftovers = [] } = incident.finalState ?? {};
+    const cause = [...risks, ...leftovers].join(' ') || null;
+    return {
+      ...common,
+      unmet,
+      status: describeIncidentOutcome(incident),
+      ...joinClauses(describeIncident(incident)),
+      cause,
+    };
+  }
   if (verdict.rehearsal?.observed) {
     const { observed, differences, isIncomplete, unreproducedElections } = verdict.rehearsal;
     const agreement = isIncomplete === true ? 'Incomplete' : 'As predicted';
@@ -162,6 +172,10 @@ function describeIncident(report: IncidentReport): readonly Clause[] {
   const { cause, at, brokeAtMs, feltAtMs, wellAtMs } = report;
   if (brokeAtMs === null) return [{ text: 'the incident was closed before anything broke', tone: 'muted' }];
   const causeClause: Clause = { text: formatCauseOrRepair(incidentCauses[cause], at), tone: 'muted' };
+  const resolution = resolutionOf(report);
+  if (resolution === 'unsafe') return [causeClause, { text: 'your changes left the records less safe', tone: 'lost' }];
+  if (resolution === 'unresolved' && feltAtMs === null)
+    return [causeClause, { text: 'the incident was closed before its alert', tone: 'degraded' }];
   if (!areClientsHealthy(report)) return [causeClause, { text: 'the clients did not recover', tone: 'lost' }];
   if (feltAtMs === null || wellAtMs === null)
     return [causeClause, { text: 'the clients were not affected', tone: 'ok' }];

@@ -73,7 +73,7 @@
     {#if feed.run.onCall}<OnCallRun run={feed.run} onCall={feed.run.onCall} />{:else}<LiveRun run={feed.run} />{/if}
   {:else if firstSegment === 'on-call'}
     <ScreenHead title="Learn" />
-    <PageBody><OnCallStart busy={running} /></PageBody>
+    <OnCallStart busy={running} runs={runs.value ?? []} />
   {:else if bundled || feed.drafts.all.has(firstSegment)}
     {#key firstSegment}<DrillPage name={firstSegment} original={bundled} runs={runs.value ?? []} />{/key}
   {:else if firstSegment === 'what-if'}

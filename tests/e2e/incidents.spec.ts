@@ -30,10 +30,12 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
   await page.getByRole('button', { name: 'Choose a cluster' }).click();
   await page.getByRole('menuitem', { name: 'Run on this cluster' }).click();
   await page.getByRole('dialog', { name: 'Run on this cluster?' }).getByRole('button', { name: 'Cancel' }).click();
-  await page.getByRole('button', { name: 'Go on call' }).click();
+  await page.getByRole('button', { name: 'Take a random call' }).click();
   await expect(page.getByRole('status')).toContainText('Watch the clients');
   const log = page.getByRole('region', { name: 'Client log' });
   await expect(log).toContainText('MESSAGE_TOO_LARGE', { timeout: 60_000 });
+  await expect(page.getByRole('status')).toContainText('Payments fail at once');
+  await expect(page.getByRole('contentinfo')).toContainText('The exercise’s cluster');
   await expectAccessible(page, 'on call');
   const temporary = page.getByRole('heading', { name: 'Temporary cluster' });
   await page.reload();
@@ -69,7 +71,8 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
   await expect(verdict).toContainText('Found and fixed', { timeout: 90_000 });
   await expect(verdict).toContainText('topic payments');
   const report = page.getByRole('region', { name: 'Incident summary' });
-  await expect(report.getByRole('listitem').first()).toContainText('max.message.bytes was changed');
+  await expect(report.getByText('Reset max.message.bytes of topic payments')).toBeInViewport();
+  await expect(report.getByRole('list', { name: 'Symptoms' })).toContainText('max.message.bytes was changed');
   await expect(report.locator('dl')).not.toContainText('never');
   await page.getByRole('button', { name: 'All figures' }).click();
   await expect(page.getByRole('list', { name: 'Timeline as a list' })).toContainText('closed the incident');

@@ -15,6 +15,8 @@ export const incidentEndpointInputs = {
    */
   'incident.start': v.object({
     ...placementInputs,
+    /** Starts this bundled incident instead of a random one. */
+    name: v.optional(targetName),
     level: v.optional(v.picklist(['first', 'basic', 'advanced'])),
     seed: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
   }),

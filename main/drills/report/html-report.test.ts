@@ -286,7 +286,7 @@ it('the report starts with the summary and the main chart, and ends by suggestin
 it('renders the outcome of an incident as HTML tables instead of preformatted text', () => {
   const [page = ''] = renderHtmlReport(createRun({ verdict: { ...verdict, incident } })).split('<details>');
   expect(page).toContain('<b class="status">Found and fixed</b>');
-  expect(page).toContain('<td>1.1 s</td><td>Repair</td><td>Restart broker 3</td>');
+  expect(page).toContain('<td>1.1 s</td><td>Restart broker 3</td>');
   expect(page).toContain('<td>500 ms</td><td><b>it is fenced</b></td>');
   expect(page).not.toContain('<pre>');
 });

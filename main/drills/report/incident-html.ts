@@ -1,14 +1,9 @@
 // The HTML report's section on an on-call exercise: how quickly the user responded, the cause, the user's actions and
 // the symptoms.
 
-import {
-  formatCauseOrRepair,
-  incidentCauses,
-  incidentRepairs,
-  type IncidentReport,
-} from '../../contract/incident-views.ts';
+import type { IncidentReport } from '../../contract/incident-views.ts';
 import { escapeMarkup as text } from '../../wording/escape-markup.ts';
-import { formatIncidentFeedback } from '../../course/incident-lesson.ts';
+import { formatIncidentFeedback, listLearnerActions } from '../../course/incident-lesson.ts';
 import { buildIncidentSummaryStatistics, timeSinceFailureText } from '../../wording/verdict-figures.ts';
 import { renderSummaryStatisticsHtml } from './verdict-html.ts';
 
@@ -25,30 +20,12 @@ ${actionsHtml(report)}${signalsHtml(report)}`;
 
 function actionsHtml(report: IncidentReport): string {
   if (report.onCall === null) return '';
-  const { diagnoses, repairs } = report.onCall;
-  const actions = [
-    ...diagnoses.map(({ atMs, cause, place }) => ({
-      atMs,
-      kind: 'Diagnosis',
-      what: formatCauseOrRepair(incidentCauses[cause], [place]),
-      result: cause === report.cause && report.at.includes(place) ? 'correct' : 'wrong',
-    })),
-    ...repairs.map(({ atMs, repair, place, refusal }) => ({
-      atMs,
-      kind: 'Repair',
-      what: formatCauseOrRepair(incidentRepairs[repair], [place]),
-      result: refusal === null ? 'done' : `failed: ${refusal}`,
-    })),
-  ].sort((one, other) => one.atMs - other.atMs);
-  const rows = actions.map(({ atMs, kind, what, result }) => [
-    text(timeSinceFailureText(report, atMs) ?? '–'),
-    kind,
-    text(what),
-    text(result),
+  const rows = listLearnerActions(report).map((action) => [
+    text(timeSinceFailureText(report, action.atMs) ?? '–'),
+    text(action.text),
   ]);
-  const list =
-    rows.length === 0 ? '<p class="soft">None.</p>' : tableHtml(['after', 'action', 'details', 'result'], rows);
-  return `<h2>Your diagnoses and repair requests</h2>${list}`;
+  const list = rows.length === 0 ? '<p class="soft">None.</p>' : tableHtml(['after', 'action'], rows);
+  return `<h2>Your actions</h2>${list}`;
 }
 
 function signalsHtml(report: IncidentReport): string {

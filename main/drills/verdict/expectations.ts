@@ -2,7 +2,7 @@
 // before the drill ran.
 
 import type { AnsweredQuestion, ExpectationResult } from '../../contract/drill-views.ts';
-import { areClientsHealthy, type IncidentReport } from '../../contract/incident-views.ts';
+import { resolutionOf, type IncidentReport } from '../../contract/incident-views.ts';
 import { formatMeasureLabel, formatMeasureValue } from '../../wording/measure-words.ts';
 import type { ExpectedValueOrRange } from '../drill-plan.ts';
 import type { DrillVerdictInput } from './evidence.ts';
@@ -39,7 +39,7 @@ export function checkIncidentExpectations(
   };
   const { onCall } = report;
   const isFound = onCall === null ? [] : [expect('diagnosisMs', 'the correct cause', onCall.diagnosedAtMs !== null)];
-  return [...isFound, expect('repairMs', 'healthy clients', areClientsHealthy(report))];
+  return [...isFound, expect('repairMs', 'healthy clients', ['fixed', 'mitigated'].includes(resolutionOf(report)))];
 }
 
 export function gradePredictions(

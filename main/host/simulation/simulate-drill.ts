@@ -11,7 +11,7 @@ import { buildVoterOptions } from '../../drills/drill-quorum.ts';
 import { DrillRun, type DrillRunOptions } from '../../drills/drill-run.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
 
-export type SimulatedDrillOptions = Pick<DrillRunOptions, 'limits'> & {
+export type SimulatedDrillOptions = Pick<DrillRunOptions, 'limits' | 'isOnCall'> & {
   readonly plan: DrillPlan;
   readonly seed: number;
   readonly onProgress?: (progress: DrillProgress) => void;
@@ -24,7 +24,7 @@ export type SimulatedDrillOptions = Pick<DrillRunOptions, 'limits'> & {
  * reported in the returned record.
  */
 export async function simulateDrill(options: SimulatedDrillOptions): Promise<DrillRunRecord> {
-  const { plan, seed, onProgress, onStart, limits } = options;
+  const { plan, seed, onProgress, onStart, limits, isOnCall = false } = options;
   requireSupportedDrill({ ...plan, engine: simulationEngine });
   const { brokers, controllers, racks = [], profile, configs } = plan;
   const cluster = new SimulatedCluster({
@@ -47,6 +47,7 @@ export async function simulateDrill(options: SimulatedDrillOptions): Promise<Dri
     runId: `${plan.name}-${seed}`,
     seed,
     limits,
+    isOnCall,
     ...(onProgress && { onProgress }),
   });
   onStart?.(run, cluster);

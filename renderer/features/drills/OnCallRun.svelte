@@ -18,7 +18,7 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
-  import Narrator from './Narrator.svelte';
+  import BellRing from '@lucide/svelte/icons/bell-ring';
   import RunCharts from './RunCharts.svelte';
   import ChoiceForm from '../incidents/ChoiceForm.svelte';
   import CloseIncidentDialog from '../incidents/CloseIncidentDialog.svelte';
@@ -39,6 +39,7 @@
     const fromMs = Math.max(0, elapsedMs - chartWindowMs);
     return { samples: samples.filter(({ atMs }) => atMs >= fromMs), fromMs, toMs: axisLengthMs(elapsedMs) };
   });
+  const hasGroups = $derived(Object.keys(charts.samples.at(-1)?.groups ?? {}).length > 0);
   const clientLogLines = $derived(
     run.marks
       .filter(({ client }) => client !== 'on call')
@@ -59,6 +60,7 @@
     ].sort((a, b) => a.atMs - b.atMs),
   );
   const diagnosis = $derived(onCall.diagnoses.at(-1));
+  let showsHint = $state(false);
   let repairing = $state(false);
   let isConfirmingClose = $state(false);
 
@@ -85,22 +87,29 @@
   {/snippet}
 </PageHead>
 <CloseIncidentDialog bind:open={isConfirmingClose} {onCall} />
-<Narrator>
-  {#if onCall.isClosed || run.state === 'settling'}Closed. Checking whether the clients recover. The report follows.
-  {:else if run.state === 'preparing'}Creating the topics and starting the clients.
-  {:else if onCall.noticedAtMs === null}Watch the clients, here or on the other screens. Something will break, if it has
-    not yet.
-  {:else if diagnosis === undefined}You reported a problem. Use any screen to find the cause.
-  {:else}Your diagnosis: {formatCauseOrRepair(incidentCauses[diagnosis.cause], [diagnosis.place])}. The report shows
-    whether it is right.{/if}
-</Narrator>
+<div class="alert panel-surface" class:fired={onCall.alert}>
+  <BellRing size={20} />
+  <div role="status">
+    <strong>{onCall.alert ? `Alert: ${onCall.alert.text}` : 'No alert has fired yet.'}</strong>
+    <p>
+      {#if onCall.isClosed || run.state === 'settling'}Closed. Checking whether the clients recover. The report follows.
+      {:else if run.state === 'preparing'}Creating the topics and starting the clients.
+      {:else if onCall.noticedAtMs === null && !onCall.alert}Watch the clients, here or on the other screens. Something
+        will break, if it has not yet.
+      {:else if diagnosis === undefined}Use any screen to find the cause. All of them show the exercise’s cluster.
+      {:else}Your diagnosis: {formatCauseOrRepair(incidentCauses[diagnosis.cause], [diagnosis.place])}. The report shows
+        whether it is right.{/if}
+    </p>
+    {#if showsHint}<p>Look here first: {onCall.alert?.hint}.</p>{/if}
+  </div>
+  {#if onCall.alert?.hint && !showsHint}<Button look="quiet" onclick={() => (showsHint = true)}>Show a hint</Button
+    >{/if}
+  {#if onCall.noticedAtMs === null}<Button disabled={isBusy} onclick={() => void actions.notice()}
+      >Something is wrong</Button
+    >{/if}
+</div>
 <div class="body">
-  <div class="desk">
-    <section aria-label="Notice">
-      <Button disabled={isBusy || onCall.noticedAtMs !== null} onclick={() => void actions.notice()}
-        >Something is wrong</Button
-      >
-    </section>
+  <div class="desk panel-surface">
     <section aria-label="Diagnosis">
       <ChoiceForm
         what="What is the cause?"
@@ -125,8 +134,8 @@
       <p class="note">Fix topics, quotas, transactions and brokers yourself on their screens.</p>
     </section>
     {#if log.length > 0}
-      <section aria-label="Your actions">
-        <h2>Your actions</h2>
+      <section aria-label="Your reports and requests">
+        <h2>Your reports and requests</h2>
         <ol>
           {#each log as { atMs, text }, index (index)}<li><b>{formatDuration(atMs)}</b><span>{text}</span></li>{/each}
         </ol>
@@ -135,8 +144,8 @@
   </div>
   <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="clients" tabindex="0" role="region" aria-label="Client activity">
-    <RunCharts {...charts} />
+  <div class="clients panel-surface" tabindex="0" role="region" aria-label="Client activity">
+    <RunCharts {...charts} isMain shows={(kind) => kind === 'writes' || kind === (hasGroups ? 'lag' : 'latency')} />
     <section aria-label="Client log">
       <PanelHead title="Client log" meta="newest first" />
       {#if clientLogLines.length === 0}<EmptyState title="Nothing yet"
@@ -161,16 +170,36 @@
 </div>
 
 <style>
+  .alert {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 12px;
+    margin-bottom: var(--panel-gap);
+    padding: 14px 16px;
+    color: var(--text-2);
+  }
+  .alert > div {
+    flex: 1;
+  }
+  .fired > :global(svg) {
+    color: var(--lost-text);
+  }
+  strong {
+    font-size: var(--size-headline);
+    line-height: 26px;
+    font-weight: 600;
+    color: var(--text-1);
+  }
   .body {
     display: grid;
     grid-template-columns: minmax(300px, 380px) minmax(0, 1fr);
     flex: 1;
     min-height: 0;
-    background: var(--surface-1);
+    gap: var(--panel-gap);
   }
   .desk {
     overflow: auto;
-    border-right: 1px solid var(--line);
   }
   .desk section {
     padding: 12px 16px;

@@ -71,6 +71,8 @@
   const otherSide = $derived(sides.findLast(({ isShown }) => !isShown));
   const card = $derived.by(() => {
     if (comparison) return buildComparisonCard(comparison);
+    // The debrief of an exercise comes first, so the figures of its clients are among the details.
+    if (run.verdict?.incident) return { ...buildDrillCard(run.verdict), tables: [] };
     return run.verdict && (lead === null ? buildAnswerCard(run.verdict) : buildDrillCard(run.verdict, { lead }));
   });
   const pendingCard = $derived({
@@ -170,6 +172,7 @@
         />{/if}
       {@render note?.()}
     </ResultCard>
+    {#if run.verdict?.incident}<IncidentReport report={run.verdict.incident} onseek={seek} />{/if}
   {/snippet}
   {#snippet stage()}
     <Replay bind:this={replay} {run} {atMs} {opening} {fork} {ontarget} other={otherSide} grows onseek={seek}>
@@ -201,11 +204,8 @@
     {#if whatIf}<WhatIfList source={run.source} offer={whatIf} />{/if}
     {@render next?.()}
   {/snippet}
-  {#if run.verdict?.incident}<div class="panel-surface">
-      <IncidentReport report={run.verdict.incident} onseek={seek} />
-    </div>{/if}
   {#if showsDetails}<RunDetails bind:this={details} {run} {sides} {place} {atMs} {compare} onseek={seek}>
-      {#if card?.answer && run.verdict}<ResultCard
+      {#if run.verdict && (card?.answer || run.verdict.incident)}<ResultCard
           card={buildDrillCard(run.verdict)}
           label="Figures by client"
           isBare
@@ -214,9 +214,3 @@
     </RunDetails>{/if}
   {@render children?.()}
 </DrillLayout>
-
-<style>
-  div {
-    overflow: clip;
-  }
-</style>

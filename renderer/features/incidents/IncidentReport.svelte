@@ -1,40 +1,49 @@
-<!--
-  The report of a simulated incident. It explains the cause and its symptoms, and shows how long the clients took to
-  recover. If the user was on call, it also shows how long they took to notice and diagnose the problem.
--->
+<!-- The debrief of an on-call exercise: what the learner did and left behind, the cause, and the signs of it. -->
 <script lang="ts">
-  import { incidentCauses, formatCauseOrRepair, type IncidentReport } from '../../../main/contract/incident-views.ts';
-  import { formatIncidentFeedback } from '../../../main/course/incident-lesson.ts';
+  import type { IncidentReport } from '../../../main/contract/incident-views.ts';
+  import { formatIncidentFeedback, listLearnerActions } from '../../../main/course/incident-lesson.ts';
   import { buildIncidentSummaryStatistics, timeSinceFailureText } from '../../../main/wording/verdict-figures.ts';
   import Tiles from '../../ui/Tiles.svelte';
 
   type Props = { report: IncidentReport; onseek: (atMs: number) => void };
   const { report, onseek }: Props = $props();
-
-  const { onCall } = $derived(report);
-  const lastDiagnosis = $derived(onCall?.diagnoses.at(-1));
+  const actions = $derived(listLearnerActions(report));
   const lesson = $derived(formatIncidentFeedback(report));
 </script>
 
-<section aria-label="Incident summary">
-  <Tiles label="Time since the failure" tiles={buildIncidentSummaryStatistics(report)} />
-  <div class="told">
+{#snippet time(atMs: number | null, otherwise: string)}
+  {#if atMs === null}<span>{otherwise}</span>
+  {:else}<button type="button" onclick={() => onseek(atMs)}
+      >{atMs < (report.brokeAtMs ?? Infinity) ? 'beforehand' : `after ${timeSinceFailureText(report, atMs)}`}</button
+    >{/if}
+{/snippet}
+
+<section class="panel-surface" aria-label="Incident summary">
+  <div class="columns">
+    {#if report.onCall !== null}
+      <div>
+        <h2>Your actions</h2>
+        {#if actions.length === 0}<p>No diagnosis, repair or change was recorded.</p>{:else}
+          <ul aria-label="Your actions">
+            {#each actions as { atMs, text }, index (index)}<li>
+                {@render time(atMs, 'by the end')}<b>{text}</b>
+              </li>{/each}
+          </ul>{/if}
+        {#if lesson !== null}<p class="lesson">{lesson}</p>{/if}
+      </div>
+    {/if}
     <div>
-      {#if lesson !== null}<p class="lesson">{lesson}</p>{/if}
-      {#if lastDiagnosis !== undefined && onCall?.diagnosedAtMs === null}
-        <p>Your diagnosis: {formatCauseOrRepair(incidentCauses[lastDiagnosis.cause], [lastDiagnosis.place])}.</p>
-      {/if}
-      <p class="why"><b>Cause</b> {report.why}</p>
-      <p class="why"><b>Fix</b> {report.cure}</p>
+      <h2>Cause</h2>
+      <p>{report.why}</p>
+      <h2>Fix</h2>
+      <p>{report.cure}</p>
     </div>
     <div>
       <h2>Symptoms</h2>
-      <ul>
+      <ul aria-label="Symptoms">
         {#each report.signals as signal (signal.sees)}
           <li>
-            {#if signal.atMs !== null}{@const atMs = signal.atMs}
-              <button type="button" onclick={() => onseek(atMs)}>after {timeSinceFailureText(report, atMs)}</button>
-            {:else}<span class="never">not observed</span>{/if}
+            {@render time(signal.atMs, 'not observed')}
             <div>
               <b>{signal.sees}</b>
               <span>{signal.screen}</span>
@@ -46,47 +55,43 @@
       </ul>
     </div>
   </div>
+  <Tiles label="Time since the failure" tiles={buildIncidentSummaryStatistics(report)} />
 </section>
 
 <style>
   section {
-    border-top: 1px solid var(--line);
+    overflow: clip;
   }
-  .told {
+  .columns {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
-    gap: 0 24px;
-    padding: 0 16px 10px 0;
+    grid-template-columns: repeat(auto-fit, minmax(260px, 1fr));
+    gap: 0 32px;
+    padding: 2px 16px 14px;
+    border-bottom: 1px solid var(--line);
+    overflow-wrap: anywhere;
   }
   h2 {
-    margin-top: 8px;
-    font-size: var(--size-table);
-    line-height: 16px;
+    margin: 12px 0 4px;
+    font-size: var(--size-heading);
     font-weight: 600;
   }
-  .told p {
-    margin: 6px 0 0 16px;
-    max-width: 72ch;
+  p,
+  li span {
+    color: var(--text-2);
   }
   .lesson {
-    font-weight: 550;
-  }
-  .why {
-    font-size: var(--size-table);
-    line-height: 18px;
-    color: var(--text-2);
+    margin-top: 10px;
   }
   li {
     display: grid;
     grid-template-columns: 88px minmax(0, 1fr);
+    align-items: baseline;
     gap: 8px;
-    margin-top: 4px;
-    font-size: var(--size-table);
-    line-height: 16px;
   }
-  li span {
+  li span,
+  button {
     display: block;
-    color: var(--text-2);
+    font-size: var(--size-table);
   }
   li i {
     font-style: normal;
@@ -97,10 +102,7 @@
   }
   button {
     justify-self: start;
-    align-self: start;
+    min-height: 24px;
     color: var(--accent-text);
-  }
-  .never {
-    color: var(--text-3);
   }
 </style>

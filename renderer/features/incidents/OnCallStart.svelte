@@ -1,6 +1,6 @@
 <!--
-  The form that starts an on-call exercise, in which the user diagnoses and fixes a hidden fault. It offers a
-  difficulty and a random seed.
+  The on-call exercises, in which the user diagnoses and fixes a hidden fault. The user takes one of the alerts, or a
+  random one.
 -->
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone-call';
@@ -8,13 +8,16 @@
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { difficultyLabels } from './incident-words.ts';
+  import type { DrillRunSummary } from '../../../main/contract/drill-views.ts';
+  import { onCallExercises } from '../../../main/course/exercises.ts';
+  import ExerciseCard from './ExerciseCard.svelte';
   import Field from '../../ui/Field.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import { incidentLimits, type Placement } from '../../../main/contract/placement.ts';
   import RunButton from '../shell/RunButton.svelte';
 
-  const { busy }: { busy: boolean } = $props();
+  const { busy, runs }: { busy: boolean; runs: readonly DrillRunSummary[] } = $props();
   const { cluster, router } = getPage();
 
   type Level = 'any' | keyof typeof difficultyLabels;
@@ -23,27 +26,34 @@
   let refusal = $state.raw<ErrorResponse | null>(null);
   const isSeedValid = $derived(seed === '' || /^\d{1,9}$/.test(seed));
 
-  async function start(placement: Placement): Promise<void> {
+  let isStarting = $state(false);
+  const shownLevels = $derived(
+    (['first', 'basic', 'advanced'] as const).filter((each) => level === 'any' || level === each),
+  );
+  const isBlocked = $derived(busy || isStarting || !isSeedValid);
+
+  async function start(choice: Placement & { readonly name?: string }): Promise<void> {
+    isStarting = true;
     refusal = null;
     try {
       await cluster.bridge.request('incident.start', {
-        ...placement,
+        ...choice,
         ...(level === 'any' ? {} : { level }),
         ...(seed === '' ? {} : { seed: Number(seed) }),
       });
       router.go('drills', ['run']);
     } catch (error) {
       refusal = toDisplayableError(error);
+    } finally {
+      isStarting = false;
     }
   }
 </script>
 
 <section aria-label="On call">
-  <h2>Diagnose and fix an unknown failure</h2>
   <p>
-    You have what you would have on a real night shift: failing clients and the screens of this app. Report the problem,
-    find the cause, fix it. Then you see the cause, how long each part took, what was lost, and which symptoms pointed
-    to the cause.
+    Take an alert, find its cause with the app’s screens, and fix it safely. Each exercise has a temporary cluster of
+    its own.
   </p>
   <div class="choices">
     <Segmented
@@ -60,36 +70,49 @@
     <Field label="Seed" hint="repeats the same incident" inline error={isSeedValid ? null : 'a whole number'}>
       {#snippet control(props)}<input {...props} inputmode="numeric" placeholder="random" bind:value={seed} />{/snippet}
     </Field>
+    <RunButton limits={incidentLimits} disabled={isBlocked} onrun={start}
+      ><Phone size={14} /> Take a random call</RunButton
+    >
+    {#if isStarting}<span class="note">Starting the cluster…</span>{/if}
   </div>
-  <RunButton limits={incidentLimits} disabled={busy || !isSeedValid} onrun={start}
-    ><Phone size={14} /> Go on call</RunButton
-  >
   {#if refusal}<RefusalBox {refusal} />{/if}
   {#if busy}<p class="note">A drill is running. <a href={router.href('drills', ['run'])}>Watch it</a></p>{/if}
-  <p class="note">The incident runs on a temporary cluster, which all screens show until you close the incident.</p>
+  {#each shownLevels as shown (shown)}
+    <h2>{difficultyLabels[shown]}</h2>
+    <div class="cards">
+      {#each onCallExercises.filter((each) => each.level === shown) as exercise (exercise.name)}
+        <ExerciseCard
+          {exercise}
+          lastRun={runs.find(({ drill }) => drill === exercise.name)}
+          disabled={isBlocked}
+          onstart={() => void start({ onTemporaryCluster: true, name: exercise.name })}
+        />
+      {/each}
+    </div>
+  {/each}
 </section>
 
 <style>
   section {
     display: flex;
     flex-direction: column;
-    align-items: flex-start;
-    gap: 16px;
+    gap: 12px;
     flex: 1;
     min-height: 0;
     overflow: auto;
-    padding: 24px max(24px, 50% - 320px);
+    padding: 2px;
     font-size: var(--size-body);
     line-height: 20px;
-    background: var(--surface-1);
   }
   h2 {
     font-size: var(--size-heading);
     line-height: 20px;
     font-weight: 600;
   }
-  p {
-    max-width: 68ch;
+  .cards {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(230px, 1fr));
+    gap: var(--panel-gap);
   }
   .choices {
     display: flex;

@@ -8,10 +8,12 @@
   import { environmentBadge, sidebarStatusStyle } from '../../state/workspace-words.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
-  const { cluster, router, workspaces } = getPage();
+  const { cluster, router, workspaces, showsIncidentCluster } = getPage();
   const openId = $derived(workspaces.find(router.route.workspace)?.id);
   const isConnected = $derived(cluster.connection.phase === 'connected');
-  const openStatus = $derived(cluster.model === null || cluster.paused ? null : clusterStatus(cluster.model));
+  const openStatus = $derived(
+    cluster.model === null || cluster.paused || showsIncidentCluster ? null : clusterStatus(cluster.model),
+  );
   let list = $state<HTMLElement>();
 
   function addressOf(workspace: WorkspaceView): string {

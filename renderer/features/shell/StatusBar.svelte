@@ -15,7 +15,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import RunningJobs from './RunningJobs.svelte';
 
-  const { cluster, preferences, router } = getPage();
+  const { cluster, preferences, router, showsIncidentCluster } = getPage();
   const model = getModel();
   const brokers = $derived(model.current.brokers);
   const upCount = $derived(brokers.filter(isBrokerUp).length);
@@ -50,7 +50,8 @@
 <RunningJobs />
 <footer class="bar" class:old={freshness === 'disconnected' || freshness === 'unreachable'}>
   <!-- A drill's replay shows another cluster, or an earlier state of this one. -->
-  {#if router.route.screen === 'drills'}<span class="item">Your cluster now:</span>{/if}
+  {#if showsIncidentCluster}<span class="item">The exercise’s cluster:</span>
+  {:else if router.route.screen === 'drills'}<span class="item">Your cluster now:</span>{/if}
   <span class="item" class:alarm={upCount < brokers.length}>
     <!-- While polls fail, for example after a rejected login, nothing shows that a broker is still up. -->
     {#if external?.isOld === true && upCount > 0}

@@ -269,7 +269,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await page.getByRole('button', { name: 'Easy' }).click();
       // Seed 5 selects the incident in which a consumer hangs. Its only symptom is growing lag.
       await page.getByLabel('Seed').fill('5');
-      await page.getByRole('button', { name: 'Go on call' }).click();
+      await page.getByRole('button', { name: 'Take a random call' }).click();
       const clients = page.getByRole('region', { name: 'Client activity' });
       await clients
         .getByText(/^\d,\d{3}$/)
