@@ -2,20 +2,23 @@
 // neither Node.js nor `eval`. The app and playable pages run it in a web worker, and the command line runs it in Node.js,
 // so a seed gives the same run everywhere. build/building/simulator.mjs puts the files of portable/ in place of Node's modules.
 
+import type { BatchRun, BatchSetup } from '../../main/contract/batch-views.ts';
 import { errorMessage } from '../../main/core/error-message.ts';
 import type { SearchRequest, SearchResponse } from '../../main/explore/remote-simulator.ts';
 import { prepareSearch, trySchedule } from '../../main/host/simulation/prepare-search.ts';
+import { simulateBatches } from '../../main/host/simulation/simulate-batches.ts';
 import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
 import type { SimulationRequest, SimulationResponse } from '../../main/what-if/branches.ts';
 import { NodeStoppedError } from '../../main/runtime/simulated/node-life.ts';
 
 export { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
 
-type Request = SimulationRequest | SearchRequest;
-type Response = SimulationResponse | SearchResponse;
+type Request = SimulationRequest | SearchRequest | { readonly batchSetup: BatchSetup };
+type Response = SimulationResponse | SearchResponse | { readonly batches: BatchRun };
 
 export async function respond(request: Request): Promise<Response> {
   try {
+    if ('batchSetup' in request) return { batches: await simulateBatches(request.batchSetup) };
     if ('call' in request) {
       // A search has its own workers and shows no stack, while each refused connection would capture one.
       Error.stackTraceLimit = 0;

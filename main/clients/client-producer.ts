@@ -41,6 +41,7 @@ export type BatchingProducerOptions = {
   readonly onTimeout?: SenderOptions['onTimeout'];
   readonly onHeldForFormerLeader?: SenderOptions['onHeldForFormerLeader'];
   readonly onWait?: SenderOptions['onWait'];
+  readonly batchObserver?: SenderOptions['batchObserver'];
 } & (
   | { readonly bootstrap: readonly NodeEndpoint[]; readonly clientId: string }
   /** A client for this producer alone, such as one with a login. The producer closes it. */
@@ -86,6 +87,7 @@ export class BatchingProducer {
       onEvent,
       onTimeout,
       onHeldForFormerLeader: options.onHeldForFormerLeader,
+      batchObserver: options.batchObserver,
       onWait,
       metadataMaxAgeMs,
     });
@@ -135,7 +137,10 @@ export class BatchingProducer {
     const recordBytes = BatchBuilder.sizeOfRecordMax(entry);
     const partition = record.partition ?? this.#partitionFor(record, recordBytes);
     const topicPartition = { topic, partition };
+    const bytesBefore = this.#accumulator.estimatedBytes;
     const dueMs = this.#accumulator.append(topicPartition, entry, recordBytes, settled, clock.monotonicMs());
+    if (key === null && record.partition === undefined)
+      this.#partitioner.onAppended(topic, this.#accumulator.estimatedBytes - bytesBefore);
     this.#sentCount += 1;
     if (dueMs !== null) this.#sender.wakeAt(dueMs);
     return true;
@@ -166,7 +171,11 @@ export class BatchingProducer {
     if (record.key !== null) return partitionOfKey(record.key, Math.max(1, partitions.length));
     const all = partitions.map((_, index) => index);
     const withLeader = all.filter((index) => (partitions[index]?.leader ?? -1) >= 0);
-    return this.#partitioner.choose(record.topic, withLeader.length > 0 ? withLeader : all, recordBytes);
+    return this.#partitioner.choose(record.topic, withLeader.length > 0 ? withLeader : all, (partition) => {
+      const fits = this.#accumulator.offer(record.topic, partition, recordBytes);
+      if (!fits) this.#sender.wakeAt(this.#options.runtime.clock.monotonicMs());
+      return fits;
+    });
   }
 
   /** Resolves when `send` may be tried again. */

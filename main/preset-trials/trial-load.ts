@@ -5,6 +5,8 @@ import type { NodeEndpoint } from '../wire/net/node-connections.ts';
 import { pause } from '../runtime/pause.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { BatchingProducer, type SendOutcome } from '../clients/client-producer.ts';
+import { generateOrder } from '../clients/sample-orders.ts';
+import { seededRandom } from '../runtime/simulated/seeded-random.ts';
 import type { RecordLedger } from '../delivery-checks/record-ledger.ts';
 import type { LatencyRecorder } from './latency-recorder.ts';
 import type { ProducerPreset } from '../presets/producer-presets.ts';
@@ -22,6 +24,8 @@ export type BenchmarkRecorders = { readonly latencies?: LatencyRecorder; readonl
 
 const tickMs = 5;
 const burstRecords = 500;
+/** The orders repeat only after more bytes than a batch holds, so a codec cannot profit from the repetition. */
+const distinctBytes = 2 * 1_048_576;
 const numberAt = 7;
 const numberDigits = 10;
 
@@ -31,7 +35,7 @@ export class BenchmarkLoadGenerator {
   readonly #topic: string;
   readonly #latencies: LatencyRecorder | null;
   readonly #ledger: RecordLedger | null;
-  readonly #filler: string;
+  readonly #orders: readonly string[];
   #sent = 0;
   /** The longest time from a send to its outcome, if records are tracked. The caller resets it to begin a measurement. */
   longestWaitMs = 0;
@@ -41,7 +45,7 @@ export class BenchmarkLoadGenerator {
     this.#topic = topic;
     this.#latencies = recorders.latencies ?? null;
     this.#ledger = recorders.ledger ?? null;
-    this.#filler = orderFiller(options.recordBytes);
+    this.#orders = generateOrderEndings(options.recordBytes);
     const { runtime, bootstrap, preset } = options;
     const { settings } = preset;
     this.producer = new BatchingProducer({ runtime, bootstrap, clientId: `trial-${preset.name}`, settings });
@@ -96,7 +100,8 @@ export class BenchmarkLoadGenerator {
     if (this.#ledger?.isFull === true) return true;
     const sentMs = this.#latencies === null && this.#ledger === null ? 0 : clock.monotonicMs();
     const number = this.#sent;
-    const value = Buffer.from(`{"id":"${String(number).padStart(numberDigits, '0')}"${this.#filler}`);
+    const order = this.#orders[number % this.#orders.length] ?? '}';
+    const value = Buffer.from(`{"id":"${String(number).padStart(numberDigits, '0')}"${order}`);
     const isAccepted = this.producer.send({ topic: this.#topic, key: null, value }, (outcome) =>
       this.#settle(number, sentMs, outcome),
     );
@@ -119,15 +124,12 @@ export class BenchmarkLoadGenerator {
   }
 }
 
-/**
- * Returns the part of a synthetic JSON record that follows its id. It is padded with compressible text, so that the
- * record has at least `recordBytes` bytes.
- */
-function orderFiller(recordBytes: number): string {
-  const head = ',"customer":"customer-417","items":[{"sku":"HW-1042","quantity":2,"cents":1299}],"note":"';
-  const missing = recordBytes - numberAt - numberDigits - 1 - head.length - 2;
-  const words = 'leave at the door please ring twice third floor left ';
-  return `${head}${words.repeat(Math.ceil(Math.max(0, missing) / words.length)).slice(0, Math.max(0, missing))}"}`;
+/** Generates the part of each record that follows its id. This happens in advance, so that it is not measured. */
+function generateOrderEndings(recordBytes: number): string[] {
+  const random = seededRandom('orders');
+  const bytes = recordBytes - numberAt - numberDigits - 1;
+  const length = Math.ceil(distinctBytes / Math.max(200, recordBytes));
+  return Array.from({ length }, () => `,${generateOrder(random, bytes).slice(1)}`);
 }
 
 /** Returns the record number stored in a value, or −1 for a null value. */

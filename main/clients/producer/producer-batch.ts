@@ -56,6 +56,8 @@ export class ProducerBatch {
   leaderEpoch = -1;
   /** The end of the retry backoff. The backoff is ignored if the partition has a newer leader. */
   notBeforeMs = 0;
+  /** True once a record without a key did not fit, and went to the next sticky partition. */
+  isFull = false;
   mayBeWritten = false;
   isSettled = false;
 
@@ -78,7 +80,7 @@ export class ProducerBatch {
 
   /** Whether records may still be appended. */
   get isOpen(): boolean {
-    return this.#bytes === null;
+    return this.#bytes === null && !this.isFull;
   }
 
   append(record: NewRecord, settled: SendCallback | null): void {

@@ -66,8 +66,21 @@ export class RecordAccumulator {
     const limits = { batchSize, compression, ratio: this.#ratio, recordBytes };
     this.#bufferedBytes += queue.append(record, settled, nowMs, limits);
     const last = queue.waiting.at(-1);
-    if (last !== undefined && this.#isFull(queue, last)) return nowMs;
+    if (last !== undefined && this.isFull(queue, last)) return nowMs;
     return queue.waiting.length > before ? nowMs + lingerMs : null;
+  }
+
+  /** The estimated size of all buffered batches after compression. */
+  get estimatedBytes(): number {
+    return this.#bufferedBytes * this.#ratio;
+  }
+
+  /** Returns whether the partition's newest batch can take the record. If not, that batch is marked as full. */
+  offer(topic: string, partition: number, recordBytes: number): boolean {
+    const last = this.#queue(topic, partition).waiting.at(-1);
+    if (last?.isOpen !== true) return false;
+    last.isFull = last.sizeInBytes * this.#ratio + recordBytes > this.#settings.batchSize;
+    return !last.isFull;
   }
 
   #queue(topic: string, partition: number): PartitionQueue {
@@ -80,8 +93,8 @@ export class RecordAccumulator {
     return queue;
   }
 
-  #isFull(queue: PartitionQueue, batch: ProducerBatch): boolean {
-    return queue.waiting.length > 1 || batch.sizeInBytes * this.#ratio >= this.#settings.batchSize;
+  isFull(queue: PartitionQueue, batch: ProducerBatch): boolean {
+    return batch.isFull || queue.waiting.length > 1 || batch.sizeInBytes * this.#ratio >= this.#settings.batchSize;
   }
 
   /**
@@ -91,7 +104,7 @@ export class RecordAccumulator {
   dueMs(queue: PartitionQueue, batch: ProducerBatch, leaderEpoch: number): number {
     // Skip the backoff if the leader has changed since the last attempt (KIP-951).
     if (batch.attempts > 0) return leaderEpoch > batch.leaderEpoch ? 0 : batch.notBeforeMs;
-    const isUrgent = this.#isFull(queue, batch) || this.#isFlushing || !this.hasRoom;
+    const isUrgent = this.isFull(queue, batch) || this.#isFlushing || !this.hasRoom;
     return isUrgent ? 0 : batch.createdMs + this.#settings.lingerMs;
   }
 

@@ -49,7 +49,11 @@ export type SenderOptions = {
   readonly onHeldForFormerLeader?: (() => void) | undefined;
   /** Called for each partition after each run of the send loop. */
   readonly onWait?: ((partition: number, state: WaitState | null) => void) | undefined;
+  readonly batchObserver?: BatchObserver | undefined;
 };
+
+/** Observes the start and the end of each attempt to send a batch. */
+type BatchObserver = { onSent(batch: ProducerBatch, isFull: boolean): void; onEnded(batch: ProducerBatch): void };
 
 type Entry = { readonly queue: PartitionQueue; readonly batch: ProducerBatch };
 
@@ -281,6 +285,7 @@ export class Sender {
     const { settings } = this.#options;
     const topics = new Map<string, { index: number; records: Buffer }[]>();
     for (const { queue, batch } of entries) {
+      this.#options.batchObserver?.onSent(batch, this.#accumulator.isFull(queue, batch));
       // Prepare the batch while it is still waiting, because a new epoch resets only the sequences of waiting batches.
       this.#prepare(queue, batch);
       queue.waiting.splice(queue.waiting.indexOf(batch), 1);
@@ -388,7 +393,10 @@ export class Sender {
 
   #endRequest(node: number, entries: readonly Entry[]): void {
     this.#inFlightByNode.set(node, (this.#inFlightByNode.get(node) ?? 1) - 1);
-    for (const { queue, batch } of entries) queue.inFlight.delete(batch);
+    for (const { queue, batch } of entries) {
+      queue.inFlight.delete(batch);
+      this.#options.batchObserver?.onEnded(batch);
+    }
     this.wakeAt(this.#nowMs);
   }
 

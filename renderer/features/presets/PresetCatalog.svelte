@@ -9,6 +9,7 @@
   import { formatAcks, formatClientId } from '../producers/producer-writes.ts';
   import AllPresets from './AllPresets.svelte';
   import { toObservedSide, type Sides } from './compared-sides.ts';
+  import PresetBatches from './PresetBatches.svelte';
   import PresetCards from './PresetCards.svelte';
   import PresetCode from './PresetCode.svelte';
   import PresetComparison from './PresetComparison.svelte';
@@ -81,6 +82,7 @@
     <PresetCode {sides} {producer} {ondeleted} />
     <PresetComparison {sides} {alternatives} {presets} {speed} />
   </div>
+  <PresetBatches {sides} isHeld={speed.isRunning} />
   <AllPresets {presets} {speed} />
 {/if}
 

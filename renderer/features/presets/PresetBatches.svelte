@@ -1,0 +1,42 @@
+<!-- Shows how the two compared sides batch the same records. -->
+<script lang="ts">
+  import { batchCompressions, defaultBatchSetup, type BatchSetup } from '../../../main/contract/batch-views.ts';
+  import { formatSetting } from '../labs/batch-words.ts';
+  import BatchControls from '../labs/BatchControls.svelte';
+  import BatchPicture from '../labs/BatchPicture.svelte';
+  import { toSettingValues, type Side, type Sides } from './compared-sides.ts';
+
+  const { sides, isHeld }: { sides: Sides; isHeld: boolean } = $props();
+  let conditions = $state.raw(defaultBatchSetup);
+
+  function toPictureSide(side: Side) {
+    const values = toSettingValues(side);
+    const codec = values['compression.type'];
+    const setup: BatchSetup = {
+      ...conditions,
+      acks: ([0, 1] as const).find((acks) => `${acks}` === values['acks']) ?? 'all',
+      retries: Number(values['retries']),
+      lingerMs: Number(values['linger.ms']),
+      batchSize: Number(values['batch.size']),
+      maxInFlight: Number(values['max.in.flight.requests.per.connection']),
+      isIdempotent: values['enable.idempotence'] === 'true',
+      compression: batchCompressions.find((each) => each === codec) ?? 'gzip',
+    };
+    const settings = (['lingerMs', 'batchSize', 'maxInFlight', 'compression'] as const)
+      .map((control) => formatSetting(control, setup))
+      .join(' · ');
+    return {
+      title: side.producer ? `${side.title}, with assumed settings` : side.title,
+      setup,
+      settings: codec === setup.compression ? settings : `${settings}, because the simulation has no ${codec}`,
+    };
+  }
+</script>
+
+<BatchPicture sides={sides.map(toPictureSide)} {isHeld}>
+  <BatchControls
+    controls={['hasKeys', 'losesResponse', 'roundTripMs']}
+    setup={conditions}
+    onchange={(setup) => (conditions = setup)}
+  />
+</BatchPicture>
