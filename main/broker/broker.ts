@@ -78,8 +78,8 @@ export type RunningBroker = {
   /** Holds all Produce requests, and then sends the `writes-held` report with this number. */
   holdWrites(number: number): Promise<void>;
   releaseWrites(): void;
-  /** Applies retention to one topic now, ahead of the periodic check. */
-  checkRetention(topic: string): void;
+  /** Writes a log's buffered index entries, and returns whether that succeeded. */
+  writeIndexes(topic: string, partition: number): boolean;
   /** Sends a last telemetry report, for a process that is about to end without a shutdown. */
   sendLastReport(): void;
   reportNow(): void;
@@ -358,8 +358,8 @@ class BrokerNode implements RunningBroker {
     this.#services.writeGate.open();
   }
 
-  checkRetention(topic: string): void {
-    if (!this.#isStopping) this.#maintenance?.checkRetention(topic);
+  writeIndexes(topic: string, partition: number): boolean {
+    return !this.#isStopping && this.#logs.writeIndexes(topic, partition);
   }
 
   reportNow(): void {

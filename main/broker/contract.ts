@@ -96,8 +96,8 @@ export type BrokerCommand =
   | { readonly type: 'quick-rejoin'; readonly state: QuickRejoinState }
   /** Sends a telemetry report now. */
   | { readonly type: 'report' }
-  /** Applies retention to this topic now. Other topics wait for `log.retention.check.interval.ms`. */
-  | { readonly type: 'check-retention'; readonly topic: string }
+  /** Writes a log's buffered index entries. The broker confirms with `indexes-written` and the same `number`. */
+  | { readonly type: 'write-indexes'; readonly number: number; readonly topic: string; readonly partition: number }
   /**
    * Simulates a power loss: discard unsynced data and terminate immediately. With `torn`, a partial write may remain.
    */
@@ -325,6 +325,7 @@ export type BrokerReport =
   | { readonly type: 'closing-logs' }
   /** Internal topics are omitted from `partitions`, because their coordinators wait for replication. */
   | { readonly type: 'writes-held'; readonly number: number; readonly partitions: readonly LedPartition[] }
+  | { readonly type: 'indexes-written'; readonly number: number }
   | { readonly type: 'faultsApplied'; readonly number: number }
   /** An injected `hold` fault has intercepted a matching request or response and is holding it back. */
   | {

@@ -135,8 +135,9 @@ export class HostedBroker {
       case 'quick-rejoin':
         this.#quickRejoin = command.state;
         return this.#running?.setQuickRejoin(command.state);
-      case 'check-retention':
-        return this.#running?.checkRetention(command.topic);
+      case 'write-indexes':
+        if (this.#running?.writeIndexes(command.topic, command.partition) !== true) return;
+        return this.#host.channel.send({ type: 'indexes-written', number: command.number });
       case 'report':
         return this.#running?.reportNow();
       case 'power-loss':

@@ -14,11 +14,6 @@ const maintenancePauseMsMin = 5;
 const maintenancePauseMsMax = 10_000;
 
 export type MaintenanceLoop = {
-  /**
-   * Applies retention to one topic now, ahead of the periodic check. Compacted logs are skipped, even with
-   * `cleanup.policy=compact,delete`.
-   */
-  checkRetention(topic: string): void;
   stop(): void;
 };
 
@@ -73,7 +68,6 @@ export function startMaintenance(
   };
   armMaintenance(Math.min(maintenancePauseMsMax, settings.number('log.cleaner.backoff.ms')));
   return {
-    checkRetention: (topic) => maintainLogs(() => logs.checkRetention(topic, clock.wallMs())),
     stop() {
       for (const timer of timers) timer?.cancel();
     },

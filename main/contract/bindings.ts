@@ -91,7 +91,6 @@ export const bindings = {
   'labs.runKeys': [],
   'labs.changeKeys': [],
   'labs.endKeys': [],
-  'labs.checkRetention': [],
   'probe.start': [],
   'probe.stop': [],
   'producers.measure': [],

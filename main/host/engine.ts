@@ -298,6 +298,7 @@ export class Engine implements LocalOrExternalCluster {
     return runAllSteps([
       () => this.#project.stop(),
       () => this.#losses.close(),
+      () => this.#experiments.storageLab.close(),
       () => this.#services.stop(),
       () => this.#fleet.close(),
       () => this.#demo.governor.stop(),

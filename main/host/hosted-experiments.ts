@@ -1,4 +1,4 @@
-// Assembles the services that run experiments for a local cluster: drills, trials, probes, rehearsals and the key lab.
+// Assembles the services that run experiments for a local cluster: drills, trials, probes, rehearsals and the labs.
 
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { PushDispatcher } from '../contract/pushes.ts';
@@ -12,6 +12,7 @@ import type { TemporaryClusterFactory } from '../drills/fresh-cluster.ts';
 import { ProbeService } from '../probe/probe-service.ts';
 import { ProofService } from '../preset-trials/proof-service.ts';
 import { KeySkewLabService } from '../labs/key-skew-lab-service.ts';
+import { StorageLabService } from '../labs/storage-lab-service.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { OutageRehearsalService } from '../check/rehearse/outage-rehearsal-service.ts';
 import { joinProgressLines } from './progress-lines.ts';
@@ -97,8 +98,10 @@ export function createExperiments(options: ExperimentOptions) {
     site,
     onView: (view) => pushes.push('labs.keys', view),
   });
+  const storageLab = new StorageLabService(runtime, openCluster);
   return {
     drills,
+    storageLab,
     site,
     handlers: {
       ...drills.handlers(),
@@ -108,6 +111,7 @@ export function createExperiments(options: ExperimentOptions) {
       ...rehearsals.handlers(),
       ...localWatchHandlers,
       ...keyLab.handlers(),
+      ...storageLab.handlers(),
     },
   };
 }

@@ -103,8 +103,11 @@ export class LocalClusterHandlers {
     this.#messages = new MessageEndpointHandlers(this.#readingClient, runtime, options.registry, directory.sentLetters);
     this.#copy = createCopyHandlers(this.#messages, options.registry);
     const inspector = new SegmentInspector(runtime.disk, (brokerId) => directory.existingLogDirs(brokerId));
-    this.#logs = new ReplicaLogHandlers(this.#client, inspector, (topic, partition) =>
-      supervisor.view.replicasOf(topic, partition),
+    this.#logs = new ReplicaLogHandlers(
+      this.#client,
+      inspector,
+      (topic, partition) => supervisor.view.replicasOf(topic, partition),
+      (replica) => supervisor.writeIndexes(replica),
     );
     this.#groups = new GroupAdmin(this.#client, runtime.clock, {
       read: () => directory.readOffsetChanges(),
@@ -170,16 +173,6 @@ export class LocalClusterHandlers {
       ...this.#check.handlers(),
       ...new PresetCatalog(this.#options.directory).handlers(),
       ...this.#requests.handlers(),
-      'topic.create': async (input) => {
-        const created = await this.#admin.handlers()['topic.create'](input);
-        if (input.isForLab === true)
-          this.#options.supervisor.view.ownership.addTopic('lab', input.topic, created.topicId);
-        return created;
-      },
-      'labs.checkRetention': ({ topic }) => {
-        this.#options.supervisor.checkRetention(topic);
-        return null;
-      },
       'quorum.setVoter': async ({ nodeId, isVoter }) => {
         if (isVoter) await addController(this.#client, nodeId, this.#controllerAddress(nodeId));
         else await removeController(this.#client, nodeId);

@@ -415,8 +415,8 @@ export class FixtureTopicEndpoints {
       if (endpoint === 'partition.compaction') return await this.#inspector.compaction(location);
       if (endpoint === 'segment.batches')
         return this.#inspector.batches(location, location.position, Number(input['limit']));
-      if (endpoint === 'segment.indexes') return this.#inspector.indexes(location);
-      if (endpoint === 'segment.find') return this.#inspector.find(location, Number(input['offset']));
+      if (endpoint === 'partition.picture')
+        return await this.#inspector.picture(input as Parameters<SegmentInspector['picture']>[0]);
       if (endpoint === 'segment.batch') return await this.#inspector.batch(location);
       if (endpoint === 'segment.record') return await this.#inspector.record(location, Number(input['index']));
     } catch (error) {

@@ -3,7 +3,7 @@
   import DeliveryLab from '../features/labs/DeliveryLab.svelte';
   import KeySkewPage from '../features/labs/KeySkewPage.svelte';
   import RebalanceLab from '../features/labs/RebalanceLab.svelte';
-  import LogLab from '../features/labs/LogLab.svelte';
+  import StorageLabPage from '../features/labs/StorageLabPage.svelte';
   import LabFrame from '../features/labs/LabFrame.svelte';
   import NeedsLocal from '../features/shell/NeedsLocal.svelte';
   import { getModel, getPage } from '../state/context.ts';
@@ -24,5 +24,5 @@
       >
     </LabFrame>
   {:else if lab === 'delivery'}<DeliveryLab />{:else if lab === 'rebalances'}<RebalanceLab
-    />{:else if lab === 'log'}<LogLab />{:else}<KeySkewPage />{/if}
+    />{:else if lab === 'log'}<StorageLabPage />{:else}<KeySkewPage />{/if}
 </main>

@@ -2,7 +2,7 @@
 // - Key skew: the lag grows, and drains once the hot keys are split. The lab deletes its topic and group afterwards.
 // - Delivery semantics: the lab's counts match what kafkajs reads.
 // - Rebalances: each protocol moves the expected number of partitions.
-// - Compaction and retention: kafkajs reads the expected remaining records.
+// - Storage: a deleted key disappears and segments expire, on a temporary cluster.
 
 import { expect } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
@@ -126,41 +126,28 @@ test('the rebalance lab shows that sticky protocols move only the partitions of 
   await expectAccessible(page, 'rebalances');
 });
 
-test('the compaction lab removes old updates without losing a key', async ({ cluster, page }) => {
-  await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/log`);
-  const write = page.getByRole('button', { name: 'Write 1,000 updates' });
-  for (let count = 0; count < 3; count++) {
-    await write.click();
-    await expect(write).toBeEnabled();
-  }
-  await expect(page.getByRole('status')).toContainText('The cleaner has run since', { timeout: 60_000 });
-  await expectAccessible(page, 'cleaned');
-  const read = () => readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'lab-compaction');
-  // The cleaner may not have compacted the last write yet, so poll. Up to 1500 records are allowed because the active
-  // segment is never compacted.
-  await expect.poll(async () => (await read()).length, { timeout: 60_000 }).toBeLessThan(1500);
-  const left = await read();
-  expect(new Set(left.map(({ key }) => key)).size).toBe(20);
-  expect(left.at(-1)?.value).toContain('"update":');
-});
-
-test('the retention lab deletes old segments of the lab topic only', async ({ cluster, page }) => {
+test('the storage lab compacts and expires a log, and leaves the user’s cluster alone', async ({ cluster, page }) => {
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'fixtures', 1);
   const producer = await startRetryingProducer(kafka);
   await producer.send({ topic: 'fixtures', messages: [{ value: 'from 2020', timestamp: `${Date.UTC(2020, 0)}` }] });
   await producer.disconnect();
 
-  await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/log?way=retention`);
-  const write = page.getByRole('button', { name: 'Write 1,000 updates' });
-  for (let count = 0; count < 4; count++) {
-    await write.click();
-    await expect(write).toBeEnabled();
-  }
-  const status = page.getByRole('status').filter({ hasText: 'Old segments were deleted' });
-  await expect(status).toContainText(/The log begins at offset [1-9][\d,]* now/, { timeout: 60_000 });
-  const left = await readAllRecords(kafka, 'lab-retention');
-  expect(left.length).toBeLessThan(4000);
-  expect(left.at(-1)?.value).toContain('"update":3999');
+  await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/log`);
+  const lab = page.getByRole('region', { name: 'Storage lab' });
+  await lab.getByRole('button', { name: 'Delete key C' }).click();
+  await expect(lab).toContainText('A tombstone for C is at offset 12');
+  await expectAccessible(page, 'tombstone');
+  await lab.getByRole('button', { name: 'Write 6 updates' }).click();
+  await expect(lab).toContainText('Key C has disappeared', { timeout: 60_000 });
+
+  await navigateToHash(page, '#/labs/log?way=retention');
+  await lab.getByLabel('Retention').selectOption('2 min');
+  await expect(lab).toContainText('log start 240');
+  await lab.getByRole('textbox', { name: 'Find an offset or a time' }).fill('555');
+  await page.keyboard.press('Enter');
+  await expect(lab).toContainText('The entry for offset 549 points to byte');
+  await lab.getByRole('button', { name: /^Batch 550–559/ }).click();
+  await expect(lab.getByRole('list', { name: 'Fields of the header' })).toContainText('550');
   expect(await readAllRecords(kafka, 'fixtures')).toMatchObject([{ value: 'from 2020' }]);
 });

@@ -3,7 +3,7 @@
 // identity and checkpoints.
 
 import { assert, assertDefined } from '../../core/assert.ts';
-import { partitionName, type PartitionId, type TopicId } from '../../core/ids.ts';
+import { toPartitionId, partitionName, type PartitionId, type TopicId } from '../../core/ids.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import type { LogConfig } from './log-config.ts';
 import type { LogDirectory } from './log-directory.ts';
@@ -243,8 +243,17 @@ export class LogDirectories {
     return Math.min(...this.#online.map((each) => each.maintain(nowMs)));
   }
 
-  checkRetention(topic: string, nowMs: number): void {
-    for (const each of this.#online) each.checkRetention(topic, nowMs);
+  /** Returns false if the log is missing or the write fails. The entries then stay buffered for the next write. */
+  writeIndexes(topic: string, partition: number): boolean {
+    const log = this.getLog(topic, toPartitionId(partition));
+    if (log === null || log.failure !== null) return false;
+    try {
+      log.writeIndexes();
+      return true;
+    } catch (error) {
+      if (error instanceof DiskError) return false;
+      throw error;
+    }
   }
 
   removeExpiredProducers(nowMs: number): void {

@@ -370,6 +370,13 @@ export class PartitionLog implements BackgroundErrorListener {
     return this.#parts.producers.state.activeProducers();
   }
 
+  /** Writes the buffered index entries, which only the active segment has. Throws DiskError. */
+  writeIndexes(): void {
+    const { offsetIndex, timeIndex } = this.#parts.segments.active;
+    offsetIndex.entries.writePending();
+    timeIndex.entries.writePending();
+  }
+
   /**
    * Starts verifying a transaction before its first append (KIP-890). Returns a guard to pass to `appendAsLeader` once
    * the coordinator has confirmed the transaction, or null if the transaction is already open in this log. Throws

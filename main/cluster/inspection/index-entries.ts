@@ -2,11 +2,7 @@
 // unused space rather than entries.
 
 import { int64At } from '../../core/big-endian.ts';
-import {
-  indexEntriesShownMax,
-  type IndexEntryView,
-  type TimeIndexEntryView,
-} from '../../contract/endpoints/segments.ts';
+import type { IndexEntryView, IndexWindow, TimeIndexEntryView } from '../../contract/log-picture.ts';
 import type { Disk, File } from '../../runtime/runtime.ts';
 import { withMissingFileFallback, withOpenFile } from './read-file.ts';
 
@@ -14,41 +10,44 @@ import { withMissingFileFallback, withOpenFile } from './read-file.ts';
 export const offsetIndexEntryBytes = 8;
 /** An entry is an 8-byte timestamp and a 4-byte relative offset. */
 export const timeIndexEntryBytes = 12;
+const entriesShownMax = 7;
+const emptyWindow: IndexWindow<never> = { entries: [], count: 0, used: -1 };
 
 /** Returns the number of used entries in an index file, or 0 if the file is missing. */
 export function countIndexEntries(disk: Disk, path: string, entryBytes: number): number {
   return withFile(disk, path, 0, (file) => countEntries(file, entryBytes));
 }
 
-/**
- * Reads an offset index. A large index is sampled evenly down to `indexEntriesShownMax` entries, always including the
- * first and last.
- */
+/** Reads the entries around the last one at or before `offset`. */
 export function readOffsetIndex(
   disk: Disk,
   path: string,
   baseOffset: number,
-): { readonly entries: readonly IndexEntryView[]; readonly count: number } {
-  return withFile(disk, path, { entries: [], count: 0 }, (file) => {
-    const count = countEntries(file, offsetIndexEntryBytes);
-    const entries = sampleIndexes(count).map((index) => offsetEntryAt(file, index, baseOffset));
-    return { entries, count };
-  });
+  offset: number,
+): IndexWindow<IndexEntryView> {
+  return withFile<IndexWindow<IndexEntryView>>(disk, path, emptyWindow, (file) =>
+    readWindow(
+      countEntries(file, offsetIndexEntryBytes),
+      (index) => offsetEntryAt(file, index, baseOffset),
+      (entry) => entry.offset <= offset,
+    ),
+  );
 }
 
+/** Reads the entries around the last one at or before `timestamp`. */
 export function readTimeIndex(
   disk: Disk,
   path: string,
   baseOffset: number,
-): { readonly entries: readonly TimeIndexEntryView[]; readonly count: number } {
-  return withFile(disk, path, { entries: [], count: 0 }, (file) => {
-    const count = countEntries(file, timeIndexEntryBytes);
+  timestamp: number,
+): IndexWindow<TimeIndexEntryView> {
+  return withFile<IndexWindow<TimeIndexEntryView>>(disk, path, emptyWindow, (file) => {
     const buffer = Buffer.alloc(timeIndexEntryBytes);
-    const entries = sampleIndexes(count).map((index) => {
+    const entryAt = (index: number): TimeIndexEntryView => {
       file.read(buffer, 0, timeIndexEntryBytes, index * timeIndexEntryBytes);
       return { timestamp: int64At(buffer, 0), offset: baseOffset + buffer.readInt32BE(8) };
-    });
-    return { entries, count };
+    };
+    return readWindow(countEntries(file, timeIndexEntryBytes), entryAt, (entry) => entry.timestamp <= timestamp);
   });
 }
 
@@ -63,14 +62,8 @@ export function findIndexEntry(
   offset: number,
 ): { readonly index: number; readonly entry: IndexEntryView | null } {
   return withFile(disk, path, { index: -1, entry: null }, (file) => {
-    let low = 0;
-    let high = countEntries(file, offsetIndexEntryBytes);
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (offsetEntryAt(file, middle, baseOffset).offset <= offset) low = middle + 1;
-      else high = middle;
-    }
-    const index = low - 1;
+    const count = countEntries(file, offsetIndexEntryBytes);
+    const index = searchLast(count, (each) => offsetEntryAt(file, each, baseOffset).offset <= offset);
     return { index, entry: index < 0 ? null : offsetEntryAt(file, index, baseOffset) };
   });
 }
@@ -89,20 +82,30 @@ function countEntries(file: File, entryBytes: number): number {
     return entry.every((byte) => byte === 0);
   };
   if (entries === 0 || !isZero(entries - 1)) return entries;
-  let low = 0;
-  let high = entries - 1;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (isZero(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  return searchLast(entries - 1, (index) => !isZero(index)) + 1;
 }
 
-function sampleIndexes(count: number): readonly number[] {
-  const shown = Math.min(count, indexEntriesShownMax);
-  if (shown <= 1) return Array.from({ length: shown }, () => 0);
-  return Array.from({ length: shown }, (_, index) => Math.round((index * (count - 1)) / (shown - 1)));
+/** Returns the last index below `count` that matches, or −1. The matching indexes must come first. */
+function searchLast(count: number, matches: (index: number) => boolean): number {
+  let low = 0;
+  let high = count;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (matches(middle)) low = middle + 1;
+    else high = middle;
+  }
+  return low - 1;
+}
+
+function readWindow<Entry>(
+  count: number,
+  entryAt: (index: number) => Entry,
+  matches: (entry: Entry) => boolean,
+): IndexWindow<Entry> {
+  const used = searchLast(count, (index) => matches(entryAt(index)));
+  const length = Math.min(count, entriesShownMax);
+  const first = Math.max(0, Math.min(used - (length >> 1), count - length));
+  return { entries: Array.from({ length }, (_, index) => entryAt(first + index)), count, used: used - first };
 }
 
 function withFile<Result>(disk: Disk, path: string, missing: Result, action: (file: File) => Result): Result {

@@ -43,26 +43,32 @@ export function readBatches(disk: Disk, path: string, position: number, limit: n
   });
 }
 
-/** Scans forward from the file position `from` to the first batch whose last offset is at least `offset`. */
-export function scanForOffset(
+/** Yields the batch headers from the file position `from` on. An unreadable batch yields a message and ends the walk. */
+export function* walkBatchHeaders(
   disk: Disk,
   path: string,
   from: number,
-  offset: number,
-): { readonly position: number | null; readonly batchesScanned: number; readonly bytesScanned: number } {
-  return withOpenFile(disk, path, (file) => {
+): Generator<{ readonly header: RecordBatch | string; readonly position: number }> {
+  const file = disk.open(path, 'read');
+  try {
     const fileBytes = file.size();
-    let batchesScanned = 0;
-    for (let at = from; at < fileBytes;) {
-      const header = headerAt(file, at, fileBytes);
-      if (typeof header === 'string') break;
-      batchesScanned += 1;
-      if (header.lastOffset >= offset)
-        return { position: at, batchesScanned, bytesScanned: at - from + header.sizeInBytes };
-      at += header.sizeInBytes;
+    for (let position = from; position < fileBytes;) {
+      const header = headerAt(file, position, fileBytes);
+      yield { header, position };
+      if (typeof header === 'string') return;
+      position += header.sizeInBytes;
     }
-    return { position: null, batchesScanned, bytesScanned: Math.max(0, fileBytes - from) };
-  });
+  } finally {
+    file.close();
+  }
+}
+
+/** Returns the position of the first batch, from the file position `from` on, whose last offset is at least `offset`. */
+export function scanForOffset(disk: Disk, path: string, from: number, offset: number): number | null {
+  for (const { header, position } of walkBatchHeaders(disk, path, from)) {
+    if (typeof header !== 'string' && header.lastOffset >= offset) return position;
+  }
+  return null;
 }
 
 /** Returns the batch at a position, or a message that explains why there is none. */

@@ -62,11 +62,21 @@ test("a replica's segments, leader epochs and checkpoints are read from its log 
   ]);
 });
 
-test('an offset is found by an index lookup followed by a batch scan', () => {
-  const { inspector: inspect, second } = createInspector();
-  expect(inspect.find(location, 4)).toMatchObject({ entryIndex: 0, batchesScanned: 1, position: second });
-  expect(inspect.find(location, 1)).toMatchObject({ entry: null, batchesScanned: 1, position: 0 });
-  expect(inspect.find(location, 5)).toMatchObject({ position: null });
+test('an offset is found by an index lookup followed by a batch scan', async () => {
+  const { inspector, second } = createInspector();
+  const query = { ...location, logStartOffset: 0, withKeys: false };
+  const find = (offset: number) => inspector.picture({ ...query, lookup: { offset } });
+  expect((await find(4)).detail).toMatchObject({
+    offsetIndex: { used: 0 },
+    found: { batchesScanned: 1, position: second },
+  });
+  expect((await find(1)).detail).toMatchObject({
+    offsetIndex: { used: -1 },
+    found: { batchesScanned: 1, position: 0 },
+  });
+  expect((await find(5)).miss).toContain('no record at or after offset 5');
+  const torn = createInspector(Buffer.from('torn')).inspector;
+  expect((await torn.picture({ ...query, lookup: { offset: 5 } })).miss).toContain('too few for a batch');
 });
 
 test('batches are listed with their CRC status, and trailing garbage is reported', () => {

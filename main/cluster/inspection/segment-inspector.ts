@@ -15,9 +15,9 @@ import { assertDefined } from '../../core/assert.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { describeBatchFields, previewBytesAsText, describeRecordFields } from './batch-fields.ts';
 import { previewCompaction } from './compaction-preview.ts';
-import { findIndexEntry, readOffsetIndex, readTimeIndex } from './index-entries.ts';
+import { LogLookupReader, type LogQuery } from './log-lookup.ts';
 import { PartitionFiles } from './partition-files.ts';
-import { readBatch, readBatches, scanForOffset, toBatchView } from './segment-batches.ts';
+import { readBatch, readBatches, toBatchView } from './segment-batches.ts';
 
 export type ReplicaLocation = { readonly topic: string; readonly partition: number; readonly brokerId: number };
 type SegmentLocation = ReplicaLocation & { readonly baseOffset: number };
@@ -83,32 +83,10 @@ export class SegmentInspector {
     return this.#translateDiskErrors(() => readBatches(this.#disk, path, position, limit));
   }
 
-  indexes(location: SegmentLocation): SegmentEndpointOutputs['segment.indexes'] {
-    const files = this.#files(location);
-    return this.#translateDiskErrors(() => {
-      const offsets = readOffsetIndex(this.#disk, files.path(location.baseOffset, 'index'), location.baseOffset);
-      const times = readTimeIndex(this.#disk, files.path(location.baseOffset, 'timeindex'), location.baseOffset);
-      return {
-        entries: offsets.entries,
-        timeEntries: times.entries,
-        entryCount: offsets.count,
-        timeEntryCount: times.count,
-      };
-    });
-  }
-
-  find(location: ReplicaLocation, offset: number): SegmentEndpointOutputs['segment.find'] {
-    const files = this.#files(location);
-    return this.#translateDiskErrors(() => {
-      const bases = files.baseOffsets();
-      const baseOffset = bases.findLast((base) => base <= offset) ?? bases[0];
-      if (baseOffset === undefined) {
-        throw new InspectionError('NO_SEGMENT', 'this replica has no segment yet', null);
-      }
-      const { index, entry } = findIndexEntry(this.#disk, files.path(baseOffset, 'index'), baseOffset, offset);
-      const found = scanForOffset(this.#disk, files.path(baseOffset, 'log'), entry?.position ?? 0, offset);
-      return { baseOffset, entry, entryIndex: index, ...found };
-    });
+  async picture(query: ReplicaLocation & LogQuery): Promise<SegmentEndpointOutputs['partition.picture']> {
+    if (query.lookup !== null || query.withKeys) await loadCompressionCodec();
+    const reader = new LogLookupReader(this.#disk, this.#files(query));
+    return this.#translateDiskErrors(() => reader.read(query));
   }
 
   async batch(location: BatchLocation): Promise<SegmentEndpointOutputs['segment.batch']> {

@@ -60,7 +60,7 @@ function readFrom(disk: Disk, files: PartitionFiles, offset: number, bytesMax: n
   for (const base of bases.slice(Math.max(0, first))) {
     const path = files.path(base, 'log');
     const { entry } = findIndexEntry(disk, files.path(base, 'index'), base, offset);
-    const { position } = scanForOffset(disk, path, entry?.position ?? 0, offset);
+    const position = scanForOffset(disk, path, entry?.position ?? 0, offset);
     if (position === null) continue;
     const bytes = withOpenFile(disk, path, (file) =>
       readBytes(file, position, Math.max(0, Math.min(bytesMax, file.size() - position))),

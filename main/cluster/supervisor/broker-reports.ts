@@ -7,11 +7,13 @@ import type { FaultControl } from '../faults/fault-control.ts';
 import type { BrokerRequestObserver } from './broker-process.ts';
 import type { ClusterViewBuilder } from '../view/cluster-view.ts';
 import type { ForwardedBrokerReport } from './supervised-broker.ts';
+import type { IndexWrites } from './index-writes.ts';
 import type { Topology } from './topology.ts';
 import type { SupervisorOptions } from './supervisor-options.ts';
 
 type ReportReceiver = {
   readonly topology: Topology;
+  readonly indexWrites: IndexWrites;
   readonly view: ClusterViewBuilder;
   readonly consumerSignals: Map<number, readonly ConsumerSignal[]>;
   readonly reportedMs: Map<number, number>;
@@ -30,6 +32,8 @@ export function routeBrokerReport(
   switch (report.type) {
     case 'faultsApplied':
       return faults.onBrokerConfirmed(brokerId, report.number);
+    case 'indexes-written':
+      return receiver.indexWrites.onConfirmed(report.number);
     case 'message-held':
       return faults.onMessageHeld(report);
     case 'message-given-up':

@@ -18,7 +18,7 @@ function reachesOffset(disk: Disk, files: PartitionFiles, endOffset: number): bo
   const { entry } = findIndexEntry(disk, files.path(baseOffset, 'index'), baseOffset, endOffset - 1);
   // The index can be damaged too, and the broker rebuilds it.
   return [entry?.position ?? 0, 0].some(
-    (from) => from >= 0 && scanForOffset(disk, files.path(baseOffset, 'log'), from, endOffset - 1).position !== null,
+    (from) => from >= 0 && scanForOffset(disk, files.path(baseOffset, 'log'), from, endOffset - 1) !== null,
   );
 }
 

@@ -36,6 +36,7 @@ import {
   type TopologyNode,
   type Topology,
 } from './topology.ts';
+import { IndexWrites } from './index-writes.ts';
 import { WritePause } from './write-pause.ts';
 import { routeBrokerReport } from './broker-reports.ts';
 import { buildProcessConfig, logFileOf } from './process-config.ts';
@@ -66,6 +67,7 @@ export class Supervisor implements ClusterControlOperations {
   readonly #brokers: Map<number, SupervisedBroker>;
   readonly #faults: FaultControl;
   readonly #writes: WritePause;
+  readonly indexWrites = new IndexWrites();
   /** Set by `stopAll` if acknowledged records may be missing after the next start. */
   stopWarning: string | null = null;
   requestListener: BrokerRequestObserver | null = null;
@@ -381,9 +383,11 @@ export class Supervisor implements ClusterControlOperations {
     for (const broker of this.#brokers.values()) broker.send({ type: 'watch-requests', forMs, brokers });
   }
 
-  /** Makes every running broker apply retention to this topic now, unless the topic is compacted. */
-  checkRetention(topic: string): void {
-    for (const broker of this.#brokers.values()) broker.send({ type: 'check-retention', topic });
+  /** Makes a broker write a log's buffered index entries, and returns whether it confirmed that. */
+  async writeIndexes(replica: { brokerId: number; topic: string; partition: number }): Promise<boolean> {
+    const broker = this.#brokers.get(replica.brokerId);
+    if (broker?.process?.state !== 'running') return false;
+    return this.indexWrites.request(this.#options.runtime.clock, broker, replica);
   }
 
   /** Lists the brokers and dedicated controllers that have been started, each with its current or last process. */

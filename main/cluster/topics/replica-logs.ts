@@ -4,7 +4,7 @@
 import { errorMessage } from '../../core/error-message.ts';
 import type { ProducerView, SegmentEndpointOutputs } from '../../contract/endpoints/segments.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
-import type { SegmentInspector } from '../inspection/segment-inspector.ts';
+import type { ReplicaLocation, SegmentInspector } from '../inspection/segment-inspector.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeProducersApi } from '../../wire/protocol/messages/describe-producers.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
@@ -13,15 +13,18 @@ export class ReplicaLogHandlers {
   readonly #client: ClusterClient;
   readonly #inspector: SegmentInspector;
   readonly #replicasOf: (topic: string, partition: number) => readonly number[];
+  readonly #writeIndexes: (replica: ReplicaLocation) => Promise<boolean>;
 
   constructor(
     client: ClusterClient,
     inspector: SegmentInspector,
     replicasOf: (topic: string, partition: number) => readonly number[],
+    writeIndexes: (replica: ReplicaLocation) => Promise<boolean>,
   ) {
     this.#client = client;
     this.#inspector = inspector;
     this.#replicasOf = replicasOf;
+    this.#writeIndexes = writeIndexes;
   }
 
   handlers(): Pick<EndpointHandlers, keyof SegmentEndpointOutputs> {
@@ -31,8 +34,14 @@ export class ReplicaLogHandlers {
       'partition.segments': (location) => inspector.segments(location),
       'partition.compaction': (location) => inspector.compaction(location),
       'segment.batches': (input) => inspector.batches(input, input.position, input.limit),
-      'segment.indexes': (location) => inspector.indexes(location),
-      'segment.find': (input) => inspector.find(input, input.offset),
+      'partition.picture': async (query) => {
+        const read = async () => ({
+          mayLackEntries: !(await this.#writeIndexes(query)),
+          ...(await inspector.picture(query)),
+        });
+        // Retention or the cleaner may remove a file during the first attempt.
+        return read().catch(read);
+      },
       'segment.batch': (location) => inspector.batch(location),
       'segment.record': (input) => inspector.record(input, input.index),
     };

@@ -53,8 +53,6 @@ export const clusterEndpointInputs = {
     partitions: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(10_000))),
     replicationFactor: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(32767))),
     configs: v.optional(v.record(v.string(), v.string())),
-    /** Records the topic as a lab's, if the cluster is local. */
-    isForLab: v.optional(v.boolean()),
   }),
   'topics.delete': v.object({
     topics: v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(topicsPerDeleteRequestMax)),

@@ -1,8 +1,10 @@
-// Endpoints of the Labs screen: running the key-skew lab, and triggering a retention check for the retention lab.
+// Endpoints of the Labs screen: the key-skew lab and the storage lab.
 
 import * as v from 'valibot';
 import type { KeySkewLabRunView, KeySkewLabSetup, KeySkewLabTuning } from '../lab-views.ts';
 import { placementInputs } from '../placement.ts';
+import { storageLab, storageScenarios, type StorageFact } from '../storage-lab.ts';
+import { logFocusInputs, segmentEndpointInputs, type LogPictureView, type SegmentEndpointOutputs } from './segments.ts';
 
 const integerBetween = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 const keyCount = integerBetween(0, 50_000);
@@ -66,12 +68,28 @@ export const labEndpointInputs = {
   'labs.changeKeys': layout,
   'labs.endKeys': v.object({}),
   'labs.keys': v.object({}),
-  /**
-   * Starts a retention check of this topic only, on every running broker. Does not wait for its result. A compacted
-   * topic is skipped.
-   */
-  'labs.checkRetention': v.object({ topic: v.string() }),
+  /** Creates a topic on the storage lab's temporary cluster. The other storage endpoints accept only such topics. */
+  'labs.openStorage': v.object({ scenario: v.picklist(storageScenarios) }),
+  'labs.changeStorage': v.object({
+    topic: v.string(),
+    action: v.variant('kind', [
+      v.object({ kind: v.literal('write') }),
+      v.object({ kind: v.literal('delete-key') }),
+      v.object({ kind: v.literal('set-retention'), retentionMs: integerBetween(1000, storageLab.retentionMs) }),
+    ]),
+  }),
+  'labs.storage': v.object({ topic: v.string(), ...logFocusInputs }),
+  'labs.storageBatch': segmentEndpointInputs['segment.batch'],
+  'labs.storageRecord': segmentEndpointInputs['segment.record'],
 } as const;
+
+export type StorageLabView = {
+  readonly picture: LogPictureView;
+  readonly logEndOffset: number;
+  readonly retentionMs: number;
+  /** All actions and effects of this visit, oldest first. */
+  readonly facts: readonly StorageFact[];
+};
 
 export type LabEndpointOutputs = {
   'labs.runKeys': null;
@@ -79,5 +97,9 @@ export type LabEndpointOutputs = {
   'labs.endKeys': null;
   /** The current or most recent run, with all of its samples. */
   'labs.keys': KeySkewLabRunView | null;
-  'labs.checkRetention': null;
+  'labs.openStorage': { readonly topic: string; readonly partition: number; readonly brokerId: number };
+  'labs.changeStorage': null;
+  'labs.storage': StorageLabView;
+  'labs.storageBatch': SegmentEndpointOutputs['segment.batch'];
+  'labs.storageRecord': SegmentEndpointOutputs['segment.record'];
 };

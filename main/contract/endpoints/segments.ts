@@ -1,11 +1,16 @@
-// Endpoints that inspect a partition's replicas, mostly by reading their files directly from disk. They do not see
-// index entries that the broker still holds in memory.
+// Endpoints that inspect a partition's replicas, mostly by reading their files directly from disk.
 
 import * as v from 'valibot';
+import type { KeyCell, LogLookup, SegmentDetail } from '../log-picture.ts';
 
 const nonNegativeInteger = v.pipe(v.number(), v.integer(), v.minValue(0));
 const replica = { topic: v.string(), partition: nonNegativeInteger, brokerId: nonNegativeInteger };
 const segment = { ...replica, baseOffset: nonNegativeInteger };
+
+export const logFocusInputs = {
+  baseOffset: v.nullable(nonNegativeInteger),
+  lookup: v.nullable(v.union([v.object({ offset: nonNegativeInteger }), v.object({ timestamp: nonNegativeInteger })])),
+};
 
 export const segmentEndpointInputs = {
   /** Returns each replica's files, leader epochs and checkpoints, and the leader's active producers. */
@@ -19,9 +24,13 @@ export const segmentEndpointInputs = {
     position: nonNegativeInteger,
     limit: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1000)),
   }),
-  'segment.indexes': v.object(segment),
-  /** Looks up an offset as a broker does: finds the index entry, then scans batches from there. */
-  'segment.find': v.object({ ...replica, offset: nonNegativeInteger }),
+  /** Describes a log and one of its segments, and looks up an offset or a time as a broker does. */
+  'partition.picture': v.object({
+    ...replica,
+    ...logFocusInputs,
+    logStartOffset: nonNegativeInteger,
+    withKeys: v.boolean(),
+  }),
   'segment.batch': v.object({ ...segment, position: nonNegativeInteger }),
   /** Explains the bytes of one record. `index` is its zero-based index in the batch. */
   'segment.record': v.object({ ...segment, position: nonNegativeInteger, index: nonNegativeInteger }),
@@ -98,8 +107,20 @@ export type BatchView = {
   readonly crcHolds: boolean | null;
 };
 
-export type IndexEntryView = { readonly offset: number; readonly position: number };
-export type TimeIndexEntryView = { readonly timestamp: number; readonly offset: number };
+export type LogPictureView = {
+  readonly directory: string;
+  readonly segments: readonly SegmentView[];
+  readonly logStartOffset: number;
+  /** Null if the log has no segment. */
+  readonly detail: SegmentDetail | null;
+  readonly lookup: LogLookup | null;
+  /** A sentence that explains why the lookup found no record. */
+  readonly miss: string | null;
+  /** Every record of a small log, if they were requested. */
+  readonly keys: readonly KeyCell[] | null;
+  /** True if the broker did not confirm that it has written its buffered index entries. */
+  readonly mayLackEntries?: boolean;
+};
 
 /** One field of a binary format: its byte range, value and meaning. */
 export type BinaryFieldView = {
@@ -182,29 +203,7 @@ export type SegmentEndpointOutputs = {
     /** Why the bytes after the last listed batch could not be read as a batch, or null. */
     readonly problem: string | null;
   };
-  'segment.indexes': {
-    readonly entries: readonly IndexEntryView[];
-    readonly timeEntries: readonly TimeIndexEntryView[];
-    /**
-     * The total number of entries in the offset index. `entries` holds an evenly spaced sample of at most
-     * `indexEntriesShownMax` of them.
-     */
-    readonly entryCount: number;
-    readonly timeEntryCount: number;
-  };
-  'segment.find': {
-    readonly baseOffset: number;
-    /** The index entry where the scan starts, or null if it starts at the beginning of the segment. */
-    readonly entry: IndexEntryView | null;
-    readonly entryIndex: number;
-    readonly batchesScanned: number;
-    readonly bytesScanned: number;
-    /**
-     * File position of the first batch that ends at or after the requested offset, or null if the scan finds none in
-     * the segment.
-     */
-    readonly position: number | null;
-  };
+  'partition.picture': LogPictureView;
   'segment.batch': {
     readonly batch: BatchView;
     /** Base64 of at most `batchBytesShownMax` bytes of the batch. */
@@ -222,6 +221,5 @@ export type SegmentEndpointOutputs = {
   'segment.record': { readonly fields: readonly BinaryFieldView[] };
 };
 
-export const indexEntriesShownMax = 2000;
 export const batchBytesShownMax = 262_144;
 export const maxRecordsShownPerBatch = 1000;

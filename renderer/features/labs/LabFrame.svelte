@@ -25,7 +25,7 @@
       { id: 'keys', label: 'Key skew' },
       { id: 'delivery', label: 'Delivery semantics' },
       { id: 'rebalances', label: 'Rebalances' },
-      { id: 'log', label: 'Retention and compaction' },
+      { id: 'log', label: 'Storage' },
     ]}
     onchange={(id) => router.go('labs', [id])}
   >

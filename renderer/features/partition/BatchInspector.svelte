@@ -11,6 +11,7 @@
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatBytes, formatCount } from '../../text/format.ts';
+  import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import { decodeBase64 } from '../../../main/core/bytes.ts';
   import { type ByteRange, rangeContains } from '../../ui/hex-rows.ts';
@@ -21,18 +22,29 @@
   import SplitPane from '../../ui/SplitPane.svelte';
 
   type BatchLocation = { topic: string; partition: number; brokerId: number; baseOffset: number; position: number };
-  const { place }: { place: BatchLocation } = $props();
+  type Props = {
+    place: BatchLocation;
+    /** Whether the batch is on the storage lab's temporary cluster. */
+    isInLab?: boolean;
+    onclose: () => void;
+  };
+  const { place, isInLab = false, onclose }: Props = $props();
   const { cluster, router } = getPage();
 
   const batchResponse = new RequestState<SegmentEndpointOutputs['segment.batch']>();
   const recordResponse = new RequestState<SegmentEndpointOutputs['segment.record']>();
-  $effect(() => void batchResponse.load(cluster.bridge.request('segment.batch', place)));
+  $effect(
+    () => void batchResponse.load(cluster.bridge.request(isInLab ? 'labs.storageBatch' : 'segment.batch', place)),
+  );
   const recordIndex = $derived(router.query('record') === '' ? null : Number(router.query('record')));
   $effect(() => {
     if (recordIndex !== null)
-      void recordResponse.load(cluster.bridge.request('segment.record', { ...place, index: recordIndex }), {
-        forget: true,
-      });
+      void recordResponse.load(
+        cluster.bridge.request(isInLab ? 'labs.storageRecord' : 'segment.record', { ...place, index: recordIndex }),
+        {
+          forget: true,
+        },
+      );
   });
 
   // The selected tab. It switches to the records when the URL selects a record.
@@ -124,6 +136,7 @@
           hovered = null;
         }}
       />
+      <Button size="small" look="quiet" aria-label="Close the batch" onclick={onclose}>Close</Button>
     {/snippet}
   </PanelHead>
   <SplitPane direction="below" label="Hex view size" bind:size={hexHeight} least={120} leastFirst={120}>

@@ -29,13 +29,7 @@
   } from './retention-forecast.ts';
   import { parseRetentionConfigs } from '../../../main/contract/retention-configs.ts';
 
-  type Props = {
-    view: PartitionView;
-    /** Whether to refresh the forecast periodically. The retention and compaction lab sets this. */
-    isFollowed?: boolean;
-  };
-  const { view, isFollowed = false }: Props = $props();
-  const refreshIntervalMs = 2000;
+  const { view }: { view: PartitionView } = $props();
   const { cluster } = getPage();
   const hourMs = 3_600_000;
   const horizons = [
@@ -97,14 +91,6 @@
     untrack(refresh);
   });
 
-  $effect(() => {
-    if (!isFollowed) return;
-    const timer = setInterval(() => {
-      if (!segmentsResponse.loading && !preview.loading) void load();
-    }, refreshIntervalMs);
-    return () => clearInterval(timer);
-  });
-
   const configs = $derived(parseRetentionConfigs(configsResponse.value?.configs ?? []));
   const threshold = $derived(
     Number(configsResponse.value?.configs.find((one) => one.name === 'min.cleanable.dirty.ratio')?.value ?? 0.5),
@@ -138,11 +124,9 @@
     size: '≈, by segment.bytes',
   };
   const formatRollTime = (atMs: number): string => (atMs <= loadedAtMs ? 'on the next write' : formatTimeUntil(atMs));
-  /** The lab leaves out the figures that do not apply to its topic. */
-  const showsCompaction = $derived(!isFollowed || (configsResponse.value !== null && configs.compacts));
   const retentionTiles = $derived<readonly MetricTile[]>([
     {
-      label: `Deleted ${horizons.find((one) => one.value === horizon)?.label ?? ''}`,
+      label: `Will be deleted ${horizons.find((one) => one.value === horizon)?.label ?? ''}`,
       value: !isKnown ? unknownValueText : configs.deletes ? plural(deletions.segments, 'segment') : 'nothing',
       note: !isKnown
         ? undefined
@@ -190,7 +174,7 @@
       tip: 'The last record of each key in the closed segments (counted)',
     },
   ]);
-  const tiles = $derived([...retentionTiles, ...(showsCompaction ? compactionTiles : [])]);
+  const tiles = $derived([...retentionTiles, ...compactionTiles]);
 
   const compactionOutcomeLabels: Readonly<Record<CompactionPreviewRecord['fate'], string>> = {
     stays: 'stays',
@@ -257,7 +241,7 @@
   <Segmented label="Forecast period" value={horizon} choices={[...horizons]} onchange={(value) => (horizon = value)} />
   <span class="words truncate">Based on broker {brokerId}’s files and the topic’s configs.</span>
   <span class="space"></span>
-  {#if !isFollowed}<Button size="small" onclick={refresh}>Refresh</Button>{/if}
+  <Button size="small" onclick={refresh}>Refresh</Button>
 </Toolbar>
 <Tiles {tiles} label="Retention and compaction" />
 {#if refusal}<RefusalBox {refusal} />{/if}
@@ -289,31 +273,31 @@
       {#snippet empty()}<EmptyState title="No segments yet">Nothing was written.</EmptyState>{/snippet}
     </DataTable>
   </section>
-  {#if showsCompaction}<section aria-label="Records and compaction">
-      <DataTable
-        rows={compaction?.sample ?? []}
-        columns={recordColumns}
-        rowHeight={26}
-        keyOf={(row) => row.offset}
-        label="Records and compaction"
-        tone={(row) => (row.fate === 'stays' ? null : 'muted')}
-      >
-        {#snippet empty()}
-          {#if configsResponse.value}<EmptyState
-              title={configs.compacts ? 'No closed segments yet' : 'This topic is not compacted'}
-            >
-              {configs.compacts
-                ? 'Compaction works on closed segments; the active one waits for segment.bytes, segment.ms or max.compaction.lag.ms.'
-                : 'With cleanup.policy=compact the last record of each key would stay. Once a segment is closed, the list shows which.'}
-            </EmptyState>{/if}
-        {/snippet}
-      </DataTable>
-      {#if compaction && compaction.records > compaction.sample.length}
-        <p class="cap">
-          The first {formatCount(compaction.sample.length)} of {formatCount(compaction.records)} records in closed segments.
-        </p>
-      {/if}
-    </section>{/if}
+  <section aria-label="Records and compaction">
+    <DataTable
+      rows={compaction?.sample ?? []}
+      columns={recordColumns}
+      rowHeight={26}
+      keyOf={(row) => row.offset}
+      label="Records and compaction"
+      tone={(row) => (row.fate === 'stays' ? null : 'muted')}
+    >
+      {#snippet empty()}
+        {#if configsResponse.value}<EmptyState
+            title={configs.compacts ? 'No closed segments yet' : 'This topic is not compacted'}
+          >
+            {configs.compacts
+              ? 'Compaction works on closed segments; the active one waits for segment.bytes, segment.ms or max.compaction.lag.ms.'
+              : 'With cleanup.policy=compact the last record of each key would stay. Once a segment is closed, the list shows which.'}
+          </EmptyState>{/if}
+      {/snippet}
+    </DataTable>
+    {#if compaction && compaction.records > compaction.sample.length}
+      <p class="cap">
+        The first {formatCount(compaction.sample.length)} of {formatCount(compaction.records)} records in closed segments.
+      </p>
+    {/if}
+  </section>
 </div>
 
 <style>

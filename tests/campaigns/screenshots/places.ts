@@ -114,7 +114,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
   {
     name: 'segments',
     show: async (page) => {
-      await navigateToHash(page, '#/topics/balances/0');
+      await navigateToHash(page, '#/topics/balances/0?view=batches');
       await page
         .locator('main')
         .getByRole('row', { name: /none|gzip/ })
@@ -336,9 +336,8 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     name: 'labs-log',
     show: async (page) => {
       await navigateToHash(page, '#/labs/log');
-      const write = page.getByRole('button', { name: 'Write 1,000 updates' });
-      for (let count = 0; count < 3; count++) await write.click();
-      await page.getByRole('status').filter({ hasText: 'The cleaner has run since' }).waitFor({ timeout: 60_000 });
+      await page.getByRole('button', { name: 'Write 6 updates' }).click();
+      await page.getByText('The cleaner removed superseded records').waitFor();
     },
   },
   targetAt('brokers', '#/brokers', (page) => row(page, /127\.0\.0\.1/)),

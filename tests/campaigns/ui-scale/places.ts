@@ -18,7 +18,7 @@ export const measuredScreens: readonly { readonly name: string; readonly hash: s
     hash: `#/topics/${consumedTopicName}?tab=configs`,
     ready: rowSelector(`Configs of ${consumedTopicName}`),
   },
-  { name: 'A partition', hash: `#/topics/${highVolumeTopicName}/0`, ready: '[aria-label^="Batches"] .body .row' },
+  { name: 'A partition', hash: `#/topics/${highVolumeTopicName}/0`, ready: '[aria-label="Log file"] button' },
   {
     name: 'Records of ten million',
     hash: `#/messages/${highVolumeTopicName}`,

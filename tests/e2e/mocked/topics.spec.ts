@@ -110,7 +110,7 @@ test('returning to a screen shows its previous data even while disconnected', as
 });
 
 test('the batch list hides columns instead of overflowing when a batch’s details are open', async ({ page, open }) => {
-  await open('#/topics/orders/1');
+  await open('#/topics/orders/1?view=batches');
   const batches = page.getByRole('grid', { name: /Batches of segment/ });
   const producer = batches.getByRole('columnheader', { name: 'Producer' });
   await expect(producer).toBeVisible();
@@ -123,7 +123,7 @@ test('the batch list hides columns instead of overflowing when a batch’s detai
 });
 
 test('the partition page shows segments, index lookups, batches, and annotated bytes', async ({ page, open }) => {
-  await open('#/topics/orders/1');
+  await open('#/topics/orders/1?view=batches');
   const batches = page.getByRole('grid', { name: /Batches of segment/ });
   await batches.getByRole('row').nth(3).click();
   const header = page.getByRole('list', { name: 'Fields of the header' });
@@ -148,9 +148,12 @@ test('the partition page shows segments, index lookups, batches, and annotated b
         .textContent()
     )?.match(/\d+/)?.[0],
   );
-  await page.getByRole('textbox', { name: 'Find offset' }).fill(String(base + 100));
+  await page.getByRole('textbox', { name: 'Find an offset or a time' }).fill(String(base + 100));
   await page.keyboard.press('Enter');
-  await expect(page.getByText(/index entry \d+: offset[\s\S]*scanned\s+[1-5]\s+batch/)).toBeVisible();
+  await expect(page.getByRole('region', { name: /^Files of segment/ })).toContainText(
+    /points to byte[\s\S]*scans [1-5] batch/,
+  );
+  await expectAccessible(page, 'lookup');
 
   await page.getByRole('tab', { name: /Replicas/ }).click();
   await expect(page.getByRole('region', { name: 'Logs of the replicas' })).toContainText('Broker 2');
@@ -159,10 +162,10 @@ test('the partition page shows segments, index lookups, batches, and annotated b
   await expect(page.getByRole('grid', { name: /Producers of/ })).toContainText('1001');
 });
 
-test('Refresh in the Segments tab reloads the batches and indexes', async ({ page, open }) => {
+test('the Segments tab polls its picture, and Refresh reloads the batches', async ({ page, open }) => {
   const sent: string[] = [];
   page.on('websocket', (socket) => socket.on('framesent', ({ payload }) => sent.push(String(payload))));
-  await open('#/topics/orders/1');
+  await open('#/topics/orders/1?view=batches');
   await expect(
     page
       .getByRole('grid', { name: /Batches of segment/ })
@@ -172,7 +175,7 @@ test('Refresh in the Segments tab reloads the batches and indexes', async ({ pag
   sent.length = 0;
   await page.getByRole('button', { name: /^Refresh/ }).click();
   await expect.poll(() => sent.join()).toContain('segment.batches');
-  await expect.poll(() => sent.join()).toContain('segment.indexes');
+  await expect.poll(() => sent.join()).toContain('partition.picture');
 });
 
 test('a manual reassignment shows a preview, its progress and its completion', async ({ page, open }) => {
@@ -244,7 +247,7 @@ test('a partition’s Forecast tab predicts what retention and compaction will r
   await expect(segments.getByRole('row', { name: /in \d.*|at the next check/ }).first()).toBeVisible();
   await page.getByRole('button', { name: 'in 7 d' }).click();
   // The topic's retention is two days, so the forecast for seven days from now shows all three segments as deleted.
-  await expect(page.getByText(/Deleted in 7 d/)).toBeVisible();
+  await expect(page.getByText(/Will be deleted in 7 d/)).toBeVisible();
   await expect(page.getByText('3 segments', { exact: false }).first()).toBeVisible();
   const records = page.getByRole('grid', { name: 'Records and compaction' });
   await expect(records.getByRole('row', { name: /customer-\d+ .*(stays|is newer)/ }).first()).toBeVisible();

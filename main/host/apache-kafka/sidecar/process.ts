@@ -133,9 +133,11 @@ function dispatch(command: BrokerCommand, proxy: FaultProxy, layout: NodeLayout,
       return proxy.requests.watch(command.forMs, command.brokers);
     case 'report':
       return telemetry.reportNow();
-    // Kafka checks retention only on its own schedule, and the supervisor refuses a power loss and quick rejoin.
+    // Kafka maps its index files into memory, so a reader already sees every entry.
+    case 'write-indexes':
+      return send({ type: 'indexes-written', number: command.number });
+    // The supervisor refuses a power loss and quick rejoin.
     case 'quick-rejoin':
-    case 'check-retention':
     case 'power-loss':
       return;
   }
