@@ -12,7 +12,6 @@
   import OnCallBar from './features/incidents/OnCallBar.svelte';
   import ConfirmMoveDialog from './features/jobs/ConfirmMoveDialog.svelte';
   import UnfinishedJobs from './features/jobs/UnfinishedJobs.svelte';
-  import CourseBar from './features/learn/CourseBar.svelte';
   import { termExplainer } from './features/learn/terms-on-page.ts';
   import TermsDialog from './features/learn/TermsDialog.svelte';
   import DataLossDialog from './features/shell/DataLossDialog.svelte';
@@ -266,7 +265,6 @@
     {#if showsClusterList || (cluster.model && !isStopped)}
       {#if !showsClusterList}
         <ClusterHeader menu={thisWorkspace ? buildWorkspaceMenu(thisWorkspace, page.workspaceActions) : []} />
-        <CourseBar />
         <OnCallBar />
         <UnfinishedJobs />
       {/if}

@@ -41,7 +41,7 @@ const layers = {
   app: 'browser cli electron simulator',
   renderer: 'theme engine text ui state features views dev',
   'renderer/features': `result stage shell access faults incidents schemas messages probe producers quorum requests settings workload workspaces
-    drills rehearsal watch generate groups connect topics transactions check brokers events flow partition labs learn matrix what-if presets explore jobs palette`,
+    drills rehearsal watch generate groups connect topics transactions check brokers events flow partition labs matrix what-if learn presets explore jobs palette`,
 };
 
 const layerRules = Object.entries(layers).flatMap(([parent, list]) => {

@@ -68,6 +68,7 @@ test('formats rates, percentages and ages', () => {
 
 test('never rounds a small value down to zero or a percentage up to 100 %', () => {
   expect([0.003, 0.06, 9.97].map(formatRate)).toEqual(['< 0.1', '0.1', '10']);
+  expect(formatPercent(0.7 + 0.2 + 0.1)).toBe('100 %');
   expect([0, 0.0002, 0.9997, 1].map(formatPercent)).toEqual(['0.0 %', '< 0.1 %', '99 %', '100 %']);
   expect(formatCompactNumber(999_700)).toBe('1.0 M');
   expect([7_200_000, 200 * 3_600_000].map(formatAge)).toEqual(['2 h ago', '8 d ago']);

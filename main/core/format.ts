@@ -59,7 +59,9 @@ export function formatPercent(share: number | null): string {
   const percent = share * 100;
   if (percent > 0 && percent < 0.05) return '< 0.1 %';
   if (percent < 9.95) return `${percent.toFixed(1)} %`;
-  return `${percent < 100 ? Math.min(99, Math.round(percent)) : Math.round(percent)} %`;
+  // Shares that add up to the whole can miss it by a floating-point error.
+  const isBelowWhole = percent < 100 - 1e-9;
+  return `${isBelowWhole ? Math.min(99, Math.round(percent)) : Math.round(percent)} %`;
 }
 
 /** Formats a duration, for example as `612 ms`, `1.2 s`, `2 m 04 s`, `3 h 12 m` or `6 d 23 h`. */

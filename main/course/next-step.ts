@@ -1,4 +1,4 @@
-// Chooses what the app and the HTML report suggest doing after a drill: another drill, or an incident to diagnose.
+// Chooses what the HTML report suggests doing after a drill: another drill, or an incident to diagnose.
 
 import type { DrillRunRecord } from '../contract/drill-views.ts';
 import { nextDrillAfter } from './course.ts';

@@ -75,7 +75,7 @@ export class Preferences {
     this.#store.set('welcomed', value);
   }
 
-  /** The id of the course step that the user is working on, or null while the course is not being followed. */
+  /** The id of the course step that the user opened last, or null if there is none. */
   get courseStep(): string | null {
     return this.#store.get('course.step', v.nullable(v.string()), null);
   }

@@ -136,7 +136,7 @@ const screenList = [
   {
     name: 'learn',
     label: 'Learn',
-    hint: 'A course through the drills and labs',
+    hint: 'A Kafka course in pictures',
     words: 'help tutorial lessons beginner getting started introduction',
     key: 'n',
     parts: [

@@ -1,6 +1,10 @@
 <!-- The Learn screen: the course, the predictions for its drills, and the glossary. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onDestroy, onMount } from 'svelte';
+  import { simulatorFile } from '../../main/what-if/playable-page.ts';
+  import { findAddressedStep } from '../features/learn/course-progress.ts';
+  import LessonView from '../features/learn/LessonView.svelte';
+  import { Futures } from '../features/what-if/futures.svelte.ts';
   import CoursePage from '../features/learn/CoursePage.svelte';
   import GlossaryPage from '../features/learn/GlossaryPage.svelte';
   import PageBody from '../ui/PageBody.svelte';
@@ -17,7 +21,12 @@
   const tab = $derived(router.route.path[0] === 'glossary' ? 'glossary' : 'course');
   const drillName = $derived(router.route.path[0] === 'drill' ? router.route.path[1] : undefined);
   const drill = $derived(library.value?.find(({ name }) => name === drillName));
+  const position = $derived(findAddressedStep(router.query('lesson'), router.query('step')));
+  const needsLocal = $derived(drillName !== undefined && model.current.facts.external !== null);
+  /** The steps share one simulator, which is much faster after its first run. */
+  const futures = new Futures(`./drills/${simulatorFile}`);
 
+  onDestroy(() => futures.close());
   onMount(() => {
     // Failure drills run only on local clusters.
     if (model.current.facts.external === null) void library.load(cluster.responses.request('drill.list', {}));
@@ -25,16 +34,18 @@
 </script>
 
 <main>
-  <ScreenHead title="Learn" />
+  {#if position}{#key position}<LessonView {position} {library} {futures} />{/key}{:else}
+    <ScreenHead title="Learn" />
 
-  <PageBody>
-    {#if tab === 'glossary'}<GlossaryPage />
-    {:else if drill}{#key drill.name}<DrillPrediction {drill} />{/key}
-    {:else if drillName !== undefined && model.current.facts.external !== null}
-      <NeedsLocal title="Drills need a local cluster">A drill breaks brokers on purpose.</NeedsLocal>
-    {:else}
-      {#if library.refusal}<RefusalBox refusal={library.refusal} />{/if}
-      <CoursePage drills={library.value ?? []} />
-    {/if}
-  </PageBody>
+    <PageBody isBare={tab === 'course' && !drill && !needsLocal}>
+      {#if tab === 'glossary'}<GlossaryPage />
+      {:else if drill}{#key drill.name}<DrillPrediction {drill} />{/key}
+      {:else if needsLocal}
+        <NeedsLocal title="Drills need a local cluster">A drill breaks brokers on purpose.</NeedsLocal>
+      {:else}
+        {#if library.refusal}<RefusalBox refusal={library.refusal} />{/if}
+        <CoursePage />
+      {/if}
+    </PageBody>
+  {/if}
 </main>

@@ -50,7 +50,6 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   // The chart follows the headline, which is about the group if that paused much longer than the producer.
   await expect(page.getByRole('region', { name: 'Main chart' })).toContainText(/(writes|reads) (paused|slow) \d/);
   await expect(page.getByRole('list', { name: 'Legend' })).toContainText('broker down');
-  await expect(page.getByRole('region', { name: 'Next' })).toContainText('Replication and the ISR');
   await expectAccessible(page, 'run');
 
   // Move the replay to before the fault, when the ISR is complete. Then move it to after the leader election.

@@ -17,6 +17,7 @@ import { checkAnswer } from './check-answer.ts';
 import { checkCard, checkSuggestions } from './check-card.ts';
 import { checkConsumers } from './check-consumers.ts';
 import { checkFrames } from './check-frames.ts';
+import { checkLessons } from './check-lessons.ts';
 import { canBranch, checkBranches } from './check-branches.ts';
 
 const partCount = 3;
@@ -71,6 +72,7 @@ export function defineLibraryTests(part: 1 | 2 | 3): void {
       if (plan.outage) expect(verdict.summary).toContain(/^remedy:/m.test(run.source) ? 'Reproduced: ' : 'Fixed: ');
       checkFrames(run, writes, (kind, isTrue, statement) => expect.soft(isTrue, `${kind}: ${statement}`).toBe(true));
       checkConsumers(run, offsets);
+      checkLessons(run);
       checkCard(verdict);
       checkAnswer(plan, run);
       await checkSuggestions(run);

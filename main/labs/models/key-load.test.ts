@@ -68,7 +68,7 @@ test('a composite key spreads a hot key over several partitions, but adding part
   const composite: KeySkewLabTuning = { ...layout, keying: { kind: 'composite', suffixes: 12 } };
   const before = computeKeyLoadDistribution(setup, keys);
   const withCompositeKeys = computeKeyLoadDistribution(setup, keys, composite);
-  expect(withCompositeKeys.skew.gini).toBeLessThan(before.skew.gini / 2);
+  expect(withCompositeKeys.skew.hottestOverEven - 1).toBeLessThan((before.skew.hottestOverEven - 1) / 2);
   const suffixed = addSuffixesToHotKeys(setup, keys, composite).filter(({ of }) => of === 'shoes');
   expect(suffixed.map(({ key }) => key)).toContain('shoes|11');
   const targetPartitions = new Set(suffixed.map(({ key }) => partitionOfKey(Buffer.from(key), 12)));
@@ -80,7 +80,7 @@ test('a composite key spreads a hot key over several partitions, but adding part
 
 test('spreads records that have no key evenly over the partitions', () => {
   const { skew, partitions } = computeKeyLoadDistribution(setup, keys, { ...layout, keying: { kind: 'none' } });
-  expect(skew.gini).toBeCloseTo(0, 9);
+  expect(skew.hottestOverEven).toBeCloseTo(1, 9);
   expect(skew.hottestOverEven).toBeCloseTo(1, 9);
   expect(partitions).toHaveLength(12);
 });
@@ -113,12 +113,10 @@ test('computeRangeAssignment assigns consecutive blocks, longer ones first, and 
 });
 
 test('computeSkew measures an even and a fully skewed load', () => {
-  expect(computeSkew([1, 1, 1, 1])).toMatchObject({ gini: 0, hottestOverEven: 1, p99OverMedian: 1 });
+  expect(computeSkew([1, 1, 1, 1])).toMatchObject({ hottestOverEven: 1 });
   expect(computeSkew([0, 0, 0, 4])).toMatchObject({
-    gini: 0.75,
     hottestPartition: 3,
     hottestOverEven: 4,
-    p99OverMedian: null,
   });
 });
 

@@ -37,13 +37,6 @@ export type SkewMetrics = {
   readonly hottestPartition: number;
   /** The load of the hottest partition divided by the average load. */
   readonly hottestOverEven: number;
-  /** The 99th percentile of the partition loads divided by the median, or null if the median is zero. */
-  readonly p99OverMedian: number | null;
-  /**
-   * The Gini coefficient: 0 if all partitions have the same load, and (n - 1) / n if one of n partitions receives
-   * everything.
-   */
-  readonly gini: number;
 };
 
 /** The maximum number of keys shown individually. */
@@ -149,14 +142,9 @@ export function computeSkew(loads: readonly number[]): SkewMetrics {
   const sorted = [...loads].sort((a, b) => a - b);
   const total = sorted.reduce((sum, load) => sum + load, 0);
   const maxLoad = sorted.at(-1) ?? 0;
-  const median = ((sorted[(sorted.length - 1) >> 1] ?? 0) + (sorted[sorted.length >> 1] ?? 0)) / 2;
-  const p99 = sorted[Math.ceil(sorted.length * 0.99) - 1] ?? 0;
-  const ranked = sorted.reduce((sum, load, index) => sum + load * (2 * (index + 1) - sorted.length - 1), 0);
   return {
     hottestPartition: loads.indexOf(maxLoad),
     hottestOverEven: total === 0 ? 1 : (maxLoad * sorted.length) / total,
-    p99OverMedian: median === 0 ? null : p99 / median,
-    gini: total === 0 ? 0 : ranked / (sorted.length * total),
   };
 }
 

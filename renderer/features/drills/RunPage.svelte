@@ -13,7 +13,6 @@
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { saveFile } from '../../ui/save-file.ts';
-  import NextDrill from './NextDrill.svelte';
   import { editDrillOfRun } from './open-drill.ts';
   import RunAgain from './RunAgain.svelte';
   import { describeSettingChange, findSingleChange } from '../../../main/what-if/drill-variants.ts';
@@ -134,7 +133,6 @@
       </select>
     {/snippet}
     {#snippet tools(recording)}<SaveRecording {...recording} />{/snippet}
-    {#snippet next()}{#if probeId === undefined}<NextDrill {run} {library} />{/if}{/snippet}
   </RunView>
 {:else if runRequest.refusal === null}
   <EmptyState title="Loading the verdict…" />

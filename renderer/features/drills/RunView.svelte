@@ -41,8 +41,6 @@
       tools?: Snippet<[{ replay: Replay | undefined; title: string; name: string }]> | undefined;
       compare?: Snippet;
       children?: Snippet;
-      /** The suggested next drill, shown below the what-ifs. */
-      next?: Snippet;
     };
   const {
     run,
@@ -60,7 +58,6 @@
     tools,
     compare,
     children,
-    next,
   }: Props = $props();
 
   let replay = $state<Replay>();
@@ -202,7 +199,6 @@
       />
     </StepsPanel>
     {#if whatIf}<WhatIfList source={run.source} offer={whatIf} />{/if}
-    {@render next?.()}
   {/snippet}
   {#if showsDetails}<RunDetails bind:this={details} {run} {sides} {place} {atMs} {compare} onseek={seek}>
       {#if run.verdict && (card?.answer || run.verdict.incident)}<ResultCard

@@ -8,11 +8,10 @@
   type Props = {
     label: string;
     loads: readonly { readonly partition: number; readonly share: number }[];
-    gini: number;
     /** Available height in pixels. */
     room: number;
   };
-  const { label, loads, gini, room }: Props = $props();
+  const { label, loads, room }: Props = $props();
 
   const ranked = $derived(rankPartitionsByLoad(loads));
   const halfLoadPartitions = $derived(partitionsHoldingHalfTheLoad(ranked));
@@ -30,7 +29,7 @@
 </script>
 
 <figure bind:clientWidth={width}>
-  <svg {width} {height} viewBox="0 0 {width} {height}" role="img" aria-label="{label}: Gini {gini.toFixed(2)}">
+  <svg {width} {height} viewBox="0 0 {width} {height}" role="img" aria-label={label}>
     {#each [0, 0.25, 0.5, 0.75, 1] as share (share)}
       <line class="grid" x1={marginLeft} x2={width - 8} y1={y(share)} y2={y(share)} />
       <text x={marginLeft - 6} y={y(share) + 4} text-anchor="end">{formatPercent(share)}</text>

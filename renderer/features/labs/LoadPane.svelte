@@ -8,7 +8,7 @@
   import { computeBrokerLoads } from '../../../main/labs/models/broker-load.ts';
   import type { KeyLoadDistribution } from '../../../main/labs/models/key-load.ts';
   import { getPage } from '../../state/context.ts';
-  import { formatPercent, unknownValueText } from '../../text/format.ts';
+  import { formatPercent } from '../../text/format.ts';
   import { describeBrokerLoad, describeConsumerLoad } from './lab-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
@@ -47,11 +47,6 @@
     tone: maxBrokerUtilisation > 1 ? 'lost' : undefined,
     tip: 'Bytes that consumers need from it, as a share of its bandwidth; computed without keys and protocol overhead',
   });
-  const spreadTile = $derived<MetricTile>({
-    label: 'p99 / median',
-    value: load.skew.p99OverMedian === null ? unknownValueText : `${load.skew.p99OverMedian.toFixed(1)}×`,
-    tip: '99th percentile of partition loads over the median; — when half of them get no records',
-  });
   const tiles = $derived<readonly MetricTile[]>([
     ...(brokers.length > 0 ? [brokerTile] : []),
     {
@@ -65,12 +60,6 @@
       value: `${load.skew.hottestOverEven.toFixed(1)}×`,
       tip: `Load of partition ${load.skew.hottestPartition}, divided by an even share; exact`,
     },
-    ...(brokers.length > 0 ? [] : [spreadTile]),
-    {
-      label: 'Gini',
-      value: load.skew.gini.toFixed(2),
-      tip: '0: all partitions equal; near 1: one partition has all the load',
-    },
   ]);
 </script>
 
@@ -78,7 +67,7 @@
   <PanelHead {id} {title}>{#snippet actions()}{@render fields()}{/snippet}</PanelHead>
   <Tiles label="{title}: figures" {tiles} />
   {#if router.query('show') === 'curve'}
-    <LoadCurve label="{title}: partitions by load" loads={load.partitions} gini={load.skew.gini} {room} />
+    <LoadCurve label="{title}: partitions by load" loads={load.partitions} {room} />
   {:else}
     <KeyFlow
       label="{title}: keys, partitions, {brokers.length > 0 ? 'brokers' : 'consumers'}"

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { computeSkew } from '../../../main/labs/models/key-load.ts';
 import { partitionsHoldingHalfTheLoad, rankPartitionsByLoad } from './load-curve.ts';
 
 const loads = (...shares: number[]) => shares.map((share, partition) => ({ partition, share }));
@@ -8,13 +7,6 @@ test('ranks partitions by ascending load, with cumulative shares', () => {
   const ranked = rankPartitionsByLoad(loads(0.5, 0.1, 0.4));
   expect(ranked.map(({ partition }) => partition)).toEqual([1, 2, 0]);
   expect(ranked.map(({ cumulative }) => Number(cumulative.toFixed(3)))).toEqual([0.1, 0.5, 1]);
-});
-
-test('the area between the curve and an even distribution is half the Gini coefficient', () => {
-  const shares = [0.5, 0.1, 0.05, 0.35];
-  const points = [0, ...rankPartitionsByLoad(loads(...shares)).map(({ cumulative }) => cumulative)];
-  const below = points.slice(1).reduce((sum, end, index) => sum + (end + (points[index] ?? 0)) / 2 / shares.length, 0);
-  expect(1 - 2 * below).toBeCloseTo(computeSkew(shares).gini);
 });
 
 test('partitionsHoldingHalfTheLoad counts the fewest partitions that hold half of the records', () => {

@@ -1,132 +1,147 @@
-<!-- The course: its lessons with the user's progress, and the selected lesson. -->
+<!-- The course: the user's progress, and a card for each lesson. -->
 <script lang="ts">
-  import Check from '@lucide/svelte/icons/check';
-  import type { DrillSummary } from '../../../main/contract/drill-views.ts';
+  import Circle from '@lucide/svelte/icons/circle';
+  import CircleCheck from '@lucide/svelte/icons/circle-check';
   import { lessons } from '../../../main/course/course.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
-  import Toolbar from '../../ui/Toolbar.svelte';
-  import { beginCourseStep, courseSteps, nextUnfinishedStep } from './course-progress.ts';
-  import LessonView from './LessonView.svelte';
+  import { courseSteps, findStepToContinue, isStepDone, queryOfStep } from './course-progress.ts';
+  import LessonThumbnail from './LessonThumbnail.svelte';
 
-  const { drills }: { drills: readonly DrillSummary[] } = $props();
-  const page = getPage();
+  const { preferences, router } = getPage();
   const model = getModel();
-  const { preferences, router } = page;
-
-  const isDone = (id: string): boolean => preferences.isCourseStepDone(id);
-  const doneCount = $derived(courseSteps.filter(({ step }) => isDone(step.id)).length);
-  const lesson = $derived(
-    lessons.find(({ id }) => id === router.query('lesson')) ??
-      courseSteps.find(({ step }) => step.id === preferences.courseStep)?.lesson ??
-      nextUnfinishedStep(isDone)?.lesson ??
-      lessons[0],
-  );
-  const next = $derived(
-    lesson?.steps.find(({ id }) => !isDone(id)) ?? nextUnfinishedStep(isDone, lesson?.steps.at(-1)?.id)?.step,
-  );
+  const doneCount = $derived(courseSteps.filter(({ step }) => isStepDone(preferences, step)).length);
+  const next = $derived(findStepToContinue(preferences));
+  const isNew = $derived(doneCount === 0 && next === courseSteps[0]);
 </script>
 
-<Toolbar label="Progress">
-  <div class="progress">
-    <ProgressBar
-      label="Course progress"
-      done={doneCount}
-      of={courseSteps.length}
-      text="{doneCount} of {courseSteps.length} steps done"
-    />
+<section class="panel-surface" aria-label="Progress">
+  <div class="invitation">
+    <h2>{next === undefined ? 'You have completed the course' : isNew ? 'See how Kafka works' : next.lesson.title}</h2>
+    <p>
+      {#if model.current.facts.external !== null}Most pictures need a local cluster. <a href={router.href('workspaces')}
+          >Open one</a
+        >
+      {:else if next === undefined}Now find a hidden fault in a running cluster.
+      {:else if isNew}Each step is a picture, a task and a question. Your own cluster is not changed.
+      {:else}Your next step is “{next.step.title}”.{/if}
+    </p>
   </div>
-  {#if model.current.facts.external !== null}
-    <span class="caption">Most steps need a local cluster. <a href={router.href('workspaces')}>Open one</a></span>
-  {/if}
+  <ProgressBar
+    label="Course progress"
+    done={doneCount}
+    of={courseSteps.length}
+    text="{doneCount} of {courseSteps.length} steps done"
+  />
   {#if next}
-    {@const step = next}
-    <Button look="primary" onclick={() => beginCourseStep(page, step)}
-      >{doneCount === 0 && step === courseSteps[0]?.step ? 'Start the course' : 'Continue the course'}</Button
+    <Button look="primary" onclick={() => router.go('learn', [], queryOfStep(next))}
+      >{isNew ? 'Start the course' : 'Continue the course'}</Button
     >
-  {:else}
-    <span>The course is complete. <a href={router.href('drills', ['on-call'])}>Test yourself on call</a></span>
-  {/if}
-</Toolbar>
-<div class="sides">
-  <nav aria-label="Lessons">
-    <ol>
-      {#each lessons as each, index (each.id)}
-        {@const count = each.steps.filter(({ id }) => isDone(id)).length}
-        <li>
-          <a href={router.href('learn', [], { lesson: each.id })} aria-current={each === lesson ? 'page' : undefined}>
-            <span class="number" class:done={count === each.steps.length}
-              >{#if count === each.steps.length}<Check size={12} />{:else}{index + 1}{/if}</span
-            >
-            <span class="title">{each.title}</span>
-            <span class="count">{count} of {each.steps.length}</span>
-          </a>
-        </li>
-      {/each}
-    </ol>
-  </nav>
-  {#if lesson}<LessonView {lesson} number={lessons.indexOf(lesson) + 1} {drills} />{/if}
-</div>
+  {:else}<Button look="primary" onclick={() => router.go('drills', ['on-call'])}>Go on call</Button>{/if}
+</section>
+<nav aria-label="Lessons" data-no-terms>
+  {#each lessons as lesson, index (lesson.id)}
+    <div class="card panel-surface" class:current={lesson === next?.lesson}>
+      <LessonThumbnail subject={lesson.id} />
+      <h3><a href={router.href('learn', [], { lesson: lesson.id })}><span>{index + 1}</span> {lesson.title}</a></h3>
+      <ol>
+        {#each lesson.steps as step (step.id)}
+          {@const done = isStepDone(preferences, step)}
+          <li>
+            <a class:done href={router.href('learn', [], queryOfStep({ lesson, step }))}>
+              {#if done}<CircleCheck size={14} /><span class="visually-hidden">Done:</span>{:else}<Circle
+                  size={14}
+                />{/if}
+              {step.title}
+            </a>
+          </li>
+        {/each}
+      </ol>
+    </div>
+  {/each}
+  <div class="card panel-surface">
+    <LessonThumbnail subject="on-call" />
+    <h3><a href={router.href('drills', ['on-call'])}>Test yourself</a></h3>
+    <p>Go on call: an alert arrives, and you find and repair its cause.</p>
+  </div>
+</nav>
 
 <style>
-  .progress {
-    flex: 1;
-    padding-left: 8px;
+  section {
+    display: flex;
+    flex: none;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px 20px;
+    margin-bottom: var(--panel-gap);
+    padding: 12px 16px;
   }
-  span > a {
+  .invitation {
+    flex: 1 1 260px;
+  }
+  h2 {
+    font-size: var(--size-headline);
+    line-height: 24px;
+    font-weight: 600;
+  }
+  p {
+    color: var(--text-2);
+  }
+  p a {
     color: var(--accent-text);
   }
-  .sides {
-    display: grid;
-    grid-template: minmax(0, 1fr) / 300px minmax(0, 1fr);
-    flex: 1;
-    min-height: 0;
-    background: var(--surface-1);
-  }
   nav {
-    overflow: auto;
-    padding: 8px;
-    border-right: 1px solid var(--line);
+    display: grid;
+    flex: none;
+    grid-template-columns: repeat(auto-fill, minmax(max(250px, 21%), 1fr));
+    gap: var(--panel-gap);
   }
-  nav a {
+  .card {
+    position: relative;
+    padding: 8px;
+  }
+  .card:hover {
+    border-color: var(--line-strong);
+  }
+  .card.current {
+    border-color: var(--accent);
+  }
+  .card a {
     display: flex;
     align-items: center;
-    gap: 10px;
-    padding: 8px;
-    border-radius: var(--radius-control);
+    gap: 8px;
+    min-height: 24px;
     color: inherit;
     text-decoration: none;
   }
-  nav a:hover {
-    background: var(--surface-2);
+  .card a:hover {
+    color: var(--accent-text);
   }
-  nav a[aria-current] {
-    background: var(--accent-soft);
-    box-shadow: inset 2px 0 var(--accent);
+  h3 {
+    padding: 6px 8px 0;
+    font-size: 14px;
+    font-weight: 600;
   }
-  .number {
-    display: grid;
-    place-items: center;
-    flex: none;
-    width: 22px;
-    height: 22px;
-    border: 1px solid var(--line-strong);
-    border-radius: 999px;
-    font-size: var(--size-caption);
+  h3 span {
+    min-width: 14px;
+    text-align: center;
+    color: var(--text-3);
+  }
+  h3 a::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+  }
+  ol,
+  .card p {
+    padding: 0 8px;
     color: var(--text-2);
   }
-  .done {
-    border-color: var(--ok);
-    background: var(--ok-soft);
+  li {
+    position: relative;
+  }
+  .done > :global(svg) {
     color: var(--ok-text);
-  }
-  .title {
-    flex: 1;
-    font-weight: 550;
-  }
-  .count {
-    font-size: var(--size-caption);
-    color: var(--text-2);
   }
 </style>

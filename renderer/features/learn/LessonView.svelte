@@ -1,130 +1,127 @@
-<!--
-  One lesson of the Kafka course: its introduction, its steps, and links to further drills (scripted failure scenarios)
-  and glossary entries.
--->
+<!-- One step of a lesson: its picture beside its panel. A task is ticked when the picture reports its effect. -->
 <script lang="ts">
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import { onMount, untrack } from 'svelte';
+  import { SvelteSet } from 'svelte/reactivity';
   import type { DrillSummary } from '../../../main/contract/drill-views.ts';
-  import type { Lesson } from '../../../main/course/course.ts';
-  import { getPage } from '../../state/context.ts';
+  import { lessonSeed, type Task } from '../../../main/course/lesson.ts';
+  import { getModel, getPage } from '../../state/context.ts';
+  import type { RequestState } from '../../state/loaded.svelte.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
-  import { beginCourseStep, describeCourseStep } from './course-progress.ts';
-  import { distinctTermsIn } from './find-terms.ts';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import Menu from '../../ui/Menu.svelte';
+  import PageBody from '../../ui/PageBody.svelte';
+  import PageHead from '../../ui/PageHead.svelte';
+  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import BatchLab from '../labs/BatchLab.svelte';
+  import StorageLab from '../labs/StorageLab.svelte';
+  import NeedsLocal from '../shell/NeedsLocal.svelte';
+  import type { Futures } from '../what-if/futures.svelte.ts';
+  import type { CoursePosition } from './course-progress.ts';
+  import LessonKeys from './LessonKeys.svelte';
+  import LessonPanel from './LessonPanel.svelte';
+  import LessonReplay from './LessonReplay.svelte';
 
-  type Props = { lesson: Lesson; number: number; drills: readonly DrillSummary[] };
-  const { lesson, number, drills }: Props = $props();
-  const page = getPage();
-  const { preferences, router } = page;
+  type Props = { position: CoursePosition; library: RequestState<readonly DrillSummary[]>; futures: Futures };
+  const { position, library, futures }: Props = $props();
+  const { preferences, router } = getPage();
+  const model = getModel();
+  const { lesson, step } = $derived(position);
+  const { picture } = $derived(step);
+  /** The pictures of a log and of batches state their own origin. */
+  const origin = $derived({ drill: 'Simulated', keys: 'Calculated', log: null, batches: null }[picture.kind]);
+  const doneTasks = new SvelteSet<number>();
+  const furtherDrills = $derived(library.value?.filter(({ name }) => lesson.furtherDrills.includes(name)) ?? []);
+  const source = $derived(
+    picture.kind === 'drill' ? library.value?.find(({ name }) => name === picture.drill)?.source : undefined,
+  );
+  const run = $derived(futures.path.find((each) => each.run.source === source)?.run);
 
-  function setStepDone(id: string, isDone: boolean): void {
-    // Pin this lesson in the URL. Otherwise the page may default to the first unfinished lesson, and would jump to
-    // another lesson when the user completes this one.
-    router.setQuery({ lesson: lesson.id });
-    preferences.setCourseStepDone(id, isDone);
+  function tickTasks<Fact>(tasks: readonly Task<Fact>[]): (fact: Fact) => void {
+    return (fact) => {
+      for (const [index, task] of tasks.entries()) if (task.isMetBy(fact)) doneTasks.add(index);
+    };
   }
+
+  onMount(() => {
+    preferences.courseStep = step.id;
+    preferences.welcomed = true;
+  });
+  $effect(() => {
+    if (source === undefined) return;
+    untrack(() => run ?? futures.open({ source, seed: lessonSeed, changes: [] }));
+    return () => futures.cancel();
+  });
 </script>
 
-<section aria-label="Lesson">
-  <h2>{number}. {lesson.title}</h2>
-  <p class="introduction">{lesson.introduction}</p>
-  <h3>Steps</h3>
-  <ol class="steps">
-    {#each lesson.steps as step (step.id)}
-      {@const { title, task } = describeCourseStep(step, drills)}
-      <li>
-        <input
-          type="checkbox"
-          aria-label="Done: {title}"
-          checked={preferences.isCourseStepDone(step.id)}
-          onchange={(event) => setStepDone(step.id, event.currentTarget.checked)}
-        />
-        <div>
-          <strong>{title}</strong>
-          <Badge>{step.kind}</Badge>
-          <p>{task}</p>
-        </div>
-        <Button size="small" aria-label="Open: {title}" onclick={() => beginCourseStep(page, step)}>Open</Button>
-      </li>
-    {/each}
-  </ol>
-  {#if lesson.furtherDrills.length > 0}
-    <h3>More drills</h3>
-    <ul class="links">
-      {#each lesson.furtherDrills as id (id)}
-        <li>
-          <a href={router.href('learn', ['drill', id])}>{describeCourseStep({ kind: 'drill', id }, drills).title}</a>
-        </li>
-      {/each}
-    </ul>
-  {/if}
-  <h3>Terms</h3>
-  <ul class="links">
-    {#each distinctTermsIn([lesson.introduction]) as { name } (name)}
-      <li><a data-term href={router.href('learn', ['glossary'], { q: name })}>{name}</a></li>
-    {/each}
-  </ul>
-</section>
+<PageHead title={lesson.title} crumbs={[{ label: 'Learn', href: router.href('learn') }]}>
+  {#snippet facts()}{#if origin}<Badge>{origin}</Badge>{/if}{/snippet}
+  {#snippet actions()}
+    {#if furtherDrills.length > 0}
+      <Menu
+        items={furtherDrills.map(({ name, title }) => ({
+          kind: 'action',
+          label: title,
+          run: () => router.go('learn', ['drill', name]),
+        }))}
+      >
+        {#snippet trigger({ props })}<Button {...props} look="quiet">More drills <ChevronDown size={12} /></Button
+          >{/snippet}
+      </Menu>
+    {/if}
+    <Button look="quiet" onclick={() => router.go('learn')}>All lessons</Button>
+  {/snippet}
+</PageHead>
+
+<div class="sides">
+  <LessonPanel {position} {doneTasks} />
+  <section class="picture" aria-label="Picture">
+    {#if picture.kind === 'batches'}
+      <BatchLab controls={picture.controls} start={picture.start} onfact={tickTasks(picture.tasks)} />
+    {:else if picture.kind === 'keys'}
+      <PageBody><LessonKeys {picture} onfact={tickTasks(picture.tasks)} /></PageBody>
+    {:else if model.current.facts.external !== null}
+      <PageBody
+        ><NeedsLocal title="This picture needs a local cluster">Your progress is the same on every cluster.</NeedsLocal
+        ></PageBody
+      >
+    {:else if picture.kind === 'log'}
+      <StorageLab scenario={picture.scenario} onfact={tickTasks(picture.tasks)} />
+    {:else}
+      {@const refusal = library.refusal ?? futures.refusal}
+      <PageBody>
+        {#if run}<LessonReplay {picture} {run} onreached={(task) => doneTasks.add(task)} />
+        {:else if refusal}<RefusalBox {refusal} />
+        {:else}<EmptyState title="Simulating the cluster…">Your own cluster is not affected.</EmptyState>{/if}
+      </PageBody>
+    {/if}
+  </section>
+</div>
 
 <style>
-  section {
-    overflow: auto;
-    padding: 16px 24px;
-  }
-  section > * {
-    max-width: 720px;
-  }
-  h2 {
-    font-size: var(--size-headline);
-    line-height: 20px;
-    font-weight: 600;
-  }
-  .introduction {
-    margin-top: 8px;
-    line-height: 20px;
-  }
-  h3 {
-    margin: 20px 0 6px;
-    font-size: var(--size-table);
-    line-height: 16px;
-    font-weight: 600;
-  }
-  .steps {
-    border: 1px solid var(--line);
-    border-radius: var(--radius-panel);
-  }
-  .steps li {
-    display: flex;
-    align-items: center;
-    gap: 12px;
-    padding: 10px 12px;
-  }
-  .steps li + li {
-    border-top: 1px solid var(--line);
-  }
-  input {
-    flex: none;
-  }
-  .steps div {
+  .sides {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr) clamp(290px, 25%, 360px);
+    gap: var(--panel-gap);
     flex: 1;
-    min-width: 0;
+    min-height: 0;
   }
-  strong {
-    margin-right: 4px;
-    font-weight: 550;
-  }
-  .steps p {
-    margin-top: 2px;
-    font-size: var(--size-table);
-    line-height: 16px;
-    color: var(--text-2);
-  }
-  .links {
+  /* The panel comes first in the document, so that its instructions are read before the picture. */
+  .picture {
     display: flex;
-    flex-wrap: wrap;
-    gap: 6px 16px;
-    font-size: var(--size-table);
+    flex-direction: column;
+    gap: var(--panel-gap);
+    order: -1;
+    overflow: auto;
   }
-  a {
-    color: var(--accent-text);
+  @media (max-width: 959px) {
+    .sides {
+      grid-template: max-content minmax(560px, max-content) / minmax(0, 1fr);
+      overflow: auto;
+    }
+    .picture {
+      order: 0;
+    }
   }
 </style>

@@ -1,7 +1,7 @@
 // The glossary's terms for logs, replication and KRaft. The config defaults that they mention are those of Apache Kafka
 // 4.3.1.
 
-import { drillLink, defineEverydayTerm, glossaryLinkTargets, defineTerm } from './glossary-term.ts';
+import { drillLink, defineEverydayTerm, glossaryLinkTargets, defineTerm, lessonLink } from './glossary-term.ts';
 
 export const logGlossaryTerms = [
   defineEverydayTerm(
@@ -75,7 +75,7 @@ export const logGlossaryTerms = [
     'The CRC-32C checksum in each batch’s header, by which brokers and consumers detect corruption.',
   ),
   defineTerm(
-    'Segment',
+    'Segment|.log|segment.bytes|segment.ms',
     glossaryLinkTargets.segments,
     'A file with a consecutive part of a partition’s log, stored together with its index files.',
   ),
@@ -85,17 +85,17 @@ export const logGlossaryTerms = [
     'The newest segment of a replica, which is the only one that is appended to and is never compacted.',
   ),
   defineTerm(
-    'Offset index',
-    glossaryLinkTargets.segments,
+    'Offset index|.index|sparse index|index.interval.bytes',
+    lessonLink('inspect-segments'),
     'A sparse file beside each segment that maps some offsets to byte positions, so that a read does not scan the whole segment.',
   ),
   defineTerm(
-    'Time index',
-    glossaryLinkTargets.segments,
+    'Time index|.timeindex',
+    lessonLink('find-time'),
     'A sparse file beside each segment that maps timestamps to offsets, for finding a record by time.',
   ),
   defineTerm(
-    'Retention|retention.ms|retention.bytes',
+    'Retention|retention.ms|retention.bytes|log.retention.ms|log.retention.hours|log.retention.bytes',
     glossaryLinkTargets.retentionLab,
     'The deletion of a partition’s oldest segments by age (seven days by default) or by total size, whether or not they were read.',
   ),
@@ -135,7 +135,7 @@ export const logGlossaryTerms = [
     'The operating system’s memory for file contents, which survives a crash of the broker’s process but not a power loss.',
   ),
   defineTerm(
-    'Internal topic|__consumer_offsets|__transaction_state',
+    'Internal topic|__transaction_state',
     glossaryLinkTargets.topics,
     'A topic in which Kafka keeps its own state, such as committed offsets in __consumer_offsets.',
   ),

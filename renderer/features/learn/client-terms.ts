@@ -1,7 +1,7 @@
 // The glossary's terms for producers, consumers, connections, access control and schemas. The config defaults that they
 // mention are those of Apache Kafka 4.3.1.
 
-import { drillLink, defineEverydayTerm, glossaryLinkTargets, defineTerm } from './glossary-term.ts';
+import { drillLink, defineEverydayTerm, glossaryLinkTargets, defineTerm, lessonLink } from './glossary-term.ts';
 
 export const producerGlossaryTerms = [
   defineEverydayTerm(
@@ -16,17 +16,17 @@ export const producerGlossaryTerms = [
   ),
   defineTerm(
     'linger.ms|linger',
-    glossaryLinkTargets.presets,
+    lessonLink('measure-presets'),
     'How long a producer waits for more records before it sends a batch that is not full (5 ms by default in the Java client).',
   ),
   defineTerm(
     'batch.size',
-    glossaryLinkTargets.presets,
+    lessonLink('measure-presets'),
     'The size in bytes up to which a producer collects records for one partition in a batch (16,384 by default in the Java client).',
   ),
   defineTerm(
-    'Compression|compression.type|codec',
-    glossaryLinkTargets.presets,
+    'Compression|compression.type|codec|lz4',
+    lessonLink('compression'),
     'The encoding of a whole batch with gzip, snappy, lz4 or zstd, which brokers by default store as the producer sent it.',
   ),
   defineTerm(
@@ -45,14 +45,19 @@ export const producerGlossaryTerms = [
     'An idempotent producer’s count of its records for one partition, by which the leader detects duplicates and gaps.',
   ),
   defineTerm(
-    'max.in.flight.requests.per.connection',
-    glossaryLinkTargets.presets,
+    'max.in.flight.requests.per.connection|max.in.flight',
+    lessonLink('max-in-flight'),
     'How many unacknowledged requests a producer may have per broker, at most five with idempotence.',
   ),
   defineTerm(
     'request.timeout.ms|request timeout',
     drillLink('late-request'),
     'How long a client waits for a response before it retries or fails, although the broker may still carry out the request.',
+  ),
+  defineTerm(
+    'retries',
+    lessonLink('lost-answers'),
+    'How often a producer may resend a batch after a retriable error, which in the Java client is by default limited only by delivery.timeout.ms.',
   ),
   defineTerm(
     'delivery.timeout.ms',
@@ -65,6 +70,11 @@ export const producerGlossaryTerms = [
     'The part of a producer that chooses a record’s partition, in the Java client by the murmur2 hash of the key modulo the partition count, or batch by batch if there is no key.',
   ),
   defineTerm(
+    'Sticky partitioner',
+    lessonLink('sticky-partitioner'),
+    'The Java producer’s default for records without a key, which writes about batch.size bytes to one partition before it picks a partition again.',
+  ),
+  defineTerm(
     'Key skew|hot key|hot partition|hottest partition',
     glossaryLinkTargets.keyLab,
     'An uneven load that arises because all records of a popular key go to one partition, with one leader and one consumer per group.',
@@ -73,6 +83,11 @@ export const producerGlossaryTerms = [
     'Composite key',
     drillLink('hot-broker'),
     'A key extended by a suffix, which spreads a hot key over several partitions and gives up the order among its records.',
+  ),
+  defineTerm(
+    'Delivery semantics',
+    lessonLink('delivery-semantics'),
+    'The guarantee of how often a record is processed despite failures: at most once, at least once or exactly once.',
   ),
   defineTerm(
     'At most once|at-most-once',
@@ -139,6 +154,11 @@ export const consumerGlossaryTerms = [
   ),
   defineEverydayTerm('Member', glossaryLinkTargets.groups, 'One consumer in a group.'),
   defineTerm(
+    'Pull|pull model',
+    lessonLink('pull'),
+    'The way in which consumers and followers get records: they request them from an offset at their own pace, and a broker never pushes them.',
+  ),
+  defineTerm(
     'Share group',
     glossaryLinkTargets.groups,
     'A group whose members can read the same partition and acknowledge records individually, as from a queue.',
@@ -152,6 +172,11 @@ export const consumerGlossaryTerms = [
     'Committed offset|offset commit',
     glossaryLinkTargets.groups,
     'The offset of the next record that a group should read in a partition, stored so that a new owner can continue there.',
+  ),
+  defineTerm(
+    '__consumer_offsets',
+    lessonLink('consumer-crash-eager'),
+    'The compacted internal topic that stores each commit as a record, whose key is the group, topic and partition and whose value holds the offset.',
   ),
   defineTerm(
     'Lag',

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
-import { lessons } from '../../../main/course/course.ts';
-import { distinctTermsIn, searchGlossary } from './find-terms.ts';
+import { lessons, requiredDrills } from '../../../main/course/course.ts';
+import { listMarkedTerms } from '../../../main/course/lesson.ts';
+import { courseSteps, findAddressedStep } from './course-progress.ts';
+import { distinctTermsIn, searchGlossary, searchTermNames } from './find-terms.ts';
 import { glossary } from './glossary.ts';
 
 const namesIn = (text: string): string[] => distinctTermsIn([text]).map(({ name }) => name);
@@ -27,7 +29,7 @@ test('every glossary definition is exactly one sentence', () => {
 });
 
 test('every failure scenario that the glossary links to also appears in a lesson', () => {
-  const drills = lessons.flatMap(({ steps, furtherDrills }) => [...steps.map(({ id }) => id), ...furtherDrills]);
+  const drills = lessons.flatMap((lesson) => [...requiredDrills(lesson), ...lesson.furtherDrills]);
   const linked = glossary.flatMap(({ target }) =>
     'screen' in target && target.screen === 'drills' ? (target.path ?? []) : [],
   );
@@ -39,4 +41,25 @@ test('a search lists the exact match before other terms that mention the search 
   const names = searchGlossary('epoch').map(({ name }) => name);
   expect(names.slice(0, 2)).toEqual(['Epoch', 'Leader epoch']);
   expect(names).toContain('Split brain');
+});
+
+test('the searches of the glossary and the palette find every term and setting that a lesson uses', () => {
+  const texts = courseSteps.flatMap(({ step: { introduction, picture, question, answers } }) => [
+    introduction,
+    question,
+    ...picture.tasks.map(({ text }) => text),
+    ...answers.flatMap(({ text, explanation }) => [text, explanation]),
+  ]);
+  const terms = texts.flatMap((text) => [...listMarkedTerms(text), ...(text.match(/[a-z]+(\.[a-z]+)+/g) ?? [])]);
+  expect(terms).toEqual(expect.arrayContaining(['sticky partitioner', 'pull', '.timeindex', 'log.retention.ms']));
+  for (const search of [searchGlossary, searchTermNames]) {
+    expect(terms.filter((term) => search(term).length === 0)).toEqual([]);
+    expect(search('timeindex')[0]?.name).toBe('Time index');
+  }
+});
+
+test('every step that the glossary links to exists', () => {
+  const ids = glossary.flatMap(({ target }) => ('screen' in target ? (target.query?.['step'] ?? []) : []));
+  expect(ids).toContain('pull');
+  expect(ids.map((id) => findAddressedStep('', id)?.step.id)).toEqual(ids);
 });

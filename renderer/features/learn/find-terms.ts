@@ -34,13 +34,19 @@ export function distinctTermsIn(texts: readonly string[]): readonly GlossaryTerm
   return [...new Set(texts.flatMap((text) => findGlossaryTerms(text).map(({ term }) => term)))];
 }
 
+/** Searches the names and aliases, and lists an exact match first. A setting may have a value, as in `acks=all`. */
+export function searchTermNames(search: string): readonly GlossaryTerm[] {
+  const name = search.replace(/(?<=\w)=.*/, '');
+  const exact = termsBySpelling.get(name.trim().toLowerCase());
+  const partial = glossary.filter((term) => term !== exact && containsEveryWord(spellingsOf(term).join(' '), name));
+  return exact ? [exact, ...partial] : partial;
+}
+
 /**
  * Searches the glossary. The results are ordered by how they match: an exact name or alias first, then partial matches
  * of a name or alias, then matches in the explanation.
  */
 export function searchGlossary(search: string): readonly GlossaryTerm[] {
-  const exact = termsBySpelling.get(search.trim().toLowerCase());
-  const byName = glossary.filter((term) => containsEveryWord(spellingsOf(term).join(' '), search));
   const byExplanation = glossary.filter(({ name, explanation }) => containsEveryWord(`${name} ${explanation}`, search));
-  return [...new Set([...(exact ? [exact] : []), ...byName, ...byExplanation])];
+  return [...new Set([...searchTermNames(search), ...byExplanation])];
 }

@@ -45,6 +45,8 @@ export const drillLink = (name: string): GlossaryLinkTarget => ({
   label: `Drill ${name}`,
 });
 
+export const lessonLink = (step: string): GlossaryLinkTarget => ({ screen: 'learn', query: { step }, label: 'Lesson' });
+
 export const glossaryLinkTargets = {
   cluster: { screen: 'cluster' },
   topics: { screen: 'topics' },

@@ -1,10 +1,11 @@
 // Builds the palette's commands for help, lessons and glossary terms.
 
 import BookOpen from '@lucide/svelte/icons/book-open';
-import { lessons } from '../../../main/course/course.ts';
+import { listMarkedTerms } from '../../../main/course/lesson.ts';
 import type { ClusterPageState } from '../../state/context.ts';
 import { containsEveryWord } from '../../text/word-search.ts';
-import { searchGlossary } from '../learn/find-terms.ts';
+import { courseSteps, queryOfStep } from '../learn/course-progress.ts';
+import { searchTermNames } from '../learn/find-terms.ts';
 import { screenIcons } from '../shell/screens.ts';
 import type { PaletteCommand } from './command.ts';
 
@@ -24,27 +25,28 @@ export function buildHelpAndLessonCommands({ router, screen }: ClusterPageState,
     run: () => (screen.termsOpen = true),
   };
   if (typed.trim().length < 2) return [help];
-  const terms = searchGlossary(typed)
-    .filter(({ name, aliases }) => containsEveryWord([name, ...aliases].join(' '), typed))
+  const terms = searchTermNames(typed)
     .slice(0, termsMax)
     .map(({ name, aliases, explanation }): PaletteCommand => ({
       id: `term-${name}`,
       group: 'Learn',
       label: `Glossary: ${name}`,
       hint: explanation,
-      words: aliases.join(' '),
+      // The typed text can end in a setting's value, which the ranking must accept too.
+      words: [...aliases, typed].join(' '),
       icon: BookOpen,
       run: () => router.go('learn', ['glossary'], { q: name }),
     }));
-  const found = lessons
-    .filter(({ id, title }) => containsEveryWord(`lesson ${id} ${title}`, typed))
-    .map(({ id, title }): PaletteCommand => ({
-      id: `lesson-${id}`,
+  const found = courseSteps
+    .map(({ lesson, step }): PaletteCommand => ({
+      id: `lesson-${step.id}`,
       group: 'Learn',
-      label: `Lesson: ${title}`,
-      words: id,
+      label: `Lesson: ${step.title}`,
+      hint: lesson.title,
+      words: [lesson.id, lesson.title, ...listMarkedTerms(step.introduction)].join(' '),
       icon: screenIcons.learn,
-      run: () => router.go('learn', [], { lesson: id }),
-    }));
+      run: () => router.go('learn', [], queryOfStep({ lesson, step })),
+    }))
+    .filter(({ label, words = '' }) => containsEveryWord(`${label} ${words}`, typed));
   return [help, ...terms, ...found];
 }

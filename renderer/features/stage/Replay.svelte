@@ -36,6 +36,9 @@
     /** Its topic and partition are shown until the user chooses others. */
     opening: ReplayOpening;
     autoplay?: boolean;
+    startSpeed?: number;
+    /** Playback pauses at each of these times, which are whole milliseconds in ascending order. */
+    pausesMs?: readonly number[];
     /** Makes the stage fill the flex container. */
     grows?: boolean;
     /** A compared run, which the lanes draw faintly. */
@@ -54,6 +57,8 @@
     atMs,
     opening,
     autoplay = false,
+    startSpeed = 0.25,
+    pausesMs = [],
     grows = false,
     other,
     onseek,
@@ -86,7 +91,7 @@
     [chosen.topic, opening.topic, ...run.topics].find((name) => run.topics.includes(name ?? '')) ?? '',
   );
   const stops = $derived(replay.stops(topic, chosen.partition));
-  let speed = $state(0.25);
+  let speed = $derived(startSpeed);
   /** The position during playback, or null while paused. */
   let playheadMs = $state<number | null>(null);
   let reportedMs = 0;
@@ -181,6 +186,8 @@
       const elapsedMs = Math.max(0, Math.min(frameMsMax, frameMs - previousMs));
       const toMs = untrack(() => nowMs + elapsedMs * speed);
       previousMs = frameMs;
+      const pauseMs = pausesMs.find((each) => each > nowMs && each <= toMs);
+      if (pauseMs !== undefined) return seek(pauseMs);
       if (toMs >= lengthMs) return seek(lengthMs);
       playheadMs = toMs;
       frame = requestAnimationFrame(advance);

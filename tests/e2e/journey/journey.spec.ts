@@ -156,19 +156,24 @@ for (const [kind, prefix] of [
       }) => {
         await open(page, journey, 'learn');
         await page.getByRole('button', { name: 'Start the course' }).click();
-        await expect(page.getByRole('button', { name: 'Write 1,000 updates' })).toBeVisible();
-        await page.getByRole('button', { name: 'Mark as done' }).click();
-        await page.getByRole('button', { name: 'Pause the course' }).click();
+        const lesson = page.getByRole('region', { name: 'Lesson' });
+        await page.getByRole('button', { name: 'Write 100 records' }).click();
+        await expect(lesson.getByRole('listitem').first()).toContainText('Done:');
+        await lesson.getByRole('button', { name: 'It stays where it is' }).click();
+        await open(page, journey, 'learn?lesson=kraft');
+        await page.getByRole('button', { name: 'Play', exact: true }).click();
+        await expect(lesson.getByRole('listitem').first()).toContainText('Done:');
+        await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+        await expect(lesson.getByRole('listitem').last()).not.toContainText('Done:');
+        await lesson.getByRole('button', { name: 'Writing to any partition' }).click();
+        await expect(lesson.getByRole('status')).toContainText('Not quite. The producer kept writing.');
         await open(page, journey, 'learn');
         await page.reload();
         await expect(page.getByText(/^1 of \d+ steps done/)).toBeVisible();
 
-        const explained = page.locator('[role=tooltip] [data-text]').first();
-        await page.getByRole('link', { name: 'Offset', exact: true }).hover();
-        await expect(explained).toHaveAttribute('data-text', 'Offset');
-        await page.getByRole('link', { name: 'Topic', exact: true }).focus();
-        await page.keyboard.press('Tab');
-        await expect(explained).toHaveAttribute('data-text', 'Partition');
+        await page.getByRole('button', { name: 'Continue the course' }).click();
+        await lesson.getByText('quorum', { exact: true }).hover();
+        await expect(page.locator('[role=tooltip] [data-text]').first()).toHaveAttribute('data-text', 'Quorum');
         await page.keyboard.press('F1');
         await page.getByRole('dialog').getByRole('link', { name: 'Topics: see Topic' }).click();
         await expect(page.getByRole('grid', { name: 'Topics' })).toBeVisible();

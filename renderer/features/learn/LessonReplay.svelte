@@ -1,0 +1,30 @@
+<!-- The replay of a lesson's drill. It starts before the failure, and pauses at the moment of each task. -->
+<script lang="ts">
+  import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
+  import type { DrillPicture } from '../../../main/course/lesson.ts';
+  import { findReplayOpening } from '../../../main/results/timeline/replay-opening.ts';
+  import Replay from '../stage/Replay.svelte';
+  import GroupPositions from './GroupPositions.svelte';
+
+  type Props = { picture: DrillPicture; run: DrillRunRecord; onreached: (task: number) => void };
+  const { picture, run, onreached }: Props = $props();
+  /** A longer stretch is played in real time instead of in slow motion. */
+  const slowMotionMsMax = 3000;
+
+  // Playback restarts from the resting frame, so that frame must not be the moment of a task.
+  const opening = $derived({ ...findReplayOpening(run), effectMs: Math.floor(run.elapsedMs) });
+  const pausesMs = $derived(picture.tasks.map(({ findMs }) => findMs(run) ?? Infinity));
+  const startSpeed = $derived(Math.max(...pausesMs) - opening.atMs > slowMotionMsMax ? 1 : 0.25);
+  let atMs = $derived(opening.atMs);
+  const group = $derived(Object.entries(run.samples.findLast((sample) => sample.atMs <= atMs)?.groups ?? {})[0]);
+
+  function onseek(toMs: number): void {
+    atMs = toMs;
+    for (const [task, pauseMs] of pausesMs.entries()) if (toMs >= pauseMs) onreached(task);
+  }
+</script>
+
+{#if picture.detail && group?.[1].reading}
+  <GroupPositions detail={picture.detail} group={group[0]} reading={group[1].reading} />
+{/if}
+<Replay {run} {atMs} {opening} {pausesMs} {startSpeed} {onseek} grows />
