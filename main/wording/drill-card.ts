@@ -1,6 +1,7 @@
 // Builds the result card of a finished run. Its headline is shorter than the terminal's, because the steps and the
 // figures are shown beside it.
 
+import { describeIncidentOutcome, resolutionOf, type IncidentReport } from '../contract/incident-views.ts';
 import type { DrillVerdict } from '../contract/drill-views.ts';
 import { isKeyOf, pauseMeasures } from '../contract/measures.ts';
 import { formatCount, plural } from '../core/format.ts';
@@ -40,6 +41,29 @@ export function buildAnswerCard(verdict: DrillVerdict): ResultCard {
     .map((harm): CardRemark => ({ sentence: `${describeHarm(harm)}.`, tone: harm.tone }));
   if (verdict.userImpact !== undefined) remarks.push({ sentence: verdict.userImpact.summary, tone: 'ok' });
   return { ...card, headline: sentence, tone, cause, remarks, answer: { question, figures } };
+}
+
+/** Returns the card of an on-call exercise, which leads with the learner's outcome and leaves room for the debrief. */
+export function buildDebriefCard(verdict: DrillVerdict, report: IncidentReport): ResultCard {
+  const card = buildDrillCard(verdict);
+  if (report.onCall === null || verdict.failure !== null || verdict.userImpact !== undefined) return card;
+  const tones = {
+    fixed: verdict.passed ? 'ok' : 'degraded',
+    mitigated: 'degraded',
+    unsafe: 'lost',
+    unresolved: 'lost',
+  } as const;
+  return {
+    ...card,
+    headline: `${describeIncidentOutcome(report)}.`,
+    tone: tones[resolutionOf(report)],
+    cause: `${card.headline} ${card.cause ?? ''}`.trim(),
+    status: undefined,
+    tables: [],
+    remarks: listStatedHarms(verdict)
+      .filter(({ kind }) => kind === 'records')
+      .map((harm) => ({ sentence: `${describeHarm(harm)}.`, tone: harm.tone })),
+  };
 }
 
 export function buildDrillCard(verdict: DrillVerdict, { lead = null, before }: CardOptions = {}): ResultCard {

@@ -105,7 +105,7 @@
   {#if onCall.alert?.hint && !showsHint}<Button look="quiet" onclick={() => (showsHint = true)}>Show a hint</Button
     >{/if}
   {#if onCall.noticedAtMs === null}<Button disabled={isBusy} onclick={() => void actions.notice()}
-      >Something is wrong</Button
+      >{onCall.alert ? 'Acknowledge' : 'Something is wrong'}</Button
     >{/if}
 </div>
 <div class="body">
@@ -145,7 +145,12 @@
   <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="clients panel-surface" tabindex="0" role="region" aria-label="Client activity">
-    <RunCharts {...charts} isMain shows={(kind) => kind === 'writes' || kind === (hasGroups ? 'lag' : 'latency')} />
+    <RunCharts
+      {...charts}
+      isMain
+      smoothedCountMin={10}
+      shows={(kind) => kind === 'writes' || kind === (hasGroups ? 'lag' : 'latency')}
+    />
     <section aria-label="Client log">
       <PanelHead title="Client log" meta="newest first" />
       {#if clientLogLines.length === 0}<EmptyState title="Nothing yet"

@@ -23,6 +23,8 @@
     shows?: (kind: DrillChart['kind']) => boolean;
     /** Draws the charts larger. This is set for the main chart at the top of a finished run's page. */
     isMain?: boolean;
+    /** Averages each rate over at least this many samples. */
+    smoothedCountMin?: number;
     /** Samples of a second run to compare with. */
     other?: readonly DrillSample[] | null;
     otherName?: string;
@@ -39,6 +41,7 @@
     commitPauses = [],
     shows = () => true,
     isMain = false,
+    smoothedCountMin = 0,
     other = null,
     otherName = '',
     fromMs = 0,
@@ -52,7 +55,7 @@
   const times = $derived(longerSamples.map((sample) => sample.atMs));
   /** A rate is averaged over the samples in three pixels. Otherwise its jitter would fill a long run's chart with ink. */
   const smoothedCount = $derived(
-    Math.ceil((3 * times.filter((atMs) => atMs >= fromMs && atMs <= toMs).length) / width),
+    Math.max(smoothedCountMin, Math.ceil((3 * times.filter((atMs) => atMs >= fromMs && atMs <= toMs).length) / width)),
   );
   const ownIndexes = $derived(findLatestSampleIndexes(times, samples));
   const otherIndexes = $derived(findLatestSampleIndexes(times, other ?? []));

@@ -7,7 +7,7 @@
   import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
   import { findReplayOpening, openBefore } from '../../../main/results/timeline/replay-opening.ts';
   import { buildComparisonCard, type RunComparison } from '../../../main/what-if/comparison-card.ts';
-  import { buildAnswerCard, buildDrillCard } from '../../../main/wording/drill-card.ts';
+  import { buildAnswerCard, buildDebriefCard, buildDrillCard } from '../../../main/wording/drill-card.ts';
   import type { ResultLead } from '../../../main/wording/verdict-headline.ts';
   import type { Router } from '../../state/router.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -68,8 +68,7 @@
   const otherSide = $derived(sides.findLast(({ isShown }) => !isShown));
   const card = $derived.by(() => {
     if (comparison) return buildComparisonCard(comparison);
-    // The debrief of an exercise comes first, so the figures of its clients are among the details.
-    if (run.verdict?.incident) return { ...buildDrillCard(run.verdict), tables: [] };
+    if (run.verdict?.incident) return buildDebriefCard(run.verdict, run.verdict.incident);
     return run.verdict && (lead === null ? buildAnswerCard(run.verdict) : buildDrillCard(run.verdict, { lead }));
   });
   const pendingCard = $derived({

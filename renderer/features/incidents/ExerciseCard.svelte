@@ -21,7 +21,7 @@
   const symptom = $derived(symptoms[exercise.symptom]);
 </script>
 
-<button type="button" class="panel-surface {exercise.symptom}" {disabled} onclick={onstart}>
+<button type="button" class={exercise.symptom} {disabled} onclick={onstart}>
   <span class="symptom"><symptom.icon size={14} />{symptom.label}</span>
   <b>{exercise.alert}</b>
   <span class="foot"
@@ -36,10 +36,13 @@
     gap: 8px;
     min-height: 128px;
     padding: 14px 16px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-panel);
+    background: var(--surface-1);
     text-align: left;
   }
   button:hover:enabled {
-    background: var(--surface-2);
+    border-color: var(--accent);
   }
   .symptom {
     display: flex;

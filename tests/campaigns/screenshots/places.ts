@@ -275,7 +275,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
         .getByText(/^\d,\d{3}$/)
         .first()
         .waitFor({ timeout: 90_000 });
-      await page.getByRole('button', { name: 'Something is wrong' }).click();
+      await page.getByRole('button', { name: 'Acknowledge' }).click();
     },
   },
   {
