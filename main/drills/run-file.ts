@@ -1,6 +1,7 @@
 // The file format of a saved run, read by `highwater drill replay` and the Drills screen. It has one JSON value per
 // line, so that ordinary tools can process it.
 
+import { describeIncidentOutcome } from '../contract/incident-views.ts';
 import * as v from 'valibot';
 import type { DrillRunRecord, DrillRunSummary, DrillVerdict } from '../contract/drill-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
@@ -23,6 +24,8 @@ export const drillRunFormat: RunFormat<DrillRunRecord, DrillRunSummary> = {
     const ledgers = (verdict?.ledgers ?? []).map(({ records: _, ...counts }) => counts);
     const summary = verdict === null ? narration : summarizeForList(verdict);
     const facts = { runId, drill, title, seed, state, startedWallMs, elapsedMs, summary, ledgers };
+    if (verdict?.incident?.onCall && verdict.failure === null)
+      return { ...facts, status: describeIncidentOutcome(verdict.incident) };
     const outcome =
       verdict?.passed && !(verdict.incident ?? verdict.rehearsal ?? verdict.watch) ? classifyPass(verdict) : 'passed';
     if (outcome !== 'passed') return { ...facts, outcome, status: passLabels[outcome] };
