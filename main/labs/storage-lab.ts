@@ -129,7 +129,10 @@ export class StorageLab {
   }
 
   async #writeOrders(count: number, intervalMs: number): Promise<void> {
-    const firstMs = (Math.floor(this.#options.runtime.clock.wallMs() / intervalMs) - count) * intervalMs;
+    const nowMs = this.#options.runtime.clock.wallMs();
+    // The batches of the history end on whole seconds, which makes the time index easy to read.
+    const lastMs = nowMs - (nowMs % (intervalMs * recordsPerBatch));
+    const firstMs = lastMs - (count - 1) * intervalMs;
     const records = Array.from({ length: count }, (_, index) => ({
       key: null,
       value: this.#generateValue(),

@@ -1,6 +1,6 @@
 <!-- Draws a producer's run over time: records fill a partition's batch, and the line below it is the request in flight. -->
 <script lang="ts">
-  import { batchLoad, type BatchRun } from '../../../main/contract/batch-views.ts';
+  import { batchLoad, type BatchRun, type SentBatch } from '../../../main/contract/batch-views.ts';
   import { observeSize } from '../../ui/observe-size.ts';
   import { describeBatch } from './batch-words.ts';
 
@@ -14,7 +14,6 @@
   const { run, spanMs, nowMs }: Props = $props();
   const left = 56;
   const top = 22;
-  const tracks = 5;
   let width = $state(0);
   let height = $state(0);
   const laneHeight = $derived(Math.max(30, (height - top - 18) / batchLoad.partitions));
@@ -23,9 +22,20 @@
   const x = (ms: number): number => left + 4 + (ms + 0.5) * step;
   const radius = $derived(Math.max(1, Math.min(3.5, step / 4)));
   const tickMs = $derived(10 * Math.ceil(spanMs / 80));
+  /** The largest number of a partition's batches that are unacknowledged at once. Each needs its own line. */
+  const countOverlaps = (lane: readonly SentBatch[]): number =>
+    Math.max(
+      ...lane.map(
+        ({ recordsMs }, index) =>
+          1 +
+          lane.slice(0, index).filter(({ attempts }) => (attempts.at(-1)?.endMs ?? 0) >= (recordsMs.at(-1) ?? 0))
+            .length,
+      ),
+    );
   const shapes = $derived(
     (run?.batches ?? []).map((batch, _, all) => {
       const lane = all.filter(({ partition }) => partition === batch.partition);
+      const tracks = countOverlaps(lane);
       const index = lane.indexOf(batch);
       const sentMs = batch.attempts[0]?.sentMs ?? 0;
       const y = top + batch.partition * laneHeight + 3;

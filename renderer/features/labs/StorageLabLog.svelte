@@ -20,6 +20,7 @@
   import LookupField from '../partition/LookupField.svelte';
   import SegmentFiles from '../partition/SegmentFiles.svelte';
   import SegmentRow from '../partition/SegmentRow.svelte';
+  import KeyHistory from './KeyHistory.svelte';
   import { describeStorage } from './storage-words.ts';
 
   type Props = {
@@ -117,6 +118,8 @@
     <div class="batch">
       <BatchInspector place={{ ...replica, ...openBatch }} isInLab onclose={() => (openBatch = null)} />
     </div>
+  {:else if view.picture.keys && focus.baseOffset === null && focus.lookup === null}
+    <KeyHistory cells={view.picture.keys} />
   {:else}
     <SegmentFiles
       picture={view.picture}

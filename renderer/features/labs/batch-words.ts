@@ -57,12 +57,12 @@ export function describeRun(run: BatchRun): string {
 }
 
 function describeOutcome({ setup, figures }: BatchRun): string {
-  if (setup.acks === 0) return 'With acks=0, the producer waits for no response.';
+  if (setup.acks === 0) return 'With acks=0, the producer waits for no response, and cannot notice lost records.';
   if (figures.failed > 0) return `The producer gave up on ${plural(figures.failed, 'record')}.`;
   if (figures.duplicates > 0) return `The retry stored ${plural(figures.duplicates, 'record')} twice.`;
   if (figures.retries > 0) return 'The broker recognized the retry by its sequence number, and stored nothing twice.';
   if (setup.compression !== 'none')
-    return `With ${setup.compression}, they have ${Math.round((100 * figures.sentBytes) / figures.recordBytes)} % of their size.`;
+    return `With ${setup.compression}, they shrank to ${Math.round((100 * figures.sentBytes) / figures.recordBytes)} % of their size.`;
   return setup.hasKeys
     ? 'The hash of each key picks its partition.'
     : 'Without keys, the sticky partitioner stays on a partition for at least batch.size bytes.';

@@ -73,7 +73,9 @@
       {@render entry(formatRecordTime(timestamp), `offset ${formatCount(offset)}`, index === timeIndex.used, {
         timestamp,
       })}
-    {:else}<p class="empty">An entry is added with each offset index entry, and when the segment closes.</p>{/each}
+    {:else}<p class="empty">
+        The first entry is added with that of the offset index, or when the segment closes.
+      </p>{/each}
   </div>
   {@render step(steps.offset, timeAt, offsetAt)}
   <div class="name"><strong>.index</strong><small>{countEntries(offsetIndex)}</small></div>
@@ -127,10 +129,9 @@
   section {
     display: grid;
     flex: 1 0 auto;
-    grid-template: auto minmax(28px, 0.5fr) auto minmax(44px, 1fr) auto minmax(44px, 1fr) auto minmax(
-        44px,
-        0.7fr
-      ) / 84px minmax(0, 1fr);
+    grid-template:
+      auto minmax(28px, 0.5fr) auto minmax(36px, 1fr) auto minmax(36px, 1fr) auto minmax(44px, 0.7fr)
+      / 84px minmax(0, 1fr);
     max-height: 560px;
     margin: 0 16px 12px;
     padding: 10px 14px 4px;
@@ -199,14 +200,14 @@
   .cells {
     display: grid;
     grid-template-columns: repeat(var(--slots), minmax(0, 1fr));
-    min-height: 48px;
+    min-height: 42px;
     container-type: inline-size;
   }
   .entry {
     display: grid;
     align-content: center;
     margin: 0 2px;
-    padding: 4px 0;
+    padding: 2px 0;
     border: 1px solid var(--line-strong);
     border-radius: 6px;
     background: var(--surface-2);

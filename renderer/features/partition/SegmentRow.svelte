@@ -20,7 +20,9 @@
   const { segments, keys } = $derived(picture);
   const selected = $derived(picture.detail?.baseOffset);
   const firstOffset = $derived(segments[0]?.baseOffset ?? 0);
-  const largestBytes = $derived(segments.reduce((most, { logBytes }) => Math.max(most, logBytes), 1));
+  // A log's only segment is drawn against its limit, because it would otherwise always look full.
+  const limitBytes = $derived(Math.max(1, segments.length === 1 ? configs.segmentBytes : 1));
+  const largestBytes = $derived(segments.reduce((most, { logBytes }) => Math.max(most, logBytes), limitBytes));
   const motion = $derived({ axis: 'x', duration: prefersReducedMotion.current ? 0 : 500 } as const);
 
   const keysOf = ({ baseOffset, nextBaseOffset }: SegmentView): KeyCell[] =>

@@ -22,13 +22,15 @@
       isIdempotent: values['enable.idempotence'] === 'true',
       compression: batchCompressions.find((each) => each === codec) ?? 'gzip',
     };
-    const settings = (['lingerMs', 'batchSize', 'maxInFlight', 'compression'] as const)
+    const settings = (
+      ['lingerMs', 'batchSize', 'maxInFlight', conditions.losesResponse ? 'isIdempotent' : 'compression'] as const
+    )
       .map((control) => formatSetting(control, setup))
       .join(' · ');
     return {
-      title: side.producer ? `${side.title}, with assumed settings` : side.title,
+      title: side.producer ? `${side.title}, if it batched like Java` : side.title,
       setup,
-      settings: codec === setup.compression ? settings : `${settings}, because the simulation has no ${codec}`,
+      settings: codec === setup.compression ? settings : `${settings} (simulated with gzip instead of ${codec})`,
     };
   }
 </script>
