@@ -188,7 +188,7 @@ export const retentionLesson: Lesson = {
       answers: [
         right(
           'So that consumers see the deletion',
-          'A consumer that has read C must learn that it is gone. The tombstone stays for `delete.retention.ms`, one day by default.',
+          'A consumer that has read C must learn that it is gone. The tombstone stays for `delete.retention.ms`: seconds here, and one day by default.',
         ),
         wrong('So that C can be restored', 'A tombstone has no value, and compaction has removed the old ones.'),
         wrong(

@@ -1,4 +1,4 @@
-<!-- A drill as a step of the course. The user predicts the outcome, and the result then grades the answers. -->
+<!-- A drill that a lesson links to. The user predicts the outcome, and the result then grades the answers. -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import type { DrillSummary } from '../../../../main/contract/drill-views.ts';
