@@ -72,7 +72,7 @@
   style:width="{box.width}px"
   style:height="{box.height}px"
 >
-  <div class="name" data-tip={nameLines.length > 1 ? client.name : undefined}>
+  <div class="name" data-tip={splitName(client.name, box.width).length > 1 ? client.name : undefined}>
     {#each nameLines as line, index (index)}<span class="truncate keep-end"><bdi>{line}</bdi></span>{/each}
   </div>
   {#if shown.has('detail')}<div class="detail truncate">{client.detail}</div>{/if}
