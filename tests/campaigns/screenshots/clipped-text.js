@@ -8,6 +8,8 @@ globalThis.findLayoutProblems = (longName) => {
   const scrolls = (overflow) => overflow === 'auto' || overflow === 'scroll';
   const isData = (element, text) =>
     text.includes(longName) ||
+    // A client's card breaks the long name into lines, of which the last can be shortened.
+    (element.matches('.client .name > :last-child') && element.parentElement.dataset.tip?.includes(longName)) ||
     /\d/.test(text) ||
     (element.matches('.member > span') && element.dataset.tip === text) ||
     element.closest('[role=gridcell], [role=rowheader]') !== null;
