@@ -158,7 +158,7 @@ test('simulates while the cluster is stopped, can be canceled, and gives the run
   await expect(outcomesOf(page)).toContainText('No acknowledged record was lost');
   await expect(page.getByRole('button', { name: 'Run on real brokers' })).toBeDisabled();
 
-  const endless = '{ name: long, title: Long, topics: { t: {} }, steps: [wait: 600m] }';
+  const endless = '{ name: long, title: Long, topics: { t: {} }, steps: [wait: 230m] }';
   await navigateToHash(page, `#/@spare/drills/what-if?drill=${encodeURIComponent(endless)}`);
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(page.getByRole('heading', { name: 'The simulation was canceled' })).toBeVisible();
