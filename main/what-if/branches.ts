@@ -6,7 +6,7 @@ import { isWaitStep, type DrillRunRecord, type DrillStepRecord, type DrillVerdic
 import { resolveTopicSize } from '../contract/drill-defaults.ts';
 import type { ProducerPresetView } from '../contract/producer-views.ts';
 import { capitalize, formatDuration, formatList } from '../core/format.ts';
-import { readYamlMap, updateYaml, type YamlMap } from '../serde/yaml/edit-yaml.ts';
+import { asYamlMap, readYamlMap, updateYaml, type YamlMap } from '../serde/yaml/edit-yaml.ts';
 import type { DrillSetting } from './drill-variants.ts';
 import { readEditedDrill, requireEditedDrill, type EditedDrill, type EditedTopic } from './edited-drill.ts';
 import { describeRunDifference, type ChangeScope } from './run-difference.ts';
@@ -157,7 +157,15 @@ export function describeTrade(parent: Future, { run, fork }: Future): string {
 function findChangeScope(change: BranchChange): ChangeScope {
   if (change.kind === 'setting') return findSettingScope(change.setting);
   if (change.kind === 'expose') return { shiftsTiming: true };
-  return change.kind === 'edit' ? { shiftsTiming: true, isOfClient: !('topics' in change.patch) } : {};
+  if (change.kind !== 'edit') return {};
+  return { shiftsTiming: true, isOfClient: !('topics' in change.patch), consumer: findChangedConsumer(change) };
+}
+
+/** Returns the name of a group or copier if the change edits nothing else. */
+export function findChangedConsumer(change: BranchChange | undefined): string | undefined {
+  if (change?.kind !== 'edit' || Object.keys(change.patch).length > 1) return undefined;
+  const names = Object.keys(asYamlMap(change.patch['groups'] ?? change.patch['copiers']));
+  return names.length === 1 ? names[0] : undefined;
 }
 
 export const findSettingScope = ({ kind, of }: DrillSetting): ChangeScope =>

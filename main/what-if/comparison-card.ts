@@ -2,6 +2,7 @@
 
 import { assertDefined } from '../core/assert.ts';
 import { buildDrillCard } from '../wording/drill-card.ts';
+import { describeHarm, listStatedHarms } from '../wording/harms.ts';
 import type { CardRemark, ResultCard } from '../wording/result-card.ts';
 import type { Future } from './branches.ts';
 import { readEditedDrill } from './edited-drill.ts';
@@ -10,17 +11,46 @@ export type RunComparison = {
   readonly sentence: string;
   /** The differences between the steps of the runs besides the change itself. */
   readonly sideEffects: string | null;
+  /** The only group or copier that was changed, if there is one. */
+  readonly consumer?: string | undefined;
   /** The last two runs are compared. `isShown` marks the run on the stage. */
   readonly sides: readonly { readonly name: string; readonly run: Future['run']; readonly isShown: boolean }[];
 };
 
-export function buildComparisonCard({ sentence, sideEffects, sides }: RunComparison): ResultCard {
+export function buildComparisonCard({ sentence, sideEffects, sides, consumer }: RunComparison): ResultCard {
   const { verdict, source } = assertDefined(sides.at(-1), 'the changed run').run;
   const card = buildDrillCard(verdict, { before: sides.at(-2)?.run.verdict });
   // The figures show the outcome of the changed run. Its cause needs the sentence that it explains.
+  const own = describeOwnOutcome({ sides, consumer });
   const outcome = card.tone === 'ok' ? [] : [card.headline, card.cause ?? []].flat();
   const remarks = [...listTimeoutChanges(sides.at(-2)?.run.source ?? source, source), ...(card.remarks ?? [])];
-  return { ...card, remarks, headline: sentence, cause: [...outcome, sideEffects ?? []].flat().join(' ') || null };
+  return {
+    ...card,
+    remarks,
+    tone: own?.tone ?? card.tone,
+    headline: sentence,
+    cause: [...(own?.sentences ?? outcome), sideEffects ?? []].flat().join(' ') || null,
+  };
+}
+
+/** Separates the harms that unchanged clients had in both runs from those of the change. Returns null without any. */
+function describeOwnOutcome({
+  sides,
+  consumer,
+}: Pick<RunComparison, 'sides' | 'consumer'>): { tone: ResultCard['tone']; sentences: string[] } | null {
+  const verdicts = sides.slice(-2).map(({ run }) => run.verdict);
+  if (consumer === undefined || verdicts.some(({ failure, violations }) => failure !== null || violations.length > 0))
+    return null;
+  const [before = [], after = []] = verdicts.map((verdict) =>
+    listStatedHarms(verdict).filter(({ kind }) => kind !== 'pause'),
+  );
+  const inherited = after.filter(
+    ({ client, name }) => client !== null && client !== consumer && before.some((each) => each.name === name),
+  );
+  if (inherited[0] === undefined) return null;
+  const own = after.find((harm) => !inherited.includes(harm));
+  const unchanged = `${describeHarm(inherited[0])}, but it was not changed.`;
+  return { tone: own?.tone ?? 'ok', sentences: own ? [`${describeHarm(own)}.`, unchanged] : [unchanged] };
 }
 
 /** A changed preset brings its own timeouts. Without this remark, a longer pause would seem to be the price of acks. */

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DrillVerdict } from '../contract/drill-views.ts';
+import type { Future } from './branches.ts';
+import { buildComparisonCard } from './comparison-card.ts';
 import { describeRunDifference, tabulateDifferences } from './run-difference.ts';
 
 const verdict = (measures: DrillVerdict['measures'], changes: Partial<DrillVerdict> = {}): DrillVerdict => ({
@@ -43,4 +45,27 @@ test('a change to a client is not blamed for the length of an election or for a 
   expect(describeRunDifference(before, after, 'so', { shiftsTiming: true, isOfClient: true })).toBe(
     'So, lost records fell from 51 to 0.',
   );
+});
+
+test('a change to one copier is not blamed for the losses of another', () => {
+  const copied = (lost: number, extra: number) =>
+    verdict({
+      copiesLost: lost,
+      'copiesLost.most': lost,
+      'copiesLost.least': 0,
+      copiesDuplicated: extra,
+      'copiesDuplicated.least': extra,
+    });
+  const [before, after] = [copied(2, 3), copied(3, 0)];
+  const sentence = describeRunDifference(before, after, 'so', { consumer: 'least' });
+  expect(sentence).toBe('So, extra copies fell from 3 to 0.');
+  const sides = [before, after].map((each) => ({
+    name: '',
+    isShown: false,
+    run: { verdict: each, source: '' } as Future['run'],
+  }));
+  expect(buildComparisonCard({ sentence, sideEffects: null, sides, consumer: 'least' })).toMatchObject({
+    tone: 'ok',
+    cause: 'Copier “most” never copied 3 records, but it was not changed.',
+  });
 });

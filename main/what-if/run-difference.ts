@@ -19,6 +19,8 @@ export type ChangeScope = {
   readonly isOfClient?: boolean;
   /** Only this producer changed, so the waits of other producers do not count. */
   readonly producer?: string;
+  /** Only this group or copier changed, so its own figures replace the totals of its kind. */
+  readonly consumer?: string | undefined;
 };
 
 /** The figures that the sentence compares, most important first. */
@@ -86,7 +88,7 @@ function readFigure(verdict: DrillVerdict, name: string): Figure {
 }
 
 /** Lists the figures of the runs: harm to records first, then the drill's own measures, lasting outages and pauses. */
-function rankFigures(verdicts: readonly DrillVerdict[], { shiftsTiming, isOfClient, producer }: ChangeScope) {
+function rankFigures(verdicts: readonly DrillVerdict[], { shiftsTiming, isOfClient, producer, consumer }: ChangeScope) {
   const isRepeatable = verdicts.every(({ isSimulated }) => isSimulated);
   const { ms, share } = isRepeatable && !shiftsTiming ? simulatedNoise : noise;
   const harms = verdicts.flatMap(listHarms);
@@ -105,7 +107,9 @@ function rankFigures(verdicts: readonly DrillVerdict[], { shiftsTiming, isOfClie
   const areWritesSlow = verdicts.some(({ producers }) => producers.some(({ isSlow }) => isSlow));
   return [...measures].map((measure) => {
     const isOwnWait = isOneOfSeveral && measure === 'writesUnavailableMs';
-    const figures = verdicts.map((verdict) => readFigure(verdict, isOwnWait ? `${measure}.${producer}` : measure));
+    const isOfConsumer = consumer !== undefined && verdicts.every((each) => `${measure}.${consumer}` in each.measures);
+    const key = isOwnWait || isOfConsumer ? `${measure}.${producer ?? consumer}` : measure;
+    const figures = verdicts.map((verdict) => readFigure(verdict, key));
     const values = figures.flatMap(({ value }) => value ?? []);
     const [least, most] = [Math.min(...values), Math.max(...values)];
     // Lags of different heights take different times to drain, so only a lag that never drained is a difference.
@@ -168,7 +172,9 @@ export function describeRunDifference(
   // The sentence names a trade: the main difference, and the main one in the opposite direction.
   const second = rest.find(({ isGain }) => isGain !== lead?.isGain);
   const loss = listHarms(run).find(({ tone }) => tone === 'lost');
-  const kept = ranked.find(({ measure, differs }) => measure === loss?.measure && !differs);
+  const kept = ranked.find(
+    ({ measure, differs, figures }) => measure === loss?.measure && !differs && figures[1]?.value !== 0,
+  );
   const remainder = kept ? `; ${kept.noun} stayed at ${kept.figures[1]?.text}` : '';
   if (lead) return capitalize(`${opening}, ${lead.text}${second ? ` and ${second.text}` : ''}${remainder}.`);
   const pairs = ranked.filter(

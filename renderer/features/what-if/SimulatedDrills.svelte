@@ -4,6 +4,7 @@
   import {
     describeSideEffects,
     describeTrade,
+    findChangedConsumer,
     explainNoAction,
     writeBranchFile,
     type BranchChange,
@@ -95,7 +96,12 @@
       return name ? { name, run: future.run, isShown: future === shown } : [];
     });
     const sideEffects = describeSideEffects(parent.run.steps, latest.run.steps);
-    return { sentence: describeTrade(parent, latest), sideEffects, sides };
+    return {
+      sentence: describeTrade(parent, latest),
+      sideEffects,
+      sides,
+      consumer: findChangedConsumer(latest.fork?.change),
+    };
   });
 
   /** The moment and the zoom. They are reset for each new run, so that it shows its opening frame. */
