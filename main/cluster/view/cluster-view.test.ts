@@ -390,3 +390,13 @@ test('a frozen quorum node is shown as unreachable instead of with its last repo
   setProcess(2, 'running');
   expect(state.view().quorum.nodes).toMatchObject([{ id: 2, role: 'follower' }]);
 });
+
+test('the rate of a rarely written partition adds up to its records', () => {
+  let records = 0;
+  for (let monotonicMs = 2000; monotonicMs < 60_000; monotonicMs += 100) {
+    const replicas = monotonicMs === 50_000 ? [replica('leader', 13, 13)] : [];
+    state.applyTelemetry(1, telemetry({ monotonicMs, replicas }), 1);
+    records += state.userTopicMetrics().messagesInPerSecond / 10;
+  }
+  expect(records).toBeCloseTo(1);
+});

@@ -352,6 +352,7 @@ export class ClusterViewBuilder {
         this.#groups.invalidateTopic(replica.topic);
       return;
     }
+    if (!this.#activePartitions.has(key)) partition?.rate.resume(broker.replicasReportedMs);
     partition?.rate.add(monotonicMs, { messages: replica.logEndOffset ?? undefined });
     if (partition !== undefined) partition.lastEnd = replica.highWatermark ?? partition.lastEnd;
     this.#activePartitions.add(key);
@@ -368,6 +369,7 @@ export class ClusterViewBuilder {
    * its leader's report is assumed not to have grown.
    */
   #decayIdleRates(brokerId: number, broker: KnownBroker, report: ObservedBrokerTelemetry): void {
+    broker.replicasReportedMs = report.monotonicMs;
     const mentioned = new Set(report.replicas.map((each) => partitionName(each.topic, each.partition)));
     for (const key of this.#activePartitions) {
       const partition = this.#partitions.get(key);

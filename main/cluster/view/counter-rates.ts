@@ -8,6 +8,7 @@ type Counters = Readonly<Record<string, number | undefined>>;
 
 export class CounterRates {
   readonly #samples: { readonly atMs: number; readonly counters: Counters }[] = [];
+  #idleUntilMs = -Infinity;
 
   add(atMs: number, counters: Counters): void {
     this.#samples.push({ atMs, counters });
@@ -26,6 +27,11 @@ export class CounterRates {
    */
   trim(): void {
     this.#samples.splice(0, this.#samples.length - 2);
+  }
+
+  /** Records that the counters did not grow before this time, so that new growth is not spread over the whole pause. */
+  resume(idleUntilMs: number): void {
+    this.#idleUntilMs = idleUntilMs;
   }
 
   /** Sets the rates to zero, and measures any further growth from the latest sample. */
@@ -51,6 +57,7 @@ export class CounterRates {
     if (last !== undefined && last.counters[name] === undefined) return null;
     if (first !== undefined && first === last) return null;
     if (first === undefined || last === undefined || last.atMs <= first.atMs) return 0;
-    return Math.max(0, (((last.counters[name] ?? 0) - (first.counters[name] ?? 0)) * 1000) / (last.atMs - first.atMs));
+    const fromMs = Math.max(first.atMs, Math.min(this.#idleUntilMs, last.atMs - windowMs));
+    return Math.max(0, (((last.counters[name] ?? 0) - (first.counters[name] ?? 0)) * 1000) / (last.atMs - fromMs));
   }
 }

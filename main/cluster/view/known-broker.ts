@@ -35,6 +35,8 @@ export class KnownBroker {
   #residentBytes: number | null = 0;
   #longestPauseMs: number | null = null;
   #rates = new CounterRates();
+  /** The time of the latest report whose replicas have been applied. */
+  replicasReportedMs = -Infinity;
 
   constructor(facts: BrokerIdentity, status: BrokerProcessStatus) {
     this.#identity = facts;
