@@ -176,6 +176,8 @@ export type GroupReport = {
     readonly memberId: string;
     readonly clientId: string;
     readonly host: string;
+    /** The monotonic time at which the member closed its last connection to the coordinator, if it has not returned. */
+    readonly disconnectedMs?: number;
     readonly partitions: readonly { topic: string; partition: number }[];
   }[];
   readonly offsets: readonly {

@@ -17,6 +17,7 @@ export type GroupStatusCause =
   | 'shrinking'
   | 'growing'
   | 'no-commit'
+  | 'disconnected'
   | 'unassigned'
   | 'rewound'
   | 'no-members'

@@ -225,6 +225,8 @@ export type GroupView = {
     readonly clientId: string;
     readonly host: string;
     readonly partitionCount: number;
+    /** The monotonic time at which the member closed its last connection to the coordinator, if it has not returned. */
+    readonly disconnectedMs?: number;
   }[];
   readonly partitions: readonly GroupPartitionView[];
   /**

@@ -61,10 +61,11 @@ export function explainGroupStatus(group: JudgedGroup): string | null {
     shrinking: `${reader} is working off a backlog in ${names}.`,
     growing: `${reader} is behind in ${names}, and its lag is not shrinking.`,
     'no-commit': `${reader} is not committing in ${names}, where records are waiting.`,
+    disconnected: `${reader} has disconnected, but still owns ${names}.`,
     unassigned: `No member reads ${names}${more > 0 ? '' : describeBacklog(group, partitions)}.`,
     rewound: `The committed offset of ${names} moved back in the last minute.`,
     'no-members': `The group has no members, and has lag in ${names}.`,
-    'no-membership': 'A consumer reads without membership, so the lag shows only its last commit.',
+    'no-membership': 'A consumer is connected without membership, so the lag shows only its last commit.',
     unobserved:
       group.members.length === 0 && group.judgment?.coverage === 'complete'
         ? `The group has no members and has lag in ${names}, but it is too early to call it stopped.`
@@ -103,7 +104,7 @@ export function describeObservation({ cause, observation }: GroupJudgment): stri
       'It started at the log end, as with auto.offset.reset=latest, and has had nothing to commit there.',
     'last-record':
       'Only the last record is uncommitted; it may be stuck there, or commit a record’s offset instead of the next offset.',
-    fetching: 'It is fetching, but too few commits have been observed to show whether it keeps up.',
+    fetching: 'It is fetching, but its commits do not show yet whether it keeps up.',
   };
   return sentences[cause] ?? null;
 }
@@ -112,6 +113,7 @@ export function describeObservation({ cause, observation }: GroupJudgment): stri
 export function listDiagnosedGroups(groups: readonly GroupView[]) {
   return groups
     .filter(({ judgment }) => judgment && judgment.cause !== 'fetching' && describeObservation(judgment) !== null)
+    .filter(({ judgment, status }) => judgment?.cause !== 'last-record' || status === 'stalled')
     .map((group) => ({
       groupId: group.groupId,
       isStalled: group.status === 'stalled',

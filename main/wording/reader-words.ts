@@ -24,7 +24,8 @@ export function describeReader(reader: ReaderView, nowMs: number): string {
   const subject = clientIds.length > 1 ? `${clientIds.length} clients are` : `Client “${clientIds[0] ?? ''}” is`;
   const object = topics.length > namesMax ? plural(topics.length, 'topic') : formatList(topics);
   const manner = groupId === null ? 'a group' : `membership; ${describeLastCommit(reader, nowMs)}`;
-  return `${subject} reading ${object} without ${manner}.`;
+  // A client library can keep fetching for an application that hangs, so the group's status may be "stalled".
+  return `${subject} ${groupId === null ? 'reading' : 'fetching'} ${object} without ${manner}.`;
 }
 
 /**

@@ -56,6 +56,7 @@ function formatStatus({ status, judgment }: Pick<GroupView, 'status' | 'judgment
 /** Whether a group's row needs its reason. A single poll normally observes too few commits, so that is left out. */
 function needsReason({ status, judgment }: Pick<GroupView, 'status' | 'judgment'>): boolean {
   if (judgment?.cause === 'one-short' || judgment?.cause === 'started-at-end') return true;
+  if (judgment?.cause === 'last-record' || judgment?.cause === 'disconnected') return true;
   return status === 'stalled' || status === 'falling-behind' || judgment?.coverage === 'old';
 }
 
@@ -112,7 +113,7 @@ async function list(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>, 
     io.note(escapeToOneLine(`highwater: ${groupId}: ${statusReason ?? ''}`));
   for (const { groupId, warnings } of groups)
     for (const each of warnings) io.note(`highwater: ${escapeToOneLine(groupId)}: ${each}`);
-  noteReaders(io, view, () => true);
+  noteReaders(io, view, (id) => !groups.some(({ groupId, status }) => groupId === id && status === 'stalled'));
   noteDiagnoses(io, [...groups, ...(view.absentGroups ?? [])]);
   return reportMissingData(io, view, isGroupGap);
 }

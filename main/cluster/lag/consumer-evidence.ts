@@ -104,8 +104,16 @@ export class ConsumerEvidence {
 
 type Finding = Pick<Obstacle, 'cause' | 'observation'> | undefined;
 
-function findRefusal({ commits }: PartitionActivity, view: GroupPartitionView | undefined, nowMs: number): Finding {
-  if (!commits?.error || commits.count < attemptsMin || !arePersistent(commits, nowMs)) return undefined;
+function findRefusal(
+  { commits, run }: PartitionActivity,
+  view: GroupPartitionView | undefined,
+  nowMs: number,
+): Finding {
+  if (!commits?.error || commits.count < attemptsMin) return undefined;
+  // A member that receives no more records does not commit again, so its refusals count while it keeps fetching.
+  const isStillFetching = commits.isFromMember && run?.end === null && run.startedMs <= commits.lastMs;
+  const isUnresolved = isStillFetching && Boolean(view?.memberId) && nowMs - commits.firstMs >= attemptSpanMsMin;
+  if (!isUnresolved && !arePersistent(commits, nowMs)) return undefined;
   const { clientId, count, error, offset, isFromMember } = commits;
   if (offset <= (view?.committedOffset ?? 0)) return undefined;
   return { cause: 'commits-refused', observation: { clientId, count, error, isFromMember } };

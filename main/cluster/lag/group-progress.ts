@@ -143,6 +143,9 @@ export class GroupStatusTracker {
     const lookUpAfterMs = isEmpty ? stoppedAfterMs / 2 : stoppedAfterMs;
     const hidden = isTopicVisible && group.partitions.filter(({ topic }) => !isTopicVisible(topic));
     const hiddenReaders = new Set(hidden?.map(({ memberId }) => memberId));
+    const disconnectedIds = new Set<string | null>(
+      group.members.flatMap((each) => (each.disconnectedMs === undefined ? [] : each.memberId)),
+    );
     const partitions = [];
     this.#waiting = short?.lookups ?? [];
     for (const [memberId, member] of this.#members) {
@@ -152,7 +155,9 @@ export class GroupStatusTracker {
       const evidence = readsHidden ? { ...tracked, stallMs: Infinity } : tracked;
       for (const progress of member.partitions) {
         partitions.push(progress.toEvidence(evidence, context));
-        if (progress.waitedMs(nowMs) >= lookUpAfterMs) this.#waiting.push(progress.searched);
+        const waitedMs = progress.waitedMs(nowMs);
+        if (waitedMs >= lookUpAfterMs || (waitedMs > 0 && disconnectedIds.has(memberId)))
+          this.#waiting.push(progress.searched);
       }
     }
     // Kafka silently omits the offsets of hidden topics. Only a subscription can show that the group has none.
@@ -171,6 +176,7 @@ export class GroupStatusTracker {
       coverage: mayHideTopics || areMembersHidden ? 'partial' : 'complete',
       hasUnlistedPartitions: isSubscriptionUnknown || (group.uncommittedPartitions ?? 0) > 0,
       abandonedMs,
+      disconnectedIds,
       obstacles: observed?.obstacles.concat(short?.obstacles ?? []),
       commitsOften: observed?.commitsOften,
       isReadWithoutMembership: isRead,

@@ -73,6 +73,8 @@ export type Obstacle = {
 export type GroupEvidence = {
   /** True if the previous verdict was "stalled". A restart of the consumer does not end a stall. */
   readonly wasStalled?: boolean;
+  /** The members that are still in the group, but have no connection to its coordinator. */
+  readonly disconnectedIds?: ReadonlySet<string | null>;
   readonly obstacles?: readonly Obstacle[] | undefined;
   /** True if the brokers have accepted frequent commits from a consumer without membership. */
   readonly commitsOften?: boolean | undefined;
@@ -109,14 +111,17 @@ const outcomes = {
   stalled: ['stalled', 'no-commit'],
   hung: ['stalled', 'commits-ended'],
   unassigned: ['falling-behind', 'unassigned'],
+  disconnected: ['falling-behind', 'disconnected'],
   overdue: ['falling-behind', 'no-commit'],
   growing: ['falling-behind', 'growing'],
+  'disconnected-unchecked': [null, 'disconnected'],
   old: [null, 'old-log-end'],
   reading: ['reading', 'no-membership'],
   shrinking: ['catching-up', 'shrinking'],
   unknown: [null, 'unknown-lag'],
   unobserved: [null, 'unobserved'],
   short: ['reading', 'one-short'],
+  'short-once': ['reading', 'last-record'],
   fetching: ['reading', 'fetching'],
   skipped: ['reading', 'started-at-end'],
   'keeping-up': ['caught-up', 'keeping-up'],
@@ -171,7 +176,7 @@ function judgePartition(partition: PartitionEvidence, waitedMs: number, group: G
   if (partition.isOld === true && !isProven) return 'old';
   // Fetches show that a consumer reads, but not that it has processed anything, so they never prove "caught up".
   const { shortCommitCount = 0 } = partition;
-  if (shortCommitCount === 1 && outcome === 'read') return 'fetching';
+  if (shortCommitCount === 1 && outcome === 'read') return 'short-once';
   if (shortCommitCount > 1 && (outcome === 'unobserved' || outcomes[outcome][0] === 'caught-up')) return 'short';
   if (outcome === 'unobserved' && partition.isFetched === true) return 'fetching';
   return group.isReadWithoutMembership === true && outcomes[outcome][0] === null ? 'reading' : outcome;
@@ -192,6 +197,8 @@ function judgeProgress(partition: PartitionEvidence, waitedMs: number, group: Gr
   if (group.abandonedMs !== undefined) return 'unobserved';
   if (partition.isUnassigned === true)
     return unread === 'records' && waitedMs >= member.stallMs ? 'neglected' : 'unassigned';
+  if (group.disconnectedIds?.has(member.memberId) === true && waitedMs < member.stallMs)
+    return unread === 'records' ? 'disconnected' : 'disconnected-unchecked';
   if (waitedMs >= Math.min(member.overdueMs, member.stallMs)) {
     if (unread === 'unchecked') return 'unobserved';
     if (member.isIntervalUnknown === true && waitedMs < commitStallMsMin) return 'unobserved';

@@ -22,7 +22,7 @@ test('the subtasks of a job are one reader, with the time of their last commit',
   const signals = ['flink-0', 'flink-1'].flatMap((id) => [signal(id, fetching), signal(id, commit)]);
   const readers = findReaders(signals, [group('flink')]);
   expect(readers.map((reader) => describeReader(reader, 40_000))).toEqual([
-    expect.stringMatching(/^2 clients are reading orders without membership; last commit 39(\.0)? s ago\.$/),
+    expect.stringMatching(/^2 clients are fetching orders without membership; last commit 39(\.0)? s ago\.$/),
   ]);
   expect(warnAboutReaders(group('flink'), { readers, monotonicMs: 0 })).toContain('overwrites it');
 });

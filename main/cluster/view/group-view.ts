@@ -78,6 +78,7 @@ export function buildGroupView(
       clientId: member.clientId,
       host: member.host,
       partitionCount: member.partitions.length,
+      ...(member.disconnectedMs !== undefined && { disconnectedMs: member.disconnectedMs }),
     })),
     partitions,
     // The total lag is unknown if any partition's lag is unknown, because leaving that partition out would understate

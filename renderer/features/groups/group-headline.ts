@@ -20,12 +20,15 @@ const plainReasons: Partial<Record<GroupStatusCause, string>> = {
   shrinking: 'Its lag shrinks with each commit.',
   growing: 'It commits, but its lag is not shrinking.',
   'no-commit': 'Records are waiting, but it is not committing.',
+  'no-membership': 'The lag shows only its last commit, and the brokers cannot see whether it processes records.',
   'no-members': 'It has lag, but neither members nor recent commits.',
 };
 
 export function buildHeadline(group: GroupView): string {
   const { status, judgment } = group;
   if (judgment?.cause === 'caught-up-where-visible') return 'The group is caught up on the visible topics.';
+  if (judgment?.cause === 'disconnected') return 'A member has disconnected without leaving the group.';
+  if (judgment?.cause === 'no-membership') return 'A consumer is connected without membership.';
   if (!status) return 'The group’s status is unknown.';
   const word = lagStatusStyles[status].word.toLowerCase();
   const { subject, cause } = judgment ?? {};

@@ -77,8 +77,8 @@ test('the first unread message is after any records that retention deleted', () 
 });
 
 test.each([
-  [[40, 30, 30], 10, 'Reads 10/s, but 39/s arrive.'],
-  [[6, 6, 88], 10, 'Reads 10/s, but 39/s arrive; partition 2 holds 88 % of the lag.'],
+  [[40, 30, 30], 10, 'The whole group reads 10/s, but 39/s arrive.'],
+  [[6, 6, 88], 10, 'The whole group reads 10/s, but 39/s arrive; partition 2 holds 88 % of the lag.'],
   [[6, 6, 88], 38, 'Partition 2 holds 88 % of the lag.'],
   [[6, 6, 88], null, 'Partition 2 holds 88 % of the lag.'],
 ])('explains the lags %j of a group that reads %s of 39 records per second', (lags, consumedPerSecond, sentence) => {
@@ -135,4 +135,13 @@ test('links to the records that a restarting consumer fetches, even if its group
   expect(buildHeadline(group)).toBe('One consumer is stalled on partitions 4 and 5.');
   expect(explainLag(group, null)).toMatch(/^It fetched the same records and disconnected 7 times/);
   expect(findWaitingRecords(group)).toMatchObject({ topic: 'parcels', partition: 4, committedOffset: 5112 });
+});
+
+test('does not claim that a consumer without membership is reading', () => {
+  const group: GroupView = {
+    ...groupOf([627]),
+    status: 'reading',
+    judgment: { coverage: 'complete', cause: 'no-membership' },
+  };
+  expect(buildHeadline(group)).toBe('A consumer is connected without membership.');
 });

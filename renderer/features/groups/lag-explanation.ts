@@ -123,7 +123,7 @@ function describeSlowReads(rates: GroupRates | undefined): string | null {
   const { consumedPerSecond: read = null, producedPerSecond: written = null } = rates ?? {};
   // A rate of 0 can also mean that the group commits rarely.
   if (read === null || written === null || read === 0 || read > written * slowShareMax) return null;
-  return `reads ${formatRate(read)}/s, but ${formatRate(written)}/s arrive`;
+  return `the whole group reads ${formatRate(read)}/s, but ${formatRate(written)}/s arrive`;
 }
 
 /** Names the partition or the member that holds most of the lag, or returns null if none does. */

@@ -19,7 +19,10 @@ export type ChangedAndRemovedGroups = { readonly changed: readonly GroupReport[]
 type Machine = {
   readonly groups: Pick<GroupRegistry, 'get'>;
   readonly store: OffsetStore;
-  readonly quickRejoin: { awaitedMembers(group: Group): AwaitedMember[] };
+  readonly quickRejoin: {
+    awaitedMembers(group: Group): AwaitedMember[];
+    disconnectedMs(group: Group, memberId: string): number | undefined;
+  };
 };
 
 export class ChangedGroupTracker {
@@ -61,6 +64,10 @@ function firstReport(machines: readonly Machine[], groupId: string, image: Metad
     const awaitedMembers = machine.quickRejoin.awaitedMembers(group);
     return {
       ...report,
+      members: report.members.map((member) => {
+        const disconnectedMs = machine.quickRejoin.disconnectedMs(group, member.memberId);
+        return disconnectedMs === undefined ? member : { ...member, disconnectedMs };
+      }),
       ...(unassignedTopics.length > 0 && { unassignedTopics }),
       ...(awaitedMembers.length > 0 && { awaitedMembers }),
     };

@@ -127,3 +127,14 @@ it('removes the disconnected dynamic members of a KIP-848 group, and keeps the s
   const members = harness.coordinator.takeReports().changed[0]?.members;
   expect(members?.map(({ memberId }) => memberId)).toEqual(['static', 'restarted']);
 });
+
+it('reports a disconnected member until it returns, although no other member joins', async () => {
+  const { harness, memberId } = await createGroup();
+  const takeMember = () => harness.coordinator.takeReports().changed[0]?.members[0];
+  harness.coordinator.connectionClosed('old', true);
+  expect(takeMember()).not.toHaveProperty('disconnectedMs');
+  await harness.world.runFor(reconnectGraceMs + 1);
+  expect(takeMember()).toHaveProperty('disconnectedMs');
+  track(harness, memberId, 'second');
+  expect(takeMember()).not.toHaveProperty('disconnectedMs');
+});

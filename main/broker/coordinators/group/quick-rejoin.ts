@@ -44,6 +44,7 @@ type TrackedMember = {
   joinCount: number;
   /** True once the member has had no connection for `reconnectGraceMs`. */
   isGone: boolean;
+  disconnectedMs?: number;
 };
 type TrackedGroup = { joinCount: number; readonly members: Map<string, TrackedMember> };
 
@@ -95,6 +96,7 @@ export class QuickRejoin {
       if (group === null) continue;
       for (const [memberId, member] of this.#groups.get(group)?.members ?? []) {
         if (!member.connectionIds.delete(connectionId)) continue;
+        member.disconnectedMs = this.#context.clock.monotonicMs();
         if (!isClosedByClient) this.forget(groupId, memberId);
         else if (member.connectionIds.size === 0) this.#awaitReconnection(group, memberId, member);
       }
@@ -105,6 +107,12 @@ export class QuickRejoin {
   onSwitchChanged(): void {
     for (const group of this.#context.groups.values()) this.#check(group);
     if (this.#switch().isSuspended) this.#groups = new WeakMap();
+  }
+
+  /** Returns when a member closed its last connection, or undefined unless its time to reconnect has passed. */
+  disconnectedMs(group: Group, memberId: string): number | undefined {
+    const member = this.#groups.get(group)?.members.get(memberId);
+    return member?.isGone === true ? member.disconnectedMs : undefined;
   }
 
   awaitedMembers(group: Group): AwaitedMember[] {
@@ -140,8 +148,8 @@ export class QuickRejoin {
     const members = this.#groups.get(group)?.members;
     for (const memberId of members?.keys() ?? []) if (!group.members.has(memberId)) members?.delete(memberId);
     const { isOn, isSuspended } = this.#switch();
+    for (const { isGone } of members?.values() ?? []) if (isGone) changed(group.groupId);
     for (const memberId of this.#awaitedIds(group)) {
-      changed(group.groupId);
       // Removing an earlier member may have converted the group to the classic protocol.
       if (!isOn || isSuspended || groups.get(group.groupId) !== group || !group.members.has(memberId)) continue;
       const wait = formatDuration(this.#removal.remainingMs(group, memberId));

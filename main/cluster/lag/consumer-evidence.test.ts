@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import type { CommitSeries, FetchRun } from '../../core/consumer-activity.ts';
+import { buildGroupView } from '../view/group-view.ts';
+import { GroupStatusTracker } from './group-progress.ts';
+
+const source = { connectionId: '1', clientId: 'rdkafka', partition: 'orders-0' };
+const run: FetchRun = {
+  ...source,
+  id: 0,
+  startOffset: 0,
+  startedMs: 0,
+  offset: 100,
+  movedMs: 0,
+  hasRecords: true,
+  end: null,
+};
+
+/** Observes a member that has fetched all 100 records of a quiet partition, and returns the last verdict. */
+function judge(
+  seconds: number,
+  committedOffset: number,
+  { commits, ...connection }: { commits?: CommitSeries; disconnectedMs?: number } = {},
+) {
+  const partition = { topic: 'orders', partition: 0 };
+  const members = [{ memberId: 'a', clientId: 'rdkafka', host: '', partitions: [partition], ...connection }];
+  const offsets = [{ ...partition, committedOffset, metadata: '' }];
+  const report = { groupId: 'billing', protocolType: 'consumer', state: 'Stable', generation: 1, members, offsets };
+  const tracker = new GroupStatusTracker();
+  return Array.from({ length: seconds }, (_, second) => {
+    const view = buildGroupView(report, 1, () => ({ start: 0, end: 100, freshness: 'current' }), [], tracker.fetches);
+    return tracker.observe(view, second * 1000, {
+      lookUp: () => ({ kind: 'record', offset: committedOffset, timestamp: 0, batchMaxTimestamp: 0 }),
+      activity: new Map([['orders-0', { run, commits }]]),
+    });
+  }).at(-1);
+}
+
+test('a disconnected member falls behind as soon as records wait for it', () => {
+  expect(judge(2, 90, { disconnectedMs: 0 })).toMatchObject({
+    status: 'falling-behind',
+    judgment: { cause: 'disconnected' },
+  });
+  expect(judge(2, 100, { disconnectedMs: 0 })?.status).toBe('caught-up');
+});
+
+test('a commit that ends one record early is reported before it counts as a stall', () => {
+  expect(judge(16, 99)).toMatchObject({ status: 'reading', judgment: { cause: 'last-record' } });
+});
+
+test('a short series of refused commits keeps its error while the member receives no more records', () => {
+  const error = 'OFFSET_METADATA_TOO_LARGE';
+  const commits = {
+    ...source,
+    groupId: 'billing',
+    offset: 100,
+    error,
+    isFromMember: true,
+    count: 10,
+    firstMs: 0,
+    lastMs: 5000,
+  };
+  expect(judge(8, 90, { commits })?.status).toBe('reading');
+  expect(judge(90, 90, { commits })?.judgment).toMatchObject({ cause: 'commits-refused', observation: { error } });
+});
