@@ -17,6 +17,12 @@ export function isGroupInUse({ members, state, status, judgment, diagnosis, isWa
   );
 }
 
+/** Puts the stalled groups first, and then those that fall behind. The others keep their order. */
+export function troubledFirst(groups: readonly GroupView[]): readonly GroupView[] {
+  const rank = ({ status }: GroupView): number => ['falling-behind', 'stalled'].indexOf(status ?? '');
+  return groups.toSorted((one, other) => rank(other) - rank(one));
+}
+
 export function writeRateOf({ partitions }: Pick<ClusterModel, 'partitions'>, topic: string): number {
   return summarizePartitions(partitions.get(topic) ?? []).messagesIn.perSecond ?? 0;
 }

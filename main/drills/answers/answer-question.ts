@@ -4,6 +4,7 @@ import type { DrillAnswer, DrillStepRecord, DrillVerdict } from '../../contract/
 import { formatDuration } from '../../core/format.ts';
 import { pauseMsMin } from '../../core/pauses.ts';
 import { selectClaim } from '../../results/claims/drill-claims.ts';
+import { sampleAgeMsMax } from '../../results/timeline/loss-time.ts';
 import { listStatedHarms } from '../../results/timeline/rank-harms.ts';
 import { positionOf } from '../../what-if/branches.ts';
 import { readEditedDrill } from '../../what-if/edited-drill.ts';
@@ -48,6 +49,7 @@ export function answerQuestion(
     sentence: template.replace('{writes}', writes),
     figures: Object.entries(rule.figures).map(([key, label]) => ({ key, label })),
     ...(next && { atMs: Math.floor(next.startMs) - 1 }),
+    ...(rule.restsAtEnd === true && { atMs: (steps.at(-1)?.endMs ?? 0) + sampleAgeMsMax }),
   };
 }
 

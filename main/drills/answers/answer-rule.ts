@@ -20,6 +20,8 @@ export type AnswerRule = {
   readonly cases: readonly AnswerCase[];
   /** The replay rests just before the last step with this action, instead of on that effect. */
   readonly restsBefore?: string;
+  /** The replay rests after the last step, because the answer is about the recovery. */
+  readonly restsAtEnd?: boolean;
 };
 
 export const some = { atLeast: 1 } as const;

@@ -50,7 +50,7 @@ export const brokerAnswers: Readonly<Record<string, AnswerRule>> = {
     figures: { 'writesUnavailableMs.checkout': 'Longest pause', 'lost.checkout': 'Records lost' },
     cases: [
       [
-        'Writes, reads and transactions still worked, but a dead leader was not replaced.',
+        'Writes, reads and transactions worked until a leader died, which could not be replaced.',
         { writesUnavailableMs: { atLeast: 4000 }, controllerElections: some, lost: 0 },
       ],
     ],
@@ -64,7 +64,7 @@ export const brokerAnswers: Readonly<Record<string, AnswerRule>> = {
         { elections: some, lost: 0, duplicated: 0, violations: 0 },
       ],
     ],
-    restsBefore: 'resume',
+    restsAtEnd: true,
   },
   'full-disk': {
     scenario: 'a2d9549d',

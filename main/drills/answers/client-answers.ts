@@ -49,7 +49,7 @@ export const clientAnswers: Readonly<Record<string, AnswerRule>> = {
     figures: { 'copiesLost.most': 'Missing, at most once', 'copiesDuplicated.least': 'Repeated, at least once' },
     cases: [
       [
-        'At most once lost records, and at least once repeated them. Exactly once did neither.',
+        'At most once lost records, and at least once repeated them. Exactly once wrote each once.',
         { 'copiesLost.most': some, 'copiesDuplicated.least': some, 'copiesLost.exact': 0, 'copiesDuplicated.exact': 0 },
       ],
     ],
@@ -66,7 +66,7 @@ export const clientAnswers: Readonly<Record<string, AnswerRule>> = {
   },
   'hot-broker': {
     scenario: '61ae1455',
-    figures: { busiestLinkShare: 'Busiest broker’s link', idlestLinkShare: 'Idlest broker’s link' },
+    figures: { busiestLinkShare: 'Busiest link in the most uneven 2 s', idlestLinkShare: 'Idlest link meanwhile' },
     cases: [
       [
         'Yes. One broker’s link was saturated, while another’s was mostly idle.',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
 import type { TimelineInput } from './lane-types.ts';
-import { buildLeaderLanes } from './leader-lanes.ts';
+import { buildLeaderLanes, listLeaderSpans } from './leader-lanes.ts';
 
 const at = (atMs: number, source: JournalEvent['source'], entry: JournalEntry): TimelineInput['events'][number] => ({
   id: `${source}:${atMs}`,
@@ -117,4 +117,9 @@ test('the rows follow the elections that polls of a connected cluster show', () 
     ['Controller', [0, 1000, 'broker 1, epoch 4'], [1000, null, 'broker 2, epoch 5']],
     ['orders-0', [0, 2000, 'broker 1, epoch 0'], [2000, null, 'broker 3, epoch 1']],
   ]);
+});
+
+test('the deletion of a topic ends the term of its leader', () => {
+  const events = [leads(0, 1, 0), at(400, 'broker-1', { kind: 'topic.deleted', topic: 'orders' }), leads(500, 2, 0)];
+  expect([1, 2].map((id) => listLeaderSpans(input(events), 'orders-0', id)[0]?.toMs)).toEqual([400, null]);
 });

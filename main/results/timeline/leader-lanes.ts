@@ -62,9 +62,14 @@ export function listLeaderSpans(input: TimelineInput, partition: string, brokerI
   const { terms, ends } = listPartitionTerms(input);
   const all = terms.get(partition) ?? [];
   const takeovers = all.map(({ fromMs, epoch }) => ({ atMs: fromMs, epoch: epoch - 1 }));
+  // A recreated topic starts again at epoch 0, so none of its leaders would end a term of the deleted topic.
+  const topic = partition.slice(0, partition.lastIndexOf('-'));
+  const deletions = input.events.flatMap(({ entry, atMs }) =>
+    entry.kind === 'topic.deleted' && entry.topic === topic ? { atMs, epoch: Infinity } : [],
+  );
   return spansOf(
     all.filter(({ leader }) => leader === brokerId),
-    [...(ends.get(partition) ?? []), ...takeovers].sort((one, other) => one.atMs - other.atMs),
+    [...(ends.get(partition) ?? []), ...takeovers, ...deletions].sort((one, other) => one.atMs - other.atMs),
     new Map([[brokerId, absencesOf(brokerId, input.events)]]),
     () => `Broker ${brokerId} leads ${partition}`,
   );

@@ -4,6 +4,8 @@
 import { type DrillRunRecord, isWaitStep } from '../../contract/drill-views.ts';
 import type { Episode } from '../../contract/episode-views.ts';
 import { failureVerbs } from '../episodes/episode-words.ts';
+import { schemasTopic } from '../../core/internal-topics.ts';
+import { isKeyOf } from '../../contract/measures.ts';
 import { nodeNamerOf } from '../../core/nodes.ts';
 import { findConsumerFocus, findRegroupedMs } from './consumer-focus.ts';
 import { findLossMs, sampleAgeMsMax } from './loss-time.ts';
@@ -45,12 +47,15 @@ export function openBefore({ topic, partition }: ReplayFocus, causeAtMs: number,
 /** `measure` is the key of the measure that the run was opened to demonstrate. */
 export function findReplayOpening(run: DrillRunRecord, measure?: string): ReplayOpening {
   const { verdict, steps, topics } = run;
+  const shownMeasure = measure ?? verdict?.answer?.figures[0]?.key;
   const subject = chooseResultSubject(verdict ?? { measures: {}, producers: [] }, {
     steps,
-    measure: measure ?? verdict?.answer?.figures[0]?.key,
+    measure: shownMeasure,
   });
   const clientTopic = subject.client === null ? undefined : findClientTopic(run, subject.client);
-  const focus = parseFocus(subject.partition, topics) ?? { topic: clientTopic ?? topics[0] ?? '', partition: null };
+  const isAboutSchemas = isKeyOf(shownMeasure ?? '', 'schemasLost', 'registryUnavailableMs');
+  const shownPartition = isAboutSchemas ? `${schemasTopic}-0` : subject.partition;
+  const focus = parseFocus(shownPartition, topics) ?? { topic: clientTopic ?? topics[0] ?? '', partition: null };
 
   // A watch also sees losses in topics that none of its own clients use.
   const rewinds = subject.harm?.measure === 'lost' ? [] : (verdict?.watch?.rewinds ?? []);
@@ -62,7 +67,7 @@ export function findReplayOpening(run: DrillRunRecord, measure?: string): Replay
   const answerMs = measure === undefined ? verdict?.answer?.atMs : undefined;
   const shownMs = answerMs ?? findRegroupedMs(run, subject) ?? findEffectMs(run, subject);
   const effectMs = Math.min(Math.floor(run.elapsedMs), Math.ceil(Math.max(readyMs, shownMs)));
-  const consumers = { ...findConsumerFocus(run, subject, effectMs), ...parseFocus(subject.partition, topics) };
+  const consumers = { ...findConsumerFocus(run, subject, effectMs), ...parseFocus(shownPartition, topics) };
   if (subject.causeAtMs === null || subject.causeAtMs <= readyMs) {
     const caption = 'The replay starts at the beginning of the run.';
     return { ...focus, ...consumers, atMs: readyMs, effectMs, caption };

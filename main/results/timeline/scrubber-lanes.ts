@@ -10,7 +10,12 @@ import {
 import { faultKindDefinition } from '../../core/fault-kinds.ts';
 import { formatCount, formatDuration } from '../../core/format.ts';
 import { listNodes } from '../../core/nodes.ts';
-import { findClientInterruptions, formatInterruptionLabel, listNamesInSamples } from './client-gaps.ts';
+import {
+  coveredShareMin,
+  findClientInterruptions,
+  formatInterruptionLabel,
+  listNamesInSamples,
+} from './client-gaps.ts';
 import type { TimelineInput, TimelineLane, TimelineSpan } from './lane-types.ts';
 import { listLeaderSpans } from './leader-lanes.ts';
 import { brokerLane } from './run-lanes.ts';
@@ -92,12 +97,14 @@ function listPauseSpans(input: TimelineInput, kind: ClientOutage['kind'], name: 
       isSlow,
       isEstimated,
     } = gap;
+    // A bar can join the overlapping pauses of several partitions, and is then longer than any of them.
+    const isJoined = longest !== undefined && longest.ms < ((toMs ?? fromMs) - fromMs) * coveredShareMin;
     const length = longest === undefined || isEstimated ? '' : ` ${formatDuration(longest.ms)}`;
     return {
       fromMs,
       toMs,
       tone: 'degraded',
-      label: `${isSlow ? 'slow' : 'paused'}${length}`,
+      label: `${isSlow ? 'slow' : 'paused'}${isJoined && length !== '' ? ' repeatedly, up to' : ''}${length}`,
       text: formatInterruptionLabel(kind, gap),
     };
   });

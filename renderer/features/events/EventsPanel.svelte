@@ -34,6 +34,7 @@
       )
       .toReversed(),
   );
+  const stormStyle = { label: 'Repeated rebalances', tone: 'warn' } as const;
   let showsRoutine = $state(false);
   const notable = $derived(findNotableBursts(allBursts, createStartupEventTest(model.current.events)));
   const bursts = $derived(
@@ -156,7 +157,7 @@
       {#each shownRows as burst (burst.key)}
         {@const event = burst.events[0]}
         {@const count = listNotableEvents(burst, model.hidden.hasTopic).length}
-        {@const reading = eventStyleOf(event.entry)}
+        {@const reading = notable.get(burst) ? stormStyle : eventStyleOf(event.entry)}
         {@const eventStyle = eventToneStyles[reading.tone]}
         <!-- svelte-ignore a11y_click_events_have_key_events -->
         <div

@@ -113,7 +113,8 @@
     const run = cluster.recorder.replay(fromMs, endMs, model.current.events, topic);
     if (run === null) return;
     const focus = failure ? findEpisodeFocus(failure.episode, topic) : { topic, partition: null };
-    const opening = openBefore(focus, fromMs - run.originMs, 'the failure');
+    const view = page.router.query('stage') === 'consumers' ? 'consumers' : 'replicas';
+    const opening: ReplayOpening = { ...openBefore(focus, fromMs - run.originMs, 'the failure'), view };
     recording = { run, title, opening, failure };
     atMs = opening.atMs;
     isReplayOpen = true;

@@ -3,7 +3,7 @@
   import { describeMemberCount } from '../../../main/wording/group-status-words.ts';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { GroupView } from '../../../main/contract/views.ts';
-  import { activeFirst, isGroupInUse } from '../../state/activity.ts';
+  import { activeFirst, isGroupInUse, troubledFirst } from '../../state/activity.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { notableLagStyle } from '../../state/status-styles.ts';
   import { formatCount, plural, unknownValueText } from '../../text/format.ts';
@@ -17,10 +17,13 @@
   const groups = $derived(model.listed.groups);
   /** The maximum number of groups in this panel. The Groups screen lists all of them. */
   const groupsShownMax = 200;
-  /** A short list keeps its order, so that a group does not move when its consumer restarts. */
+  /** A short list is not sorted by use, so that a group does not move when its consumer restarts. */
   const unsortedGroupsMax = 5;
   const shown = $derived(
-    groups.length <= unsortedGroupsMax ? groups : activeFirst(groups, isGroupInUse).slice(0, groupsShownMax),
+    troubledFirst(groups.length <= unsortedGroupsMax ? groups : activeFirst(groups, isGroupInUse)).slice(
+      0,
+      groupsShownMax,
+    ),
   );
   /** Maximum number of partitions shown per group. A caption reports any that are omitted. */
   const partitionsShownMax = 100;

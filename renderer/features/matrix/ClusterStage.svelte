@@ -1,6 +1,7 @@
 <!-- Shows the live cluster on the stage (the animated cluster diagram), with menus for its brokers, racks and links. -->
 <script lang="ts">
   import { type Snippet, tick } from 'svelte';
+  import { isGroupInUse } from '../../state/activity.ts';
   import { listClusterNodes } from '../../state/cluster-model.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
@@ -47,7 +48,14 @@
     document.querySelector<HTMLElement>('[aria-label="Stage options"] [role="group"] [aria-pressed="true"]')?.focus();
   }
   const groups = $derived(listGroupsOf(model.current, topic));
-  const group = $derived(groups.find(({ groupId }) => groupId === router.query('group')) ?? groups[0]);
+  /** The default group stays on the stage, so that the picture does not switch to another one when it recovers. */
+  let shownId: string | undefined;
+  const group = $derived.by(() => {
+    const find = (id: string | undefined) => groups.find(({ groupId }) => groupId === id);
+    const shown = find(router.query('group')) ?? find(shownId) ?? groups[0];
+    shownId = view === 'consumers' && shown && isGroupInUse(shown) ? shown.groupId : undefined;
+    return shown;
+  });
 
   const diagramBuilder = new LiveStageBuilder();
   const ageMs = $derived(isSteady(model.current) ? 0 : cluster.extrapolatedMs);

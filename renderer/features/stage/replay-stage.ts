@@ -1,7 +1,7 @@
 // Computes the state of the cluster diagram at any point in time of a saved drill run.
 
 import type { DrillReplayData, ProducerVerdict } from '../../../main/contract/drill-views.ts';
-import type { GroupPartitionView, JournalEvent } from '../../../main/contract/views.ts';
+import type { GroupPartitionView, GroupView, JournalEvent } from '../../../main/contract/views.ts';
 import { findLossMs, sampleAgeMsMax } from '../../../main/results/timeline/loss-time.ts';
 import { applyDelta, buildClusterModel, type ClusterModel } from '../../state/cluster-model.ts';
 import { buildStageState } from './build-stage.ts';
@@ -220,6 +220,8 @@ function toRunTime(
     ...fault,
     sinceMonotonicMs: fault.sinceMonotonicMs - originMs,
   }));
+  const shiftMember = (member: GroupView['members'][number]) =>
+    member.disconnectedMs === undefined ? member : { ...member, disconnectedMs: member.disconnectedMs - originMs };
   const shift = ({ lastOwner, ...partition }: GroupPartitionView): GroupPartitionView => ({
     ...partition,
     ...(lastOwner && { lastOwner: { ...lastOwner, disconnectedMs: lastOwner.disconnectedMs - originMs } }),
@@ -227,8 +229,8 @@ function toRunTime(
   return {
     ...cluster,
     groups: cluster.groups.map((group) =>
-      group.partitions.some(({ lastOwner }) => lastOwner)
-        ? { ...group, partitions: group.partitions.map(shift) }
+      group.partitions.some(({ lastOwner }) => lastOwner) || group.members.some((each) => 'disconnectedMs' in each)
+        ? { ...group, members: group.members.map(shiftMember), partitions: group.partitions.map(shift) }
         : group,
     ),
     facts: { ...cluster.facts, monotonicMs: atMs, faults, external: cluster.facts.external ?? null },

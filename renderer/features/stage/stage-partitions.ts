@@ -3,13 +3,11 @@
 
 import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
 import { judgePartition } from '../../../main/contract/partition-health.ts';
-import type { ClusterStateFromEvents, PartitionHistory } from './state-from-events.ts';
+import { type ClusterStateFromEvents, type PartitionHistory, sampleDelayMs } from './state-from-events.ts';
 import { isDown, isServing, type StagePartition, type StageReplica } from './stage-state.ts';
 
 /** How long truncated records stay visible. */
 const truncationShownMs = 30_000;
-/** For this long after a truncation, a replica's sampled log end offset may still be the old one. */
-const sampleDelayMs = 250;
 /** The longest time that a follower is expected to need to truncate its log after it learns of a new leader. */
 const firstFetchMs = 1000;
 

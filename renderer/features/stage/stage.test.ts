@@ -485,3 +485,21 @@ test('a producer that returns with acks=all does not inherit the unreplicated lo
   expect(describeWith(1)).toContain('6 acknowledged records lost');
   expect(describeWith(-1)).not.toContain('records lost');
 });
+
+test('wiped brokers do not show the offsets of their old disks just after they return', () => {
+  const events = [
+    ...[1, 2, 3].map((brokerId) =>
+      buildTestJournalEvent(brokerId, 100, { kind: 'process.wiped', brokerId, wasRunning: true, keptMetadata: false }),
+    ),
+    ...[1, 2, 3].map((brokerId) => buildTestJournalEvent(3 + brokerId, 930, { kind: 'broker.unfenced', brokerId })),
+    buildTestJournalEvent(7, 930, {
+      kind: 'replica.leading',
+      topic: 'orders',
+      partition: 0,
+      leaderEpoch: 0,
+      logEndOffset: 0,
+    }),
+  ];
+  const text = describeStageAsText(stageOf({ monotonicMs: 955, events })).join(' ');
+  expect(text.match(/log end \d+/g)).toEqual(['log end 0', 'log end 0', 'log end 0']);
+});

@@ -12,6 +12,9 @@ import type { StageInput } from './stage-state.ts';
  */
 const reportDelayMsMax = 2000;
 
+/** For this long after a change to its log, a replica's sampled log end offset may still be the old one. */
+export const sampleDelayMs = 250;
+
 export type Truncation = { readonly from: number; readonly to: number; readonly atMs: number };
 
 export type PartitionHistory = {
@@ -75,6 +78,15 @@ export function deriveClusterStateFromEvents({ cluster, events, nowMs, topic }: 
     controllerSinceMs: -Infinity,
     election: null,
   };
+  // If a leader has just started with an empty log, the wiped brokers have had nothing to copy since their return.
+  const hasEmptyLeader = events.some(
+    ({ entry, monotonicMs }) =>
+      entry.kind === 'replica.leading' &&
+      entry.topic === topic &&
+      entry.logEndOffset === 0 &&
+      Math.abs(monotonicMs - sample.monotonicMs) < sampleDelayMs,
+  );
+  const reportedMs = sample.monotonicMs - (hasEmptyLeader ? sampleDelayMs : 0);
   for (const event of events) {
     const { entry, monotonicMs } = event;
     if ('topic' in entry && entry.topic !== topic) continue;
@@ -104,7 +116,7 @@ export function deriveClusterStateFromEvents({ cluster, events, nowMs, topic }: 
       for (const { truncations } of facts.partitions.values()) truncations.clear();
     if (entry.kind === 'process.started') facts.startedMs.set(entry.brokerId, monotonicMs);
     if (entry.kind === 'process.wiped') facts.wiped.add(entry.brokerId);
-    if (entry.kind === 'broker.unfenced' && monotonicMs < sample.monotonicMs) facts.wiped.delete(entry.brokerId);
+    if (entry.kind === 'broker.unfenced' && monotonicMs < reportedMs) facts.wiped.delete(entry.brokerId);
     applyQuorumEvent(facts, event, isRecent);
     applyPartitionEvent(facts, event, isRecent);
   }

@@ -37,8 +37,11 @@
   .fetched {
     fill: var(--accent);
   }
+  .uncommitted {
+    fill: var(--degraded-soft);
+    stroke: var(--degraded);
+  }
   .waiting,
-  .uncommitted,
   .paused {
     fill: var(--degraded);
   }

@@ -49,7 +49,9 @@
     <svg viewBox="0 0 1000 100" preserveAspectRatio="none" aria-hidden="true">
       {#each paths as d, index (index)}<path {d} style:stroke={colors[index]} />{/each}
     </svg>
-    <span>{label}{peak > 0 ? `, up to ${formatCount(peak)}` : ''}</span>
+    <span
+      >{label}{peak > 0 ? `, ${history.lines.length > 1 ? 'highest line ' : ''}up to ${formatCount(peak)}` : ''}</span
+    >
   </div>
 </figure>
 

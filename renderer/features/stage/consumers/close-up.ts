@@ -27,6 +27,12 @@ const outputKinds = { once: 'copied', again: 'repeated', open: 'open', aborted: 
 const formatSpan = ({ from, to }: OffsetSpan): string =>
   to - from === 1 ? `offset ${formatCount(from)}` : `offsets ${formatCount(from)} to ${formatCount(to - 1)}`;
 
+/** The card's figure counts every partition, so a mark states its share if it covers fewer records. */
+function formatShare({ from, to }: OffsetSpan, all: readonly OffsetSpan[]): string {
+  const total = countOffsets(all);
+  return to - from < total ? ` (${formatCount(to - from)} of the ${formatCount(total)})` : '';
+}
+
 /** Prefers `partition` among the affected ones. Returns null for a group that has skipped and repeated nothing. */
 export function drawCloseUp(
   picture: ConsumerPicture,
@@ -39,9 +45,8 @@ export function drawCloseUp(
       (sum, each) => 2 * sum + (each ? 1 : 0),
       0,
     );
-  const [row] = listRows(picture).toSorted(
-    (one, other) => weigh(other) - weigh(one) || one.partition - other.partition,
-  );
+  const rows = listRows(picture);
+  const [row] = rows.toSorted((one, other) => weigh(other) - weigh(one) || one.partition - other.partition);
   const span = row?.skipped?.[0] ?? row?.repeated?.[0];
   if (row === undefined || (span === undefined && !isCopier)) return null;
 
@@ -52,6 +57,7 @@ export function drawCloseUp(
   const bounds = { from, to: from + cellCount * cellSize };
   const cellAt = (offset: number): number => Math.ceil((offset - from) / cellSize);
   const isShown = (offset: number): boolean => offset >= from && offset <= Math.min(bounds.to, endOf(row));
+  const marked = rows.flatMap((each) => (row.skipped ? each.skipped : each.repeated) ?? []);
   const outcome = row.skipped ? (isCopier ? 'committed, but never copied' : 'never processed') : 'read again';
   return {
     partition: row.partition,
@@ -64,18 +70,19 @@ export function drawCloseUp(
       ? {
           from: cellAt(span.from),
           to: cellAt(span.to),
-          text: isCopier ? outcome : `${formatSpan(span)} ${outcome}`,
+          text: isCopier ? outcome : `${formatSpan(span)} ${outcome}${formatShare(span, marked)}`,
           tone: row.skipped ? 'lost' : 'frozen',
         }
       : null,
     committedAt: row.committed !== null && isShown(row.committed) ? cellAt(row.committed) : null,
     fault: row.fault && isShown(row.fault.offset) ? { kind: row.fault.kind, at: cellAt(row.fault.offset) } : null,
-    output: isCopier ? drawOutput(row, bounds, cellSize) : null,
+    output: isCopier ? drawOutput(row, rows, bounds, cellSize) : null,
   };
 }
 
 function drawOutput(
   { copies = [], skipped, fault }: ConsumerRow,
+  rows: readonly ConsumerRow[],
   bounds: OffsetSpan,
   cellSize: number,
 ): CloseUp['output'] {
@@ -95,14 +102,18 @@ function drawOutput(
     // A transaction is open for a moment in every batch, so only one that a fault has left open gets a label.
     const isNotable = span.kind !== 'once' && (span.kind !== 'open' || span.to === fault?.offset);
     if (isNotable && from < cellCount)
-      mark ??= { from, to: Math.min(cellCount, cells.length), ...describeCopies(span) };
+      mark ??= { from, to: Math.min(cellCount, cells.length), ...describeCopies(span, rows) };
   }
-  if (gap) mark = { from: gapAt, to: gapAt, text: `no copy of ${formatSpan(gap)}`, tone: 'lost' };
+  const missing = rows.flatMap((row) => row.skipped ?? []);
+  if (gap)
+    mark = { from: gapAt, to: gapAt, text: `no copy of ${formatSpan(gap)}${formatShare(gap, missing)}`, tone: 'lost' };
   return { cells: cells.slice(0, cellCount), mark };
 }
 
-function describeCopies(span: CopiedSpan): StageStatusLabel {
-  if (span.kind === 'again') return { text: `${formatSpan(span)} copied again`, tone: 'frozen' };
+function describeCopies(span: CopiedSpan, rows: readonly ConsumerRow[]): StageStatusLabel {
+  const again = rows.flatMap(({ copies = [] }) => copies.filter(({ kind }) => kind === 'again'));
+  if (span.kind === 'again')
+    return { text: `${formatSpan(span)} copied again${formatShare(span, again)}`, tone: 'frozen' };
   return {
     text: span.kind === 'aborted' ? 'aborted, so read_committed skips them' : 'written, but not committed',
     tone: 'plain',
@@ -129,17 +140,19 @@ function summarize(picture: ConsumerPicture): Pick<CloseUp, 'figure' | 'caveat'>
 
   const copies = rows.flatMap((row) => row.copies ?? []);
   const text = describeCounts(missing, countOffsets(copies.filter(({ kind }) => kind === 'again')));
+  if (picture.isUnconfirmed === true)
+    return { figure: { text: 'Unknown', tone: 'plain' }, caveat: text === '' ? null : `unconfirmed: ${text}` };
   const finalText = finalCounts && describeCounts(finalCounts.missing, finalCounts.twice);
   const isUnknown = rows.some((row) => row.hasUnknownCopies) && finalText !== text;
   let caveat: string | null = null;
   if (finalText && finalText !== text) caveat = `${finalText} by the end`;
   else if (isUnknown) caveat = 'failed writes are not counted';
-  else if (text === '' && repeated > 0) caveat = `${formatCount(repeated)} processed twice`;
+  else if (text === '' && repeated > 0) caveat = `but ${formatCount(repeated)} processed twice`;
   if (text !== '') return { figure: { text, tone }, caveat };
   if (isUnknown) return { figure: { text: 'A write failed', tone: 'degraded' }, caveat };
   if (copies.length === 0) return { figure: { text: 'No copy yet', tone: 'plain' }, caveat };
   return {
-    figure: finalText === '' ? { text: 'Each once', tone: 'ok' } : { text: 'Once so far', tone: 'plain' },
+    figure: finalText === '' ? { text: 'Written once', tone: 'ok' } : { text: 'Once so far', tone: 'plain' },
     caveat,
   };
 }

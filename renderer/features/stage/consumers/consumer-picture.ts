@@ -33,6 +33,8 @@ export type ConsumerPicture = {
   readonly mode?: GroupReading['mode'];
   /** A copier's counts from the logs that were read back after the run. */
   readonly finalCounts?: { readonly missing: number; readonly twice: number } | undefined;
+  /** True if the run has ended without those counts, so that only the copier's own account is known. */
+  readonly isUnconfirmed?: boolean;
   /** The number of records that a row has room for at least, which keeps the scale steady as the lag changes. */
   readonly extent: number;
   readonly members: readonly ConsumerMember[];

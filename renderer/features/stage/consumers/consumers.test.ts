@@ -7,7 +7,7 @@ import { drawCloseUp } from './close-up.ts';
 import { type ConsumerPicture, listRows } from './consumer-picture.ts';
 import { summarizeLines } from './lag-curve.ts';
 import { layOutMembers } from './member-layout.ts';
-import { drawObservedGroup } from './observed-consumers.ts';
+import { drawObservedGroup, listGroupsOf } from './observed-consumers.ts';
 import { historyCells, listRowCells } from './offset-cells.ts';
 import { RecordedConsumers } from './recorded-consumers.ts';
 
@@ -28,8 +28,8 @@ function record(changes: readonly Partial<PartitionReading>[], mode?: GroupReadi
   return assertDefined(new RecordedConsumers([sample]).at(0, 'orders')[0], 'a picture');
 }
 
-function observe(change: Partial<GroupPartitionView>): ConsumerPicture {
-  const group: GroupView = {
+function groupOf(change: Partial<GroupPartitionView>): GroupView {
+  return {
     groupId: 'billing',
     protocolType: 'consumer',
     state: 'Empty',
@@ -41,7 +41,13 @@ function observe(change: Partial<GroupPartitionView>): ConsumerPicture {
       { topic: 'orders', partition: 0, committedOffset: 100, logEndOffset: 130, lag: 30, memberId: null, ...change },
     ],
   };
-  return drawObservedGroup(group, 'orders', { partitions: new Map(), facts: { monotonicMs: 5000 } });
+}
+
+function observe(change: Partial<GroupPartitionView>, members: GroupView['members'] = []): ConsumerPicture {
+  return drawObservedGroup({ ...groupOf(change), members }, 'orders', {
+    partitions: new Map(),
+    facts: { monotonicMs: 5000 },
+  });
 }
 
 /** Returns the cells of ten records each, from the last one before the committed offset. */
@@ -122,4 +128,31 @@ test('the lag curve names the partitions that stand out, and an unknown lag make
     { label: 'P2', values: [5, 900] },
     { label: 'Others', isRest: true, values: [6, null] },
   ]);
+});
+
+test('members with one client id have distinct names, and only the disconnected one is marked', () => {
+  const client = { clientId: 'rdkafka', host: '' };
+  const { members } = observe({ memberId: 'a' }, [
+    { ...client, memberId: 'a', partitionCount: 1, disconnectedMs: 3000 },
+    { ...client, memberId: 'b', partitionCount: 0 },
+  ]);
+  expect(members).toMatchObject([
+    { name: 'rdkafka a', status: { text: 'disconnected 2 s ago' } },
+    { name: 'rdkafka b', isAbsent: false },
+  ]);
+});
+
+test('the groups in trouble come first', () => {
+  const groups = (['caught-up', 'falling-behind', 'stalled'] as const).map((status) => ({ ...groupOf({}), status }));
+  expect(listGroupsOf({ groups }, 'orders')).toEqual(groups.toReversed());
+});
+
+test('a mark states its share of the records of all partitions', () => {
+  const picture = record([{ skipped: [{ from: 0, to: 66 }] }, { skipped: [{ from: 0, to: 59 }] }]);
+  expect(drawCloseUp(picture, 30)?.inputMark?.text).toBe('offsets 0 to 65 never processed (66 of the 125)');
+});
+
+test('a copier’s count is unknown if the run could not confirm it', () => {
+  const picture = { ...record([{ skipped: [{ from: 0, to: 50 }] }], 'at-most-once'), isUnconfirmed: true };
+  expect(drawCloseUp(picture, 30)).toMatchObject({ figure: { text: 'Unknown' }, caveat: 'unconfirmed: 50 missing' });
 });

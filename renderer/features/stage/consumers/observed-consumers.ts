@@ -3,6 +3,8 @@
 
 import { getDisplayedLogEnd, getGroupPosition } from '../../../../main/contract/lag-views.ts';
 import type { GroupPartitionView, GroupView } from '../../../../main/contract/views.ts';
+import { buildMemberDisplayNames } from '../../../../main/results/timeline/member-name.ts';
+import { troubledFirst } from '../../../state/activity.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
 import { formatCount, formatPeriod, plural } from '../../../text/format.ts';
 import { compareNames } from '../../../text/name-order.ts';
@@ -20,12 +22,13 @@ type Cluster = Pick<ClusterModel, 'partitions'> & { readonly facts: Pick<Cluster
 /** Clients commit every 5 s by default. With room for several such intervals, a healthy row stays short. */
 const extentSeconds = 20;
 
-/** Lists the groups that read a topic, beginning with those that have members. */
+/** Lists the groups that read a topic, beginning with those in trouble and then those that have members. */
 export function listGroupsOf({ groups }: Pick<ClusterModel, 'groups'>, topic: string): readonly GroupView[] {
   const isActive = ({ members }: GroupView): number => Number(members.length > 0);
-  return groups
+  const readers = groups
     .filter(({ partitions }) => partitions.some((each) => each.topic === topic))
     .sort((one, other) => isActive(other) - isActive(one) || compareNames(one.groupId, other.groupId));
+  return troubledFirst(readers);
 }
 
 export function drawObservedGroup(group: GroupView, topic: string, cluster: Cluster): ConsumerPicture {
@@ -46,15 +49,20 @@ export function drawObservedGroup(group: GroupView, topic: string, cluster: Clus
     notes: listNotes(each),
   }));
   const idle = group.members.filter(({ partitionCount }) => partitionCount === 0 && !isShared);
+  const consumers = new Map(
+    [...partitions.flatMap(({ lastOwner }) => lastOwner ?? []), ...group.members].map((each) => [each.memberId, each]),
+  );
+  const names = buildMemberDisplayNames([...consumers.values()]);
   const members = arrangeMembers(
     rows,
     idle.map(({ memberId }) => memberId),
     (id, owned) => {
       if (id === null) return describeUnowned(group, owned);
       const gone = partitions.find(({ lastOwner }) => lastOwner?.memberId === id)?.lastOwner;
-      const name = (gone ?? group.members.find(({ memberId }) => memberId === id))?.clientId || id;
-      if (gone === undefined) return { name, isAbsent: false, status: describeMember(group, id, owned) };
-      const seconds = Math.max(1, Math.round((cluster.facts.monotonicMs - gone.disconnectedMs) / 1000));
+      const disconnectedMs = consumers.get(id)?.disconnectedMs ?? gone?.disconnectedMs;
+      const name = names.get(id) ?? id;
+      if (disconnectedMs === undefined) return { name, isAbsent: false, status: describeMember(group, id, owned) };
+      const seconds = Math.max(1, Math.round((cluster.facts.monotonicMs - disconnectedMs) / 1000));
       return {
         name,
         isAbsent: true,

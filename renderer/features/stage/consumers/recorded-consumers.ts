@@ -115,6 +115,7 @@ export class RecordedConsumers {
       topic,
       mode,
       extent,
+      isUnconfirmed: missing === null || twice === null,
       finalCounts: typeof missing === 'number' && typeof twice === 'number' ? { missing, twice } : undefined,
       members: arrangeMembers(
         rows,
@@ -177,6 +178,6 @@ function listNotes(
     const keys = formatList(hotKeys.map((key) => `“${key}”`));
     notes.push({ text: `${hotKeys.length === 1 ? 'key' : 'keys'} ${keys}`, tone: 'degraded' });
   }
-  if (unownedMs && showsPauses) notes.push({ text: `paused ${formatDuration(unownedMs)} in total`, tone: 'plain' });
+  if (unownedMs && showsPauses) notes.push({ text: `${formatDuration(unownedMs)} without an owner`, tone: 'plain' });
   return notes;
 }

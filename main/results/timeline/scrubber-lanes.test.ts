@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import type { ClientOutage } from '../../contract/drill-views.ts';
+import { buildScrubberLanes } from './scrubber-lanes.ts';
+
+test('a bar that joins several pauses is not labeled as one pause', () => {
+  const gaps = [0, 3000, 10_000].map((fromMs, index): ClientOutage => ({
+    kind: 'reads',
+    client: 'billing',
+    partition: `orders-${index}`,
+    fromMs,
+    toMs: fromMs + 4000,
+  }));
+  const samples = [
+    { atMs: 0, producers: {}, groups: { billing: { consumed: 0, consumedPerSecond: 0, lag: 0, members: 1 } } },
+  ];
+  const input = {
+    steps: [],
+    marks: [],
+    topics: [],
+    brokers: [],
+    events: [],
+    controllerBefore: { leader: 1, epoch: 1 },
+    samples,
+    gaps,
+  };
+  expect(buildScrubberLanes(input, 'orders-0', null)[0]?.spans.map(({ label }) => label)).toEqual([
+    'paused repeatedly, up to 4.0 s',
+    'paused 4.0 s',
+  ]);
+});
