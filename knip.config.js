@@ -30,7 +30,6 @@ export default {
     'tests/campaigns/results/kafkajs-writers.mjs',
     'tests/support/electron-double/host.ts',
     'tests/campaigns/transitions/clients/client.mjs',
-    'tests/campaigns/watch/simulated-watch.ts',
     '**/*.test.ts',
     ...Object.values(campaigns).map(({ file }) => file),
   ],

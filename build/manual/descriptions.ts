@@ -105,7 +105,7 @@ export const checks = {
   'disk-filling':
     'a log directory has failed, is 80 % full (critical from 95 %) or would fill within a day, or a topic has neither retention nor compaction',
   'stalled-group':
-    'a group has unread records and no members, an offset stays put while records wait for over a minute, or a partition has no member or no committed offset',
+    'a group has unread records and no members, an offset stays put while records wait for over a minute, local brokers see a [consumer’s mistake](../guides/lag.md#consumer-mistakes), or a partition has no member or no committed offset',
   'offsets-expire':
     'no member subscribes to a topic with offsets, or a KIP-848 group reads a partition that has been idle for `offsets.retention.minutes`',
   'hanging-transaction': 'a transaction is older than `transaction.max.timeout.ms` and unknown to its coordinator',

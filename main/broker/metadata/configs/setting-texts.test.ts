@@ -30,7 +30,7 @@ it("every description belongs to a defined setting, apart from the authorizer's 
 
 it('a broker setting with no description of its own derives one from a related setting', () => {
   expect(settingDescription(settingDescriptions, BROKER, 'log.retention.ms')).toMatch(
-    /^Topics use this value unless they set retention.ms\. The minimum time/,
+    /^Topics use this value unless they set retention.ms\. With cleanup.policy=delete/,
   );
   expect(settingDescription(settingDescriptions, BROKER, 'group.share.max.session.timeout.ms')).toBe(
     'The maximum value of share.session.timeout.ms that a group may set.',
