@@ -1,7 +1,7 @@
 // The lessons on consumer groups and delivery guarantees.
 
 import { type Lesson, right, wrong } from './lesson.ts';
-import { afterEvent, whenReading } from './run-moments.ts';
+import { afterEvent, whenReading, whenSampled } from './run-moments.ts';
 
 export const groupsLesson: Lesson = {
   id: 'groups',
@@ -76,11 +76,17 @@ export const groupsLesson: Lesson = {
       id: 'compare-rebalances',
       title: 'Rebalances',
       introduction:
-        'A *rebalance* reassigns partitions. In an *eager rebalance*, all members give up all partitions first. This group uses a *cooperative rebalance*, so healthy members keep reading.',
+        'A *rebalance* reassigns partitions. In an *eager rebalance*, as in the previous step, all members give up all partitions first. This group uses a *cooperative rebalance*, so healthy members keep reading. They also do with *KIP-848*, where the broker computes the assignment.',
       picture: {
         kind: 'drill',
         drill: 'consumer-crash-cooperative',
-        tasks: [{ text: 'Press Play, and watch which rows pause and move.', findMs: afterEvent('group.stable', 300) }],
+        detail: 'owners',
+        tasks: [
+          {
+            text: 'Press Play, and count the partitions that are kept and moved.',
+            findMs: afterEvent('group.stable', 300),
+          },
+        ],
       },
       question: 'Why did two partitions still pause for about 6 s?',
       answers: [
@@ -188,6 +194,7 @@ export const deliveryLesson: Lesson = {
         tasks: [
           {
             text: 'Press Play, and compare each output with its input at the crash.',
+            caption: 'Each program crashed between its two steps, and restarted from its committed offset.',
             findMs: whenReading('exact', ({ copies = [] }) => copies.some(({ kind }) => kind === 'aborted')),
           },
         ],
@@ -215,11 +222,12 @@ export const deliveryLesson: Lesson = {
         '*Exactly once* writes the copies and commits the offset in one *transaction*. After a crash, the open transaction is aborted, and consumers with `isolation.level=read_committed` never receive its records.',
       picture: {
         kind: 'drill',
-        drill: 'delivery-semantics',
+        drill: 'exactly-once-edge',
         tasks: [
           {
-            text: 'Press Play, and find the aborted copies in the output of exactly once.',
-            findMs: whenReading('exact', ({ copies = [] }) => copies.some(({ kind }) => kind === 'aborted')),
+            text: 'Press Play. The program crashes before its commit: find the aborted copies.',
+            caption: 'The open transaction was aborted, and the restarted program wrote those copies again.',
+            findMs: whenSampled(({ atMs }) => atMs >= 2000),
           },
         ],
       },
@@ -241,5 +249,5 @@ export const deliveryLesson: Lesson = {
       link: { label: 'Try other faults in the lab', screen: 'labs', path: ['delivery'] },
     },
   ],
-  furtherDrills: ['lost-answers', 'late-request', 'auto-commit', 'zombie-fenced', 'exactly-once-edge'],
+  furtherDrills: ['lost-answers', 'late-request', 'auto-commit', 'zombie-fenced'],
 };

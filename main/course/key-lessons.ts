@@ -99,7 +99,7 @@ export const skewLesson: Lesson = {
         drill: 'hot-partition',
         tasks: [
           {
-            text: 'Press Play, and watch the *lag* of one member grow.',
+            text: 'Press Play, and watch one member’s unprocessed records, and so its *lag*, grow.',
             findMs: whenSampled(({ groups }) => (groups['fulfilment']?.lag ?? 0) >= 450),
           },
           {

@@ -10,20 +10,32 @@ import type { StorageFact } from '../contract/storage-lab.ts';
 /** Drills are simulated with one seed, so that no answer depends on the machine's load. */
 export const lessonSeed = 1;
 
+/** The `replica.lag.time.max.ms` of the simulated cluster. */
+export const lessonReplicaLagMs = 2000;
+
 /** A task is done once its picture has reported a fact that meets it. */
 export type Task<Fact> = { readonly text: string; readonly isMetBy: (fact: Fact) => boolean };
 
 /** Returns the time of a moment in a run, or undefined if it did not happen. */
 export type MomentFinder = (run: DrillRunRecord) => number | undefined;
 
+export type ReplayDetail = 'fetches' | 'commits' | 'owners' | 'lag-timer' | 'votes';
+
+type ReplayTask = {
+  readonly text: string;
+  readonly findMs: MomentFinder;
+  /** Replaces the stage's caption at this pause, if the latest event is not the subject of the step. */
+  readonly caption?: string;
+};
+
 export type DrillPicture = {
   readonly kind: 'drill';
   /** The name of a bundled drill. */
   readonly drill: string;
-  /** Adds the first group's fetch positions or committed offsets to the replay. */
-  readonly detail?: 'fetches' | 'commits';
+  /** Adds a strip above the replay. */
+  readonly detail?: ReplayDetail;
   /** The replay pauses at the moment of each task, and the task is done once the replay has reached it. */
-  readonly tasks: readonly { readonly text: string; readonly findMs: MomentFinder }[];
+  readonly tasks: readonly ReplayTask[];
 };
 
 export type KeyFact = { readonly key: string; readonly layout: KeySkewLabTuning };

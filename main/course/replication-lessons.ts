@@ -3,6 +3,9 @@
 import { type Lesson, right, wrong } from './lesson.ts';
 import { afterEvent, atResult } from './run-moments.ts';
 
+/** A new leader's high watermark trails the old one until its followers have fetched, so the pause comes after that. */
+const afterFailover = afterEvent('partition.leaderElected', 250);
+
 export const replicationLesson: Lesson = {
   id: 'replication',
   title: 'Replication and the ISR',
@@ -17,7 +20,7 @@ export const replicationLesson: Lesson = {
         drill: 'leader-crash',
         tasks: [
           { text: 'Press Play, and watch the leader die.', findMs: afterEvent('process.killed', 400) },
-          { text: 'Press Play again, until a follower takes over.', findMs: afterEvent('partition.leaderElected') },
+          { text: 'Press Play again, until a follower takes over.', findMs: afterFailover },
         ],
       },
       question: 'Why was no acknowledged record lost?',
@@ -44,6 +47,7 @@ export const replicationLesson: Lesson = {
       picture: {
         kind: 'drill',
         drill: 'slow-follower',
+        detail: 'lag-timer',
         tasks: [
           {
             text: 'Press Play. A follower is cut off, and the high watermark stops.',
@@ -78,8 +82,14 @@ export const replicationLesson: Lesson = {
         kind: 'drill',
         drill: 'frozen-leader',
         tasks: [
-          { text: 'Press Play, and watch the epoch rise.', findMs: afterEvent('partition.leaderElected') },
-          { text: 'Press Play again, until the old leader resumes.', findMs: afterEvent('replica.truncated', 0) },
+          { text: 'Press Play, and watch the epoch rise.', findMs: afterFailover },
+          {
+            text: 'Press Play again. The old leader resumes: compare the logs.',
+            findMs: afterEvent('process.resumed', 0),
+            caption:
+              'Broker 1 has resumed. Its log ends with records of epoch 0 that the leader of epoch 1 does not have.',
+          },
+          { text: 'Press Play again, and watch its extra records.', findMs: afterEvent('replica.truncated', 0) },
         ],
       },
       question: 'What happens to records that only the old leader has?',
@@ -184,13 +194,14 @@ export const kraftLesson: Lesson = {
       picture: {
         kind: 'drill',
         drill: 'controller-crash',
+        detail: 'votes',
         tasks: [
           {
             text: 'Press Play. The active controller dies: watch the producer.',
             findMs: afterEvent('process.killed', 250),
           },
           {
-            text: 'Press Play again, until a *voter* wins the election.',
+            text: 'Press Play again, until a *voter* wins. Count its votes.',
             findMs: afterEvent('quorum.leaderElected', 100),
           },
         ],

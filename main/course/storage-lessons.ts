@@ -116,7 +116,14 @@ export const segmentsLesson: Lesson = {
       picture: {
         kind: 'drill',
         drill: 'power-loss',
-        tasks: [{ text: 'Press Play. The broker loses power, and returns without its records.', findMs: atResult }],
+        tasks: [
+          {
+            text: 'Press Play. The broker loses power, and returns without its records.',
+            findMs: atResult,
+            caption:
+              'The power loss erased the page cache of broker 1. No record of clicks-0 had been flushed, so its log is empty.',
+          },
+        ],
       },
       question: 'Why were the records lost?',
       answers: [

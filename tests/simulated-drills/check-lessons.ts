@@ -4,11 +4,12 @@ import { expect } from 'vitest';
 import type { DrillRunRecord } from '../../main/contract/drill-views.ts';
 import { assertDefined } from '../../main/core/assert.ts';
 import { lessons } from '../../main/course/course.ts';
-import { lessonSeed } from '../../main/course/lesson.ts';
+import { lessonReplicaLagMs, lessonSeed, type ReplayDetail } from '../../main/course/lesson.ts';
 import { findReplayOpening } from '../../main/results/timeline/replay-opening.ts';
+import { detailBuilders } from '../../renderer/features/learn/replay-details.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 
-function readFrame(run: DrillRunRecord, atMs: number) {
+function readFrame(run: DrillRunRecord, atMs: number, detail: ReplayDetail | undefined) {
   const opening = findReplayOpening(run);
   const replay = new ReplayStageBuilder(run, opening);
   const stage = replay.at(atMs, opening.topic);
@@ -19,28 +20,45 @@ function readFrame(run: DrillRunRecord, atMs: number) {
   const rowsOf = (client: string) =>
     assertDefined((sample.groups[client] ?? sample.copiers?.[client])?.reading, `reading of ${client}`).partitions;
   const copiesOf = (client: string) => rowsOf(client).flatMap(({ copies = [] }) => copies.map(({ kind }) => kind));
-  return { stage, caption: stage.caption.text, rowsOf, copiesOf };
+  const cells = detail ? detailBuilders[detail](run, atMs).cells : [];
+  const partition = assertDefined(stage.partitions[0], 'first partition');
+  return { stage, cells, partition, caption: stage.caption.text, rowsOf, copiesOf };
 }
 
 type Frame = ReturnType<typeof readFrame>;
-type Observation = { first: Frame; last: Frame; measures: Readonly<Record<string, number | null>> };
+type Observation = {
+  first: Frame;
+  frames: readonly Frame[];
+  last: Frame;
+  measures: Readonly<Record<string, number | null>>;
+};
 
 const promises: Readonly<Record<string, (observation: Observation) => void>> = {
   'power-loss'({ first, measures }) {
     expect(first.caption).toMatch(/lacks \d+ acknowledged records/);
+    expect(first.partition).toMatchObject({ leader: 1, replicas: [{ logEndOffset: 0 }] });
     expect(measures['lost.bookkeeper']).toBe(0);
   },
   'leader-crash'({ first, last, measures }) {
     expect(first.caption).toContain('was killed');
     expect(last.caption).toContain('took over');
+    expect(last.partition.highWatermark).toBe(first.partition.highWatermark);
     expect(measures['lost']).toBe(0);
   },
   'slow-follower'({ first, last, measures }) {
     expect(first.caption).toContain('is cut');
     expect(last.caption).toContain('is writing again');
+    expect(first.cells[0]?.shareLeft).toBeCloseTo(0.5);
+    expect(last.cells[0]?.value).toContain('Removed from the ISR after 2.9 s');
+    expect(measures['writesUnavailableMs']).toBeGreaterThan(lessonReplicaLagMs);
     expect(measures).toMatchObject({ elections: 0, isrShrinks: 1 });
   },
-  'frozen-leader'({ first, last }) {
+  'frozen-leader'({ first, frames, last }) {
+    for (const { logEndOffset } of first.partition.replicas) expect(logEndOffset).toBe(first.partition.highWatermark);
+    const oldLeader = frames[1]?.partition.replicas.find(({ brokerId }) => brokerId === 1);
+    expect(last.caption).toContain(
+      `truncated ${Number(oldLeader?.logEndOffset) - Number(oldLeader?.divergesAt)} records`,
+    );
     expect(first.caption).toContain('in epoch 1');
     expect(last.caption).toMatch(/truncated .* None of them had been acknowledged/);
   },
@@ -55,9 +73,15 @@ const promises: Readonly<Record<string, (observation: Observation) => void>> = {
   'controller-crash'({ first, last, measures }) {
     expect(first.caption).toContain('There is no active controller');
     expect(last.caption).toContain('won a majority');
+    expect(last.cells).toMatchObject([
+      { label: 'Voter 1, in quorum epoch 2', value: 'Follows 2', note: 'voted for 2' },
+      { label: 'Voter 2, in quorum epoch 2', value: 'Active controller', note: 'voted for itself' },
+      { label: 'Voter 3, in quorum epoch 1', value: 'Down', note: '' },
+    ]);
     expect(measures['writesUnavailableMs']).toBe(0);
   },
   pull({ first, measures }) {
+    expect(first.stage.caption.isStep).toBe(true);
     for (const { fault, end, fetched } of first.rowsOf('billing'))
       expect(Number(end) - Number(fetched) > 50).toBe(fault !== undefined);
     expect(measures['writesUnavailableMs']).toBe(0);
@@ -65,9 +89,17 @@ const promises: Readonly<Record<string, (observation: Observation) => void>> = {
   'consumer-crash-eager'({ first, last, measures }) {
     const { committed, processed } = assertDefined(first.rowsOf('billing')[1], 'partition 1');
     expect(last.rowsOf('billing')[1]?.repeated).toEqual([{ from: committed, to: processed }]);
+    // The new owner has processed the records, but they count as lag until it commits.
+    expect(last.cells[1]?.note).toMatch(/^lag 4\d\d$/);
     expect(measures['skipped']).toBe(0);
   },
   'compare-rebalances'({ first }) {
+    expect(
+      first.cells
+        .map(({ value }) => value)
+        .toSorted()
+        .join(' '),
+    ).toBe('kept kept kept kept moved moved');
     expect(first.rowsOf('billing').flatMap(({ unownedMs }) => (unownedMs ? Math.round(unownedMs / 1000) : []))).toEqual(
       [6, 6],
     );
@@ -83,9 +115,9 @@ const promises: Readonly<Record<string, (observation: Observation) => void>> = {
     expect(measures['copiesLost.least']).toBe(0);
   },
   'compare-delivery'({ first, measures }) {
-    expect(first.copiesOf('exact')).toContain('aborted');
-    expect(measures).toMatchObject({ 'copiesLost.exact': 0, 'copiesDuplicated.exact': 0 });
-    expect(measures['workedAgain.exact']).toBeGreaterThan(0);
+    expect(first.copiesOf('billing')).toContain('aborted');
+    expect(measures).toMatchObject({ 'copiesLost.billing': 0, 'copiesDuplicated.billing': 0 });
+    expect(measures['workedAgain.billing']).toBeGreaterThan(0);
   },
   'hot-partition'({ first, last, measures }) {
     const countHotOwners = ({ rowsOf }: Frame): number =>
@@ -102,12 +134,14 @@ export function checkLessons(run: DrillRunRecord): void {
     const pausesMs = picture.tasks.map(({ text, findMs }) => assertDefined(findMs(run), `moment of “${text}”`));
     const timesMs = [findReplayOpening(run).atMs, ...pausesMs, Math.floor(run.elapsedMs)];
     expect(timesMs, id).toEqual([...new Set(timesMs.map(Math.round))].sort((a, b) => a - b));
+    const frames = pausesMs.map((atMs) => readFrame(run, atMs, picture.detail));
     assertDefined(
       promises[id],
       `check of the step ${id}`,
     )({
-      first: readFrame(run, Math.min(...pausesMs)),
-      last: readFrame(run, Math.max(...pausesMs)),
+      frames,
+      first: assertDefined(frames[0], 'first pause'),
+      last: assertDefined(frames.at(-1), 'last pause'),
       measures: assertDefined(run.verdict, 'verdict').measures,
     });
   }

@@ -4,7 +4,8 @@
   import type { DrillPicture } from '../../../main/course/lesson.ts';
   import { findReplayOpening } from '../../../main/results/timeline/replay-opening.ts';
   import Replay from '../stage/Replay.svelte';
-  import GroupPositions from './GroupPositions.svelte';
+  import DetailStrip from './DetailStrip.svelte';
+  import { detailBuilders } from './replay-details.ts';
 
   type Props = { picture: DrillPicture; run: DrillRunRecord; onreached: (task: number) => void };
   const { picture, run, onreached }: Props = $props();
@@ -16,7 +17,7 @@
   const pausesMs = $derived(picture.tasks.map(({ findMs }) => findMs(run) ?? Infinity));
   const startSpeed = $derived(Math.max(...pausesMs) - opening.atMs > slowMotionMsMax ? 1 : 0.25);
   let atMs = $derived(opening.atMs);
-  const group = $derived(Object.entries(run.samples.findLast((sample) => sample.atMs <= atMs)?.groups ?? {})[0]);
+  const pausedCaption = $derived(picture.tasks[pausesMs.indexOf(atMs)]?.caption);
 
   function onseek(toMs: number): void {
     atMs = toMs;
@@ -24,7 +25,5 @@
   }
 </script>
 
-{#if picture.detail && group?.[1].reading}
-  <GroupPositions detail={picture.detail} group={group[0]} reading={group[1].reading} />
-{/if}
-<Replay {run} {atMs} {opening} {pausesMs} {startSpeed} {onseek} grows />
+{#if picture.detail}<DetailStrip {...detailBuilders[picture.detail](run, atMs)} />{/if}
+<Replay {run} {atMs} {opening} {pausesMs} {pausedCaption} {startSpeed} {onseek} grows />

@@ -39,6 +39,8 @@
     startSpeed?: number;
     /** Playback pauses at each of these times, which are whole milliseconds in ascending order. */
     pausesMs?: readonly number[];
+    /** Replaces the stage's caption while playback is paused. */
+    pausedCaption?: string | undefined;
     /** Makes the stage fill the flex container. */
     grows?: boolean;
     /** A compared run, which the lanes draw faintly. */
@@ -59,6 +61,7 @@
     autoplay = false,
     startSpeed = 0.25,
     pausesMs = [],
+    pausedCaption,
     grows = false,
     other,
     onseek,
@@ -209,7 +212,7 @@
 
 <div class="frame" bind:this={container}>
   <Stage
-    {stage}
+    stage={pausedCaption && !isPlaying ? { ...stage, caption: { text: pausedCaption, tone: 'degraded' } } : stage}
     {...grows ? { grows } : { height }}
     hidesEmptyGroups={hasOnlyProducers(run.samples.at(-1))}
     consumers={showsConsumers ? consumers : undefined}
@@ -243,7 +246,12 @@
   {@render children?.()}
 </div>
 <ScrubberLanes {lanes} {otherLanes} {lengthMs} forkMs={fork?.atMs} playhead={{ atMs: nowMs, seek, step }}>
-  {#if showsConsumers && lagHistory}<LagCurve history={lagHistory} toMs={lengthMs} atMs={nowMs} />{/if}
+  {#if showsConsumers && lagHistory}<LagCurve
+      history={lagHistory}
+      label={isRecorded ? 'Unprocessed records' : 'Lag'}
+      toMs={lengthMs}
+      atMs={nowMs}
+    />{/if}
 </ScrubberLanes>
 
 <style>

@@ -125,7 +125,10 @@
   {#if !props.hidesCaption}
     <div class="top">
       <p class="stage-caption {caption.tone}" aria-live="polite">
-        <span><span class="lead-in">{captionLeadIn}</span>{caption.text.slice(captionLeadIn.length)}</span>
+        <span
+          ><span class="lead-in">{caption.isStep ? 'Step run by the drill: ' : ''}{captionLeadIn}</span
+          >{caption.text.slice(captionLeadIn.length)}</span
+        >
       </p>
       {@render props.children?.()}
     </div>

@@ -53,7 +53,8 @@ export function buildStageCaption(input: StageInput, scene: Scene): StageCaption
 
 function addNote(main: StageCaption, note: StageCaption | undefined): StageCaption {
   if (note === undefined) return main;
-  return caption(main.tone === 'ok' || main.tone === 'plain' ? note.tone : main.tone, main.text, note.text);
+  const joined = caption(main.tone === 'ok' || main.tone === 'plain' ? note.tone : main.tone, main.text, note.text);
+  return main.isStep ? { ...joined, isStep: true } : joined;
 }
 
 function chooseCaption(input: StageInput, scene: Scene): StageCaption {
@@ -214,7 +215,7 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
         : `The demo’s writes resumed after ${formatDuration(entry.unavailableMs)}.`;
     return caption('ok', resumed);
   }
-  if (entry.kind === 'drill.step') return caption('plain', `${entry.text}.`);
+  if (entry.kind === 'drill.step') return { ...caption('plain', `${entry.text}.`), isStep: true };
   const sentence = new DrillCommentaryGenerator({ topics: [scene.topic] }).narrate(event)?.sentence;
   return sentence === undefined ? null : caption(entry.kind === 'group.stable' ? 'ok' : 'degraded', sentence);
 }

@@ -220,6 +220,8 @@ export type StageCaption = {
   readonly leadIn?: string;
   /** Set if nothing has happened, and the caption only explains the replicas. */
   readonly isIntroduction?: true;
+  /** Set if the text starts with a drill's step, which would read as an instruction without a label. */
+  readonly isStep?: true;
   readonly tone: StageStatusColor;
 };
 

@@ -42,7 +42,9 @@
   const { pictures, fills = false, partition = null, showsPauses = false, hrefOf, heading, children }: Props = $props();
 
   const columnWidth = 48;
-  const figureWidth = 58;
+  const countsUnprocessed = $derived(pictures.some((each) => each.countsUnprocessed));
+  const lagLabel = $derived(countsUnprocessed ? 'Unprocessed' : 'Lag');
+  const figureWidth = $derived(countsUnprocessed && !showsPauses ? 78 : 58);
   const groupGap = 24;
   const pauseColumnMin = 280;
   const letterWidth = 7;
@@ -142,7 +144,15 @@
             </div>
           {/if}
           {#if closeUp}<OffsetCloseUp {picture} {closeUp} />{/if}
-          {#if layout}<MemberRows topic={picture.topic} {layout} {cells} {rowHeight} {showsPauses} {hrefOf} />{/if}
+          {#if layout}<MemberRows
+              topic={picture.topic}
+              {layout}
+              {cells}
+              {rowHeight}
+              {lagLabel}
+              {showsPauses}
+              {hrefOf}
+            />{/if}
         </div>
       {:else}
         <p class="none">No consumer has a partition or a committed offset here.</p>

@@ -12,10 +12,11 @@
     layout: MemberLayout;
     cells: ReadonlyMap<number, readonly CellKind[]>;
     rowHeight: number;
+    lagLabel: string;
     showsPauses: boolean;
     hrefOf: ((topic: string, partition: number) => string) | undefined;
   };
-  const { topic, layout, cells, rowHeight, showsPauses, hrefOf }: Props = $props();
+  const { topic, layout, cells, rowHeight, lagLabel, showsPauses, hrefOf }: Props = $props();
 </script>
 
 {#snippet figures(rows: readonly ConsumerRow[])}
@@ -36,7 +37,7 @@
     >{#if !showsPauses}<span class="axis" style:left="{historyCells * cellPitch}px">committed offset</span>{/if}</span
   >
   {#if showsPauses}<span class="figure">Paused</span>{:else}<span class="figure">Arriving</span><span class="figure"
-      >Lag</span
+      >{lagLabel}</span
     >{/if}
 </div>
 <div class="body" style:height="{layout.height}px" style:--height="{rowHeight}px">
@@ -59,7 +60,7 @@
       {@const kinds = cells.get(row.partition) ?? []}
       {@const used = Math.max(historyCells, kinds.findLastIndex((kind) => kind !== 'empty') + 1)}
       {@const hasNotes = row.notes.length > 0 && !showsPauses}
-      {@const description = describeRow(row, topic, member.name)}
+      {@const description = describeRow(row, topic, member.name, lagLabel)}
       <li class="row" data-tone={member.status.tone} style:translate="0 {top}px">
         <span class="partition"
           >{#if hrefOf}<a href={hrefOf(topic, row.partition)}>P{row.partition}</a>{:else}P{row.partition}{/if}</span

@@ -31,6 +31,8 @@ export type ConsumerPicture = {
   readonly name: string;
   readonly topic: string;
   readonly mode?: GroupReading['mode'];
+  /** Set if the rows count from the processed offset. That figure is not Kafka's lag, so it has another label. */
+  readonly countsUnprocessed?: true;
   /** A copier's counts from the logs that were read back after the run. */
   readonly finalCounts?: { readonly missing: number; readonly twice: number } | undefined;
   /** True if the run has ended without those counts, so that only the copier's own account is known. */
@@ -66,10 +68,10 @@ export function arrangeMembers(
     .sort((one, other) => Number(other.id === null) - Number(one.id === null) || compareNames(one.name, other.name));
 }
 
-export function describeRow(row: ConsumerRow, topic: string, owner: string): string {
+export function describeRow(row: ConsumerRow, topic: string, owner: string, lagLabel: string): string {
   const offsets = (['committed', 'processed', 'fetched', 'end'] as const).flatMap((name) =>
     row[name] === null ? [] : `${name} ${formatCount(row[name])}`,
   );
-  const lag = `lag ${row.lag === null ? 'unknown' : formatCount(row.lag)}`;
+  const lag = `${lagLabel.toLowerCase()} ${row.lag === null ? 'unknown' : formatCount(row.lag)}`;
   return `${topic}-${row.partition} (${owner}): ${[...offsets, lag, ...row.notes.map(({ text }) => text)].join(', ')}`;
 }

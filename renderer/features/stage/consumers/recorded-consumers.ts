@@ -115,6 +115,7 @@ export class RecordedConsumers {
       topic,
       mode,
       extent,
+      countsUnprocessed: true,
       isUnconfirmed: missing === null || twice === null,
       finalCounts: typeof missing === 'number' && typeof twice === 'number' ? { missing, twice } : undefined,
       members: arrangeMembers(
