@@ -158,7 +158,7 @@ export type OnCallView = {
   readonly repairs: readonly RepairAttempt[];
   readonly isClosed: boolean;
   /** Absent until the clients show a symptom. `hint` names the screens on which the cause can be found. */
-  readonly alert?: { readonly text: string; readonly hint: string | null };
+  readonly alert?: { readonly text: string; readonly hint: string | null; readonly hasCleared: boolean };
 };
 
 /** A change that the learner made. `atMs` is null if it is known only from the cluster's final state. */

@@ -21,7 +21,7 @@ export const onCallExercises: readonly OnCallExercise[] = [
   exercise('broker-gone', 'first', 'errors', 'Checkout cannot record any payment.'),
   exercise('consumer-hangs', 'first', 'lag', 'Billing has stopped for some customers, but not for others.'),
   exercise('topic-setting', 'first', 'errors', 'Payments fail at once, while refunds still work.'),
-  exercise('more-load', 'first', 'lag', 'The lag of billing keeps growing.'),
+  exercise('more-load', 'first', 'lag', 'The lag of billing has been growing since today’s releases.'),
   exercise('broker-hangs', 'basic', 'errors', 'Payments are stuck, although every broker’s process is running.'),
   exercise('hot-key', 'basic', 'lag', 'Billing is behind, although most of its consumers are almost idle.'),
   exercise('quota', 'basic', 'latency', 'Checkout gets slower and slower, while support stays fast.'),

@@ -65,7 +65,13 @@ export class IncidentMonitor {
   alert(name: string): Pick<OnCallView, 'alert'> {
     if (this.#symptoms.firstSymptomAt(this.#faultAtMs ?? Infinity) === null) return {};
     const text = onCallExercises.find((each) => each.name === name)?.alert ?? 'The clients are not working normally.';
-    return { alert: { text, hint: this.#plan.signals[0]?.screen ?? null } };
+    return {
+      alert: {
+        text,
+        hint: this.#plan.signals[0]?.screen ?? null,
+        hasCleared: this.#severity === 0 && this.#symptoms.isSteady,
+      },
+    };
   }
 
   observe(facts: DrillObservations): void {
@@ -174,6 +180,10 @@ export class IncidentMonitor {
       cause === this.#plan.cause && this.#faultTargets.includes(place);
     // Find the first diagnosis after the last wrong one. There is none if the user's final diagnosis was wrong.
     const finalDiagnosis = diagnoses.slice(diagnoses.findLastIndex((each) => !isCorrect(each)) + 1)[0];
-    return { noticedAtMs, diagnoses, repairs, diagnosedAtMs: finalDiagnosis?.atMs ?? null };
+    // A change after the fault shows that the learner had noticed it, even without a report.
+    const brokeAtMs = (this.#faultAtMs ?? Infinity) - this.#originMs;
+    const changedAtMs = this.finalState?.changes.find(({ atMs }) => atMs !== null && atMs > brokeAtMs)?.atMs ?? null;
+    const firstActionMs = changedAtMs === null ? noticedAtMs : Math.min(changedAtMs, noticedAtMs ?? Infinity);
+    return { noticedAtMs: firstActionMs, diagnoses, repairs, diagnosedAtMs: finalDiagnosis?.atMs ?? null };
   }
 }

@@ -62,6 +62,7 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
   await page.getByRole('button', { name: 'Reset to 1048588' }).click();
   await bar.getByRole('button', { name: 'Diagnosis and repairs' }).click();
   await expect(log).toContainText('resumed writing');
+  await expect(page.getByRole('status')).toContainText('The alert has cleared');
   await page.getByRole('button', { name: 'Close the incident' }).click();
   const question = page.getByRole('dialog', { name: 'Close the incident?' });
   await expect(question).toContainText('Your diagnosis: A setting of topic payments was changed');

@@ -18,8 +18,8 @@ steps:
 incident:
   cause: { kind: more-load, at: checkout }
   why: >
-    checkout went from 40 to 130 records/s. Two consumers that need 20 ms per record process 100. Lag grew in all
-    partitions.
+    A new release of checkout sent 130 records/s instead of 40. Two consumers that need 20 ms per record process 100.
+    Lag grew in all partitions.
   well:
     - lag: { of: billing, atMost: 300 }
   signals:

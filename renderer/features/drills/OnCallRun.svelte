@@ -60,6 +60,10 @@
     ].sort((a, b) => a.atMs - b.atMs),
   );
   const diagnosis = $derived(onCall.diagnoses.at(-1));
+  const headline = $derived.by(() => {
+    if (onCall.alert === undefined) return 'Your shift has begun, and the alert will fire soon.';
+    return onCall.alert.hasCleared ? 'The alert has cleared.' : `Alert: ${onCall.alert.text}`;
+  });
   let showsHint = $state(false);
   let repairing = $state(false);
   let isConfirmingClose = $state(false);
@@ -87,10 +91,10 @@
   {/snippet}
 </PageHead>
 <CloseIncidentDialog bind:open={isConfirmingClose} {onCall} />
-<div class="alert panel-surface" class:fired={onCall.alert}>
+<div class="alert panel-surface" class:fired={onCall.alert?.hasCleared === false}>
   <BellRing size={20} />
   <div role="status">
-    <strong>{onCall.alert ? `Alert: ${onCall.alert.text}` : 'No alert has fired yet.'}</strong>
+    <strong>{headline}</strong>
     <p>
       {#if onCall.isClosed || run.state === 'settling'}Closed. Checking whether the clients recover. The report follows.
       {:else if run.state === 'preparing'}Creating the topics and starting the clients.
@@ -137,7 +141,9 @@
       <section aria-label="Your reports and requests">
         <h2>Your reports and requests</h2>
         <ol>
-          {#each log as { atMs, text }, index (index)}<li><b>{formatDuration(atMs)}</b><span>{text}</span></li>{/each}
+          {#each log as { atMs, text }, index (index)}<li>
+              <b>{formatMinutesAndSeconds(atMs)}</b><span>{text}</span>
+            </li>{/each}
         </ol>
       </section>
     {/if}

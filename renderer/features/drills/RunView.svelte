@@ -85,6 +85,9 @@
   const opening = $derived.by(() => {
     const measure = openMeasure ?? lead?.measure;
     const own = findReplayOpening(run, measure);
+    // A debrief describes the cluster as the learner left it, before the clean-up.
+    const cleanUp = run.verdict?.incident?.onCall && run.steps.find(({ isCleanUp }) => isCleanUp);
+    if (cleanUp && openMeasure === null) return { ...own, effectMs: Math.floor(cleanUp.startMs) - 1 };
     const first = sides.find((side) => side.run.drill === run.drill)?.run;
     if (first === undefined || openMeasure !== null) return own;
     // A comparison keeps the partition of its first run, so that it shows the effect that a change removed.

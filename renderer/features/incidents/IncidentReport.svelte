@@ -22,7 +22,7 @@
   <div class="columns">
     {#if report.onCall !== null}
       <div>
-        <h2>Your actions</h2>
+        <h2>Your actions since the failure</h2>
         {#if actions.length === 0}<p>No diagnosis, repair or change was recorded.</p>{:else}
           <ul aria-label="Your actions">
             {#each actions as { atMs, text }, index (index)}<li>
@@ -38,7 +38,7 @@
       <h2>Fix</h2>
       <p>{report.cure}</p>
     </div>
-    <div>
+    <div class="symptoms">
       <h2>Symptoms</h2>
       <ul aria-label="Symptoms">
         {#each report.signals as signal (signal.sees)}
@@ -64,7 +64,7 @@
   }
   .columns {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(260px, 1fr));
+    grid-template-columns: 1fr 1fr;
     gap: 0 32px;
     padding: 2px 16px 14px;
     border-bottom: 1px solid var(--line);
@@ -78,6 +78,9 @@
   p,
   li span {
     color: var(--text-2);
+  }
+  .symptoms:nth-child(3) {
+    grid-column: 1 / -1;
   }
   .lesson {
     margin-top: 10px;

@@ -36,7 +36,7 @@
     {@const status = sidebarStatusStyle(workspace, { isConnected, openStatus: isOpen ? openStatus : null })}
     <a
       href={addressOf(workspace)}
-      aria-current={isOpen ? 'true' : undefined}
+      aria-current={isOpen && !showsIncidentCluster ? 'true' : undefined}
       data-tip="{workspace.name} ({environmentBadge(workspace).word})&#10;{status.word}. {status.meaning}"
     >
       <StateGlyph shape={status.shape} tone={status.tone} size={10} />

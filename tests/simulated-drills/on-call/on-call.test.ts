@@ -32,6 +32,7 @@ test.each([
   const { verdict, report } = await play(attempt, 2);
   expect(resolutionOf(report)).toBe(expected);
   expect(listLearnerActions(report).map(({ text }) => text)).toEqual([expect.stringMatching(action)]);
+  expect(report.onCall?.noticedAtMs).toBe(listLearnerActions(report)[0]?.atMs);
   expect(buildDrillCard(verdict).cause ?? '').toMatch(left);
   expect(verdict.expectations.find(({ measure }) => measure === 'repairMs')?.passed).toBe(expected !== 'unsafe');
 });
