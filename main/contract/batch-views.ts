@@ -41,8 +41,8 @@ export type SentBatch = {
   readonly recordsMs: readonly number[];
   readonly bytes: number;
   readonly uncompressedBytes: number;
-  /** A `held` batch was ready earlier, but its connection could not take another request. */
-  readonly reason: 'full' | 'lingered' | 'held';
+  /** A `held` batch was ready earlier, but max.in.flight was reached. A `disconnected` one had lost its connection. */
+  readonly reason: 'full' | 'lingered' | 'held' | 'disconnected';
   readonly attempts: readonly { readonly sentMs: number; readonly endMs: number; readonly isAcknowledged: boolean }[];
 };
 
@@ -61,5 +61,25 @@ export type BatchFigures = {
   readonly failed: number;
 };
 
+type LoggedBatch = {
+  /** A partition's records are numbered from 1, in the order in which they were passed to `send`. */
+  readonly firstRecord: number;
+  readonly records: number;
+  /** Null without idempotence. */
+  readonly baseSequence: number | null;
+  readonly isDuplicate: boolean;
+};
+
+export type DroppedConnection = {
+  readonly partition: number;
+  readonly atMs: number;
+  /** The batches in the leader's log at the end of the run. */
+  readonly log: readonly LoggedBatch[];
+};
+
 export type BatchFact = { readonly setup: BatchSetup; readonly figures: BatchFigures };
-export type BatchRun = BatchFact & { readonly batches: readonly SentBatch[]; readonly endMs: number };
+export type BatchRun = BatchFact & {
+  readonly batches: readonly SentBatch[];
+  readonly dropped: DroppedConnection | null;
+  readonly endMs: number;
+};

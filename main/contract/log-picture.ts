@@ -23,6 +23,8 @@ export type BatchCell = {
   readonly baseOffset: number;
   readonly lastOffset: number;
   readonly isControl: boolean;
+  /** Whether an entry of the offset index points to this batch. */
+  readonly isIndexed: boolean;
 };
 
 export type FoundRecord = {

@@ -151,14 +151,14 @@ export const deliveryLesson: Lesson = {
       id: 'lost-answers',
       title: 'Retries and idempotence',
       introduction:
-        'Without a response, a producer cannot know whether its batch was stored. It sends the batch again, up to `retries` times within `delivery.timeout.ms`. *Idempotence* is on by default in Java, and off here.',
+        'If a connection drops before the response, a producer cannot know whether its batch was stored. It sends the batch again, up to `retries` times within `delivery.timeout.ms`. *Idempotence* is on by default in Java, and off here.',
       picture: {
         kind: 'batches',
         start: { lingerMs: 5, isIdempotent: false },
         controls: ['losesResponse', 'isIdempotent'],
         tasks: [
           {
-            text: 'Switch on “Lose a response”, and count the duplicates.',
+            text: 'Switch on “Lose a response”, and find the duplicates in the log.',
             isMetBy: ({ figures }) => figures.duplicates > 0,
           },
           {

@@ -78,7 +78,11 @@ export class LogLookupReader {
     const { entries, used, count } = offsetIndex;
     const found = lookup && this.#scan(path('log'), entries[used]?.position ?? 0, target);
     const from = used <= 0 || count === entries.length ? 0 : (entries[0]?.position ?? 0);
-    const batches = this.#readCells(path('log'), from, found?.position ?? from);
+    const batches = this.#readCells(path('log'), from, found?.position ?? from).map((cell) => {
+      // The cells can reach beyond the listed entries, so each is looked up in the whole index.
+      const nearby = readOffsetIndex(this.#disk, path('index'), baseOffset, cell.lastOffset).entries;
+      return { ...cell, isIndexed: nearby.some(({ position }) => position === cell.position) };
+    });
     return { baseOffset, timeIndex, offsetIndex, batches, found };
   }
 
@@ -97,8 +101,8 @@ export class LogLookupReader {
   }
 
   /** Returns consecutive batches that include the one at position `around`. */
-  #readCells(path: string, from: number, around: number): BatchCell[] {
-    const cells: BatchCell[] = [];
+  #readCells(path: string, from: number, around: number): Omit<BatchCell, 'isIndexed'>[] {
+    const cells: Omit<BatchCell, 'isIndexed'>[] = [];
     let after = 0;
     for (const { header, position } of walkBatchHeaders(this.#disk, path, from)) {
       if (position > around) after += 1;

@@ -4,6 +4,7 @@ import type { CompressionType } from '../../wire/records/compression-type.ts';
 import { buildEndTransactionMarker } from '../../wire/records/control-records.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { previewCompaction } from './compaction-preview.ts';
+import { LogLookupReader } from './log-lookup.ts';
 import { PartitionFiles } from './partition-files.ts';
 import { SegmentInspector } from './segment-inspector.ts';
 
@@ -222,4 +223,22 @@ test('topics that differ only in case are kept apart on a case-insensitive disk'
   disk.writeFileAtomic('/node-1/orders-00/00000000000000000000.log', batchOf(0, ['a']));
   expect(inspect.replica(location)).toMatchObject({ directory: '/node-1/orders-00', segmentCount: 1 });
   expect(inspect.replica({ ...location, topic: 'Orders' })).toMatchObject({ segmentCount: 0 });
+});
+
+test('batches are marked as indexed beyond the listed index entries', () => {
+  const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
+  const batches = Array.from({ length: 21 }, (_, offset) => batchOf(offset, ['a']));
+  const index = Buffer.alloc(80);
+  for (let entry = 0; entry < 10; entry++) {
+    const offset = 2 * (entry + 1);
+    index.writeInt32BE(offset, entry * 8);
+    index.writeInt32BE(Buffer.concat(batches.slice(0, offset)).length, entry * 8 + 4);
+  }
+  disk.makeDirectory('/node-1/orders-0');
+  disk.writeFileAtomic('/node-1/orders-0/00000000000000000000.log', Buffer.concat(batches));
+  disk.writeFileAtomic('/node-1/orders-0/00000000000000000000.index', index);
+  const reader = new LogLookupReader(disk, new PartitionFiles(disk, '/node-1', 'orders', 0));
+  const { detail } = reader.read({ baseOffset: 0, lookup: null, logStartOffset: 0, withKeys: false });
+  const marked = detail?.batches.filter(({ isIndexed }) => isIndexed).map(({ baseOffset }) => baseOffset);
+  expect(marked).toEqual([2, 4, 6, 8, 10, 12, 14, 16, 18, 20]);
 });

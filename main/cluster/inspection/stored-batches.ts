@@ -20,6 +20,8 @@ export type StoredBatch = {
   readonly isIdempotent: boolean;
   readonly producerId: number;
   readonly producerEpoch: number;
+  /** Only an idempotent batch has a sequence number. */
+  readonly baseSequence?: number;
   /** A hash of each record's key and value. It is empty for a transaction marker, and null if it cannot be read. */
   readonly ids: readonly number[] | null;
 };
@@ -84,6 +86,7 @@ function toStoredBatch(batch: RecordBatch): StoredBatch {
     isIdempotent: batch.hasProducerId,
     producerId: batch.producerId,
     producerEpoch: batch.producerEpoch,
+    ...(batch.hasProducerId && { baseSequence: batch.baseSequence }),
     ids: batch.isControl ? [] : identifyRecords(batch, false),
   };
 }

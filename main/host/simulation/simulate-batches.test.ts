@@ -27,8 +27,25 @@ test.each([
   [true, 0],
   [false, 6],
 ])('with idempotence %s, a lost response causes %i duplicates', async (isIdempotent, duplicates) => {
-  const { figures } = await simulate({ lingerMs: 5, losesResponse: true, isIdempotent });
+  const { figures, dropped } = await simulate({ lingerMs: 5, losesResponse: true, isIdempotent });
   expect(figures).toMatchObject({ retries: 1, failed: 0, duplicates });
+  expect(dropped?.log.slice(0, 2)).toMatchObject([
+    { firstRecord: 1, records: 6, baseSequence: isIdempotent ? 1 : null, isDuplicate: false },
+    isIdempotent ? { firstRecord: 7, baseSequence: 7, isDuplicate: false } : { firstRecord: 1, isDuplicate: true },
+  ]);
+});
+
+test('with acks=0, a batch waits for the dropped connection, and nothing is retried', async () => {
+  const { batches, figures, dropped } = await simulate({
+    acks: 0,
+    lingerMs: 5,
+    compression: 'lz4',
+    losesResponse: true,
+    isIdempotent: false,
+  });
+  expect(new Set(batches.map(({ reason }) => reason))).toEqual(new Set(['lingered', 'disconnected']));
+  expect(figures.retries).toBe(0);
+  expect(dropped?.log.slice(0, 2).map(({ firstRecord }) => firstRecord)).toEqual([1, 7]);
 });
 
 test('lz4 shrinks full batches of orders to about 40 %', async () => {

@@ -5,17 +5,27 @@ import { BatchingProducer, type SendOutcome } from '../../clients/client-produce
 import type { ProducerBatch } from '../../clients/producer/producer-batch.ts';
 import { generateOrder } from '../../clients/sample-orders.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import { createBatchReader } from '../../cluster/inspection/stored-batches.ts';
-import { batchLoad, type BatchRun, type BatchSetup, type SentBatch } from '../../contract/batch-views.ts';
+import { createBatchReader, type StoredBatch } from '../../cluster/inspection/stored-batches.ts';
+import {
+  batchLoad,
+  type BatchRun,
+  type BatchSetup,
+  type DroppedConnection,
+  type SentBatch,
+} from '../../contract/batch-views.ts';
 import { assertDefined } from '../../core/assert.ts';
 import { createTopic } from '../../drills/drill-admin.ts';
 import { findProducerPreset, type ProducerSettings } from '../../presets/producer-presets.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
+import { identifyRecords } from '../../wire/records/record-ids.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
 
 const topic = 'orders';
 const partitions = Array.from({ length: batchLoad.partitions }, (_, partition) => partition);
 const leaderOf = (partition: number): number => partition + 1;
+/** The connection drops after the broker has stored the batch, and just before a response would arrive. */
+const dropDelayMs = ({ roundTripMs }: BatchSetup): number => 0.9 * roundTripMs;
 
 type Attempt = { readonly sentMs: number; endMs: number; readonly isFull: boolean };
 type SettledRecord = { readonly sentMs: number; readonly settledMs: number; readonly outcome: SendOutcome };
@@ -40,7 +50,7 @@ export async function simulateBatches(setup: BatchSetup): Promise<BatchRun> {
         if (world.nowMs < startMs) return;
         if (setup.losesResponse && attempts.size === 0) {
           const leader = assertDefined(pids[batch.partition], 'leader of a batch');
-          world.at(world.nowMs + 0.9 * setup.roundTripMs, () => world.dropConnections(runtime.pid, leader));
+          world.at(world.nowMs + dropDelayMs(setup), () => world.dropConnections(runtime.pid, leader));
         }
         attempts.set(batch, [...(attempts.get(batch) ?? []), { sentMs: elapsedMs(), endMs: elapsedMs(), isFull }]);
       },
@@ -79,7 +89,11 @@ export async function simulateBatches(setup: BatchSetup): Promise<BatchRun> {
     duplicates: countDuplicates(cluster),
     failed: after.failed - before.failed,
   };
-  return { setup, figures, batches, endMs: elapsedMs() };
+  const endMs = elapsedMs();
+  // With acks=0, the last batches are still in flight when every record has its outcome.
+  await world.runFor(setup.roundTripMs);
+  const dropped = setup.losesResponse ? describeDrop(cluster, attempts, setup) : null;
+  return { setup, figures, batches, dropped, endMs };
 }
 
 async function startCluster(): Promise<SimulatedCluster> {
@@ -131,8 +145,9 @@ function sendRecords(
 function describeBatches(
   attemptsByBatch: ReadonlyMap<ProducerBatch, readonly Attempt[]>,
   records: readonly SettledRecord[],
-  { lingerMs }: BatchSetup,
+  { lingerMs, losesResponse }: BatchSetup,
 ): SentBatch[] {
+  const [firstBatch] = attemptsByBatch.keys();
   const queues = partitions.map((partition) => records.filter(({ outcome }) => outcome.partition === partition));
   return [...attemptsByBatch].map(([batch, attempts]) => {
     const queue = queues[batch.partition] ?? [];
@@ -140,13 +155,14 @@ function describeBatches(
     const oldest = assertDefined(own[0], 'first record of a batch');
     const first = assertDefined(attempts[0], 'first attempt of a batch');
     const readyMs = Math.min(oldest.sentMs + lingerMs, queue[0]?.sentMs ?? Infinity);
+    const reasonIfLate = losesResponse && batch.partition === firstBatch?.partition ? 'disconnected' : 'held';
     const reasonIfReady = first.isFull ? 'full' : 'lingered';
     return {
       partition: batch.partition,
       recordsMs: own.map(({ sentMs }) => sentMs),
       bytes: batch.bytes().length,
       uncompressedBytes: batch.sizeInBytes,
-      reason: first.sentMs > readyMs + 0.5 ? 'held' : reasonIfReady,
+      reason: first.sentMs > readyMs + 0.5 ? reasonIfLate : reasonIfReady,
       attempts: attempts.map(({ sentMs, endMs }, index) => ({
         sentMs,
         endMs,
@@ -156,12 +172,37 @@ function describeBatches(
   });
 }
 
-function countDuplicates(cluster: SimulatedCluster): number {
+function describeDrop(
+  cluster: SimulatedCluster,
+  attemptsByBatch: ReadonlyMap<ProducerBatch, readonly Attempt[]>,
+  setup: BatchSetup,
+): DroppedConnection {
+  const [{ partition }, [attempt]] = assertDefined([...attemptsByBatch][0], 'first batch');
+  const sentIds = [...attemptsByBatch.keys()]
+    .filter((batch) => batch.partition === partition)
+    .flatMap((batch) => Array.from(iterateBatches(batch.bytes())))
+    .flatMap((batch) => identifyRecords(batch, false));
+  const log = readLog(cluster, partition).map(({ ids, from, to, baseSequence }, index, all) => {
+    const firstId = assertDefined(ids?.[0], 'first record of a stored batch');
+    return {
+      firstRecord: sentIds.indexOf(firstId) + 1,
+      records: to - from,
+      baseSequence: baseSequence ?? null,
+      isDuplicate: all.slice(0, index).some((earlier) => earlier.ids?.includes(firstId)),
+    };
+  });
+  return { partition, atMs: assertDefined(attempt, 'first attempt').sentMs + dropDelayMs(setup), log };
+}
+
+/** Skips the warm-up's record at offset 0. */
+function readLog(cluster: SimulatedCluster, partition: number): readonly StoredBatch[] {
   const read = createBatchReader(cluster.createClientRuntime().disk, (id) => cluster.directory.existingLogDirs(id));
+  return assertDefined(read({ brokerId: leaderOf(partition), topic, partition }, 1, Infinity), 'simulated log');
+}
+
+function countDuplicates(cluster: SimulatedCluster): number {
   const ids = partitions
-    .flatMap((partition) =>
-      assertDefined(read({ brokerId: leaderOf(partition), topic, partition }, 0, Infinity), 'simulated log'),
-    )
+    .flatMap((partition) => readLog(cluster, partition))
     .flatMap((batch) => assertDefined(batch.ids, 'records of a stored batch'));
   return ids.length - new Set(ids).size;
 }

@@ -1,4 +1,4 @@
-<!-- The picture of batches in a lesson: a starting setup, and below it the same setup with the learner's changes. -->
+<!-- The picture of batches in a lesson: the learner's setup, and above it the setup before their latest change. -->
 <script lang="ts">
   import {
     defaultBatchSetup,
@@ -16,8 +16,9 @@
     onfact?: ((fact: BatchFact) => void) | undefined;
   };
   const { controls, start, onfact }: Props = $props();
-  const before = $derived({ ...defaultBatchSetup, ...start });
-  let changed = $derived(before);
+  const initial = $derived({ ...defaultBatchSetup, ...start });
+  let before = $derived(initial);
+  let changed = $derived(initial);
   const settings = $derived(
     (Object.keys(batchControls) as BatchControl[])
       .filter(
@@ -26,9 +27,15 @@
       .map((each) => formatSetting(each, before))
       .join(' · '),
   );
+
+  /** The two sides differ in at most one setting, so a second task is compared with the result of the first. */
+  function change(setup: BatchSetup): void {
+    if (controls.filter((each) => setup[each] !== before[each]).length > 1) before = changed;
+    changed = setup;
+  }
 </script>
 
-{#snippet changes()}<BatchControls {controls} setup={changed} onchange={(setup) => (changed = setup)} />{/snippet}
+{#snippet changes()}<BatchControls {controls} setup={changed} onchange={change} />{/snippet}
 
 <BatchPicture
   sides={[

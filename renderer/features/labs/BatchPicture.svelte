@@ -10,10 +10,13 @@
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { BatchSimulator } from './batch-simulator.svelte.ts';
   import { describeRun } from './batch-words.ts';
+  import BatchBytes from './BatchBytes.svelte';
+  import BatchLog from './BatchLog.svelte';
   import BatchTimeline from './BatchTimeline.svelte';
 
   type Side = { title: string; setup: BatchSetup; settings: string; controls?: Snippet };
   type Props = {
+    heading?: string;
     sides: readonly Side[];
     /** Controls that apply to both sides. */
     children?: Snippet;
@@ -22,7 +25,7 @@
     /** Called with each result of the last side. */
     onfact?: ((fact: BatchFact) => void) | undefined;
   };
-  const { sides, children, isHeld = false, onfact }: Props = $props();
+  const { heading, sides, children, isHeld = false, onfact }: Props = $props();
   const playbackMs = 10_000;
   const simulator = new BatchSimulator(() => (isHeld ? [] : sides.map(({ setup }) => setup)));
   const runs = $derived(sides.map(({ setup }) => simulator.runOf(setup)));
@@ -34,6 +37,8 @@
   });
 
   const losesResponse = $derived(sides.some(({ setup }) => setup.losesResponse));
+  const compresses = $derived(sides.some(({ setup }) => setup.compression !== 'none'));
+  const spanBytes = $derived(Math.max(...runs.map((run) => run?.figures.recordBytes ?? 0)));
   const figures = $derived<{ id: keyof BatchFigures; label: string; format: (value: number) => string }[]>([
     { id: 'requests', label: 'Requests', format: formatCount },
     losesResponse
@@ -59,6 +64,7 @@
 
 <section class="picture panel-surface" aria-label="Batches">
   <header>
+    {#if heading}<h2>{heading}</h2>{/if}
     <span>{batchLoad.records} JSON records of 1 KB, one per millisecond</span>
     <Chip
       tip="Highwater’s own producer writes to three simulated brokers. A wait lasts from send() to the acknowledgement, and includes no time for replication or compression."
@@ -94,6 +100,8 @@
       </div>
       {#if refusal}<RefusalBox {refusal} />{:else}
         <BatchTimeline {run} {spanMs} nowMs={isPlaying ? progress * spanMs : Infinity} />
+        {#if run?.dropped}<BatchLog {run} dropped={run.dropped} isHidden={isPlaying} />
+        {:else if run && compresses}<BatchBytes {run} {spanBytes} />{/if}
         <p aria-live="polite">{run ? describeRun(run) : isHeld ? 'Waiting for the measurement…' : 'Simulating…'}</p>
       {/if}
     </div>
@@ -146,6 +154,10 @@
     gap: 20px;
     margin: 0;
   }
+  h2 {
+    flex-basis: 100%;
+  }
+  h2,
   strong {
     font-size: var(--size-heading);
     font-weight: 600;

@@ -12,6 +12,7 @@
     nowMs: number;
   };
   const { run, spanMs, nowMs }: Props = $props();
+  const retry = $derived(run?.batches[0]?.attempts[1]);
   const left = 56;
   const top = 22;
   let width = $state(0);
@@ -104,6 +105,15 @@
         </g>
       {/if}
     {/each}
+    {#if run?.dropped && run.dropped.atMs <= nowMs}
+      {@const y = top + run.dropped.partition * laneHeight}
+      {@const labelY = y + Math.min(boxHeight + 19, laneHeight - 3)}
+      <path class="drop" d="M{x(run.dropped.atMs)} {y}v{laneHeight - 3}" />
+      <text class="event" x={x(run.dropped.atMs) + 9} y={labelY}>connection dropped</text>
+      {#if retry && retry.sentMs <= nowMs}
+        <text class="event retry" x={x(retry.sentMs) - 5} y={labelY} text-anchor="end">retry after backoff →</text>
+      {/if}
+    {/if}
     {#if nowMs < spanMs}<path class="wait" d="M{x(nowMs)} 0V{height - 18}" />{/if}
   </svg>
 </div>
@@ -112,7 +122,7 @@
   div {
     position: relative;
     flex: 1;
-    min-height: 140px;
+    min-height: 134px;
     max-height: 250px;
   }
   svg {
@@ -132,6 +142,20 @@
     fill: var(--accent-soft);
     stroke: var(--accent);
   }
+  .drop {
+    stroke: var(--lost);
+  }
+  .event {
+    font-weight: 600;
+    fill: var(--lost-text);
+    stroke: var(--surface-0);
+    stroke-width: 3;
+    paint-order: stroke;
+  }
+  .retry {
+    fill: var(--ok-text);
+  }
+  .disconnected,
   .held {
     fill: var(--degraded-soft);
     stroke: var(--degraded);

@@ -35,10 +35,11 @@ export function formatSetting(control: BatchControl, setup: BatchSetup): string 
   return `${batchControls[control].label}=${formatControlValue(control, setup[control])}`;
 }
 
-function describeReason(reason: SentBatch['reason'], { lingerMs, losesResponse }: BatchSetup): string {
+function describeReason(reason: SentBatch['reason'], { lingerMs }: BatchSetup): string {
   if (reason === 'full') return 'left when full';
-  if (reason === 'held') return losesResponse ? 'waited for an earlier batch' : 'waited because of max.in.flight';
-  return lingerMs === 0 ? 'left at once' : `left after lingering for ${lingerMs} ms`;
+  if (reason === 'held') return 'waited because of max.in.flight';
+  if (reason === 'disconnected') return 'waited because the connection dropped';
+  return lingerMs === 0 ? 'left without waiting' : `left after lingering for ${lingerMs} ms`;
 }
 
 export function describeBatch(batch: SentBatch, setup: BatchSetup): string {
@@ -49,7 +50,7 @@ export function describeBatch(batch: SentBatch, setup: BatchSetup): string {
 
 export function describeRun(run: BatchRun): string {
   const { setup, batches } = run;
-  const reasons = (['full', 'lingered', 'held'] as const).flatMap((reason) => {
+  const reasons = (['full', 'lingered', 'held', 'disconnected'] as const).flatMap((reason) => {
     const count = batches.filter((batch) => batch.reason === reason).length;
     return count === 0 ? [] : `${plural(count, 'batch', 'batches')} ${describeReason(reason, setup)}`;
   });

@@ -3,12 +3,14 @@
   import { splitLessonText } from '../../../main/course/lesson.ts';
 
   const { text }: { text: string } = $props();
-  /** A longer setting gets smaller letters, so that it fits on one line of the panel. */
+  /** A longer setting may not fit on one line of the panel, so it can wrap after a dot. */
   const lineLengthMax = 30;
+  const splitSetting = (name: string): string[] => (name.length > lineLengthMax ? name.split(/(?<=\.)/) : [name]);
 </script>
 
 {#each splitLessonText(text) as part, index (index)}{#if part.kind === 'term'}<b data-term>{part.text}</b
-    >{:else if part.kind === 'code'}<code class:long={part.text.length > lineLengthMax}>{part.text}</code
+    >{:else if part.kind === 'code'}<code
+      >{#each splitSetting(part.text) as piece, at (at)}{#if at > 0}<wbr />{/if}{piece}{/each}</code
     >{:else}{part.text}{/if}{/each}
 
 <style>
@@ -19,9 +21,5 @@
     font-family: var(--font-mono);
     font-size: 0.92em;
     overflow-wrap: anywhere;
-  }
-  .long {
-    font-size: var(--size-caption);
-    letter-spacing: -0.02em;
   }
 </style>

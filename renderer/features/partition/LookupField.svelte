@@ -1,26 +1,33 @@
 <!-- The field in which the user enters an offset or a time. It also shows a lookup that was started elsewhere. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { LogLookup } from '../../../main/contract/log-picture.ts';
   import { formatDateTime, isToday } from '../../text/date-time.ts';
   import SearchBox from '../../ui/SearchBox.svelte';
-  import { formatRecordTime, parseLookup } from './lookup-words.ts';
+  import { formatRecordTime, parseTypedLookup } from './lookup-words.ts';
 
   const { lookup, onlookup }: { lookup: LogLookup | null; onlookup: (lookup: LogLookup | null) => void } = $props();
+  let invalidText = $state<string | null>(null);
   let text = $derived.by(() => {
-    if (lookup === null || 'offset' in lookup) return `${lookup?.offset ?? ''}`;
+    // Invalid text clears the lookup, and stays in the field so that it can be corrected.
+    if (lookup === null) return untrack(() => invalidText) ?? '';
+    if ('offset' in lookup) return `${lookup.offset}`;
     return isToday(lookup.timestamp) ? formatRecordTime(lookup.timestamp) : formatDateTime(lookup.timestamp);
   });
-  let invalidText = $state<string | null>(null);
+  $effect(() => {
+    if (lookup !== null) invalidText = null;
+  });
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    const parsed = parseLookup(text, Date.now());
-    if (parsed) onlookup(parsed);
-    else invalidText = text;
+    const parsed = parseTypedLookup(text, Date.now());
+    invalidText = parsed ? null : text;
+    onlookup(parsed);
   }
 
   function edit(value: string): void {
     text = value;
+    invalidText = null;
     if (value === '') onlookup(null);
   }
 </script>

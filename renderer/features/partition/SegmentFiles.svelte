@@ -65,6 +65,7 @@
         >The broker did not respond, so its newest index entries may be missing.</span
       >{/if}
     <span class="miss" aria-live="polite">{picture.miss}</span>
+    <span class="legend"><span class="batch indexed"></span> batch with an index entry</span>
   </header>
   {@render step(steps.time, null, timeAt)}
   <div class="name"><strong>.timeindex</strong><small>{countEntries(timeIndex)}</small></div>
@@ -89,13 +90,13 @@
   {@render step(steps.log, offsetAt, scanAt)}
   <div class="name"><strong>.log</strong><small>{formatBytes(segment?.logBytes ?? null)}</small></div>
   <div class="cells" style:--slots={batchSlots} role="group" aria-label="Log file">
-    {#each batches as { position, bytes, baseOffset, lastOffset, isControl } (position)}
+    {#each batches as { position, bytes, baseOffset, lastOffset, isControl, isIndexed } (position)}
       {@const label = `${isControl ? 'Transaction marker' : 'Batch'} ${baseOffset}–${lastOffset}: ${formatBytes(bytes)} at byte ${formatCount(position)}`}
       <button
         type="button"
         class="batch"
         class:control={isControl}
-        class:indexed={offsetIndex.entries.some((each) => each.position === position)}
+        class:indexed={isIndexed}
         class:scanned={found && position >= scanFrom && position < found.position}
         class:found={position === found?.position}
         aria-label={label}
@@ -151,6 +152,15 @@
   .empty {
     font-size: var(--size-table);
     color: var(--text-2);
+  }
+  .legend {
+    margin-left: auto;
+  }
+  .legend span {
+    display: inline-block;
+    width: 11px;
+    height: 13px;
+    vertical-align: middle;
   }
   .miss {
     color: var(--degraded-text);

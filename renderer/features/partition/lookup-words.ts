@@ -20,6 +20,11 @@ export function parseLookup(input: string, dayMs: number): LogLookup | null {
   return timestamp >= 0 ? { timestamp } : null;
 }
 
+/** Also reads 13 digits as epoch milliseconds. An offset of that size can be typed with commas. */
+export function parseTypedLookup(input: string, dayMs: number): LogLookup | null {
+  return /^[1-9]\d{12}$/.test(input.trim()) ? { timestamp: Number(input) } : parseLookup(input, dayMs);
+}
+
 export const formatRecordTime = (wallMs: number): string => formatTimestamp(wallMs).replace(/\.000$/, '');
 
 /** Returns a sentence for each file. Without a successful lookup, the sentence states the file's purpose. */

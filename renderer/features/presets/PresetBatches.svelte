@@ -35,7 +35,7 @@
   }
 </script>
 
-<BatchPicture sides={sides.map(toPictureSide)} {isHeld}>
+<BatchPicture heading="Batching over time" sides={sides.map(toPictureSide)} {isHeld}>
   <BatchControls
     controls={['hasKeys', 'losesResponse', 'roundTripMs']}
     setup={conditions}
