@@ -70,7 +70,7 @@
   }
 
   function accessibleLabel(link: NetworkLink): string {
-    const text = linkConditionText(conditionOf(link)) || 'no fault';
+    const text = linkConditionText(conditionOf(link)) || 'ok';
     return `From ${nameOf(link.from)} to ${nameOf(link.to)}: ${text}${isChanged(link) ? ', not applied yet' : ''}`;
   }
 </script>
