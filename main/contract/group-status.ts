@@ -34,6 +34,7 @@ export type GroupStatusCause =
   | 'fetching'
   | 'unobserved'
   | 'unknown-lag'
+  | 'old-commit'
   | 'old-log-end'
   | 'old-offsets';
 

@@ -1,7 +1,7 @@
 // Types for consumer lag measured as a duration and for lag history, and helpers that interpret a group's lag. The UI,
 // the CLI and the MCP server share them.
 
-import { formatCount, formatList } from '../core/format.ts';
+import { formatCount, formatList, plural } from '../core/format.ts';
 import type { GroupPartitionView, GroupStatus, GroupView, PollGap } from './views.ts';
 
 export type PartitionLagTimes = {
@@ -195,9 +195,14 @@ export function listOffsetWarnings(
     ({ isBeyondEnd }) => isBeyondEnd === true,
     (names) => `The committed offset of ${names} is beyond the log end, so its lag is unknown.`,
   );
+  const mayHaveUnread = (each: GroupPartitionView) =>
+    hasUnknownLag(each) && each.firstFetchOffset !== each.logEndOffset;
+  const quietCount = partitions.filter((each) => getGroupPosition(each) === null && !mayHaveUnread(each)).length;
+  const quiet =
+    quietCount === 0 ? '' : ` It also has none for ${plural(quietCount, 'partition')} in which no records are waiting.`;
   warn(
-    (each) => hasUnknownLag(each) && getGroupPosition(each) === null && each.firstFetchOffset !== each.logEndOffset,
-    (names) => `The lag is incomplete: the group has no offset for ${names}.`,
+    (each) => getGroupPosition(each) === null && mayHaveUnread(each),
+    (names) => `The lag is incomplete: the group has no offset for ${names}.${quiet}`,
   );
   warn(
     (each) => hasUnknownLag(each) && getGroupPosition(each) !== null && each.isBeyondEnd !== true,

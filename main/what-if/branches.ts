@@ -154,7 +154,7 @@ export function describeTrade(parent: Future, { run, fork }: Future): string {
   );
 }
 
-function findChangeScope(change: BranchChange): ChangeScope {
+export function findChangeScope(change: BranchChange): ChangeScope {
   if (change.kind === 'setting') return findSettingScope(change.setting);
   if (change.kind === 'expose') return { shiftsTiming: true };
   if (change.kind !== 'edit') return {};

@@ -7,9 +7,10 @@ import type { ClusterDelta } from '../contract/views.ts';
 import { formatCount, plural } from '../core/format.ts';
 import { asYamlMap, updateYaml } from '../serde/yaml/edit-yaml.ts';
 import { formatPauseLength } from '../wording/claim-figures.ts';
-import { listActions, quoteStep } from './branches.ts';
+import { findChangeScope, listActions, quoteStep, type Future } from './branches.ts';
 import { omit } from './drill-variants.ts';
 import { readEditedDrill, type EditedDrill, type EditedTopic } from './edited-drill.ts';
+import { findLeadingFigure } from './run-difference.ts';
 
 type States = readonly Pick<ClusterDelta, 'partitions' | 'groups'>[];
 
@@ -74,8 +75,24 @@ function findOffsetsReplicas(
   return [coordinator, ...snapshot.brokers.map(({ id }) => id).filter((id) => id !== coordinator)];
 }
 
+/** Compares the two originals in the figure with which the sentence about the last what-if of `path` begins. */
+function compareLeadingFigure(simulated: DrillRunRecord, real: DrillRunRecord, path: readonly Future[]) {
+  const [parent, latest] = path.slice(-2);
+  if (!parent || !latest || !simulated.verdict || !real.verdict) return undefined;
+  const scope = latest.fork ? findChangeScope(latest.fork.change) : {};
+  const lead = findLeadingFigure(parent.run.verdict, latest.run.verdict, scope);
+  // The note has its own sentences for these two figures.
+  if (lead === null || lead.key === 'lost' || lead.key === 'writesUnavailableMs') return undefined;
+  const [here, there] = [simulated.verdict, real.verdict].map(lead.format);
+  return `The original’s figure for ${lead.noun} was ${here} here, and ${there} on real brokers.`;
+}
+
 /** States why a simulation's figures differ from those of the real run, and names a step that hit another broker. */
-export function explainSimulatedCounts(simulated: DrillRunRecord, real: DrillRunRecord): string {
+export function explainSimulatedCounts(
+  simulated: DrillRunRecord,
+  real: DrillRunRecord,
+  path: readonly Future[],
+): string {
   const [here = null, there = null] = [simulated, real].map(({ verdict }) => verdict?.measures['lost']);
   const counts =
     here === null || there === null || here === there
@@ -95,5 +112,7 @@ export function explainSimulatedCounts(simulated: DrillRunRecord, real: DrillRun
       ? []
       : `The ${quoteStep(before.text)} became the ${quoteStep(text)}.`;
   });
-  return [counts, waits, drift].filter((sentence) => sentence !== undefined).join(' ');
+  return [counts, compareLeadingFigure(simulated, real, path) ?? waits, drift]
+    .filter((sentence) => sentence !== undefined)
+    .join(' ');
 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { DrillVerdict } from '../contract/drill-views.ts';
 import type { Future } from './branches.ts';
 import { buildComparisonCard } from './comparison-card.ts';
+import { explainSimulatedCounts } from './recorded-roles.ts';
 import { describeRunDifference, tabulateDifferences } from './run-difference.ts';
 
 const verdict = (measures: DrillVerdict['measures'], changes: Partial<DrillVerdict> = {}): DrillVerdict => ({
@@ -68,4 +69,13 @@ test('a change to one copier is not blamed for the losses of another', () => {
     tone: 'ok',
     cause: 'Copier “most” never copied 3 records, but it was not changed.',
   });
+});
+
+test('the note about a real run compares the figure that the what-if changed', () => {
+  const runOf = (copiesLost: number) =>
+    ({ verdict: verdict({ copiesLost }), steps: [] as Future['run']['steps'] }) as Future['run'];
+  const path = [1, 0].map((lost) => ({ run: runOf(lost), fork: null, presets: [] }));
+  expect(explainSimulatedCounts(runOf(1), runOf(50), path)).toContain(
+    'The original’s figure for records without a copy was 1 here, and 50 on real brokers.',
+  );
 });

@@ -122,8 +122,15 @@ function rankFigures(verdicts: readonly DrillVerdict[], { shiftsTiming, isOfClie
     const noun =
       measure === 'writesUnavailableMs' && areWritesSlow ? 'the time with slow or paused writes' : nouns.get(measure);
     const words = `${noun ?? `“${formatMeasureLabel(measure)}”`}${isOwnWait ? ` of “${producer}”` : ''}`;
-    return { measure, noun: words, figures, differs: most > least && !isNoise };
+    return { measure, key, noun: words, figures, differs: most > least && !isNoise };
   });
+}
+
+/** Returns the figure with which `describeRunDifference` begins, and a function that formats it for any run. */
+export function findLeadingFigure(other: DrillVerdict, run: DrillVerdict, scope: ChangeScope) {
+  const lead = rankFigures([other, run], scope).find(({ differs }) => differs);
+  if (lead === undefined || run.failure !== null || other.failure !== null) return null;
+  return { key: lead.key, noun: lead.noun, format: (verdict: DrillVerdict) => readFigure(verdict, lead.key).text };
 }
 
 /** Returns a row for every measure that differs, with a cell for each run. */

@@ -71,6 +71,7 @@ export function explainGroupStatus(group: JudgedGroup): string | null {
         ? `The group has no members and has lag in ${names}, but it is too early to call it stopped.`
         : `The status is unknown, because too few commits have been observed in ${names}.`,
     'unknown-lag': `The status is unknown, because the offsets do not show what was read${subject === undefined ? '' : ` in ${names}`}.`,
+    'old-commit': `Records have waited in ${names} for over a minute without a commit. The consumer may be hung, or may commit only rarely.`,
     'old-log-end': `The status is unknown, because the log end of ${names} cannot be read${rejection}.`,
     'old-offsets': `The status is unknown, because the group's current offsets cannot be read${rejection}.`,
   };

@@ -13,6 +13,7 @@ export function isGroupInUse({ members, state, status, judgment, diagnosis, isWa
     status === 'reading' ||
     status === 'catching-up' ||
     status === 'falling-behind' ||
+    judgment?.cause === 'old-commit' ||
     judgment?.cause === 'keeping-up'
   );
 }

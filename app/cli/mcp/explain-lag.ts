@@ -24,6 +24,8 @@ export type LagReport = {
 const describedPartitionsMax = 3;
 /** A partition with at least this share of the total lag is reported as a possible cause. */
 const hotPartitionLagFraction = 0.6;
+/** A smaller lag can be in one partition by chance. */
+const hotPartitionLagMin = 10;
 
 export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: number): LagReport {
   const rate = (later: number | null, earlier: number | null | undefined): number | null =>
@@ -76,7 +78,8 @@ function causesOf(group: GroupView, partitions: LagReport['partitions']): readon
 
 function describeHotPartition(partitions: LagReport['partitions'], totalLag: number): readonly string[] {
   const hottest = partitions.find(({ lag }) => (lag ?? 0) >= totalLag * hotPartitionLagFraction);
-  if (!hottest?.lag || hottest.member === null || partitions.length === 1) return [];
+  if (!hottest?.lag || hottest.lag < hotPartitionLagMin || hottest.member === null || partitions.length === 1)
+    return [];
   return [
     `${hottest.partition} accounts for ${hottest.lag} of the total lag of ${totalLag}: check its keys and its member.`,
   ];

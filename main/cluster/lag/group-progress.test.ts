@@ -7,6 +7,7 @@ type Options = {
   readonly hasMembers?: boolean;
   readonly hasUnreadRecord?: boolean | null;
   readonly isRead?: boolean;
+  readonly ownerAt?: (second: number, partition: number) => string;
   /** Returns null while no coordinator lists the group. */
   readonly coordinatorAt?: (second: number) => number | null;
 };
@@ -30,7 +31,7 @@ function observe(seconds: number, offsetsAt: (second: number) => readonly Offset
       partitions: offsetsAt(second).map(([committedOffset, logEndOffset, start = 0], partition) => {
         const lag = logEndOffset - committedOffset;
         const deleted = start > committedOffset ? { deletedUnread: start - committedOffset } : {};
-        const memberId = hasMembers ? 'a' : null;
+        const memberId = hasMembers ? (options.ownerAt?.(second, partition) ?? 'a') : null;
         return { topic: 'orders', partition, committedOffset, logEndOffset, lag, memberId, ...deleted };
       }),
       totalLag: null,
@@ -165,4 +166,33 @@ test('the wait of a healthy group starts again after a time without a coordinato
 test('a group that is deleted and created again does not inherit the earlier offsets', () => {
   const options = { ...failover(10, 20, 1), hasMembers: false };
   expect(observe(30, (second) => [[second < 10 ? 10 : 5, 10]], options)).not.toContain('rewound');
+});
+
+test('the new owner of a partition falls behind only after it has had time to commit', () => {
+  const statuses = observe(
+    90,
+    (second) => [
+      [lastCommit(second), second + 1],
+      [lastCommit(Math.min(second, 30)), second + 1],
+    ],
+    { ownerAt: (second, partition) => (partition === 1 && second < 43 ? 'killed' : 'a') },
+  );
+  expect([statuses.indexOf('falling-behind'), statuses.indexOf('stalled')]).toEqual([58, 90]);
+});
+
+test('a group whose lag grows after a few commits is not catching up, and restarts do not delay its stall', () => {
+  const offsetsAt = (second: number) => [[Math.min(second, 2) * 10, 300 + second * 2]] as const;
+  const restarting = observe(70, offsetsAt, { ownerAt: (second) => `member-${Math.floor(second / 3)}` });
+  expect([restarting.lastIndexOf('catching-up'), restarting.indexOf('stalled')]).toEqual([2, 62]);
+  expect(observe(30, offsetsAt).lastIndexOf('catching-up')).toBe(7);
+});
+
+test('a consumer without membership is unknown once its only commit is old, until it commits again', () => {
+  const statuses = observe(900, (second) => [[lastCommit(second + 295, 300), second + 300]], {
+    hasMembers: false,
+    isRead: true,
+  });
+  expect(statuses[94]).toBe('reading');
+  expect(new Set(statuses.slice(95, 305))).toEqual(new Set([null]));
+  expect(statuses.slice(305).filter((status) => status !== 'reading' && status !== 'caught-up')).toEqual([]);
 });

@@ -12,6 +12,8 @@ import { ShortCommits } from './short-commits.ts';
 
 /** If two observations of a group are further apart than this, the group's earlier observations are discarded. */
 const observationGapMsMax = 5 * 60_000;
+/** A member's commits have paused after twice the gap between its last two, and at least after this time. */
+const commitPauseMsMin = 5000;
 
 export type GroupSurroundings = {
   readonly lookUp: UnreadRecordLookup;
@@ -33,6 +35,8 @@ class MemberProgress {
   endedWaitMs = Infinity;
   committedAtMs = -Infinity;
   shortestGapMs = Infinity;
+  lastGapMs = Infinity;
+  backlogAtCommit: number | null = null;
   backlogCommitAtMs = -Infinity;
   backlogTrend: CommitTrend | null = null;
   /** True once two successive commits have been observed. The wait for the first one is only a lower bound. */
@@ -245,6 +249,7 @@ export class GroupStatusTracker {
   }
 
   #trackMember(memberId: string | null, member: MemberProgress, nowMs: number): MemberEvidence {
+    const backlog = member.partitions.reduce((sum, each) => sum + each.backlog, 0);
     if (member.endedWaitMs !== Infinity) {
       // A partition that waited for its turn does not show how often the member commits.
       const waitedMs = Math.min(member.endedWaitMs, nowMs - member.committedAtMs);
@@ -254,17 +259,19 @@ export class GroupStatusTracker {
       if (isWhole && !member.isIntervalKnown) member.rhythm = new CommitRhythm();
       if (isWhole || !member.rhythm.isKnown) member.rhythm.addWait(waitedMs);
       member.isIntervalKnown ||= isWhole;
-      member.shortestGapMs = Math.min(member.shortestGapMs, nowMs - member.committedAtMs);
+      member.lastGapMs = nowMs - member.committedAtMs;
+      member.shortestGapMs = Math.min(member.shortestGapMs, member.lastGapMs);
+      member.backlogAtCommit = backlog;
       member.committedAtMs = nowMs;
       if (member.isIntervalKnown) this.#rhythm = member.rhythm;
       if (member.backlogCommitAtMs === nowMs) {
-        const backlog = member.partitions.reduce((sum, each) => sum + each.backlog, 0);
         (member.backlogTrend ??= new CommitTrend(nowMs, backlog)).add(nowMs, 0, backlog);
       } else member.backlogTrend = null;
     }
     const { overdueMs, stallMs } = this.#rhythmOf(member);
     const trend = member.backlogTrend?.trend ?? null;
     const sinceBacklogCommitMs = nowMs - member.backlogCommitAtMs;
+    const hasPaused = nowMs - member.committedAtMs > Math.max(commitPauseMsMin, 2 * member.lastGapMs);
     return {
       memberId,
       overdueMs,
@@ -272,6 +279,7 @@ export class GroupStatusTracker {
       isIntervalUnknown: !member.isIntervalKnown,
       sinceBacklogCommitMs,
       trend,
+      lacksProgress: member.backlogAtCommit === null || (hasPaused && backlog > member.backlogAtCommit),
       shortestGapMs: member.shortestGapMs,
     };
   }

@@ -8,6 +8,8 @@ import { commitOverdueMsMin, commitStallMsMin } from '../../core/pauses.ts';
 
 /** A group counts as stopped only after this long without members, so that a restart is not reported as a stop. */
 export const stoppedAfterMs = 10_000;
+/** The wait after which a consumer without membership or regular commits no longer counts as reading. */
+const oldCommitAfterMs = 90_000;
 const namedPartitionsMax = 3;
 
 export type Trend = 'keeping-up' | 'shrinking' | 'growing';
@@ -27,6 +29,8 @@ export type MemberEvidence = {
   readonly sinceBacklogCommitMs?: number;
   /** The trend of the consumer's whole backlog. It applies to the partitions that wait for their turn. */
   readonly trend?: Trend | null;
+  /** True if the consumer has not committed yet, or its backlog has grown while its commits have paused. */
+  readonly lacksProgress?: boolean;
 };
 
 export type PartitionEvidence = {
@@ -41,6 +45,8 @@ export type PartitionEvidence = {
   /** How long the partition has had lag without a commit. */
   readonly waitedMs: number;
   readonly trend?: Trend | null;
+  /** The time since the partition first got a new member during this wait. Absent if it has not. */
+  readonly sinceHandoverMs?: number | undefined;
   /** True if the group is stable and subscribes to the partition, but no member has it. */
   readonly isUnassigned?: boolean;
   /** True if the partition's member is known to fetch it. */
@@ -116,6 +122,7 @@ const outcomes = {
   growing: ['falling-behind', 'growing'],
   'disconnected-unchecked': [null, 'disconnected'],
   old: [null, 'old-log-end'],
+  'old-commit': [null, 'old-commit'],
   reading: ['reading', 'no-membership'],
   shrinking: ['catching-up', 'shrinking'],
   unknown: [null, 'unknown-lag'],
@@ -162,15 +169,25 @@ export function judgeGroup(group: GroupEvidence): GroupVerdict {
       partitions,
     };
   }
-  if (status !== 'caught-up')
-    return { status, judgment: { coverage, cause, subject: nameSubject(deciding) }, partitions };
+  if (status !== 'caught-up') {
+    // A stall outlasts a handover, but the new member has not caused it.
+    const named = deciding.map((each) =>
+      worst === 'stalled' && hasNewOwner(each) ? { name: each.name, member: { memberId: null } } : each,
+    );
+    return { status, judgment: { coverage, cause, subject: nameSubject(named) }, partitions };
+  }
   if (partitions.length === 0 || group.hasUnlistedPartitions === true)
     return group.isReadWithoutMembership === true ? unnamed('reading', 'no-membership') : unnamed(null, 'unknown-lag');
   return coverage === 'complete' ? unnamed(status, cause) : unnamed(null, 'caught-up-where-visible');
 }
 
+function hasNewOwner({ sinceHandoverMs = Infinity, member }: PartitionEvidence): boolean {
+  return sinceHandoverMs < member.overdueMs;
+}
+
 function judgePartition(partition: PartitionEvidence, waitedMs: number, group: GroupEvidence): Outcome {
-  const outcome = judgeProgress(partition, waitedMs, group);
+  const progress = judgeProgress(partition, waitedMs, group);
+  const outcome = progress === 'shrinking' && partition.member.lacksProgress === true ? 'unobserved' : progress;
   // An old log end is a lower bound. It can prove that records wait, but neither a trend nor that none wait.
   const isProven = worstFirst.indexOf(outcome) <= worstFirst.indexOf('overdue');
   if (partition.isOld === true && !isProven) return 'old';
@@ -179,6 +196,7 @@ function judgePartition(partition: PartitionEvidence, waitedMs: number, group: G
   if (shortCommitCount === 1 && outcome === 'read') return 'short-once';
   if (shortCommitCount > 1 && (outcome === 'unobserved' || outcomes[outcome][0] === 'caught-up')) return 'short';
   if (outcome === 'unobserved' && partition.isFetched === true) return 'fetching';
+  if (outcome === 'old-commit') return outcome;
   return group.isReadWithoutMembership === true && outcomes[outcome][0] === null ? 'reading' : outcome;
 }
 
@@ -189,7 +207,11 @@ function judgeProgress(partition: PartitionEvidence, waitedMs: number, group: Gr
   if (partition.isRewound === true) return 'rewound';
   if (group.isReadWithoutMembership === true) {
     const hasRhythm = group.commitsOften === true || member.isIntervalUnknown === false;
-    if (hasRhythm && unread === 'records' && waitedMs >= Math.max(member.stallMs, member.overdueMs)) return 'hung';
+    if (unread === 'records' && waitedMs >= Math.max(member.stallMs, member.overdueMs)) {
+      if (hasRhythm) return 'hung';
+      // A hung librdkafka consumer keeps fetching, so it cannot be distinguished from a job with rare checkpoints.
+      if (member.isIntervalUnknown === true && waitedMs >= oldCommitAfterMs) return 'old-commit';
+    }
     return partition.waitedMs >= member.overdueMs ? 'reading' : (trend ?? 'reading');
   }
   if ((group.abandonedMs ?? 0) >= stoppedAfterMs) return 'stopped';
@@ -201,6 +223,7 @@ function judgeProgress(partition: PartitionEvidence, waitedMs: number, group: Gr
     return unread === 'records' ? 'disconnected' : 'disconnected-unchecked';
   if (waitedMs >= Math.min(member.overdueMs, member.stallMs)) {
     if (unread === 'unchecked') return 'unobserved';
+    if (hasNewOwner(partition) && group.wasStalled !== true) return 'unobserved';
     if (member.isIntervalUnknown === true && waitedMs < commitStallMsMin) return 'unobserved';
     // On a quiet topic, the few waits that were observed can all be far shorter than the commit interval.
     if (partition.isFetched === true && waitedMs < Math.min(member.stallMs, member.shortestGapMs ?? 0))

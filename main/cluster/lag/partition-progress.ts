@@ -41,6 +41,9 @@ export class PartitionProgress {
   #firstEnd: number | null = null;
   #hasAdvanced = false;
   #wasUnassigned = false;
+  #lastOwner: string | null;
+  /** Only the first handover of a wait counts. Otherwise a consumer that keeps restarting would never be overdue. */
+  #handoverAtMs: number | null = null;
   #trend: CommitTrend | null = null;
   #rewoundAtMs = -Infinity;
   #unread: PartitionEvidence['unread'] = 'unknown';
@@ -53,6 +56,7 @@ export class PartitionProgress {
   constructor(view: GroupPartitionView) {
     this.#name = partitionName(view.topic, view.partition);
     this.searched = view;
+    this.#lastOwner = view.memberId;
   }
 
   get isKeepingUp(): boolean {
@@ -101,6 +105,9 @@ export class PartitionProgress {
     const isRewound = position !== null && before !== null && position < before;
     if (isRewound) this.#rewoundAtMs = nowMs;
     if (position !== before) this.#wait = this.#growth = null;
+    if (this.#wait === null) this.#handoverAtMs = null;
+    else if (view.memberId !== null && view.memberId !== this.#lastOwner) this.#handoverAtMs ??= nowMs;
+    this.#lastOwner = view.memberId ?? this.#lastOwner;
     // After an interruption, a commit that covers the earlier samples no longer shows that the consumer keeps up.
     if (isRewound || position === null || view.isOld === true || (hasAdvanced && waitedMs >= backlogAfterMs))
       this.#trend = null;
@@ -135,6 +142,7 @@ export class PartitionProgress {
       unread: this.#unread,
       waitedMs: this.waitedMs(nowMs),
       trend: this.#trend?.trend ?? null,
+      sinceHandoverMs: this.#handoverAtMs === null ? undefined : nowMs - this.#handoverAtMs,
       isUnassigned: isSettled && this.searched.memberId === null,
       isFetched: memberId !== null && fetchedOffset !== undefined,
       shortCommitCount: this.#position === null ? 0 : (shortMembers?.get(memberId) ?? 0),

@@ -37,6 +37,7 @@ test.each([
   [[30, 30, 30, 4, 3, 3], 'aaabbb', 'The 3 partitions of member a hold 90 % of the lag.'],
   [[40, 30, 30, 0], 'aaaa', 'The lag is spread over 3 partitions, and none of them stands out.'],
   [[55, 45], '', 'The lag is spread over 2 partitions, and the group has no members.'],
+  [[1, 1, 1, 0, 0, 0, 0, 0, null], 'aaabbbbbb', 'The known lag is under 10 in every partition.'],
   [[0, 0], 'aa', 'The group has no lag.'],
   [[0, null], 'aa', null],
   [[], '', null],
@@ -144,4 +145,13 @@ test('does not claim that a consumer without membership is reading', () => {
     judgment: { coverage: 'complete', cause: 'no-membership' },
   };
   expect(buildHeadline(group)).toBe('A consumer is connected without membership.');
+});
+
+test('the warning about missing offsets also counts the partitions without new records', () => {
+  const partitions = [8, 7, 7].map((logEndOffset, index) => {
+    return { ...partitionOf(null, index, 'a'), committedOffset: null, firstFetchOffset: 7, logEndOffset };
+  });
+  expect(listLagWarnings({ ...groupOf([], 'a'), partitions })).toEqual([
+    'The lag is incomplete: the group has no offset for parcels-0. It also has none for 2 partitions in which no records are waiting.',
+  ]);
 });

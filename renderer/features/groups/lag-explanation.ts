@@ -32,6 +32,8 @@ const slowShareMax = 0.85;
 const hotKeyShareMin = 0.3;
 const sampledMin = 10;
 const keyLengthMax = 60;
+/** A smaller lag can be in one partition or one member by chance. */
+const skewedLagMin = 10;
 
 /** Whether a part's share of the lag is far above the `evenShare` that it would have without skew. */
 const isSkewed = (share: number, evenShare: number): boolean =>
@@ -56,7 +58,7 @@ export function findLaggingPartition(group: GroupView): GroupPartitionRow | null
   const rows = buildGroupPartitionRows(group).filter(({ lag }) => lag !== null);
   const largest = largestOf(rows);
   if (!largest?.lag || isCaughtUp(group)) return null;
-  if (!isDeciding(group, largest)) return null;
+  if (!isDeciding(group, largest) || (group.partitions.length > 1 && largest.lag < skewedLagMin)) return null;
   return rows.length === 1 || isSkewed(largest.lag / (sumKnownLag(group) ?? 0), 1 / rows.length) ? largest : null;
 }
 
@@ -112,6 +114,8 @@ export function locateLag(group: GroupView, hotKey: HotKey | null, rates?: Group
   if (total === null || total === 0) return isComplete && total === 0 ? 'The group has no lag.' : null;
   const sentence = joinClauses(describeSlowReads(rates), describeSkew(group, total, hotKey));
   if (sentence !== null) return sentence;
+  if (group.partitions.every(({ lag }) => (lag ?? 0) < skewedLagMin))
+    return `The ${isComplete ? '' : 'known '}lag is under ${skewedLagMin} in every partition.`;
   const count = group.partitions.filter(({ lag }) => lag !== null && lag !== 0).length;
   const spread = `The ${isComplete ? '' : 'known '}lag is spread over ${plural(count, 'partition')}`;
   return group.members.length === 0 && group.areMembersHidden !== true
@@ -145,7 +149,7 @@ function describeSkew(group: GroupView, total: number, hotKey: HotKey | null): s
   for (const owner of new Set(rows.map((row) => row.owner))) {
     const owned = rows.filter((row) => row.owner === owner);
     const lag = sumKnownLag({ partitions: owned }) ?? 0;
-    if (owner !== null && isSkewed(lag / total, owned.length / rows.length))
+    if (owner !== null && lag >= skewedLagMin && isSkewed(lag / total, owned.length / rows.length))
       return `the ${plural(owned.length, 'partition')} of member ${owner} hold ${shareOf(lag)}`;
   }
   return null;

@@ -193,7 +193,7 @@
       >
     {/snippet}
     {#snippet note(future)}
-      {#if origin && futures.path[0]}<p>{explainSimulatedCounts(futures.path[0].run, origin)}</p>{/if}
+      {#if origin && futures.path[0]}<p>{explainSimulatedCounts(futures.path[0].run, origin, futures.path)}</p>{/if}
       <RealityCheck {future} runId={findRealRunId(future)} />
     {/snippet}
   </SimulatedDrills>

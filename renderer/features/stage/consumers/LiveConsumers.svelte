@@ -6,7 +6,7 @@
   import { MetricSamples } from '../../../state/samples.svelte.ts';
   import { formatPeriod } from '../../../text/format.ts';
   import ConsumerView from './ConsumerView.svelte';
-  import { summarizeLines } from './lag-curve.ts';
+  import { summarizeLiveLines } from './lag-curve.ts';
   import LagCurve from './LagCurve.svelte';
   import { drawObservedGroup } from './observed-consumers.ts';
 
@@ -37,12 +37,8 @@
         label: `P${key.slice(prefix.length)}`,
         values: list.map(({ partitionLags }) => partitionLags[key] ?? null),
       }));
-    // A partition without an offset would make every sum unknown, so the total then comes from the group.
-    const isComplete = lines.length > 0 && lines.every(({ values }) => values.at(-1) !== null);
-    return {
-      timesMs: list.map(({ wallMs }) => wallMs),
-      lines: isComplete ? summarizeLines(lines) : [{ label: 'Group', values: list.map(({ lag }) => lag) }],
-    };
+    const totals = list.map(({ lag }) => lag);
+    return { timesMs: list.map(({ wallMs }) => wallMs), lines: summarizeLiveLines(lines, totals) };
   });
   const toMs = $derived(history.timesMs.at(-1) ?? 0);
   const spanMs = $derived(60_000 * Math.max(1, Math.round((toMs - (history.timesMs[0] ?? 0)) / 60_000 + 0.4)));

@@ -5,7 +5,7 @@ import type { GroupPartitionView, GroupView } from '../../../../main/contract/vi
 import { assertDefined } from '../../../../main/core/assert.ts';
 import { drawCloseUp } from './close-up.ts';
 import { type ConsumerPicture, listRows } from './consumer-picture.ts';
-import { summarizeLines } from './lag-curve.ts';
+import { summarizeLines, summarizeLiveLines } from './lag-curve.ts';
 import { layOutMembers } from './member-layout.ts';
 import { drawObservedGroup, listGroupsOf } from './observed-consumers.ts';
 import { historyCells, listRowCells } from './offset-cells.ts';
@@ -155,4 +155,10 @@ test('a mark states its share of the records of all partitions', () => {
 test('a copier’s count is unknown if the run could not confirm it', () => {
   const picture = { ...record([{ skipped: [{ from: 0, to: 50 }] }], 'at-most-once'), isUnconfirmed: true };
   expect(drawCloseUp(picture, 30)).toMatchObject({ figure: { text: 'Unknown' }, caveat: 'unconfirmed: 50 missing' });
+});
+
+test('the live lag curve shows a lower bound while a partition has no commit', () => {
+  const lines = [4, null, 5].map((lag, index) => ({ label: `P${index}`, values: [null, lag] }));
+  expect(summarizeLiveLines(lines, [null, null])).toEqual([{ label: 'At least', values: [null, 9] }]);
+  expect(summarizeLiveLines(lines, [null, 9])).toEqual([{ label: 'Group', values: [null, 9] }]);
 });

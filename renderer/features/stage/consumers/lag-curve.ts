@@ -25,3 +25,15 @@ export function summarizeLines(lines: readonly LagLine[]): readonly LagLine[] {
   const values = others[0]?.values.map((_, index) => sumKnown(others.map((line) => line.values[index] ?? null))) ?? [];
   return [...named, { label: named.length > 0 ? 'Others' : 'Total', isRest: named.length > 0, values }];
 }
+
+/** Chooses the lines of a live group, in which a partition without an offset would make every sum unknown. */
+export function summarizeLiveLines(lines: readonly LagLine[], totals: LagLine['values']): readonly LagLine[] {
+  const knownCount = lines.filter(({ values }) => values.at(-1) !== null).length;
+  if (knownCount > 0 && knownCount === lines.length) return summarizeLines(lines);
+  if (knownCount === 0 || totals.at(-1) !== null) return [{ label: 'Group', values: totals }];
+  const values = totals.map((_, index) => {
+    const known = lines.flatMap((line) => line.values[index] ?? []);
+    return known.length === 0 ? null : sumKnown(known);
+  });
+  return [{ label: 'At least', values }];
+}

@@ -91,6 +91,7 @@ function describeMember(
 ): StageStatusLabel {
   if (rows.length === 0) return { text: 'has no partition', tone: 'plain' };
   if (status === 'caught-up') return { text: 'caught up', tone: 'plain' };
+  if (judgment?.cause === 'old-commit') return { text: 'no recent commit', tone: 'degraded' };
   if (!status || judgment?.subject?.memberId !== id) return { text: plural(rows.length, 'partition'), tone: 'plain' };
   const isProgressing = status === 'catching-up' || status === 'reading';
   return {
