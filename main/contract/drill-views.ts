@@ -533,6 +533,8 @@ export type DrillProgress = Ownership & {
    * `title` reveal nothing about the fault.
    */
   readonly onCall: OnCallView | null;
+  /** True if the stage should open on the Consumers view. */
+  readonly isAboutConsumers?: boolean;
   /** True if the drill runs on a dedicated temporary cluster instead of the cluster that the page shows. */
   readonly isOnOwnCluster?: boolean;
   /**

@@ -12,6 +12,7 @@ import { seededRandom } from '../runtime/simulated/seeded-random.ts';
 import { DrillCommentaryGenerator } from '../wording/drill-commentary-generator.ts';
 import type { Random, Timer } from '../runtime/runtime.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
+import { isAboutConsumers } from './answers/answer-question.ts';
 import { createDrillTopics, startDrillClients } from './actions.ts';
 import type { QuotaChangeTracker } from './changed-quotas.ts';
 import { ClusterRecording } from './cluster-recording.ts';
@@ -539,7 +540,7 @@ export class DrillRun {
       elapsedMs: Math.round(this.#clock.elapsedMs),
       ...this.#progress.takeChanges(),
       ...(onCall === null
-        ? { drill: plan.name, title: plan.title, marks, onCall }
+        ? { drill: plan.name, title: plan.title, marks, onCall, isAboutConsumers: isAboutConsumers(plan) }
         : { drill: 'incident', title: 'On call', marks: removeClientFreezeEvents(marks), onCall, steps: [] }),
     });
   }

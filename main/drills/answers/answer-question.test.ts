@@ -4,7 +4,7 @@ import type { ClientOutage, DrillVerdict } from '../../contract/drill-views.ts';
 import { isDrillMeasure } from '../../contract/measures.ts';
 import { planDrill } from '../plan-drill.ts';
 import { measurePauseWithoutController } from '../verdict/measures.ts';
-import { answerQuestion, answerRules } from './answer-question.ts';
+import { answerQuestion, answerRules, isAboutConsumers } from './answer-question.ts';
 import { checksumScenario } from './answer-rule.ts';
 
 const catalog = new URL('../catalog/', import.meta.url);
@@ -43,4 +43,14 @@ test.each([
   expect(measurePauseWithoutController([{ of: 'quorum', faultAtMs: 1000, decidedAtMs: 2000 }], [gap])).toEqual({
     pauseWithoutControllerMs: expectedMs,
   });
+});
+
+test.each([
+  { drill: 'hot-partition', view: 'consumers' },
+  { drill: 'delivery-semantics', view: 'consumers' },
+  { drill: 'consumer-crash-eager', view: 'consumers' },
+  { drill: 'late-request', view: 'replicas' },
+  { drill: 'leader-crash', view: 'replicas' },
+])('$drill shows the $view while it runs', ({ drill, view }) => {
+  expect(isAboutConsumers(readPlan(`${drill}.yaml`))).toBe(view === 'consumers');
 });

@@ -18,6 +18,12 @@ export const answerRules: ReadonlyMap<string, AnswerRule> = new Map(
   Object.entries({ ...brokerAnswers, ...clientAnswers }),
 );
 
+/** Whether the first figure of a bundled drill about clients belongs to a group or a copier. */
+export function isAboutConsumers({ name, groups, copiers }: DrillPlan): boolean {
+  const [firstFigure = ''] = Object.keys(clientAnswers[name]?.figures ?? {});
+  return [...groups, ...copiers].some((client) => firstFigure.endsWith(`.${client.name}`));
+}
+
 /** Returns null if the evidence is missing, or if an answer would hide a failure or a loss. */
 export function answerQuestion(
   plan: DrillPlan,

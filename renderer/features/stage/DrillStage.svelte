@@ -13,7 +13,10 @@
   import { RecordedConsumers } from './consumers/recorded-consumers.ts';
   import type { LagHistory } from './consumers/lag-curve.ts';
 
-  type ShownRun = Pick<DrillProgress, 'topics' | 'state' | 'narration' | 'samples' | 'marks' | 'originMs'>;
+  type ShownRun = Pick<
+    DrillProgress,
+    'topics' | 'state' | 'narration' | 'samples' | 'marks' | 'originMs' | 'isAboutConsumers'
+  >;
   type Props = {
     run: ShownRun;
     cluster: ClusterModel;
@@ -32,9 +35,10 @@
     return run.state === 'running' ? state : { ...state, caption: { text: run.narration, tone: 'plain' as const } };
   });
 
-  let view = $state<StageView>('replicas');
-  const hasConsumers = $derived(view === 'consumers' || stage.groups.length > 0);
   const recorded = $derived(new RecordedConsumers(run.samples));
+  let chosenView = $state<StageView | null>(null);
+  const view = $derived(chosenView ?? (run.isAboutConsumers && recorded.has(topic) ? 'consumers' : 'replicas'));
+  const hasConsumers = $derived(view === 'consumers' || stage.groups.length > 0);
   const pictures = $derived(recorded.has(topic) ? recorded.at(Infinity, topic) : drawObservedGroups(cluster, topic));
   const lagHistory = $derived(view === 'consumers' ? recorded.lagHistory(topic) : null);
 </script>
@@ -49,6 +53,6 @@
   onpartition={(partition) => (chosen = { topic, partition })}
 >
   <StageFocus topics={run.topics} {topic} onchange={(name) => (chosen = { topic: name, partition: null })} />
-  {#if hasConsumers}<StageViewSwitch {view} onchange={(next) => (view = next)} />{/if}
+  {#if hasConsumers}<StageViewSwitch {view} onchange={(next) => (chosenView = next)} />{/if}
 </Stage>
 {@render lanes?.(`${topic}-${stage.focus?.partition ?? 0}`, lagHistory)}
