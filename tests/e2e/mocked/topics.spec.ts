@@ -257,7 +257,7 @@ test('a partition’s Forecast tab predicts what retention and compaction will r
 test('opens a message’s details, filters messages by expression, and exports them', async ({ page, open }) => {
   await open('#/messages/orders');
   const grid = page.getByRole('grid', { name: 'Records of orders' });
-  await grid.getByRole('row').filter({ hasText: 'customer' }).first().click();
+  await grid.getByRole('row').filter({ hasText: '"customer":' }).first().click();
   const details = page.getByRole('complementary', { name: 'Selected record' });
   await expect(details.getByRole('region', { name: 'Text of the value' })).toContainText('"customer"');
   await details.getByRole('tab', { name: 'Details' }).click();
@@ -272,7 +272,7 @@ test('opens a message’s details, filters messages by expression, and exports t
   await filterInput.press('Enter');
   await expect(page.getByRole('status').filter({ hasText: 'searched' })).toBeVisible();
   const smallest = async (): Promise<number> => {
-    const texts = await grid.getByRole('row').filter({ hasText: 'amount' }).allTextContents();
+    const texts = await grid.getByRole('row').filter({ hasText: '"amount":' }).allTextContents();
     if (texts.length === 0) return 0;
     return Math.min(...texts.map((text) => Number(/"amount":(\d+)/.exec(text)?.[1])));
   };
