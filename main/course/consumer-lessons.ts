@@ -50,7 +50,7 @@ export const groupsLesson: Lesson = {
         detail: 'commits',
         tasks: [
           {
-            text: 'Press Play. After the crash, note the committed offset of partition 1.',
+            text: 'Press Play. After the crash, note the committed offset of partition 1. Lag also counts processed records until they are committed.',
             findMs: whenReading('billing', ({ unownedMs = 0 }) => unownedMs >= 600),
           },
           {
@@ -76,7 +76,7 @@ export const groupsLesson: Lesson = {
       id: 'compare-rebalances',
       title: 'Rebalances',
       introduction:
-        'A *rebalance* reassigns partitions. In an *eager rebalance*, as in the previous step, all members give up all partitions first. This group uses a *cooperative rebalance*, so healthy members keep reading. They also do with *KIP-848*, where the broker computes the assignment.',
+        'A *rebalance* reassigns partitions. In an *eager rebalance*, as in the previous step, all members give up all partitions first. This group uses a *cooperative rebalance*, so only the crashed member’s partitions pause. That also holds with *KIP-848*, where the broker computes the assignment.',
       picture: {
         kind: 'drill',
         drill: 'consumer-crash-cooperative',
@@ -179,7 +179,7 @@ export const deliveryLesson: Lesson = {
         ),
         right(
           'The broker recognizes the batch',
-          'Each batch carries a *producer id* and a *sequence number*. The leader acknowledges a repeat without appending it.',
+          'Each batch carries a *producer id* and a *sequence number*, which counts from 0; the picture omits the earlier records. The leader acknowledges a repeat without appending it.',
         ),
       ],
     },
@@ -226,7 +226,7 @@ export const deliveryLesson: Lesson = {
         tasks: [
           {
             text: 'Press Play. The program crashes before its commit: find the aborted copies.',
-            caption: 'The open transaction was aborted, and the restarted program wrote those copies again.',
+            caption: 'The open transaction was aborted, so its copies do not count. Each payment is committed once.',
             findMs: whenSampled(({ atMs }) => atMs >= 2000),
           },
         ],

@@ -29,6 +29,7 @@
 
   const chartWindowMs = 180_000;
   const linesMax = 60;
+  const isOver = $derived(onCall.isClosed || run.state === 'settling');
   const isBusy = $derived(onCall.isClosed || run.state !== 'running');
   /** Changes twice per second. The charts are redrawn when it changes, instead of on every update from the engine. */
   const redrawTick = $derived(Math.floor(run.elapsedMs / 500));
@@ -48,7 +49,7 @@
   );
   const log = $derived(
     [
-      ...(onCall.noticedAtMs === null ? [] : [{ atMs: onCall.noticedAtMs, text: 'Report a problem' }]),
+      ...(onCall.noticedAtMs === null ? [] : [{ atMs: onCall.noticedAtMs, text: 'Notice the problem' }]),
       ...onCall.diagnoses.map(({ atMs, cause, place: target }) => ({
         atMs,
         text: formatCauseOrRepair(incidentCauses[cause], [target]),
@@ -61,6 +62,8 @@
   );
   const diagnosis = $derived(onCall.diagnoses.at(-1));
   const headline = $derived.by(() => {
+    // The clean-up stops the clients, which must not bring back the alert.
+    if (isOver) return 'The incident is closed.';
     if (onCall.alert === undefined) return 'Your shift has begun, and the alert will fire soon.';
     return onCall.alert.hasCleared ? 'The alert has cleared.' : `Alert: ${onCall.alert.text}`;
   });
@@ -91,12 +94,12 @@
   {/snippet}
 </PageHead>
 <CloseIncidentDialog bind:open={isConfirmingClose} {onCall} />
-<div class="alert panel-surface" class:fired={onCall.alert?.hasCleared === false}>
+<div class="alert panel-surface" class:fired={!isOver && onCall.alert?.hasCleared === false}>
   <BellRing size={20} />
   <div role="status">
     <strong>{headline}</strong>
     <p>
-      {#if onCall.isClosed || run.state === 'settling'}Closed. Checking whether the clients recover. The report follows.
+      {#if isOver}Checking whether the clients recover. The report follows.
       {:else if run.state === 'preparing'}Creating the topics and starting the clients.
       {:else if onCall.noticedAtMs === null && !onCall.alert}Watch the clients, here or on the other screens. Something
         will break, if it has not yet.

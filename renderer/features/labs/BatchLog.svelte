@@ -9,7 +9,7 @@
 </script>
 
 <div style:visibility={isHidden ? 'hidden' : null}>
-  <span>Log of P{dropped.partition}</span>
+  <span>Part of P{dropped.partition}’s log</span>
   <ol aria-label="Leader’s log">
     {#each dropped.log as { firstRecord, records, baseSequence, isDuplicate }, index (index)}
       {@const sequence =
@@ -28,7 +28,7 @@
 <style>
   div {
     display: grid;
-    grid-template-columns: 44px minmax(0, 1fr);
+    grid-template-columns: 56px minmax(0, 1fr);
     align-items: center;
     gap: 12px;
     font-size: var(--size-table);

@@ -71,7 +71,7 @@ export function formatLoad({ perSecond, bandwidthShare }: StageBrokerState): str
 
 export function describeLoad(broker: StageBrokerState): string {
   return broker.bandwidthShare === null
-    ? `receives ${formatRate(broker.perSecond)} records per second from the producers of this topic, averaged over 2 s`
+    ? `received ${formatRate(broker.perSecond)} records per second from the producers of this topic when last measured`
     : `uses ${formatLoad(broker)} of its bandwidth`;
 }
 

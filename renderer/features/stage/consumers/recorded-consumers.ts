@@ -179,6 +179,6 @@ function listNotes(
     const keys = formatList(hotKeys.map((key) => `“${key}”`));
     notes.push({ text: `${hotKeys.length === 1 ? 'key' : 'keys'} ${keys}`, tone: 'degraded' });
   }
-  if (unownedMs && showsPauses) notes.push({ text: `${formatDuration(unownedMs)} without an owner`, tone: 'plain' });
+  if (unownedMs && showsPauses) notes.push({ text: `${formatDuration(unownedMs)} without a reader`, tone: 'plain' });
   return notes;
 }
