@@ -41,7 +41,7 @@ async function openProduce(page: Page, topic: string): Promise<Locator> {
 }
 
 async function produce(dialog: Locator, value: string): Promise<void> {
-  await dialog.getByRole('textbox', { name: 'Value', exact: true }).fill(value);
+  await dialog.getByRole('textbox', { name: 'Value' }).fill(value);
   await dialog.getByRole('button', { name: 'Produce' }).click();
   await expect(dialog.getByText(/^Partition 0, offset \d+, in/)).toBeVisible();
 }
@@ -84,7 +84,7 @@ test('produces, reads, filters and exports Avro, Protobuf and JSON Schema messag
 
   await page.goto(`${ui}#/messages/orders`);
   const orders = await openProduce(page, 'orders');
-  const value = orders.getByRole('textbox', { name: 'Value', exact: true });
+  const value = orders.getByRole('textbox', { name: 'Value' });
   // Wait until the key and the value each have an "Insert example" button. The value's schema may load later than the
   // key's.
   const examples = orders.getByRole('button', { name: 'Insert example' });
@@ -121,7 +121,7 @@ test('produces, reads, filters and exports Avro, Protobuf and JSON Schema messag
   await page.getByRole('row', { name: '{"id":5,"reason":"broken"}' }).click();
   await page.getByRole('button', { name: /Produce again/ }).click();
   const refund = page.getByRole('dialog', { name: 'Produce to payments' });
-  await expect(refund.getByRole('textbox', { name: 'Value', exact: true })).toContainText('"reason": "broken"');
+  await expect(refund.getByRole('textbox', { name: 'Value' })).toContainText('"reason": "broken"');
   await expect(refund.getByText('__value_schema_id identifies the schema of the value')).toBeVisible();
   await produce(refund, '{"id": 6, "reason": "broken"}');
   await refund.getByRole('button', { name: 'Close' }).first().click();
@@ -129,7 +129,7 @@ test('produces, reads, filters and exports Avro, Protobuf and JSON Schema messag
 
   await page.goto(`${ui}#/messages/parcels`);
   const parcels = await openProduce(page, 'parcels');
-  await parcels.getByRole('textbox', { name: 'Value', exact: true }).fill('{"id": 5, "status": "lost"}');
+  await parcels.getByRole('textbox', { name: 'Value' }).fill('{"id": 5, "status": "lost"}');
   await expect(parcels.getByText('status: one of "new","sent" is needed')).toBeVisible();
   await produce(parcels, '{"id": 5, "status": "sent"}');
   await parcels.getByLabel('Schema id').selectOption('in a header');
@@ -140,7 +140,7 @@ test('produces, reads, filters and exports Avro, Protobuf and JSON Schema messag
   await page.getByRole('row', { name: '{"id":5,"status":"sent"}' }).click();
   await page.getByRole('button', { name: /Produce again/ }).click();
   const reopenedDialog = page.getByRole('dialog', { name: 'Produce to parcels' });
-  await expect(reopenedDialog.getByRole('textbox', { name: 'Value', exact: true })).toContainText('"status": "sent"');
+  await expect(reopenedDialog.getByRole('textbox', { name: 'Value' })).toContainText('"status": "sent"');
   await produce(reopenedDialog, '{"id": 4, "status": "new"}');
   await reopenedDialog.getByRole('button', { name: 'Close' }).first().click();
   await expect(page.getByRole('row', { name: '{"id":4,"status":"new"}' })).toBeVisible();
@@ -166,7 +166,7 @@ test('produces with an older version of a subject, which a reopened draft keeps'
   await expect(version).toHaveValue('2');
   await version.selectOption('1');
   await expect(version).toHaveValue('1');
-  await dialog.getByRole('textbox', { name: 'Value', exact: true }).fill('{"id": 7}');
+  await dialog.getByRole('textbox', { name: 'Value' }).fill('{"id": 7}');
   await dialog.getByRole('button', { name: 'Close' }).first().click();
   await page.getByRole('button', { name: 'Produce' }).first().click();
   await produce(dialog, '{"id": 7}');

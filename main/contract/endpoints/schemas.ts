@@ -17,6 +17,8 @@ export type SchemaKind = (typeof schemaKinds)[number];
 
 /** Not trimmed: surrounding spaces are part of a subject name, so trimming could select a different subject. */
 const subject = v.pipe(v.string(), v.minLength(1, 'a subject needs a name'), v.maxLength(1000));
+/** A GUID is a hash in the form of a UUID, so it lacks the version and variant bits that `v.uuid` requires. */
+const guid = v.pipe(v.string(), v.regex(/^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i, 'Invalid schema GUID'));
 const version = v.pipe(v.number(), v.integer(), v.minValue(1));
 const reference = v.object({ name: v.string(), subject, version });
 const sentSchema = v.object({
@@ -52,14 +54,14 @@ export const schemaEndpointInputs = {
   /** Looks up schemas by id in the registry's default context. */
   'schemas.byIds': v.object({ ids: v.pipe(v.array(v.number()), v.maxLength(200)) }),
   /** Looks up schemas by GUID, which a producer can send in a header instead of the id. */
-  'schemas.byGuids': v.object({ guids: v.pipe(v.array(v.pipe(v.string(), v.uuid())), v.maxLength(200)) }),
+  'schemas.byGuids': v.object({ guids: v.pipe(v.array(guid), v.maxLength(200)) }),
   /**
    * Looks up the schema of one message by id or GUID. Ids are unique only within a registry context, so `subject` (such
    * as `orders-value`) selects the context.
    */
   'schemas.resolve': v.object({
     subject,
-    reference: v.union([v.number(), v.pipe(v.string(), v.uuid())]),
+    reference: v.union([v.number(), guid]),
     /** Requests the schema again. While the registry is down, returns the schema that it last reported for the id. */
     bypassesCache: v.optional(v.boolean()),
   }),
