@@ -77,7 +77,11 @@
       {#snippet lanes(partition, history)}<ScrubberLanes
           lanes={buildLiveLanes(timeline, partition)}
           lengthMs={axisLengthMs(run.elapsedMs)}
-          >{#if history}<LagCurve {history} toMs={axisLengthMs(run.elapsedMs)} />{/if}</ScrubberLanes
+          >{#if history}<LagCurve
+              {history}
+              label="Unprocessed records"
+              toMs={axisLengthMs(run.elapsedMs)}
+            />{/if}</ScrubberLanes
         >{/snippet}
     </DrillStage>
   {/snippet}
