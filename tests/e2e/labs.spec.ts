@@ -85,8 +85,8 @@ test('the delivery lab shows that lost responses cause duplicates without idempo
     page.getByRole('button', { name: new RegExp(`^${producerLabel}, Responses lost: `) });
   await expect(cell('acks=all, idempotent')).toContainText('each once', { timeout: 90_000 });
   await expect(cell('acks=all, not idempotent')).toContainText(/^\s*\d+ twice/);
-  const name = (await cell('acks=all, not idempotent').getAttribute('aria-label')) ?? '';
-  const [sent, once, twice] = [...name.matchAll(/([\d,]+) (?:sent|once|twice)/g)].map((part) =>
+  const outcomes = (await cell('acks=all, not idempotent').getAttribute('data-tip')) ?? '';
+  const [sent, once, twice] = [...outcomes.matchAll(/([\d,]+) (?:sent|once|twice)/g)].map((part) =>
     Number((part[1] ?? '').replace(',', '')),
   );
   const records = await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'drill-payments');

@@ -69,8 +69,18 @@
     chosenAct();
   }
 
+  /** Returns the word in a cell, which has no room for the amounts of a fault. */
+  function cellText(condition: LinkCondition): string {
+    const text = linkConditionText(condition);
+    if (text === '') return 'ok';
+    if (condition.isCut) return text;
+    return condition.flapping.length > 0 ? 'flaps' : 'slow';
+  }
+
   function accessibleLabel(link: NetworkLink): string {
-    const text = linkConditionText(conditionOf(link)) || 'ok';
+    const word = cellText(conditionOf(link));
+    const detail = linkConditionText(conditionOf(link));
+    const text = detail === '' || detail === word ? word : `${word}, ${detail}`;
     return `From ${nameOf(link.from)} to ${nameOf(link.to)}: ${text}${isChanged(link) ? ', not applied yet' : ''}`;
   }
 </script>
@@ -120,9 +130,7 @@
         >
           {#if exists}
             {#if condition.isCut && !condition.isRefused}<StateGlyph shape="cross" tone="lost" size={10} />{/if}
-            {#if text === ''}<span class="well">ok</span>{:else if condition.isCut}{text}{:else}<span data-tip={text}
-                >{condition.flapping.length > 0 ? 'flaps' : 'slow'}</span
-              >{/if}
+            <span class:well={text === ''} data-tip={text === '' || condition.isCut ? undefined : text}>{cellText(condition)}</span>
           {/if}
         </div>
       {/each}

@@ -68,6 +68,12 @@
     [...deliveryLabProducers, ...deliveryLabConsumers].find(({ client }) => client === cellParts[1]),
   );
   const chosenRun = $derived(chosenFault ? latestRuns.get(chosenFault.name) : undefined);
+
+  function runButtonText(fault: (typeof deliveryFaults)[number]): string {
+    if (isRunning(fault)) return 'Running';
+    if (queue.waiting.some(({ name }) => name === fault.name)) return 'Waiting';
+    return latestRuns.get(fault.name) ? 'Rerun' : 'Run';
+  }
 </script>
 
 {#snippet actions()}
@@ -95,7 +101,7 @@
                 type="button"
                 class:old={isRunning(fault)}
                 aria-pressed={fault === chosenFault && variant === chosenClientConfig}
-                aria-label="{variant.title}, {fault.title}: {formatDeliveryOutcomes(ledger)}"
+                aria-label="{variant.title}, {fault.title}: {deliveryOutcomeSummary(ledger)}. {formatDeliveryOutcomes(ledger)}"
                 data-tip={formatDeliveryOutcomes(ledger)}
                 onclick={() => router.setQuery({ cell: `${fault.name}/${variant.client}` })}
               >
@@ -128,15 +134,9 @@
                   size="small"
                   look="quiet"
                   disabled={busy}
-                  label="Run {fault.title}"
+                  label="{runButtonText(fault)}: {fault.title}"
                   onrun={(placement) => start([fault], placement)}
-                  ><Play size={12} />{isRunning(fault)
-                    ? 'runs'
-                    : queue.waiting.some(({ name }) => name === fault.name)
-                      ? 'waits'
-                      : latestRuns.get(fault.name)
-                        ? 'again'
-                        : 'run'}</RunButton
+                  ><Play size={12} />{runButtonText(fault)}</RunButton
                 ></span
               >
             </th>

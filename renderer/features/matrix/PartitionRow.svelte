@@ -95,7 +95,7 @@
     role="gridcell"
     aria-colindex={lastColumn + 1}
     id={cellId(lastColumn)}
-    aria-label="In sync: {formatList(isr)} of {replicaCount}"
+    aria-label="In sync: {isr.join(', ') || 'none'}; {isr.length}/{replicaCount} replicas"
     class="isr"
     class:active={activeColumn === lastColumn}
     class:short={isUnderReplicated(partition)}
@@ -106,7 +106,7 @@
         : ''} (exact, from the metadata log)"
     {@attach flashOnChange(() => isr.join(), 'var(--degraded)')}
   >
-    {isr.join(' ')}<span class="of"
+    {isr.join(' ')} <span class="of"
       >{isUnderReplicated(partition) ? `${partition.inSyncReplicas.length}/${replicaCount}` : ''}</span
     >
   </div>

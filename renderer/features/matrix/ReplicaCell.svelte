@@ -84,9 +84,7 @@
   {id}
   role="gridcell"
   aria-colindex={columnIndex}
-  aria-label="Broker {replica.brokerId}: {statusStyle.word}, log end {formatCount(replica.logEndOffset)}{lag
-    ? `, ${formatCount(lag)} behind`
-    : ''}"
+  aria-label="Broker {replica.brokerId}: {statusStyle.word}, {formatCount(replica.logEndOffset)} (log end){lagText && `, ${lagText} (behind the leader)`}"
   class="cell {kind}"
   class:active
   data-tip={tip}

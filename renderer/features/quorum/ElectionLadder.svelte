@@ -84,7 +84,6 @@
         style:top="{top}px"
         style:height="{rowHeight}px"
         style:width="{totalWidth}px"
-        aria-label={step.sentence}
         data-tip={step.sentence}
         onclick={() => onpick(step.id)}
       >
@@ -98,6 +97,7 @@
             >{label(step.shape)}{step.reason === null ? '' : `: ${step.reason}`}</span
           >
         {/if}
+<span class="visually-hidden">{step.sentence}</span>
       </button>
     {/each}
   </div>

@@ -91,7 +91,7 @@
   <svelte:element
     this={onopen ? 'button' : 'span'}
     {...onopen
-      ? { type: 'button', id: buttonId(link), 'aria-haspopup': 'menu', 'aria-label': linkName(link) }
+      ? { type: 'button', id: buttonId(link), 'aria-haspopup': 'menu', 'aria-label': text ? `${linkName(link)}: ${text}` : linkName(link) }
       : { 'aria-hidden': true }}
     role={onopen ? undefined : 'presentation'}
     class="tag {link.state}"

@@ -15,7 +15,7 @@
 </script>
 
 {#snippet name()}
-  {#if hasRoom}<small>Rack</small>{/if}<b>{box.name}</b>
+  {#if hasRoom}<small>Rack</small>{/if} <b>{box.name}</b>
 {/snippet}
 
 <div

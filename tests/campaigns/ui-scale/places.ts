@@ -39,7 +39,7 @@ export const measuredScreens: readonly { readonly name: string; readonly hash: s
   { name: 'Drills', hash: '#/drills', ready: 'nav[aria-label="Drills"]' },
   { name: 'Drills: on call', hash: '#/drills/on-call', ready: 'main section[aria-label="On call"]' },
   { name: 'Lab: key skew', hash: '#/labs', ready: 'main [aria-label="Consumers"] li' },
-  { name: 'Lab: delivery', hash: '#/labs/delivery', ready: 'main [aria-label="Run No fault"]' },
+  { name: 'Lab: delivery', hash: '#/labs/delivery', ready: 'main [aria-label="Run: No fault"]' },
   { name: 'Lab: rebalances', hash: '#/labs/rebalances', ready: 'main [aria-label="Rebalance trigger"]' },
   { name: 'Brokers', hash: '#/brokers', ready: rowSelector('Brokers') },
   { name: 'A broker', hash: '#/brokers/1', ready: '[aria-label="Resident memory"] canvas' },

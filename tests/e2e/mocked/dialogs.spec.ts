@@ -280,7 +280,7 @@ test('shows the error of a config change that is rejected after its editor was c
 test('a replica’s “leader” label is not clipped next to a six-digit offset', async ({ page, open, server }) => {
   await open('#/cluster?view=table');
   server.freeze(true);
-  const cell = page.getByRole('gridcell', { name: /: leader, log end/ }).first();
+  const cell = page.getByRole('gridcell', { name: /: leader, / }).first();
   const isWhole = await cell.evaluate((element) => {
     const [word, end] = [element.querySelector('.word'), element.querySelector('.end')];
     if (end) end.textContent = '888,888';

@@ -43,13 +43,14 @@
     {:else}<span class="caption truncate">{original ? drillLevelLabels[original.level] : name}</span>{/if}
     <!-- A drill that starts programs runs only from its own screen, which shows their commands first. -->
     {#if drill && !hasProblems && drill.programs.length === 0}
+{@const text = starter.startingName === name ? 'Starting…' : 'Run'}
       <Button
-        aria-label="Run: {drill.title}"
+        aria-label="{text}: {drill.title}"
         tip="Runs on a temporary cluster"
         disabled={starter.isBusy}
         onclick={() => void starter.start(name, { source: draft?.source ?? drill.source, onTemporaryCluster: true })}
       >
-        <Play size={12} />{starter.startingName === name ? 'Starting…' : 'Run'}
+        <Play size={12} />{text}
       </Button>
     {/if}
   </div>
