@@ -53,8 +53,7 @@
 </script>
 
 <div
-  class="editor"
-  class:fill={height === 'fill'}
+  class={['editor', { fill: height === 'fill' }]}
   style:height={height === 'fill' ? undefined : `${height}px`}
   bind:this={host}
 ></div>

@@ -21,9 +21,9 @@
   );
 </script>
 
-{#each spans as span, index (index)}{#if span.kind === 'plain'}{span.text}{:else if span.kind === 'match'}<mark
-      >{span.text}</mark
-    >{:else}<span class={span.kind}>{span.text}</span>{/if}{/each}
+{#each spans as span, index (index)}{#if span.kind === 'plain'}{span.text}{:else if span.kind === 'match'}<mark>
+      {span.text}
+    </mark>{:else}<span class={span.kind}>{span.text}</span>{/if}{/each}
 
 <style>
   .name {

@@ -18,9 +18,9 @@
     This hidden copy lets screen readers read the name as one word. They would read the two spans below separately.
   -->
   <span class="visually-hidden">{text}</span>
-  <span class="cut" aria-hidden="true" data-tip={text}
-    ><span class="truncate">{text.slice(0, suffixStart)}</span><span class="end">{text.slice(suffixStart)}</span></span
-  >
+  <span class="cut" aria-hidden="true" data-tip={text}>
+    <span class="truncate">{text.slice(0, suffixStart)}</span><span class="end">{text.slice(suffixStart)}</span>
+  </span>
 {/if}
 
 <style>

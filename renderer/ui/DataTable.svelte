@@ -308,8 +308,7 @@
   }}
 >
   <div
-    class="grid"
-    class:wide={tableWidthMin > viewWidth}
+    class={['grid', { wide: tableWidthMin > viewWidth }]}
     role="grid"
     aria-label={label}
     aria-rowcount={sorted.length + 1}
@@ -325,23 +324,22 @@
   >
     <div class="head" role="row" aria-rowindex={1} style:height="{headHeight}px">
       {#each visibleColumns as column, index (column.id)}
-        {@const on = sort?.column === column.id}
+        {const on = $derived(sort?.column === column.id)}
         <div
           role="columnheader"
           aria-colindex={index + 1}
-          class="heading"
-          class:end={column.align === 'end'}
+          class={['heading', { end: column.align === 'end' }]}
           aria-sort={column.sortBy ? (on ? (sort?.descending ? 'descending' : 'ascending') : 'none') : undefined}
         >
           {#if column.sortBy}
-            <button type="button" class:on data-tip={column.tip} onclick={() => sortOn(column)}>
+            <button type="button" class={{ on }} data-tip={column.tip} onclick={() => sortOn(column)}>
               {#if on && column.align === 'end'}{@render arrow()}{/if}
               <span class="truncate">{column.label}</span>
               {#if on && column.align !== 'end'}{@render arrow()}{/if}
             </button>
-          {:else}<span class={column.hidesLabel ? 'visually-hidden' : 'truncate'} data-tip={column.tip}
-              >{column.label}</span
-            >{/if}
+          {:else}<span class={column.hidesLabel ? 'visually-hidden' : 'truncate'} data-tip={column.tip}>
+              {column.label}
+            </span>{/if}
           <!-- Resizing is an optional convenience for pointer users, so it needs no keyboard equivalent. -->
           <span
             class="handle"
@@ -360,8 +358,8 @@
       onpointerleave={() => (frozenOrder = null)}
     >
       {#each shownRows as row, offset (keyOf(row))}
-        {@const index = visible.first + offset}
-        {@const key = keyOf(row)}
+        {const index = $derived(visible.first + offset)}
+        {const key = $derived(keyOf(row))}
         <!-- The grid handles the keyboard for all rows, so a row only needs click handlers. -->
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
         <div
@@ -369,10 +367,15 @@
           id={rowId(index)}
           aria-rowindex={index + 2}
           aria-selected={onselect ? key === currentKey : undefined}
-          class="row {tone?.(row) ?? ''}"
-          class:selected={key === currentKey}
-          class:can={onselect !== undefined || onopen !== undefined}
-          class:focused={focused && index === activeIndex}
+          class={[
+            'row',
+            tone?.(row) ?? '',
+            {
+              selected: key === currentKey,
+              can: onselect !== undefined || onopen !== undefined,
+              focused: focused && index === activeIndex,
+            },
+          ]}
           style:height="{rowHeight}px"
           style:top="{index * rowHeight}px"
           onclick={(event) => {
@@ -386,11 +389,15 @@
             <div
               role={columnIndex === 0 ? 'rowheader' : 'gridcell'}
               aria-colindex={columnIndex + 1}
-              class="cell"
-              class:truncate={!column.cell && !column.keepsEnd}
-              class:end={column.align === 'end'}
-              class:mono={column.mono}
-              class:quiet={column.quiet}
+              class={[
+                'cell',
+                {
+                  truncate: !column.cell && !column.keepsEnd,
+                  end: column.align === 'end',
+                  mono: column.mono,
+                  quiet: column.quiet,
+                },
+              ]}
             >
               {#if column.cell}{@render column.cell(row, column.id)}{:else if column.keepsEnd}<CutText
                   text={column.text?.(row) ?? ''}

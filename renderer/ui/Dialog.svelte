@@ -54,8 +54,7 @@
         {#snippet child({ props })}
           <div
             {...props}
-            class="dialog"
-            class:large={width >= 1100}
+            class={['dialog', { large: width >= 1100 }]}
             bind:this={dialog}
             style:width="{width}px"
             oninput={() => (isEdited = true)}

@@ -101,16 +101,18 @@
   }
 </script>
 
-<form class:two={columns === 2} onsubmit={send} onkeydowncapture={submitOnShortcut} novalidate>
+<!-- The form only listens for the submit shortcut that is pressed in its fields. -->
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
+<form class={{ two: columns === 2 }} onsubmit={send} onkeydowncapture={submitOnShortcut} novalidate>
   {@render children()}
   {#if refusal && !shownByFields.includes(refusal.code)}<RefusalBox {refusal} />{/if}
   <div class="last">
     <div class="before">{@render before?.()}</div>
     <Button look="quiet" onclick={dismiss}>{close}</Button>
     {#if submit !== undefined}
-      <Button look={danger ? 'danger' : 'primary'} type="submit" disabled={disabled || sending}
-        >{sending ? submitting : submit}</Button
-      >
+      <Button look={danger ? 'danger' : 'primary'} type="submit" disabled={disabled || sending}>
+        {sending ? submitting : submit}
+      </Button>
     {/if}
   </div>
 </form>

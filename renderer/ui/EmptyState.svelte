@@ -13,7 +13,7 @@
 </script>
 
 <div class="region">
-  <div class="empty" class:low>
+  <div class={['empty', { low }]}>
     <h2>{title}</h2>
     {#if children}<div class="text">{@render children()}</div>{/if}
     {#if actions}<div class="actions">{@render actions()}</div>{/if}

@@ -30,7 +30,7 @@
   );
 </script>
 
-<div class="field" class:wide class:inline>
+<div class={['field', { wide, inline }]}>
   <div class="words">
     <label for={uid}>{label}</label>
     {#if hint}<span class="hint" id="{uid}-hint">{hint}</span>{/if}

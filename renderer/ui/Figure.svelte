@@ -10,9 +10,9 @@
   const isQuiet = $derived(/^(0( (of )?\S+)?|—|unknown)$/.test(value));
 </script>
 
-<span class="figure {tone ?? ''}" class:quiet={isQuiet}
-  >{#if bound}<small>{`${bound} `}</small>{/if}{value}</span
->
+<span class={['figure', tone ?? '', { quiet: isQuiet }]}>
+  {#if bound}<small>{`${bound} `}</small>{/if}{value}
+</span>
 
 <style>
   .figure {

@@ -115,19 +115,27 @@
         <span class="address">{(base + row * bytesPerRow).toString(16).padStart(addressDigits, '0')}</span>
         <span class="bytes">
           {#each cells as byte (byte.at)}<span
-              class="byte tint{tintOf?.(byte.at) ?? ''}"
-              class:marked={rangeContains(marked, byte.at)}
-              class:chosen={rangeContains(chosen, byte.at)}
-              class:here={focused && byte.at === at}
-              data-at={byte.at}>{isMissing?.(byte.at) ? '··' : byte.hex}</span
-            >{/each}
+              class={[
+                'byte',
+                `tint${tintOf?.(byte.at) ?? ''}`,
+                {
+                  marked: rangeContains(marked, byte.at),
+                  chosen: rangeContains(chosen, byte.at),
+                  here: focused && byte.at === at,
+                },
+              ]}
+              data-at={byte.at}
+            >
+              {isMissing?.(byte.at) ? '··' : byte.hex}
+            </span>{/each}
         </span>
         <span class="text" aria-hidden="true">
           {#each cells as byte (byte.at)}<span
-              class:marked={rangeContains(marked, byte.at)}
-              class:chosen={rangeContains(chosen, byte.at)}
-              data-at={byte.at}>{byte.text}</span
-            >{/each}
+              class={{ marked: rangeContains(marked, byte.at), chosen: rangeContains(chosen, byte.at) }}
+              data-at={byte.at}
+            >
+              {byte.text}
+            </span>{/each}
         </span>
       </div>
     {/each}

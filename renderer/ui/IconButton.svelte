@@ -10,8 +10,7 @@
 <button
   type="button"
   {...rest}
-  class="icon-button"
-  class:large={size === 28}
+  class={['icon-button', { large: size === 28 }]}
   aria-label={label}
   data-tip={tip ?? label}
 >

@@ -16,7 +16,7 @@
 <dl style:--key-width="{keyWidth}px">
   {#each entries as entry (entry.key)}
     <dt data-tip={entry.tip}>{entry.key}</dt>
-    <dd class={entry.tone} class:mono={entry.mono}>{entry.value}</dd>
+    <dd class={[entry.tone, { mono: entry.mono }]}>{entry.value}</dd>
   {/each}
 </dl>
 

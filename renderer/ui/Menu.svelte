@@ -145,9 +145,9 @@
                     closeOnSelect={false}
                   >
                     {#snippet children({ checked })}
-                      <span class="menu-icon"
-                        >{#if checked}<Check size={14} />{/if}</span
-                      >
+                      <span class="menu-icon">
+                        {#if checked}<Check size={14} />{/if}
+                      </span>
                       <span class="menu-label">{item.label}</span>
                     {/snippet}
                   </DropdownMenu.CheckboxItem>
@@ -158,10 +158,10 @@
                     onSelect={() => item.run()}
                     textValue={item.label}
                   >
-                    {@const Icon = item.icon}
-                    <span class="menu-icon"
-                      >{#if Icon}<Icon size={14} />{/if}</span
-                    >
+                    {const Icon = $derived(item.icon)}
+                    <span class="menu-icon">
+                      {#if Icon}<Icon size={14} />{/if}
+                    </span>
                     <span class="menu-label">{item.label}</span>
                     <span class="menu-hint">{item.blocked ?? item.hint ?? ''}</span>
                   </DropdownMenu.Item>

@@ -12,7 +12,7 @@
   const { children, facts, isBare = false }: Props = $props();
 </script>
 
-<div class="page-body" class:panel-surface={!isBare}>
+<div class={['page-body', { 'panel-surface': !isBare }]}>
   {#if facts && !isBare}<div class="facts">{@render facts()}</div>{/if}
   {@render children()}
 </div>

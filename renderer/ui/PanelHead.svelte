@@ -18,8 +18,8 @@
   const { title, isName = false, id, meta, facts, actions, edge = true }: Props = $props();
 </script>
 
-<header class:edge>
-  <h2 {id} class="truncate" class:keep-end={isName}><bdi>{title}</bdi></h2>
+<header class={{ edge }}>
+  <h2 {id} class={['truncate', { 'keep-end': isName }]}><bdi>{title}</bdi></h2>
   {#if facts}{@render facts()}{:else if meta}<span class="caption truncate">{meta}</span>{/if}
   <span class="space"></span>
   {@render actions?.()}

@@ -30,8 +30,9 @@
       data-tip={choice.tip}
       onclick={() => onchange(choice.value)}
     >
-      {choice.label}{#if choice.count !== undefined}&nbsp;<span class="count {choice.alarm ?? ''}">{choice.count}</span
-        >{/if}
+      {choice.label}{#if choice.count !== undefined}&nbsp;<span class="count {choice.alarm ?? ''}">
+          {choice.count}
+        </span>{/if}
     </button>
   {/each}
 </div>

@@ -44,8 +44,7 @@
   <textarea
     {...attributes}
     bind:this={area}
-    class="mono"
-    class:secret={isSecret}
+    class={['mono', { secret: isSecret }]}
     rows={Math.min(rowsMax, value.split('\n').length)}
     value={value.replaceAll('\r\n', '\n')}
     oninput={(event) => editLines(event.currentTarget.value)}

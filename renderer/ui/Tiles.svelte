@@ -20,9 +20,9 @@
     <div class="tile {tile.tone ?? ''}" data-tip={tile.tip}>
       <dt>{tile.label}</dt>
       <dd>
-        <span class="value"><Figure value={tile.value} tone={tile.tone} /></span>{#if tile.note}<span class="note"
-            >{tile.note}</span
-          >{/if}
+        <span class="value"><Figure value={tile.value} tone={tile.tone} /></span>{#if tile.note}<span class="note">
+            {tile.note}
+          </span>{/if}
       </dd>
     </div>
   {/each}

@@ -290,11 +290,11 @@
 <figure aria-label={label}>
   <figcaption>
     {#each series as one (one.label)}
-      {@const value = one.values[shownIndex]}
-      <span class="legend"
-        ><i class:dashed={one.dashed} style:--colour="var(--{one.colour})"></i>{one.label}
-        {#if showsValues || isHovered}<b>{value === null || value === undefined ? '—' : format(value)}</b>{/if}</span
-      >
+      {const value = $derived(one.values[shownIndex])}
+      <span class="legend">
+        <i class={{ dashed: one.dashed }} style:--colour="var(--{one.colour})"></i>{one.label}
+        {#if showsValues || isHovered}<b>{value === null || value === undefined ? '—' : format(value)}</b>{/if}
+      </span>
     {/each}
     {#if note !== null}<span class="note">{note}</span>{/if}
   </figcaption>
@@ -313,8 +313,7 @@
   ></div>
   {#each shadings as { left, length, text, isAtEnd }, index (index)}
     <div
-      class="band"
-      class:at-end={isAtEnd}
+      class={['band', { 'at-end': isAtEnd }]}
       style:left="{left}px"
       style:width="{length}px"
       style:height="{height - 32}px"

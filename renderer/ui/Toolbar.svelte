@@ -5,7 +5,7 @@
   const { children, label, edge = true }: { children: Snippet; label: string; edge?: boolean } = $props();
 </script>
 
-<div class="toolbar" class:edge data-actions role="group" aria-label={label}>{@render children()}</div>
+<div class={['toolbar', { edge }]} data-actions role="group" aria-label={label}>{@render children()}</div>
 
 <style>
   .toolbar {

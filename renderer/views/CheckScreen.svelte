@@ -110,9 +110,9 @@
         />
       {/snippet}
       {#snippet facts()}
-        {#if report !== null}<span
-            >{check.isOutdated(check.report) ? 'findings out of date' : formatFindingCounts(report.findings)}</span
-          >{/if}
+        {#if report !== null}<span>
+            {check.isOutdated(check.report) ? 'findings out of date' : formatFindingCounts(report.findings)}
+          </span>{/if}
         {#if readWallMs !== undefined}<span>read at {formatDateTimeWithoutMillis(readWallMs)}</span>{/if}
       {/snippet}
       {#snippet actions()}
@@ -124,8 +124,10 @@
           size="small"
           tip="One HTML file that opens without Highwater"
           disabled={report === null || saving.loading}
-          onclick={() => void saving.load(saveReport())}>Save report</Button
+          onclick={() => void saving.load(saveReport())}
         >
+          Save report
+        </Button>
         <Button size="small" disabled={check.report.loading} onclick={checkAgain}>
           {check.report.loading ? 'Checking…' : 'Check again'}
         </Button>
@@ -135,7 +137,7 @@
     <PageBody>
       {#if saving.refusal !== null}<RefusalBox refusal={saving.refusal} />{/if}
       <TabPanel id={uid} current={tab}>
-        <p class="outdated" class:shown={isOutdated} role="status">
+        <p class={['outdated', { shown: isOutdated }]} role="status">
           {#if isOutdated}
             The cluster has changed since it was read. {tab === 'what-if'
               ? 'Reading it again…'

@@ -43,7 +43,7 @@
   <ScreenHead title="Cluster overview" {view}>{#snippet actions()}<Welcome /><FaultsBar />{/snippet}</ScreenHead>
   <Headline />
   <FleetProgress />
-  <div class="columns {view}" class:network={isNetworkShown}>
+  <div class={['columns', view, { network: isNetworkShown }]}>
     <section class="matrix panel-surface" aria-label="Brokers and partitions">
       {#if view === 'stage'}<ClusterStage topic={shown.topic} />{:else}<MatrixToolbar /><Matrix />{/if}
     </section>

@@ -105,9 +105,9 @@
       {#if library.refusal}<RefusalBox refusal={library.refusal} />{/if}
       {#if runs.refusal}<RefusalBox refusal={runs.refusal} />{/if}
       {#if tab === 'probe'}<PageBody><ProbeTab /></PageBody>
-      {:else if tab === 'runs'}<PageBody
-          >{#if runs.value}<RunList runs={runs.value} />{/if}</PageBody
-        >
+      {:else if tab === 'runs'}<PageBody>
+          {#if runs.value}<RunList runs={runs.value} />{/if}
+        </PageBody>
       {:else if library.value}<DrillLibrary drills={library.value} runs={runs.value ?? []} />
       {:else if !library.refusal}<EmptyState title="Loading the library…" />{/if}
     </TabPanel>

@@ -110,10 +110,10 @@
 </script>
 
 {#snippet kindCell(row: Row)}
-  {@const reading = eventStyleOf(row.event.entry)}
+  {const reading = $derived(eventStyleOf(row.event.entry))}
   <StateGlyph shape={eventToneStyles[reading.tone].shape} tone={eventToneStyles[reading.tone].tone} size={10} />
   <span class="truncate kind {reading.tone}">{reading.label}</span>
-  {@const count = listNotableEvents(row.burst, model.hidden.hasTopic).length}
+  {const count = $derived(listNotableEvents(row.burst, model.hidden.hasTopic).length)}
   {#if count > 1}<span class="caption">×{formatCount(count)}</span>{/if}
 {/snippet}
 {#snippet sinceCell(row: Row)}
@@ -133,14 +133,14 @@
 <main>
   <ScreenHead title="Events">
     {#snippet facts()}
-      <span
-        >{matchingEvents.length === events.length
+      <span>
+        {matchingEvents.length === events.length
           ? plural(events.length, 'event')
-          : `${formatCount(matchingEvents.length)} of ${plural(events.length, 'event')}`}</span
-      >
-      {#if events.length >= eventsMaxOf(model.current.facts)}<span
-          >{formatCount(events.length)} are kept, elections and failures longest</span
-        >{/if}
+          : `${formatCount(matchingEvents.length)} of ${plural(events.length, 'event')}`}
+      </span>
+      {#if events.length >= eventsMaxOf(model.current.facts)}<span>
+          {formatCount(events.length)} are kept, elections and failures longest
+        </span>{/if}
       {#if selectedId !== '' && selected === null}<span>the linked event is no longer in the journal</span>{/if}
       {#if cluster.paused}<span class="paused">Paused, {plural(cluster.heldBack, 'update')} pending</span>{/if}
     {/snippet}
@@ -166,10 +166,10 @@
       />
       <Menu items={filterItems} align="start">
         {#snippet trigger({ props })}
-          <Button {...props} size="small"
-            ><ListFilter size={14} />
-            {hiddenFamilies.size === 0 ? 'All kinds' : `${shownFamilies.size} of ${eventFamilies.length} kinds`}</Button
-          >
+          <Button {...props} size="small">
+            <ListFilter size={14} />
+            {hiddenFamilies.size === 0 ? 'All kinds' : `${shownFamilies.size} of ${eventFamilies.length} kinds`}
+          </Button>
         {/snippet}
       </Menu>
       <label class="source">
@@ -243,9 +243,9 @@
             {:else}
               <EmptyState title="No event matches">
                 {#snippet actions()}
-                  <Button onclick={() => router.setQuery({ q: null, source: null, without: null })}
-                    >Clear filters</Button
-                  >
+                  <Button onclick={() => router.setQuery({ q: null, source: null, without: null })}>
+                    Clear filters
+                  </Button>
                 {/snippet}
               </EmptyState>
             {/if}

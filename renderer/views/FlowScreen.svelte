@@ -99,7 +99,7 @@
           <FlowMap {flow} {producersNote} isStill={cluster.freshness !== 'live' || cluster.rest.isResting} />
         {/key}
         <footer>
-          <span class:cut={isCut}>
+          <span class={{ cut: isCut }}>
             {formatShare(flow.topics.length, flow.matching.topics, 'topic')},
             {formatShare(flow.clients.length, flow.matching.clients, 'client')}{isCut
               ? '. Filter by name to see the others.'
@@ -121,9 +121,9 @@
     {:else}
       <EmptyState title={noTopicsTitle(model.current.facts)}>
         Producers, topics and groups appear here as soon as your services use the cluster.
-        {#snippet actions()}<Button look="primary" onclick={() => (screen.connectClientOpen = true)}
-            >Connect a client</Button
-          >{/snippet}
+        {#snippet actions()}<Button look="primary" onclick={() => (screen.connectClientOpen = true)}>
+            Connect a client
+          </Button>{/snippet}
       </EmptyState>
     {/if}
   </PageBody>

@@ -17,11 +17,11 @@
 <main>
   {#if isExternal && (lab === 'delivery' || lab === 'rebalances' || lab === 'log')}
     <LabFrame current={lab} about="needs a local cluster">
-      <NeedsLocal title="This lab needs a local cluster"
-        >{lab === 'log'
+      <NeedsLocal title="This lab needs a local cluster">
+        {lab === 'log'
           ? 'It reads the brokers’ files, which Kafka does not show to clients.'
-          : 'It writes thousands of records and breaks brokers. That is possible on local clusters only.'}</NeedsLocal
-      >
+          : 'It writes thousands of records and breaks brokers. That is possible on local clusters only.'}
+      </NeedsLocal>
     </LabFrame>
   {:else if lab === 'delivery'}<DeliveryLab />{:else if lab === 'rebalances'}<RebalanceLab
     />{:else if lab === 'log'}<StorageLabPage />{:else}<KeySkewPage />{/if}

@@ -188,13 +188,13 @@
 
 {#snippet apiCell(row: RequestView)}
   <span class="api truncate">{row.api}</span><span class="version">v{row.apiVersion}</span>
-  {#if row.retryOf !== null}<span class="retry" role="img" aria-label="retried" data-tip="Retry of a failed request"
-      ><Repeat size={12} /></span
-    >{/if}
+  {#if row.retryOf !== null}<span class="retry" role="img" aria-label="retried" data-tip="Retry of a failed request">
+      <Repeat size={12} />
+    </span>{/if}
 {/snippet}
-{#snippet outcomeCell(row: RequestView)}<span class="truncate" class:lost={isFailed(row)}
-    >{describeRequestOutcome(row)}</span
-  >{/snippet}
+{#snippet outcomeCell(row: RequestView)}<span class={['truncate', { lost: isFailed(row) }]}>
+    {describeRequestOutcome(row)}
+  </span>{/snippet}
 {#snippet barCell(row: RequestView)}<RequestBar request={row} {fromMs} {toMs} />{/snippet}
 
 {#snippet details()}
@@ -246,9 +246,9 @@
       tip="Requests sent by Highwater’s own screens"
       onchange={(on) => router.setQuery({ app: on ? 'shown' : null })}
     />
-    {#if isFiltered}<Button size="small" look="quiet" onclick={() => router.setQuery(clearFilters)}
-        >Clear filters</Button
-      >{/if}
+    {#if isFiltered}<Button size="small" look="quiet" onclick={() => router.setQuery(clearFilters)}>
+        Clear filters
+      </Button>{/if}
   </Toolbar>
   <SplitPane label="Request panel width" bind:size={detailsWidth} least={320} second={selected ? details : undefined}>
     {#snippet first()}
@@ -273,13 +273,14 @@
           {#snippet empty()}
             {#if isFiltered}
               <EmptyState title="No request matches">
-                {#snippet actions()}<Button onclick={() => router.setQuery(clearFilters)}>Clear filters</Button
-                  >{/snippet}
+                {#snippet actions()}<Button onclick={() => router.setQuery(clearFilters)}>
+                    Clear filters
+                  </Button>{/snippet}
               </EmptyState>
             {:else}
-              <EmptyState title="No requests yet"
-                >Requests of all clients appear here while this screen is open.</EmptyState
-              >
+              <EmptyState title="No requests yet">
+                Requests of all clients appear here while this screen is open.
+              </EmptyState>
             {/if}
           {/snippet}
         </DataTable>
@@ -294,14 +295,18 @@
       <Button
         size="small"
         tip="Hold one message and see what its sender does"
-        onclick={() => router.setQuery({ hold: 'new' })}><Hand size={14} /> Hold a message</Button
+        onclick={() => router.setQuery({ hold: 'new' })}
       >
+        <Hand size={14} /> Hold a message
+      </Button>
       <Button
         size="small"
         tip="Compare two clients during the same fault"
         disabled={clients.length < 2}
-        onclick={compare}><Columns size={14} /> Compare clients</Button
+        onclick={compare}
       >
+        <Columns size={14} /> Compare clients
+      </Button>
       <Button size="small" tip="Space" onclick={() => cluster.togglePause()}>
         {#if cluster.paused}<Play size={14} /> Resume{:else}<Pause size={14} /> Pause{/if}
       </Button>
@@ -310,29 +315,31 @@
         size="small"
         onclick={() =>
           saveFile('highwater-requests.json', 'application/json', JSON.stringify(matchingRequests, null, 2))}
-        ><Download size={14} /> Export {formatCount(matchingRequests.length)}</Button
       >
+        <Download size={14} /> Export {formatCount(matchingRequests.length)}
+      </Button>
     {/snippet}
   </ScreenHead>
 
   <PageBody>
     {#snippet facts()}
-      <span
-        >{matchingRequests.length === feed.requests.length
+      <span>
+        {matchingRequests.length === feed.requests.length
           ? plural(matchingRequests.length, 'request')
-          : `${formatCount(matchingRequests.length)} of ${plural(feed.requests.length, 'request')}`}</span
-      >
+          : `${formatCount(matchingRequests.length)} of ${plural(feed.requests.length, 'request')}`}
+      </span>
       {#if feed.dropped > 0}<span>{formatCount(feed.dropped)} older ones dropped</span>{/if}
       {#if unlisted > 0}<span
           class="paused"
           data-tip="Counted in the table of clients. Those with errors are listed first."
-          >{formatCount(unlisted)} not listed: too many at once, or undecodable</span
-        >{/if}
-      {#if matchingRequests.length > listed.length}<span role="status"
-          >{formatCount(matchingRequests.length - listed.length)} newer {isHovered
+        >
+          {formatCount(unlisted)} not listed: too many at once, or undecodable
+        </span>{/if}
+      {#if matchingRequests.length > listed.length}<span role="status">
+          {formatCount(matchingRequests.length - listed.length)} newer {isHovered
             ? 'pending while you hover over the list'
-            : 'at the top of the list'}</span
-        >{/if}
+            : 'at the top of the list'}
+        </span>{/if}
       {#if cluster.paused}<span class="paused">Paused: nothing is recorded</span>{/if}
     {/snippet}
     <HeldMessages requests={feed.requests} />

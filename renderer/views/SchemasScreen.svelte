@@ -34,9 +34,9 @@
           brokers.{/if}
         {#snippet actions()}
           {#if isExternal}<Button onclick={() => router.go('workspaces')}>All clusters</Button>
-          {:else}<Button look="primary" disabled={isEnabling} onclick={() => void enable()}
-              >{isEnabling ? 'Enabling…' : 'Enable schema registry'}</Button
-            >{/if}
+          {:else}<Button look="primary" disabled={isEnabling} onclick={() => void enable()}>
+              {isEnabling ? 'Enabling…' : 'Enable schema registry'}
+            </Button>{/if}
         {/snippet}
       </EmptyState>
     </PageBody>

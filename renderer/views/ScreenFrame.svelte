@@ -87,7 +87,7 @@
   {:else}<PageHead title={entry.label} />{/if}
 {/snippet}
 
-<div class="frame" class:old={isOutdated}>
+<div class={['frame', { old: isOutdated }]}>
   <ErrorBoundary resetKey={router.route}>
     {#if problem !== null}
       <main class="problem" role="alert">

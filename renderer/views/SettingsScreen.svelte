@@ -110,11 +110,11 @@
               checked={preferences.reduceMotion || systemReducesMotion}
               onchange={(on) => (preferences.reduceMotion = on)}
             />
-            <span class="caption"
-              >{systemReducesMotion
+            <span class="caption">
+              {systemReducesMotion
                 ? 'Your system settings request reduced motion, so it is always on.'
-                : 'Changes are marked without animation.'}</span
-            >
+                : 'Changes are marked without animation.'}
+            </span>
           </div>
           <span>Internal topics <kbd>i</kbd></span>
           <div class="with-words">
@@ -135,7 +135,7 @@
           {#each rows as row (row.name)}
             <dt>{row.name}</dt>
             <dd>
-              <span class="truncate" class:mono={row.copy}>{row.value}</span>
+              <span class={['truncate', { mono: row.copy }]}>{row.value}</span>
               {#if row.copy}<CopyButton text={row.value} label="Copy: {row.name}" />{/if}
             </dd>
           {/each}
@@ -146,9 +146,9 @@
           {#if facts.profile !== null}
             <dt>Timeouts</dt>
             <dd class="profile">
-              <b>{facts.profile === 'laptop' ? 'Short' : 'Kafka’s'}</b><span
-                >{timingProfileDescriptions[facts.profile]}</span
-              >
+              <b>{facts.profile === 'laptop' ? 'Short' : 'Kafka’s'}</b><span>
+                {timingProfileDescriptions[facts.profile]}
+              </span>
             </dd>
           {/if}
         </dl>

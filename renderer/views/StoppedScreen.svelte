@@ -38,8 +38,10 @@
             <Button
               look="primary"
               disabled={starting || workspaceActionDisabledReason('start', workspace) !== null}
-              onclick={() => void workspaceActions.start(workspace)}>{labels[starting ? 'doing' : 'begin']}</Button
+              onclick={() => void workspaceActions.start(workspace)}
             >
+              {labels[starting ? 'doing' : 'begin']}
+            </Button>
           {/if}
           <WayOut {workspace} />
           <Button onclick={() => router.go('drills', ['what-if'])}>Simulate a drill</Button>

@@ -47,19 +47,20 @@
   <PageHead title="Clusters">
     {#snippet facts()}
       <span>{plural(list.length, 'cluster')}, {running.length} running on this machine</span>
-      {#if memory > 0}<span class="caption" data-tip="Resident memory of all broker processes (sampled)"
-          >{formatBytes(memory)} memory</span
-        >{/if}
+      {#if memory > 0}<span class="caption" data-tip="Resident memory of all broker processes (sampled)">
+          {formatBytes(memory)} memory
+        </span>{/if}
     {/snippet}
     {#snippet actions()}
-      <Button size="small" onclick={() => workspaceActions.open({ kind: 'import' })}><Upload size={14} /> Import</Button
-      >
-      <Button size="small" onclick={() => workspaceActions.open({ kind: 'connect' })}
-        ><Cable size={14} /> Connect</Button
-      >
-      <Button size="small" look="primary" onclick={() => workspaceActions.open({ kind: 'create' })}
-        ><Plus size={14} /> Create cluster</Button
-      >
+      <Button size="small" onclick={() => workspaceActions.open({ kind: 'import' })}>
+        <Upload size={14} /> Import
+      </Button>
+      <Button size="small" onclick={() => workspaceActions.open({ kind: 'connect' })}>
+        <Cable size={14} /> Connect
+      </Button>
+      <Button size="small" look="primary" onclick={() => workspaceActions.open({ kind: 'create' })}>
+        <Plus size={14} /> Create cluster
+      </Button>
     {/snippet}
   </PageHead>
 

@@ -87,9 +87,9 @@
   <Badge tone={acl.permission === 'deny' ? 'lost' : 'ok'}>{acl.permission === 'deny' ? 'denied' : 'allowed'}</Badge>
 {/snippet}
 {#snippet deleteCell(acl: AclView)}
-  <IconButton label="Delete: {acl.principal} {acl.operation} {acl.resourceName}" onclick={() => void remove(acl)}
-    ><Trash size={14} /></IconButton
-  >
+  <IconButton label="Delete: {acl.principal} {acl.operation} {acl.resourceName}" onclick={() => void remove(acl)}>
+    <Trash size={14} />
+  </IconButton>
 {/snippet}
 
 <PollNotice polled={list} />
@@ -99,12 +99,9 @@
       ? '. Set authorizer.class.name on the brokers to add one.'
       : ':'}
     {#if !external}
-      <span class="command"
-        ><code class="mono">{enableAclsCommand}</code><CopyButton
-          text={enableAclsCommand}
-          label="Copy the command"
-        /></span
-      >
+      <span class="command">
+        <code class="mono">{enableAclsCommand}</code><CopyButton text={enableAclsCommand} label="Copy the command" />
+      </span>
     {/if}
   </EmptyState>
 {:else}
@@ -140,14 +137,14 @@
       />
     {/if}
     {#if verdict !== null}
-      <span class="words" role="status"
-        >{verdict.allowed.length === 0 ? noAllowedPrincipalText : `${formatList(verdict.allowed)}, and super users.`}
+      <span class="words" role="status">
+        {verdict.allowed.length === 0 ? noAllowedPrincipalText : `${formatList(verdict.allowed)}, and super users.`}
         {verdict.denied.length === 0 ? '' : `Denied: ${formatList(verdict.denied)}.`}
-        {effective.length < queriedAccess.length ? 'Address ranges have no effect before Kafka 4.4.' : ''}</span
-      >
-    {:else if name !== ''}<span class="words"
-        >{plural(queriedAccess.length, 'entry', 'entries')} found, including wildcards and prefixes.</span
-      >{/if}
+        {effective.length < queriedAccess.length ? 'Address ranges have no effect before Kafka 4.4.' : ''}
+      </span>
+    {:else if name !== ''}<span class="words">
+        {plural(queriedAccess.length, 'entry', 'entries')} found, including wildcards and prefixes.
+      </span>{/if}
   </Toolbar>
   <DataTable
     label="Access control lists"
@@ -190,9 +187,9 @@
         <EmptyState
           title={text === '' ? `No entry applies to ${kind} ${name}` : `No entry matches “${router.query('q')}”`}
         >
-          {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, name: null, may: null, on: null })}
-              >Show all entries</Button
-            >{/snippet}
+          {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, name: null, may: null, on: null })}>
+              Show all entries
+            </Button>{/snippet}
         </EmptyState>
       {:else if list.value}
         <EmptyState title="No entries yet">

@@ -28,9 +28,9 @@
 </script>
 
 {#snippet editCell(row: QuotaView)}
-  <IconButton label="Edit the quota of {quotaEntityText(row.entity)}" onclick={() => edit(row)}
-    ><Pencil size={14} /></IconButton
-  >
+  <IconButton label="Edit the quota of {quotaEntityText(row.entity)}" onclick={() => edit(row)}>
+    <Pencil size={14} />
+  </IconButton>
 {/snippet}
 
 <Toolbar label="Quotas">

@@ -43,9 +43,9 @@
 </script>
 
 {#snippet actionsCell(row: ScramUserView)}
-  <IconButton label="New password for {row.user}" onclick={() => setPassword(row.user)}
-    ><KeyRound size={14} /></IconButton
-  >
+  <IconButton label="New password for {row.user}" onclick={() => setPassword(row.user)}>
+    <KeyRound size={14} />
+  </IconButton>
   <IconButton label="Delete user {row.user}" onclick={() => (userToDelete = row.user)}><Trash size={14} /></IconButton>
 {/snippet}
 

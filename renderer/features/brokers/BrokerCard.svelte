@@ -47,10 +47,10 @@
 </script>
 
 {#snippet replicas()}
-  {@const counts = model.replicaCountsOf(broker.id)}
-  <span class="whole-words"
-    >leads&nbsp;{formatCount(counts.leaders.shown)} of&nbsp;{formatCount(counts.replicas.shown)} replicas</span
-  >
+  {const counts = $derived(model.replicaCountsOf(broker.id))}
+  <span class="whole-words">
+    leads&nbsp;{formatCount(counts.leaders.shown)} of&nbsp;{formatCount(counts.replicas.shown)} replicas
+  </span>
 {/snippet}
 
 <div class="card {status}" {@attach flashOnChange(() => status, 'var(--accent)')}>
@@ -74,8 +74,10 @@
           {...props}
           id="broker-menu-{broker.id}"
           class="more"
-          aria-label="Actions for broker {broker.id}"><Ellipsis size={16} /></button
+          aria-label="Actions for broker {broker.id}"
         >
+          <Ellipsis size={16} />
+        </button>
       {/snippet}
     </Menu>
   </div>
@@ -120,7 +122,7 @@
     <div class="problem truncate">{statusStyle.meaning}</div>
     <Button size="small" onclick={() => void actions.broker('resume', broker.id)}>Resume broker {broker.id}</Button>
   {:else}
-    <dl class:quiet={!running}>
+    <dl class={{ quiet: !running }}>
       <div data-tip="Produced to this broker: {formatRate(broker.messagesInPerSecond)} records/s (sampled)">
         <dt>in</dt>
         <dd>{formatByteRate(broker.bytesInPerSecond)}</dd>
@@ -141,9 +143,10 @@
         <span
           class="pause"
           data-tip="Longest time that this broker was too busy to respond in the last 30 to 60 seconds"
-          ><StateGlyph shape="clock" tone="degraded" size={10} /><span class="visually-hidden">paused</span>
-          {formatDuration(longPauseMs)}</span
         >
+          <StateGlyph shape="clock" tone="degraded" size={10} /><span class="visually-hidden">paused</span>
+          {formatDuration(longPauseMs)}
+        </span>
       {/if}
     </div>
   {/if}

@@ -108,20 +108,26 @@
   <span class="truncate mono" data-tip={config.documentation ?? ''}>{config.name}</span>
 {/snippet}
 {#snippet valueCell(config: ConfigView)}
-  <span class="truncate mono" class:none={config.value === null} data-tip={config.value ?? ''}
-    >{config.sensitive ? 'hidden' : (config.value ?? 'not set')}</span
-  >
+  <span class={['truncate mono', { none: config.value === null }]} data-tip={config.value ?? ''}>
+    {config.sensitive ? 'hidden' : (config.value ?? 'not set')}
+  </span>
 {/snippet}
 {#snippet sourceCell(config: ConfigView)}
-  {@const { meaning } = configSourceLabels[config.source]}
+  {const { meaning } = $derived(configSourceLabels[config.source])}
   {#if config.source === 'default'}<span class="default" data-tip={meaning}>{sourceLabel(config.source)}</span>
-  {:else}<Badge tone={config.source === 'static' ? 'plain' : 'accent'} tip={meaning}>{sourceLabel(config.source)}</Badge
-    >{/if}
+  {:else}<Badge tone={config.source === 'static' ? 'plain' : 'accent'} tip={meaning}>
+      {sourceLabel(config.source)}
+    </Badge>{/if}
 {/snippet}
 {#snippet editCell(config: ConfigView)}
-  {#if !config.readOnly}<Button size="small" look="quiet" aria-label="Change {config.name}" onclick={() => edit(config)}
-      >Change</Button
-    >{/if}
+  {#if !config.readOnly}<Button
+      size="small"
+      look="quiet"
+      aria-label="Change {config.name}"
+      onclick={() => edit(config)}
+    >
+      Change
+    </Button>{/if}
 {/snippet}
 
 <Toolbar label="Filter configs">
@@ -165,8 +171,9 @@
 >
   {#snippet empty()}
     {#if configsRequest.value}<EmptyState title="No config matches">
-        {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, show: null })}>Clear filters</Button
-          >{/snippet}
+        {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, show: null })}>
+            Clear filters
+          </Button>{/snippet}
       </EmptyState>{/if}
   {/snippet}
 </DataTable>
@@ -211,9 +218,9 @@
       </section>
       {#snippet before()}
         {#if edited?.source === 'broker' || edited?.source === 'cluster'}
-          <Button onclick={() => save(null).catch((error: unknown) => (refusal = toDisplayableError(error)))}
-            >Remove the setting</Button
-          >
+          <Button onclick={() => save(null).catch((error: unknown) => (refusal = toDisplayableError(error)))}>
+            Remove the setting
+          </Button>
         {/if}
       {/snippet}
     </DialogForm>

@@ -70,9 +70,9 @@
 </PageHead>
 <PageBody>
   {#snippet facts()}
-    <span class="state" data-tip={statusStyle.meaning}
-      ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{statusStyle.word}</span
-    >
+    <span class="state" data-tip={statusStyle.meaning}>
+      <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{statusStyle.word}
+    </span>
     {#if broker.isController}<span>active controller</span>{/if}
     <span class="mono">{broker.host}:{broker.port}</span>
     {#if broker.pid !== null}<span>pid {broker.pid}</span>{/if}
@@ -95,11 +95,13 @@
           {#if isExternal}<Button onclick={() => router.go('brokers')}>All brokers</Button>
           {:else if broker.process === 'paused'}<Button
               look="primary"
-              onclick={() => void clusterActions.broker('resume', broker.id)}>Resume broker {broker.id}</Button
+              onclick={() => void clusterActions.broker('resume', broker.id)}
             >
-          {:else}<Button look="primary" onclick={() => void clusterActions.broker('start', broker.id)}
-              >Start broker {broker.id}</Button
-            >{/if}
+              Resume broker {broker.id}
+            </Button>
+          {:else}<Button look="primary" onclick={() => void clusterActions.broker('start', broker.id)}>
+              Start broker {broker.id}
+            </Button>{/if}
         {/snippet}
       </EmptyState>
     {:else if tab === 'configs'}<BrokerConfigs {brokerId} />

@@ -144,22 +144,24 @@
 {#snippet nameCell(broker: BrokerView)}
   <a href={router.href('brokers', [broker.id])}>Broker {broker.id}</a>{#if broker.isController}<span
       class="controller"
-      data-tip="Leads the metadata quorum">controller</span
-    >{/if}
+      data-tip="Leads the metadata quorum"
+    >
+      controller
+    </span>{/if}
 {/snippet}
 {#snippet stateCell(broker: BrokerView)}
-  {@const statusStyle = brokerStatusStyles[brokerStatus(broker)]}
-  <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} /><span data-tip={statusStyle.meaning}
-    >{statusStyle.word}</span
-  >
+  {const statusStyle = $derived(brokerStatusStyles[brokerStatus(broker)])}
+  <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} /><span data-tip={statusStyle.meaning}>
+    {statusStyle.word}
+  </span>
 {/snippet}
 
 <ScreenHead title="Brokers">
   {#snippet facts()}
     <span>{formatCount(activeCount)} of {plural(rows.length, 'broker')} active</span>
-    <span data-tip="How far the highest leader count exceeds an even share, hidden partitions included; exact"
-      >leader skew {formatPercent(skew)}</span
-    >
+    <span data-tip="How far the highest leader count exceeds an even share, hidden partitions included; exact">
+      leader skew {formatPercent(skew)}
+    </span>
     {#if coverageOf(model.current.facts, 'topics') === 'partial'}<span>figures cover {visibleTopicsPhrase}</span>{/if}
   {/snippet}
   {#snippet actions()}
@@ -169,11 +171,13 @@
       tip={electionCandidates.size === 0
         ? 'Every in-sync preferred replica is already the leader'
         : 'Moves leadership to the preferred replicas, so that every broker leads its share'}
-      onclick={() => void clusterActions.electAllPreferred(electionCandidates)}>Elect preferred leaders</Button
+      onclick={() => void clusterActions.electAllPreferred(electionCandidates)}
     >
-    {#if !external}<Button size="small" onclick={() => (screen.addBrokerOpen = true)}
-        ><Plus size={14} /> Add broker</Button
-      >{/if}
+      Elect preferred leaders
+    </Button>
+    {#if !external}<Button size="small" onclick={() => (screen.addBrokerOpen = true)}>
+        <Plus size={14} /> Add broker
+      </Button>{/if}
   {/snippet}
 </ScreenHead>
 <PageBody>

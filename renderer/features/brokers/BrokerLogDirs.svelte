@@ -21,8 +21,9 @@
 
 <PollNotice polled={logDirsRequest} />
 {#each logDirsRequest.value ?? [] as directory (directory.path)}
-  {@const full =
-    directory.totalBytes && directory.usableBytes !== null ? 1 - directory.usableBytes / directory.totalBytes : null}
+  {const full = $derived(
+    directory.totalBytes && directory.usableBytes !== null ? 1 - directory.usableBytes / directory.totalBytes : null,
+  )}
   <div class="head">
     <span class="mono path truncate">{directory.path}</span>
     <CopyButton text={directory.path} label="Copy the path" />
@@ -30,10 +31,10 @@
       <span>{formatBytes(directory.usedBytes)} in {plural(directory.replicaCount, 'replica')}</span>
     {/if}
     {#if full !== null && directory.usableBytes !== null}
-      <span class="meter" aria-hidden="true"><i class:high={full > 0.9} style:width="{full * 100}%"></i></span>
-      <span data-tip="The whole volume, including other files"
-        >volume {formatPercent(full)} full, {formatBytes(directory.usableBytes)} left</span
-      >
+      <span class="meter" aria-hidden="true"><i class={{ high: full > 0.9 }} style:width="{full * 100}%"></i></span>
+      <span data-tip="The whole volume, including other files">
+        volume {formatPercent(full)} full, {formatBytes(directory.usableBytes)} left
+      </span>
     {/if}
     {#if directory.replicas.length < directory.replicaCount}
       <span class="caption">the {formatCount(directory.replicas.length)} largest</span>
@@ -73,10 +74,10 @@
     ] satisfies Column<Row>[]}
   >
     {#snippet empty()}
-      {#if directory.error}<EmptyState title="The broker has taken this directory offline"
-          >Its replicas are offline, and their contents are not reported. Free space on the disk or repair it, then
-          restart the broker.</EmptyState
-        >
+      {#if directory.error}<EmptyState title="The broker has taken this directory offline">
+          Its replicas are offline, and their contents are not reported. Free space on the disk or repair it, then
+          restart the broker.
+        </EmptyState>
       {:else}<EmptyState title="No replicas yet">A broker gets replicas when topics are created.</EmptyState>{/if}
     {/snippet}
   </DataTable>

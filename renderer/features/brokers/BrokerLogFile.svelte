@@ -73,13 +73,13 @@
   <span class="caption truncate mono">{path}</span>
   {#if path}<CopyButton text={path} label="Copy the path" />{/if}
   <span class="space"></span>
-  <span class="caption"
-    >{searchText === ''
+  <span class="caption">
+    {searchText === ''
       ? plural(lines.length, 'line')
       : `${formatCount(shown.length)} of ${plural(lines.length, 'line')}`}{dropped > 0
       ? `, ${formatCount(dropped)} older ones dropped from view`
-      : ''}</span
-  >
+      : ''}
+  </span>
   <CopyButton text={shown.join('\n')} label="Copy the lines shown" />
 </Toolbar>
 {#if refusal}<RefusalBox {refusal} />{/if}

@@ -52,8 +52,10 @@
       look="quiet"
       aria-label="Reset {logger.name}"
       tip="Reset to the parent logger’s level"
-      onclick={() => void setLevel(logger, null)}>Reset</Button
-    >{/if}
+      onclick={() => void setLevel(logger, null)}
+    >
+      Reset
+    </Button>{/if}
 {/snippet}
 
 <Toolbar label="Loggers">

@@ -36,7 +36,7 @@
 </script>
 
 {#if plan.value}
-  {@const shown = plan.value}
+  {const shown = $derived(plan.value)}
   <div class="fleet">
     <StateGlyph shape="triangle" tone="degraded" />
     <span>{describeMissingReplication(shown)}</span>

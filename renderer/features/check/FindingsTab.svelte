@@ -30,9 +30,9 @@
 {#snippet coverage()}
   {plural(passed.length, 'check')} passed{isOutdated ? ' before the cluster changed' : ''}.
   {#if notChecked.length > 0}
-    <a href={router.href('check', [], { tab: 'not-checked' })}
-      >{plural(incompleteCount, 'check')} could not be completed.</a
-    >
+    <a href={router.href('check', [], { tab: 'not-checked' })}>
+      {plural(incompleteCount, 'check')} could not be completed.
+    </a>
   {/if}
 {/snippet}
 
@@ -54,8 +54,8 @@
         <p class="outdated"><strong>Out of date.</strong> These findings are from before the cluster changed.</p>
       {/if}
       {#each findingSeverities as level (level)}
-        {@const { label, shape, tone } = severityStyles[level]}
-        {@const ofLevel = findings.filter((finding) => finding.level === level)}
+        {const { label, shape, tone } = $derived(severityStyles[level])}
+        {const ofLevel = $derived(findings.filter((finding) => finding.level === level))}
         {#if ofLevel.length > 0}
           <h2 class="caption">{label}</h2>
           <ul>

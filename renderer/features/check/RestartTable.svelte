@@ -50,7 +50,7 @@
 </script>
 
 {#snippet verdictCell({ verdict }: OutageTableRow)}
-  {@const { shape, tone } = restartSafetyIcons[verdict]}
+  {const { shape, tone } = $derived(restartSafetyIcons[verdict])}
   <span class="verdict"><StateGlyph {shape} {tone} size={10} />{outageVerdictLabels[verdict]}</span>
 {/snippet}
 

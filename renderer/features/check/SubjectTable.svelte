@@ -34,11 +34,11 @@
 </script>
 
 {#snippet nameCell(row: Row)}
-  {@const route = routeForAffectedItem(row)}
+  {const route = $derived(routeForAffectedItem(row))}
   {#if route === null}<span class="truncate">{row.name}</span>
-  {:else}<a class="truncate" tabindex="-1" href={router.href(...route)} onclick={(event) => event.stopPropagation()}
-      >{row.name}</a
-    >{/if}
+  {:else}<a class="truncate" tabindex="-1" href={router.href(...route)} onclick={(event) => event.stopPropagation()}>
+      {row.name}
+    </a>{/if}
 {/snippet}
 
 {#if list !== undefined}

@@ -24,9 +24,9 @@
 </script>
 
 {#snippet node(target: OutageTarget, name: string, isUp: boolean, isRackChosen: boolean)}
-  {@const isPressed = isChosen(target)}
-  {@const isLost = isPressed || isRackChosen}
-  <button type="button" class="broker" class:lost={isLost} aria-pressed={isPressed} onclick={() => ontoggle(target)}>
+  {const isPressed = $derived(isChosen(target))}
+  {const isLost = $derived(isPressed || isRackChosen)}
+  <button type="button" class={['broker', { lost: isLost }]} aria-pressed={isPressed} onclick={() => ontoggle(target)}>
     <StateGlyph
       shape={isLost ? 'cross' : isUp ? 'disc' : 'ring'}
       tone={isLost ? 'lost' : isUp ? 'ok' : 'muted'}
@@ -38,8 +38,8 @@
 
 <div class="picker" role="group" aria-label="Brokers and racks to take down" data-no-terms>
   {#each racks as [name, members] (name)}
-    {@const isRackChosen = name !== null && isChosen({ kind: 'rack', name })}
-    <div class="rack" class:named={name !== null} class:lost={isRackChosen}>
+    {const isRackChosen = $derived(name !== null && isChosen({ kind: 'rack', name }))}
+    <div class={['rack', { named: name !== null, lost: isRackChosen }]}>
       {#if name !== null}
         <button type="button" class="name" aria-pressed={isRackChosen} onclick={() => ontoggle({ kind: 'rack', name })}>
           Rack {name}

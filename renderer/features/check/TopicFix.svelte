@@ -42,7 +42,7 @@
 
 {#if planned.refusal}<div><RefusalBox refusal={planned.refusal} onretry={plan} /></div>
 {:else if planned.value}
-  {@const { shape, fix } = planned.value}
+  {const { shape, fix } = $derived(planned.value)}
   {#if fixedTopics.length === 0}
     <Button size="small" onclick={() => void plan()}>Check again</Button>
     <div>The fix cannot be applied from here now. {fix.text}</div>
@@ -52,9 +52,9 @@
       <FixCommands commands={fix.commands} />
     </div>
   {:else}
-    <Button look={isPrimary ? 'primary' : 'plain'} disabled={isBusy} onclick={() => void apply()}
-      >{label ?? `Apply to ${target}…`}</Button
-    >
+    <Button look={isPrimary ? 'primary' : 'plain'} disabled={isBusy} onclick={() => void apply()}>
+      {label ?? `Apply to ${target}…`}
+    </Button>
   {/if}
   {#each topics.filter((topic) => findTopic(shape, topic) === undefined) as topic (topic)}
     <div>The cluster does not report {topic}. If it does not exist yet, change the brokers’ defaults for it.</div>

@@ -70,8 +70,8 @@
   {#each groups as group (group)}
     <h3>{group ?? 'Plugin'}</h3>
     {#each shown.filter((field) => field.group === group) as field (field.name)}
-      {@const value = valueOf(field)}
-      {@const choices = field.type === 'BOOLEAN' ? ['true', 'false'] : field.choices}
+      {const value = $derived(valueOf(field))}
+      {const choices = $derived(field.type === 'BOOLEAN' ? ['true', 'false'] : field.choices)}
       <div>
         <Field label={field.name} hint={hintOf(field)} error={errorOf(field)}>
           {#snippet control(props)}

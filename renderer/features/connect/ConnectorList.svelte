@@ -53,7 +53,7 @@
 {/snippet}
 {#snippet stateCell(row: ConnectorView)}<ConnectorStateLabel state={row.state} />{/snippet}
 {#snippet lagCell(row: ConnectorView)}
-  {@const group = findSinkConsumerGroup(model, row)}
+  {const group = $derived(findSinkConsumerGroup(model, row))}
   {#if group}
     <a href={router.href('groups', [group.groupId])} aria-label="Lag of {row.name}: {formatCount(group.lag)}">
       {formatCount(group.lag)}
@@ -61,7 +61,7 @@
   {:else if row.type === 'sink'}{formatCount(null)}{/if}
 {/snippet}
 {#snippet deadLettersCell(row: ConnectorView)}
-  {@const letters = summarizeDeadLetterTopic(model, row)}
+  {const letters = $derived(summarizeDeadLetterTopic(model, row))}
   {#if letters}
     <a
       class="letters"
@@ -165,8 +165,9 @@
         </EmptyState>
       {:else}
         <EmptyState title="No connector matches “{router.query('q')}”" low>
-          {#snippet actions()}<Button onclick={() => router.setQuery({ q: null })}>Show all connectors</Button
-            >{/snippet}
+          {#snippet actions()}<Button onclick={() => router.setQuery({ q: null })}>
+              Show all connectors
+            </Button>{/snippet}
         </EmptyState>
       {/if}
     {/snippet}

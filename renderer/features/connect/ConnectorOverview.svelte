@@ -40,15 +40,17 @@
       aria-label="Restart task {task}"
       disabled={blocked !== null}
       tip={blocked ?? undefined}
-      onclick={() => onrestart(task)}>Restart</Button
+      onclick={() => onrestart(task)}
     >
+      Restart
+    </Button>
   {/if}
 {/snippet}
 
 <dl>
   {#if connector.reason !== null}
     <dt>{hasConnectorFailure(connector) ? 'Root cause' : 'Cause'}</dt>
-    <dd class:lost={hasConnectorFailure(connector)}>
+    <dd class={{ lost: hasConnectorFailure(connector) }}>
       {connector.reason}
       {#if connector.state === 'unassigned'}{connectorStateStyles.unassigned.meaning}{/if}
     </dd>
@@ -109,7 +111,7 @@
   ]}
 />
 {#if shownTrace}
-  {@const title = `Stack trace of ${shownTrace.task === null ? 'the connector' : `task ${shownTrace.task}`}`}
+  {const title = $derived(`Stack trace of ${shownTrace.task === null ? 'the connector' : `task ${shownTrace.task}`}`)}
   <section aria-label={title}>
     <PanelHead {title}>
       {#snippet actions()}<CopyButton text={shownTrace.trace} label="Copy the stack trace" />{/snippet}

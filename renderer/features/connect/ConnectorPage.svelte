@@ -80,9 +80,9 @@
 </script>
 
 {#snippet action(label: string, run: () => unknown, look: 'plain' | 'primary' = 'plain')}
-  <Button size="small" {look} disabled={blockedReason !== null} tip={blockedReason ?? undefined} onclick={run}
-    >{label}</Button
-  >
+  <Button size="small" {look} disabled={blockedReason !== null} tip={blockedReason ?? undefined} onclick={run}>
+    {label}
+  </Button>
 {/snippet}
 {#snippet headActions()}
   {#if details}
@@ -115,7 +115,7 @@
   {/snippet}
   {#snippet facts()}
     {#if details}
-      {@const { state: connectorState, className, type } = details.connector}
+      {const { state: connectorState, className, type } = $derived(details.connector)}
       <span role="status" aria-label="State"><ConnectorStateLabel state={connectorState} /></span>
       {#if className !== null}<span data-tip={className}>{shortClassName(className)}, {type}</span>{/if}
     {/if}

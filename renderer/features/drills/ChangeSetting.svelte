@@ -55,20 +55,18 @@
       {#snippet control(props)}
         <select {...props} bind:value={index}>
           {#each settings as each, position (position)}
-            <option value={position}
-              >{each.kind === 'min.insync.replicas'
-                ? nameDrillSetting(each)
-                : capitalize(nameDrillSetting(each))}</option
-            >
+            <option value={position}>
+              {each.kind === 'min.insync.replicas' ? nameDrillSetting(each) : capitalize(nameDrillSetting(each))}
+            </option>
           {/each}
         </select>
       {/snippet}
     </Field>
     <Field label="New value" hint="was {setting?.value ?? 'the default'}">
       {#snippet control(props)}
-        <select {...props} bind:value
-          >{#each choices as each (each)}<option>{each}</option>{/each}</select
-        >
+        <select {...props} bind:value>
+          {#each choices as each (each)}<option>{each}</option>{/each}
+        </select>
       {/snippet}
     </Field>
     {#if refusal}<RefusalBox {refusal} />{/if}

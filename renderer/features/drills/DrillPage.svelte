@@ -126,22 +126,24 @@
   {/snippet}
   {#snippet actions()}
     {#if lastRun && !isEditing}
-      <Button look="quiet" tip={lastRun.summary} onclick={() => router.go('drills', ['runs', lastRun.runId])}
-        >Open the last run</Button
-      >
+      <Button look="quiet" tip={lastRun.summary} onclick={() => router.go('drills', ['runs', lastRun.runId])}>
+        Open the last run
+      </Button>
     {/if}
     {#if drill?.programs.length === 0}
-      <Button look="quiet" onclick={() => router.go('drills', ['what-if', 'search'], { drill: source })}
-        >Find what breaks it</Button
-      >
+      <Button look="quiet" onclick={() => router.go('drills', ['what-if', 'search'], { drill: source })}>
+        Find what breaks it
+      </Button>
     {/if}
     {#if drill && isEditing}<Button id="edit-drill" onclick={() => void setEditing(false)}>Finish editing</Button>{/if}
     <RunButton
       source={drill?.source}
       disabled={feed.isRunning || startProgress !== null}
       onrun={confirmOrRun}
-      onsimulate={() => void simulate()}><Play size={14} /> Run it</RunButton
+      onsimulate={() => void simulate()}
     >
+      <Play size={14} /> Run it
+    </RunButton>
   {/snippet}
 </PageHead>
 {#if drill && drill.programs.length > 0}
@@ -164,11 +166,12 @@
   {#await import('./builder/DrillEditor.svelte') then { default: DrillEditor }}
     <DrillEditor {source} summary={drill} {problems} check={validateSource} onchange={updateDraft}>
       {#snippet actions()}
-        <Button size="small" onclick={() => saveFile(`${drill?.name ?? 'drill'}.yaml`, 'text/yaml', source)}
-          >Save as a file</Button
-        >
-        {#if draft}<Button size="small" onclick={discard}>{original ? 'Undo all changes' : 'Close the file'}</Button
-          >{/if}
+        <Button size="small" onclick={() => saveFile(`${drill?.name ?? 'drill'}.yaml`, 'text/yaml', source)}>
+          Save as a file
+        </Button>
+        {#if draft}<Button size="small" onclick={discard}>
+            {original ? 'Undo all changes' : 'Close the file'}
+          </Button>{/if}
       {/snippet}
     </DrillEditor>
   {:catch error}

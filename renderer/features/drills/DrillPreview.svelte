@@ -35,9 +35,9 @@
           <p>
             <b>Differences from the report:</b>
             {drill.outage.leavesOut}
-            <a href={drill.outage.source} target="_blank" rel="noreferrer"
-              >Read the report at {new URL(drill.outage.source).host}</a
-            >
+            <a href={drill.outage.source} target="_blank" rel="noreferrer">
+              Read the report at {new URL(drill.outage.source).host}
+            </a>
           </p>
         {/if}
       </Card>

@@ -78,15 +78,15 @@
       </thead>
       <tbody>
         {#each verdict.producers as each (each.producer)}
-          {@const counts = sumRecordCounts([each], verdict.measures)}
+          {const counts = $derived(sumRecordCounts([each], verdict.measures))}
           <tr>
             <th scope="row">{each.producer} <span class="because">{each.preset}</span></th>
             <td>{each.acks}</td>
             <td class="end">{formatCount(each.acknowledged)}</td>
             <td class="end">{formatCount(each.failed)}</td>
-            <td class="end" class:bad={each.lost > 0}>{formatCount(counts.lost)}</td>
-            <td class="end" class:degraded={each.duplicated > 0}>{formatCount(counts.duplicated)}</td>
-            <td class="end" class:degraded={each.reordered > 0}>{formatCount(counts.reordered)}</td>
+            <td class={['end', { bad: each.lost > 0 }]}>{formatCount(counts.lost)}</td>
+            <td class={['end', { degraded: each.duplicated > 0 }]}>{formatCount(counts.duplicated)}</td>
+            <td class={['end', { degraded: each.reordered > 0 }]}>{formatCount(counts.reordered)}</td>
             <td class="end">{formatPauseLength(verdict, `writesUnavailableMs.${each.producer}`)}</td>
             <td class="end">{ms(each.latencyP99Ms)}</td>
           </tr>
@@ -133,9 +133,11 @@
           <tr>
             <th scope="row">{each.client}</th>
             <td class="end">{formatCount(each.copies)}</td>
-            <td class="end" class:bad={(each.copiesLost ?? 0) > 0}>{formatCount(each.copiesLost)}</td>
-            <td class="end" class:degraded={(each.copiesDuplicated ?? 0) > 0}>{formatCount(each.copiesDuplicated)}</td>
-            <td class="end" class:degraded={(each.workedAgain ?? 0) > 0}>{formatCount(each.workedAgain)}</td>
+            <td class={['end', { bad: (each.copiesLost ?? 0) > 0 }]}>{formatCount(each.copiesLost)}</td>
+            <td class={['end', { degraded: (each.copiesDuplicated ?? 0) > 0 }]}>
+              {formatCount(each.copiesDuplicated)}
+            </td>
+            <td class={['end', { degraded: (each.workedAgain ?? 0) > 0 }]}>{formatCount(each.workedAgain)}</td>
             <td class="end">{formatCount(each.fenced)}</td>
             <td class="end">{formatPauseLength(verdict, `copiesUnavailableMs.${each.client}`)}</td>
           </tr>
@@ -168,9 +170,9 @@
             <td class="end">{ms(each.refusedMs ?? null)}</td>
             <td class="end">{ms(each.totalMs)}</td>
             <td class="end">
-              {#if onseek}<button type="button" class="link" onclick={() => onseek(each.decidedAtMs)}
-                  >{(each.decidedAtMs / 1000).toFixed(1)} s</button
-                >{:else}{(each.decidedAtMs / 1000).toFixed(1)} s{/if}
+              {#if onseek}<button type="button" class="link" onclick={() => onseek(each.decidedAtMs)}>
+                  {(each.decidedAtMs / 1000).toFixed(1)} s
+                </button>{:else}{(each.decidedAtMs / 1000).toFixed(1)} s{/if}
             </td>
           </tr>
         {/each}
@@ -191,15 +193,15 @@
   </ul>
 
   {#if verdict.lostRecords.length > 0}
-    {@const lost = verdict.producers.reduce((sum, producer) => sum + (producer.lost ?? 0), 0)}
+    {const lost = $derived(verdict.producers.reduce((sum, producer) => sum + (producer.lost ?? 0), 0))}
     <h2>Lost records {@render firstOf(lostShownMax, lost)}</h2>
     <ul class="lost-list">
       {#each verdict.lostRecords.slice(0, lostShownMax) as each (`${each.producer}-${each.number}`)}
         <li>
           {each.producer} #{each.number}, {each.topic}-{each.partition} offset {each.offset ?? '?'}, acknowledged at
-          {#if onseek}<button type="button" class="link" onclick={() => onseek(each.acknowledgedAtMs)}
-              >{(each.acknowledgedAtMs / 1000).toFixed(2)} s</button
-            >{:else}{(each.acknowledgedAtMs / 1000).toFixed(2)} s{/if}
+          {#if onseek}<button type="button" class="link" onclick={() => onseek(each.acknowledgedAtMs)}>
+              {(each.acknowledgedAtMs / 1000).toFixed(2)} s
+            </button>{:else}{(each.acknowledgedAtMs / 1000).toFixed(2)} s{/if}
         </li>
       {/each}
     </ul>

@@ -59,16 +59,16 @@
       <text x={x(second * 1000)} y={height - 4} text-anchor="middle">{tickText(second)}</text>
     {/each}
     {#each lanes as lane, row (lane.id)}
-      {@const top = row * laneHeight}
-      {@const spans = lane.spans.filter((span) => span.fromMs <= toMs && (span.toMs ?? toMs) >= fromMs)}
-      {@const marks = lane.marks.filter((mark) => isShown(mark.atMs))}
-      {@const markPositions = marks.map((mark) => x(mark.atMs))}
-      <text class="label" x="0" y={top + 16}
-        >{truncateLabel(lane.label)}{#if lane.label.length > labelMax}<title>{lane.label}</title>{/if}</text
-      >
+      {const top = $derived(row * laneHeight)}
+      {const spans = $derived(lane.spans.filter((span) => span.fromMs <= toMs && (span.toMs ?? toMs) >= fromMs))}
+      {const marks = $derived(lane.marks.filter((mark) => isShown(mark.atMs)))}
+      {const markPositions = $derived(marks.map((mark) => x(mark.atMs)))}
+      <text class="label" x="0" y={top + 16}>
+        {truncateLabel(lane.label)}{#if lane.label.length > labelMax}<title>{lane.label}</title>{/if}
+      </text>
       <line class="axis" x1={labelWidth} x2={width - 12} y1={top + 12} y2={top + 12} />
       {#each spans as span, index (index)}
-        {@const length = Math.max(2, x(span.toMs ?? toMs) - x(span.fromMs))}
+        {const length = $derived(Math.max(2, x(span.toMs ?? toMs) - x(span.fromMs)))}
         <rect
           class={span.tone}
           style:--tone={colour(span.tone)}
@@ -76,18 +76,20 @@
           y={top + 4}
           width={length}
           height="16"
-          rx="2"><title>{span.text}</title></rect
+          rx="2"
         >
+          <title>{span.text}</title>
+        </rect>
       {/each}
       {#each marks as mark, index (index)}
-        {@const left = x(mark.atMs)}
+        {const left = $derived(x(mark.atMs))}
         <g transform="translate({left} {top + 12})" style:color={colour(mark.tone)}>
           <title>{mark.text}</title>
           <path d={timelineSymbolSvgPaths[mark.shape]} fill="currentColor" />
         </g>
       {/each}
       {#each spans as span, index (index)}
-        {@const label = placeBarLabel(span.label, x(span.fromMs), x(span.toMs ?? toMs), markPositions)}
+        {const label = $derived(placeBarLabel(span.label, x(span.fromMs), x(span.toMs ?? toMs), markPositions))}
         {#if label.text !== ''}
           <text class="bar-label" style:--tone={colour(span.tone)} x={label.x} y={top + 16}>{label.text}</text>
         {/if}

@@ -63,9 +63,9 @@
 </script>
 
 <PageHead title={run.title} crumbs={[{ label: 'Drills', href: router.href('drills') }]}>
-  {#snippet facts()}<Chip>{run.isOnOwnCluster ? 'Temporary cluster' : 'This cluster'}</Chip><span
-      >{(run.elapsedMs / 1000).toFixed(1)} s</span
-    >{/snippet}
+  {#snippet facts()}<Chip>{run.isOnOwnCluster ? 'Temporary cluster' : 'This cluster'}</Chip><span>
+      {(run.elapsedMs / 1000).toFixed(1)} s
+    </span>{/snippet}
   {#snippet actions()}
     <Button look="danger" disabled={stopping} onclick={stop}><Square size={12} /> Stop and heal</Button>
   {/snippet}
@@ -77,12 +77,9 @@
       {#snippet lanes(partition, history)}<ScrubberLanes
           lanes={buildLiveLanes(timeline, partition)}
           lengthMs={axisLengthMs(run.elapsedMs)}
-          >{#if history}<LagCurve
-              {history}
-              label="Unprocessed records"
-              toMs={axisLengthMs(run.elapsedMs)}
-            />{/if}</ScrubberLanes
-        >{/snippet}
+        >
+          {#if history}<LagCurve {history} label="Unprocessed records" toMs={axisLengthMs(run.elapsedMs)} />{/if}
+        </ScrubberLanes>{/snippet}
     </DrillStage>
   {/snippet}
   {#snippet side()}<StepsPanel><RunSteps steps={run.steps} atMs={run.elapsedMs} /></StepsPanel>{/snippet}

@@ -89,12 +89,14 @@
       look="primary"
       disabled={isBusy}
       tip="Ends the incident, fixed or not, and shows its cause"
-      onclick={() => (isConfirmingClose = true)}>Close the incident</Button
+      onclick={() => (isConfirmingClose = true)}
     >
+      Close the incident
+    </Button>
   {/snippet}
 </PageHead>
 <CloseIncidentDialog bind:open={isConfirmingClose} {onCall} />
-<div class="alert panel-surface" class:fired={!isOver && onCall.alert?.hasCleared === false}>
+<div class={['alert panel-surface', { fired: !isOver && onCall.alert?.hasCleared === false }]}>
   <BellRing size={20} />
   <div role="status">
     <strong>{headline}</strong>
@@ -109,11 +111,12 @@
     </p>
     {#if showsHint}<p>Look here first: {onCall.alert?.hint}.</p>{/if}
   </div>
-  {#if onCall.alert?.hint && !showsHint}<Button look="quiet" onclick={() => (showsHint = true)}>Show a hint</Button
-    >{/if}
-  {#if onCall.noticedAtMs === null}<Button disabled={isBusy} onclick={() => void actions.notice()}
-      >{onCall.alert ? 'Acknowledge' : 'Something is wrong'}</Button
-    >{/if}
+  {#if onCall.alert?.hint && !showsHint}<Button look="quiet" onclick={() => (showsHint = true)}>
+      Show a hint
+    </Button>{/if}
+  {#if onCall.noticedAtMs === null}<Button disabled={isBusy} onclick={() => void actions.notice()}>
+      {onCall.alert ? 'Acknowledge' : 'Something is wrong'}
+    </Button>{/if}
 </div>
 <div class="body">
   <div class="desk panel-surface">
@@ -162,19 +165,19 @@
     />
     <section aria-label="Client log">
       <PanelHead title="Client log" meta="newest first" />
-      {#if clientLogLines.length === 0}<EmptyState title="Nothing yet"
-          >Errors, retries and rebalances of the clients.</EmptyState
-        >
+      {#if clientLogLines.length === 0}<EmptyState title="Nothing yet">
+          Errors, retries and rebalances of the clients.
+        </EmptyState>
       {:else}
         <ol class="lines">
           {#each clientLogLines as mark (`${mark.client}/${mark.atMs}/${mark.text}`)}
             <li>
               <b>{formatDuration(mark.atMs)}</b>
-              <span
-                ><span class={mark.kind}>{mark.client} {mark.text}</span><span class="often"
-                  >{formatLogRepeatCount(mark, run.elapsedMs)}</span
-                ></span
-              >
+              <span>
+                <span class={mark.kind}>{mark.client} {mark.text}</span><span class="often">
+                  {formatLogRepeatCount(mark, run.elapsedMs)}
+                </span>
+              </span>
             </li>
           {/each}
         </ol>

@@ -19,11 +19,11 @@
     {#if rows.length > 0}
       <table>
         <thead>
-          <tr
-            ><th scope="col">Measure</th><th scope="col">Live</th><th scope="col"
-              >{verdict.isSimulated ? 'Simulated' : 'This drill'}</th
-            ></tr
-          >
+          <tr>
+            <th scope="col">Measure</th><th scope="col">Live</th><th scope="col">
+              {verdict.isSimulated ? 'Simulated' : 'This drill'}
+            </th>
+          </tr>
         </thead>
         <tbody>
           {#each rows as { label, original, drill } (label)}

@@ -8,7 +8,7 @@
 
 <dl>
   {#each questions as { ask, predicted, actual, because } (ask)}
-    {@const isRight = predicted === actual}
+    {const isRight = $derived(predicted === actual)}
     <div>
       <dt>{ask}</dt>
       <dd>

@@ -89,6 +89,8 @@
   look="plain"
   disabled={drills.isRunning}
   onrun={(placement) => confirmOrStart(null, placement)}
-  onsimulate={canSimulate ? () => simulate() : undefined}>Run again</RunButton
+  onsimulate={canSimulate ? () => simulate() : undefined}
 >
+  Run again
+</RunButton>
 <ConfirmRisks bind:open={isConfirming} bind:folder {risks} onconfirm={() => start().catch(reportFailure)} />

@@ -101,9 +101,9 @@
           ((atMs - fromMs) / Math.max(1, toMs - fromMs)) * (width - plotMarginLeft - plotMarginRight)}px"
       ></i>{/if}
     {#each charts as chart (chart.kind)}
-      {@const compared = otherCharts.find(({ kind }) => kind === chart.kind)}
+      {const compared = $derived(otherCharts.find(({ kind }) => kind === chart.kind))}
       <section>
-        <h2 class:main={isMain}>{chart.title}</h2>
+        <h2 class={{ main: isMain }}>{chart.title}</h2>
         <!--
           Hide the values in the legend of the offsets chart. Its samples can lag behind the cluster diagram on the
           same page, so the two could show different high watermarks.

@@ -107,22 +107,24 @@
   <header>
     <h2>Timeline</h2>
     {#if awaitedElection !== null && Math.abs(awaitedElection.decidedAtMs - atMs) > 1}
-      <Button size="small" onclick={() => onseek(awaitedElection.decidedAtMs)}
-        >Go to the election that {awaitedElection.of} waited for</Button
-      >
+      <Button size="small" onclick={() => onseek(awaitedElection.decidedAtMs)}>
+        Go to the election that {awaitedElection.of} waited for
+      </Button>
     {/if}
-    <IconButton label="Zoom in" tip="Zoom in (+), or drag across the timeline" onclick={() => zoom(0.5)}
-      ><ZoomIn size={16} /></IconButton
-    >
-    <IconButton label="Zoom out" tip="Zoom out (-)" disabled={showsWholeRun} onclick={() => zoom(2)}
-      ><ZoomOut size={16} /></IconButton
-    >
+    <IconButton label="Zoom in" tip="Zoom in (+), or drag across the timeline" onclick={() => zoom(0.5)}>
+      <ZoomIn size={16} />
+    </IconButton>
+    <IconButton label="Zoom out" tip="Zoom out (-)" disabled={showsWholeRun} onclick={() => zoom(2)}>
+      <ZoomOut size={16} />
+    </IconButton>
     <IconButton
       label="Zoom to fit"
       tip="Zoom to fit (0)"
       disabled={showsWholeRun}
-      onclick={() => setTimeWindow({ fromMs: 0, toMs: lengthMs })}><Maximize size={14} /></IconButton
+      onclick={() => setTimeWindow({ fromMs: 0, toMs: lengthMs })}
     >
+      <Maximize size={14} />
+    </IconButton>
   </header>
   <ZoomArea window={timeWindow} {lengthMs} onzoom={setTimeWindow}>
     <Lanes {lanes} {...timeWindow} {atMs} {onseek} />

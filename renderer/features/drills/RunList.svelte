@@ -42,14 +42,14 @@
   records passes when it loses them.
 -->
 {#snippet outcome(run: Row)}
-  {@const shown = findShownRunState(run)}
+  {const shown = $derived(findShownRunState(run))}
   <StateGlyph
     shape={shown === 'passed' ? 'disc' : shown === 'failed' ? 'cross' : 'square'}
     tone={shown === 'failed' ? 'lost' : 'muted'}
   />{run.status ?? runStateLabels[shown]}
 {/snippet}
 {#snippet wrapped(run: Row, columnId: string)}
-  {@const text = columnId === 'title' ? run.title : run.summary}
+  {const text = $derived(columnId === 'title' ? run.title : run.summary)}
   <span class="wrapped" data-tip={text}>{text}</span>
 {/snippet}
 {#snippet empty()}

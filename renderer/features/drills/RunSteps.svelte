@@ -59,11 +59,11 @@
 
 <ol aria-label="Course of the run">
   {#each rows as { step, text, detail, state } (step.index)}
-    {@const isChanged = !step.isCleanUp && positionOf(step) === changed?.position}
-    {@const isLeftOut = state === 'skipped' || state === 'unneeded'}
-    {@const hasNoEffect = step.hasNoEffect === true}
-    {@const note = isLeftOut ? '' : state === 'done' && !hasNoEffect ? findRole(step) : detail}
-    <li aria-current={step === current ? 'step' : undefined} class:changed={isChanged}>
+    {const isChanged = $derived(!step.isCleanUp && positionOf(step) === changed?.position)}
+    {const isLeftOut = $derived(state === 'skipped' || state === 'unneeded')}
+    {const hasNoEffect = $derived(step.hasNoEffect === true)}
+    {const note = $derived(isLeftOut ? '' : state === 'done' && !hasNoEffect ? findRole(step) : detail)}
+    <li aria-current={step === current ? 'step' : undefined} class={{ changed: isChanged }}>
       {#if isLeftOut || hasNoEffect}<StateGlyph shape="ring" tone="muted" />{:else if step.isFreeze}<StateGlyph
           shape="snow"
           tone="frozen"
@@ -78,34 +78,40 @@
             {#if isLeftOut}<del>{text}</del>{:else}{text}{/if}
           </button>
         {:else}{text}{/if}
-        {#if note}<small class:missed={state === 'impossible'}>{note}</small>{/if}
+        {#if note}<small class={{ missed: state === 'impossible' }}>{note}</small>{/if}
       </span>
       {#if isChanged}
-        <span class="restore"
-          ><Button look="link" size="small" aria-label="Restore: {text}" onclick={() => changed?.restore()}
-            >Restore</Button
-          ></span
-        >
+        <span class="restore">
+          <Button look="link" size="small" aria-label="Restore: {text}" onclick={() => changed?.restore()}>
+            Restore
+          </Button>
+        </span>
       {:else}
-        <small class="time"
-          >{state === 'unneeded'
+        <small class="time">
+          {state === 'unneeded'
             ? 'not needed'
             : state === 'skipped'
               ? 'skipped'
-              : `${(step.startMs / 1000).toFixed(1)} s`}</small
-        >
+              : `${(step.startMs / 1000).toFixed(1)} s`}
+        </small>
         {#if onbranch && !isWaitStep(step) && (state === 'done' || state === 'impossible')}
           <span class="tools">
-            <Button size="small" aria-label="Skip: {text}" onclick={() => onbranch({ kind: 'skip', index: step.index })}
-              >Skip</Button
+            <Button
+              size="small"
+              aria-label="Skip: {text}"
+              onclick={() => onbranch({ kind: 'skip', index: step.index })}
             >
+              Skip
+            </Button>
             <Menu items={listChanges(step)}>
               {#snippet trigger({ props })}<Button
                   size="small"
                   {...props}
                   aria-label="Change: {text}"
-                  tip="Change this step"><Pencil size={12} /></Button
-                >{/snippet}
+                  tip="Change this step"
+                >
+                  <Pencil size={12} />
+                </Button>{/snippet}
             </Menu>
           </span>
         {/if}

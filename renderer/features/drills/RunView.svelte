@@ -162,9 +162,9 @@
       onfigure={showEffect}
     >
       {#snippet actions()}
-        <Button look="link" size="small" aria-expanded={showsDetails} onclick={() => void toggleDetails()}
-          >All figures</Button
-        >
+        <Button look="link" size="small" aria-expanded={showsDetails} onclick={() => void toggleDetails()}>
+          All figures
+        </Button>
       {/snippet}
       {#if run.verdict?.questions.some(({ predicted }) => predicted !== null)}<Predictions
           questions={run.verdict.questions}

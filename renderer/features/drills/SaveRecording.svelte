@@ -37,13 +37,13 @@
   }
 </script>
 
-<IconButton label="Save as picture" tip="Save this frame as a picture (PNG)" onclick={() => void save('png')}
-  ><Image size={16} /></IconButton
->
+<IconButton label="Save as picture" tip="Save this frame as a picture (PNG)" onclick={() => void save('png')}>
+  <Image size={16} />
+</IconButton>
 {#if progress === null}
-  <IconButton label="Save as animation" tip="Save as an animation (GIF)" onclick={() => void save('gif')}
-    ><Film size={16} /></IconButton
-  >
+  <IconButton label="Save as animation" tip="Save as an animation (GIF)" onclick={() => void save('gif')}>
+    <Film size={16} />
+  </IconButton>
 {:else}
   <Button size="small" onclick={() => (progress = null)}>Cancel ({Math.round(progress * 100)} %)</Button>
 {/if}

@@ -48,9 +48,9 @@
           {#each layOutElectionPhases(outage) as phase, index (index)}
             <li data-tip={phase.meaning}>
               <b>{phase.name}</b>
-              <span class="track" aria-hidden="true"
-                ><i class={phase.tone} style:left="{phase.left}%" style:width="{phase.width}%"></i></span
-              >
+              <span class="track" aria-hidden="true">
+                <i class={phase.tone} style:left="{phase.left}%" style:width="{phase.width}%"></i>
+              </span>
               <span class="duration">{formatDuration(phase.ms)}</span>
               <span class="mono because">{phase.setting}</span>
             </li>

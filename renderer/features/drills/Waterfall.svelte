@@ -50,19 +50,19 @@
         </thead>
         <tbody>
           {#each rows as { outage, phases } (`${outage.client} ${outage.partition} ${outage.errorAtMs}`)}
-            {@const begin = phases[0]?.fromMs ?? 0}
+            {const begin = $derived(phases[0]?.fromMs ?? 0)}
             <tr>
               <th scope="row">{outage.client}</th>
               <td>{outage.partition}</td>
-              <td
-                ><button type="button" class="link" data-tip={outage.error} onclick={() => onseek(outage.errorAtMs)}
-                  >{seconds(outage.errorAtMs)}</button
-                ></td
-              >
+              <td>
+                <button type="button" class="link" data-tip={outage.error} onclick={() => onseek(outage.errorAtMs)}>
+                  {seconds(outage.errorAtMs)}
+                </button>
+              </td>
               <td class="end">{outage.errors}</td>
-              <td class="end" data-tip="Metadata responses received during the outage; {outage.leaderText}"
-                >{outage.refreshes}</td
-              >
+              <td class="end" data-tip="Metadata responses received during the outage; {outage.leaderText}">
+                {outage.refreshes}
+              </td>
               <td class="wide">
                 <span class="bars" role="img" aria-label={accessibleLabel(phases)}>
                   {#each phases as phase (phase.name)}
@@ -77,15 +77,15 @@
                   {/each}
                 </span>
               </td>
-              <td class="end"
-                >{outage.recoveredAtMs === null ? 'never' : formatDuration(totalPhaseDurationMs(phases))}</td
-              >
+              <td class="end">
+                {outage.recoveredAtMs === null ? 'never' : formatDuration(totalPhaseDurationMs(phases))}
+              </td>
               <td>
                 {#if outage.election}
-                  {@const { decidedAtMs, epoch, leader } = outage.election}
-                  <button type="button" class="link" onclick={() => onseek(decidedAtMs)}
-                    >election of broker {leader}, epoch {epoch}</button
-                  >
+                  {const { decidedAtMs, epoch, leader } = $derived(outage.election)}
+                  <button type="button" class="link" onclick={() => onseek(decidedAtMs)}>
+                    election of broker {leader}, epoch {epoch}
+                  </button>
                 {:else}{unknownValueText}{/if}
               </td>
             </tr>

@@ -34,11 +34,14 @@
       type="button"
       aria-pressed={suggestion === offer.chosen}
       aria-disabled={offer.isBusy}
-      onclick={() => offer.isBusy || offer.onsuggestion(suggestion)}>{suggestion.label}</button
+      onclick={() => offer.isBusy || offer.onsuggestion(suggestion)}
     >
+      {suggestion.label}
+    </button>
   {/each}
-  {#if settings.length > 0}<button type="button" onclick={() => (isChanging = true)}>something else changed…</button
-    >{/if}
+  {#if settings.length > 0}<button type="button" onclick={() => (isChanging = true)}>
+      something else changed…
+    </button>{/if}
 </section>
 {#if isChanging}<ChangeSetting {...offer} {settings} onclose={() => (isChanging = false)} />{/if}
 

@@ -60,9 +60,9 @@
             <li>
               <button type="button" onclick={() => onjump(cause.id)}>
                 <span>{describeJournalEvent(cause)}</span>
-                <small
-                  >{formatDuration(Math.max(0, eventTimeMs(event) - eventTimeMs(cause)))} before · recorded by {cause.source}</small
-                >
+                <small>
+                  {formatDuration(Math.max(0, eventTimeMs(event) - eventTimeMs(cause)))} before · recorded by {cause.source}
+                </small>
               </button>
             </li>
           {/each}
@@ -78,9 +78,9 @@
             <li>
               <button type="button" onclick={() => onjump(effect.id)}>
                 <span>{describeJournalEvent(effect)}</span>
-                <small
-                  >{formatDuration(Math.max(0, eventTimeMs(effect) - eventTimeMs(event)))} after · recorded by {effect.source}</small
-                >
+                <small>
+                  {formatDuration(Math.max(0, eventTimeMs(effect) - eventTimeMs(event)))} after · recorded by {effect.source}
+                </small>
               </button>
             </li>
           {/each}
@@ -108,9 +108,9 @@
         <ol>
           {#each grouped as other (other.id)}
             <li>
-              <button type="button" aria-current={other === event} onclick={() => onjump(other.id)}
-                >{describeJournalEvent(other)}</button
-              >
+              <button type="button" aria-current={other === event} onclick={() => onjump(other.id)}>
+                {describeJournalEvent(other)}
+              </button>
             </li>
           {/each}
         </ol>

@@ -128,8 +128,7 @@
         <button
           type="button"
           {...props}
-          class="filter"
-          class:narrowed={!allShown}
+          class={['filter', { narrowed: !allShown }]}
           aria-label="Filter events: {screen.families.size} of {eventFamilies.length} kinds shown"
         >
           <ListFilter size={14} />
@@ -140,9 +139,9 @@
   {/snippet}
   <div class="body">
     {#if unseenCount > 0}
-      <button type="button" class="unseen" onclick={() => scroller?.scrollTo({ top: 0 })}
-        >{formatCount(unseenCount)} new <ArrowUp size={12} /></button
-      >
+      <button type="button" class="unseen" onclick={() => scroller?.scrollTo({ top: 0 })}>
+        {formatCount(unseenCount)} new <ArrowUp size={12} />
+      </button>
     {/if}
     <div
       class="list"
@@ -155,10 +154,10 @@
       onkeydown={moveSelection}
     >
       {#each shownRows as burst (burst.key)}
-        {@const event = burst.events[0]}
-        {@const count = listNotableEvents(burst, model.hidden.hasTopic).length}
-        {@const reading = notable.get(burst) ? stormStyle : eventStyleOf(event.entry)}
-        {@const eventStyle = eventToneStyles[reading.tone]}
+        {const event = $derived(burst.events[0])}
+        {const count = $derived(listNotableEvents(burst, model.hidden.hasTopic).length)}
+        {const reading = $derived(notable.get(burst) ? stormStyle : eventStyleOf(event.entry))}
+        {const eventStyle = $derived(eventToneStyles[reading.tone])}
         <!-- svelte-ignore a11y_click_events_have_key_events -->
         <div
           role="option"
@@ -174,12 +173,12 @@
             {#if count > 1}<span class="times">×{count}</span>{/if}
             <span class="truncate">{formatAffectedBroker(burst.events)}</span>
             <span class="gap"></span>
-            {#if burst.sinceFaultMs !== null}<span class="since" data-tip="Time since the previous fault (exact)"
-                >+{formatDuration(burst.sinceFaultMs)}</span
-              >{/if}
+            {#if burst.sinceFaultMs !== null}<span class="since" data-tip="Time since the previous fault (exact)">
+                +{formatDuration(burst.sinceFaultMs)}
+              </span>{/if}
             <time datetime={new Date(event.wallMs).toISOString()}>{formatTime(event.wallMs)}</time>
           </div>
-          <div class="sentence" class:storm={notable.get(burst)}>
+          <div class={['sentence', { storm: notable.get(burst) }]}>
             {notable.get(burst) ?? describeEventBurst(burst, model.hidden.hasTopic)}
           </div>
         </div>

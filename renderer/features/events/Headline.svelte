@@ -139,29 +139,31 @@
   }
 </script>
 
-<section class="headline panel-surface {tone}" class:result class:faded={result?.isFaded} aria-label="Headline">
+<section class={['headline panel-surface', tone, { result, faded: result?.isFaded }]} aria-label="Headline">
   <StateGlyph {...eventToneStyles[tone]} size={14} />
-  <p class:long={band.headline.length + note.length > largeSentenceLengthMax}>
-    <span aria-hidden="true"
-      >{band.headline}{#if note}<span class="note">{` ${note}`}</span>{/if}</span
-    >
+  <p class={{ long: band.headline.length + note.length > largeSentenceLengthMax }}>
+    <span aria-hidden="true">
+      {band.headline}{#if note}<span class="note">{` ${note}`}</span>{/if}
+    </span>
     <!-- The visible sentence can contain a running duration, which a screen reader would announce at every change. -->
-    <span class="visually-hidden" role="status"
-      >{result?.title}
-      {result && brokers?.lossNote} <span class="state">{status.screenReaderText ?? status.sentence}</span></span
-    >
+    <span class="visually-hidden" role="status">
+      {result?.title}
+      {result && brokers?.lossNote} <span class="state">{status.screenReaderText ?? status.sentence}</span>
+    </span>
   </p>
   {#if result}
     <time>{result.time}</time>
-    {#if lossFix}<Button size="small" onclick={() => page.router.go('producers', [], lossFix.query)}
-        >Show the fix</Button
-      >{/if}
+    {#if lossFix}<Button size="small" onclick={() => page.router.go('producers', [], lossFix.query)}>
+        Show the fix
+      </Button>{/if}
     <Button
       size="small"
       disabled={!result.isRecorded}
       tip={result.isRecorded ? undefined : 'This page has no recording of the failure'}
-      onclick={() => openReplay(result.title, brokers)}><Play size={12} />Replay</Button
+      onclick={() => openReplay(result.title, brokers)}
     >
+      <Play size={12} />Replay
+    </Button>
   {/if}
   {#if result || results.length > 0}
     <RecentResults
@@ -175,21 +177,23 @@
     />
   {/if}
   {#if result}
-    <IconButton label="Dismiss the result" onclick={() => clusterPreferences.set('dismissedFailure', result.latestMs)}
-      ><X size={14} /></IconButton
-    >
+    <IconButton label="Dismiss the result" onclick={() => clusterPreferences.set('dismissedFailure', result.latestMs)}>
+      <X size={14} />
+    </IconButton>
   {/if}
 </section>
 <!-- A new dialog is appended to the page, so that it covers the list of results. -->
 {#key recording}{#if recording}
-    {@const { run, title, opening, failure } = recording}
+    {const { run, title, opening, failure } = $derived(recording)}
     <Dialog bind:open={isReplayOpen} {title} width={1120}>
       <Replay bind:this={replay} {run} {atMs} {opening} autoplay onseek={(toMs) => (atMs = toMs)}>
         {#if failure?.episode.failures.some(isRepeatable)}<Button
             size="small"
             tip="Simulate this failure, and change its steps"
-            onclick={async () => openSimulation(page.router, await writeDrill(failure, 'my-failure'))}>What if…</Button
-          >{/if}
+            onclick={async () => openSimulation(page.router, await writeDrill(failure, 'my-failure'))}
+          >
+            What if…
+          </Button>{/if}
         <SaveRecording {replay} {title} name="failure" />
       </Replay>
     </Dialog>

@@ -53,20 +53,21 @@
     {#if consumerAccount}<p class="limit">{consumerAccount}</p>{/if}
     <ol>
       {#each results.toReversed() as result, index (index)}
-        {@const { startWallMs, sentences } = result}
-        {@const recorded = findReplay(result)}
-        {@const lossFix = findLossFix(result)}
-        {@const isLinked = String(startWallMs) === linked}
+        {const { startWallMs, sentences } = $derived(result)}
+        {const recorded = $derived(findReplay(result))}
+        {const lossFix = $derived(findLossFix(result))}
+        {const isLinked = $derived(String(startWallMs) === linked)}
         <li {@attach isLinked && reveal}>
           <ResultCard card={toCard(result)} label={null} isBare>
             {#snippet actions()}
               <time>{formatTime(startWallMs)}</time>
-              {#if lossFix}<Button size="small" onclick={() => router.go('producers', [], lossFix.query)}
-                  >Show the fix</Button
-                >{/if}
+              {#if lossFix}<Button size="small" onclick={() => router.go('producers', [], lossFix.query)}>
+                  Show the fix
+                </Button>{/if}
               {#if index === 0 && onsave}<Button size="small" onclick={onsave}>Save as drill</Button>{/if}
-              {#if recorded}<Button size="small" onclick={() => onreplay(recorded)}><Play size={12} />Replay</Button
-                >{/if}
+              {#if recorded}<Button size="small" onclick={() => onreplay(recorded)}>
+                  <Play size={12} />Replay
+                </Button>{/if}
             {/snippet}
             <details><summary>Full account</summary>{[...sentences, result.caveat].join(' ')}</details>
           </ResultCard>

@@ -33,9 +33,9 @@
     {#each changes as change, index (index)}
       <li>
         <b>{namePlace(change)}</b>
-        <span class="change" class:mono={change.settings} class:wide={!change.cost}
-          >{change.settings ?? change.sentence}</span
-        >
+        <span class={['change', { mono: change.settings, wide: !change.cost }]}>
+          {change.settings ?? change.sentence}
+        </span>
         {#if change.cost}<span class="cost">{change.cost}</span>{/if}
         {#if change.snippet}
           <CopyButton text={change.snippet} label="Copy the settings" />

@@ -20,9 +20,9 @@
   const mark = $derived(styles[state]);
 </script>
 
-<span class="mark"
-  ><mark.icon {size} color={mark.color} strokeWidth={2.5} /><span class="visually-hidden">{mark.label}.</span></span
->
+<span class="mark">
+  <mark.icon {size} color={mark.color} strokeWidth={2.5} /><span class="visually-hidden">{mark.label}.</span>
+</span>
 
 <style>
   .mark {

@@ -83,9 +83,9 @@
     <div class="conditions">
       <p class="small">{result.load}</p>
       {@render chips?.()}
-      {#if endedWallMs !== null}<span role="status"
-          ><Chip>Simulated at {formatDateTimeWithoutMillis(endedWallMs)}</Chip></span
-        >{/if}
+      {#if endedWallMs !== null}<span role="status">
+          <Chip>Simulated at {formatDateTimeWithoutMillis(endedWallMs)}</Chip>
+        </span>{/if}
     </div>
     <SearchEvidence {result} {isRunning} />
   {/if}

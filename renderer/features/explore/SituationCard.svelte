@@ -38,15 +38,17 @@
           <Chip
             tone={isOutdated ? 'plain' : 'degraded'}
             tip="In at least one of these sequences, {formatList(paused)} pause until a repair."
-            >{paused.length === 1 ? paused[0] : 'clients'} pause</Chip
           >
+            {paused.length === 1 ? paused[0] : 'clients'} pause
+          </Chip>
         {:else if doWritesWait}
           <Chip
             tip="Writes wait for the failover, and for a request to time out. The producer’s delivery timeout must outlast that."
-            >writes wait</Chip
           >
+            writes wait
+          </Chip>
         {/if}
-        {@const Icon = state === 'avoidable' ? X : Check}
+        {const Icon = $derived(state === 'avoidable' ? X : Check)}
         <b data-tip={example?.sentence}><Icon size={16} strokeWidth={2.5} />{figure}</b>
       {/if}
     </dd>
@@ -60,10 +62,10 @@
   <div class="title">
     <h3>{label}</h3>
     {#if now.example}
-      {@const { example } = now}
-      <button type="button" aria-label="Watch: {example.sentence}" onclick={() => watchStatement(router, example)}
-        ><Play size={11} />Watch</button
-      >
+      {const example = $derived(now.example)}
+      <button type="button" aria-label="Watch: {example.sentence}" onclick={() => watchStatement(router, example)}>
+        <Play size={11} />Watch
+      </button>
     {/if}
   </div>
   {@render row(isOutdated ? 'At that time' : 'Now', now)}

@@ -171,13 +171,13 @@
     {#if isReading}<p role="status">Reading the cluster…</p>
     {:else if result && isApplying}<p role="status">Applying the fix, and waiting until the cluster reports it…</p>
     {:else if result && status === 'changed'}
-      <FormWarning
-        >This result is out of date, because the topic, the cluster or the preset has changed. Run it again.</FormWarning
-      >
+      <FormWarning>
+        This result is out of date, because the topic, the cluster or the preset has changed. Run it again.
+      </FormWarning>
     {:else if result && status === 'unconfirmed'}
-      <FormWarning
-        >This result may be out of date, because a part of the cluster could not be read for comparison.</FormWarning
-      >
+      <FormWarning>
+        This result may be out of date, because a part of the cluster could not be read for comparison.
+      </FormWarning>
     {/if}
   {/snippet}
   {#snippet apply(isPrimary)}

@@ -105,10 +105,10 @@
     <div role="row" class="row">
       <span role="rowheader" class="head from">{nameOf(from)}</span>
       {#each ends as to, column (to)}
-        {@const link = { from, to }}
-        {@const exists = isLink(from, to)}
-        {@const condition = conditionOf(link)}
-        {@const text = linkConditionText(condition)}
+        {const link = $derived({ from, to })}
+        {const exists = $derived(isLink(from, to))}
+        {const condition = $derived(conditionOf(link))}
+        {const text = $derived(linkConditionText(condition))}
         <!-- The grid handles the keyboard for all cells, so a cell only needs pointer handlers. -->
         <!-- svelte-ignore a11y_interactive_supports_focus -->
         <div
@@ -116,12 +116,16 @@
           id="{uid}-{row}-{column}"
           aria-label={exists ? accessibleLabel(link) : 'No link'}
           aria-selected={exists && isChosen({ row, column })}
-          class="cell"
-          class:none={!exists}
-          class:cut={condition.isCut}
-          class:worse={text !== '' && !condition.isCut}
-          class:changed={exists && isChanged(link)}
-          class:active={focused && active.row === row && active.column === column}
+          class={[
+            'cell',
+            {
+              none: !exists,
+              cut: condition.isCut,
+              worse: text !== '' && !condition.isCut,
+              changed: exists && isChanged(link),
+              active: focused && active.row === row && active.column === column,
+            },
+          ]}
           onpointerdown={(event) => goTo(row, column, event.shiftKey)}
           onpointerenter={(event) => {
             if (event.buttons === 1) goTo(row, column, true);
@@ -130,7 +134,9 @@
         >
           {#if exists}
             {#if condition.isCut && !condition.isRefused}<StateGlyph shape="cross" tone="lost" size={10} />{/if}
-            <span class:well={text === ''} data-tip={text === '' || condition.isCut ? undefined : text}>{cellText(condition)}</span>
+            <span class={{ well: text === '' }} data-tip={text === '' || condition.isCut ? undefined : text}>
+              {cellText(condition)}
+            </span>
           {/if}
         </div>
       {/each}

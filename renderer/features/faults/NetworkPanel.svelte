@@ -181,22 +181,24 @@
     <div class="editor" role="group" aria-label="Selected links">
       <h3>{selectionText}</h3>
       <div class="verbs">
-        <Button size="small" tip="Space" disabled={chosenLinks.length === 0} onclick={toggle}
-          >{firstLinkCondition.isCut ? 'Reconnect' : 'Cut'}</Button
-        >
+        <Button size="small" tip="Space" disabled={chosenLinks.length === 0} onclick={toggle}>
+          {firstLinkCondition.isCut ? 'Reconnect' : 'Cut'}
+        </Button>
         <Button
           size="small"
           tip="Delete"
           disabled={chosenLinks.length === 0}
-          onclick={() => change(() => faultFreeLink)}>Reset</Button
+          onclick={() => change(() => faultFreeLink)}
         >
+          Reset
+        </Button>
         <Switch label="Both ways" checked={bothDirections} onchange={(on) => (bothDirections = on)} />
       </div>
       <div class="verbs">
         <Button size="small" disabled={chosenLinks.length === 0} onclick={refuse}>Refuse connections</Button>
-        <Button size="small" tip={holdProblem} disabled={holdProblem !== undefined} onclick={holdMessage}
-          >Hold a message…</Button
-        >
+        <Button size="small" tip={holdProblem} disabled={holdProblem !== undefined} onclick={holdMessage}>
+          Hold a message…
+        </Button>
       </div>
       <div class="amounts">
         {#each numericFields as amount (amount.label)}
@@ -223,12 +225,12 @@
     </div>
   </div>
   <div class="foot">
-    <span class="caption"
-      >{changedLinks.length > 0 ? `${plural(changedLinks.length, 'change')} not applied yet` : ''}</span
-    >
-    <Button size="small" look="quiet" disabled={changedLinks.length === 0} onclick={() => (draft = new Map())}
-      >Discard</Button
-    >
+    <span class="caption">
+      {changedLinks.length > 0 ? `${plural(changedLinks.length, 'change')} not applied yet` : ''}
+    </span>
+    <Button size="small" look="quiet" disabled={changedLinks.length === 0} onclick={() => (draft = new Map())}>
+      Discard
+    </Button>
     <Button size="small" look="primary" disabled={changedLinks.length === 0} onclick={() => void apply()}>Apply</Button>
   </div>
 </section>

@@ -28,9 +28,7 @@
 
 <a
   {href}
-  class="card {node.problem?.tone ?? ''}"
-  class:topic={'rate' in node && node.rate !== null}
-  class:dimmed={isDimmed}
+  class={['card', node.problem?.tone ?? '', { topic: 'rate' in node && node.rate !== null, dimmed: isDimmed }]}
   style:left="{left}px"
   style:top="{place.top}px"
   style:width="{width}px"
@@ -42,15 +40,15 @@
   onblur={() => onactive(false)}
 >
   <div class="name {place.wrap > 0 ? 'wrapped' : 'truncate keep-end'}" data-tip={node.name}>
-    <bdi
-      >{#each place.wrap > 0 ? node.name.split(/(?<=[._])/) : [node.name] as part, index (index)}{#if index > 0}<wbr
-          />{/if}{part}{/each}</bdi
-    >
+    <bdi>
+      {#each place.wrap > 0 ? node.name.split(/(?<=[._])/) : [node.name] as part, index (index)}{#if index > 0}<wbr
+          />{/if}{part}{/each}
+    </bdi>
   </div>
   <div class="detail" data-tip={[node.problem?.text, node.detail].filter(Boolean).join(' · ')}>
-    {#if 'rate' in node && node.rate !== null}<span class="rate"
-        >{node.rate}<small>{isNarrow ? '/s' : ' records/s'}</small></span
-      >{/if}
+    {#if 'rate' in node && node.rate !== null}<span class="rate">
+        {node.rate}<small>{isNarrow ? '/s' : ' records/s'}</small>
+      </span>{/if}
     {#if node.problem}<StateGlyph
         shape={node.problem.tone === 'lost' ? 'triangle' : 'half'}
         tone={node.problem.tone}
@@ -60,8 +58,8 @@
   {#if 'links' in node && place.rows.length > 0}
     <div class="rows">
       {#each place.rows as { id, topic, isWrite } (id)}
-        {@const link = node.links.find((each) => each.id === id)}
-        <div class="row {link?.problem?.tone ?? ''}" class:idle={!link?.perSecond} data-tip={link?.problem?.text}>
+        {const link = $derived(node.links.find((each) => each.id === id))}
+        <div class={['row', link?.problem?.tone ?? '', { idle: !link?.perSecond }]} data-tip={link?.problem?.text}>
           {#if link}<span class="truncate">{isNarrow ? (isWrite ? 'out' : 'in') : topic}</span>
             <b>{link.figures}</b>{/if}
         </div>

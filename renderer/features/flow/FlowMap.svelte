@@ -79,12 +79,12 @@
     <div class="map" style:width="{width}px" style:height="{Math.max(layout.height, 120)}px">
       <svg aria-hidden="true">
         {#each wires as { key, style, isActive } (key)}
-          <g class={style} class:active={isActive} class:dimmed={activeId !== null && !isActive}>
+          <g class={[style, { active: isActive, dimmed: activeId !== null && !isActive }]}>
             <path class="wire" d={shapes.get(key)?.path} /><path class="head" d={shapes.get(key)?.head} />
           </g>
         {/each}
       </svg>
-      <svg class="dots" class:still={isStill} aria-hidden="true">
+      <svg class={['dots', { still: isStill }]} aria-hidden="true">
         {#each animated as { key, style, perSecond } (key)}
           <path class={style} d={shapes.get(key)?.path} stroke-dasharray="0 {dotSpacingOf(perSecond)}" />
         {/each}

@@ -124,13 +124,13 @@
       <div class="part">
         <span class="label">Template</span>
         <CodeEditor bind:text={form.template} language="text" label="Template" height={170} />
-        <span class="quiet"
-          >A name in braces is replaced with a matching sample value: {'{{email}}'}, {'{{city}}'}. Also
-          {'{{1..100}}'}, {'{{red|green}}'}, and {'{{key}}'} for the record’s key.</span
-        >
+        <span class="quiet">
+          A name in braces is replaced with a matching sample value: {'{{email}}'}, {'{{city}}'}. Also
+          {'{{1..100}}'}, {'{{red|green}}'}, and {'{{key}}'} for the record’s key.
+        </span>
       </div>
     {/if}
-    <div class="part" class:wide={form.subject !== null}>
+    <div class={['part', { wide: form.subject !== null }]}>
       <span class="label">Example</span>
       <pre class="mono" aria-label="Example">{form.example}</pre>
     </div>

@@ -182,8 +182,10 @@
       size="small"
       disabled={isShareGroup}
       tip={isShareGroup ? 'Use kafka-share-groups.sh --reset-offsets for share groups' : undefined}
-      onclick={() => openReset(true)}>Reset offsets…</Button
+      onclick={() => openReset(true)}
     >
+      Reset offsets…
+    </Button>
     <Menu {items}>
       {#snippet trigger({ props })}<Button {...props} size="small">Delete…</Button>{/snippet}
     </Menu>
@@ -191,24 +193,22 @@
 </PageHead>
 <PageBody>
   {#snippet facts()}
-    <span class="state" data-tip={statusStyle.meaning}
-      ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{statusStyle.word}</span
-    >
+    <span class="state" data-tip={statusStyle.meaning}>
+      <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{statusStyle.word}
+    </span>
     {#if lagStyle !== null && tab !== 'lag'}
-      <span class="state" data-tip={lagStyle.meaning}
-        ><StateGlyph shape={lagStyle.shape} tone={lagStyle.tone} size={10} />{lagStyle.word}</span
-      >
+      <span class="state" data-tip={lagStyle.meaning}>
+        <StateGlyph shape={lagStyle.shape} tone={lagStyle.tone} size={10} />{lagStyle.word}
+      </span>
     {/if}
     {#if typeBadge !== null}<Badge tip={typeBadge.meaning}>{typeBadge.word}</Badge>{/if}
-    <span
-      >{group.areMembersHidden === true
-        ? 'members hidden from this login'
-        : plural(group.members.length, 'member')}</span
-    >
+    <span>
+      {group.areMembersHidden === true ? 'members hidden from this login' : plural(group.members.length, 'member')}
+    </span>
     {#if tab !== 'lag'}<span>lag {lagText(group)}</span>{/if}
-    {#if drainText !== unknownValueText}<span data-tip="Lag divided by (consume rate − produce rate); estimated"
-        >{drainText}</span
-      >{/if}
+    {#if drainText !== unknownValueText}<span data-tip="Lag divided by (consume rate − produce rate); estimated">
+        {drainText}
+      </span>{/if}
     <span>generation {formatCount(group.generation)}</span>
     <span>coordinator broker {group.coordinator}</span>
   {/snippet}
@@ -246,7 +246,7 @@
             ? 'it'
             : 'them'} as long as no consumer has joined.
         </li>
-        {@const unseenOffsets = deletion?.topic ? null : warnAboutUnseenOffsets(model.current.facts)}
+        {const unseenOffsets = $derived(deletion?.topic ? null : warnAboutUnseenOffsets(model.current.facts))}
         {#if unseenOffsets !== null}<li>{unseenOffsets}</li>{/if}
         <li>
           A consumer that rejoins starts according to its <span class="mono">auto.offset.reset</span>: earliest reads

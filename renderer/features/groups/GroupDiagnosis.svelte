@@ -22,15 +22,15 @@
     {#if diagnosis.cause === 'deadMember' && remainingMs > 0}
       <span class="caption">Kafka’s timeout ends in about {formatDuration(remainingMs)}.</span>
     {:else if diagnosis.cause === 'silentMember' && facts.quickRejoin?.isOn === true}
-      <span class="caption"
-        >Quick rejoin keeps a member that is connected, or that disconnected during a drill, a fault or a restart.</span
-      >
+      <span class="caption">
+        Quick rejoin keeps a member that is connected, or that disconnected during a drill, a fault or a restart.
+      </span>
     {/if}
   </p>
   {#if diagnosis.cause === 'deadMember' && facts.quickRejoin?.isOn === false}
-    <Button size="small" look="primary" tip={quickRejoinDescription} onclick={() => actions.setQuickRejoin(true)}
-      >Turn on quick rejoin</Button
-    >
+    <Button size="small" look="primary" tip={quickRejoinDescription} onclick={() => actions.setQuickRejoin(true)}>
+      Turn on quick rejoin
+    </Button>
   {:else if diagnosis.cause === 'transaction'}
     <Button size="small" onclick={() => router.go('producers', [], { tab: 'transactions' })}>Show transactions</Button>
   {:else if diagnosis.cause === 'denied'}

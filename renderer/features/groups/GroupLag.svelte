@@ -116,12 +116,12 @@
   {#if row.isBeyondEnd === true}
     <StateGlyph shape="triangle" tone="degraded" size={10} /><span>beyond the end</span>
   {:else if row.deletedUnread !== undefined}
-    <StateGlyph shape="triangle" tone="degraded" size={10} /><span class="deleted truncate"
-      >{formatCount(row.deletedUnread)} deleted</span
-    >
-  {:else if row.lag !== null && row.lag > 0}<span class="bar" aria-hidden="true"
-      ><i style:width="{(row.lag / highestLag) * 100}%"></i></span
-    >{/if}
+    <StateGlyph shape="triangle" tone="degraded" size={10} /><span class="deleted truncate">
+      {formatCount(row.deletedUnread)} deleted
+    </span>
+  {:else if row.lag !== null && row.lag > 0}<span class="bar" aria-hidden="true">
+      <i style:width="{(row.lag / highestLag) * 100}%"></i>
+    </span>{/if}
   {#if row.isBeyondEnd !== true}<span>{formatCount(row.lag)}</span>{/if}
 {/snippet}
 {#snippet sparklineCell(row: GroupPartitionRow)}

@@ -58,9 +58,9 @@
 <section aria-label="Group status">
   <div class="words">
     <h2>
-      <span data-tip={style?.meaning ?? unknownLagStatusTooltip}
-        ><StateGlyph shape={style?.shape ?? 'clock'} tone={style?.tone ?? 'muted'} size={12} /></span
-      >
+      <span data-tip={style?.meaning ?? unknownLagStatusTooltip}>
+        <StateGlyph shape={style?.shape ?? 'clock'} tone={style?.tone ?? 'muted'} size={12} />
+      </span>
       {buildHeadline(group)}
     </h2>
     <LagExplanation {group} {rates} {times} />

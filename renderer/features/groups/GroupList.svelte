@@ -103,37 +103,39 @@
 {/snippet}
 {#snippet statusCell(group: GroupView)}
   {#if group.status}
-    {@const style = lagStatusStyles[group.status]}
+    {const style = $derived(lagStatusStyles[group.status])}
     <StateGlyph shape={style.shape} tone={style.tone} size={10} /><span
-      data-tip={explainGroupStatus(group) ?? style.meaning}>{style.word}</span
+      data-tip={explainGroupStatus(group) ?? style.meaning}
     >
+      {style.word}
+    </span>
   {:else if group.judgment?.cause === 'caught-up-where-visible'}
     <span class="truncate" data-tip={explainGroupStatus(group)}>Caught up (visible topics)</span>
   {:else}<span data-tip={explainGroupStatus(group) ?? unknownLagStatusTooltip}>{unknownValueText}</span>{/if}
 {/snippet}
 {#snippet lagCell(group: GroupView)}
-  {@const warning = listLagWarnings(group).join(' ')}
+  {const warning = $derived(listLagWarnings(group).join(' '))}
   {#if warning !== ''}
-    <span role="img" aria-label={warning} data-tip={warning}
-      ><StateGlyph shape="triangle" tone="degraded" size={10} /></span
-    >
+    <span role="img" aria-label={warning} data-tip={warning}>
+      <StateGlyph shape="triangle" tone="degraded" size={10} />
+    </span>
   {/if}
   <span>{lagText(group)}</span>
 {/snippet}
 
 {#snippet topicsCell(group: GroupView)}
-  {@const topics = listGroupTopics(group).join(', ')}
+  {const topics = $derived(listGroupTopics(group).join(', '))}
   <span class="truncate" data-tip={topics}>{topics || unknownValueText}</span>
 {/snippet}
 {#snippet stateCell(group: GroupView)}
-  {@const stateStyle = groupStatusStyle(group, model.current.brokers)}
-  <StateGlyph shape={stateStyle.shape} tone={stateStyle.tone} size={10} /><span data-tip={stateStyle.meaning}
-    >{stateStyle.word}</span
-  >
+  {const stateStyle = $derived(groupStatusStyle(group, model.current.brokers))}
+  <StateGlyph shape={stateStyle.shape} tone={stateStyle.tone} size={10} /><span data-tip={stateStyle.meaning}>
+    {stateStyle.word}
+  </span>
 {/snippet}
 {#snippet nameCell(group: GroupView)}
   <a class="truncate keep-end" href={router.href('groups', [group.groupId])}><bdi>{group.groupId}</bdi></a>
-  {@const kind = groupTypeBadge(group.protocolType)}
+  {const kind = $derived(groupTypeBadge(group.protocolType))}
   {#if kind !== null}<Badge tip={kind.meaning}>{kind.word}</Badge>{/if}
   {#if group.isWatched === true}<Badge tip="Raises a notification when it stalls or stops">watched</Badge>{/if}
 {/snippet}
@@ -142,8 +144,10 @@
   {#snippet facts()}<span>{plural(model.listed.groups.length, 'group')}</span>{#if hiddenCount > 0 && text === ''}<a
         class="caption"
         href={router.href('groups', [], { q: 'drill-' })}
-        data-tip="Show the groups of finished drills">{plural(hiddenCount, 'hidden group')}</a
-      >{/if}{#if isPartial}<span>the list covers the groups and topics that this login can see</span>{/if}{/snippet}
+        data-tip="Show the groups of finished drills"
+      >
+        {plural(hiddenCount, 'hidden group')}
+      </a>{/if}{#if isPartial}<span>the list covers the groups and topics that this login can see</span>{/if}{/snippet}
   {#snippet actions()}
     {#if quickRejoin !== undefined}
       <Switch
@@ -166,14 +170,16 @@
     onall={() => (marked = new Set(rows.map(({ groupId }) => groupId)))}
     onnone={() => (marked = new Set())}
   >
-    {@const isTooMany = markedGroups.length > groupsPerDeleteRequestMax}
+    {const isTooMany = $derived(markedGroups.length > groupsPerDeleteRequestMax)}
     <Button
       size="small"
       look="danger"
       disabled={isTooMany}
       tip={isTooMany ? `At most ${formatCount(groupsPerDeleteRequestMax)} at once` : undefined}
-      onclick={() => (groupsToDelete = markedGroups)}>Delete…</Button
+      onclick={() => (groupsToDelete = markedGroups)}
     >
+      Delete…
+    </Button>
   </SelectionToolbar>
   <Toolbar label="Filter groups">
     <SearchBox value={router.query('q')} label="Filter groups" oninput={(value) => router.setQuery({ q: value })} />

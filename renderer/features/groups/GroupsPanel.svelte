@@ -48,9 +48,9 @@
   {:else}
     <ul>
       {#each shown as group (group.groupId)}
-        {@const open = isOpen(group)}
-        {@const worst = Math.max(1, ...group.partitions.map((partition) => partition.lag ?? 0))}
-        {@const statusStyle = notableLagStyle(group.status) ?? groupStatusStyle(group, model.current.brokers)}
+        {const open = $derived(isOpen(group))}
+        {const worst = $derived(Math.max(1, ...group.partitions.map((partition) => partition.lag ?? 0)))}
+        {const statusStyle = $derived(notableLagStyle(group.status) ?? groupStatusStyle(group, model.current.brokers))}
         <li>
           <button
             type="button"
@@ -63,12 +63,12 @@
               .map((member) => `${member.clientId}: ${plural(member.partitionCount, 'partition')}`)
               .join('\n')}"
           >
-            <span class="chevron" class:open><ChevronRight size={14} /></span>
+            <span class={['chevron', { open }]}><ChevronRight size={14} /></span>
             <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />
             <span class="name truncate keep-end"><bdi>{group.groupId}</bdi></span>
-            <span class="caption state"
-              >{statusStyle.tone === 'ok' ? describeMemberCount(group) : statusStyle.word}</span
-            >
+            <span class="caption state">
+              {statusStyle.tone === 'ok' ? describeMemberCount(group) : statusStyle.word}
+            </span>
             <span class="lag">{lagText(group)}</span>
           </button>
           {#if open}

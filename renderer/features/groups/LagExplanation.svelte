@@ -78,9 +78,9 @@
   <p>
     {sentence}
     {#if waiting !== null}
-      <a href={router.href('messages', [waiting.topic], queryForFirstUnread(waiting, waitingTimes))}
-        >Open those records</a
-      >
+      <a href={router.href('messages', [waiting.topic], queryForFirstUnread(waiting, waitingTimes))}>
+        Open those records
+      </a>
     {/if}
     {#if current?.problem}<span class="caption">Its keys could not be read: {current.problem}</span>{/if}
   </p>

@@ -53,9 +53,9 @@
 <div class="picture" role="group" aria-label="Members over time">
   <div class="axis" aria-hidden="true">
     {#each ticks as tick (tick)}
-      <span style:left="{axis.percentOf(rebalance.wallMs + tick)}%"
-        >{tick < 0 ? '−' : ''}{formatDuration(Math.abs(tick))}</span
-      >
+      <span style:left="{axis.percentOf(rebalance.wallMs + tick)}%">
+        {tick < 0 ? '−' : ''}{formatDuration(Math.abs(tick))}
+      </span>
     {/each}
   </div>
   <div class="span" aria-hidden="true">
@@ -79,40 +79,45 @@
                 axis.percentOf(holding.toMs ?? picture.toMs) - axis.percentOf(holding.fromMs),
               )}%"
               data-tip={tipOf(lane, holding)}
-              ><span class="truncate">{formatPartitionsByTopic(holding.partitions)}</span></span
             >
+              <span class="truncate">{formatPartitionsByTopic(holding.partitions)}</span>
+            </span>
           {/each}
           {#if isWithinTimeRange(picture, lane.joinedMs)}<span
               class="mark joined"
               style:left="{axis.percentOf(lane.joinedMs)}%"
               data-tip="{lane.name} joined, {formatRelativeTime(lane.joinedMs)}"
-              ><span class:visually-hidden={!hasRoomAfter(lane, lane.joinedMs)}>joined</span></span
-            >{/if}
+            >
+              <span class={{ 'visually-hidden': !hasRoomAfter(lane, lane.joinedMs) }}>joined</span>
+            </span>{/if}
           {#if isWithinTimeRange(picture, lane.removed?.atMs)}<span
               class="mark removed"
               style:left="{axis.percentOf(lane.removed.atMs)}%"
               data-tip="{lane.name} was removed, {formatRelativeTime(lane.removed.atMs)}: {lane.removed.reason}"
-              >out</span
-            >{/if}
+            >
+              out
+            </span>{/if}
         </span>
       </li>
     {/each}
     <li class="nobody">
-      <span class="name" data-tip="Partitions that were taken from one member and not yet given to another"
-        >Unassigned</span
-      >
+      <span class="name" data-tip="Partitions that were taken from one member and not yet given to another">
+        Unassigned
+      </span>
       <span class="lane">
         {#each picture.unowned as gap (gap.fromMs)}
-          {@const width = axis.percentOf(gap.toMs) - axis.percentOf(gap.fromMs)}
-          {@const words = `${plural(gap.count, 'partition')} for ${formatDuration(gap.toMs - gap.fromMs)}`}
+          {const width = $derived(axis.percentOf(gap.toMs) - axis.percentOf(gap.fromMs))}
+          {const words = $derived(`${plural(gap.count, 'partition')} for ${formatDuration(gap.toMs - gap.fromMs)}`)}
           <span
             class="bar"
             role="img"
             aria-label={words}
             style:left="{axis.percentOf(gap.fromMs)}%"
             style:width="{Math.max(0.3, width)}%"
-            data-tip={words}><span class="truncate">{gapText(width, gap.count)}</span></span
+            data-tip={words}
           >
+            <span class="truncate">{gapText(width, gap.count)}</span>
+          </span>
         {/each}
       </span>
     </li>

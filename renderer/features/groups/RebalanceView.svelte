@@ -49,16 +49,16 @@
       {#if protocolDescription !== null}<Badge tip={protocolDescription.meaning}>{protocolDescription.word}</Badge>{/if}
       <p class="truncate" data-tip={rebalance.reason}>
         {plural(movedPartitionCount(rebalance), 'partition')} moved{#if rebalance.released > 0}, {rebalance.released} revoked
-          for the next round{/if}{#if longestUnassignedMs !== null}; unassigned for up to <b
-            >{formatDuration(longestUnassignedMs)}</b
-          >{/if}.
+          for the next round{/if}{#if longestUnassignedMs !== null}; unassigned for up to <b>
+            {formatDuration(longestUnassignedMs)}
+          </b>{/if}.
         {protocolDescription?.sentence ?? ''}
       </p>
     {/snippet}
     {#snippet actions()}
-      <Button size="small" look="quiet" onclick={() => router.go('events', [], { event: rebalance.id })}
-        >In the journal</Button
-      >
+      <Button size="small" look="quiet" onclick={() => router.go('events', [], { event: rebalance.id })}>
+        In the journal
+      </Button>
     {/snippet}
   </PanelHead>
   <div class="scroll">
@@ -99,11 +99,11 @@
       },
     ] satisfies Column<PartitionMove>[]}
   >
-    {#snippet empty()}<EmptyState title="No partition moved"
-        >{rebalance.kind === 'share'
+    {#snippet empty()}<EmptyState title="No partition moved">
+        {rebalance.kind === 'share'
           ? 'Members of a share group share partitions. The timeline shows their assignments.'
-          : 'Every member kept its partitions.'}</EmptyState
-      >{/snippet}
+          : 'Every member kept its partitions.'}
+      </EmptyState>{/snippet}
   </DataTable>
 </section>
 

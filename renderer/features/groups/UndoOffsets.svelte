@@ -41,12 +41,14 @@
 </script>
 
 {#if lastChange.value}
-  {@const change = lastChange.value}
+  {const change = $derived(lastChange.value)}
   <Button
     {size}
     disabled={isUndoing || change.problem !== null}
     tip={change.problem ??
       `Restores the offsets of ${plural(change.partitions, 'partition')} to their values at ${formatTime(change.wallMs)}`}
-    onclick={({ currentTarget }) => void undo(change, currentTarget)}>Undo {change.kind}</Button
+    onclick={({ currentTarget }) => void undo(change, currentTarget)}
   >
+    Undo {change.kind}
+  </Button>
 {/if}

@@ -22,6 +22,6 @@
   }
 </script>
 
-<Button size="small" tip="A watched group raises a notification when it stalls or stops" onclick={() => void toggle()}
-  >{group.isWatched === true ? 'Unwatch' : 'Watch'}</Button
->
+<Button size="small" tip="A watched group raises a notification when it stalls or stops" onclick={() => void toggle()}>
+  {group.isWatched === true ? 'Unwatch' : 'Watch'}
+</Button>

@@ -43,9 +43,9 @@
     <Field label={where} wide>
       {#snippet control(props)}<select {...props} disabled={disabled || targetKind === null} bind:value={target}>
           <option value="">Choose …</option>
-          {#if targetKind !== null}{#each targetOptions as each (each)}<option value={each}
-                >{formatIncidentTarget(targetKind, each)}</option
-              >{/each}{/if}
+          {#if targetKind !== null}{#each targetOptions as each (each)}<option value={each}>
+                {formatIncidentTarget(targetKind, each)}
+              </option>{/each}{/if}
         </select>{/snippet}
     </Field>
     <Button type="submit" disabled={disabled || !isReady}>{button}</Button>

@@ -24,9 +24,9 @@
 <button type="button" class={exercise.symptom} {disabled} onclick={onstart}>
   <span class="symptom"><symptom.icon size={14} />{symptom.label}</span>
   <b>{exercise.alert}</b>
-  <span class="foot"
-    ><span>{lastRun?.status ?? ''}</span><span class="verb">{lastRun ? 'Try again' : 'Take the call'}</span></span
-  >
+  <span class="foot">
+    <span>{lastRun?.status ?? ''}</span><span class="verb">{lastRun ? 'Try again' : 'Take the call'}</span>
+  </span>
 </button>
 
 <style>

@@ -13,9 +13,9 @@
 
 {#snippet time(atMs: number | null, otherwise: string)}
   {#if atMs === null}<span>{otherwise}</span>
-  {:else}<button type="button" onclick={() => onseek(atMs)}
-      >{atMs < (report.brokeAtMs ?? Infinity) ? 'beforehand' : `after ${timeSinceFailureText(report, atMs)}`}</button
-    >{/if}
+  {:else}<button type="button" onclick={() => onseek(atMs)}>
+      {atMs < (report.brokeAtMs ?? Infinity) ? 'beforehand' : `after ${timeSinceFailureText(report, atMs)}`}
+    </button>{/if}
 {/snippet}
 
 <section class="panel-surface" aria-label="Incident summary">

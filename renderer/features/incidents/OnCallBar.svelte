@@ -23,9 +23,9 @@
     {#if onCall.noticedAtMs === null}
       <Button size="small" onclick={() => void actions.notice()}>Something is wrong</Button>
     {/if}
-    <Button size="small" look="primary" onclick={() => router.go('drills', ['run'])}
-      >{onCall.noticedAtMs === null ? 'Clients' : 'Diagnosis and repairs'}</Button
-    >
+    <Button size="small" look="primary" onclick={() => router.go('drills', ['run'])}>
+      {onCall.noticedAtMs === null ? 'Clients' : 'Diagnosis and repairs'}
+    </Button>
   </section>
 {/if}
 

@@ -70,9 +70,9 @@
     <Field label="Seed" hint="repeats the same incident" inline error={isSeedValid ? null : 'a whole number'}>
       {#snippet control(props)}<input {...props} inputmode="numeric" placeholder="random" bind:value={seed} />{/snippet}
     </Field>
-    <RunButton limits={incidentLimits} disabled={isBlocked} onrun={start}
-      ><Phone size={14} /> Take a random call</RunButton
-    >
+    <RunButton limits={incidentLimits} disabled={isBlocked} onrun={start}>
+      <Phone size={14} /> Take a random call
+    </RunButton>
     {#if isStarting}<span class="note">Starting the cluster…</span>{/if}
   </div>
   {#if refusal}<RefusalBox {refusal} />{/if}

@@ -69,7 +69,7 @@
     {#if job.plan.action === 'export'}
       <p class="note">The rest is saved as a file of its own.</p>
     {:else if job.plan.action === 'import' && (needsSource || hasFileFailed)}
-      {@const { fileName } = job.plan}
+      {const { fileName } = $derived(job.plan)}
       <Field label={fileName === null ? 'Paste the same text again' : `Choose ${fileName} again`}>
         {#snippet control(props)}
           {#if fileName === null}

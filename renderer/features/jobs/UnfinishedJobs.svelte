@@ -15,7 +15,7 @@
 {#if unfinished.length > 0}
   <section aria-label="Unfinished jobs">
     {#each unfinished as job (job.id)}
-      {@const { title, account } = summarizeJob(job)}
+      {const { title, account } = $derived(summarizeJob(job))}
       <div class="job">
         <StateGlyph shape="triangle" tone="degraded" />
         <div class="text" role="status">

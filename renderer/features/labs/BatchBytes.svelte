@@ -20,7 +20,7 @@
     <div class="row">
       <span>{label}</span>
       {#each run.batches as batch, index (index)}
-        <i class:sent={size === 'bytes'} style:--share={batch[size] / spanBytes}></i>
+        <i class={{ sent: size === 'bytes' }} style:--share={batch[size] / spanBytes}></i>
       {/each}
       <span>&nbsp;{formatBytes(total)}</span>
     </div>

@@ -10,7 +10,7 @@
 </script>
 
 {#each controls as control (control)}
-  {@const { label, values } = batchControls[control]}
+  {const { label, values } = $derived(batchControls[control])}
   {#if values}
     <span>
       <label for="{uid}-{control}">{label}</label>

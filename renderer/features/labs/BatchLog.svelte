@@ -12,9 +12,10 @@
   <span>Part of P{dropped.partition}’s log</span>
   <ol aria-label="Leader’s log">
     {#each dropped.log as { firstRecord, records, baseSequence, isDuplicate }, index (index)}
-      {@const sequence =
-        baseSequence === null ? 'no sequence number' : `sequence ${formatRange(baseSequence, records)}`}
-      <li class:duplicate={isDuplicate} style:flex-grow={records}>
+      {const sequence = $derived(
+        baseSequence === null ? 'no sequence number' : `sequence ${formatRange(baseSequence, records)}`,
+      )}
+      <li class={{ duplicate: isDuplicate }} style:flex-grow={records}>
         <b>{records === 1 ? 'Record' : 'Records'} {formatRange(firstRecord, records)}</b>
         {isDuplicate ? 'duplicated by the retry' : sequence}
       </li>

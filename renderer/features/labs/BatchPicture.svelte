@@ -68,8 +68,9 @@
     <span>{batchLoad.records} JSON records of 1 KB, one per millisecond</span>
     <Chip
       tip="Highwater’s own producer writes to three simulated brokers. A wait lasts from send() to the acknowledgement, and includes no time for replication or compression."
-      >simulated</Chip
     >
+      simulated
+    </Chip>
     {@render children?.()}
     <span class="space"></span>
     <Button size="small" disabled={!lastRun} onclick={() => (isPlaying = !isPlaying)}>
@@ -77,8 +78,8 @@
     </Button>
   </header>
   {#each sides as side, index (index)}
-    {@const run = runs[index]}
-    {@const refusal = simulator.refusalOf(side.setup)}
+    {const run = $derived(runs[index])}
+    {const refusal = $derived(simulator.refusalOf(side.setup))}
     <div class="side" role="group" aria-label="Batches: {side.title}">
       <div class="head">
         <div class="setup">
@@ -88,10 +89,10 @@
         </div>
         <dl>
           {#each figures as { id, label, format } (id)}
-            {@const ratio = run && runs[0] ? run.figures[id] / runs[0].figures[id] : 1}
+            {const ratio = $derived(run && runs[0] ? run.figures[id] / runs[0].figures[id] : 1)}
             <div>
               <dt>{label}</dt>
-              <dd class:better={ratio < 0.9} class:worse={ratio > 1.1}>
+              <dd class={{ better: ratio < 0.9, worse: ratio > 1.1 }}>
                 {run ? format(run.figures[id]) : unknownValueText}
               </dd>
             </div>

@@ -60,7 +60,7 @@
       {#if ms <= nowMs}<circle cx={x(ms)} cy="9" r={radius} />{/if}
     {/each}
     {#each { length: batchLoad.partitions }, partition}
-      {@const y = top + partition * laneHeight}
+      {const y = $derived(top + partition * laneHeight)}
       <text y={y + laneHeight / 2}>P{partition}</text>
       <rect class="lane" x={left} {y} width={Math.max(0, width - left)} height={laneHeight - 3} rx="5" />
     {/each}
@@ -71,8 +71,7 @@
       {#if run && fromMs <= nowMs}
         <g data-tip={describeBatch(batch, run.setup)}>
           <rect
-            class="batch {batch.reason}"
-            class:open={sentMs > nowMs}
+            class={['batch', batch.reason, { open: sentMs > nowMs }]}
             x={x(fromMs - 0.43)}
             {y}
             width={(Math.min(toMs, nowMs) - fromMs + 0.86) * step}
@@ -83,7 +82,7 @@
             {#if ms <= nowMs}<circle cx={x(ms)} cy={y + boxHeight / 2} r={radius} />{/if}
           {/each}
           {#each batch.attempts as attempt, index (index)}
-            {@const waitsFromMs = batch.attempts[index - 1]?.endMs ?? toMs}
+            {const waitsFromMs = $derived(batch.attempts[index - 1]?.endMs ?? toMs)}
             {#if waitsFromMs <= nowMs}
               <path
                 class="wait"
@@ -93,7 +92,7 @@
               />
             {/if}
             {#if attempt.sentMs <= nowMs && run.setup.acks !== 0}
-              <g class="flight" class:lost={!attempt.isAcknowledged && attempt.endMs <= nowMs}>
+              <g class={['flight', { lost: !attempt.isAcknowledged && attempt.endMs <= nowMs }]}>
                 <path d="M{x(attempt.sentMs)} {trackY}H{x(Math.min(attempt.endMs, nowMs))}" />
                 {#if attempt.endMs <= nowMs}
                   {#if attempt.isAcknowledged}<circle cx={x(attempt.endMs)} cy={trackY} r="2.5" />
@@ -106,8 +105,8 @@
       {/if}
     {/each}
     {#if run?.dropped && run.dropped.atMs <= nowMs}
-      {@const y = top + run.dropped.partition * laneHeight}
-      {@const labelY = y + Math.min(boxHeight + 19, laneHeight - 3)}
+      {const y = $derived(top + run.dropped.partition * laneHeight)}
+      {const labelY = $derived(y + Math.min(boxHeight + 19, laneHeight - 3))}
       <path class="drop" d="M{x(run.dropped.atMs)} {y}v{laneHeight - 3}" />
       <text class="event" x={x(run.dropped.atMs) + 9} y={labelY}>connection dropped</text>
       {#if retry && retry.sentMs <= nowMs}

@@ -69,7 +69,7 @@
   );
   const chosenRun = $derived(chosenFault ? latestRuns.get(chosenFault.name) : undefined);
 
-  function runButtonText(fault: (typeof deliveryFaults)[number]): string {
+  function runButtonText(fault: DeliveryLabFault): string {
     if (isRunning(fault)) return 'Running';
     if (queue.waiting.some(({ name }) => name === fault.name)) return 'Waiting';
     return latestRuns.get(fault.name) ? 'Rerun' : 'Run';
@@ -82,8 +82,10 @@
   {:else}
     <RunButton
       source={deliveryFaults[0] && generateDeliverySemanticsDrill(deliveryFaults[0])}
-      onrun={(placement) => start(deliveryFaults, placement)}><Play size={14} /> Run all five faults</RunButton
+      onrun={(placement) => start(deliveryFaults, placement)}
     >
+      <Play size={14} /> Run all five faults
+    </RunButton>
   {/if}
 {/snippet}
 
@@ -94,20 +96,22 @@
       <tr>
         <th scope="row">{variant.title}<span>{variant.hint}</span></th>
         {#each deliveryFaults as fault (fault.name)}
-          {@const ledger = ledgerOf(fault, variant)}
+          {const ledger = $derived(ledgerOf(fault, variant))}
           <td>
             {#if ledger}
               <button
                 type="button"
-                class:old={isRunning(fault)}
+                class={{ old: isRunning(fault) }}
                 aria-pressed={fault === chosenFault && variant === chosenClientConfig}
-                aria-label="{variant.title}, {fault.title}: {deliveryOutcomeSummary(ledger)}. {formatDeliveryOutcomes(ledger)}"
+                aria-label="{variant.title}, {fault.title}: {deliveryOutcomeSummary(ledger)}. {formatDeliveryOutcomes(
+                  ledger,
+                )}"
                 data-tip={formatDeliveryOutcomes(ledger)}
                 onclick={() => router.setQuery({ cell: `${fault.name}/${variant.client}` })}
               >
-                <strong class:lost={ledger.lost > 0} class:twice={ledger.lost === 0 && ledger.twice > 0}
-                  >{deliveryOutcomeSummary(ledger)}</strong
-                >
+                <strong class={{ lost: ledger.lost > 0, twice: ledger.lost === 0 && ledger.twice > 0 }}>
+                  {deliveryOutcomeSummary(ledger)}
+                </strong>
                 <LedgerBar {ledger} />
               </button>
             {:else}<span class="none">{isRunning(fault) ? 'running' : 'not run yet'}</span>{/if}
@@ -127,8 +131,8 @@
           <td></td>
           {#each deliveryFaults as fault (fault.name)}
             <th scope="col" data-tip={fault.description}>
-              <span class="head"
-                >{fault.title}
+              <span class="head">
+                {fault.title}
                 <RunButton
                   source={generateDeliverySemanticsDrill(fault)}
                   size="small"
@@ -136,9 +140,10 @@
                   disabled={busy}
                   label="{runButtonText(fault)}: {fault.title}"
                   onrun={(placement) => start([fault], placement)}
-                  ><Play size={12} />{runButtonText(fault)}</RunButton
-                ></span
-              >
+                >
+                  <Play size={12} />{runButtonText(fault)}
+                </RunButton>
+              </span>
             </th>
           {/each}
         </tr>

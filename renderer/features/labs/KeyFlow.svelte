@@ -67,14 +67,14 @@
   }
 </script>
 
-<div class="flow" role="group" aria-label={label} class:live={isLive} style:--height="{diagram.height}px">
+<div class={['flow', { live: isLive }]} role="group" aria-label={label} style:--height="{diagram.height}px">
   <span class="head">Keys</span>
   <span></span>
-  <span class="head figures" aria-hidden="true"
-    ><span>Partitions</span><span class="figure">records</span><span class="figure {isLive ? 'lag' : 'bytes'}"
-      >{isLive ? 'lag' : 'bytes'}</span
-    ></span
-  >
+  <span class="head figures" aria-hidden="true">
+    <span>Partitions</span><span class="figure">records</span><span class="figure {isLive ? 'lag' : 'bytes'}">
+      {isLive ? 'lag' : 'bytes'}
+    </span>
+  </span>
   <span class="head">{isBrokerView ? 'Broker bandwidth' : 'Consumers'}</span>
   <ul class="keys" aria-label="Keys">
     {#each diagram.keys as node (node.key)}
@@ -82,13 +82,13 @@
         style:top="{node.top}px"
         style:height="{node.height}px"
         style:--key={colours.get(node.key)}
-        class:others={node.key === null}
+        class={{ others: node.key === null }}
       >
         {#if node.key !== null && onkey}
-          {@const key = node.key}
-          <button type="button" class="truncate" data-tip="Show where {key} goes" onclick={() => onkey(key)}
-            >{key}</button
-          >
+          {const key = $derived(node.key)}
+          <button type="button" class="truncate" data-tip="Show where {key} goes" onclick={() => onkey(key)}>
+            {key}
+          </button>
         {:else}<span class="truncate">{node.key ?? (diagram.keys.length === 1 ? 'all keys' : 'all others')}</span>{/if}
         <b>{formatPercent(node.share)}</b>
       </li>
@@ -96,38 +96,39 @@
   </ul>
   <svg viewBox="0 0 {flowDiagramViewBoxWidth} {diagram.height}" preserveAspectRatio="none" aria-hidden="true">
     {#each diagram.bands as band (`${band.key ?? ''}/${band.partition}`)}
-      <path d={band.path} fill={colours.get(band.key)} class:others={band.key === null} />
+      <path d={band.path} fill={colours.get(band.key)} class={{ others: band.key === null }} />
     {/each}
   </svg>
   <ol class="partitions" aria-label="Partitions" style:--row="{diagram.rowHeight}px">
     {#each load.rows as row (row.partition)}
       <li
-        class:marked={marked.has(row.partition)}
-        class:hottest={row.partition === skew.hottestPartition && skew.hottestOverEven > 1.5}
+        class={{
+          marked: marked.has(row.partition),
+          hottest: row.partition === skew.hottestPartition && skew.hottestOverEven > 1.5,
+        }}
         data-tip={tipOf(row)}
       >
         <span class="number"><span class="visually-hidden">Partition </span>{row.partition}</span>
         <span class="bar" aria-hidden="true">
           {#each partsOf(row) as part (part.key)}<i
-              class:others={part.key === null}
+              class={{ others: part.key === null }}
               style:width="{part.percent}%"
               style:background={colours.get(part.key)}
             ></i>{/each}
           <em style:left="{100 / load.rows.length / most}%"></em>
         </span>
         <span class="figure">{formatRate(row.perSecond)}/s</span>
-        {#if isLive}<span class="figure lag" class:waits={(row.lag ?? 0) > row.perSecond * 2}
-            ><span class="visually-hidden">lag </span>{formatCount(row.lag)}</span
-          >{:else}<span class="figure bytes">{formatByteRate(row.perSecond * recordBytes)}</span>{/if}
+        {#if isLive}<span class={['figure lag', { waits: (row.lag ?? 0) > row.perSecond * 2 }]}>
+            <span class="visually-hidden">lag </span>{formatCount(row.lag)}
+          </span>{:else}<span class="figure bytes">{formatByteRate(row.perSecond * recordBytes)}</span>{/if}
       </li>
     {/each}
   </ol>
   <ul class="members" aria-label={load.side}>
     {#each load.blocks.filter(({ rows }) => rows > 0) as block (`${block.name}/${block.row}`)}
-      {@const busyShare = block.busyShare ?? 0}
+      {const busyShare = $derived(block.busyShare ?? 0)}
       <li
-        class={toneOf(busyShare)}
-        class:low={block.rows * diagram.rowHeight < threeLineHeightMin}
+        class={[toneOf(busyShare), { low: block.rows * diagram.rowHeight < threeLineHeightMin }]}
         style:top="{block.row * diagram.rowHeight + 1}px"
         style:height="{block.rows * diagram.rowHeight - 2}px"
         data-tip={blockTipOf(block)}
@@ -135,11 +136,11 @@
         <i class="level" style:height="{Math.min(1, busyShare) * 100}%"></i>
         <span class="name">{block.name}</span>
         <strong>{block.busyShare === null ? 'no limit' : formatPercent(busyShare)}</strong>
-        <span class="note"
-          >{#if block.lag !== null}lag {formatCount(block.lag)}{:else if busyShare > 1}{formatRate(
+        <span class="note">
+          {#if block.lag !== null}lag {formatCount(block.lag)}{:else if busyShare > 1}{formatRate(
               block.perSecond * (1 - 1 / busyShare),
-            )}/s overload{:else}keeping up{/if}</span
-        >
+            )}/s overload{:else}keeping up{/if}
+        </span>
       </li>
     {/each}
   </ul>

@@ -12,9 +12,9 @@
     <dt>Key {key}</dt>
     <dd>
       {#each cells.filter((cell) => cell.key === key) as { offset, isSuperseded, isTombstone } (offset)}
-        <span class:superseded={isSuperseded} class:tombstone={isTombstone}
-          >{isTombstone ? 'tombstone' : isSuperseded ? 'old value' : 'value'} at {offset}</span
-        >
+        <span class={{ superseded: isSuperseded, tombstone: isTombstone }}>
+          {isTombstone ? 'tombstone' : isSuperseded ? 'old value' : 'value'} at {offset}
+        </span>
       {:else}No record is left, so a new consumer never sees this key.{/each}
     </dd>
   {/each}

@@ -44,8 +44,9 @@
       <span
         class="mono"
         data-tip="The hash of the key’s UTF-8 bytes, without the sign bit. The partition is this hash modulo the partition count.&#10;The Java, Node (kafkajs) and Go (franz-go) clients hash keys this way. Clients based on librdkafka (Python, .NET, kcat) do so only with partitioner=murmur2_random."
-        >murmur2 {hashKey(key) & 0x7fffffff}, Java client</span
       >
+        murmur2 {hashKey(key) & 0x7fffffff}, Java client
+      </span>
       <span>mod {setup.layout.partitions} → {partitionAndConsumerText(setup.layout)}</span>
       <span class="quiet">with the fix: {partitionAndConsumerText(cured)}</span>
     {/if}

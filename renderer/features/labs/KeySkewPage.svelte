@@ -59,7 +59,7 @@
 
 {#snippet actions()}
   {#if !showsRun || feed.run === null}
-    {@const isHotBroker = isHotBrokerScenario((name) => router.query(name))}
+    {const isHotBroker = $derived(isHotBrokerScenario((name) => router.query(name)))}
     {#if isHotBroker}<NumberField label="Broker bandwidth, KB/s" name="link" />{/if}
     <Segmented
       label="Bottleneck"
@@ -91,8 +91,9 @@
     <Button
       disabled={feed.run?.state === 'ending'}
       onclick={() => void awaitRequest(cluster.bridge.request('labs.endKeys', {}))}
-      >{feed.run?.state === 'ending' ? 'Cleaning up' : 'End and clean up'}</Button
     >
+      {feed.run?.state === 'ending' ? 'Cleaning up' : 'End and clean up'}
+    </Button>
   {:else}
     {#if !hasKeys}<span class="caption">There are no keys yet</span>{/if}
     <RunButton disabled={!hasKeys} onrun={run}><Play size={14} /> {showsRun ? 'Run it again' : 'Run it'}</RunButton>

@@ -127,8 +127,10 @@
           size="small"
           disabled={run.state !== 'running' || applying || !hasChanges}
           tip={hasChanges ? undefined : 'These settings are already applied'}
-          onclick={() => void apply()}>Apply</Button
+          onclick={() => void apply()}
         >
+          Apply
+        </Button>
       {/snippet}
     </PanelHead>
     <div class="fields"><LayoutFields layout={proposedLayout} /></div>

@@ -78,8 +78,8 @@
 </script>
 
 {#snippet heading(picture: ConsumerPicture)}
-  {@const rows = listRows(picture)}
-  {@const result = liveRun ? undefined : rebalances.find(({ groupId }) => groupId.endsWith(picture.name))}
+  {const rows = $derived(listRows(picture))}
+  {const result = $derived(liveRun ? undefined : rebalances.find(({ groupId }) => groupId.endsWith(picture.name)))}
   <h2>{titleOf(picture.name)}</h2>
   <strong>{rows.filter(({ unownedMs }) => unownedMs).length} of {plural(rows.length, 'partition')} paused</strong>
   <p class="moved">
@@ -90,14 +90,16 @@
 {#snippet actions()}
   {#if lastRun.value && !activeRun}<Button
       look="quiet"
-      onclick={() => router.go('drills', ['runs', lastRun.value?.runId ?? ''])}>Replay</Button
-    >{/if}
+      onclick={() => router.go('drills', ['runs', lastRun.value?.runId ?? ''])}
+    >
+      Replay
+    </Button>{/if}
   {#if activeRun}
     <Button onclick={() => void cluster.bridge.request('drill.abort', {})}>Stop</Button>
   {:else}
-    <RunButton source={event && generateRebalanceComparisonDrill(event)} onrun={run}
-      ><Play size={14} /> Run it</RunButton
-    >
+    <RunButton source={event && generateRebalanceComparisonDrill(event)} onrun={run}>
+      <Play size={14} /> Run it
+    </RunButton>
   {/if}
 {/snippet}
 
@@ -131,9 +133,9 @@
       </p>
       {#if timeouts !== null}<p class="note">{timeouts}</p>{/if}
     {:else if liveRun}<EmptyState title="Starting the groups" />
-    {:else if lastRun.value}<EmptyState title="The last run did not record its partitions"
-        >Run it again to compare the three protocols.</EmptyState
-      >
+    {:else if lastRun.value}<EmptyState title="The last run did not record its partitions">
+        Run it again to compare the three protocols.
+      </EmptyState>
     {:else}
       <EmptyState title={lastRun.loading ? 'Loading the last run' : 'Not run yet'}>
         Run it to compare the three protocols.

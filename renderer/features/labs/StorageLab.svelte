@@ -27,7 +27,7 @@
   });
 </script>
 
-<section class:panel-surface={!isBare} aria-label="Storage lab">
+<section class={{ 'panel-surface': !isBare }} aria-label="Storage lab">
   {#if visit.value}
     <StorageLabLog {scenario} replica={visit.value} {onfact} onrestart={start} />
   {:else if visit.refusal}

@@ -84,8 +84,10 @@
   {#if scenario === 'compaction'}
     <Button
       disabled={change.loading || view?.facts.some(({ kind }) => kind === 'deleted-key')}
-      onclick={() => void act({ kind: 'delete-key' })}>Delete key {storageLab.deletedKey}</Button
+      onclick={() => void act({ kind: 'delete-key' })}
     >
+      Delete key {storageLab.deletedKey}
+    </Button>
   {:else if scenario === 'retention'}
     <label for={uid}>Retention</label>
     <select
@@ -104,7 +106,7 @@
 </header>
 {#if refusal}<div class="note"><RefusalBox {refusal} /></div>{/if}
 {#if view?.picture.detail}
-  {@const detail = view.picture.detail}
+  {const detail = $derived(view.picture.detail)}
   <p class="note" aria-live="polite">{describeStorage(scenario, view)}</p>
   <SegmentRow
     picture={view.picture}
@@ -132,8 +134,9 @@
 <footer>
   <Chip
     tip="These are a real broker’s files. Its segments are tiny, and it cleans up every few seconds. By default, Kafka’s segments hold 1 GiB, retention is checked every five minutes, and a tombstone stays for a day."
-    >Temporary cluster</Chip
   >
+    Temporary cluster
+  </Chip>
   <Button look="quiet" size="small" onclick={onrestart}>Start again</Button>
 </footer>
 

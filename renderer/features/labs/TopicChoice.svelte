@@ -29,8 +29,9 @@
         onchange={(event) => choose(event.currentTarget.value)}
       >
         <option value="">no topic</option>
-        {#each topics as { topic, partitionCount } (topic)}<option value={topic}>{topic} ({partitionCount})</option
-          >{/each}
+        {#each topics as { topic, partitionCount } (topic)}<option value={topic}>
+            {topic} ({partitionCount})
+          </option>{/each}
       </select>{/snippet}
   </Field>
 {/if}

@@ -9,10 +9,10 @@
   <figcaption><b>{subject}</b> {description}</figcaption>
   <ul>
     {#each cells as { label, value, note, isDegraded, shareLeft }, index (index)}
-      <li class:degraded={isDegraded}>
-        <span
-          >{#each label.split(/(?<=\/)/) as part, position (position)}{part}<wbr />{/each}</span
-        >
+      <li class={{ degraded: isDegraded }}>
+        <span>
+          {#each label.split(/(?<=\/)/) as part, position (position)}{part}<wbr />{/each}
+        </span>
         <div><b>{value}</b> <span class="note">{note}</span></div>
         {#if shareLeft !== undefined}<i style:width="{shareLeft * 100}%"></i>{/if}
       </li>

@@ -29,10 +29,10 @@
       <nav aria-label="Steps">
         <span class="caption">Lesson {lessons.indexOf(lesson) + 1} of {lessons.length}</span>
         {#each lesson.steps as each (each.id)}
-          {@const done = isStepDone(preferences, each)}
+          {const done = $derived(isStepDone(preferences, each))}
           <a
             href={router.href('learn', [], queryOfStep({ lesson, step: each }))}
-            class:done
+            class={{ done }}
             aria-current={each === step ? 'step' : undefined}
             aria-label="{each.title}{done ? ', done' : ''}"
             data-tip={each.title}
@@ -44,7 +44,7 @@
     </header>
     <ol aria-label="Tasks" aria-live="polite">
       {#each step.picture.tasks as { text }, task (text)}
-        <li class:current={task === currentTask} class:done={doneTasks.has(task)}>
+        <li class={{ current: task === currentTask, done: doneTasks.has(task) }}>
           {#if doneTasks.has(task)}<CircleCheck size={16} /><span class="visually-hidden">Done:</span>{:else}<Circle
               size={16}
             />{/if}
@@ -61,9 +61,9 @@
   </div>
   <footer>
     <Button look="quiet" onclick={() => move(-1)}>Back</Button>
-    <Button look={isDone ? 'primary' : 'plain'} onclick={() => move(1)}
-      >{index === courseSteps.length - 1 ? 'Finish' : 'Next'}</Button
-    >
+    <Button look={isDone ? 'primary' : 'plain'} onclick={() => move(1)}>
+      {index === courseSteps.length - 1 ? 'Finish' : 'Next'}
+    </Button>
   </footer>
 </section>
 

@@ -23,12 +23,11 @@
 <div role="group" aria-labelledby={id}>
   <h3 {id}><LessonText text={step.question} /></h3>
   {#each step.answers as answer (answer.text)}
-    {@const isTried = tried.includes(answer)}
+    {const isTried = $derived(tried.includes(answer))}
     <button
       type="button"
       data-no-terms
-      class:right={isTried && answer.isRight}
-      class:wrong={isTried && !answer.isRight}
+      class={{ right: isTried && answer.isRight, wrong: isTried && !answer.isRight }}
       aria-pressed={answer === chosen}
       onclick={() => choose(answer)}
     >

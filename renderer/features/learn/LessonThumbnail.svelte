@@ -37,7 +37,7 @@
           height="15"
           rx="2"
           fill={colors[cell] ?? 'none'}
-          class:missing={cell === '.'}
+          class={{ missing: cell === '.' }}
         />{/if}
     {/each}
   {/each}

@@ -66,8 +66,9 @@
           run: () => router.go('learn', ['drill', name]),
         }))}
       >
-        {#snippet trigger({ props })}<Button {...props} look="quiet">More drills <ChevronDown size={12} /></Button
-          >{/snippet}
+        {#snippet trigger({ props })}<Button {...props} look="quiet">
+            More drills <ChevronDown size={12} />
+          </Button>{/snippet}
       </Menu>
     {/if}
     <Button look="quiet" onclick={() => router.go('learn')}>All lessons</Button>
@@ -82,14 +83,13 @@
     {:else if picture.kind === 'keys'}
       <PageBody><LessonKeys {picture} onfact={tickTasks(picture.tasks)} /></PageBody>
     {:else if model.current.facts.external !== null}
-      <PageBody
-        ><NeedsLocal title="This picture needs a local cluster">Your progress is the same on every cluster.</NeedsLocal
-        ></PageBody
-      >
+      <PageBody>
+        <NeedsLocal title="This picture needs a local cluster">Your progress is the same on every cluster.</NeedsLocal>
+      </PageBody>
     {:else if picture.kind === 'log'}
       <StorageLab scenario={picture.scenario} onfact={tickTasks(picture.tasks)} />
     {:else}
-      {@const refusal = library.refusal ?? futures.refusal}
+      {const refusal = $derived(library.refusal ?? futures.refusal)}
       <PageBody>
         {#if run}<LessonReplay {picture} {run} onreached={(task) => doneTasks.add(task)} />
         {:else if refusal}<RefusalBox {refusal} />

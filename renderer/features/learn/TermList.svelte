@@ -28,7 +28,7 @@
 
 <dl data-no-terms>
   {#each terms as { name, explanation, target } (name)}
-    {@const { href, text } = linkTo(target)}
+    {const { href, text } = $derived(linkTo(target))}
     <div>
       <dt>{name}</dt>
       <dd>{explanation}</dd>

@@ -23,15 +23,18 @@
     tip="Cut links, or add delay or packet loss to them"
     aria-pressed={isNetworkShown}
     onclick={() => router.setQuery({ network: isNetworkShown ? null : 'shown', view })}
-    ><Network size={14} /> <span class="word">Network</span></Button
   >
+    <Network size={14} /> <span class="word">Network</span>
+  </Button>
 {/if}
 <Button
   size="small"
   disabled={isReadOnly}
   tip={isReadOnly ? 'This connection is read-only' : 'Create a topic (C)'}
-  onclick={() => (screen.createTopicOpen = true)}><Plus size={14} /> <span class="word">Create topic</span></Button
+  onclick={() => (screen.createTopicOpen = true)}
 >
+  <Plus size={14} /> <span class="word">Create topic</span>
+</Button>
 
 <style>
   .space {

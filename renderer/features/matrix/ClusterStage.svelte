@@ -118,7 +118,7 @@
   />
 {/if}
 {#if menu}
-  {@const { target, anchor } = menu}
+  {const { target, anchor } = $derived(menu)}
   <Menu
     heading={typeof target === 'object'
       ? linkName(target)

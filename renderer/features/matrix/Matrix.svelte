@@ -164,8 +164,7 @@
 </script>
 
 <div
-  class="matrix"
-  class:wide={gridWidthMin > viewWidth}
+  class={['matrix', { wide: gridWidthMin > viewWidth }]}
   bind:this={scroller}
   {@attach observeSize((view) => ([viewWidth, viewHeight] = [view.width, view.height]))}
   onscroll={(event) => (scrollTop = event.currentTarget.scrollTop)}
@@ -231,11 +230,12 @@
             ? '&#10;Metadata cannot change'
             : ''}&#10;Committed up to {formatCount(quorum.highWatermark)}"
         >
-          Quorum {#if quorum.leaderId === null}<span class:no-leader={quorumText.isLeaderless}>{quorumText.leader}</span
-            >{/if}
+          Quorum {#if quorum.leaderId === null}<span class={{ 'no-leader': quorumText.isLeaderless }}>
+              {quorumText.leader}
+            </span>{/if}
         </div>
         {#each brokers as broker, index (broker.id)}
-          {@const node = quorum.nodes.find((other) => other.id === broker.id)}
+          {const node = $derived(quorum.nodes.find((other) => other.id === broker.id))}
           <div role="gridcell" aria-colindex={index + 3} class="node">
             <span class="visually-hidden">Broker {broker.id}</span>
             {#if node}<QuorumCell {node} />{:else}<span class="silent">no report</span>{/if}
@@ -254,7 +254,7 @@
     </div>
     <div class="rows" role="rowgroup" style:height="{rows.length * rowHeight}px">
       {#each rows.slice(visible.first, visible.end) as row, offset (row.key)}
-        {@const index = visible.first + offset}
+        {const index = $derived(visible.first + offset)}
         {#if row.kind === 'topic'}
           <TopicRow
             topic={row.topic}
@@ -267,7 +267,7 @@
             {columnCount}
           />
         {:else}
-          {@const partition = model.current.partitions.get(row.topic)?.[row.partition]}
+          {const partition = $derived(model.current.partitions.get(row.topic)?.[row.partition])}
           {#if partition}
             <PartitionRow
               {partition}

@@ -17,7 +17,7 @@
   const isFiltered = $derived(filter !== '' || condition !== 'all');
 </script>
 
-<div class="empty" class:on-stage={isOnStage}>
+<div class={['empty', { 'on-stage': isOnStage }]}>
   {#if isFiltered && !isOnStage && model.current.topics.length > 0}
     <h2>{emptyListTitle('partition', filter, condition)}</h2>
     <p>{describeMatrixSearch(model.current.topics, { filter, condition, showInternal: preferences.showInternal })}</p>

@@ -8,7 +8,7 @@
     isOnlineButUnderMinIsr,
     replicaOnBroker,
   } from '../../state/matrix-rows.ts';
-  import { formatCount, formatRate, isrText, formatList } from '../../text/format.ts';
+  import { formatCount, formatRate, isrText } from '../../text/format.ts';
   import { flashOnChange } from '../../ui/flash.ts';
   import EpochMark from '../quorum/EpochMark.svelte';
   import ReplicaCell from './ReplicaCell.svelte';
@@ -36,8 +36,7 @@
 <div
   role="row"
   aria-rowindex={rowIndex}
-  class="row"
-  class:leaderless={hasNoLeaderInMetadata(partition)}
+  class={['row', { leaderless: hasNoLeaderInMetadata(partition) }]}
   style:top="{top}px"
   data-partition={name}
 >
@@ -46,8 +45,7 @@
     aria-colindex={1}
     aria-label="{name}{hasNoLeaderInMetadata(partition) ? ', no leader' : ''}"
     id={cellId(0)}
-    class="name"
-    class:active={activeColumn === 0}
+    class={['name', { active: activeColumn === 0 }]}
     data-tip="{name}&#10;{partition.partitionEpoch < 0
       ? ''
       : `Partition epoch ${partition.partitionEpoch}, `}log start {formatCount(partition.logStartOffset)}"
@@ -59,8 +57,7 @@
     role="gridcell"
     aria-colindex={2}
     id={cellId(1)}
-    class="epoch"
-    class:active={activeColumn === 1}
+    class={['epoch', { active: activeColumn === 1 }]}
     aria-label="Leader epoch {partition.leaderEpoch}"
     data-tip="Leader epoch {partition.leaderEpoch}: increases by one with each new leader (exact, from the metadata log)"
     {@attach flashOnChange(() => `${partition.leaderEpoch}`, 'var(--accent)')}
@@ -68,7 +65,7 @@
     <EpochMark epoch={partition.leaderEpoch} />
   </div>
   {#each brokers as broker, index (broker.id)}
-    {@const replica = replicaOnBroker(partition, broker.id)}
+    {const replica = $derived(replicaOnBroker(partition, broker.id))}
     {#if replica}
       <ReplicaCell
         {partition}
@@ -85,8 +82,7 @@
         role="gridcell"
         aria-colindex={index + 3}
         id={cellId(index + 2)}
-        class="none"
-        class:active={activeColumn === index + 2}
+        class={['none', { active: activeColumn === index + 2 }]}
         aria-label="Broker {broker.id}: no replica"
       ></div>
     {/if}
@@ -96,9 +92,7 @@
     aria-colindex={lastColumn + 1}
     id={cellId(lastColumn)}
     aria-label="In sync: {isr.join(', ') || 'none'}; {isr.length}/{replicaCount} replicas"
-    class="isr"
-    class:active={activeColumn === lastColumn}
-    class:short={isUnderReplicated(partition)}
+    class={['isr', { active: activeColumn === lastColumn, short: isUnderReplicated(partition) }]}
     data-tip="In-sync replicas {isrText(partition.inSyncReplicas)} of {replicaCount}{isOnlineButUnderMinIsr(partition)
       ? `: writes with acks=all are rejected, min.insync.replicas is ${partition.inSyncMin}`
       : isUnderReplicated(partition)
@@ -106,16 +100,14 @@
         : ''} (exact, from the metadata log)"
     {@attach flashOnChange(() => isr.join(), 'var(--degraded)')}
   >
-    {isr.join(' ')} <span class="of"
-      >{isUnderReplicated(partition) ? `${partition.inSyncReplicas.length}/${replicaCount}` : ''}</span
-    >
+    {isr.join(' ')}
+    <span class="of">{isUnderReplicated(partition) ? `${partition.inSyncReplicas.length}/${replicaCount}` : ''}</span>
   </div>
   <div
     role="gridcell"
     aria-colindex={lastColumn + 2}
     id={cellId(lastColumn + 1)}
-    class="number"
-    class:active={activeColumn === lastColumn + 1}
+    class={['number', { active: activeColumn === lastColumn + 1 }]}
     data-tip="High watermark {formatCount(
       partition.highWatermark,
     )}: consumers can read up to this offset. Log end {formatCount(partition.logEndOffset)} (sampled from the leader)"
@@ -126,8 +118,7 @@
     role="gridcell"
     aria-colindex={lastColumn + 3}
     id={cellId(lastColumn + 2)}
-    class="number rate"
-    class:active={activeColumn === lastColumn + 2}
+    class={['number rate', { active: activeColumn === lastColumn + 2 }]}
   >
     {formatRate(partition.messagesInPerSecond)}
   </div>

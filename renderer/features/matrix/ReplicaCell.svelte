@@ -84,9 +84,9 @@
   {id}
   role="gridcell"
   aria-colindex={columnIndex}
-  aria-label="Broker {replica.brokerId}: {statusStyle.word}, {formatCount(replica.logEndOffset)} (log end){lagText && `, ${lagText} (behind the leader)`}"
-  class="cell {kind}"
-  class:active
+  aria-label="Broker {replica.brokerId}: {statusStyle.word}, {formatCount(replica.logEndOffset)} (log end){lagText &&
+    `, ${lagText} (behind the leader)`}"
+  class={['cell', kind, { active }]}
   data-tip={tip}
   onclick={(event) => onopen(event.currentTarget)}
   {@attach flashOnChange(() => statusStyle.word, 'var(--accent)')}

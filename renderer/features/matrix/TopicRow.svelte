@@ -36,11 +36,10 @@
     aria-colindex={1}
     aria-colspan={columnCount}
     aria-expanded={!folded}
-    class="head"
-    class:active
+    class={['head', { active }]}
     onclick={() => screen.toggleFold(topic.topic)}
   >
-    <span class="chevron" class:open={!folded}><ChevronRight size={14} /></span>
+    <span class={['chevron', { open: !folded }]}><ChevronRight size={14} /></span>
     <span class="name truncate">{topic.topic}</span>
     <span class="caption facts">
       {plural(topic.partitionCount, 'partition')} · RF {topic.replicationFactor}{topic.internal ? ' · internal' : ''}
@@ -49,13 +48,14 @@
     {#if summary.refusing > 0}<span
         class="badge lost"
         data-tip="Writes with acks=all are rejected: fewer replicas are in sync than min.insync.replicas"
-        >{summary.refusing} rejecting writes</span
-      >{/if}
+      >
+        {summary.refusing} rejecting writes
+      </span>{/if}
     {#if summary.underReplicated > 0}<span class="badge degraded">{summary.underReplicated} under-replicated</span>{/if}
     <span class="space"></span>
-    <span class="caption rate" data-tip="Records written per second, all partitions (sampled)"
-      >{formatRateSum(summary.messagesIn)} records/s</span
-    >
+    <span class="caption rate" data-tip="Records written per second, all partitions (sampled)">
+      {formatRateSum(summary.messagesIn)} records/s
+    </span>
     {#if !topic.internal}
       <!-- svelte-ignore a11y_no_static_element_interactions -->
       <span class="menu-place" onclick={(event) => event.stopPropagation()}>
@@ -72,9 +72,9 @@
           ]}
         >
           {#snippet trigger({ props })}
-            <button type="button" {...props} class="more" tabindex={-1} aria-label="Actions for topic {topic.topic}"
-              ><Ellipsis size={14} /></button
-            >
+            <button type="button" {...props} class="more" tabindex={-1} aria-label="Actions for topic {topic.topic}">
+              <Ellipsis size={14} />
+            </button>
           {/snippet}
         </Menu>
       </span>

@@ -51,11 +51,11 @@
       <thead><tr><td></td><th>First</th><th>Second</th></tr></thead>
       <tbody>
         {#each left as [name, value], index (name)}
-          {@const other = right[index]?.[1] ?? ''}
-          <tr class:differs={value !== other}>
-            <th scope="row"
-              >{name}{#if value !== other}<span class="visually-hidden"> differs</span>{/if}</th
-            >
+          {const other = $derived(right[index]?.[1] ?? '')}
+          <tr class={{ differs: value !== other }}>
+            <th scope="row">
+              {name}{#if value !== other}<span class="visually-hidden"> differs</span>{/if}
+            </th>
             <td class="mono">{value}</td>
             <td class="mono">{other}</td>
           </tr>

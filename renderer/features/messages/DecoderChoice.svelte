@@ -22,8 +22,8 @@
   }
 </script>
 
-<label
-  >{part}
+<label>
+  {part}
   <select
     aria-label={part === 'key' ? 'Read keys as' : 'Read values as'}
     value={decoder.id}
@@ -31,8 +31,8 @@
   >
     {#each choices as one (one.id)}<option value={one.id}>{one.label}</option>{/each}
     <option value={newSchema}>Schemas…</option>
-  </select></label
->
+  </select>
+</label>
 
 <style>
   label {

@@ -163,7 +163,7 @@
 {#snippet keyCell(row: PreviewRecord)}{@render textCell(row.key, row.problem)}{/snippet}
 {#snippet valueCell(row: PreviewRecord)}{@render textCell(row.value, row.problem)}{/snippet}
 {#snippet resultCell(row: PreviewRecord)}
-  {@const state = stateOf(row)}
+  {const state = $derived(stateOf(row))}
   <span class="truncate {state.tone}" data-tip={state.word}>{state.word}</span>
 {/snippet}
 

@@ -29,15 +29,17 @@
   <Button
     size="small"
     tip="Searches all topics for the same key, trace id or correlation id"
-    onclick={() => void showRelatedRecords(page, { ...message, topic }, 'all')}>Related records</Button
+    onclick={() => void showRelatedRecords(page, { ...message, topic }, 'all')}
   >
-  <Button size="small" tip="Keeps the record, to send it again from the palette" onclick={() => (isSaving = true)}
-    >Save by name…</Button
-  >
+    Related records
+  </Button>
+  <Button size="small" tip="Keeps the record, to send it again from the palette" onclick={() => (isSaving = true)}>
+    Save by name…
+  </Button>
   {#if origin !== null && origin.topic !== topic}
-    <Button size="small" tip="Returns this dead letter to {origin.topic}" onclick={() => (isSendingBack = true)}
-      >Send back…</Button
-    >
+    <Button size="small" tip="Returns this dead letter to {origin.topic}" onclick={() => (isSendingBack = true)}>
+      Send back…
+    </Button>
   {/if}
 </div>
 <SaveMessageDialog bind:open={isSaving} load={loadContent} />

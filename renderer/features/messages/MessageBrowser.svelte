@@ -307,20 +307,22 @@
     <span class="selected" role="status">{plural(markedMessages.length, 'record')} selected</span>
     <Button size="small" onclick={() => (sendOpen = true)}>Send to…</Button>
     {#if markedMessages.some((message) => (readOrigin(message)?.topic ?? topic) !== topic)}
-      <Button size="small" tip="Returns dead letters to their original topics" onclick={() => (sendBackOpen = true)}
-        >Send back…</Button
-      >
+      <Button size="small" tip="Returns dead letters to their original topics" onclick={() => (sendBackOpen = true)}>
+        Send back…
+      </Button>
     {/if}
     <Button
       size="small"
       disabled={markedMessages.length !== 2}
       tip={markedMessages.length === 2 ? undefined : 'Select exactly two records'}
-      onclick={() => void compare()}>Compare</Button
+      onclick={() => void compare()}
     >
+      Compare
+    </Button>
     <Button size="small" onclick={() => (exportOpen = true)}>Export…</Button>
-    <Button size="small" onclick={() => (marked = new Map(storedRows.map((row) => [keyOf(row), row])))}
-      >Select all shown</Button
-    >
+    <Button size="small" onclick={() => (marked = new Map(storedRows.map((row) => [keyOf(row), row])))}>
+      Select all shown
+    </Button>
     <Button size="small" look="quiet" onclick={() => (marked = new Map())}>Select none</Button>
   </Toolbar>
 {/if}

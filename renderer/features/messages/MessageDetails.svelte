@@ -130,15 +130,18 @@
       {#if onagain}<Button
           size="small"
           tip="Opens the Produce dialog with a copy of this record"
-          onclick={() => onagain(message)}>Produce again…</Button
-        >{/if}
+          onclick={() => onagain(message)}
+        >
+          Produce again…
+        </Button>{/if}
       <Button
         size="small"
         tip="Show the record in its log segment"
         disabled={message.isLost === true}
         onclick={() => router.go('topics', [topic, message.partition], { find: `${message.offset}` })}
-        >In segment</Button
       >
+        In segment
+      </Button>
       <CloseButton label="Close the record" onclick={onclose} />
     {/snippet}
   </PanelHead>
@@ -190,11 +193,11 @@
           ]}
           onchange={(value) => (viewMode = value)}
         />
-        <span class="caption truncate"
-          >{part === null ? 'null' : formatBytes(partBytes)}{decoded === null || viewMode === 'hex'
+        <span class="caption truncate">
+          {part === null ? 'null' : formatBytes(partBytes)}{decoded === null || viewMode === 'hex'
             ? ''
-            : `, ${decoded.format}${decoded.note ? `, ${decoded.note}` : ''}`}</span
-        >
+            : `, ${decoded.format}${decoded.note ? `, ${decoded.note}` : ''}`}
+        </span>
         <span class="space"></span>
         {#if part !== null && !isTruncated}
           <Button size="small" tip="Save the bytes to a file" onclick={save}>Save</Button>

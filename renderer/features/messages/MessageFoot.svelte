@@ -88,19 +88,21 @@
       {:else if older !== null}<span>{older > 0 ? 'the newest' : 'nothing older'}</span>{/if}
     {/if}
     {#if feed.stopped}<span class="degraded">stopped</span>{/if}
-    {#if feed.failed > 0}<span class="degraded">{formatCount(feed.failed)} could not be evaluated by the filter</span
-      >{/if}
-    {#if feed.unanswered.length > 0}<span class="lost"
-        >{formatPartitionList(feed.unanswered)} not read: {rejection ?? 'no leader is responding'}</span
-      >{/if}
-    {#each feed.problems as problem (problem.partition)}<span class="lost"
-        >partition {problem.partition}: {problem.message}</span
-      >{/each}
+    {#if feed.failed > 0}<span class="degraded">
+        {formatCount(feed.failed)} could not be evaluated by the filter
+      </span>{/if}
+    {#if feed.unanswered.length > 0}<span class="lost">
+        {formatPartitionList(feed.unanswered)} not read: {rejection ?? 'no leader is responding'}
+      </span>{/if}
+    {#each feed.problems as problem (problem.partition)}<span class="lost">
+        partition {problem.partition}: {problem.message}
+      </span>{/each}
     {#if live && !feed.paused && (feed.refusal !== null || hasNoReadablePartition)}
       <span class="lost" data-tip={feed.refusal?.message}>interrupted, retrying</span>
     {:else if live}
-      <span class={feed.paused ? 'degraded' : 'ok'}>{feed.paused ? `paused, ${formatCount(waiting)} new` : 'live'}</span
-      >
+      <span class={feed.paused ? 'degraded' : 'ok'}>
+        {feed.paused ? `paused, ${formatCount(waiting)} new` : 'live'}
+      </span>
     {:else if feed.loading && !isAwaitingFirstResponse}<span>reading…</span>{/if}
   </div>
   {#if searching}<SearchAllButton />{/if}
@@ -111,12 +113,12 @@
   {#if !live && !isPerKey && !feed.loading && !feed.atEnd && !hasReadFailed && feed.positions.length > 0}
     <Button size="small" onclick={() => void feed.more()}>{searching ? 'Continue search' : 'Next 200'}</Button>
   {/if}
-  {#if !live && !hasReadFailed && feed.startedWallMs !== null}<span class="age"
-      >as of {formatTime(feed.startedWallMs)}</span
-    >{/if}
-  {#if !live}<Button size="small" look="quiet" onclick={onagain}
-      >{waiting > 0 && !feed.loading ? `Refresh (${formatCount(waiting)} new)` : 'Refresh'}</Button
-    >{/if}
+  {#if !live && !hasReadFailed && feed.startedWallMs !== null}<span class="age">
+      as of {formatTime(feed.startedWallMs)}
+    </span>{/if}
+  {#if !live}<Button size="small" look="quiet" onclick={onagain}>
+      {waiting > 0 && !feed.loading ? `Refresh (${formatCount(waiting)} new)` : 'Refresh'}
+    </Button>{/if}
 </div>
 
 <style>

@@ -115,9 +115,9 @@
 
 {#snippet markCell(row: ListedMessage)}
   {#if row.isLost}
-    <Badge tone="lost" tip="The log was truncated, so this record no longer exists and its offset can be reused"
-      >lost</Badge
-    >
+    <Badge tone="lost" tip="The log was truncated, so this record no longer exists and its offset can be reused">
+      lost
+    </Badge>
   {:else}
     <input
       type="checkbox"

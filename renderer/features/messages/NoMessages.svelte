@@ -60,9 +60,9 @@
 {:else if !feed.loading && rejection !== null && feed.bounds.length === 0}
   <EmptyState title={capitalize(rejection)}>Check the user and the password in the connection’s settings.</EmptyState>
 {:else if !feed.loading && feed.unanswered.length > 0 && feed.bounds.length === 0}
-  <EmptyState title="No leader is responding"
-    >The records are still there. They can be read once the partition has a leader again.</EmptyState
-  >
+  <EmptyState title="No leader is responding">
+    The records are still there. They can be read once the partition has a leader again.
+  </EmptyState>
 {:else if !feed.loading && partitionErrors.length > 0}
   <EmptyState title="Not all partitions could be read">
     {partitionErrors.join(' ')}
@@ -91,8 +91,10 @@
       {#if searching}<Button onclick={onclear}>Clear the search</Button>{/if}
       {#if total === 0 && !searching && model.current.facts.external?.isReadOnly !== true}<Button
           look="primary"
-          onclick={onproduce}>Write the first record</Button
-        >{/if}
+          onclick={onproduce}
+        >
+          Write the first record
+        </Button>{/if}
       {#if hasOlder}<Button onclick={onoldest}>Show oldest</Button>{/if}
     {/snippet}
   </EmptyState>

@@ -34,9 +34,9 @@
 {/snippet}
 
 {#if conflict}
-  <FormWarning
-    >{conflict.text}. {#if conflict.matching !== null}{@render choice(conflict.matching)}{/if}</FormWarning
-  >
+  <FormWarning>
+    {conflict.text}. {#if conflict.matching !== null}{@render choice(conflict.matching)}{/if}
+  </FormWarning>
 {:else if partitioner !== 'murmur2'}
   <p class="note wide">Keys are hashed with {partitionerLabels[partitioner]}. {@render choice('murmur2')}</p>
 {:else if placement.refusal}

@@ -399,9 +399,9 @@
       <Field label="Partition">
         {#snippet control(props)}
           <select {...props} bind:value={form.partition}>
-            <option value={null}
-              >{form.key.isNull ? 'Any' : keyPartition === null ? 'By key' : `By key: ${keyPartition}`}</option
-            >
+            <option value={null}>
+              {form.key.isNull ? 'Any' : keyPartition === null ? 'By key' : `By key: ${keyPartition}`}
+            </option>
             {#each { length: partitionCount }, number}<option value={number}>{number}</option>{/each}
           </select>
         {/snippet}
@@ -417,15 +417,15 @@
         <span class="caption">{looksLikeJson && form.value.schema === null ? 'JSON' : ''}</span>
         <span class="space"></span>
         <Switch label="null (tombstone)" checked={form.value.isNull} onchange={(on) => (form.value.isNull = on)} />
-        <label class="file"
-          >From a file <input
+        <label class="file">
+          From a file <input
             type="file"
             class="visually-hidden"
             onchange={(event) => void loadFile(event.currentTarget)}
-          /></label
-        >
-        <label class="as"
-          ><span>as</span>
+          />
+        </label>
+        <label class="as">
+          <span>as</span>
           <FormatSelect
             label="Value as"
             bind:part={form.value}
@@ -435,8 +435,8 @@
             onown={(schema) => void selectSavedSchema('value', schema)}
             onpaste={() => openPasteDialog('value')}
             onplain={() => (form.chosePlain = { ...form.chosePlain, value: true })}
-          /></label
-        >
+          />
+        </label>
       </div>
       {#if form.value.isNull}
         <p class="kept">No value: in a compacted topic it removes the key.</p>
@@ -450,9 +450,9 @@
       {#if valueProblem}<span class="problem">{valueProblem}</span>{/if}
     </div>
     {#if deletedSubject !== undefined}
-      <span class="problem" role="alert"
-        >{deletedSubject} was deleted from the registry. Register it again, or choose another format.</span
-      >
+      <span class="problem" role="alert">
+        {deletedSubject} was deleted from the registry. Register it again, or choose another format.
+      </span>
     {/if}
     {#if registry.refusal}<RefusalBox refusal={registry.refusal} onretry={registry.reload} />{/if}
     {#if schemaProblem}<RefusalBox {...schemaProblem} />{/if}
@@ -478,8 +478,9 @@
       <Field label="Compression">
         {#snippet control(props)}
           <select {...props} bind:value={compression}>
-            {#each ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as codec (codec)}<option value={codec}>{codec}</option
-              >{/each}
+            {#each ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as codec (codec)}<option value={codec}>
+                {codec}
+              </option>{/each}
           </select>
         {/snippet}
       </Field>
@@ -503,7 +504,7 @@
     {#snippet before()}
       <span class="done" role="status">{resultText ?? ''}</span>
       {#if resultText !== null && written !== null}
-        {@const record = written}
+        {const record = $derived(written)}
         <Button size="small" onclick={() => void showRelatedRecords(page, record, 'following')}>Follow it</Button>
         <Button size="small" onclick={() => (isSaving = true)}>Save by name…</Button>
       {/if}

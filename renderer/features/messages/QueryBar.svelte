@@ -80,9 +80,9 @@
           router.setQuery({ time: value === '' ? null : new Date(parseDateTimeInput(value)).toISOString() })}
       />
     {:else if begin === 'live'}
-      <Button size="small" onclick={() => feed.togglePause()}
-        >{#if feed.paused}<Play size={13} /> Resume{:else}<Pause size={13} /> Pause{/if}</Button
-      >
+      <Button size="small" onclick={() => feed.togglePause()}>
+        {#if feed.paused}<Play size={13} /> Resume{:else}<Pause size={13} /> Pause{/if}
+      </Button>
     {/if}
     <select
       aria-label="Partition"
@@ -90,8 +90,9 @@
       onchange={(event) => router.setQuery({ partition: event.currentTarget.value })}
     >
       <option value="">{partitions.length === 1 ? '1 partition' : `All ${partitions.length} partitions`}</option>
-      {#each partitions as { partition } (partition)}<option value={`${partition}`}>Partition {partition}</option
-        >{/each}
+      {#each partitions as { partition } (partition)}<option value={`${partition}`}>
+          Partition {partition}
+        </option>{/each}
     </select>
   {/snippet}
   {#snippet after()}
@@ -100,8 +101,10 @@
       size="small"
       tip="Decoders, isolation and control records"
       aria-expanded={showsOptions}
-      onclick={() => (showsOptions = !showsOptions)}><Sliders size={13} /> Read options</Button
+      onclick={() => (showsOptions = !showsOptions)}
     >
+      <Sliders size={13} /> Read options
+    </Button>
   {/snippet}
 </FilterBar>
 {#if showsOptions}

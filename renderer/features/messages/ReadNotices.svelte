@@ -53,11 +53,9 @@
 {/if}
 {#if feed.undecoded.length > 0}
   <p class="notice" role="status" aria-live={feed.query?.live ? 'off' : 'polite'}>
-    <span
-      >{describeUndecodedRecords(feed.undecoded)}{searching
-        ? ' The search may have missed matches among them.'
-        : ''}</span
-    >
+    <span>
+      {describeUndecodedRecords(feed.undecoded)}{searching ? ' The search may have missed matches among them.' : ''}
+    </span>
     <Button size="small" onclick={onagain}>Try again</Button>
   </p>
 {/if}

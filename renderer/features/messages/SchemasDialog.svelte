@@ -111,13 +111,13 @@
     </div>
     <div class="head">
       <span class="label">Schema</span>
-      <label class="file"
-        >From a file: <input
+      <label class="file">
+        From a file: <input
           type="file"
           accept=".avsc,.avdl,.json,.proto,.txt"
           onchange={(event) => void load(event.currentTarget.files?.[0])}
-        /></label
-      >
+        />
+      </label>
     </div>
     <CodeEditor bind:text language="json" label="Schema" height={220} />
     {#if oversizedFileName !== null}<p class="problem" role="alert">

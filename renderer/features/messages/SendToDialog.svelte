@@ -205,14 +205,14 @@
     close="Close"
     disabled={isSending || sendable.length === 0 || target === '' || isCheckingSchema || !isMaskingValid}
   >
-    <fieldset class:two={masking !== null} disabled={isLocked}>
+    <fieldset class={{ two: masking !== null }} disabled={isLocked}>
       {#if hasClusterChoice}
         <Field label="Cluster">
           {#snippet control(props)}
             <select {...props} value={clusterId} onchange={(event) => chooseCluster(event.currentTarget.value)}>
               <option value="">This cluster</option>
               {#each otherWorkspaces as one (one.id)}
-                {@const isReadOnly = one.settings.kind === 'external' && one.settings.readOnly}
+                {const isReadOnly = $derived(one.settings.kind === 'external' && one.settings.readOnly)}
                 <option value={one.id} disabled={isReadOnly}>{clusterLabel(one)}</option>
               {/each}
             </select>

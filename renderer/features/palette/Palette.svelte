@@ -65,11 +65,13 @@
                     <Command.GroupHeading class="palette-heading">{group}</Command.GroupHeading>
                     <Command.GroupItems>
                       {#each found as command (command.id)}
-                        {@const Icon = command.icon}
+                        {const Icon = $derived(command.icon)}
                         <Command.Item class="palette-item" value={command.id} onSelect={() => run(command)}>
                           <Icon size={14} /><span class="label truncate">{command.label}</span><span
-                            class="hint truncate">{command.hint ?? ''}</span
-                          >{#if command.keys}<kbd>{command.keys}</kbd>{/if}
+                            class="hint truncate"
+                          >
+                            {command.hint ?? ''}
+                          </span>{#if command.keys}<kbd>{command.keys}</kbd>{/if}
                         </Command.Item>
                       {/each}
                     </Command.GroupItems>

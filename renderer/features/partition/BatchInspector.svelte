@@ -116,11 +116,11 @@
       : `–${value.batch.lastOffset}`}"
   >
     {#snippet facts()}
-      <span class="caption truncate"
-        >{formatBytes(value.batch.bytes)} at {formatCount(value.batch.position)}{value.records === null
+      <span class="caption truncate">
+        {formatBytes(value.batch.bytes)} at {formatCount(value.batch.position)}{value.records === null
           ? ''
-          : `, ${formatBytes(value.uncompressedBytes)} before ${value.batch.compression} (${(value.uncompressedBytes / value.batch.bytes).toFixed(1)} : 1)`}</span
-      >
+          : `, ${formatBytes(value.uncompressedBytes)} before ${value.batch.compression} (${(value.uncompressedBytes / value.batch.bytes).toFixed(1)} : 1)`}
+      </span>
     {/snippet}
     {#snippet actions()}
       <Segmented
@@ -141,7 +141,7 @@
   </PanelHead>
   <SplitPane direction="below" label="Hex view size" bind:size={hexHeight} least={120} leastFirst={120}>
     {#snippet first()}
-      <div class="meaning-side" class:both={inRecords && record !== null}>
+      <div class={['meaning-side', { both: inRecords && record !== null }]}>
         {#if inRecords}
           <div class="records">
             <DataTable
@@ -168,8 +168,7 @@
               <!-- Hovering only highlights the bytes. The row is not clickable. -->
               <div
                 role="listitem"
-                class="field"
-                class:pointed={hoveredField === field.name}
+                class={['field', { pointed: hoveredField === field.name }]}
                 onpointerenter={() => hoverField(field)}
                 onpointerleave={() => hoverField(null)}
               >

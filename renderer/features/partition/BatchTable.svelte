@@ -111,29 +111,29 @@
       onselect={(row) => router.setQuery({ batch: `${row.position}`, record: null })}
     >
       {#snippet empty()}
-        {#if !loadingMore}<EmptyState title="This segment is empty"
-            >{problem ?? 'Nothing has been appended yet.'}</EmptyState
-          >{/if}
+        {#if !loadingMore}<EmptyState title="This segment is empty">
+            {problem ?? 'Nothing has been appended yet.'}
+          </EmptyState>{/if}
       {/snippet}
     </DataTable>
     <div class="more">
       {#if problem}<span class="lost truncate">{problem}</span>{:else}
-        <span class="caption"
-          >{plural(batches.length, 'batch', 'batches')} shown, up to {nextPosition === null
+        <span class="caption">
+          {plural(batches.length, 'batch', 'batches')} shown, up to {nextPosition === null
             ? 'the end'
-            : `position ${formatCount(nextPosition)}`}</span
-        >
+            : `position ${formatCount(nextPosition)}`}
+        </span>
       {/if}
       <span class="space"></span>
       {#if hasEarlierBatches}
-        <Button size="small" disabled={loadingMore} onclick={() => void loadBatches(0, true)}
-          >First {batchesPage}</Button
-        >
+        <Button size="small" disabled={loadingMore} onclick={() => void loadBatches(0, true)}>
+          First {batchesPage}
+        </Button>
       {/if}
       {#if nextPosition !== null}
-        <Button size="small" disabled={loadingMore} onclick={() => void loadBatches(nextPosition ?? 0, false)}
-          >{loadingMore ? 'Loading…' : `Next ${batchesPage}`}</Button
-        >
+        <Button size="small" disabled={loadingMore} onclick={() => void loadBatches(nextPosition ?? 0, false)}>
+          {loadingMore ? 'Loading…' : `Next ${batchesPage}`}
+        </Button>
       {/if}
       <Button size="small" onclick={() => void refresh()}><RefreshCw size={13} /> Refresh</Button>
     </div>

@@ -246,7 +246,7 @@
 <Tiles {tiles} label="Retention and compaction" />
 {#if refusal}<RefusalBox {refusal} />{/if}
 {#if lastCompaction}
-  {@const { before, after } = lastCompaction}
+  {const { before, after } = $derived(lastCompaction)}
   <p class="since" role="status">
     The cleaner has run since {formatTimestamp(before.atMs)}: {formatBytes(before.bytes)} → {formatBytes(after.bytes)},
     {formatCount(before.records)} → {plural(after.records, 'record')} in closed segments, cleaned up to
@@ -254,7 +254,7 @@
   </p>
 {/if}
 {#if lastDeletion}
-  {@const { before, after } = lastDeletion}
+  {const { before, after } = $derived(lastDeletion)}
   <p class="since" role="status">
     Old segments were deleted since {formatTimestamp(before.atMs)}: {formatBytes(before.bytes)} → {formatBytes(
       after.bytes,

@@ -95,9 +95,9 @@
 
   {#snippet actions()}
     {#if view}
-      <Button size="small" onclick={() => router.go('messages', [topic], { partition: `${partition}` })}
-        >Browse records</Button
-      >
+      <Button size="small" onclick={() => router.go('messages', [topic], { partition: `${partition}` })}>
+        Browse records
+      </Button>
       <Menu items={menu} heading="{topic}-{partition}">
         {#snippet trigger({ props })}
           <IconButton {...props} label="Actions for {topic}-{partition}"><Ellipsis size={16} /></IconButton>
@@ -112,15 +112,15 @@
       {#if view.leader < 0}<span class="fact lost"><StateGlyph shape="ring" tone="lost" />no leader</span>
       {:else}<span class="fact"><StateGlyph shape="diamond" tone="accent" />broker {view.leader} leads</span>{/if}
       <span class="fact">epoch <EpochMark epoch={view.leaderEpoch} /></span>
-      <span class="fact" class:degraded={isUnderReplicated(view)}
-        >ISR {isrText(view.inSyncReplicas.toSorted((a, b) => a - b))}</span
-      >
-      <span class="fact" data-tip="High watermark of the leader (sampled)"
-        >high watermark <b>{formatCount(view.highWatermark)}</b></span
-      >
-      <span class="fact" data-tip="Log end of the leader (sampled)"
-        >log end <b>{formatCount(view.logEndOffset)}</b></span
-      >
+      <span class={['fact', { degraded: isUnderReplicated(view) }]}>
+        ISR {isrText(view.inSyncReplicas.toSorted((a, b) => a - b))}
+      </span>
+      <span class="fact" data-tip="High watermark of the leader (sampled)">
+        high watermark <b>{formatCount(view.highWatermark)}</b>
+      </span>
+      <span class="fact" data-tip="Log end of the leader (sampled)">
+        log end <b>{formatCount(view.logEndOffset)}</b>
+      </span>
       <span class="fact">{formatRate(view.messagesInPerSecond)} records/s</span>
     {/if}
   {/snippet}
@@ -145,9 +145,9 @@
   {:else}
     <EmptyState title="There is no partition {partition} of {topic}">
       The topic was deleted, or it has fewer partitions.
-      {#snippet actions()}<Button look="primary" onclick={() => router.go('topics', [topic], { tab: 'partitions' })}
-          >Show {topic}</Button
-        >{/snippet}
+      {#snippet actions()}<Button look="primary" onclick={() => router.go('topics', [topic], { tab: 'partitions' })}>
+          Show {topic}
+        </Button>{/snippet}
     </EmptyState>
   {/if}
 </PageBody>

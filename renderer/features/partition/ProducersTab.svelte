@@ -71,16 +71,16 @@
 </script>
 
 {#snippet transactionCell(row: ProducerView)}
-  {#if row.currentTxnStartOffset >= 0}<Badge tone="degraded" tip="It holds back the last stable offset"
-      >open since offset {formatCount(row.currentTxnStartOffset)}</Badge
-    >{:else}<span class="none">none open</span>{/if}
+  {#if row.currentTxnStartOffset >= 0}<Badge tone="degraded" tip="It holds back the last stable offset">
+      open since offset {formatCount(row.currentTxnStartOffset)}
+    </Badge>{:else}<span class="none">none open</span>{/if}
 {/snippet}
 
 <Toolbar label="Producers">
-  <span class="words"
-    >Last batch of each producer, with which {view.leader < 0 ? 'the leader' : `broker ${view.leader}`} detects duplicates
-    and gaps (DescribeProducers, exact)</span
-  >
+  <span class="words">
+    Last batch of each producer, with which {view.leader < 0 ? 'the leader' : `broker ${view.leader}`} detects duplicates
+    and gaps (DescribeProducers, exact)
+  </span>
   <span class="space"></span>
   <Button size="small" onclick={onreload}>Refresh</Button>
 </Toolbar>

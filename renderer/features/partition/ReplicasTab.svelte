@@ -54,12 +54,13 @@
   {#if refusal && !answer}<RefusalBox {refusal} />{/if}
   <section class="lines" aria-label="Logs of the replicas">
     {#each view.replicas as replica (replica.brokerId)}
-      {@const log = logOf(replica.brokerId)}
-      {@const statusStyle = replicaStatusStyles[replica.state]}
-      {@const behind = replicaLag(view, replica)}
+      {const log = $derived(logOf(replica.brokerId))}
+      {const statusStyle = $derived(replicaStatusStyles[replica.state])}
+      {const behind = $derived(replicaLag(view, replica))}
       <div class="who">
-        <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} /><strong>Broker {replica.brokerId}</strong
-        ><RackName brokerId={replica.brokerId} /><span>{statusStyle.word}</span>
+        <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} /><strong>
+          Broker {replica.brokerId}
+        </strong><RackName brokerId={replica.brokerId} /><span>{statusStyle.word}</span>
       </div>
       <div class="bar">
         {#if log}
@@ -90,9 +91,9 @@
     {/each}
     <span></span>
     <div class="axis">
-      <span>{formatCount(start)}</span>{#if tailStartOffset > start}<span class="middle"
-          >{formatCount(tailStartOffset)}</span
-        >{/if}<span>{formatCount(end)}</span>
+      <span>{formatCount(start)}</span>{#if tailStartOffset > start}<span class="middle">
+          {formatCount(tailStartOffset)}
+        </span>{/if}<span>{formatCount(end)}</span>
     </div>
     <span class="caption">log end</span>
   </section>
@@ -108,22 +109,22 @@
       <thead>
         <tr>
           <th scope="col">Epoch</th>
-          {#each view.replicas as replica (replica.brokerId)}<th scope="col" class="end"
-              >Broker {replica.brokerId} from</th
-            >{/each}
+          {#each view.replicas as replica (replica.brokerId)}<th scope="col" class="end">
+              Broker {replica.brokerId} from
+            </th>{/each}
           <th scope="col"><span class="visually-hidden">Agreement</span></th>
         </tr>
       </thead>
       <tbody>
         {#each rows as row (row.epoch)}
-          <tr class:disagrees={row.disagrees}>
+          <tr class={{ disagrees: row.disagrees }}>
             <th scope="row"><EpochMark epoch={row.epoch} /></th>
             {#each view.replicas as replica (replica.brokerId)}
               <td class="end">{formatCount(row.starts.get(replica.brokerId) ?? null)}</td>
             {/each}
-            <td
-              >{#if row.disagrees}<Badge tone="lost">logs have diverged</Badge>{/if}</td
-            >
+            <td>
+              {#if row.disagrees}<Badge tone="lost">logs have diverged</Badge>{/if}
+            </td>
           </tr>
         {:else}
           <tr><td colspan={view.replicas.length + 2} class="none">No epochs: nothing was written yet.</td></tr>
@@ -141,12 +142,12 @@
           <th scope="col" class="end" data-tip="Size of the .log files">Log</th>
           <th scope="col" class="end">Segments</th>
           <th scope="col" class="end" data-tip="log-start-offset-checkpoint">Log start</th>
-          <th scope="col" class="end" data-tip="recovery-point-offset-checkpoint: everything before it is flushed"
-            >Recovery point</th
-          >
-          <th scope="col" class="end" data-tip="replication-offset-checkpoint: written every few seconds"
-            >High watermark</th
-          >
+          <th scope="col" class="end" data-tip="recovery-point-offset-checkpoint: everything before it is flushed">
+            Recovery point
+          </th>
+          <th scope="col" class="end" data-tip="replication-offset-checkpoint: written every few seconds">
+            High watermark
+          </th>
           <th scope="col">Directory</th>
         </tr>
       </thead>
@@ -162,8 +163,9 @@
             <td
               class="mono path truncate"
               data-tip="{log.directory}&#10;{log.problem ?? plural(log.files.length, 'file')}"
-              >{log.problem ?? log.directory}</td
             >
+              {log.problem ?? log.directory}
+            </td>
           </tr>
         {/each}
       </tbody>

@@ -42,7 +42,7 @@
 </script>
 
 {#snippet step(text: string, from: number | null, to: number | null)}
-  <div class="step" class:taken={found && /^\d/.test(text)}>
+  <div class={['step', { taken: found && /^\d/.test(text) }]}>
     {#if from !== null && to !== null}
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true"><path d="M{from} 0V25H{to}V96" /></svg>
     {/if}
@@ -53,17 +53,17 @@
   </div>
 {/snippet}
 {#snippet entry(key: string, value: string, isUsed: boolean, lookup: LogLookup)}
-  <button type="button" class="entry" aria-current={isUsed} onclick={() => onlookup(lookup)}
-    ><span>{key}</span> <small>{value}</small></button
-  >
+  <button type="button" class="entry" aria-current={isUsed} onclick={() => onlookup(lookup)}>
+    <span>{key}</span> <small>{value}</small>
+  </button>
 {/snippet}
 
 <section aria-label="Files of segment {detail.baseOffset}">
   <header>
     <span>Files named <span class="mono">{String(detail.baseOffset).padStart(20, '0')}</span></span>
-    {#if picture.mayLackEntries && segment?.isActive}<span
-        >The broker did not respond, so its newest index entries may be missing.</span
-      >{/if}
+    {#if picture.mayLackEntries && segment?.isActive}<span>
+        The broker did not respond, so its newest index entries may be missing.
+      </span>{/if}
     <span class="miss" aria-live="polite">{picture.miss}</span>
     <span class="legend"><span class="batch indexed"></span> batch with an index entry</span>
   </header>
@@ -91,14 +91,20 @@
   <div class="name"><strong>.log</strong><small>{formatBytes(segment?.logBytes ?? null)}</small></div>
   <div class="cells" style:--slots={batchSlots} role="group" aria-label="Log file">
     {#each batches as { position, bytes, baseOffset, lastOffset, isControl, isIndexed } (position)}
-      {@const label = `${isControl ? 'Transaction marker' : 'Batch'} ${baseOffset}–${lastOffset}: ${formatBytes(bytes)} at byte ${formatCount(position)}`}
+      {const label = $derived(
+        `${isControl ? 'Transaction marker' : 'Batch'} ${baseOffset}–${lastOffset}: ${formatBytes(bytes)} at byte ${formatCount(position)}`,
+      )}
       <button
         type="button"
-        class="batch"
-        class:control={isControl}
-        class:indexed={isIndexed}
-        class:scanned={found && position >= scanFrom && position < found.position}
-        class:found={position === found?.position}
+        class={[
+          'batch',
+          {
+            control: isControl,
+            indexed: isIndexed,
+            scanned: found && position >= scanFrom && position < found.position,
+            found: position === found?.position,
+          },
+        ]}
         aria-label={label}
         data-tip={label}
         onclick={() => onbatch(position)}
@@ -109,11 +115,9 @@
     {#if batches[0]}
       <small style:width="{(100 * batches.length) / batchSlots}%">
         <span>byte {formatCount(batches[0].position)}</span>
-        <span
-          >{formatCount(endByte)}{segment && endByte < segment.logBytes
-            ? ` of ${formatCount(segment.logBytes)}`
-            : ''}</span
-        >
+        <span>
+          {formatCount(endByte)}{segment && endByte < segment.logBytes ? ` of ${formatCount(segment.logBytes)}` : ''}
+        </span>
       </small>
     {/if}
     <p aria-live="polite" style:left="{foundAt ?? 0}%" style:translate="-{foundAt ?? 0}%">

@@ -54,11 +54,10 @@
       <div class="segment deleted"><strong>Before {formatCount(firstOffset)}</strong><small>deleted</small></div>
     {/if}
     {#each forecastRetention(segments, configs) as forecast (forecast.segment.baseOffset)}
-      {@const { baseOffset, logBytes } = forecast.segment}
+      {const { baseOffset, logBytes } = $derived(forecast.segment)}
       <button
         type="button"
-        class="segment"
-        class:keyed={keys}
+        class={['segment', { keyed: keys }]}
         data-segment={baseOffset}
         aria-pressed={baseOffset === selected}
         onclick={() => onselect(baseOffset)}
@@ -69,18 +68,18 @@
           <span class="keys">
             {#each keysOf(forecast.segment) as { offset, key, isTombstone, isSuperseded } (offset)}
               <span class="record" out:slide={motion}>
-                <span class="key truncate" class:superseded={isSuperseded} class:tombstone={isTombstone} data-tip={key}
-                  >{key ?? '—'}</span
-                >
+                <span class={['key truncate', { superseded: isSuperseded, tombstone: isTombstone }]} data-tip={key}>
+                  {key ?? '—'}
+                </span>
                 <span class="visually-hidden">{isTombstone ? 'tombstone' : isSuperseded ? 'superseded' : ''}</span>
                 <small>{offset}</small>
               </span>
             {/each}
           </span>
         {:else}
-          <span class="fill"
-            >{#each { length: Math.ceil((12 * logBytes) / largestBytes) }}<i></i>{/each}</span
-          >
+          <span class="fill">
+            {#each { length: Math.ceil((12 * logBytes) / largestBytes) }}<i></i>{/each}
+          </span>
         {/if}
         <small>{formatBytes(logBytes)} · {describeState(forecast)}</small>
       </button>

@@ -39,8 +39,9 @@
 {#if draft.note}<p class="quiet">{draft.note}</p>{/if}
 {#if check.candidates.length > 0}
   <div class="row" role="group" aria-label="Libraries">
-    {#each check.candidates as name (name)}<Button size="small" onclick={() => (draft.library = name)}>{name}</Button
-      >{/each}
+    {#each check.candidates as name (name)}<Button size="small" onclick={() => (draft.library = name)}>
+        {name}
+      </Button>{/each}
   </div>
 {/if}
 {#each check.problems.filter(({ isInSummary }) => !isInSummary) as { message }, index (index)}<p class="problem">
@@ -55,8 +56,10 @@
       <Button
         size="small"
         tip="Shows only the producer settings, with the fix. Undo restores your text"
-        onclick={applyFix}>Check the fixed settings</Button
+        onclick={applyFix}
       >
+        Check the fixed settings
+      </Button>
     {:else if !check.fix}
       <Button size="small" onclick={() => Object.assign(draft, original)}>Undo</Button>
     {/if}
@@ -74,7 +77,7 @@
     <dl>
       {#each check.settings as { name, value, origin, reason } (name)}
         <dt class="mono">{name}</dt>
-        <dd class:given={origin !== 'default'}>{value}</dd>
+        <dd class={{ given: origin !== 'default' }}>{value}</dd>
         <dd class="quiet">{origin}{reason === null ? '' : `: ${reason}`}</dd>
       {/each}
     </dl>

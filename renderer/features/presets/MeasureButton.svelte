@@ -14,6 +14,8 @@
   <RunButton
     look="plain"
     disabled={!speed.areSecondsValid || !speed.areBytesValid}
-    onrun={(placement) => speed.start(sides, placement)}>{label}</RunButton
+    onrun={(placement) => speed.start(sides, placement)}
   >
+    {label}
+  </RunButton>
 {/if}

@@ -110,7 +110,7 @@
       {#if result?.canRun}<Button size="small" onclick={() => (isSaving = true)}>Save as preset…</Button>{/if}
     {/snippet}
   </PanelHead>
-  <div class="panes" class:isEmpty>
+  <div class={['panes', { isEmpty }]}>
     <div class="source">
       <textarea
         class="mono"

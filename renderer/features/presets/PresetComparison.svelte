@@ -81,8 +81,10 @@
     <h2>
       {selected.title} beside
       <Menu items={alternatives} heading="Compare with" align="start">
-        {#snippet trigger({ props })}<button type="button" {...props}>{other.title} <ChevronDown size={16} /></button
-          >{/snippet}
+        {#snippet trigger({ props })}<button type="button" {...props}>
+            {other.title}
+            <ChevronDown size={16} />
+          </button>{/snippet}
       </Menu>
     </h2>
     {#if !isExternal}<MeasureButton
@@ -94,11 +96,11 @@
   <table class="plain-table">
     <thead>
       <tr>
-        <th scope="col"
-          >If a leader fails <Chip tip={conditions}
-            >{simulation.producers ? 'simulated' : simulation.refusal ? 'unknown' : 'simulating'}</Chip
-          ></th
-        >
+        <th scope="col">
+          If a leader fails <Chip tip={conditions}>
+            {simulation.producers ? 'simulated' : simulation.refusal ? 'unknown' : 'simulating'}
+          </Chip>
+        </th>
         <th scope="col">{selected.title}</th>
         <th scope="col">{other.producer ? `Settings like ${other.title}’s` : other.title}</th>
       </tr>
@@ -134,8 +136,10 @@
                 .join(' and ')}, with Highwater’s own producer and records of {plural(
                 measured[0].recordBytes,
                 'byte',
-              )}.">{starts.length > 1 ? 'measured separately' : 'measured'}</Chip
+              )}."
             >
+              {starts.length > 1 ? 'measured separately' : 'measured'}
+            </Chip>
           {/if}
           {#if noiseWarning}<Chip tone="degraded" tip={noiseWarning}>too busy to compare</Chip>{/if}
         </th>
@@ -167,18 +171,18 @@
   <footer>
     <p role="status">
       {#if simulation.producers}
-        <a href={router.href('drills', ['what-if'], { drill: source, seed: String(simulation.seed) })}
-          >Watch the {outcomes.some((each) => each?.lost) ? 'loss' : 'failures'}</a
-        >
+        <a href={router.href('drills', ['what-if'], { drill: source, seed: String(simulation.seed) })}>
+          Watch the {outcomes.some((each) => each?.lost) ? 'loss' : 'failures'}
+        </a>
       {:else if simulation.refusal === null}
         {speed.isRunning ? 'The simulation follows the measurement.' : 'Simulating the failures…'}
       {/if}
     </p>
     {#if other.producer}
       <p>
-        <span data-tip="The brokers see acks and idempotence. The other settings are defaults."
-          >Settings that brokers cannot see are assumed.</span
-        >
+        <span data-tip="The brokers see acks and idempotence. The other settings are defaults.">
+          Settings that brokers cannot see are assumed.
+        </span>
         <a href={router.href('producers', ['check'])}>Paste yours</a>
       </p>
     {/if}

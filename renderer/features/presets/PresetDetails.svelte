@@ -36,7 +36,7 @@
 </script>
 
 {#if result}
-  {@const { partitions, replicationFactor, minInSyncReplicas } = result.topic}
+  {const { partitions, replicationFactor, minInSyncReplicas } = $derived(result.topic)}
   <h3>
     Measured on a topic with {plural(partitions, 'partition')}, {plural(replicationFactor, 'replica')} and min.insync.replicas={minInSyncReplicas}
   </h3>
@@ -48,9 +48,9 @@
 </h3>
 <dl>
   {#each names as { name, differs } (name)}
-    {@const setting = findPresetSetting(preset, name)}
+    {const setting = $derived(findPresetSetting(preset, name))}
     <dt class="mono">{name}</dt>
-    <dd class:differs>{formatProducerSetting(name, setting?.value ?? '')}</dd>
+    <dd class={{ differs }}>{formatProducerSetting(name, setting?.value ?? '')}</dd>
     <dd>{setting?.sentence}</dd>
   {/each}
 </dl>

@@ -33,10 +33,10 @@
 </script>
 
 {#snippet presetRow(preset: ProducerPresetView)}
-  {@const result = results.find((each) => each.preset === preset.name)}
-  {@const isOpen = opened === preset.name}
-  {@const Chevron = isOpen ? ChevronDown : ChevronRight}
-  <tr class="preset" class:isOpen>
+  {const result = $derived(results.find((each) => each.preset === preset.name))}
+  {const isOpen = $derived(opened === preset.name)}
+  {const Chevron = $derived(isOpen ? ChevronDown : ChevronRight)}
+  <tr class={['preset', { isOpen }]}>
     <th scope="row">
       <button
         type="button"
@@ -48,29 +48,29 @@
       </button>
     </th>
     {#each settingNames as name (name)}
-      {@const setting = findPresetSetting(preset, name)}
+      {const setting = $derived(findPresetSetting(preset, name))}
       <td data-tip={setting?.sentence}>{setting ? formatProducerSetting(name, setting.value) : unknownValueText}</td>
     {/each}
     {#each metrics as metric (metric.id)}
-      {@const value = result ? metric.value(result) : null}
-      {@const most = Math.max(...results.map((each) => metric.value(each) ?? 0))}
-      <td class:best={findBestPresets(metric, results).has(preset.name)}>
+      {const value = $derived(result ? metric.value(result) : null)}
+      {const most = $derived(Math.max(...results.map((each) => metric.value(each) ?? 0)))}
+      <td class={{ best: findBestPresets(metric, results).has(preset.name) }}>
         {value === null ? result && unknownValueText : metric.text(value)}
         {#if value}<i aria-hidden="true" style:width="{(value / most) * 100}%"></i>{/if}
       </td>
     {/each}
   </tr>
   {#if isOpen}
-    <tr class="isOpen"
-      ><td class="details" colspan={columnCount}
-        ><PresetDetails {preset} {result} names={listPresetSettingNames(presets)} /></td
-      ></tr
-    >
+    <tr class="isOpen">
+      <td class="details" colspan={columnCount}>
+        <PresetDetails {preset} {result} names={listPresetSettingNames(presets)} />
+      </td>
+    </tr>
   {/if}
 {/snippet}
 
 <div role="region" aria-label="Presets side by side">
-  <table class="plain-table" class:isMeasured>
+  <table class={['plain-table', { isMeasured }]}>
     <thead>
       <tr>
         <th scope="col">Preset</th>
@@ -81,9 +81,9 @@
     {#each groups as { isSafe, title, shape, tone } (title)}
       <tbody>
         <tr>
-          <th class="group" colspan={columnCount} scope="rowgroup" style:color="var(--{tone}-text)"
-            ><span><StateGlyph {shape} {tone} size={9} />{title}</span></th
-          >
+          <th class="group" colspan={columnCount} scope="rowgroup" style:color="var(--{tone}-text)">
+            <span><StateGlyph {shape} {tone} size={9} />{title}</span>
+          </th>
         </tr>
         {#each presets.filter((each) => each.isSafe === isSafe) as preset (preset.name)}{@render presetRow(
             preset,

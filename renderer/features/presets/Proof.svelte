@@ -71,9 +71,9 @@
   <ResultCard card={buildProofCard(proof)} label="Proof">
     <p class="links">
       {#if proof.runId !== null}<a href={router.href('drills', ['runs', proof.runId])}>Watch the replay</a>{/if}
-      <a href={router.href('drills', ['what-if', 'search'], { drill: proof.searchDrill, from: 'presets' })}
-        >Find what breaks it</a
-      >
+      <a href={router.href('drills', ['what-if', 'search'], { drill: proof.searchDrill, from: 'presets' })}>
+        Find what breaks it
+      </a>
       <a href={router.href('drills', ['probe'])}>Probe your real program</a>
     </p>
   </ResultCard>

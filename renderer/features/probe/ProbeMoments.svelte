@@ -31,18 +31,19 @@
 </script>
 
 {#snippet mark({ index, result }: ResultRow)}
-  {@const look = faultOutcomeGlyphs[faultStatus(result)]}
+  {const look = $derived(faultOutcomeGlyphs[faultStatus(result)])}
   <a
     class="mark {look.tone}"
     href={router.href('drills', ['runs', `probe.${probeId}.${index}`])}
     data-tip="{describeInjectedFault(result.moment)}: {describeFaultImpact(result)}. Opens the replay."
-    ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{formatInjectedFaultLabel(
+  >
+    <StateGlyph shape={look.shape} tone={look.tone} size={10} />{formatInjectedFaultLabel(
       result.moment,
     )}{#if result.outcome === 'broken' || result.warnings}:
       {describeFaultImpact({ ...result, slowestMs: null })}{:else if result.outcome === 'undecided'}: undecided{:else if result.note}:
       {result.note}{:else if result.longestPauseMs !== undefined}:
-      {describeFaultImpact({ ...result, slowestMs: null })}{/if}</a
-  >
+      {describeFaultImpact({ ...result, slowestMs: null })}{/if}
+  </a>
 {/snippet}
 
 <table class="plain-table">
@@ -56,9 +57,9 @@
         <tr class="phase"><th scope="rowgroup">{title}</th><td class="wire"></td><td></td></tr>
         {#each steps as step (step.api)}
           <tr>
-            <th scope="row"
-              >{describeRequestPurpose(step.api)}<span>{step.api}, {plural(step.count, 'request')}</span></th
-            >
+            <th scope="row">
+              {describeRequestPurpose(step.api)}<span>{step.api}, {plural(step.count, 'request')}</span>
+            </th>
             <td class="wire">
               <svg viewBox="0 0 150 48" preserveAspectRatio="none" aria-hidden="true">
                 <path d="M0 14H142" /><path class="head" d="M150 14l-9-4v8z" />

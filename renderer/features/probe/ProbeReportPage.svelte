@@ -69,22 +69,24 @@
   ]}
 >
   {#snippet facts()}
-    {#if report}<span>{formatDateTimeWithoutMillis(report.startedWallMs)}</span><span
-        >{(report.elapsedMs / 1000).toFixed(0)} s</span
-      >{/if}
+    {#if report}<span>{formatDateTimeWithoutMillis(report.startedWallMs)}</span><span>
+        {(report.elapsedMs / 1000).toFixed(0)} s
+      </span>{/if}
   {/snippet}
   {#snippet actions()}
     {#if report && report.findings.length + warnings.length > 0}
       <Button
         tip="The clearest sequence of failures as a drill file: it fails until the program is fixed"
-        onclick={() => void save('drill')}>Save as a drill</Button
+        onclick={() => void save('drill')}
       >
+        Save as a drill
+      </Button>
     {/if}
     <Button tip="The whole report in machine-readable form" onclick={() => void save('json')}>JSON</Button>
     <Button tip="A single HTML file that opens without Highwater" onclick={() => void save('html')}>Report</Button>
-    <Button look="primary" disabled={report === null || probes.isRunning} onclick={() => void probeAgain()}
-      >Probe again</Button
-    >
+    <Button look="primary" disabled={report === null || probes.isRunning} onclick={() => void probeAgain()}>
+      Probe again
+    </Button>
   {/snippet}
 </PageHead>
 
@@ -98,10 +100,10 @@
       </p>
       {#if report.failure !== null}<pre class="finding failure">{report.failure}</pre>{/if}
       {#each [...report.findings, ...warnings, ...(report.notes ?? [])] as finding (finding)}
-        {@const isWarning = !report.findings.includes(finding)}
-        {@const trace = findRequestTrace(finding, report)}
-        {@const example = report.moments[finding.moments[0] ?? 0]?.examples[0]}
-        <section class="finding" class:warning={isWarning}>
+        {const isWarning = $derived(!report.findings.includes(finding))}
+        {const trace = $derived(findRequestTrace(finding, report))}
+        {const example = $derived(report.moments[finding.moments[0] ?? 0]?.examples[0])}
+        <section class={['finding', { warning: isWarning }]}>
           <h2>{warnings.includes(finding) ? 'Warning: ' : isWarning ? 'Note: ' : ''}{finding.title}</h2>
           <p>{finding.why}</p>
           {#if trace}<ProbeRequestTrace {trace} />{/if}

@@ -93,12 +93,12 @@
   <a class="truncate" href={router.href('requests', [], query(row))}>{row.clientId || 'no client id'}</a>
 {/snippet}
 {#snippet ageCell(row: Row)}
-  {@const ageMs = cluster.engineNowMs - row.lastSentWallMs}
+  {const ageMs = $derived(cluster.engineNowMs - row.lastSentWallMs)}
   <!-- The list is updated once per second, so a producer that never pauses can seem up to two seconds old. -->
   {formatAge(ageMs < 2000 ? 0 : ageMs)}
 {/snippet}
 {#snippet failedCell(row: Row)}
-  <span class:lost={row.failedRequests > 0}>{formatCount(row.failedRequests)}</span>
+  <span class={{ lost: row.failedRequests > 0 }}>{formatCount(row.failedRequests)}</span>
 {/snippet}
 
 <section
@@ -130,8 +130,10 @@
         {#if feed.refusal}<RefusalBox refusal={feed.refusal} />
         {:else if !isMeasuring}<EmptyState
             title={chosenId === null ? 'No client has written yet' : 'This client has not written yet'}
-            low>Connect a producer to <span class="mono">{model.current.facts.bootstrap}</span>.</EmptyState
-          >{/if}
+            low
+          >
+            Connect a producer to <span class="mono">{model.current.facts.bootstrap}</span>.
+          </EmptyState>{/if}
       {/snippet}
     </DataTable>
   {/if}

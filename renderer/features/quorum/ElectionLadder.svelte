@@ -50,11 +50,11 @@
         <line x1={xOf(node)} x2={xOf(node)} y1={headHeight} y2={height} class="life" />
       {/each}
       {#each election.steps as step, index (step.id)}
-        {@const y = headHeight + index * rowHeight + rowHeight / 2 + 5}
+        {const y = $derived(headHeight + index * rowHeight + rowHeight / 2 + 5)}
         {#if step.shape.type === 'message'}
-          {@const from = xOf(step.shape.from)}
-          {@const to = xOf(step.shape.to)}
-          {@const direction = Math.sign(to - from)}
+          {const from = $derived(xOf(step.shape.from))}
+          {const to = $derived(xOf(step.shape.to))}
+          {const direction = $derived(Math.sign(to - from))}
           <line
             x1={from + direction * 4}
             x2={to - direction * 9}
@@ -76,11 +76,10 @@
       <span class="head" style:left="{xOf(node)}px">{nameNode(model.current, node)}</span>
     {/each}
     {#each election.steps as step, index (step.id)}
-      {@const top = headHeight + index * rowHeight}
+      {const top = $derived(headHeight + index * rowHeight)}
       <button
         type="button"
-        class="row"
-        class:on={step.id === selected}
+        class={['row', { on: step.id === selected }]}
         style:top="{top}px"
         style:height="{rowHeight}px"
         style:width="{totalWidth}px"
@@ -89,15 +88,15 @@
       >
         <span class="time">+{formatDuration(Math.max(0, step.wallMs - election.startedMs))}</span>
         {#if step.shape.type === 'state'}
-          <span class="state {stateColours[step.shape.kind]}" style:left="{xOf(step.shape.node)}px"
-            >{step.shape.word}</span
-          >
+          <span class="state {stateColours[step.shape.kind]}" style:left="{xOf(step.shape.node)}px">
+            {step.shape.word}
+          </span>
         {:else}
-          <span class="label {step.shape.kind}" style:left="{(xOf(step.shape.from) + xOf(step.shape.to)) / 2}px"
-            >{label(step.shape)}{step.reason === null ? '' : `: ${step.reason}`}</span
-          >
+          <span class="label {step.shape.kind}" style:left="{(xOf(step.shape.from) + xOf(step.shape.to)) / 2}px">
+            {label(step.shape)}{step.reason === null ? '' : `: ${step.reason}`}
+          </span>
         {/if}
-<span class="visually-hidden">{step.sentence}</span>
+        <span class="visually-hidden">{step.sentence}</span>
       </button>
     {/each}
   </div>

@@ -60,14 +60,14 @@
           aria-current={each === election}
           onclick={() => router.setQuery({ epoch: String(each.epoch), step: each.steps[0]?.id ?? null })}
         >
-          <span class="line"
-            ><EpochMark epoch={each.epoch} /><b>{outcomeOf(each)}</b>
+          <span class="line">
+            <EpochMark epoch={each.epoch} /><b>{outcomeOf(each)}</b>
             <StateGlyph
               shape={each.winner === null && each.kept === null ? 'half' : 'diamond'}
               tone={each.winner === null && each.kept === null ? 'degraded' : 'accent'}
               size={9}
-            /></span
-          >
+            />
+          </span>
           <small>{formatTimestamp(each.startedMs)} · {tookText(each)} · {plural(each.steps.length, 'step')}</small>
         </button>
       {/each}
@@ -84,9 +84,10 @@
     Kill the active controller to see one: the other voters request votes, and the journal records every message.
     {#snippet actions()}
       {#if leaderId !== null}
-        <Button look="primary" onclick={() => void clusterActions.broker('kill', leaderId)}
-          >Kill the controller, {model.current.facts.controllers ? 'node' : 'broker'} {leaderId}</Button
-        >
+        <Button look="primary" onclick={() => void clusterActions.broker('kill', leaderId)}>
+          Kill the controller, {model.current.facts.controllers ? 'node' : 'broker'}
+          {leaderId}
+        </Button>
       {/if}
     {/snippet}
   </EmptyState>

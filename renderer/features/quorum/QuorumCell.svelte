@@ -70,9 +70,9 @@
   <EpochMark epoch={node.epoch} />
   <span class="space"></span>
   {#if deadlineMs !== null && showsCountdown}
-    <span class="deadline" class:soon={deadlineMs < 200}
-      >{isWide ? 'election in ' : 'in '}{formatDuration(deadlineMs)}</span
-    >
+    <span class={['deadline', { soon: deadlineMs < 200 }]}>
+      {isWide ? 'election in ' : 'in '}{formatDuration(deadlineMs)}
+    </span>
   {/if}
 </div>
 

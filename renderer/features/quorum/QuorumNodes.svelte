@@ -66,34 +66,34 @@
         <th>Voted for</th>
         <th class="end" data-tip="End offset of the metadata log, as reported by the node; exact">Log end</th>
         <th class="end" data-tip="How much of the committed log this node has">Committed</th>
-        <th class="bar-head" data-tip="The last 60 offsets of the log: filled is committed, hatched is not yet"
-          >End of the log</th
-        >
+        <th class="bar-head" data-tip="The last 60 offsets of the log: filled is committed, hatched is not yet">
+          End of the log
+        </th>
         <th class="end" data-tip="By the leader’s clock, from DescribeQuorum each second">Fetched</th>
-        <th class="end" data-tip="The node starts an election or resigns unless it is contacted before this deadline"
-          >Deadline</th
-        >
+        <th class="end" data-tip="The node starts an election or resigns unless it is contacted before this deadline">
+          Deadline
+        </th>
       </tr>
     </thead>
     <tbody>
       {#each rows as row (row.id)}
-        <tr class:silent={row.silent} class:last-controller={row.id === controllerIds.at(-1)}>
+        <tr class={{ silent: row.silent, 'last-controller': row.id === controllerIds.at(-1) }}>
           <th scope="row">{nameNode(model.current, row.id)}</th>
           <td>
-            <span class="role" data-tip={row.look.meaning}
-              ><StateGlyph shape={row.look.shape} tone={row.look.tone} size={10} />{row.look.word}</span
-            >
+            <span class="role" data-tip={row.look.meaning}>
+              <StateGlyph shape={row.look.shape} tone={row.look.tone} size={10} />{row.look.word}
+            </span>
           </td>
-          <td
-            >{#if row.node}<EpochMark epoch={row.node.epoch} />{:else}{unknownValueText}{/if}</td
-          >
-          <td
-            >{external || !row.node
+          <td>
+            {#if row.node}<EpochMark epoch={row.node.epoch} />{:else}{unknownValueText}{/if}
+          </td>
+          <td>
+            {external || !row.node
               ? unknownValueText
               : row.node.votedFor === null
                 ? 'none'
-                : nameNode(model.current, row.node.votedFor).toLowerCase()}</td
-          >
+                : nameNode(model.current, row.node.votedFor).toLowerCase()}
+          </td>
           <td class="end">{formatCount(row.node?.logEndOffset ?? null)}</td>
           <td class="end">{formatCount(row.committed)}</td>
           <td>
@@ -111,7 +111,7 @@
                 ? 'leads'
                 : `${formatDuration(Math.max(0, cluster.engineNowMs - row.lastFetchMs))} ago`}
           </td>
-          <td class="end" class:soon={row.deadlineMs !== null && quorum.leaderId === null}>
+          <td class={['end', { soon: row.deadlineMs !== null && quorum.leaderId === null }]}>
             {row.deadlineMs === null ? unknownValueText : formatDuration(row.deadlineMs)}
           </td>
         </tr>

@@ -81,9 +81,9 @@
 <PageHead {title} crumbs={[{ label: 'Check', href: router.href('check') }]}>
   {#snippet facts()}
     {#if liveProgress?.drill}
-      <span>{runStateLabels[liveProgress.drill.state]}</span><span
-        >{(liveProgress.drill.elapsedMs / 1000).toFixed(1)} s</span
-      >
+      <span>{runStateLabels[liveProgress.drill.state]}</span><span>
+        {(liveProgress.drill.elapsedMs / 1000).toFixed(1)} s
+      </span>
     {:else if run}<span>Rehearsed on a clone</span>{/if}
   {/snippet}
   {#snippet actions()}
@@ -92,8 +92,9 @@
         look="danger"
         disabled={action.loading}
         onclick={() => void action.load(cluster.bridge.request('rehearsal.cancel', {}))}
-        ><Square size={12} /> Cancel</Button
       >
+        <Square size={12} /> Cancel
+      </Button>
     {:else if view}
       {#if view.original && view.fixed}
         <Segmented
@@ -104,9 +105,9 @@
         />
       {/if}
       {#if run}
-        <Button tip="One HTML file that opens without Highwater" onclick={() => void action.load(saveReport())}
-          >Report</Button
-        >
+        <Button tip="One HTML file that opens without Highwater" onclick={() => void action.load(saveReport())}>
+          Report
+        </Button>
       {/if}
       <Button onclick={() => start(false)}>Run again</Button>
       {#if view.original && !view.fixed}
@@ -116,8 +117,10 @@
           tip={fixes.length === 0
             ? 'No suggested fix for this outage can be applied automatically.'
             : `Changes only the clone. ${fixes.join(' ')}`}
-          onclick={() => start(true)}>Rehearse with the fix</Button
+          onclick={() => start(true)}
         >
+          Rehearse with the fix
+        </Button>
       {/if}
     {/if}
   {/snippet}

@@ -35,5 +35,7 @@
   size="small"
   tip="Builds a temporary local clone, stops the brokers there and measures what stops. This cluster is not modified."
   disabled={startRequest.loading}
-  onclick={() => void start()}><Play size={12} /> Rehearse</Button
+  onclick={() => void start()}
 >
+  <Play size={12} /> Rehearse
+</Button>

@@ -154,9 +154,9 @@
         onchange={(event) => (startFaultId = event.currentTarget.value)}
       >
         {#each faults as event (event.id)}
-          <option value={event.id}
-            >{formatFaultSentenceFragment(event)}, {formatTimeOfDayWithMillis(eventTimeMs(event))}</option
-          >
+          <option value={event.id}>
+            {formatFaultSentenceFragment(event)}, {formatTimeOfDayWithMillis(eventTimeMs(event))}
+          </option>
         {/each}
         <option value="all">the first request</option>
       </select>
@@ -184,9 +184,9 @@
       </tbody>
     </table>
     <div class="axis" aria-hidden="true">
-      <span>{startFault === null ? formatTimeOfDayWithMillis(span.fromMs) : '0'}</span><span
-        >{formatDuration((span.toMs - span.fromMs) / 2)}</span
-      ><span>{formatDuration(span.toMs - span.fromMs)}</span>
+      <span>{startFault === null ? formatTimeOfDayWithMillis(span.fromMs) : '0'}</span><span>
+        {formatDuration((span.toMs - span.fromMs) / 2)}
+      </span><span>{formatDuration(span.toMs - span.fromMs)}</span>
     </div>
     {#each behaviors as behavior, index (index)}
       <div class="lanes" role="group" aria-label="Requests of {nameOf(chosen[index] ?? '')}">
@@ -210,11 +210,11 @@
               <li>
                 <span class="at">+{formatDuration(Math.max(0, step.atMs - span.fromMs))}</span>
                 <span>{step.api} to broker {step.brokerId}{step.count > 1 ? ` ×${formatCount(step.count)}` : ''}</span>
-                <span class="truncate"
-                  ><span class:lost={step.isFailed}>{step.outcome}</span>{step.tookMs >= durationShownFromMs
+                <span class="truncate">
+                  <span class={{ lost: step.isFailed }}>{step.outcome}</span>{step.tookMs >= durationShownFromMs
                     ? ` after ${formatDuration(step.tookMs)}`
-                    : ''}</span
-                >
+                    : ''}
+                </span>
               </li>
             {:else}
               <li class="caption calm">No errors.</li>

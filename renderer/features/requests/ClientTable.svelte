@@ -109,7 +109,7 @@
 {#snippet connectionsCell({ connections }: ClientView)}
   <span data-tip={formatConnectionsByBroker(connections) || undefined}>{formatConnections(connections)}</span>
 {/snippet}
-{#snippet errorsCell(row: ClientView)}<span class:lost={row.errors > 0}>{formatCount(row.errors)}</span>{/snippet}
+{#snippet errorsCell(row: ClientView)}<span class={{ lost: row.errors > 0 }}>{formatCount(row.errors)}</span>{/snippet}
 
 <DataTable
   label="Clients"
@@ -123,9 +123,9 @@
   tone={(row) => (row.connections.length === 0 ? 'muted' : null)}
 >
   {#snippet empty()}
-    <EmptyState title="No client is connected" low
-      >Connect a client to <span class="mono">{bootstrap}</span>.</EmptyState
-    >
+    <EmptyState title="No client is connected" low>
+      Connect a client to <span class="mono">{bootstrap}</span>.
+    </EmptyState>
   {/snippet}
 </DataTable>
 

@@ -128,28 +128,28 @@
         <li>
           {#if isTriggered(hold)}
             <StateGlyph shape="square" tone="degraded" />
-            <strong class="what truncate"
-              >{describeHeldMessage(hold.fault, hold.held, nodeNamerOf(model.current.facts))}</strong
-            >
-            <span class="time"
-              >held for {seconds(heldMs(hold))}, released automatically in {seconds(
-                hold.fault.forMs - heldMs(hold),
-              )}</span
-            >
-            <Button size="small" look="primary" onclick={() => void focusAfterAction(actions.clearFault(hold.id))}
-              >Release</Button
-            >
+            <strong class="what truncate">
+              {describeHeldMessage(hold.fault, hold.held, nodeNamerOf(model.current.facts))}
+            </strong>
+            <span class="time">
+              held for {seconds(heldMs(hold))}, released automatically in {seconds(hold.fault.forMs - heldMs(hold))}
+            </span>
+            <Button size="small" look="primary" onclick={() => void focusAfterAction(actions.clearFault(hold.id))}>
+              Release
+            </Button>
             <Button
               size="small"
               look="danger"
               tip="The message is dropped and its connection closed, because TCP can’t lose one message and deliver the next."
-              onclick={() => void focusAfterAction(actions.dropMessage(hold.id))}>Drop</Button
+              onclick={() => void focusAfterAction(actions.dropMessage(hold.id))}
             >
+              Drop
+            </Button>
           {:else}
             <StateGlyph shape="clock" tone="muted" />
-            <span class="what truncate"
-              >Waiting for the {describeMessageToHold(hold.fault, nodeNamerOf(model.current.facts))}</span
-            >
+            <span class="what truncate">
+              Waiting for the {describeMessageToHold(hold.fault, nodeNamerOf(model.current.facts))}
+            </span>
             <Button size="small" onclick={() => void focusAfterAction(actions.clearFault(hold.id))}>Cancel</Button>
           {/if}
         </li>
@@ -175,7 +175,7 @@
                 <li>
                   {shownHold.held.clientId ?? 'The client'} sent {api} to broker {brokerId}{count > 1
                     ? ` ×${formatCount(count)}`
-                    : ''}: <span class:lost={isFailed}>{outcome}</span>
+                    : ''}: <span class={{ lost: isFailed }}>{outcome}</span>
                 </li>
               {/each}
             </ul>
@@ -201,14 +201,14 @@
 {/if}
 
 {#snippet meanwhile(hold: TriggeredHold)}
-  {@const { description, limit } = describeEffectOfHoldingMessage(hold.fault, hold.held)}
-  {@const limitMs = limit === null ? undefined : limits.value?.get(limit)}
+  {const { description, limit } = $derived(describeEffectOfHoldingMessage(hold.fault, hold.held))}
+  {const limitMs = $derived(limit === null ? undefined : limits.value?.get(limit))}
   <h2>Current effect</h2>
   {#if hold.held.givenUpAfterMs === null}
     <p>{description}</p>
     {#if limitMs !== undefined}
-      {@const leftMs = limitMs - heldMs(hold)}
-      <p class="limit" class:over={leftMs <= 0}>
+      {const leftMs = $derived(limitMs - heldMs(hold))}
+      <p class={['limit', { over: leftMs <= 0 }]}>
         <span class="mono">{limit}</span>
         {formatDuration(limitMs)}, {leftMs > 0 ? `${seconds(leftMs)} left` : `exceeded by ${seconds(-leftMs)}`}
       </p>

@@ -80,8 +80,8 @@
 >
   <div role="presentation" class="space" style:height="{rows.length * rowHeight}px">
     {#each rows.slice(visible.first, visible.end) as row, offset (row.path)}
-      {@const index = visible.first + offset}
-      {@const { name, value, meaning } = row.field}
+      {const index = $derived(visible.first + offset)}
+      {const { name, value, meaning } = $derived(row.field)}
       <!-- The tree handles the keyboard for all rows, so a row only needs pointer handlers. -->
       <!-- svelte-ignore a11y_click_events_have_key_events -->
       <div
@@ -91,8 +91,7 @@
         aria-level={row.depth + 1}
         aria-expanded={row.isOpen ?? undefined}
         aria-selected={index === activeIndex}
-        class="row"
-        class:active={focused && index === activeIndex}
+        class={['row', { active: focused && index === activeIndex }]}
         style:transform="translateY({index * rowHeight}px)"
         style:padding-left="{8 + row.depth * 14}px"
         onpointerenter={() => onpoint(row.field)}
@@ -101,14 +100,14 @@
           toggleRow(row);
         }}
       >
-        <span class="turn" class:open={row.isOpen}
-          >{#if row.isOpen !== null}<ChevronRight size={12} />{/if}</span
-        >
+        <span class={['turn', { open: row.isOpen }]}>
+          {#if row.isOpen !== null}<ChevronRight size={12} />{/if}
+        </span>
         <span class="name">{name}</span>
         <span class="value mono truncate">{value}</span>
-        {#if meaning}<span class="meaning truncate" class:bad={name.endsWith('rrorCode') && value !== '0'}
-            >{meaning}</span
-          >{/if}
+        {#if meaning}<span class={['meaning truncate', { bad: name.endsWith('rrorCode') && value !== '0' }]}>
+            {meaning}
+          </span>{/if}
       </div>
     {/each}
   </div>

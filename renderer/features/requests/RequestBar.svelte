@@ -13,8 +13,7 @@
 
 <span class="axis" data-tip={phaseDurationsText(request)} aria-hidden="true">
   <span
-    class="bar"
-    class:open={isInFlight}
+    class={['bar', { open: isInFlight }]}
     style:left="min({percent(Math.max(0, request.wallMs - fromMs))}, 100% - 2px)"
     style:width={isInFlight ? undefined : percent(requestDurationMs(request))}
   >

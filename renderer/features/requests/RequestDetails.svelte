@@ -81,7 +81,7 @@
       {formatBytes(request.bytesIn)}{request.bytesOut > 0 ? `, response ${formatBytes(request.bytesOut)}` : ''}
     </p>
     {#each request.errors as error (error.name)}
-      {@const advice = errorAdvice(error)}
+      {const advice = $derived(errorAdvice(error))}
       <div class="error">
         <strong>{error.name}</strong>
         {#if advice.means}<p>{advice.means}</p>{/if}
@@ -122,7 +122,7 @@
             >
               <span>{index === 0 ? 'First' : `+${formatDuration(attempt.wallMs - (attempts[0]?.wallMs ?? 0))}`}</span>
               <span>broker {attempt.brokerId}</span>
-              <span class="truncate" class:lost={isFailed(attempt)}>{describeRequestOutcome(attempt)}</span>
+              <span class={['truncate', { lost: isFailed(attempt) }]}>{describeRequestOutcome(attempt)}</span>
             </button>
           </li>
         {/each}
@@ -130,8 +130,10 @@
     {/if}
     <p class="times">
       <strong>{isFinished ? formatDuration(requestDurationMs(request)) : 'In flight'}</strong>
-      {#each listRequestPhases(request) as { name, ms } (name)}<span>{formatDuration(ms)} {phaseNames[name]}</span
-        >{/each}
+      {#each listRequestPhases(request) as { name, ms } (name)}<span>
+          {formatDuration(ms)}
+          {phaseNames[name]}
+        </span>{/each}
     </p>
   </div>
   <div class="sides">
@@ -149,9 +151,9 @@
     />
     <Switch label="Bytes" checked={withBytes} onchange={(on) => (withBytes = on)} />
     <Button size="small" tip="Holds the next request like this" onclick={holdNext}>Hold the next</Button>
-    {#if detailsResponse.value}<span class="caption truncate" data-tip="Matches the response to its request"
-        >correlation id {detailsResponse.value.correlationId}</span
-      >{/if}
+    {#if detailsResponse.value}<span class="caption truncate" data-tip="Matches the response to its request">
+        correlation id {detailsResponse.value.correlationId}
+      </span>{/if}
   </div>
   {#if detailsResponse.refusal}
     <div class="refused"><RefusalBox refusal={detailsResponse.refusal} /></div>

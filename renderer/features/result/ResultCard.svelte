@@ -44,19 +44,19 @@
 {#snippet sentence()}
   <p class="headline" aria-live="polite">
     {#if tone !== 'muted'}<StateGlyph shape={toneShapes[tone]} {tone} size={16} />{/if}
-    {#each headline.split(unbreakablePhrase) as piece, index (index)}<span class:unbroken={index % 2 === 1}
-        >{piece}</span
-      >{/each}
+    {#each headline.split(unbreakablePhrase) as piece, index (index)}<span class={{ unbroken: index % 2 === 1 }}>
+        {piece}
+      </span>{/each}
   </p>
 {/snippet}
 
-<section class:panel-surface={!isBare} aria-label={label}>
+<section class={{ 'panel-surface': !isBare }} aria-label={label}>
   <header>
     {#if answer}<p class="question">{answer.question}</p>{:else}{@render sentence()}{/if}
     <div class="actions">
-      {#if status?.hasFailed}<Chip tone="lost">{status.text}</Chip>{:else if status}<span class="status"
-          >{status.text}</span
-        >{/if}
+      {#if status?.hasFailed}<Chip tone="lost">{status.text}</Chip>{:else if status}<span class="status">
+          {status.text}
+        </span>{/if}
       {#each caveats as { label, text } (label)}<Chip tip={text}>{label}</Chip>{/each}
       {@render actions?.()}
     </div>
@@ -79,16 +79,17 @@
   {#if tables.length > 0}
     <div class="tables" style:--columns={columnCount}>
       {#each tables as table (table.title)}
-        {@const rows = table.rows.filter((row) => isUnfolded || !folded.includes(row))}
+        {const rows = $derived(table.rows.filter((row) => isUnfolded || !folded.includes(row)))}
         {#if rows.length > 0}<ResultTable table={{ ...table, rows }} {openId} ontoggle={toggleFigure} />{/if}
       {/each}
     </div>
   {/if}
   {#if folded.length > 0}
     <p class="fold">
-      <Button look="link" size="small" aria-expanded={isUnfolded} onclick={() => (isUnfolded = !isUnfolded)}
-        >{isUnfolded ? 'Hide' : 'Show'} {plural(folded.length, 'unaffected client')}</Button
-      >
+      <Button look="link" size="small" aria-expanded={isUnfolded} onclick={() => (isUnfolded = !isUnfolded)}>
+        {isUnfolded ? 'Hide' : 'Show'}
+        {plural(folded.length, 'unaffected client')}
+      </Button>
     </p>
   {/if}
   {#each remarks as { sentence, tone }, index (index)}

@@ -12,7 +12,7 @@
 {#snippet value({ before, bound, text, tone }: CardFigure)}
   {#if before !== undefined}<small class="before">{before} →</small>{/if}
   {#if bound !== undefined}<small>{bound}</small>{/if}
-  <span class="value {tone}" class:wordy={tone === 'muted' && text.length > 1}>{text}</span>
+  <span class={['value', tone, { wordy: tone === 'muted' && text.length > 1 }]}>{text}</span>
 {/snippet}
 
 <table aria-label="{title} results">
@@ -25,7 +25,7 @@
   </thead>
   <tbody>
     {#each rows as { client, detail, bar, figures }, index (index)}
-      {@const open = figures.find((_, column) => idOf(client, column) === openId)}
+      {const open = $derived(figures.find((_, column) => idOf(client, column) === openId))}
       <tr>
         <th scope="row"><b>{client}</b> <small>{detail}</small></th>
         {#if barTitle !== ''}
@@ -37,13 +37,15 @@
           </td>
         {/if}
         {#each figures as figure, column (column)}
-          <td class="figure" class:changed-loss={figure.before !== undefined && columns[column]?.isLoss}>
+          <td class={['figure', { 'changed-loss': figure.before !== undefined && columns[column]?.isLoss }]}>
             {#if figure.cause === undefined}{@render value(figure)}{:else}
               <button
                 type="button"
                 aria-expanded={figure === open}
-                onclick={() => ontoggle(idOf(client, column), figure.key)}>{@render value(figure)}</button
+                onclick={() => ontoggle(idOf(client, column), figure.key)}
               >
+                {@render value(figure)}
+              </button>
             {/if}
           </td>
         {/each}

@@ -65,9 +65,9 @@
   <select value={selectedOption} onchange={(event) => choose(event.currentTarget)}>
     {#if level === null}<option value="" disabled>unknown</option>{/if}
     {#if own?.level !== undefined}
-      <option value={defaultOption}
-        >{own.level === null ? compatibilityLevelText(own, level ?? 'unknown') : 'default'}</option
-      >
+      <option value={defaultOption}>
+        {own.level === null ? compatibilityLevelText(own, level ?? 'unknown') : 'default'}
+      </option>
     {/if}
     {#each compatibilityLevels as each (each)}<option value={each}>{each}</option>{/each}
   </select>

@@ -93,9 +93,9 @@
   {#snippet facts()}{#if selectedVersion}<span>{schemaKindLabels[selectedVersion.kind]}</span>{/if}{/snippet}
   {#snippet actions()}
     <Button size="small" look="quiet" onclick={() => (isDeleting = true)}>Delete…</Button>
-    <Button size="small" disabled={selectedVersion === undefined} onclick={() => (isRegistering = true)}
-      >New version…</Button
-    >
+    <Button size="small" disabled={selectedVersion === undefined} onclick={() => (isRegistering = true)}>
+      New version…
+    </Button>
   {/snippet}
 </PageHead>
 <PageBody>
@@ -108,9 +108,9 @@
         onchanged={() => void reload()}
       />
       {#if isRemote && subjectRequest.readWallMs !== null}
-        <span class="caption"
-          >Older versions, references and the default level as of {formatTime(subjectRequest.readWallMs)}</span
-        >
+        <span class="caption">
+          Older versions, references and the default level as of {formatTime(subjectRequest.readWallMs)}
+        </span>
         <Button size="small" look="quiet" onclick={reload}>Refresh</Button>
       {/if}
     </Toolbar>
@@ -120,18 +120,18 @@
     <div class="both">
       <nav aria-label="Versions">
         {#each versionNumbers as number (number)}
-          {@const version = versions.find((each) => each.version === number)}
+          {const version = $derived(versions.find((each) => each.version === number))}
           <a
             href={router.href('schemas', [subject], { version: `${number}` })}
             aria-current={number === selectedNumber ? 'true' : undefined}
           >
             <b>Version {number}</b>
             {#if version}
-              <span class="caption"
-                >id {version.id}{version.registeredMs === null
+              <span class="caption">
+                id {version.id}{version.registeredMs === null
                   ? ''
-                  : ` · ${formatDateTimeWithoutMillis(version.registeredMs)}`}</span
-              >
+                  : ` · ${formatDateTimeWithoutMillis(version.registeredMs)}`}
+              </span>
             {/if}
           </a>
         {/each}
@@ -150,9 +150,9 @@
             <ul>
               {#each selectedVersion.references as reference (reference.name)}
                 <li>
-                  <a href={router.href('schemas', [reference.subject], { version: `${reference.version}` })}
-                    >{reference.subject}</a
-                  >
+                  <a href={router.href('schemas', [reference.subject], { version: `${reference.version}` })}>
+                    {reference.subject}
+                  </a>
                   version {reference.version}, as <span class="mono">{reference.name}</span>
                 </li>
               {/each}

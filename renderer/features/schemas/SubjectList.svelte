@@ -65,9 +65,9 @@
     {#if list.value}<LevelSelect subject={null} level={list.value.level} onchanged={reload} />{/if}
     <span class="space"></span>
     {#if hasUnpolledLevels}
-      <span class="caption"
-        >{hasUnpolledVersions ? 'Versions and levels' : 'Levels'} as of {formatTime(detailsWallMs)}</span
-      >
+      <span class="caption">
+        {hasUnpolledVersions ? 'Versions and levels' : 'Levels'} as of {formatTime(detailsWallMs)}
+      </span>
       <Button size="small" look="quiet" onclick={reload}>Refresh</Button>
     {/if}
     <Button size="small" onclick={() => (isRegistering = true)}>Register a schema…</Button>

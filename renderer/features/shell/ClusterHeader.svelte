@@ -23,7 +23,7 @@
   const mac = navigator.platform.startsWith('Mac');
 </script>
 
-<header class="header" class:old={cluster.freshness === 'disconnected'}>
+<header class={['header', { old: cluster.freshness === 'disconnected' }]}>
   <ClusterName
     {name}
     items={menu}
@@ -31,18 +31,20 @@
       ? '\nNothing is kept when it stops'
       : ''}"
   />
-  <span class="state {statusStyle.tone}" data-tip={facts.problem ?? statusStyle.meaning}
-    ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{statusStyle.word}{status ===
+  <span class="state {statusStyle.tone}" data-tip={facts.problem ?? statusStyle.meaning}>
+    <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{statusStyle.word}{status ===
     'visiblyReady'
       ? ' (visible topics)'
-      : ''}</span
-  >
+      : ''}
+  </span>
   {#if facts.engine !== undefined && facts.engine.name !== 'highwater'}<Chip
-      tip="The program that this cluster’s brokers run">{formatBrokerEngine(facts.engine)}</Chip
-    >{/if}
-  {#if facts.profile !== null}<Chip tip={timingProfileDescriptions[facts.profile]}
-      >{facts.profile === 'laptop' ? 'short timeouts' : 'Kafka’s timeouts'}</Chip
-    >{/if}
+      tip="The program that this cluster’s brokers run"
+    >
+      {formatBrokerEngine(facts.engine)}
+    </Chip>{/if}
+  {#if facts.profile !== null}<Chip tip={timingProfileDescriptions[facts.profile]}>
+      {facts.profile === 'laptop' ? 'short timeouts' : 'Kafka’s timeouts'}
+    </Chip>{/if}
   {#if facts.external?.isReadOnly}<Chip tip="Highwater refuses all changes here">read-only</Chip>{/if}
   <span class="space"></span>
   <div class="bootstrap">
@@ -52,9 +54,9 @@
     {#if facts.secured !== null && facts.external !== null}
       <Chip tip="See “Connect a client” for sample code">{facts.secured.protocol}</Chip>
     {:else if facts.secured !== null}
-      <Chip tip="Clients connect to&#10;{facts.secured.bootstrap}&#10;See “Connect a client” for sample code"
-        >{facts.secured.protocol}</Chip
-      >
+      <Chip tip="Clients connect to&#10;{facts.secured.bootstrap}&#10;See “Connect a client” for sample code">
+        {facts.secured.protocol}
+      </Chip>
       <CopyButton text={facts.secured.bootstrap} label="Copy {facts.secured.protocol} address" />
     {/if}
   </div>

@@ -15,9 +15,9 @@
 <h1 data-tip={tip}>
   {#if showsIncidentCluster}<span class="temporary">Temporary cluster</span>{:else}<Menu {items} align="start">
       {#snippet trigger({ props })}
-        <button {...props} type="button" aria-label="Cluster {currentWorkspace?.name ?? name}, show its menu"
-          ><span class="truncate">{currentWorkspace?.name ?? name}</span><ChevronDown size={14} /></button
-        >
+        <button {...props} type="button" aria-label="Cluster {currentWorkspace?.name ?? name}, show its menu">
+          <span class="truncate">{currentWorkspace?.name ?? name}</span><ChevronDown size={14} />
+        </button>
       {/snippet}
     </Menu>{/if}
 </h1>

@@ -23,16 +23,16 @@
           : 'The page shows the last known state. The cluster may still be running.'}
       </span>
       <span class="space"></span>
-      <span class="when" aria-hidden="true"
-        >attempt {connection.attempt + 1} in {formatDuration(Math.max(0, connection.retryAtMs - cluster.nowMs))}</span
-      >
+      <span class="when" aria-hidden="true">
+        attempt {connection.attempt + 1} in {formatDuration(Math.max(0, connection.retryAtMs - cluster.nowMs))}
+      </span>
       <Button size="small" onclick={() => cluster.retry()}>Retry now</Button>
     {:else}
       <strong>The engine refused this page.</strong>
-      <span class="truncate"
-        >{connection.reason ||
-          'Its address lacks the token, or is from an earlier session. Open the address that “highwater app” prints.'}</span
-      >
+      <span class="truncate">
+        {connection.reason ||
+          'Its address lacks the token, or is from an earlier session. Open the address that “highwater app” prints.'}
+      </span>
     {/if}
   </div>
 {/if}

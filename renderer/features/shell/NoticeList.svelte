@@ -51,14 +51,16 @@
         {#if notice.detail}<p class="detail">{notice.detail}</p>{/if}
       </div>
       {#if notice.action}
-        {@const action = notice.action}
+        {const action = $derived(notice.action)}
         <Button
           size="small"
           onclick={() => {
             dismiss(notice.id);
             action.run();
-          }}>{action.label}</Button
+          }}
         >
+          {action.label}
+        </Button>
       {/if}
       <IconButton label="Dismiss" onclick={() => dismiss(notice.id)}><X size={14} /></IconButton>
     </div>

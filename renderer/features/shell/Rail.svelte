@@ -66,12 +66,13 @@
   <nav aria-label="Screens">
     {#each entries.main.flatMap(withDefinition) as { name, label, hint, key, icon: Icon } (name)}
       <a
-        class="item"
-        class:current={current === name}
+        class={['item', { current: current === name }]}
         href={router.href(name)}
         aria-current={current === name ? 'page' : undefined}
-        data-tip="{hint} (G {key.toUpperCase()})"><Icon size={16} />{label}</a
+        data-tip="{hint} (G {key.toUpperCase()})"
       >
+        <Icon size={16} />{label}
+      </a>
     {/each}
     <Menu items={moreItems} align="start" onclosed={focusAfterMenu}>
       {#snippet trigger({ props })}
@@ -79,30 +80,34 @@
           {...props}
           bind:this={moreButton}
           type="button"
-          class="item"
-          class:current={entries.more.some((each) => each.screen === current)}><Ellipsis size={16} />More</button
+          class={['item', { current: entries.more.some((each) => each.screen === current) }]}
         >
+          <Ellipsis size={16} />More
+        </button>
       {/snippet}
     </Menu>
   </nav>
   <nav class="list" aria-label="Clusters">
     <a
-      class="item heading"
-      class:current={current === 'workspaces'}
+      class={['item heading', { current: current === 'workspaces' }]}
       href={router.href('workspaces')}
       aria-current={current === 'workspaces' ? 'page' : undefined}
-      data-tip="Start, stop, copy and delete clusters (G W)">Clusters</a
+      data-tip="Start, stop, copy and delete clusters (G W)"
     >
+      Clusters
+    </a>
     <RailClusters />
-    <button type="button" class="item" data-tip="Create a cluster on this machine" onclick={() => addCluster('create')}
-      ><Plus size={16} />New cluster</button
-    >
+    <button type="button" class="item" data-tip="Create a cluster on this machine" onclick={() => addCluster('create')}>
+      <Plus size={16} />New cluster
+    </button>
     <button
       type="button"
       class="item"
       data-tip="Connect to a Kafka cluster that already runs"
-      onclick={() => addCluster('connect')}><Cable size={16} />Connect cluster</button
+      onclick={() => addCluster('connect')}
     >
+      <Cable size={16} />Connect cluster
+    </button>
   </nav>
   <div class="tools">
     <button
@@ -110,8 +115,10 @@
       class="tool"
       aria-label="All actions"
       data-tip="All actions (Ctrl K)"
-      onclick={() => (screen.paletteOpen = true)}><Search size={16} /></button
+      onclick={() => (screen.paletteOpen = true)}
     >
+      <Search size={16} />
+    </button>
     <button
       type="button"
       class="tool"

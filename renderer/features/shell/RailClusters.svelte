@@ -32,8 +32,8 @@
 
 <div class="clusters" bind:this={list}>
   {#each workspaces.list?.workspaces ?? [] as workspace (workspace.id)}
-    {@const isOpen = workspace.id === openId}
-    {@const status = sidebarStatusStyle(workspace, { isConnected, openStatus: isOpen ? openStatus : null })}
+    {const isOpen = $derived(workspace.id === openId)}
+    {const status = $derived(sidebarStatusStyle(workspace, { isConnected, openStatus: isOpen ? openStatus : null }))}
     <a
       href={addressOf(workspace)}
       aria-current={isOpen && !showsIncidentCluster ? 'true' : undefined}
@@ -42,9 +42,9 @@
       <StateGlyph shape={status.shape} tone={status.tone} size={10} />
       <span class="cluster-name">{workspace.name}</span>
       <span class="cluster-state">{status.word}</span>
-      {#if workspace.openJobs}<span class="jobs"
-          >{workspace.openJobs.every(({ isRunning }) => isRunning) ? 'Job running' : 'Unfinished job'}</span
-        >{/if}
+      {#if workspace.openJobs}<span class="jobs">
+          {workspace.openJobs.every(({ isRunning }) => isRunning) ? 'Job running' : 'Unfinished job'}
+        </span>{/if}
     </a>
   {/each}
 </div>

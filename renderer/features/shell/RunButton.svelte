@@ -101,14 +101,14 @@
 </script>
 
 <div class="run-button">
-  <Button {look} {size} aria-label={label} disabled={isBlocked} tip="Runs on a temporary cluster" onclick={runApart}
-    >{@render children()}</Button
-  >
+  <Button {look} {size} aria-label={label} disabled={isBlocked} tip="Runs on a temporary cluster" onclick={runApart}>
+    {@render children()}
+  </Button>
   <Menu {items} bind:open={isMenuOpen}>
     {#snippet trigger({ props })}
-      <Button {...props} {look} {size} disabled={isBlocked && onsimulate === undefined} aria-label="Choose a cluster"
-        ><ChevronDown size={14} /></Button
-      >
+      <Button {...props} {look} {size} disabled={isBlocked && onsimulate === undefined} aria-label="Choose a cluster">
+        <ChevronDown size={14} />
+      </Button>
     {/snippet}
   </Menu>
 </div>

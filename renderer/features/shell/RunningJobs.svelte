@@ -12,7 +12,7 @@
 {#if jobs.running.length > 0}
   <section aria-label="Running jobs">
     {#each jobs.running as job (job.id)}
-      {@const { title, account, progress, warning } = summarizeJob(job)}
+      {const { title, account, progress, warning } = $derived(summarizeJob(job))}
       <div class="job">
         {#if progress.of !== null}<progress aria-label={title} value={progress.done} max={Math.max(1, progress.of)}
           ></progress>{/if}

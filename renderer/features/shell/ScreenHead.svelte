@@ -30,8 +30,10 @@
           class="page-tab"
           href={router.href(tab.screen, tab.path, tab.query)}
           aria-current={tab === current ? 'page' : undefined}
-          onclick={() => rememberLayout(tab)}>{tab.label}</a
+          onclick={() => rememberLayout(tab)}
         >
+          {tab.label}
+        </a>
       {/each}
     </nav>
   {/snippet}

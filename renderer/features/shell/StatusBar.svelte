@@ -48,46 +48,50 @@
 </script>
 
 <RunningJobs />
-<footer class="bar" class:old={freshness === 'disconnected' || freshness === 'unreachable'}>
+<footer class={['bar', { old: freshness === 'disconnected' || freshness === 'unreachable' }]}>
   <!-- A drill's replay shows another cluster, or an earlier state of this one. -->
   {#if showsIncidentCluster}<span class="item">The exercise’s cluster:</span>
   {:else if router.route.screen === 'drills'}<span class="item">Your cluster now:</span>{/if}
-  <span class="item" class:alarm={upCount < brokers.length}>
+  <span class={['item', { alarm: upCount < brokers.length }]}>
     <!-- While polls fail, for example after a rejected login, nothing shows that a broker is still up. -->
     {#if external?.isOld === true && upCount > 0}
       {plural(brokers.length, 'broker')}, status unknown
     {:else}
       {#each brokers as broker (broker.id)}
-        {@const statusStyle = brokerStatusStyles[brokerStatus(broker)]}
-        <span data-tip="Broker {broker.id}: {statusStyle.word}"
-          ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} /></span
-        >
+        {const statusStyle = $derived(brokerStatusStyles[brokerStatus(broker)])}
+        <span data-tip="Broker {broker.id}: {statusStyle.word}">
+          <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />
+        </span>
       {/each}
       {upCount} of {brokers.length} brokers up
     {/if}
   </span>
-  <span class="item"
-    ><Crown size={12} />{quorum.leaderId !== null
+  <span class="item">
+    <Crown size={12} />{quorum.leaderId !== null
       ? `controller ${quorum.leaderId}${quorumText.epoch}`
       : quorumText.isLeaderless
         ? 'no active controller'
-        : 'controller not reported'}</span
-  >
+        : 'controller not reported'}
+  </span>
   <span
     class="item"
     data-tip="Records written per second, without internal topics{external === null
       ? ', over the last 2 s'
       : ''}&#10;With internal topics, which hold committed offsets: {formatRateSum(totalMessageRate)}/s"
-    >{formatRateSum(userMessageRate)} records/s</span
   >
+    {formatRateSum(userMessageRate)} records/s
+  </span>
   {#if external === null}
-    <span class="item" data-tip="Resident memory of all broker processes together (sampled; shared pages count in each)"
-      >{formatBytes(residentBytes)} memory</span
+    <span
+      class="item"
+      data-tip="Resident memory of all broker processes together (sampled; shared pages count in each)"
     >
+      {formatBytes(residentBytes)} memory
+    </span>
   {:else}
-    <span class="item" data-tip="Highwater polls external clusters, less often the larger they are"
-      >polled every {formatDuration(external.everyMs)}</span
-    >
+    <span class="item" data-tip="Highwater polls external clusters, less often the larger they are">
+      polled every {formatDuration(external.everyMs)}
+    </span>
   {/if}
   <span class="space"></span>
   {#if preferences.timeZone === 'utc'}<span class="item" data-tip="Times are shown in UTC (Settings)">UTC</span>{/if}

@@ -12,7 +12,7 @@
   );
 </script>
 
-<p class:lost={impact.lost.most !== 0}>{impact.summary} {pauses.join(' ')}</p>
+<p class={{ lost: impact.lost.most !== 0 }}>{impact.summary} {pauses.join(' ')}</p>
 
 <style>
   p {

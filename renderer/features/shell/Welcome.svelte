@@ -45,8 +45,10 @@
       size="small"
       look={model.current.topics.some(({ internal }) => !internal) ? 'primary' : 'plain'}
       disabled={isStarting}
-      onclick={() => void startFirstDrill()}>Start the first drill</Button
+      onclick={() => void startFirstDrill()}
     >
+      Start the first drill
+    </Button>
     <IconButton label="Don’t show again" onclick={() => (preferences.welcomed = true)}><X size={14} /></IconButton>
   </section>
 {/if}

@@ -231,17 +231,17 @@
     <span class="verb">{isPlaying ? 'Pause' : startsAgain ? 'Replay' : 'Play'}</span>
   </Button>
   <Menu align="start" items={speeds.map((each) => ({ kind: 'action', label: `${each}×`, run: () => (speed = each) }))}>
-    {#snippet trigger({ props })}<Button {...props} look="quiet" aria-label="Speed: {speed}×"
-        >{speed}× <ChevronDown size={12} /></Button
-      >{/snippet}
+    {#snippet trigger({ props })}<Button {...props} look="quiet" aria-label="Speed: {speed}×">
+        {speed}× <ChevronDown size={12} />
+      </Button>{/snippet}
   </Menu>
-  <IconButton label="Previous event" tip="Previous event (←)" onclick={() => step(-1)}
-    ><ChevronLeft size={16} /></IconButton
-  >
+  <IconButton label="Previous event" tip="Previous event (←)" onclick={() => step(-1)}>
+    <ChevronLeft size={16} />
+  </IconButton>
   <IconButton label="Next event" tip="Next event (→)" onclick={() => step(1)}><ChevronRight size={16} /></IconButton>
-  <span class="time"
-    ><output aria-live="off">{(nowMs / 1000).toFixed(2)} s</output> of {(lengthMs / 1000).toFixed(2)} s</span
-  >
+  <span class="time">
+    <output aria-live="off">{(nowMs / 1000).toFixed(2)} s</output> of {(lengthMs / 1000).toFixed(2)} s
+  </span>
   {#if other}<span class="key">Dashed: {other.name.toLowerCase()}</span>{/if}
   {@render children?.()}
 </div>

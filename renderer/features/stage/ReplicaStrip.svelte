@@ -58,18 +58,18 @@
   const showsWatermark = $derived(replica.role === 'leader' && cells.watermark !== null && !showsTruncatedCells);
 </script>
 
-<div class="strip {replica.role}" class:compact={growth < 0} class:one-header={hasOneHeader}>
+<div class={['strip', replica.role, { compact: growth < 0, 'one-header': hasOneHeader }]}>
   <div class="line">
     <span class="role">{replica.role === 'leader' ? '' : roleLabels[replica.role]}</span>
-    {#if !hasOneHeader}<span class="name truncate keep-end"
-        ><bdi><span class="topic">{topic}-</span><span class="short">P</span>{partition.partition}</bdi></span
-      >
+    {#if !hasOneHeader}<span class="name truncate keep-end">
+        <bdi><span class="topic">{topic}-</span><span class="short">P</span>{partition.partition}</bdi>
+      </span>
     {/if}
     {#if !isExternal || replica.role === 'leader'}
       {#key replica.leaderEpoch}
-        <span class="epoch" class:raised={replica.role === 'leader' && replica.leaderEpoch > 0}
-          >epoch {replica.leaderEpoch}</span
-        >
+        <span class={['epoch', { raised: replica.role === 'leader' && replica.leaderEpoch > 0 }]}>
+          epoch {replica.leaderEpoch}
+        </span>
       {/key}
     {/if}
     <span class="end"><span class="topic">log&nbsp;</span>end <b>{formatCount(replica.logEndOffset)}</b></span>
@@ -79,7 +79,7 @@
       <path class="unknown" d="M.5 .5h{count * pitch - 2}v{height - 1}H.5z" />
     {:else}
       <path class="empty" d={draw({ from: cells.diverged.to, to: count }, solid)} />
-      <path class="committed" class:clipped={scale.isClipped} d={draw(cells.committed, solid)} />
+      <path class={['committed', { clipped: scale.isClipped }]} d={draw(cells.committed, solid)} />
       <path class="uncommitted" d={draw(cells.uncommitted, hollow)} />
       <path class="diverged" d={draw(cells.diverged, solid)} />
       <path class="struck" d={draw(cells.diverged, cross(height * 0.25, height * 0.5))} />
@@ -93,14 +93,14 @@
   </svg>
   <div class="notes">
     <span
-      class="space"
-      class:labeled={showsWatermark}
+      class={['space', { labeled: showsWatermark }]}
       style:flex-basis="{Math.max(0, showsWatermark ? (cells.watermark ?? 0) * pitch - 4 : noteX - 8)}px"
     >
       {#if showsWatermark}high watermark <b>{formatCount(partition.highWatermark)}</b>{/if}
     </span>
-    {#if note}<span class="note {note.tone}">{note.text}{explainsDivergence ? ' from the new leader’s log' : ''}</span
-      >{/if}
+    {#if note}<span class="note {note.tone}">
+        {note.text}{explainsDivergence ? ' from the new leader’s log' : ''}
+      </span>{/if}
   </div>
 </div>
 

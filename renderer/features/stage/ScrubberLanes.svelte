@@ -75,7 +75,7 @@
   }
 </script>
 
-<div class="lanes" class:compared={otherLanes.length > 0}>
+<div class={['lanes', { compared: otherLanes.length > 0 }]}>
   {@render children?.()}
   <ul aria-label="Lanes">
     {#each rows as { id, label, spans, others } (id)}
@@ -100,9 +100,9 @@
     {/each}
   </ul>
   <div class="plot" {@attach observeSize((box) => (width = box.width))}>
-    {#each ticks as seconds, index (index)}<span class="tick" aria-hidden="true" style:left="{x(seconds * 1000)}px"
-        >{seconds} s</span
-      >{/each}
+    {#each ticks as seconds, index (index)}<span class="tick" aria-hidden="true" style:left="{x(seconds * 1000)}px">
+        {seconds} s
+      </span>{/each}
     {#if playhead}
       <span class="playhead" style:translate="{x(playhead.atMs)}px"></span>
       <input

@@ -116,19 +116,18 @@
 
 <svelte:document bind:visibilityState={visibility} />
 <section
-  class="stage"
-  class:grows={props.grows}
-  class:fills={props.height === undefined && !props.grows}
+  class={['stage', { grows: props.grows, fills: props.height === undefined && !props.grows }]}
   aria-label="Stage"
   {@attach observeView}
 >
   {#if !props.hidesCaption}
     <div class="top">
       <p class="stage-caption {caption.tone}" aria-live="polite">
-        <span
-          ><span class="lead-in">{caption.isStep ? 'Step run by the drill: ' : ''}{captionLeadIn}</span
-          >{caption.text.slice(captionLeadIn.length)}</span
-        >
+        <span>
+          <span class="lead-in">
+            {caption.isStep ? 'Step run by the drill: ' : ''}{captionLeadIn}
+          </span>{caption.text.slice(captionLeadIn.length)}
+        </span>
       </p>
       {@render props.children?.()}
     </div>
@@ -158,15 +157,15 @@
           <span class="title" aria-hidden="true" style:left="{layout.columns.brokers.x}px">
             {hasOneHeader && stage.focus
               ? `Brokers · ${stage.topic}-${stage.focus.partition}`
-              : 'Brokers'}{#if stage.controllerId === null && !stage.isExternal && stage.controllers.length === 0}<b
-                >No active controller</b
-              >{/if}
+              : 'Brokers'}{#if stage.controllerId === null && !stage.isExternal && stage.controllers.length === 0}<b>
+                No active controller
+              </b>{/if}
           </span>
           {#each layout.racks as rack (rack.name)}
             <StageRack box={rack} onopen={props.onrack} />
           {/each}
           {#each stage.brokers as broker (broker.id)}
-            {@const box = layout.brokers.get(broker.id)}
+            {const box = $derived(layout.brokers.get(broker.id))}
             {#if box}<StageBroker
                 {stage}
                 {broker}
@@ -181,34 +180,35 @@
           <!-- The badge is keyed by partition, so that the same element moves to the new leader after an election. -->
           {#key `${stage.topic}-${stage.focus?.partition}`}
             {#if leaderCard}
-              {@const isOffline = stage.focus?.health === 'offline'}
+              {const isOffline = $derived(stage.focus?.health === 'offline')}
               <span
-                class="leader"
-                class:offline={isOffline}
-                class:in-header={hasOneHeader}
-                class:compact={layout.growth < 0}
+                class={['leader', { offline: isOffline, 'in-header': hasOneHeader, compact: layout.growth < 0 }]}
                 aria-hidden="true"
                 style:left="{leaderCard.x}px"
                 style:translate="0 {leaderCard.y}px"
-                >{#if isOffline}Offline{:else}<i></i>Leader{/if}</span
               >
+                {#if isOffline}Offline{:else}<i></i>Leader{/if}
+              </span>
             {/if}
           {/key}
           {#each hasGroupColumn ? sides : sides.slice(0, 1) as { title, none, column, boxes, clients } (title)}
             <span class="title" aria-hidden="true" style:left="{column.x}px">{title}</span>
             {#each clients as client (client.name)}
-              {@const box = boxes.get(client.name)}
-              {@const isMisdirected =
+              {const box = $derived(boxes.get(client.name))}
+              {const isMisdirected = $derived(
                 'backlog' in client &&
-                stage.links.some(({ peer, state }) => peer === client.name && state === 'misdirected')}
+                  stage.links.some(({ peer, state }) => peer === client.name && state === 'misdirected'),
+              )}
               {#if box}<StageClient {client} {box} {isMisdirected} focus={stage.focus?.partition ?? null} />{/if}
             {:else}
               <span
                 class="none"
                 style:top="{layout.middle - 20}px"
                 style:left="{column.x}px"
-                style:width="{column.width}px">{none}</span
+                style:width="{column.width}px"
               >
+                {none}
+              </span>
             {/each}
             {#if clients.length > boxes.size}
               <span class="more" style:left="{column.x}px">and {formatCount(clients.length - boxes.size)} more</span>

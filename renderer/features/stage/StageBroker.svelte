@@ -64,17 +64,21 @@
 <!-- Clicking anywhere on the card is a shortcut for its button. Keyboard users use the button itself. -->
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 <div
-  class="broker"
-  class:slim={replica === undefined}
-  class:one-header={hasOneHeader && replica !== undefined}
-  class:leads={replica?.role === 'leader'}
-  class:compact={growth < 0}
-  class:down={isDown(broker) || broker.process === 'starting'}
-  class:dead={isDown(broker)}
-  class:paused={broker.process === 'paused'}
-  class:isolated={broker.isIsolated}
-  class:killable={canKill}
-  class:clickable={onopen !== undefined}
+  class={[
+    'broker',
+    {
+      slim: replica === undefined,
+      'one-header': hasOneHeader && replica !== undefined,
+      leads: replica?.role === 'leader',
+      compact: growth < 0,
+      down: isDown(broker) || broker.process === 'starting',
+      dead: isDown(broker),
+      paused: broker.process === 'paused',
+      isolated: broker.isIsolated,
+      killable: canKill,
+      clickable: onopen !== undefined,
+    },
+  ]}
   style:--heading={replica === undefined ? `${box.height}px` : undefined}
   style:left="{box.x}px"
   style:top="{box.y}px"
@@ -91,22 +95,23 @@
       {broker.id}
     </span>
     {#if broker.isController}
-      <span class="label controller" data-tip="The active controller, which elects the leaders of partitions"
-        ><Crown size={12} /><span class="wide">{broker.isDedicatedController ? 'Active' : 'Controller'}</span></span
-      >
+      <span class="label controller" data-tip="The active controller, which elects the leaders of partitions">
+        <Crown size={12} /><span class="wide">{broker.isDedicatedController ? 'Active' : 'Controller'}</span>
+      </span>
     {/if}
     {#each labels.shown as { text, tone }, index (index)}
       <span class="label status truncate {tone}" data-tip={text}>{text}</span>
     {/each}
     {#if labels.hidden.length > 0}
-      <span class="label more" data-tip={labels.hidden.map(({ text }) => text).join('\n')}>+{labels.hidden.length}</span
-      >
+      <span class="label more" data-tip={labels.hidden.map(({ text }) => text).join('\n')}>
+        +{labels.hidden.length}
+      </span>
     {/if}
     <span class="figures">
       {#if broker.session}
         <span class="session">{formatSessionTimeLeft(broker.session)}</span>
       {:else if isServing(broker) && !broker.isDedicatedController && isLoadComparable}
-        <span class="load" class:saturated={isSaturated} data-tip="Broker {broker.id} {describeLoad(broker)}">
+        <span class={['load', { saturated: isSaturated }]} data-tip="Broker {broker.id} {describeLoad(broker)}">
           <span class="bar"><i style:scale="{load} 1"></i></span><b>{formatLoad(broker)}</b>
         </span>
         {#if stage.partitionCount > 1}<span>leads {formatCount(broker.leaders)}</span>{/if}
@@ -136,8 +141,10 @@
       class="kill"
       aria-label="Kill broker {broker.id}"
       data-tip="Ends the process at once, as in a crash"
-      onclick={kill}>Kill</button
+      onclick={kill}
     >
+      Kill
+    </button>
   {/if}
   {#if onopen}
     <button
@@ -145,8 +152,10 @@
       id="broker-menu-{broker.id}"
       aria-haspopup="menu"
       aria-label="Actions for {broker.isDedicatedController ? 'controller' : 'broker'} {broker.id}"
-      bind:this={button}><Ellipsis size={16} /></button
+      bind:this={button}
     >
+      <Ellipsis size={16} />
+    </button>
   {/if}
 </div>
 

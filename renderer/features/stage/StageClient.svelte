@@ -61,11 +61,15 @@
 </script>
 
 <div
-  class="client"
-  class:stalled={isStalled || warnings.length > 0}
-  class:paused={isStalled && client.perSecond === 0}
-  class:misdirected={isMisdirected}
-  class:loser={hasLoss}
+  class={[
+    'client',
+    {
+      stalled: isStalled || warnings.length > 0,
+      paused: isStalled && client.perSecond === 0,
+      misdirected: isMisdirected,
+      loser: hasLoss,
+    },
+  ]}
   aria-hidden="true"
   style:left="{box.x}px"
   style:top="{box.y}px"
@@ -118,18 +122,20 @@
   {#if shownMembers.length > 0}
     <div class="members">
       {#each shownMembers as member, index (index)}
-        {@const { name, partitions } = member}
-        <div class="member" class:problem={name === null} class:owner={focus !== null && partitions.includes(focus)}>
+        {const { name, partitions } = $derived(member)}
+        <div class={['member', { problem: name === null, owner: focus !== null && partitions.includes(focus) }]}>
           <span class="truncate keep-end" data-tip={name}><bdi>{formatMemberName(member)}</bdi></span><b
-            class="truncate">{formatPartitions(partitions)}</b
+            class="truncate"
           >
+            {formatPartitions(partitions)}
+          </b>
         </div>
       {/each}
       {#if shownMembers.length < members.length}<div>and {members.length - shownMembers.length} more</div>{/if}
     </div>
   {/if}
   {#if lost !== null && (shown.has('loss') || shown.has('noLoss'))}
-    {@const count = isUnknown(lost) ? 'unknown' : formatInterval(lost, formatCount)}
+    {const count = $derived(isUnknown(lost) ? 'unknown' : formatInterval(lost, formatCount))}
     <div
       class="losses truncate"
       data-tip={producer?.lostPeriod && `Acknowledged, then lost ${producer.lostPeriod}: ${count}`}

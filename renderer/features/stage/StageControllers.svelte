@@ -23,8 +23,8 @@
     Controllers{#if stage.controllerId === null}<b>No active controller</b>{/if}
   </span>
   {#each stage.controllers as broker, index (broker.id)}
-    {@const x = inset + (index % perRow) * pitch}
-    {@const y = top + Math.floor(index / perRow) * (height + gap)}
+    {const x = $derived(inset + (index % perRow) * pitch)}
+    {const y = $derived(top + Math.floor(index / perRow) * (height + gap))}
     <StageBroker {stage} {broker} box={{ x, y, width: pitch - gap, height }} scale={null} {onopen} />
   {/each}
 </div>

@@ -17,9 +17,9 @@
     onfocus={() => (hasInteracted = true)}
     onchange={(event) => onchange(event.currentTarget.value)}
   >
-    {#each hasInteracted || topics.length <= eagerMax ? topics : [topic] as name (name)}<option value={name}
-        >{name}</option
-      >{/each}
+    {#each hasInteracted || topics.length <= eagerMax ? topics : [topic] as name (name)}<option value={name}>
+        {name}
+      </option>{/each}
   </select>
 {/if}
 

@@ -53,7 +53,7 @@
 
 <svg class="wires" aria-hidden="true">
   {#each linkShapes as { link, shape } (link.key)}
-    <g class="{link.kind} {link.state}" class:hovered={hovered === link.key}>
+    <g class={[link.kind, link.state, { hovered: hovered === link.key }]}>
       <path class="wire" d={shape.path} />
       {#if link.state !== 'cut'}<path class="head" d={shape.head} />{/if}
       {#if onopen}
@@ -76,32 +76,39 @@
 <!-- The dots are drawn on their own layer, so that animating them does not repaint the rest of the diagram. -->
 <svg bind:this={dots} class="dots" stroke-dashoffset={-travelled} aria-hidden="true">
   {#each linkShapes as { link, shape } (link.key)}
-    {@const rate = link.toBroker + link.fromBroker}
+    {const rate = $derived(link.toBroker + link.fromBroker)}
     {#if rate > 0}
       <path class="{link.kind} {link.state}" d={shape.path} stroke-dasharray="0 {dotSpacingOf(rate)}" />
     {/if}
   {/each}
 </svg>
 {#each linkShapes as { link, shape }, index (link.key)}
-  {@const text = link.shortLabel ?? linkLabel(link)}
+  {const text = $derived(link.shortLabel ?? linkLabel(link))}
   <!-- The clients of a broker share one place for the label of a fault. -->
-  {@const isCovered = linkShapes.some(
-    ({ shape: { label } }, other) => other > index && label.x === shape.label.x && label.y === shape.label.y,
+  {const isCovered = $derived(
+    linkShapes.some(
+      ({ shape: { label } }, other) => other > index && label.x === shape.label.x && label.y === shape.label.y,
+    ),
   )}
   <svelte:element
     this={onopen ? 'button' : 'span'}
     {...onopen
-      ? { type: 'button', id: buttonId(link), 'aria-haspopup': 'menu', 'aria-label': text ? `${linkName(link)}: ${text}` : linkName(link) }
+      ? {
+          type: 'button',
+          id: buttonId(link),
+          'aria-haspopup': 'menu',
+          'aria-label': text ? `${linkName(link)}: ${text}` : linkName(link),
+        }
       : { 'aria-hidden': true }}
     role={onopen ? undefined : 'presentation'}
-    class="tag {link.state}"
-    class:quiet={(text === '' || isCovered) && hovered !== link.key}
+    class={['tag', link.state, { quiet: (text === '' || isCovered) && hovered !== link.key }]}
     style:left="{shape.label.x}px"
     style:max-width="{shape.label.widthMax}px"
     style:top="{shape.label.y}px"
     onclick={(event: MouseEvent) => event.currentTarget instanceof HTMLElement && onopen?.(link, event.currentTarget)}
-    >{link.state === 'cut' ? '✕ ' : ''}{text || '⋯'}</svelte:element
   >
+    {link.state === 'cut' ? '✕ ' : ''}{text || '⋯'}
+  </svelte:element>
 {/each}
 
 <style>

@@ -34,12 +34,13 @@
       aria-label="Actions for rack {box.name}"
       data-tip="Rack: {box.name}"
       onclick={({ currentTarget }) => onopen(box.name, currentTarget)}
-      >{@render name()}{#if hasRoom}<Ellipsis size={14} />{/if}</button
     >
+      {@render name()}{#if hasRoom}<Ellipsis size={14} />{/if}
+    </button>
   {:else}
-    <span class="label" aria-hidden="true" style:width="{box.labelWidth}px" data-tip="Rack: {box.name}"
-      >{@render name()}</span
-    >
+    <span class="label" aria-hidden="true" style:width="{box.labelWidth}px" data-tip="Rack: {box.name}">
+      {@render name()}
+    </span>
   {/if}
 </div>
 

@@ -37,7 +37,7 @@
 </script>
 
 {#snippet summary()}
-  {#if hasTiles}<div class="summary" class:inline={toolbar}>
+  {#if hasTiles}<div class={['summary', { inline: toolbar }]}>
       {#if !toolbar}<span class="title">{isLabeled ? 'Partitions and their leaders' : 'Partitions'}</span>{/if}
       <span class="counts">
         {#each countByHealth(stage.partitions) as { health, text } (health)}
@@ -69,13 +69,7 @@
 {@render toolbar?.(summary)}
 {#if hasTiles}<div class="partitions">
     {#if !toolbar}{@render summary()}{/if}
-    <div
-      class="tiles"
-      class:labeled={isLabeled}
-      class:tiny={tiles.length > 150}
-      role="radiogroup"
-      aria-label="Partitions"
-    >
+    <div class={['tiles', { labeled: isLabeled, tiny: tiles.length > 150 }]} role="radiogroup" aria-label="Partitions">
       {#each tiles as tile (tile.partition)}
         <label
           class="tile {tile.health}"
@@ -89,9 +83,9 @@
             onclick={() => onchoose(tile.partition)}
           />
           {#if isLabeled}
-            <b>P{tile.partition}</b><span
-              >{tile.leader < 0 || tile.health === 'offline' ? 'offline' : `broker ${tile.leader}`}</span
-            >
+            <b>P{tile.partition}</b><span>
+              {tile.leader < 0 || tile.health === 'offline' ? 'offline' : `broker ${tile.leader}`}
+            </span>
             <u style:scale="{(tile.perSecond ?? 0) / fullRate} 1"></u>
           {/if}
         </label>

@@ -21,7 +21,9 @@
   );
 </script>
 
-<p aria-live="polite" class:warns={warnings !== null}>{warnings?.join(' ') ?? 'Checking the effect on outages…'}</p>
+<p aria-live="polite" class={{ warns: warnings !== null }}>
+  {warnings?.join(' ') ?? 'Checking the effect on outages…'}
+</p>
 
 <style>
   p {

@@ -145,9 +145,9 @@
       {#snippet control(props)}
         {#if options && !config.readOnly}
           <select {...props} bind:value={() => text, setText}>
-            {#each options.includes(text) ? options : [...options, text] as option (option)}<option value={option}
-                >{option}</option
-              >{/each}
+            {#each options.includes(text) ? options : [...options, text] as option (option)}<option value={option}>
+                {option}
+              </option>{/each}
           </select>
         {:else}
           <input
@@ -169,17 +169,19 @@
         look="quiet"
         disabled={config.source !== 'topic' || saving}
         tip={config.source === 'topic' ? undefined : 'Not overridden for this topic'}
-        onclick={() => void reset()}>Reset to {inherited?.value ?? 'default'}</Button
+        onclick={() => void reset()}
       >
-      <Button look="primary" type="submit" disabled={!changed || saving || (validationError !== null && !checking)}
-        >{saving ? 'Saving…' : 'Save'}</Button
-      >
+        Reset to {inherited?.value ?? 'default'}
+      </Button>
+      <Button look="primary" type="submit" disabled={!changed || saving || (validationError !== null && !checking)}>
+        {saving ? 'Saving…' : 'Save'}
+      </Button>
     </div>
   </form>
   <h3>Value sources</h3>
   <ol>
     {#each config.synonyms.length > 0 ? config.synonyms : [{ name: config.name, value: config.value, source: config.source }] as synonym, index (index)}
-      <li class:wins={index === 0}>
+      <li class={{ wins: index === 0 }}>
         <span class="from">{configSourceLabels[synonym.source].word}</span>
         <span class="mono truncate">{synonym.value ?? '—'}</span>
         <span class="mono name truncate">{synonym.name}</span>

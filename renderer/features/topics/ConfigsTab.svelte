@@ -70,14 +70,14 @@
 </script>
 
 {#snippet valueCell(row: ConfigView)}
-  {@const readable = readableConfigValue(row.name, row.value)}
-  <span class="mono truncate" class:own={row.source === 'topic'}
-    >{row.sensitive ? '••••' : row.value === '' ? '(empty)' : (row.value ?? '—')}</span
-  >
+  {const readable = $derived(readableConfigValue(row.name, row.value))}
+  <span class={['mono truncate', { own: row.source === 'topic' }]}>
+    {row.sensitive ? '••••' : row.value === '' ? '(empty)' : (row.value ?? '—')}
+  </span>
   {#if readable}<span class="readable">{readable}</span>{/if}
 {/snippet}
 {#snippet sourceCell(row: ConfigView)}
-  {@const source = configSourceLabels[row.source]}
+  {const source = $derived(configSourceLabels[row.source])}
   {#if row.source === 'default'}<span class="readable" data-tip={source.meaning}>{source.word}</span>
   {:else}<Badge tone={row.source === 'topic' ? 'accent' : 'plain'} tip={source.meaning}>{source.word}</Badge>{/if}
 {/snippet}

@@ -183,9 +183,10 @@
             type="button"
             data-tip="{topicSettingDescriptions[config.name] ?? ''}&#10;Click to override it"
             onclick={() => override(config.name, config.value ?? '')}
-            ><span class="mono">{config.name}</span>
-            <b>{readableConfigValue(config.name, config.value) ?? config.value}</b></button
           >
+            <span class="mono">{config.name}</span>
+            <b>{readableConfigValue(config.name, config.value) ?? config.value}</b>
+          </button>
         {/each}
         <span class="more">{describeOtherDefaults(otherDefaults)}</span>
       </div>

@@ -48,10 +48,10 @@
     disabled={preview.outdatedNames.length > 0}
   >
     {#if preview.outdatedNames.length > 0}
-      <FormWarning
-        >Another client deleted or recreated {formatShortList(preview.outdatedNames)}. Close this dialog, and review the
-        topics.</FormWarning
-      >
+      <FormWarning>
+        Another client deleted or recreated {formatShortList(preview.outdatedNames)}. Close this dialog, and review the
+        topics.
+      </FormWarning>
     {:else}
       <ul class="consequences">
         {#if topics.length > 1}<li>{formatShortList(topics)}.</li>{/if}

@@ -183,27 +183,27 @@
 </script>
 
 {#snippet wantedCell(row: PartitionView)}
-  {@const wanted = targetReplicas(plan, row)}
-  <span class="choices" class:changed={plan.has(topicPartitionNameOf(row))}>
+  {const wanted = $derived(targetReplicas(plan, row))}
+  <span class={['choices', { changed: plan.has(topicPartitionNameOf(row)) }]}>
     {#each brokers as id (id)}
-      <label
-        ><input
+      <label>
+        <input
           type="checkbox"
           aria-label="{isOneTopic ? 'Partition' : row.topic} {row.partition} on broker {id}"
           checked={wanted.includes(id)}
           disabled={row.move !== undefined || (wanted.length === 1 && wanted.includes(id))}
           onchange={() => (plan = toggleReplica(plan, row, id))}
-        />{id}<RackName brokerId={id} /></label
-      >
+        />{id}<RackName brokerId={id} />
+      </label>
     {/each}
   </span>
 {/snippet}
 {#snippet leaderCell(row: PartitionView)}
   {#if row.move !== undefined}
-    {@const { share, obstacle } = computeReassignmentProgress([row])}
-    <span data-tip={obstacle}
-      >{obstacle ? 'blocked' : share === null ? 'moving' : `${formatPercent(share)} copied`}</span
-    >
+    {const { share, obstacle } = $derived(computeReassignmentProgress([row]))}
+    <span data-tip={obstacle}>
+      {obstacle ? 'blocked' : share === null ? 'moving' : `${formatPercent(share)} copied`}
+    </span>
     <Button size="small" onclick={() => void cancel([row])}>Cancel</Button>
   {:else}
     <select
@@ -242,10 +242,12 @@
         <Button
           size="small"
           tip="Evens out the replica counts with as few moves as possible"
-          onclick={() => generatePlan({ kind: 'even' })}>Spread evenly</Button
+          onclick={() => generatePlan({ kind: 'even' })}
         >
-        <label
-          >Move off broker
+          Spread evenly
+        </Button>
+        <label>
+          Move off broker
           <select
             aria-label="Move off broker"
             value=""
@@ -256,8 +258,8 @@
           >
             <option value="" disabled>…</option>
             {#each brokers as id (id)}<option value={String(id)}>{id}</option>{/each}
-          </select></label
-        >
+          </select>
+        </label>
         <NumberField
           label="Replication factor"
           inline

@@ -24,7 +24,7 @@
 </script>
 
 <div class="strip" data-tip={tip}>
-  <div class="line" class:bare={partition.logEndOffset === null}></div>
+  <div class={['line', { bare: partition.logEndOffset === null }]}></div>
   {#if partition.highWatermark !== null}
     <div class="committed" style:width="{percentOf(partition.highWatermark)}%"></div>
   {/if}

@@ -125,34 +125,36 @@
 {#snippet leaderCell(row: PartitionView)}
   {#if hasNoLeaderInMetadata(row)}<StateGlyph shape="ring" tone="lost" /><span class="lost">no leader</span>
   {:else if isLeaderless(row)}
-    <StateGlyph shape={deadLeaderStyle.shape} tone="lost" /><span class="lost" data-tip={deadLeaderStyle.meaning}
-      >broker {row.leader}, down</span
-    >
+    <StateGlyph shape={deadLeaderStyle.shape} tone="lost" /><span class="lost" data-tip={deadLeaderStyle.meaning}>
+      broker {row.leader}, down
+    </span>
   {:else}<StateGlyph shape="diamond" tone="accent" />broker {row.leader}{#if row.leader !== preferredLeader(row)}<span
         class="note"
-        data-tip="Broker {preferredLeader(row)} is the preferred leader">≠ pref</span
-      >{/if}{/if}
+        data-tip="Broker {preferredLeader(row)} is the preferred leader"
+      >
+        ≠ pref
+      </span>{/if}{/if}
 {/snippet}
 {#snippet epochCell(row: PartitionView)}<EpochMark epoch={row.leaderEpoch} />{/snippet}
 {#snippet replicasCell(row: PartitionView)}
   {#each row.replicas as replica (replica.brokerId)}
-    {@const isCopied = replica.state === 'lagging' && row.move?.adding.includes(replica.brokerId)}
-    {@const statusStyle = isCopied ? incomingReplicaStyle : replicaStatusStyles[replica.state]}
-    <span class="replica" data-tip="Broker {replica.brokerId}: {statusStyle.word}. {statusStyle.meaning}"
-      ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{replica.brokerId}<RackName
+    {const isCopied = $derived(replica.state === 'lagging' && row.move?.adding.includes(replica.brokerId))}
+    {const statusStyle = $derived(isCopied ? incomingReplicaStyle : replicaStatusStyles[replica.state])}
+    <span class="replica" data-tip="Broker {replica.brokerId}: {statusStyle.word}. {statusStyle.meaning}">
+      <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{replica.brokerId}<RackName
         brokerId={replica.brokerId}
-      /></span
-    >
+      />
+    </span>
   {/each}
   {#if row.move !== undefined}
-    {@const { share, obstacle } = computeReassignmentProgress([row])}
-    <span class="note" data-tip={obstacle ?? moveTip(row.move)}
-      >{obstacle ? 'move blocked' : share === null ? 'moving' : formatPercent(share)}</span
-    >
+    {const { share, obstacle } = $derived(computeReassignmentProgress([row]))}
+    <span class="note" data-tip={obstacle ?? moveTip(row.move)}>
+      {obstacle ? 'move blocked' : share === null ? 'moving' : formatPercent(share)}
+    </span>
   {/if}
-  {#if isUnderReplicated(row)}<span class="degraded"
-      >{row.inSyncReplicas.length}/{row.replicas.length - (row.move?.adding.length ?? 0)}</span
-    >{/if}
+  {#if isUnderReplicated(row)}<span class="degraded">
+      {row.inSyncReplicas.length}/{row.replicas.length - (row.move?.adding.length ?? 0)}
+    </span>{/if}
 {/snippet}
 {#snippet stripCell(row: PartitionView)}<PartitionStrip partition={row} groups={positionsOf(row)} />{/snippet}
 

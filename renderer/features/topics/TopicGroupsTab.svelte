@@ -82,9 +82,9 @@
   onopen={(group) => router.go('groups', [group.groupId])}
 >
   {#snippet empty()}
-    {@const unseenGroups = describeUnseenGroups(model.current.facts)}
-    <EmptyState title="No {unseenGroups === null ? '' : 'visible '}group has offsets in this topic"
-      >A consumer group appears here once it is assigned a partition of this topic or commits an offset. {unseenGroups}</EmptyState
-    >
+    {const unseenGroups = $derived(describeUnseenGroups(model.current.facts))}
+    <EmptyState title="No {unseenGroups === null ? '' : 'visible '}group has offsets in this topic">
+      A consumer group appears here once it is assigned a partition of this topic or commits an offset. {unseenGroups}
+    </EmptyState>
   {/snippet}
 </DataTable>

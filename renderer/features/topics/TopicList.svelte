@@ -182,28 +182,30 @@
   {:else if row.moves.obstacle}
     <StateGlyph shape="half" tone="degraded" /><span class="degraded" data-tip={row.moves.obstacle}>move blocked</span>
   {:else if row.underReplicated > 0}
-    <StateGlyph shape="half" tone="degraded" /><span class="degraded"
-      >{formatCount(row.underReplicated)} under-replicated</span
-    >
+    <StateGlyph shape="half" tone="degraded" /><span class="degraded">
+      {formatCount(row.underReplicated)} under-replicated
+    </span>
   {:else if row.moves.partitions > 0}
-    <StateGlyph shape="disc" tone="accent" /><span data-tip={describeReassignmentProgress(row.moves)}
-      >{row.moves.partitions} moving{row.moves.share === null ? '' : `, ${formatPercent(row.moves.share)}`}</span
-    >
+    <StateGlyph shape="disc" tone="accent" /><span data-tip={describeReassignmentProgress(row.moves)}>
+      {row.moves.partitions} moving{row.moves.share === null ? '' : `, ${formatPercent(row.moves.share)}`}
+    </span>
   {:else}<StateGlyph shape="disc" tone="ok" /><span class="quiet">all in sync</span>{/if}
 {/snippet}
 
 <PageHead title="Topics">
   {#snippet facts()}
-    <span
-      >{shown.length < total ? `${formatCount(shown.length)} of ` : ''}{plural(Math.max(total, shown.length), 'topic')}, {formatCompactNumber(
+    <span>
+      {shown.length < total ? `${formatCount(shown.length)} of ` : ''}{plural(Math.max(total, shown.length), 'topic')}, {formatCompactNumber(
         partitionCount,
       )}
-      {partitionCount === 1 ? 'partition' : 'partitions'}</span
-    >
+      {partitionCount === 1 ? 'partition' : 'partitions'}
+    </span>
     {#if hiddenInternalCount > 0 && condition === 'all' && words.length === 0}<span
         class="caption"
-        data-tip={hiddenTopicsTip}>{plural(hiddenInternalCount, 'hidden topic')}</span
-      >{/if}
+        data-tip={hiddenTopicsTip}
+      >
+        {plural(hiddenInternalCount, 'hidden topic')}
+      </span>{/if}
   {/snippet}
   {#snippet actions()}
     <Button
@@ -211,8 +213,10 @@
       look="primary"
       disabled={isReadOnly}
       tip={isReadOnly ? 'This connection is read-only' : 'Create a topic (C)'}
-      onclick={() => (screen.createTopicOpen = true)}><Plus size={14} /> Create topic</Button
+      onclick={() => (screen.createTopicOpen = true)}
     >
+      <Plus size={14} /> Create topic
+    </Button>
   {/snippet}
 </PageHead>
 <PageBody>
@@ -230,8 +234,10 @@
       tip={deletable.length > topicsPerDeleteRequestMax
         ? `At most ${formatCount(topicsPerDeleteRequestMax)} at once`
         : undefined}
-      onclick={() => (screen.topicsToDelete = deletable)}>Delete…</Button
+      onclick={() => (screen.topicsToDelete = deletable)}
     >
+      Delete…
+    </Button>
   </SelectionToolbar>
   <Toolbar label="Topic filters">
     <SearchBox label="Filter topics" value={filter} oninput={(value) => router.setQuery({ filter: value })} />

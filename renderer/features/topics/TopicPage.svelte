@@ -246,8 +246,10 @@
         look={tab === searchTabId ? 'quiet' : 'primary'}
         disabled={isReadOnly}
         tip={isReadOnly ? 'This connection is read-only' : undefined}
-        onclick={() => void produce()}><Send size={13} /> Produce</Button
+        onclick={() => void produce()}
       >
+        <Send size={13} /> Produce
+      </Button>
       <Menu items={menu} heading={topic}>
         {#snippet trigger({ props })}
           <IconButton {...props} label="Actions for topic {topic}" size={24}><Ellipsis size={16} /></IconButton>

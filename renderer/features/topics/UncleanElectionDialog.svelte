@@ -75,15 +75,15 @@
 </script>
 
 {#snippet partitionCell(row: UncleanElectionPrediction)}
-  <label
-    ><input
+  <label>
+    <input
       type="checkbox"
       aria-label="Elect a leader for partition {row.partition}"
       checked={row.brokerId !== null && !excludedPartitions.has(row.partition)}
       disabled={row.brokerId === null}
       onchange={() => toggle(row.partition)}
-    />{row.partition}</label
-  >
+    />{row.partition}
+  </label>
 {/snippet}
 {#snippet lossCell(row: UncleanElectionPrediction)}
   <span class={countRecordsAtRisk(row) === 0 ? 'quiet' : 'lost'}>{formatRecordsAtRisk(row)}</span>

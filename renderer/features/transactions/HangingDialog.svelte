@@ -68,8 +68,10 @@
     size="small"
     disabled={aborting !== null || row.doubt !== null}
     tip={row.doubt === null ? undefined : `It might not be hanging: ${row.doubt}.`}
-    onclick={() => void abort(row)}>{aborting === row ? 'Aborting…' : 'Abort'}</Button
+    onclick={() => void abort(row)}
   >
+    {aborting === row ? 'Aborting…' : 'Abort'}
+  </Button>
 {/snippet}
 
 <Dialog

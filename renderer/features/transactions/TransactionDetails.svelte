@@ -151,9 +151,9 @@
     {#each events as event (event.id)}
       <li>
         <time>{formatTimestamp(event.wallMs)}</time>
-        <a href={router.href('events', [], { event: event.id })}
-          >{isTransactionEntry(event.entry) ? describeTransactionEvent(event.entry) : ''}</a
-        >
+        <a href={router.href('events', [], { event: event.id })}>
+          {isTransactionEntry(event.entry) ? describeTransactionEvent(event.entry) : ''}
+        </a>
       </li>
     {:else}
       <li class="none">No events in the journal.</li>

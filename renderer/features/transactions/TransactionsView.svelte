@@ -78,10 +78,12 @@
 </script>
 
 {#snippet stateCell(row: TransactionView)}
-  {@const statusStyle = transactionStatusStyle(row.state)}
+  {const statusStyle = $derived(transactionStatusStyle(row.state))}
   <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} /><span
-    data-tip="{row.state}. {statusStyle.meaning}">{statusStyle.word}</span
+    data-tip="{row.state}. {statusStyle.meaning}"
   >
+    {statusStyle.word}
+  </span>
 {/snippet}
 {#snippet details()}
   {#if selected}
@@ -107,16 +109,14 @@
     onchange={(value) => router.setQuery({ show: value === 'open' ? 'open' : null })}
   />
   {#if list.value && list.value.total > allTransactions.length}
-    <span class="caption"
-      >{formatCount(allTransactions.length)} of {formatCount(list.value.total)}, open ones first</span
-    >
+    <span class="caption">
+      {formatCount(allTransactions.length)} of {formatCount(list.value.total)}, open ones first
+    </span>
   {/if}
   {#if list.value && list.value.silentBrokers.length > 0}
-    <span class="silent"
-      ><StateGlyph shape="triangle" tone="degraded" size={10} />missing: broker {formatList(
-        list.value.silentBrokers,
-      )}</span
-    >
+    <span class="silent">
+      <StateGlyph shape="triangle" tone="degraded" size={10} />missing: broker {formatList(list.value.silentBrokers)}
+    </span>
   {/if}
   <span class="space"></span>
   <Button size="small" onclick={() => (hangingOpen = true)}>Find hanging…</Button>
@@ -224,17 +224,19 @@
           <EmptyState
             title={stateFilter === 'open' && text === '' ? 'No open transactions' : 'No transactional id matches'}
           >
-            {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, show: null })}>Show all</Button
-              >{/snippet}
+            {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, show: null })}>
+                Show all
+              </Button>{/snippet}
           </EmptyState>
         {:else if list.value}
-          {#if model.current.facts.external}<EmptyState title="No visible transactions"
-              >The coordinators report no transactions that this user may describe.</EmptyState
-            >{:else}<EmptyState title="No transactions yet">
+          {#if model.current.facts.external}<EmptyState title="No visible transactions">
+              The coordinators report no transactions that this user may describe.
+            </EmptyState>{:else}<EmptyState title="No transactions yet">
               They appear with the first producer that has a <span class="mono">transactional.id</span>. The drills
               “Exactly once” and “A zombie process resumes” show some.
-              {#snippet actions()}<Button look="primary" onclick={() => router.go('drills')}>Go to drills</Button
-                >{/snippet}
+              {#snippet actions()}<Button look="primary" onclick={() => router.go('drills')}>
+                  Go to drills
+                </Button>{/snippet}
             </EmptyState>{/if}
         {/if}
       {/snippet}

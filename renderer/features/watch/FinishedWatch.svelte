@@ -48,13 +48,13 @@
   {#snippet facts()}{#if run}<span>{formatDuration(run.elapsedMs)}</span>{/if}{/snippet}
   {#snippet actions()}
     {#if run}
-      <Button tip="The whole run, for “highwater drill replay”" onclick={() => void saving.load(save('journal'))}
-        >Journal</Button
-      >
+      <Button tip="The whole run, for “highwater drill replay”" onclick={() => void saving.load(save('journal'))}>
+        Journal
+      </Button>
       <Button tip="The verdict as JUnit XML" onclick={() => void saving.load(save('junit'))}>JUnit</Button>
-      <Button tip="One HTML file that opens without Highwater" onclick={() => void saving.load(save('html'))}
-        >Report</Button
-      >
+      <Button tip="One HTML file that opens without Highwater" onclick={() => void saving.load(save('html'))}>
+        Report
+      </Button>
     {/if}
   {/snippet}
 </PageHead>

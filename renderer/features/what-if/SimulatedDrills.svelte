@@ -206,6 +206,6 @@
   </EmptyState>
 {/if}
 {#if menu}
-  {@const { heading, items, anchor } = menu}
+  {const { heading, items, anchor } = $derived(menu)}
   <Menu {heading} {items} {anchor} bind:open={isMenuOpen} onclosed={() => anchor.focus()} />
 {/if}

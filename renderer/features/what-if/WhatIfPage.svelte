@@ -189,8 +189,9 @@
           ? 'Runs these steps on a temporary cluster, and compares the outcomes'
           : `Start ${isExternal ? 'a local' : 'this'} cluster first`}
         onclick={() => (isExternal && local ? continueLocally(local.id) : void runOnRealBrokers(future))}
-        >{isStarting ? 'Starting…' : 'Run on real brokers'}</Button
       >
+        {isStarting ? 'Starting…' : 'Run on real brokers'}
+      </Button>
     {/snippet}
     {#snippet note(future)}
       {#if origin && futures.path[0]}<p>{explainSimulatedCounts(futures.path[0].run, origin, futures.path)}</p>{/if}

@@ -61,9 +61,9 @@
     {#if workload.running}
       <Button size="small" onclick={() => void clusterActions.stopWorkload()}><Square size={12} /> Stop</Button>
     {:else}
-      <Button size="small" onclick={() => void clusterActions.startWorkload(chosenRate)}
-        ><Play size={12} /> Start</Button
-      >
+      <Button size="small" onclick={() => void clusterActions.startWorkload(chosenRate)}>
+        <Play size={12} /> Start
+      </Button>
     {/if}
   </div>
   {#if pauseNotice !== null}<p class="pause caption" role="status" data-tip={pauseNotice.tip}>

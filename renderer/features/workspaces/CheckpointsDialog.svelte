@@ -87,21 +87,25 @@
               <Button size="small" look="quiet" onclick={() => (deleting = null)}>Keep it</Button>
               <Button size="small" look="danger" onclick={() => remove(checkpoint.name)}>Delete permanently</Button>
             {:else}
-              <span class="detail"
-                >{formatDateTimeWithoutMillis(checkpoint.savedWallMs)} · {formatBytes(checkpoint.bytes)}</span
-              >
+              <span class="detail">
+                {formatDateTimeWithoutMillis(checkpoint.savedWallMs)} · {formatBytes(checkpoint.bytes)}
+              </span>
               <Button
                 size="small"
                 look="quiet"
                 aria-label="Delete {checkpoint.name}"
-                onclick={() => (deleting = checkpoint.name)}>Delete…</Button
+                onclick={() => (deleting = checkpoint.name)}
               >
+                Delete…
+              </Button>
               <Button
                 size="small"
                 aria-label="Restore {checkpoint.name}"
                 disabled={isStopped}
-                onclick={() => restore(checkpoint.name)}>Restore…</Button
+                onclick={() => restore(checkpoint.name)}
               >
+                Restore…
+              </Button>
             {/if}
           </li>
         {/each}

@@ -287,13 +287,15 @@
         hidden
         onchange={(event) => void draft.importFiles([...(event.currentTarget.files ?? [])])}
       />
-      <Button tip="Properties, YAML, JSON or .env, with the key stores that it names" onclick={() => picker?.click()}
-        >From a file…</Button
-      >
+      <Button tip="Properties, YAML, JSON or .env, with the key stores that it names" onclick={() => picker?.click()}>
+        From a file…
+      </Button>
       <Button
         disabled={!draft.canConnect || testRunner.running}
-        onclick={() => void testRunner.run({ id: workspace?.id ?? null, settings, secrets, withoutTls })}>Test</Button
+        onclick={() => void testRunner.run({ id: workspace?.id ?? null, settings, secrets, withoutTls })}
       >
+        Test
+      </Button>
       {#if workspace === null}
         <Switch
           label="Connect now"

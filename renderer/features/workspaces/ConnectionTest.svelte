@@ -74,9 +74,9 @@
           {#if step.advice}<span class="advice">{step.advice}</span>{/if}
           {#each step.fixes as fix (fix.line)}
             <span class="advice">{fix.where}:</span>
-            <span class="fix"
-              ><code class="mono">{fix.line}</code><CopyButton text={fix.line} label="Copy: {fix.line}" /></span
-            >
+            <span class="fix">
+              <code class="mono">{fix.line}</code><CopyButton text={fix.line} label="Copy: {fix.line}" />
+            </span>
           {/each}
         </div>
         <span class="took">{formatDuration(step.tookMs)}</span>
@@ -85,18 +85,20 @@
   </ol>
   <p
     role="status"
-    class:good={report?.ok === true && !isRegistryUnreachable}
-    class:bad={report?.ok === false || (report?.ok === true && isRegistryUnreachable)}
+    class={{
+      good: report?.ok === true && !isRegistryUnreachable,
+      bad: report?.ok === false || (report?.ok === true && isRegistryUnreachable),
+    }}
   >
     {verdict}
   </p>
   {#if report?.suggestedMap !== undefined}
-    {@const map = report.suggestedMap}
+    {const map = $derived(report.suggestedMap)}
     <div class="said">
-      <span class="advice"
-        >Choose an SSH host or a proxy as the route, or map the addresses. Each address on the right must lead to its
-        broker, for example through a port forward.</span
-      >
+      <span class="advice">
+        Choose an SSH host or a proxy as the route, or map the addresses. Each address on the right must lead to its
+        broker, for example through a port forward.
+      </span>
       {#each map.split(',') as pair (pair)}<code class="mono">{pair}</code>{/each}
       <span><Button size="small" onclick={() => onmap(map)}>Use this map</Button></span>
     </div>

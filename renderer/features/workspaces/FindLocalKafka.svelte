@@ -27,13 +27,14 @@
 </script>
 
 <div class="wide" role="group" aria-label="Kafka on this machine">
-  <Button size="small" tip="Tries {ports}" disabled={isSearching} onclick={() => void find()}
-    >Look for Kafka on this machine</Button
-  >
+  <Button size="small" tip="Tries {ports}" disabled={isSearching} onclick={() => void find()}>
+    Look for Kafka on this machine
+  </Button>
   {#each found ?? [] as { bootstrap, brokerCount, known } (bootstrap)}
     {#if known === undefined}
-      <Button size="small" onclick={() => onchoose(bootstrap)}>Use {bootstrap} ({plural(brokerCount, 'broker')})</Button
-      >
+      <Button size="small" onclick={() => onchoose(bootstrap)}>
+        Use {bootstrap} ({plural(brokerCount, 'broker')})
+      </Button>
     {:else}<span>{bootstrap} is already listed as “{known}”.</span>{/if}
   {/each}
   <span role="status">{found?.length === 0 ? `No Kafka without TLS or a login responded on ${ports}.` : ''}</span>

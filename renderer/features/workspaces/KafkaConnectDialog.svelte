@@ -106,9 +106,9 @@
     {/if}
     {#each checks as check, index (index)}
       <p class="wide check" role="status">
-        <StateGlyph shape={check.isOk ? 'disc' : 'cross'} tone={check.isOk ? 'ok' : 'lost'} /><span
-          ><span class="mono">{check.url}</span>: {check.message}</span
-        >
+        <StateGlyph shape={check.isOk ? 'disc' : 'cross'} tone={check.isOk ? 'ok' : 'lost'} /><span>
+          <span class="mono">{check.url}</span>: {check.message}
+        </span>
       </p>
     {/each}
     {#if isOtherCluster}<FormWarning>These workers use another Kafka cluster than {name}.</FormWarning>{/if}

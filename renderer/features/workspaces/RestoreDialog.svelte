@@ -30,7 +30,7 @@
     {#if preview.refusal}
       <RefusalBox refusal={preview.refusal} />
     {:else if preview.value}
-      {@const savedAt = formatDateTimeWithoutMillis(preview.value.checkpoint.savedWallMs)}
+      {const savedAt = $derived(formatDateTimeWithoutMillis(preview.value.checkpoint.savedWallMs))}
       <ul class="consequences">
         {#each describeRestore(preview.value, savedAt) as line (line)}<li>{line}</li>{/each}
       </ul>

@@ -26,7 +26,7 @@
   <ChoiceField label="Route" {choices} value={draft.routeKind} onchange={(value) => (draft.routeKind = value)} />
 </div>
 {#if draft.routeKind !== 'direct'}
-  {@const kind = draft.routeKind}
+  {const kind = $derived(draft.routeKind)}
   <Field
     label={routeLabels[kind]}
     hint={texts[kind].hint}
@@ -34,7 +34,7 @@
     wide
   >
     {#snippet control(props)}
-      {@const shared = { ...props, class: 'mono', placeholder: texts[kind].example, spellcheck: false }}
+      {const shared = $derived({ ...props, class: 'mono', placeholder: texts[kind].example, spellcheck: false })}
       {#if kind === 'map'}
         <textarea bind:this={mapField} {...shared} rows="3" bind:value={draft.routeValues[kind]}></textarea>
       {:else}

@@ -34,7 +34,7 @@
     {#snippet control(props)}
       <input
         {...props}
-        class:mono={name !== 'user'}
+        class={{ mono: name !== 'user' }}
         type="text"
         bind:value={service[name]}
         {placeholder}

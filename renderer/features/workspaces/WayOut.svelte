@@ -16,7 +16,7 @@
 </script>
 
 {#snippet action(dialog: 'edit' | 'checkpoints' | 'reset' | 'delete', label: string)}
-  {@const reason = workspaceActionDisabledReason(dialog, workspace)}
+  {const reason = $derived(workspaceActionDisabledReason(dialog, workspace))}
   <Button
     disabled={reason !== null}
     tip={reason ?? undefined}

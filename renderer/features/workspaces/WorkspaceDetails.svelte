@@ -158,35 +158,39 @@
     {#if workspace.problem !== null && workspace.state !== 'failed'}<p class="problem">{workspace.problem}</p>{/if}
     <div class="buttons">
       {#if workspace.clone !== undefined}
-        {@const { id, name } = workspace}
-        <Button look="primary" onclick={() => workspaceActions.open({ kind: 'clone-progress', id, name })}
-          >Show progress</Button
-        >
+        {const { id, name } = $derived(workspace)}
+        <Button look="primary" onclick={() => workspaceActions.open({ kind: 'clone-progress', id, name })}>
+          Show progress
+        </Button>
       {:else if figures !== null}
         <Button look="primary" onclick={() => router.enter(workspace.id)}>Open <ArrowRight size={14} /></Button>
         <Button
           disabled={workspaceActionDisabledReason('stop', workspace) !== null}
           tip={workspaceActionDisabledReason('stop', workspace) ?? undefined}
           onclick={() => void workspaceActions.stop(workspace)}
-          ><Square size={14} /> {isExternal ? 'Disconnect' : 'Stop'}</Button
         >
+          <Square size={14} />
+          {isExternal ? 'Disconnect' : 'Stop'}
+        </Button>
       {:else if workspace.runBy === null}
         <Button
           look="primary"
           disabled={workspaceActionDisabledReason('start', workspace) !== null}
           tip={workspaceActionDisabledReason('start', workspace) ?? undefined}
           onclick={() => void workspaceActions.start(workspace)}
-          ><Play size={14} /> {isExternal ? 'Connect' : 'Start'}</Button
         >
+          <Play size={14} />
+          {isExternal ? 'Connect' : 'Start'}
+        </Button>
         <Button onclick={() => router.enter(workspace.id)}>Open <ArrowRight size={14} /></Button>
       {/if}
       <WayOut {workspace} />
     </div>
     {#if bootstrap !== ''}
       <div class="address">
-        <span class="mono addresses"
-          >{#each bootstrap.split(/(?<=,)/) as address, index (index)}{address}<wbr />{/each}</span
-        >
+        <span class="mono addresses">
+          {#each bootstrap.split(/(?<=,)/) as address, index (index)}{address}<wbr />{/each}
+        </span>
         <CopyButton text={bootstrap} label="Copy bootstrap address of {workspace.name}" />
       </div>
     {/if}

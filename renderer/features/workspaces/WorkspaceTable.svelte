@@ -121,15 +121,15 @@
 {/snippet}
 
 {#snippet environmentCell(row: WorkspaceView)}
-  {@const environment = environmentBadge(row)}
+  {const environment = $derived(environmentBadge(row))}
   <Badge tone={environment.tone} tip={environment.meaning}>{environment.word}</Badge>
 {/snippet}
 
 {#snippet stateCell(row: WorkspaceView)}
-  {@const statusStyle = workspaceStatusStyle(row)}
-  <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} /><span data-tip={statusStyle.meaning}
-    >{statusStyle.word}</span
-  >
+  {const statusStyle = $derived(workspaceStatusStyle(row))}
+  <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} /><span data-tip={statusStyle.meaning}>
+    {statusStyle.word}
+  </span>
   {#if statusStyle.tone !== 'lost' && row.figures?.polledWallMs}
     <span class="caption" data-tip="The time of the last poll">at {formatTime(row.figures.polledWallMs)}</span>
   {/if}

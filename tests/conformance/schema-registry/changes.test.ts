@@ -29,13 +29,11 @@ const intentionalDifferences = new Map([
  * map order.
  */
 function listIncompatibilities(reader: ParsedSchema, writer: ParsedSchema): readonly string[] {
-  return (
-    reader
-      .incompatibilities(writer, false)
-      // Confluent's registry reports no path for REQUIRED_FIELD_REMOVED.
-      .map(({ type, path }) => `${type} ${type === 'REQUIRED_FIELD_REMOVED' ? null : path}`)
-      .sort()
-  );
+  return reader
+    .incompatibilities(writer, false)
+    // Confluent's registry reports no path for REQUIRED_FIELD_REMOVED.
+    .map(({ type, path }) => `${type} ${type === 'REQUIRED_FIELD_REMOVED' ? null : path}`)
+    .sort();
 }
 
 function expected(errors: CompatibilityCase['backwardErrors']): readonly string[] {

@@ -241,22 +241,23 @@
 )}
   <button type="button" class="entry" {onclick} {onkeydown}>
     <span>{title}</span> <span class="detail">{detail}</span>
-    {#each problemsAt(problems, path) as problem, index (index)}<span class="problem"
-        >{describeFileProblem(problem)}</span
-      >{/each}
+    {#each problemsAt(problems, path) as problem, index (index)}<span class="problem">
+        {describeFileProblem(problem)}
+      </span>{/each}
   </button>
 {/snippet}
 
 {#snippet entries(section: string)}
   {#each Object.entries(asYamlMap(file[section])) as [name, value] (name)}
-    {@const title = section === 'expect' ? formatMeasureLabel(name) : `${capitalize(nounOf(section))} ${name}`}
-    {@const detail =
-      section === 'expect' ? describeLimit(name, value) : describeSettings(memberShape(shapeOf(section), name), value)}
+    {const title = $derived(section === 'expect' ? formatMeasureLabel(name) : `${capitalize(nounOf(section))} ${name}`)}
+    {const detail = $derived(
+      section === 'expect' ? describeLimit(name, value) : describeSettings(memberShape(shapeOf(section), name), value),
+    )}
     <li>
       {@render entry(title, detail, [section, name], () => editEntry(section, name))}
-      <IconButton label="Remove {nounOf(section)} {name}" onclick={() => removeEntry(section, name)}
-        ><X size={14} /></IconButton
-      >
+      <IconButton label="Remove {nounOf(section)} {name}" onclick={() => removeEntry(section, name)}>
+        <X size={14} />
+      </IconButton>
     </li>
   {/each}
 {/snippet}
@@ -268,9 +269,9 @@
         <div>
           <header>
             <h2>Setup</h2>
-            <Button id="undo-edit" size="small" look="quiet" disabled={history.at(-1)?.after !== source} onclick={undo}
-              >Undo</Button
-            >
+            <Button id="undo-edit" size="small" look="quiet" disabled={history.at(-1)?.after !== source} onclick={undo}>
+              Undo
+            </Button>
             <Button size="small" onclick={() => editEntry('topics', null)}>Add topic</Button>
             <Menu
               items={drillClientSections.map((section) => ({
@@ -314,8 +315,9 @@
               look="quiet"
               disabled={steps.length === 0}
               onclick={() => void apply(() => updateYaml(source, { ...file, steps: [] }), '#add-step')}
-              >Remove all</Button
             >
+              Remove all
+            </Button>
             <Button id="add-step" size="small" onclick={() => editStep(steps.length)}>Add step</Button>
           {/snippet}
           {#if parsed === null}<p>
@@ -324,8 +326,8 @@
           {#if failure !== ''}<p class="problem" role="alert">{failure}</p>{/if}
           <ol aria-label="Steps">
             {#each steps as step, index (index)}
-              {@const alias = asYamlMap(step)['as']}
-              {@const sentence = sentences.get(JSON.stringify(step))}
+              {const alias = $derived(asYamlMap(step)['as'])}
+              {const sentence = $derived(sentences.get(JSON.stringify(step)))}
               <li
                 draggable={parsed !== null}
                 ondragstart={() => (dragged = index)}
@@ -341,22 +343,26 @@
                   () => editStep(index),
                   (event) => onStepKey(event, index),
                 )}
-                <span class="tools"
-                  ><IconButton
+                <span class="tools">
+                  <IconButton
                     label="Move step {index + 1} up"
                     tip="Move up (Alt ↑)"
                     data-move="up"
-                    onclick={() => moveStep(index, index - 1, '[data-move=up]')}><ArrowUp size={14} /></IconButton
+                    onclick={() => moveStep(index, index - 1, '[data-move=up]')}
                   >
+                    <ArrowUp size={14} />
+                  </IconButton>
                   <IconButton
                     label="Move step {index + 1} down"
                     tip="Move down (Alt ↓)"
                     data-move="down"
-                    onclick={() => moveStep(index, index + 1, '[data-move=down]')}><ArrowDown size={14} /></IconButton
+                    onclick={() => moveStep(index, index + 1, '[data-move=down]')}
                   >
-                  <IconButton label="Remove step {index + 1}" tip="Remove (Delete)" onclick={() => removeStep(index)}
-                    ><X size={14} /></IconButton
-                  >
+                    <ArrowDown size={14} />
+                  </IconButton>
+                  <IconButton label="Remove step {index + 1}" tip="Remove (Delete)" onclick={() => removeStep(index)}>
+                    <X size={14} />
+                  </IconButton>
                 </span>
               </li>
             {/each}

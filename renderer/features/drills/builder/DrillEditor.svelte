@@ -92,9 +92,9 @@
   {@render actions()}
   <span>{isYamlShown ? 'Ctrl Space completes names in the YAML.' : ''}</span>
   <Button size="small" onclick={() => (isReferenceOpen = true)}>Open the reference</Button>
-  <Button size="small" aria-expanded={isYamlShown} onclick={() => (isYamlShown = !isYamlShown)}
-    >{isYamlShown ? 'Hide' : 'Show'} YAML</Button
-  >
+  <Button size="small" aria-expanded={isYamlShown} onclick={() => (isYamlShown = !isYamlShown)}>
+    {isYamlShown ? 'Hide' : 'Show'} YAML
+  </Button>
 </p>
 <DrillReference bind:open={isReferenceOpen} />
 

@@ -21,9 +21,9 @@
 
 {#snippet inline(text: string)}
   {#each text.split(/(`[^`]*`|\*\*[^*]*\*\*)/) as part, index (index)}
-    {#if part.startsWith('`')}<code>{part.slice(1, -1)}</code>{:else if part.startsWith('**')}<strong
-        >{part.slice(2, -2)}</strong
-      >{:else}{part}{/if}
+    {#if part.startsWith('`')}<code>{part.slice(1, -1)}</code>{:else if part.startsWith('**')}<strong>
+        {part.slice(2, -2)}
+      </strong>{:else}{part}{/if}
   {/each}
 {/snippet}
 
@@ -36,9 +36,9 @@
         <table>
           <tbody>
             {#each rowsOf(block) as cells, row (row)}
-              <tr
-                >{#each cells as cell, column (column)}<td>{@render inline(cell)}</td>{/each}</tr
-              >
+              <tr>
+                {#each cells as cell, column (column)}<td>{@render inline(cell)}</td>{/each}
+              </tr>
             {/each}
           </tbody>
         </table>

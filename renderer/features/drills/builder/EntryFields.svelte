@@ -59,7 +59,7 @@
 
 <DialogForm submit={form.submit} columns={2} onsubmit={submit} {onclose}>
   {#if form.nameShape}
-    {@const label = isLimit ? 'Measure' : 'Name'}
+    {const label = $derived(isLimit ? 'Measure' : 'Name')}
     {@render nested({
       shape: form.nameShape,
       label,
@@ -78,9 +78,9 @@
   })}
   {#snippet before()}
     {#if shape.kind === 'fields' && shape.fields.some((field) => field.isAdvanced)}
-      <Button look="quiet" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}
-        >{showsAll ? 'Fewer' : 'More'} settings</Button
-      >
+      <Button look="quiet" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}>
+        {showsAll ? 'Fewer' : 'More'} settings
+      </Button>
     {/if}
   {/snippet}
 </DialogForm>

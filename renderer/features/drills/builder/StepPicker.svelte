@@ -42,9 +42,9 @@
       oninput={() => (showsAll = false)}
       {onkeydown}
     />
-    <Button look="quiet" aria-expanded={showsAll} onclick={toggleAll}
-      >{showsAll ? 'Show common steps' : `Show all ${steps.length}`}</Button
-    >
+    <Button look="quiet" aria-expanded={showsAll} onclick={toggleAll}>
+      {showsAll ? 'Show common steps' : `Show all ${steps.length}`}
+    </Button>
   </div>
   {#if matches.length === 0}<p class="caption" role="status">No step matches “{filter}”.</p>{/if}
   <div class="options" role="radiogroup" aria-label="Step" bind:this={list}>

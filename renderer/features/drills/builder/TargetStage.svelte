@@ -30,7 +30,7 @@
 </script>
 
 {#snippet target(role: string, text = role, isBroker = false)}
-  <button type="button" class:broker={isBroker} aria-pressed={chosen.includes(role)} onclick={() => choose(role)}>
+  <button type="button" class={{ broker: isBroker }} aria-pressed={chosen.includes(role)} onclick={() => choose(role)}>
     {#if isBroker}<Server size={16} />{/if}{text}
   </button>
 {/snippet}
@@ -38,7 +38,7 @@
 <div class="stage" role="group" aria-label="{label} on the stage">
   <div class="row">
     {#each racks as { rack, brokers } (rack)}
-      <div class="rack" class:named={rack !== null} class:chosen={rack !== null && chosen.includes(rack)}>
+      <div class={['rack', { named: rack !== null, chosen: rack !== null && chosen.includes(rack) }]}>
         {#if rack !== null}
           {#if shape.takesRacks}{@render target(rack, capitalize(rack))}{:else}{capitalize(rack)}{/if}
         {/if}
@@ -65,9 +65,9 @@
   <div class="row">
     {#each new Set([...shape.words, ...listOtherRoles(scope)]) as role (role)}{@render target(role)}{/each}
     {#if shape.isList}
-      <label
-        ><input type="checkbox" bind:checked={() => isSeveral, (next) => (wantsSeveral = next)} /> Choose several</label
-      >
+      <label>
+        <input type="checkbox" bind:checked={() => isSeveral, (next) => (wantsSeveral = next)} /> Choose several
+      </label>
     {/if}
   </div>
   {#if shape.takesRacks && racks[0]?.rack === null}<p>To target a zone, add racks to the drill’s cluster.</p>{/if}

@@ -139,10 +139,11 @@
 
 {#snippet options(all: readonly FormOption[])}
   {#each new Set(all.map((each) => each.group)) as group (group)}
-    {@const members = all.filter((each) => each.group === group)}
+    {const members = $derived(all.filter((each) => each.group === group))}
     {#snippet rows()}
-      {#each members as each (each.value)}<option value={each.value} disabled={each.isDisabled}>{each.label}</option
-        >{/each}
+      {#each members as each (each.value)}<option value={each.value} disabled={each.isDisabled}>
+          {each.label}
+        </option>{/each}
     {/snippet}
     {#if group}<optgroup label={group}>{@render rows()}</optgroup>{:else}{@render rows()}{/if}
   {/each}
@@ -181,7 +182,7 @@
   {/if}
   {#if isShort && shape.short}
     {#if value !== undefined}
-      {@const name = shape.shortLabel ?? 'Duration'}
+      {const name = $derived(shape.shortLabel ?? 'Duration')}
       {@render nested({ shape: shape.short, label: name, value, problems, onchange: (next) => onchange(next ?? '') })}
     {/if}
   {:else if value !== undefined || isRequired}
@@ -192,11 +193,11 @@
     {@render failure(problemsOf(''))}
   {/if}
 {:else if shape.kind === 'list'}
-  {@const items = value === undefined ? [] : [value].flat()}
+  {const items = $derived(value === undefined ? [] : [value].flat())}
   <fieldset>
     <legend>{label} <span>{hint}</span></legend>
     {#each items as item, index (index)}
-      <div class="row" class:pair={shape.item.kind === 'fields' || shape.item.kind === 'role'}>
+      <div class={['row', { pair: shape.item.kind === 'fields' || shape.item.kind === 'role' }]}>
         {@render nested({
           shape: shape.item,
           label: `${shape.itemLabel} ${index + 1}`,
@@ -247,11 +248,12 @@
           value={text}
           onchange={(event) => onchange(parseTypedValue(shape, event.currentTarget.value))}
         >
-          {#if !isRequired}<option value=""
-              >{fallback === undefined ? 'None' : `Default: ${describeOption(scope, shape, fallback).label}`}</option
-            >
-          {:else if text === ''}<option value="">{known.length === 0 ? 'The drill has none yet' : 'Choose one'}</option
-            >{/if}
+          {#if !isRequired}<option value="">
+              {fallback === undefined ? 'None' : `Default: ${describeOption(scope, shape, fallback).label}`}
+            </option>
+          {:else if text === ''}<option value="">
+              {known.length === 0 ? 'The drill has none yet' : 'Choose one'}
+            </option>{/if}
           {@render options(
             [...new Set([...known, text])].filter(Boolean).map((each) => describeOption(scope, shape, each)),
           )}
@@ -271,9 +273,9 @@
             else onchange(parseTypedValue(shape, typed));
           }}
         />
-        {#if shape.kind === 'text'}<datalist id={uid}
-            >{#each known as option (option)}<option value={option}></option>{/each}</datalist
-          >{/if}
+        {#if shape.kind === 'text'}<datalist id={uid}>
+            {#each known as option (option)}<option value={option}></option>{/each}
+          </datalist>{/if}
       {/if}
     {/snippet}
   </Field>

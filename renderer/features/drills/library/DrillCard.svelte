@@ -36,14 +36,14 @@
     {:else if draft && original}<Chip tone="accent">Changed</Chip>
     {:else if lastRun}
       <a class="last" href={router.href('drills', ['runs', lastRun.runId])} data-tip={lastRun.summary}>
-        <Chip tone={findShownRunState(lastRun) === 'failed' ? 'lost' : 'plain'}
-          >Last run: {describeLastRun(lastRun)}</Chip
-        >
+        <Chip tone={findShownRunState(lastRun) === 'failed' ? 'lost' : 'plain'}>
+          Last run: {describeLastRun(lastRun)}
+        </Chip>
       </a>
     {:else}<span class="caption truncate">{original ? drillLevelLabels[original.level] : name}</span>{/if}
     <!-- A drill that starts programs runs only from its own screen, which shows their commands first. -->
     {#if drill && !hasProblems && drill.programs.length === 0}
-{@const text = starter.startingName === name ? 'Starting…' : 'Run'}
+      {const text = $derived(starter.startingName === name ? 'Starting…' : 'Run')}
       <Button
         aria-label="{text}: {drill.title}"
         tip="Runs on a temporary cluster"

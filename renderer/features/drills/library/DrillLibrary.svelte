@@ -48,9 +48,11 @@
     onchange={(value) => router.setQuery({ subject: value })}
   />
   <p role="status">
-    {#if feed.isRunning}A drill is running. <a href={router.href('drills', ['run'])}>Watch it</a
-      >{:else if starter.progress}{starter.progress}{:else}<span class="place">Drills run on a temporary cluster.</span
-      >{/if}
+    {#if feed.isRunning}A drill is running. <a href={router.href('drills', ['run'])}>
+        Watch it
+      </a>{:else if starter.progress}{starter.progress}{:else}<span class="place">
+        Drills run on a temporary cluster.
+      </span>{/if}
   </p>
 </div>
 <nav aria-label="Drills">
@@ -63,8 +65,9 @@
     <EmptyState title="No drill matches “{search}”">
       Names, titles, descriptions and tags were searched{subject && ` in “${subject}”`}. To practice an incident, open
       <a href={router.href('drills', ['on-call'])}>On call</a>.
-      {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, subject: null })}>Clear the search</Button
-        >{/snippet}
+      {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, subject: null })}>
+          Clear the search
+        </Button>{/snippet}
     </EmptyState>
   {/if}
   {#each groups.slice(0, shownCount) as group (group.title)}

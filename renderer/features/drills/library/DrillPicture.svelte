@@ -41,12 +41,11 @@
 {/snippet}
 
 {#snippet log(row: DiagramRow, index: number)}
-  {@const style = row.mark && markStyles[row.mark]}
-  {@const iconSize = Math.min(14, Math.max(10, placed.height - 4))}
-  {@const tailStart = Math.max(0, row.cells - (row.tail ? tailCells : 0))}
+  {const style = $derived(row.mark && markStyles[row.mark])}
+  {const iconSize = $derived(Math.min(14, Math.max(10, placed.height - 4)))}
+  {const tailStart = $derived(Math.max(0, row.cells - (row.tail ? tailCells : 0)))}
   <g
-    class="{row.kind} {style?.tone ?? ''} {row.mark ?? ''}"
-    class:gone={style?.isGone}
+    class={[row.kind, style?.tone ?? '', row.mark ?? '', { gone: style?.isGone }]}
     transform="translate({rowLeft} {placed.ys[index]})"
   >
     <rect class="body" y={-placed.height / 2} width={rowWidth} height={placed.height} rx={placed.height / 4} />
@@ -66,15 +65,15 @@
       <path class="divide" d="M-8 {(index === 0 ? placed.pitch : -placed.pitch) / 2}h{rowWidth + 16}" />
     {/if}
     {#if row.linkMark}
-      <g class={markStyles[row.linkMark].tone}
-        ><circle class="body" cx="-12" r="10" />{@render icon(markStyles[row.linkMark].icon, -12, 12)}</g
-      >
+      <g class={markStyles[row.linkMark].tone}>
+        <circle class="body" cx="-12" r="10" />{@render icon(markStyles[row.linkMark].icon, -12, 12)}
+      </g>
     {/if}
   </g>
 {/snippet}
 
 {#snippet bar(row: DiagramRow, index: number)}
-  {@const unit = rowWidth / diagramCellsMax}
+  {const unit = $derived(rowWidth / diagramCellsMax)}
   <g class="bar {row.mark ?? ''}" transform="translate({rowLeft} {placed.ys[index]})">
     <rect class="empty" width={rowWidth} />
     {#if row.tail}<rect class={row.tail} width={row.cells * unit} />{/if}
@@ -83,21 +82,21 @@
 {/snippet}
 
 {#snippet clients(list: readonly DiagramClient[], side: 'producer' | 'consumer')}
-  {@const { pitch, yOf } = spread(list.length, list.length === 2 ? 50 : 38)}
-  {@const isLabeled = list.some(({ label }) => label !== '')}
-  {@const radius = Math.min(12, (pitch - (isLabeled ? 14 : 3)) / 2)}
-  {@const [x, edge, rowEdge] =
+  {const { pitch, yOf } = $derived(spread(list.length, list.length === 2 ? 50 : 38))}
+  {const isLabeled = $derived(list.some(({ label }) => label !== ''))}
+  {const radius = $derived(Math.min(12, (pitch - (isLabeled ? 14 : 3)) / 2))}
+  {const [x, edge, rowEdge] = $derived(
     side === 'producer'
       ? [producerX, producerX + radius, rowLeft]
-      : [consumerX, consumerX - radius, rowLeft + rowWidth]}
+      : [consumerX, consumerX - radius, rowLeft + rowWidth],
+  )}
   {#each list as { label, rows, mark }, index (index)}
-    {@const style = mark && markStyles[mark]}
-    {@const isBus = list.length > 1 && rows.length > 2 && rows.length === diagram.rows.length}
-    {@const y = yOf(index) - (isLabeled && list.length > 2 ? 4 : 0)}
-    <g class="{side} {style?.tone ?? ''}" class:gone={style?.isGone}>
+    {const style = $derived(mark && markStyles[mark])}
+    {const isBus = $derived(list.length > 1 && rows.length > 2 && rows.length === diagram.rows.length)}
+    {const y = $derived(yOf(index) - (isLabeled && list.length > 2 ? 4 : 0))}
+    <g class={[side, style?.tone ?? '', { gone: style?.isGone }]}>
       <path
-        class="link"
-        class:many={rows.length > 3 && !isBus}
+        class={['link', { many: rows.length > 3 && !isBus }]}
         d={rows.map((row) => (isBus ? elbow : curve)(edge, y, rowEdge, placed.ys[row] ?? y)).join('')}
       />
       <g transform="translate({x} {y})">

@@ -20,8 +20,8 @@
 </script>
 
 <SearchBox label="Search drills" value={router.query('q')} width={240} oninput={(q) => router.setQuery({ q })} />
-<Button look="quiet" tip="You can also drop a drill file anywhere" onclick={() => fileInput?.click()}
-  >Open a file…</Button
->
+<Button look="quiet" tip="You can also drop a drill file anywhere" onclick={() => fileInput?.click()}>
+  Open a file…
+</Button>
 <input bind:this={fileInput} type="file" accept=".yaml,.yml" hidden onchange={() => void openFile()} />
 <NewDrillMenu />

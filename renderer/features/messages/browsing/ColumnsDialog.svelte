@@ -56,10 +56,9 @@
     {#if suggestedFields.length > 0}
       <div class="fields" role="group" aria-label="Fields of the loaded records">
         {#each suggestedFields as field (field)}
-          <label
-            ><input type="checkbox" value={field} bind:group={checked} /><span class="mono truncate">{field}</span
-            ></label
-          >
+          <label>
+            <input type="checkbox" value={field} bind:group={checked} /><span class="mono truncate">{field}</span>
+          </label>
         {/each}
       </div>
     {:else}<p class="note">The loaded records have no fields or headers.</p>{/if}

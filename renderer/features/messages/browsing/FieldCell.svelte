@@ -12,10 +12,11 @@
   const value = $derived(path && fieldValue(message, path));
 </script>
 
-{#if value?.kind === 'text'}<span class="mono truncate"
-    ><ColoredText text={excerptAtMatch(value.text, search) ?? value.text} {search} /></span
-  >{:else if value?.kind === 'unknown'}<i data-tip="Too large for the list, or not decoded. Open the record.">unknown</i
-  >{/if}
+{#if value?.kind === 'text'}<span class="mono truncate">
+    <ColoredText text={excerptAtMatch(value.text, search) ?? value.text} {search} />
+  </span>{:else if value?.kind === 'unknown'}<i data-tip="Too large for the list, or not decoded. Open the record.">
+    unknown
+  </i>{/if}
 
 <style>
   i {

@@ -13,7 +13,7 @@
   const isIncomplete = $derived(!isScanning && (incompletePartitionCount > 0 || !feed.atEnd));
 </script>
 
-<p class:warning={isIncomplete || feed.latest.isLimited} role="status" aria-live={isScanning ? 'off' : 'polite'}>
+<p class={{ warning: isIncomplete || feed.latest.isLimited }} role="status" aria-live={isScanning ? 'off' : 'polite'}>
   {#if isScanning}
     Scanning: {plural(feed.scanned, 'record')} so far. A partition’s keys appear once it is read to its end.
   {:else if isIncomplete}

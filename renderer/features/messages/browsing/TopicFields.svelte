@@ -35,7 +35,7 @@
   aria-pressed={isFavorite}
   onclick={() => browsingPreferences.setFavorite(topic, !isFavorite)}
 >
-  <span class="star" class:filled={isFavorite}><Star size={14} /></span>
+  <span class={['star', { filled: isFavorite }]}><Star size={14} /></span>
 </IconButton>
 
 <style>

@@ -77,9 +77,9 @@
 >
   <Popover.Trigger>
     {#snippet child({ props })}
-      <IconButton {...props} label="Topic: {topic}" tip="Switch to another topic" data-topic-picker
-        ><ChevronDown size={14} /></IconButton
-      >
+      <IconButton {...props} label="Topic: {topic}" tip="Switch to another topic" data-topic-picker>
+        <ChevronDown size={14} />
+      </IconButton>
     {/snippet}
   </Popover.Trigger>
   <Popover.Portal to="#menus">
@@ -116,13 +116,12 @@
         >
           <div style:height="{matchingTopics.length * rowHeight}px"></div>
           {#each matchingTopics.slice(visible.first, visible.end) as name, offset (name)}
-            {@const index = visible.first + offset}
+            {const index = $derived(visible.first + offset)}
             <!-- The search field keeps the focus and handles the keyboard for all options. -->
             <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
             <div
               id="{uid}-{index}"
-              class="option"
-              class:current={name === topic}
+              class={['option', { current: name === topic }]}
               role="option"
               aria-selected={index === activeIndex}
               aria-posinset={index + 1}

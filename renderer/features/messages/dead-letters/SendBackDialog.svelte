@@ -96,17 +96,17 @@
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <div class="preview" role="region" aria-label="Preview" tabindex="0">
         <table class="plain-table">
-          <thead
-            ><tr
-              ><th>Partition @ offset</th><th>Key</th><th>Origin</th><th>Failed in group</th><th>Error</th><th
-                >Status</th
-              ></tr
-            ></thead
-          >
+          <thead>
+            <tr>
+              <th>Partition @ offset</th><th>Key</th><th>Origin</th><th>Failed in group</th><th>Error</th><th>
+                Status
+              </th>
+            </tr>
+          </thead>
           <tbody>
             {#each planned.slice(0, previewRowsMax) as each (each)}
-              {@const key = keys.get(placeName(each)) ?? null}
-              {@const groups = each.groups.join(', ')}
+              {const key = $derived(keys.get(placeName(each)) ?? null)}
+              {const groups = $derived(each.groups.join(', '))}
               <tr>
                 <td>{placeName(each)}</td>
                 <td class="mono">{key === null ? 'null' : cellText(key)}</td>
@@ -127,9 +127,9 @@
         </p>
       {/if}
       {#each sendBackRisks as risk (risk)}
-        {@const count = planned.filter(({ risks }) => risks.includes(risk)).length}
+        {const count = $derived(planned.filter(({ risks }) => risks.includes(risk)).length)}
         {#if count > 0 && record === null}
-          {@const { warning, consent } = describeRisk(risk, count)}
+          {const { warning, consent } = $derived(describeRisk(risk, count))}
           <FormWarning><p>{warning}</p></FormWarning>
           <Switch
             label={consent}

@@ -21,7 +21,7 @@
     oncancel={() => jobs.stop(record.id)}
   />
 {:else}
-  <span class:complete={isComplete} role={record.account.refused > 0 ? 'alert' : 'status'}>
+  <span class={{ complete: isComplete }} role={record.account.refused > 0 ? 'alert' : 'status'}>
     {account.join(' ')}
     {#if problem?.code === schemaConsentCode}A schema id needs your confirmation.
     {:else if problem !== null}Stopped: {problem.message}{/if}

@@ -71,7 +71,7 @@
     <Segmented label="Masking mode" choices={modes} value={mode} onchange={(one) => (mode = one)} />
   </div>
   {#if mode !== 'none'}
-    {@const shown = mode}
+    {const shown = $derived(mode)}
     <p class="quiet">
       {#if shown === 'only'}Other fields are searched for copies, but that is best effort. “Mask all except” is safer.
       {:else}Every value outside the fields that you keep is masked. Do not keep free text. Registered schemas stay

@@ -61,9 +61,9 @@
 </script>
 
 {#snippet lines(shown: readonly string[], others: readonly string[])}
-  {@const unchanged = new Set(others)}
+  {const unchanged = $derived(new Set(others))}
   <div class="mono text">
-    {#each shown as line, at (at)}<div class:changed={!unchanged.has(line)}>{line}</div>{/each}
+    {#each shown as line, at (at)}<div class={{ changed: !unchanged.has(line) }}>{line}</div>{/each}
   </div>
 {/snippet}
 
@@ -81,13 +81,13 @@
   {#if topic !== null}<p class="quiet" role="status">Reading a sample…</p>{/if}
 {:else if record === null}<p class="quiet">{topic} has no records to preview.</p>
 {:else}
-  {@const { sampled, skipped, suggestions, unmatchedPaths, readable, safeToKeep, notes } = preview.value}
-  {@const stays = [
+  {const { sampled, skipped, suggestions, unmatchedPaths, readable, safeToKeep, notes } = $derived(preview.value)}
+  {const stays = $derived([
     ...(readable.length > 0 ? [formatPaths(readable, readablePathsMax)] : []),
     ...(mode === 'only' ? ['field and header names'] : []),
-  ]}
-  {@const before = linesOf(record.before)}
-  {@const after = typeof record.after === 'string' ? before : linesOf(record.after)}
+  ])}
+  {const before = $derived(linesOf(record.before))}
+  {const after = $derived(typeof record.after === 'string' ? before : linesOf(record.after))}
   {#if suggestions.length > 0}
     <div class="suggestions" role="group" aria-label="Fields that look personal">
       <span class="quiet">Unmasked fields that look personal:</span>
@@ -128,8 +128,9 @@
   <div class="foot">
     <span class="quiet">
       Partition {record.partition}, offset {formatCount(record.offset)}. The copy’s masks will differ from these.
-      {#if skipped > 0}<span class="skipped">{skipped} of {plural(sampled, 'sampled record')} would be skipped.</span
-        >{/if}
+      {#if skipped > 0}<span class="skipped">
+          {skipped} of {plural(sampled, 'sampled record')} would be skipped.
+        </span>{/if}
     </span>
     {#if records.length > 1}<Button size="small" onclick={() => (index += 1)}>Next record</Button>{/if}
   </div>

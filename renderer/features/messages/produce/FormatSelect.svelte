@@ -76,16 +76,16 @@
     <optgroup label="Schemas">
       {#if !isOffered}<option value={chosen}>{current?.subject}</option>{/if}
       {#each offeredSubjects as { subject, latest } (subject)}
-        <option value="{schemaPrefix}{subject}"
-          >{subject}{latest === null ? '' : ` (${schemaKindLabels[latest.kind]})`}</option
-        >
+        <option value="{schemaPrefix}{subject}">
+          {subject}{latest === null ? '' : ` (${schemaKindLabels[latest.kind]})`}
+        </option>
       {/each}
     </optgroup>
   {/if}
   <optgroup label="Saved schemas (no schema id)">
-    {#each own as { name, kind } (name)}<option value="{savedSchemaPrefix}{name}"
-        >{name} ({savedSchemaKindLabels[kind]})</option
-      >{/each}
+    {#each own as { name, kind } (name)}<option value="{savedSchemaPrefix}{name}">
+        {name} ({savedSchemaKindLabels[kind]})
+      </option>{/each}
     <option value={pasteOptionValue}>Paste a schema…</option>
   </optgroup>
 </select>

@@ -51,20 +51,23 @@
             header.value.isNull = value === 'null';
             if (value !== 'null') header.value.encoder = value as EncoderName;
           }}
-          >{#each encoderChoices as one (one.value)}<option value={one.value}>{one.label}</option>{/each}<option
-            value="null">null</option
-          ></select
         >
-        <IconButton label="Remove header {index + 1}" onclick={() => form.headers.splice(index, 1)}
-          ><X size={14} /></IconButton
-        >
+          {#each encoderChoices as one (one.value)}<option value={one.value}>{one.label}</option>{/each}<option
+            value="null"
+          >
+            null
+          </option>
+        </select>
+        <IconButton label="Remove header {index + 1}" onclick={() => form.headers.splice(index, 1)}>
+          <X size={14} />
+        </IconButton>
       </div>
     {/if}
   {/each}
   {#if problem}<span class="problem">{problem}</span>{/if}
-  <Button size="small" onclick={() => form.headers.push({ key: '', value: emptyKeyOrValueDraft(false) })}
-    ><Plus size={13} /> Header</Button
-  >
+  <Button size="small" onclick={() => form.headers.push({ key: '', value: emptyKeyOrValueDraft(false) })}>
+    <Plus size={13} /> Header
+  </Button>
 </fieldset>
 
 <style>

@@ -39,14 +39,14 @@
 <div class="line">
   {#if schema.schema.version > 0}<VersionSelect bind:part {schema} {label} />{/if}
   {#if schema.messages.length > 1}
-    <label
-      >Message <select
+    <label>
+      Message <select
         value={part.message ?? schema.defaultMessage}
         onchange={({ currentTarget }) => (part.message = currentTarget.value)}
       >
         {#each schema.messages as name (name)}<option>{name}</option>{/each}
-      </select></label
-    >
+      </select>
+    </label>
   {/if}
   <Segmented
     label="Editor of the {label.toLowerCase()}"
@@ -71,7 +71,7 @@
     />
   {/key}
 {:else if !part.isNull}
-  <div class="parts" class:alone={fields.length === 0}>
+  <div class={['parts', { alone: fields.length === 0 }]}>
     <CodeEditor bind:text={part.text} language="json" {label} {height} {check} />
     {#if fields.length > 0}
       <dl aria-label="Fields of the {label.toLowerCase()}" style:max-height="{height}px">

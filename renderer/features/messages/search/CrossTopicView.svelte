@@ -83,7 +83,7 @@
 
 {#snippet details()}
   {#if selected}
-    {@const hit = selected}
+    {const hit = $derived(selected)}
     {#key selectedKey}
       <MessageDetails
         topic={hit.topic}
@@ -130,16 +130,16 @@
       >
         {#snippet empty()}
           {#if run === null}
-            <EmptyState title="Find a record in any topic"
-              >Type an id or other text, or a filter expression. Matches are listed in time order.</EmptyState
-            >
+            <EmptyState title="Find a record in any topic">
+              Type an id or other text, or a filter expression. Matches are listed in time order.
+            </EmptyState>
           {:else if run.phase === 'searching'}<EmptyState title="Searching…" />
           {:else}<EmptyState title={warnings.length > 0 ? 'No match in the part that was searched' : 'No match'} />{/if}
         {/snippet}
       </HitTable>
       {#if run !== null}
-        {@const current = run}
-        {@const { report, phase } = current}
+        {const current = $derived(run)}
+        {const { report, phase } = $derived(current)}
         {#if notes.length > 0}<p class="notes caption">{notes.join(' ')}</p>{/if}
         <div class="foot">
           {#if phase === 'searching'}
@@ -153,9 +153,9 @@
           {:else}
             <span class="summary truncate" role="status">{summarizeSearch(report)}</span>
             {#if phase === 'following'}
-              <span class="following" data-tip="The search repeats for {formatDuration(followMs)}"
-                >Waiting for new records</span
-              >
+              <span class="following" data-tip="The search repeats for {formatDuration(followMs)}">
+                Waiting for new records
+              </span>
               <Button size="small" onclick={() => current.stop()}>Stop</Button>
             {:else}
               {#if current.canContinue && (follows || report.omissions.length > 0)}

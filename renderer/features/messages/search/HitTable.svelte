@@ -64,15 +64,15 @@
     part={id === 'key' ? 'key' : 'value'}
   />{/snippet}
 {#snippet groupsCell({ topic, message }: SearchHit)}
-  {@const { committedPast, notCommitted } = findRecordReaders(groups, topic, message)}
+  {const { committedPast, notCommitted } = $derived(findRecordReaders(groups, topic, message))}
   {#if committedPast.length > 0}
     <span class="past"><Check size={13} /></span>
     <span class="truncate" data-tip="Committed past it: {formatList(committedPast)}">{committedPast.join(', ')}</span>
   {/if}
   {#if notCommitted.length > 0}
-    <span class="truncate pending" data-tip="Not committed past it: {formatList(notCommitted)}"
-      >not yet: {notCommitted.join(', ')}</span
-    >
+    <span class="truncate pending" data-tip="Not committed past it: {formatList(notCommitted)}">
+      not yet: {notCommitted.join(', ')}
+    </span>
   {:else if committedPast.length === 0}<span class="none">{areGroupsIncomplete ? 'unknown' : 'no group'}</span>{/if}
 {/snippet}
 

@@ -24,9 +24,10 @@
 <Popover.Root>
   <Popover.Trigger>
     {#snippet child({ props })}
-      <Button {...props} size="small"
-        >{chosen === null ? 'All topics' : plural(chosen.length, 'chosen topic')} <ChevronDown size={14} /></Button
-      >
+      <Button {...props} size="small">
+        {chosen === null ? 'All topics' : plural(chosen.length, 'chosen topic')}
+        <ChevronDown size={14} />
+      </Button>
     {/snippet}
   </Popover.Trigger>
   <Popover.Portal to="#menus">
@@ -45,12 +46,12 @@
           {/each}
         </div>
         <div class="foot">
-          <span class="caption" role="status"
-            >{matching.length > listedMax ? `The first ${formatCount(listedMax)} of ` : ''}{plural(
+          <span class="caption" role="status">
+            {matching.length > listedMax ? `The first ${formatCount(listedMax)} of ` : ''}{plural(
               matching.length,
               'topic',
-            )}</span
-          >
+            )}
+          </span>
           <Button size="small" disabled={chosen === null} onclick={() => onchange([])}>Clear the choice</Button>
         </div>
       </div>

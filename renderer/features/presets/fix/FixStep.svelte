@@ -68,11 +68,11 @@
   {#each code?.notes ?? [verdict.condition ?? []].flat() as note (note)}<p class="note">{note}</p>{/each}
   {#snippet footer()}
     {#if hasReturned && loss?.fixed && producer.fix === null}
-      <span class="returned"
-        >✓ The producer returned with acks=all{producer.isIdempotent ? ' and idempotence' : ''} at {formatTime(
+      <span class="returned">
+        ✓ The producer returned with acks=all{producer.isIdempotent ? ' and idempotence' : ''} at {formatTime(
           loss.fixed.firstSeenMs,
-        )}.</span
-      >
+        )}.
+      </span>
     {:else if hasReturned}The producer returned with a part of the fix.
     {:else if code}Restart the producer with this change and the same client id.{/if}
   {/snippet}

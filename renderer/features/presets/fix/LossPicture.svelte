@@ -9,7 +9,7 @@
   {#each { length: Math.min(replicas, rowsMax) }, row}
     <span>{row === 0 ? 'Leader' : 'Follower'}</span>
     {#each { length: cells.all }, cell}
-      <i class:leader={row === 0} class:unreplicated={cell >= cells.all - Math.min(lost, cells.lostMax)}></i>
+      <i class={{ leader: row === 0, unreplicated: cell >= cells.all - Math.min(lost, cells.lostMax) }}></i>
     {/each}
   {/each}
 </div>

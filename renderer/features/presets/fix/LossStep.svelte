@@ -25,7 +25,7 @@
 </script>
 
 {#if loss}
-  {@const { lost, failure, startWallMs } = loss.cost}
+  {const { lost, failure, startWallMs } = $derived(loss.cost)}
   <Step number={1} label="Loss" title="What happened">
     {#snippet action()}
       {#if findReplayableResult(model.current, cluster.recorder, startWallMs)}
@@ -34,11 +34,11 @@
         <a href={router.href('cluster', [], { result: String(startWallMs) })}>Details</a>
       {/if}
     {/snippet}
-    <strong class="lost"
-      >{isUnknown(lost.bounds)
+    <strong class="lost">
+      {isUnknown(lost.bounds)
         ? 'The loss is unknown'
-        : `${capitalize(formatInterval(lost.bounds, formatRecords, formatCount))} lost`}</strong
-    >
+        : `${capitalize(formatInterval(lost.bounds, formatRecords, formatCount))} lost`}
+    </strong>
     {#if lost.cause?.kind === 'unreplicated'}<LossPicture
         replicas={producer.replicas ?? 1}
         lost={lost.bounds.least || Infinity}
@@ -56,9 +56,9 @@
     {:else if simulated === undefined}<strong role="status">Simulating…</strong>
     {:else if producer.verdict.outcome === 'unknown'}<strong>{producer.verdict.label}</strong>
     {:else if simulated.lost > 0}<strong class="lost">{formatRecords(simulated.lost)} lost</strong>
-    {:else if simulated.duplicated > 0}<strong class="duplicated"
-        >{formatRecords(simulated.duplicated)} duplicated</strong
-      >
+    {:else if simulated.duplicated > 0}<strong class="duplicated">
+        {formatRecords(simulated.duplicated)} duplicated
+      </strong>
     {:else}<strong>None lost in this run</strong>{/if}
     <LossPicture
       replicas={producer.replicas ?? 1}
@@ -66,9 +66,9 @@
     />
     <p>{producer.verdict.reason}</p>
     {#snippet footer()}
-      {#if simulated}<a href={router.href('drills', ['what-if'], { drill, seed: String(simulation.seed) })}
-          >Watch the simulation</a
-        >{/if}
+      {#if simulated}<a href={router.href('drills', ['what-if'], { drill, seed: String(simulation.seed) })}>
+          Watch the simulation
+        </a>{/if}
     {/snippet}
   </Step>
 {/if}

@@ -35,9 +35,9 @@
         <th scope="col">
           Producer
           {#if cases.length > foldedRowsMax}
-            <Button size="small" look="link" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}
-              >{showsAll ? 'Show fewer' : `Show all ${cases.length}`}</Button
-            >
+            <Button size="small" look="link" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}>
+              {showsAll ? 'Show fewer' : `Show all ${cases.length}`}
+            </Button>
           {/if}
         </th>
         <th scope="col">Topic</th>
@@ -48,9 +48,11 @@
     </thead>
     <tbody>
       {#each rows as row (row.producer.key)}
-        {@const { clientId, topic, libraryTitle, acks, isIdempotent, isConnected, runCount, verdict } = row.producer}
-        {@const isProven = row.loss !== null && writeCaseHeadline(row).tone === 'ok'}
-        <tr class:selected={row === selected}>
+        {const { clientId, topic, libraryTitle, acks, isIdempotent, isConnected, runCount, verdict } = $derived(
+          row.producer,
+        )}
+        {const isProven = $derived(row.loss !== null && writeCaseHeadline(row).tone === 'ok')}
+        <tr class={{ selected: row === selected }}>
           <th scope="row">
             <label>
               <input
@@ -62,11 +64,12 @@
                   foldAfterClick(event);
                 }}
               />
-              <span
-                >{formatClientId(clientId)}
-                {#if runCount > 1}<small>{runCount} short runs</small>{:else if !isConnected}<small>disconnected</small
-                  >{/if}</span
-              >
+              <span>
+                {formatClientId(clientId)}
+                {#if runCount > 1}<small>{runCount} short runs</small>{:else if !isConnected}<small>
+                    disconnected
+                  </small>{/if}
+              </span>
             </label>
           </th>
           <td class="topic">{topic}</td>
@@ -75,8 +78,10 @@
           <td class="verdict">
             <Chip
               tone={isOutdated ? 'plain' : outcomeTones[verdict.outcome]}
-              tip="{verdict.reason} {verdict.condition ?? ''}">{isProven ? 'Fixed and proven' : verdict.label}</Chip
+              tip="{verdict.reason} {verdict.condition ?? ''}"
             >
+              {isProven ? 'Fixed and proven' : verdict.label}
+            </Chip>
           </td>
         </tr>
       {/each}

@@ -82,15 +82,17 @@
 <Step number={3} label="Proof" title={loss ? 'Prove it' : 'Compare'}>
   {#snippet action()}
     {#if loss === null}<Chip>simulated</Chip>
-    {:else if loss.phase !== null}<Button onclick={stop}
-        >{loss.phase === 'failing' ? 'Stop and repair' : 'Stop waiting'}</Button
-      >
+    {:else if loss.phase !== null}<Button onclick={stop}>
+        {loss.phase === 'failing' ? 'Stop and repair' : 'Stop waiting'}
+      </Button>
     {:else if loss.recipe}
       <Button
         look={canProve(shown) && producer.fix === null && !producer.verdict.needsTopicFix ? 'primary' : 'plain'}
         disabled={!canProve(shown)}
-        onclick={() => (isConfirming = true)}>Repeat that failure…</Button
+        onclick={() => (isConfirming = true)}
       >
+        Repeat that failure…
+      </Button>
     {/if}
   {/snippet}
   <table class="plain-table">
@@ -106,8 +108,8 @@
         <tr>
           <th scope="row">{label}</th>
           {#each columns as column, index (index)}
-            {@const cell = column?.[id]}
-            <td data-tip={cell?.cause} class:proven={isProven && index === 1 && id === 'lost'}>
+            {const cell = $derived(column?.[id])}
+            <td data-tip={cell?.cause} class={{ proven: isProven && index === 1 && id === 'lost' }}>
               <Figure
                 value={cell?.text ?? unknownValueText}
                 bound={cell?.bound}
@@ -137,9 +139,9 @@
     </p>{/if}
   {#snippet footer()}
     <span>{loss ? 'Seen by the brokers' : ''}</span>
-    <a href={router.href('topics', [producer.topic], { tab: searchTabId, producer: producer.key })}
-      >Find what breaks it</a
-    >
+    <a href={router.href('topics', [producer.topic], { tab: searchTabId, producer: producer.key })}>
+      Find what breaks it
+    </a>
   {/snippet}
 </Step>
 <Dialog bind:open={isConfirming} title="Repeat that failure" width={620}>

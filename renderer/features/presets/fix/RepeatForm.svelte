@@ -75,15 +75,15 @@
         plan.failures,
       )}. This is a real failure of your cluster.
     </p>
-    {#if plan.losesQuorum}<FormWarning
-        >Without this broker, the controllers have no quorum, which affects every topic.</FormWarning
-      >{/if}
+    {#if plan.losesQuorum}<FormWarning>
+        Without this broker, the controllers have no quorum, which affects every topic.
+      </FormWarning>{/if}
     {#if plan.producers.length === 0}<p>
         The brokers have seen no other producer of yours on the affected topics.
       </p>{/if}
     {#each groups as { title, isSevere, names } (title)}
       <details open={isSevere || names.length <= unfoldedNamesMax}>
-        <summary class:severe={isSevere}>{title} ({names.length})</summary>
+        <summary class={{ severe: isSevere }}>{title} ({names.length})</summary>
         <ul class="names">
           {#each names as name (name)}<li>{name}</li>{/each}
         </ul>

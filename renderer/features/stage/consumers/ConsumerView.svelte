@@ -107,8 +107,7 @@
 </script>
 
 <div
-  class="consumers"
-  class:fills
+  class={['consumers', { fills }]}
   style:--member-width="{memberWidth}px"
   style:--column-width="{columnWidth}px"
   style:--figure-width="{figureWidth}px"
@@ -123,8 +122,7 @@
     {@attach observeSize((box) => (fullHeight = box.height))}
   >
     <div
-      class="groups"
-      class:compared={groups.length === 0}
+      class={['groups', { compared: groups.length === 0 }]}
       style:--columns={columns}
       style:column-gap="{groupGap}px"
       {@attach observeSize((box) => (fullWidth = box.width))}
@@ -135,11 +133,11 @@
             <div class="title">
               <span class="truncate"><b>{picture.name}</b> reads {picture.topic}</span>
               {#if layout.isFoldable}
-                <Button look="link" size="small" onclick={() => (isExpanded = !isExpanded)}
-                  >{isExpanded
+                <Button look="link" size="small" onclick={() => (isExpanded = !isExpanded)}>
+                  {isExpanded
                     ? 'Show fewer partitions'
-                    : `Show all ${formatCount(listRows(picture).length)} partitions`}</Button
-                >
+                    : `Show all ${formatCount(listRows(picture).length)} partitions`}
+                </Button>
               {/if}
             </div>
           {/if}
@@ -160,11 +158,12 @@
     </div>
   </div>
   <p class="key">
-    {#each legend as kind (kind)}<span><CellStrip cells={[kind]} height={10} pitch={12} />{cellLabels[kind]}</span
-      >{/each}
-    {#if rows.length > 0}<span class="scale"
-        >1 cell ≈ {showsPauses ? formatDuration(cellSize) : plural(cellSize, 'record')}</span
-      >{/if}
+    {#each legend as kind (kind)}<span>
+        <CellStrip cells={[kind]} height={10} pitch={12} />{cellLabels[kind]}
+      </span>{/each}
+    {#if rows.length > 0}<span class="scale">
+        1 cell ≈ {showsPauses ? formatDuration(cellSize) : plural(cellSize, 'record')}
+      </span>{/if}
   </p>
   {#if children}<div class="curve">{@render children()}</div>{/if}
 </div>

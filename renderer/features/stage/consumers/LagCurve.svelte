@@ -38,7 +38,7 @@
 <figure aria-label={label}>
   <dl>
     {#each history.lines as line, index (index)}
-      {@const value = line.values[current] ?? null}
+      {const value = $derived(line.values[current] ?? null)}
       <div style:border-color={colors[index]}>
         <dt class="truncate" data-tip={line.label}>{line.label}</dt>
         <dd>{value === null ? formatCount(null) : formatCompactNumber(value)}</dd>
@@ -49,9 +49,9 @@
     <svg viewBox="0 0 1000 100" preserveAspectRatio="none" aria-hidden="true">
       {#each paths as d, index (index)}<path {d} style:stroke={colors[index]} />{/each}
     </svg>
-    <span
-      >{label}{peak > 0 ? `, ${history.lines.length > 1 ? 'highest line ' : ''}up to ${formatCount(peak)}` : ''}</span
-    >
+    <span>
+      {label}{peak > 0 ? `, ${history.lines.length > 1 ? 'highest line ' : ''}up to ${formatCount(peak)}` : ''}
+    </span>
   </div>
 </figure>
 

@@ -21,31 +21,30 @@
 
 {#snippet figures(rows: readonly ConsumerRow[])}
   {#if showsPauses}
-    {@const pausedMs = sumKnown(rows.map(({ unownedMs = 0 }) => unownedMs))}
-    <span class="figure" class:paused={pausedMs}>{pausedMs ? formatDuration(pausedMs) : 'no'}</span>
+    {const pausedMs = $derived(sumKnown(rows.map(({ unownedMs = 0 }) => unownedMs)))}
+    <span class={['figure', { paused: pausedMs }]}>{pausedMs ? formatDuration(pausedMs) : 'no'}</span>
   {:else}
-    {@const lag = sumKnown(rows.map((row) => row.lag))}
-    {@const rate = sumKnown(rows.map((row) => row.arrivingPerSecond))}
+    {const lag = $derived(sumKnown(rows.map((row) => row.lag)))}
+    {const rate = $derived(sumKnown(rows.map((row) => row.arrivingPerSecond)))}
     <span class="figure">{rate === null ? unknownValueText : `${formatRate(rate)}/s`}</span>
-    <span class="figure" class:lag>{formatCount(lag)}</span>
+    <span class={['figure', { lag }]}>{formatCount(lag)}</span>
   {/if}
 {/snippet}
 
 <div class="head" aria-hidden="true">
   <span class="first">Member</span>
-  <span class="track"
-    >{#if !showsPauses}<span class="axis" style:left="{historyCells * cellPitch}px">committed offset</span>{/if}</span
-  >
-  {#if showsPauses}<span class="figure">Paused</span>{:else}<span class="figure">Arriving</span><span class="figure"
-      >{lagLabel}</span
-    >{/if}
+  <span class="track">
+    {#if !showsPauses}<span class="axis" style:left="{historyCells * cellPitch}px">committed offset</span>{/if}
+  </span>
+  {#if showsPauses}<span class="figure">Paused</span>{:else}<span class="figure">Arriving</span><span class="figure">
+      {lagLabel}
+    </span>{/if}
 </div>
 <div class="body" style:height="{layout.height}px" style:--height="{rowHeight}px">
   <ul aria-label="Members">
     {#each layout.cards as { member, top, height } (member.id)}
       <li
-        class="member"
-        class:absent={member.isAbsent}
+        class={['member', { absent: member.isAbsent }]}
         data-tone={member.status.tone}
         style:translate="0 {top}px"
         style:height="{height}px"
@@ -57,32 +56,32 @@
   </ul>
   <ul aria-label="Partitions">
     {#each layout.rows as { row, member, top } (row.partition)}
-      {@const kinds = cells.get(row.partition) ?? []}
-      {@const used = Math.max(historyCells, kinds.findLastIndex((kind) => kind !== 'empty') + 1)}
-      {@const hasNotes = row.notes.length > 0 && !showsPauses}
-      {@const description = describeRow(row, topic, member.name, lagLabel)}
+      {const kinds = $derived(cells.get(row.partition) ?? [])}
+      {const used = $derived(Math.max(historyCells, kinds.findLastIndex((kind) => kind !== 'empty') + 1))}
+      {const hasNotes = $derived(row.notes.length > 0 && !showsPauses)}
+      {const description = $derived(describeRow(row, topic, member.name, lagLabel))}
       <li class="row" data-tone={member.status.tone} style:translate="0 {top}px">
-        <span class="partition"
-          >{#if hrefOf}<a href={hrefOf(topic, row.partition)}>P{row.partition}</a>{:else}P{row.partition}{/if}</span
-        >
+        <span class="partition">
+          {#if hrefOf}<a href={hrefOf(topic, row.partition)}>P{row.partition}</a>{:else}P{row.partition}{/if}
+        </span>
         <span class="track" role="img" aria-label={description} data-tip={description}>
           <CellStrip
             cells={hasNotes ? kinds.slice(0, Math.max(used, historyCells + 3)) : kinds}
             height={Math.min(18, rowHeight - 6)}
           />
           {#if row.committed !== null && !showsPauses}<i style:left="{historyCells * cellPitch - 1}px"></i>{/if}
-          {#if hasNotes}<span class="notes truncate"
-              >{#each row.notes as { text, tone }, index (index)}<span data-tone={tone}>{text}</span>{/each}</span
-            >{/if}
+          {#if hasNotes}<span class="notes truncate">
+              {#each row.notes as { text, tone }, index (index)}<span data-tone={tone}>{text}</span>{/each}
+            </span>{/if}
         </span>
         {@render figures([row])}
       </li>
     {/each}
     {#each layout.folds as { rows, member, top } (member.id)}
       <li class="row" data-tone="plain" style:translate="0 {top}px">
-        <span class="partition track"
-          >{plural(rows.length, rows.length < member.rows.length ? 'more partition' : 'partition')}</span
-        >
+        <span class="partition track">
+          {plural(rows.length, rows.length < member.rows.length ? 'more partition' : 'partition')}
+        </span>
         {@render figures(rows)}
       </li>
     {/each}

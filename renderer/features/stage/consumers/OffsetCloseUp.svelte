@@ -27,8 +27,9 @@
 <!-- The spacer shrinks if the label would otherwise pass the end of the row. -->
 {#snippet label(mark: CloseUp['inputMark'])}
   <p class="label">
-    {#if mark}<span style:width="{x(mark.from)}px"></span><span class="text" data-tone={mark.tone}>{mark.text}</span
-      >{/if}
+    {#if mark}<span style:width="{x(mark.from)}px"></span><span class="text" data-tone={mark.tone}>
+        {mark.text}
+      </span>{/if}
   </p>
 {/snippet}
 
@@ -36,8 +37,10 @@
   <div class="about">
     {#if mode}
       <span class="truncate"><b>{mode.title}</b> · {picture.name}</span>
-      {#if failed}<span class="truncate" data-tone={failed.status.tone}>{failed.name} {failed.status.text}</span
-        >{:else}<span>{mode.order}</span>{/if}
+      {#if failed}<span class="truncate" data-tone={failed.status.tone}>
+          {failed.name}
+          {failed.status.text}
+        </span>{:else}<span>{mode.order}</span>{/if}
     {/if}
     <strong data-tone={figure.tone}>{figure.text}</strong>
     {#if caveat}<span>{caveat}</span>{/if}
@@ -48,8 +51,10 @@
       {#if output && inputMark}<span
           class="outcome"
           data-tone={inputMark.tone}
-          style:width="{x(Math.min(inputMark.to, fault?.at ?? Infinity)) - (fault ? 12 : 0)}px">{inputMark.text}</span
-        >{/if}
+          style:width="{x(Math.min(inputMark.to, fault?.at ?? Infinity)) - (fault ? 12 : 0)}px"
+        >
+          {inputMark.text}
+        </span>{/if}
       <span class="scale">1 cell = {plural(closeUp.cellSize, 'record')}</span>
     </div>
     <span class="name">{output ? 'input ' : ''}P{closeUp.partition}</span>
@@ -60,7 +65,7 @@
     {#if output}
       <svg class="link" width="1" height="12" aria-hidden="true">
         {#if inputMark && output.mark}
-          {@const { from, to, tone } = output.mark}
+          {const { from, to, tone } = $derived(output.mark)}
           <path
             data-tone={tone}
             d="M{x(inputMark.from)} 1L{x(from)} 11{from === to ? 'v24v-24' : ''}H{x(to)}L{x(inputMark.to)} 1"

@@ -8,7 +8,7 @@
 </script>
 
 {#each Object.entries(cloneDifferenceHeadings) as [kind, heading] (kind)}
-  {@const some = notes.filter((note) => note.kind === kind)}
+  {const some = $derived(notes.filter((note) => note.kind === kind))}
   {#if some.length > 0}
     <div class="notes wide">
       <h3>{heading}</h3>

@@ -55,7 +55,7 @@
   <DialogForm {...action} onclose={() => workspaceActions.close()} close="Close">
     {#if request.refusal !== null}<RefusalBox refusal={request.refusal} onretry={load} />
     {:else if job?.state === 'running'}
-      {@const { text, done, total } = job.progress}
+      {const { text, done, total } = $derived(job.progress)}
       <ProgressBar label="Clone progress" {done} of={total} {text} oncancel={cancel} />
       <p class="note">The clone continues if you close this dialog.</p>
     {:else if job?.state === 'stopped'}
@@ -84,7 +84,7 @@
         </Field>
       {/if}
     {:else if job?.state === 'complete'}
-      {@const { records, notes } = job.report}
+      {const { records, notes } = $derived(job.report)}
       <p role="status">
         {describeCloneContents(job.report)}.
         {#if records !== null}{plural(records.copied, 'record')} copied, {formatCount(records.skipped)} skipped.{/if}

@@ -52,15 +52,16 @@
   }
 </script>
 
-<div class="choice" class:wide={option !== undefined && !['text', 'number', 'enum', 'truth'].includes(option.kind)}>
+<div class={['choice', { wide: option !== undefined && !['text', 'number', 'enum', 'truth'].includes(option.kind) }]}>
   <select
     aria-label="Type of {label}"
     aria-invalid={problem?.length === 0 && index < 0}
     value={`${index}`}
     onchange={({ currentTarget }) => choose(Number(currentTarget.value))}
   >
-    {#if index < 0}<option value="-1" disabled>{value === undefined ? (absent ?? 'Choose') : 'none of these'}</option
-      >{/if}
+    {#if index < 0}<option value="-1" disabled>
+        {value === undefined ? (absent ?? 'Choose') : 'none of these'}
+      </option>{/if}
     {#each options as each, position (position)}<option value={`${position}`}>{each.words}</option>{/each}
   </select>
   {#if option !== undefined}

@@ -62,9 +62,9 @@
             onchange: (next) => onchange(value.with(index, next ?? null)),
           })}
         </div>
-        <IconButton label="Remove {label}[{index}]" onclick={() => onchange(value.toSpliced(index, 1))}
-          ><X size={13} /></IconButton
-        >
+        <IconButton label="Remove {label}[{index}]" onclick={() => onchange(value.toSpliced(index, 1))}>
+          <X size={13} />
+        </IconButton>
       </div>
     {/each}
   </div>

@@ -64,8 +64,10 @@
       </div>
       <IconButton
         label="Remove {label}.{name}"
-        onclick={() => onchange(new Map([...value].filter(([key]) => key !== name)))}><X size={13} /></IconButton
+        onclick={() => onchange(new Map([...value].filter(([key]) => key !== name)))}
       >
+        <X size={13} />
+      </IconButton>
     </div>
   {/each}
   {#if taken !== null}<span class="lost" role="alert">The entry “{taken}” already exists.</span>{/if}

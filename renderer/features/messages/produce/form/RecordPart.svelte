@@ -42,30 +42,34 @@
       <IconButton
         label="Omit {qualifiedName(field.name)}"
         tip="Omit this field: {field.absent}"
-        onclick={() => set(field, undefined)}><X size={13} /></IconButton
+        onclick={() => set(field, undefined)}
       >
+        <X size={13} />
+      </IconButton>
     {:else if member === undefined && field.type.kind === 'text' && field.type.isFree}
       <IconButton
         label="Set {qualifiedName(field.name)} to an empty string"
         tip="Empty string"
-        onclick={() => set(field, '')}><span class="mono">""</span></IconButton
+        onclick={() => set(field, '')}
       >
+        <span class="mono">""</span>
+      </IconButton>
     {/if}
   </div>
 {/snippet}
 
 <div class="fields">
   {#each fields as field (field.name)}
-    {@const member = findFieldValue(value, field)}
-    {@const isWide = member !== undefined && needsWideLayout(field.type)}
-    <div class="name" class:long={isWide}>
+    {const member = $derived(findFieldValue(value, field))}
+    {const isWide = $derived(member !== undefined && needsWideLayout(field.type))}
+    <div class={['name', { long: isWide }]}>
       <span class="mono">{field.name}</span>
-      <span class="words"
-        >{field.type.words}{field.oneof ? `, one of ${field.oneof}` : ''}{field.doc ? ` · ${field.doc}` : ''}</span
-      >
+      <span class="words">
+        {field.type.words}{field.oneof ? `, one of ${field.oneof}` : ''}{field.doc ? ` · ${field.doc}` : ''}
+      </span>
     </div>
     {#if isWide}{@render end(field, member)}{/if}
-    <div class="part" class:wide={isWide}>
+    <div class={['part', { wide: isWide }]}>
       {@render inner({
         type: field.type,
         value: member,
@@ -83,9 +87,9 @@
       <span class="words lost">not in the schema</span>
     </div>
     <code>{printJson(each)}</code>
-    <IconButton label="Remove {qualifiedName(name)}" onclick={() => onchange(withoutProperty(name))}
-      ><X size={13} /></IconButton
-    >
+    <IconButton label="Remove {qualifiedName(name)}" onclick={() => onchange(withoutProperty(name))}>
+      <X size={13} />
+    </IconButton>
   {/each}
   {#if fields.length === 0 && unknownMembers.length === 0}<span class="words">no fields</span>{/if}
 </div>
