@@ -290,6 +290,7 @@ test('a stop and a power loss preserve the records and epochs after any sequence
     const node = new Node(3, { seed });
     const { world } = node;
     let epoch = 0;
+    let hours = 0;
     const anyLog = () => node.createLog(world.random.below(3));
     const write = () => append(anyLog(), [`in ${epoch}`], {}, epoch);
     const actions: readonly (() => unknown)[] = [
@@ -297,7 +298,7 @@ test('a stop and a power loss preserve the records and epochs after any sequence
       write,
       () => node.lead(++epoch),
       () => anyLog().roll(),
-      () => node.directory.checkRetention('t', weekLaterMs),
+      () => node.directory.maintain(weekLaterMs + ++hours * 3_600_000),
       (log = anyLog()) => log.truncateTo(Math.max(log.logStartOffset, log.logEndOffset - 2)),
       (log = anyLog()) => log.truncateFullyAndStartAt(log.logEndOffset + 5),
       () => node.restart(),

@@ -436,10 +436,6 @@ export class LogDirectory {
     return this.#isClosed ? Number.POSITIVE_INFINITY : this.#maintenance.maintain(nowMs);
   }
 
-  checkRetention(topic: string, nowMs: number): void {
-    this.#maintenance.checkRetention(topic, nowMs);
-  }
-
   #trimTopicIds(): void {
     this.#topicIds.trim((name) => this.#logs.has(name) || this.#futures.has(name));
   }

@@ -55,14 +55,6 @@ export class LogMaintenance {
     return this.#isRoundUnreported ? nowMs + taskPollMs : this.#nextRoundMs;
   }
 
-  /** Applies retention to one topic now. Compacted logs are left to the cleaner, as in the periodic check. */
-  checkRetention(topic: string, nowMs: number): void {
-    const { housekeeping, allLogs } = this.#options;
-    housekeeping.run(
-      housekeeping.applyRetention(allLogs(), nowMs, (log) => log.topic === topic && !log.config.isCompacted),
-    );
-  }
-
   *#round(nowMs: number): Generator {
     const { housekeeping, cleaner, deletedLogs, pool, allLogs, liveLogs } = this.#options;
     const nextRemovalMs = yield* deletedLogs.removeDue(nowMs);
