@@ -43,17 +43,24 @@ export function findReachedLimit(
 
 /**
  * Returns a phrase about a limit that the drill's fixed waits would already reach, or null. A wait for a condition has
- * no known length, so it counts as zero.
+ * no known length, so it counts only with the records that it waits for.
  */
 export function predictReachedLimit({ steps, producers, brokers }: DrillPlan): string | null {
   const { durationMs, recordsPerProducer } = defaultRunLimits;
   const loads = new Map(producers.map(({ name, rate, atStart }) => [name, { rate, isOn: atStart, records: 0 }]));
+  // These are counted apart from the loads, because a wait can be met by records that were sent before it.
+  const awaited = new Map<string, number>();
   let elapsedMs = 0;
   for (const { action } of steps.filter(({ isSkipped }) => isSkipped !== true)) {
     const load = 'producer' in action ? loads.get(action.producer) : undefined;
     if (load && action.kind === 'rate') load.rate = action.perSecond;
     if (load && action.kind === 'startProducer') load.isOn = true;
     if (load && action.kind === 'stopProducer') load.isOn = false;
+    if (action.kind === 'wait' && action.isOptional !== true) {
+      const { wait } = action;
+      if (wait.kind === 'acknowledged' || wait.kind === 'failed')
+        awaited.set(wait.by, (awaited.get(wait.by) ?? 0) + wait.more);
+    }
     const downtimeMs = action.kind === 'rollingRestart' ? brokers * (action.downtimeMs ?? 0) : 0;
     const waitMs = action.kind === 'pause' ? action.forMs : downtimeMs;
     elapsedMs += waitMs;
@@ -61,6 +68,10 @@ export function predictReachedLimit({ steps, producers, brokers }: DrillPlan): s
   }
   if (elapsedMs >= durationMs)
     return `its waits last ${formatPeriod(elapsedMs)}, and a drill must end within ${formatPeriod(durationMs)}`;
+  for (const [producer, records] of awaited) {
+    if (loads.has(producer) && records > recordsPerProducer)
+      return `it waits for ${formatCount(records)} records of producer ${producer}, and the limit is ${formatCount(recordsPerProducer)}`;
+  }
   // These steps change a rate at a time or to a value that the loop above does not follow.
   const isLoadKnown = steps.every(
     ({ action, afterMs }) =>
