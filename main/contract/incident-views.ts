@@ -164,9 +164,11 @@ export type OnCallView = {
 /** A change that the learner made. `atMs` is null if it is known only from the cluster's final state. */
 export type ClusterChange = { readonly atMs: number | null; readonly text: string };
 
+export const causeUnknownText = 'The quota could not be read, so it is unknown whether the cause has been removed.';
+
 /** The state in which the learner left the cluster, in sentences. */
 export type IncidentFinalState = {
-  /** The things that are still broken. */
+  /** The things that are still broken, or that could not be checked. */
   readonly leftovers: readonly string[];
   /** The ways in which the records are less safe than at the start. */
   readonly risks: readonly string[];

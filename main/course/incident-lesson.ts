@@ -2,6 +2,7 @@
 
 import {
   areClientsHealthy,
+  causeUnknownText,
   formatCauseOrRepair,
   incidentCauses,
   incidentRepairs,
@@ -23,11 +24,13 @@ export function formatIncidentFeedback(report: IncidentReport): string | null {
   const seen = sign === undefined ? '' : ` Visible sign: ${sign.sees}.`;
   const resolution = resolutionOf(report);
   if (resolution === 'unsafe') return 'A change that risks records is no fix, even if it ends the alert.';
-  if (resolution === 'mitigated')
+  const isCauseUnknown = report.finalState?.leftovers.includes(causeUnknownText) === true;
+  if (resolution === 'mitigated' && !isCauseUnknown)
     return 'A mitigation buys time. The incident is over once nothing is broken any more.';
   if (noticedAtMs === null) return `You did not report a problem.${seen}`;
   if (diagnosedAtMs === null) return `You did not find the cause.${seen}`;
   if (!areClientsHealthy(report)) return 'You found the cause, but the clients did not recover.';
+  if (isCauseUnknown) return 'You found the cause, but your fix could not be checked.';
   if (resolution === 'unresolved') return 'You found the cause, but did not remove it.';
   if (wellAtMs !== null && wellAtMs < diagnosedAtMs)
     return 'The clients had recovered before you submitted your diagnosis.';

@@ -1,7 +1,12 @@
 // Judges the state in which a learner left an on-call exercise. It must run before the clean-up repairs the cluster.
 
 import type { DrillRunRecord } from '../contract/drill-views.ts';
-import type { ClusterChange, IncidentFinalState, RepairAttempt } from '../contract/incident-views.ts';
+import {
+  causeUnknownText,
+  type ClusterChange,
+  type IncidentFinalState,
+  type RepairAttempt,
+} from '../contract/incident-views.ts';
 import type { ActiveFault, ClusterView, JournalEntry } from '../contract/views.ts';
 import { formatCount } from '../core/format.ts';
 import { listNodes } from '../core/nodes.ts';
@@ -35,18 +40,19 @@ export async function judgeFinalState(input: DebriefInput): Promise<IncidentFina
   };
   const changes: ClusterChange[] = listChanges(evidence, repairs);
   let isCauseLeft = false;
+  let isCauseUnknown = false;
   for (const { action } of plan.steps) {
     if (action.kind !== 'quota') isCauseLeft ||= await isInEffect(action, state);
     else {
-      // Without a response, nothing shows that the quota is gone.
-      const quota = await state.fetchQuota(action.producer).catch(() => action.bytesPerSecond);
-      if (quota === action.bytesPerSecond) isCauseLeft = true;
+      const quota = await state.fetchQuota(action.producer).catch(() => undefined);
+      if (quota === undefined) isCauseUnknown = true;
+      else if (quota === action.bytesPerSecond) isCauseLeft = true;
       else changes.push({ atMs: null, text: describeQuotaChange(action.producer, quota) });
     }
   }
   const runningIds = new Set(listNodes(start.view).flatMap(({ id, process }) => (process === 'running' ? id : [])));
   const leftovers = [
-    ...(isCauseLeft ? ['The cause has not been removed.'] : []),
+    ...(isCauseLeft ? ['The cause has not been removed.'] : isCauseUnknown ? [causeUnknownText] : []),
     ...faults.map(({ fault }) => `The ${familyOf(fault)} of broker ${fault.brokerId} is still faulty.`),
     ...listNodes(view)
       .filter(({ id, process }) => runningIds.has(id) && process !== 'running')
