@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ClientOutage } from '../../contract/drill-views.ts';
+import type { TimedEvent } from './lane-types.ts';
 import { buildScrubberLanes } from './scrubber-lanes.ts';
 
 test('a bar that joins several pauses is not labeled as one pause', () => {
@@ -26,5 +27,26 @@ test('a bar that joins several pauses is not labeled as one pause', () => {
   expect(buildScrubberLanes(input, 'orders-0', null)[0]?.spans.map(({ label }) => label)).toEqual([
     'paused repeatedly, up to 4.0 s',
     'paused 4.0 s',
+  ]);
+});
+
+test('a broker that was fenced while it was down is labeled as still fenced after its start', () => {
+  const events = ['process.killed', 'broker.fenced', 'process.started', 'broker.unfenced', 'broker.fenced'].map(
+    (kind, index) => ({ atMs: index * 100, source: 'supervisor', entry: { kind, brokerId: 3 } }) as TimedEvent,
+  );
+  const input = {
+    steps: [],
+    marks: [],
+    topics: [],
+    brokers: [3],
+    events,
+    controllerBefore: null,
+    samples: [],
+    gaps: [],
+  };
+  expect(buildScrubberLanes(input, 'orders-0', null)[0]?.spans.map(({ fromMs, label }) => [fromMs, label])).toEqual([
+    [0, 'killed'],
+    [200, 'still fenced'],
+    [400, 'fenced'],
   ]);
 });

@@ -48,7 +48,15 @@ export function buildScrubberLanes(
       tone: 'accent',
       label: '◆ leader',
     }));
-    return { id, label, spans: overlay([...downtimes, ...listFaultSpans(input, nodeId), ...spans, ...terms]) };
+    // If another bar covers the fencing, the rest of its bar must not suggest that the broker was fenced only then.
+    const isFencingAt = (ms: number): boolean =>
+      input.events.some(
+        ({ atMs, entry }) => atMs === ms && entry.kind === 'broker.fenced' && entry.brokerId === nodeId,
+      );
+    const bars = overlay([...downtimes, ...listFaultSpans(input, nodeId), ...spans, ...terms]).map((bar) =>
+      bar.label === 'fenced' && !isFencingAt(bar.fromMs) ? { ...bar, label: 'still fenced' } : bar,
+    );
+    return { id, label, spans: bars };
   });
   const clients = clientSections.flatMap(([section, kind]) =>
     listNamesInSamples(section, input.samples).map((name) => {
