@@ -4,8 +4,6 @@ import type { Engine } from '../../main/host/engine.ts';
 import type { WorkspaceManager } from '../../main/host/workspaces/workspace-manager.ts';
 import type { ArgumentsOf } from './command-table.ts';
 
-export const demoMessagesPerSecond = 200;
-
 export type LaunchChoices = {
   readonly startsCluster: boolean;
   readonly startsDemo: boolean;

@@ -7,7 +7,8 @@ import { join } from 'node:path';
 import { app, BrowserWindow, dialog } from 'electron';
 import type { Engine } from '../../main/host/engine.ts';
 import type { WorkspaceManager } from '../../main/host/workspaces/workspace-manager.ts';
-import { decideLaunch, demoMessagesPerSecond } from '../cli/launch-choices.ts';
+import { defaultDemoPerSecond } from '../../main/contract/demo-limits.ts';
+import { decideLaunch } from '../cli/launch-choices.ts';
 import { resolveWorkspacesDir } from '../cli/options.ts';
 import { silenceLibraryWarnings } from '../library-warnings.ts';
 import { isAppUrl, registerAppScheme, serveRendererFiles } from './app-protocol.ts';
@@ -123,7 +124,7 @@ async function startHomeCluster(
   }
   if (!demo) return null;
   await engine
-    .startWorkload(demoMessagesPerSecond, { opensWindow: true })
+    .startWorkload(defaultDemoPerSecond, { opensWindow: true })
     .catch((error: unknown) => console.error('demo workload:', error));
   return null;
 }

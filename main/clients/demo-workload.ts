@@ -329,6 +329,7 @@ export class DemoWorkload {
       running: this.#running,
       topic: this.topic,
       targetPerSecond: this.#running ? this.#perSecond : 0,
+      ...(this.#perSecond > 0 && { chosenPerSecond: this.#perSecond }),
       sent: this.#sent,
       acknowledged: this.#acknowledged,
       failed: this.#failed,

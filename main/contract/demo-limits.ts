@@ -7,6 +7,8 @@ export const demoLimits = {
   diskBudgetBytes: 1_000_000_000,
 } as const;
 
+export const defaultDemoPerSecond = 200;
+
 export type WorkloadPause = {
   readonly reason: 'no-window' | 'disk-budget';
   readonly sinceWallMs: number;

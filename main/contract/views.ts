@@ -291,6 +291,8 @@ export type WorkloadView = {
   readonly running: boolean;
   readonly topic: string;
   readonly targetPerSecond: number;
+  /** The rate of the last start, which remains after a stop. It is absent until the demo has run. */
+  readonly chosenPerSecond?: number;
   readonly sent: number;
   readonly acknowledged: number;
   readonly failed: number;

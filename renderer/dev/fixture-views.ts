@@ -165,6 +165,7 @@ export class FixtureViews {
       running,
       topic: workloadTopic,
       targetPerSecond: target,
+      ...(target > 0 && { chosenPerSecond: target }),
       sent: Math.floor(this.#world.workload.sent),
       acknowledged: Math.floor(this.#world.workload.acknowledged),
       failed: this.#world.workload.failed,

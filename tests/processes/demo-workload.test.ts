@@ -180,6 +180,7 @@ test('a demo that is stopped during an outage records its pause once', async () 
   await eventually('writes stall', () => (engine.view().workload.unavailableForMs ?? 0) > 1000);
   await handlers['workload.stop']({});
   await handlers['workload.stop']({});
+  expect(engine.view().workload).toMatchObject({ targetPerSecond: 0, chosenPerSecond: 100 });
   const stops = engine.view().events.flatMap(({ entry }) => (entry.kind === 'client.stopped' ? entry : []));
   expect(stops).toHaveLength(1);
   expect(stops[0]?.unavailableMs).toBeGreaterThan(1000);

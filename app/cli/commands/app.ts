@@ -8,7 +8,8 @@ import { openApp, prepareApp, type OpenedApp } from '../../../main/host/app.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { releaseMemoryWhenIdle, supervisorIdleGcThresholdBytes } from '../../../main/runtime/node/idle-memory.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
-import { decideLaunch, demoMessagesPerSecond } from '../launch-choices.ts';
+import { defaultDemoPerSecond } from '../../../main/contract/demo-limits.ts';
+import { decideLaunch } from '../launch-choices.ts';
 import { integerOption, rendererDir } from '../options.ts';
 import { parseArguments } from '../parse-options.ts';
 import {
@@ -94,10 +95,10 @@ async function runApp(parsed: ArgumentsOf<'app'>): Promise<number> {
       );
       if (startsDemo) {
         await engine
-          .startWorkload(demoMessagesPerSecond, { opensWindow: parsed.values['no-open'] !== true })
+          .startWorkload(defaultDemoPerSecond, { opensWindow: parsed.values['no-open'] !== true })
           .catch((error: unknown) => console.error('demo workload:', error));
       } else if (!asJson && engine.wasWorkloadStopped) {
-        console.log('The demo workload stays stopped, as you left it. Start it in the Workload panel.');
+        console.log('The demo workload stays stopped, as you left it. Start it in the Traffic panel.');
       }
     }
     await end.whenRequested;

@@ -20,6 +20,7 @@ import Square from '@lucide/svelte/icons/square';
 import Sun from '@lucide/svelte/icons/sun';
 import Trash from '@lucide/svelte/icons/trash';
 import Users from '@lucide/svelte/icons/users';
+import { defaultDemoPerSecond } from '../../../main/contract/demo-limits.ts';
 import type { WorkloadView } from '../../../main/contract/views.ts';
 import { toDisplayableError } from '../../engine/engine-link.ts';
 import { listClusterNodes, type ClusterModel } from '../../state/cluster-model.ts';
@@ -271,7 +272,7 @@ function workloadCommands(actions: ClusterPageState['actions'], workload: Worklo
           group: 'Cluster',
           label: 'Start the demo workload',
           icon: Play,
-          run: () => void actions.startWorkload(workload.targetPerSecond || 400),
+          run: () => void actions.startWorkload(workload.chosenPerSecond ?? defaultDemoPerSecond),
         },
     ...[50, 400, 1_000, 5_000].map((rate): PaletteCommand => ({
       id: `rate-${rate}`,

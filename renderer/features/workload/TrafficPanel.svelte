@@ -2,6 +2,7 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import Square from '@lucide/svelte/icons/square';
+  import { defaultDemoPerSecond } from '../../../main/contract/demo-limits.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -18,7 +19,9 @@
   const written = $derived(summarizePartitions(model.current.partitions.get(topic) ?? []).messagesIn);
   const pauseNotice = $derived(describePause(workload.pause, model.current.facts.wallMs));
   const rates = [50, 200, 400, 1_000, 5_000, 20_000];
-  let chosenRate = $state(400);
+  const lastRate = $derived(workload.chosenPerSecond ?? defaultDemoPerSecond);
+  /** The user's choice overrides this until the demo's own rate changes. */
+  let chosenRate = $derived(lastRate);
   $effect(() => {
     if (workload.running) chosenRate = workload.targetPerSecond;
   });
