@@ -117,7 +117,10 @@ export function buildAppMenuTemplate(
         { role: 'zoomIn' },
         // The role's own shortcut needs Shift on keyboards that have + and = on one key.
         { role: 'zoomIn', accelerator: 'CmdOrCtrl+=', visible: false },
+        { role: 'zoomIn', accelerator: 'CmdOrCtrl+numadd', visible: false },
         { role: 'zoomOut' },
+        { role: 'zoomOut', accelerator: 'CmdOrCtrl+numsub', visible: false },
+        { role: 'resetZoom', accelerator: 'CmdOrCtrl+num0', visible: false },
         separator,
         { role: 'togglefullscreen' },
       ],

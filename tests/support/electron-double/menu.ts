@@ -17,7 +17,7 @@ const roles = new Set(
    zoom zoomin zoomout`.split(/\s+/),
 );
 const accelerator =
-  /^((CmdOrCtrl|CommandOrControl|Alt|Shift|Ctrl|Cmd|Option|Super)\+)*([A-Z0-9,.=/[\]]|F\d+|Left|Right|Plus|Space)$/;
+  /^((CmdOrCtrl|CommandOrControl|Alt|Shift|Ctrl|Cmd|Option|Super)\+)*([A-Z0-9,.=/[\]]|F\d+|Left|Right|Plus|Space|num(\d|add|sub))$/;
 
 class MenuItem {
   readonly id: string | undefined;
