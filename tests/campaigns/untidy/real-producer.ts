@@ -13,6 +13,7 @@ export class RealProducer {
   readonly plan: UntidyProducer;
   readonly writes: Write[] = [];
   exitedMs = Infinity;
+  #errorOutput = '';
   #sentCount = 0;
   #isSending = true;
   readonly #child;
@@ -27,7 +28,11 @@ export class RealProducer {
       `client.id=${clientId}`,
     ];
     this.plan = plan;
-    this.#child = spawn(program, [...args, bootstrap, spec.join()], { stdio: ['pipe', 'pipe', 'ignore'] });
+    this.#child = spawn(program, [...args, bootstrap, spec.join()], { stdio: ['pipe', 'pipe', 'pipe'] });
+    this.#child.stderr.on(
+      'data',
+      (chunk: Buffer) => (this.#errorOutput = (this.#errorOutput + chunk.toString()).slice(-2000)),
+    );
     this.#child.stdin.on('error', () => undefined);
     this.#child.on('close', () => (this.exitedMs = Date.now()));
     createInterface(this.#child.stdout).on('line', (line) => {
@@ -57,6 +62,12 @@ export class RealProducer {
     await this.#drain();
     this.#child.stdin.end();
     if (this.#isRunning()) await once(this.#child, 'close');
+  }
+
+  /** Throws with the end of the process's error output if it exited before its first record. */
+  requireStarted(): void {
+    if (this.writes.length === 0 && !this.#isRunning())
+      throw new Error(`The producer ${this.plan.application} exited before its first record:\n${this.#errorOutput}`);
   }
 
   stop(): void {

@@ -39,7 +39,12 @@ export class RealWorld {
     await this.#createTopicsAndGroups(bootstrap);
     this.#runs = this.plan.producers.map((plan) => this.#runProducer(plan, bootstrap));
     const first = [...this.producers];
-    await eventually('every producer has written', () => first.every(({ writes }) => writes.length > 0), 60_000);
+    await eventually(
+      'every producer has written',
+      () => first.every(({ writes, exitedMs }) => writes.length > 0 || exitedMs < Infinity),
+      60_000,
+    );
+    for (const producer of first) producer.requireStarted();
     const [python] = this.#libraries.librdkafka.command;
     this.#consumers = this.plan.groups.map(({ groupId, clientId, topic, offsetReset, workPerRecordMs }) => {
       const args = [consumerPath, bootstrap, groupId, clientId, topic, offsetReset, String(workPerRecordMs)];
