@@ -3,6 +3,9 @@
 import { untrack } from 'svelte';
 import { type RouteQuery, type Route, parseRouteHash, type ScreenName, formatRouteHash } from './route.ts';
 
+/** Returns the chosen parameters of the current history entry. They survive a reload, and a link cannot set them. */
+const readChosenFromHistory = (): RouteQuery => (history.state as { chosen?: RouteQuery } | null)?.chosen ?? {};
+
 export class Router {
   route = $state.raw<Route>(parseRouteHash(location.hash));
   /** The route of the latest navigation that changed the history entry. Null until the user has left the first page. */
@@ -10,13 +13,14 @@ export class Router {
   /** The URL's hash when this router last read or wrote it. */
   #knownHash = location.hash;
   /** The latest value of each query parameter that was set on this page through `setQuery`. */
-  #chosen = $state.raw<RouteQuery>({});
+  #chosen = $state.raw<RouteQuery>(readChosenFromHistory());
 
   /** Listens for URL changes. Returns an unsubscribe function. */
   follow(): () => void {
     const read = (): void => {
       this.#knownHash = location.hash;
       if (formatRouteHash(this.route) === location.hash) return;
+      this.#chosen = { ...this.#chosen, ...readChosenFromHistory() };
       this.route = parseRouteHash(location.hash);
       this.destination = this.route;
     };
@@ -90,7 +94,7 @@ export class Router {
     // between, the click would be lost.
     if (method === 'replaceState' && location.hash !== this.#knownHash) return;
     const route = untrack(() => this.route);
-    history[method](null, '', formatRouteHash(route));
+    history[method]({ chosen: untrack(() => this.#chosen) }, '', formatRouteHash(route));
     this.#knownHash = location.hash;
     if (method === 'pushState') this.destination = route;
   }

@@ -8,8 +8,8 @@
   import ColoredText from '../../ui/ColoredText.svelte';
   import { cellText, decodeHeaderValue, excerptAtMatch, type KeyOrValue } from './message-parts.ts';
 
-  type Props = { message: MessageView; part: KeyOrValue };
-  const { message, part }: Props = $props();
+  type Props = { message: MessageView; part: KeyOrValue; keepsEnd?: boolean };
+  const { message, part, keepsEnd = false }: Props = $props();
   const { router } = getPage();
   const search = $derived(router.query('text').normalize());
   const shown = $derived(message.decoded[part]);
@@ -65,9 +65,9 @@
       </Badge>{:else if shown.guess !== null}<span class="null" data-tip="A guess: {shown.guess}">
         guess
       </span>{:else if shown.kind === 'hex'}<span class="null" data-tip="Binary data, shown as hex">hex</span>{/if}<span
-      class="mono truncate"
+      class={['mono truncate', { 'keep-end': keepsEnd && excerptAtMatch(shown.text, search) === null }]}
     >
-      <ColoredText text={cellText(shown, search)} {search} />
+      <bdi dir="ltr"><ColoredText text={cellText(shown, search)} {search} /></bdi>
     </span>{/if}
 {/if}
 

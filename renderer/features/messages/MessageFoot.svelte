@@ -6,7 +6,7 @@
   import { describeRejectingLeaders } from '../../text/external-words.ts';
   import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatBytes, formatCount, formatList, plural } from '../../text/format.ts';
-  import { describeSearchedRange, summarizeSearchedRange } from './searched-range.ts';
+  import { describeSearchedRange, isWholeRangeSearched, summarizeSearchedRange } from './searched-range.ts';
   import Button from '../../ui/Button.svelte';
   import SearchAllButton from './search/SearchAllButton.svelte';
   import { formatTime } from '../../text/date-time.ts';
@@ -66,8 +66,10 @@
     if (isAwaitingFirstResponse) return 'Reading…';
     if (hasReadFailed) return 'Not read';
     if (isPerKey) return plural(feed.messages.length, 'key');
-    if (searching) return plural(feed.messages.length + feed.older + feed.dropped, 'match', 'matches');
-    return plural(feed.messages.length, 'record');
+    if (!searching) return plural(feed.messages.length, 'record');
+    const matches = plural(feed.messages.length + feed.older + feed.dropped, 'match', 'matches');
+    const isComplete = unreadCount === 0 && isWholeRangeSearched(feed.started, feed.positions, bounds);
+    return live || isComplete ? matches : `${matches} so far`;
   });
   const hasRange = $derived(feed.bounds.length > 0 && !isAwaitingFirstResponse && !hasReadFailed);
   const rangeTip = $derived(
@@ -136,6 +138,12 @@
     color: var(--text-2);
     white-space: nowrap;
     overflow: hidden;
+  }
+  /* Notices stay above the total. In a lower window the screen scrolls, and they would scroll away with it. */
+  @media (min-height: 520px) {
+    .foot {
+      anchor-name: --below-notices;
+    }
   }
   .words {
     display: flex;

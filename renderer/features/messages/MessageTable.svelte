@@ -16,7 +16,9 @@
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import type { TableScrollAnchor } from '../../ui/window-of-rows.ts';
   import {
+    differsAtEnd,
     findFilteredFields,
+    findSoughtTexts,
     labelOfField,
     measureFieldColumn,
     measureKeyColumn,
@@ -56,6 +58,7 @@
   }: Props = $props();
   const { router } = getPage();
   const filteredFields = $derived(findFilteredFields(expression, rows));
+  const columnsKeepingEnd = $derived(['key', ...filteredFields, ...fields].filter((id) => differsAtEnd(id, rows)));
 
   /** A column never shrinks, so that a live list does not shift with every record. */
   const widths = new Map<string, number>();
@@ -131,9 +134,14 @@
 {#snippet fieldCell(row: MessageView, field: string)}<FieldCell
     message={row}
     {field}
-    search={router.query('text')}
+    searches={[router.query('text'), ...findSoughtTexts(expression, field)]}
+    keepsEnd={columnsKeepingEnd.includes(field)}
   />{/snippet}
-{#snippet keyCell(row: MessageView)}<MessageCell message={row} part="key" />{/snippet}
+{#snippet keyCell(row: MessageView)}<MessageCell
+    message={row}
+    part="key"
+    keepsEnd={columnsKeepingEnd.includes('key')}
+  />{/snippet}
 {#snippet valueCell(row: MessageView)}<MessageCell message={row} part="value" />{/snippet}
 
 <DataTable

@@ -23,6 +23,15 @@ export function describeSearchedRange(
   return `${formatCount(covered)} of ${formatCount(covered + before + after)} offsets${missing.length > 0 ? `, excluding ${missing.join(' and ')}` : ''}`;
 }
 
+export function isWholeRangeSearched(
+  started: readonly PartitionOffset[],
+  positions: readonly PartitionOffset[],
+  bounds: readonly PartitionBounds[],
+): boolean {
+  const { before, after } = countOffsets(started, positions, bounds);
+  return before + after === 0;
+}
+
 /** States in a few words whether a count of matches is complete. */
 export function summarizeSearchedRange(
   started: readonly PartitionOffset[],

@@ -123,7 +123,7 @@ test('compares selected messages and copies them to another topic', async ({ pag
 
 test('exports all matching messages and shows the searched offset range', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/orders?partition=1&text=customer-1`);
-  await expect(page.getByText(/^[\d,]+ matches$/)).toHaveAttribute(
+  await expect(page.getByText(/^[\d,]+ matches( so far)?$/)).toHaveAttribute(
     'data-tip',
     /Searched offsets [\d,]+ to [\d,]+ of [\d,]+ to [\d,]+/,
   );
@@ -188,4 +188,7 @@ test('a filter expression from a link is applied only after confirmation', async
   await page.getByRole('button', { name: 'Apply filter' }).click();
   await expect(notice).toHaveCount(0);
   await expect(page.getByLabel('Filter expression')).toHaveValue('partition == 0');
+  await page.reload();
+  await expect(page.getByText(/^[\d,]+ matches/)).toBeVisible();
+  await expect(notice).toHaveCount(0);
 });

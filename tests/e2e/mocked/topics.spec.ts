@@ -427,6 +427,7 @@ test('a search without matches reports how many older records were not searched,
 }) => {
   await open('#/messages/orders?text=nowhere&back=100');
   await expect(page.getByText(/the newest\. [\d,]+ older records were not searched/)).toBeVisible();
+  await expect(page.getByText('0 matches so far')).toBeVisible();
   await page.getByRole('button', { name: 'Search further back' }).click();
   await expect(page).toHaveURL(/back=1000/);
   await expect(page.getByText(/Searched [1-9][\d,]{2,} records/)).toBeVisible();

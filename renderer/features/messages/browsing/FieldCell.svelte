@@ -7,14 +7,27 @@
   import { excerptAtMatch } from '../message-parts.ts';
   import { fieldValue, parseFieldPath } from './field-columns.ts';
 
-  const { message, field, search }: { message: MessageView; field: string; search: string } = $props();
+  type Props = {
+    message: MessageView;
+    field: string;
+    /** The cell shows the first of these texts that it contains. */
+    searches: readonly string[];
+    keepsEnd: boolean;
+  };
+  const { message, field, searches, keepsEnd }: Props = $props();
+  const textLengthMax = 400;
   const path = $derived(parseFieldPath(field));
   const value = $derived(path && fieldValue(message, path));
 </script>
 
-{#if value?.kind === 'text'}<span class="mono truncate">
-    <ColoredText text={excerptAtMatch(value.text, search) ?? value.text} {search} />
-  </span>{:else if value?.kind === 'unknown'}<i data-tip="Too large for the list, or not decoded. Open the record.">
+{#if value?.kind === 'text'}
+  {const search = $derived(searches.find((each) => excerptAtMatch(value.text, each) !== null) ?? '')}
+  <span class={['mono truncate', { 'keep-end': keepsEnd && search === '' && value.text.length <= textLengthMax }]}>
+    <bdi dir="ltr">
+      <ColoredText text={excerptAtMatch(value.text, search) ?? value.text.slice(0, textLengthMax)} {search} />
+    </bdi>
+  </span>
+{:else if value?.kind === 'unknown'}<i data-tip="Too large for the list, or not decoded. Open the record.">
     unknown
   </i>{/if}
 

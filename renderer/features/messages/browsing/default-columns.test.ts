@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MessageView } from '../../../../main/contract/endpoints/messages.ts';
-import { chooseDefaultFields, findFilteredFields } from './default-columns.ts';
+import { chooseDefaultFields, differsAtEnd, findFilteredFields, findSoughtTexts } from './default-columns.ts';
 
 const recordsOf = (...values: unknown[]) =>
   values.map((value) => ({
@@ -29,4 +29,24 @@ test.each([
   ['not exists(value.missing) and offset > 3', []],
 ])('the filter %s gets the columns %j', (expression, fields) => {
   expect(findFilteredFields(expression, recordsOf({ id: 1, status: 'x', lines: [{ sku: 'A' }] }))).toEqual(fields);
+});
+
+test('values without fields do not displace a column, unless nearly all values lack fields', () => {
+  const records = recordsOf({ id: 1, status: 'a' }, { id: 2, status: 'b' }, { id: 3 }, 'text', 7);
+  expect(chooseDefaultFields(records, [])).toEqual(['value.id', 'value.status']);
+  expect(chooseDefaultFields(recordsOf({ id: 1 }, 2, 3, 4, 5), [])).toEqual([]);
+});
+
+test.each([
+  ['value.note contains "a\\"b" or lower(value.note) endsWith \'c\'', ['a"b', 'c']],
+  ['value.note[].text contains "a"', ['a']],
+  ['value.notes contains "a" and value.note not contains "b"', []],
+])('the filter %s searches the note for %j', (expression, texts) => {
+  expect(findSoughtTexts(expression, 'value.note')).toEqual(texts);
+});
+
+test('a column keeps the end of its texts only if that tells them apart', () => {
+  const shared = 'customer-eu-west-1-account';
+  const records = recordsOf(...[1, 2].map((id) => ({ last: `${shared}-${id}`, first: `${id}-${shared}`, id })));
+  expect(['last', 'first', 'id'].map((name) => differsAtEnd(`value.${name}`, records))).toEqual([true, false, false]);
 });

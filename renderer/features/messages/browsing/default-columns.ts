@@ -1,6 +1,7 @@
 // Chooses the columns of a topic for which the user has chosen none, and sizes columns by their content.
 
 import type { MessageView } from '../../../../main/contract/endpoints/messages.ts';
+import { isJson } from '../../../../main/serde/json/exact-json.ts';
 import { fieldValue, parseFieldPath, suggestFields } from './field-columns.ts';
 
 export const fieldColumnsMax = 12;
@@ -10,12 +11,15 @@ const cellPadding = 22;
 const widthStep = 20;
 const widthMin = 60;
 const widthMax = 220;
+const visibleLengthMax = Math.floor((widthMax - cellPadding) / characterWidth) - 1;
+/** A longer text is not treated as a name, and its cell may not hold its end. */
+const nameLengthMax = 200;
 
 export const labelOfField = (field: string): string => field.replace(/^value\./, '');
 
 /**
- * Returns the fields that at least half of the first values have. A field in `current` stays for as long as any of them
- * has it, so that the columns of a live list do not flicker.
+ * Returns the fields that at least half of the first structured values have, unless such values are rare. A field in
+ * `current` stays for as long as any of them has it, so that the columns of a live list do not flicker.
  */
 export function chooseDefaultFields(messages: readonly MessageView[], current: readonly string[]): readonly string[] {
   const sample = messages
@@ -23,9 +27,12 @@ export function chooseDefaultFields(messages: readonly MessageView[], current: r
     .slice(0, sampledMessagesMax);
   if (sample.length === 0) return current;
   const counts = new Map<string, number>();
-  for (const field of sample.flatMap((message) => suggestFields([message])))
-    if (field.startsWith('value')) counts.set(field, (counts.get(field) ?? 0) + 1);
-  const common = [...counts].filter(([, count]) => 2 * count >= sample.length).map(([field]) => field);
+  const structured = sample
+    .map((message) => suggestFields([message]).filter((field) => field.startsWith('value')))
+    .filter((fields) => fields.length > 0);
+  for (const field of structured.flat()) counts.set(field, (counts.get(field) ?? 0) + 1);
+  const countMin = Math.max(structured.length / 2, sample.length / 4);
+  const common = [...counts].filter(([, count]) => count >= countMin).map(([field]) => field);
   return [...new Set([...current.filter((field) => counts.has(field)), ...common])].slice(0, fieldColumnsMax);
 }
 
@@ -44,6 +51,29 @@ export function findFilteredFields(expression: string, messages: readonly Messag
     return prefixes.find((prefix) => sampleField(prefix, messages).length > 0) ?? [];
   });
   return [...new Set(fields)].slice(0, fieldColumnsMax);
+}
+
+/** Returns the texts that a filter expression searches for inside a field, so that its cells can show the match. */
+export function findSoughtTexts(expression: string, field: string): readonly string[] {
+  return expression
+    .split(field)
+    .slice(1)
+    .flatMap((rest) => {
+      const literal = /^(?:[.[]\S*)?[\s)]+(?:contains|endsWith|matches)\s*("(?:[^"\\]|\\.)*"|'[^']*')/.exec(rest)?.[1];
+      if (literal === undefined) return [];
+      return isJson(literal) ? String(JSON.parse(literal)) : literal.slice(1, -1);
+    });
+}
+
+/** Whether the texts of a field, or of the column `key`, differ more at their ends than in the start that fits. */
+export function differsAtEnd(column: string, messages: readonly MessageView[]): boolean {
+  const texts =
+    column === 'key'
+      ? messages.slice(0, sampledMessagesMax).flatMap(({ decoded }) => decoded.key?.text ?? [])
+      : sampleField(column, messages);
+  const starts = new Set(texts.map((text) => text.slice(0, visibleLengthMax)));
+  const ends = new Set(texts.map((text) => text.slice(-visibleLengthMax)));
+  return ends.size > starts.size && texts.every(({ length }) => length <= nameLengthMax);
 }
 
 export function measureFieldColumn(field: string, messages: readonly MessageView[]): number {

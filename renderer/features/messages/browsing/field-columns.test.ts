@@ -33,3 +33,13 @@ test('fieldValue returns "absent" for a missing field, and "unknown" if the mess
 test.each(['value', 'values.a', 'value.a b', 'value["\\q"]', 'headers.a.b'])('parseFieldPath rejects %s', (text) => {
   expect(parseFieldPath(text)).toBeNull();
 });
+
+test('a truncated value yields only the fields that are complete', () => {
+  const text = '{"id":123,"note":"a,\\"}","sum":{"net":45,"tax":[6,7]},"last":89}';
+  const paths = ['value.id', 'value.note', 'value.sum', 'value.sum.net', 'value.last'];
+  for (let length = 0; length < text.length; length++) {
+    for (const path of paths)
+      expect(['unknown', read(messageOf(text), path)]).toContain(read(messageOf(text.slice(0, length), false), path));
+  }
+  expect(read(messageOf(text.slice(0, -2), false), 'value.sum.net')).toBe('45');
+});

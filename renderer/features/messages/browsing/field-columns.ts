@@ -23,7 +23,6 @@ export type FieldValue = { readonly kind: 'text'; readonly text: string } | { re
 
 const namePattern = /^[\p{L}_$][\p{L}\p{N}_$]*$/u;
 const stepPattern = /\.([\p{L}_$][\p{L}\p{N}_$]*)|\[(\d+)\]|\[("(?:[^"\\]|\\.)*")\]/guy;
-const textLengthMax = 400;
 const sampledMessagesMax = 100;
 const suggestionsMax = 200;
 const suggestedDepthMax = 4;
@@ -43,17 +42,19 @@ export function fieldValue(message: MessageView, { part, steps }: FieldPath): Fi
   if (part === 'headers') {
     const header = message.headers.findLast(({ key }) => key === steps[0]);
     if (header === undefined) return { kind: 'absent' };
-    return { kind: 'text', text: (decodeHeaderValue(header.value) ?? 'null').slice(0, textLengthMax) };
+    return { kind: 'text', text: decodeHeaderValue(header.value) ?? 'null' };
   }
   const decoded = message.decoded[part];
   let node = treeOf(decoded);
+  const isTruncated = node === undefined && decoded?.problem === null && !message.isWhole;
+  if (isTruncated) node = leadingFieldsOf(decoded);
   if (node === undefined)
     return { kind: decoded && (decoded.problem !== null || !message.isWhole) ? 'unknown' : 'absent' };
   for (const step of steps) {
     node = isObject(node) ? node.get(step) : isArray(node) && /^\d+$/.test(step) ? node[Number(step)] : undefined;
   }
-  if (node === undefined) return { kind: decoded?.textWithDefaults === null ? 'unknown' : 'absent' };
-  return { kind: 'text', text: (typeof node === 'string' ? node : printJson(node)).slice(0, textLengthMax) };
+  if (node === undefined) return { kind: isTruncated || decoded?.textWithDefaults === null ? 'unknown' : 'absent' };
+  return { kind: 'text', text: typeof node === 'string' ? node : printJson(node) };
 }
 
 /** Returns the field paths found in the first messages of the list. Arrays are not expanded into their items. */
@@ -82,6 +83,23 @@ function treeOf(decoded: DecodedKeyOrValue | null): Json | undefined {
   if (decoded === null) return undefined;
   if (!trees.has(decoded)) trees.set(decoded, parseTree(decoded.textWithDefaults ?? decoded.text));
   return trees.get(decoded);
+}
+
+const leadingFields = new WeakMap<DecodedKeyOrValue, Json | undefined>();
+
+/** Returns the top-level fields of a truncated JSON object that are complete, because a comma follows them. */
+function leadingFieldsOf(decoded: DecodedKeyOrValue): Json | undefined {
+  if (leadingFields.has(decoded)) return leadingFields.get(decoded);
+  let depth = 0;
+  let end = 0;
+  for (const { 0: token, index } of decoded.text.matchAll(/"(?:[^"\\]|\\.)*"?|[{}[\],]/g)) {
+    if (token === '{' || token === '[') depth++;
+    else if (token === '}' || token === ']') depth--;
+    else if (token === ',' && depth === 1) end = index;
+  }
+  const fields = parseTree(`${decoded.text.slice(0, end)}}`);
+  leadingFields.set(decoded, fields);
+  return fields;
 }
 
 function parseTree(text: string): Json | undefined {
