@@ -172,6 +172,12 @@
       grid-template: 500px 480px / minmax(0, 1fr);
       padding-bottom: var(--panel-gap);
     }
+    /* The stage fills the visible height, but keeps the room for three compact brokers. */
+    .columns.stage:not(.network) {
+      flex: 1 1 0;
+      grid-template-rows: max(100%, 366px) 480px;
+      padding-bottom: 0;
+    }
     .side {
       flex-direction: row;
     }

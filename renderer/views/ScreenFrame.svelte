@@ -157,6 +157,8 @@
       position: relative;
       overflow: auto;
     }
+  }
+  @media (max-height: 519px) {
     .frame > :global(main) {
       min-height: 560px;
     }

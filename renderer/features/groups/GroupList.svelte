@@ -18,6 +18,7 @@
   import { lagStatusStyles } from '../../state/status-styles.ts';
   import { withItemToggled } from '../../state/toggled.ts';
   import { formatCount, formatRate, plural, unknownValueText } from '../../text/format.ts';
+  import { measureNameColumn } from '../../text/long-names.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
@@ -47,6 +48,12 @@
   const text = $derived(router.query('q').toLowerCase());
   const rows = $derived(
     (text === '' ? model.listed : model.current).groups.filter((group) => group.groupId.toLowerCase().includes(text)),
+  );
+  const nameWidth = $derived(
+    measureNameColumn(
+      rows.map(({ groupId }) => groupId),
+      170,
+    ),
   );
   const hiddenCount = $derived(model.current.groups.length - model.listed.groups.length);
   const mayHideTopics = $derived(coverageOf(model.current.facts, 'topics') === 'partial');
@@ -212,7 +219,7 @@
         cell: markCell,
         tip: 'x selects the group, so that several can be deleted together',
       },
-      { id: 'name', label: 'Group', width: 170, grow: true, cell: nameCell, sortBy: (group) => group.groupId },
+      { id: 'name', label: 'Group', width: nameWidth, grow: true, cell: nameCell, sortBy: (group) => group.groupId },
       {
         id: 'topics',
         label: 'Topics',

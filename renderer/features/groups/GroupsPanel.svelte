@@ -7,6 +7,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { notableLagStyle } from '../../state/status-styles.ts';
   import { formatCount, plural, unknownValueText } from '../../text/format.ts';
+  import { distinguishName } from '../../text/long-names.ts';
   import CutText from '../../ui/CutText.svelte';
   import Panel from '../../ui/Panel.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -25,6 +26,8 @@
       groupsShownMax,
     ),
   );
+  const shownIds = $derived(shown.map(({ groupId }) => groupId));
+  const nameLengthMax = 22;
   /** Maximum number of partitions shown per group. A caption reports any that are omitted. */
   const partitionsShownMax = 100;
   /** On a wide screen, groups with up to this many partitions start expanded. */
@@ -48,6 +51,7 @@
   {:else}
     <ul>
       {#each shown as group (group.groupId)}
+        {const name = $derived(distinguishName(group.groupId, shownIds, nameLengthMax))}
         {const open = $derived(isOpen(group))}
         {const worst = $derived(Math.max(1, ...group.partitions.map((partition) => partition.lag ?? 0)))}
         {const statusStyle = $derived(notableLagStyle(group.status) ?? groupStatusStyle(group, model.current.brokers))}
@@ -65,7 +69,9 @@
           >
             <span class={['chevron', { open }]}><ChevronRight size={14} /></span>
             <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />
-            <span class="name truncate keep-end"><bdi>{group.groupId}</bdi></span>
+            {#if name === group.groupId}<span class="name truncate keep-end"><bdi>{name}</bdi></span>{:else}
+              <span class="name truncate" role="img" aria-label={group.groupId} data-tip={group.groupId}>{name}</span>
+            {/if}
             <span class="caption state">
               {statusStyle.tone === 'ok' ? describeMemberCount(group) : statusStyle.word}
             </span>

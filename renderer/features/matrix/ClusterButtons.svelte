@@ -9,7 +9,7 @@
   import type { ClusterScreenLayout } from '../../state/preferences.svelte.ts';
   import Button from '../../ui/Button.svelte';
 
-  const { view }: { view: ClusterScreenLayout } = $props();
+  const { view, hidesLabels = false }: { view: ClusterScreenLayout; hidesLabels?: boolean } = $props();
   const { screen, router } = getPage();
   const model = getModel();
   const isNetworkShown = $derived(router.query('network') === 'shown');
@@ -24,7 +24,7 @@
     aria-pressed={isNetworkShown}
     onclick={() => router.setQuery({ network: isNetworkShown ? null : 'shown', view })}
   >
-    <Network size={14} /> <span class="word">Network</span>
+    <Network size={14} /> <span class={hidesLabels ? 'visually-hidden' : 'word'}>Network</span>
   </Button>
 {/if}
 <Button
@@ -33,7 +33,7 @@
   tip={isReadOnly ? 'This connection is read-only' : 'Create a topic (C)'}
   onclick={() => (screen.createTopicOpen = true)}
 >
-  <Plus size={14} /> <span class="word">Create topic</span>
+  <Plus size={14} /> <span class={hidesLabels ? 'visually-hidden' : 'word'}>Create topic</span>
 </Button>
 
 <style>

@@ -4,6 +4,7 @@
   import { isGroupInUse } from '../../state/activity.ts';
   import { listClusterNodes } from '../../state/cluster-model.ts';
   import { getModel, getPage } from '../../state/context.ts';
+  import { isLongName } from '../../text/long-names.ts';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import { formatBrokerLossImpact, buildBrokerMenu } from '../brokers/broker-menu.ts';
@@ -87,7 +88,7 @@
     </span>
     {#if topic !== ''}<StageViewSwitch {view} onchange={(next) => void chooseView(next)} />{/if}
     {@render partitionSummary()}
-    <ClusterButtons view="stage" />
+    <ClusterButtons view="stage" hidesLabels={isLongName(topic)} />
   </Toolbar>
   {#if topic === '' || model.current.facts.state === 'failed'}<MatrixEmpty isOnStage />{/if}
 {/snippet}
@@ -136,7 +137,10 @@
     display: flex;
     align-items: center;
     gap: 8px;
-    max-width: min(440px, 100%);
+    /* The name takes the spare room first, and shrinks before the toolbar wraps. */
+    flex: 1000000 1 170px;
+    min-width: 0;
+    max-width: max-content;
     padding-left: 4px;
   }
   .topic > :global(:not(.caption)) {

@@ -199,7 +199,13 @@
                 'backlog' in client &&
                   stage.links.some(({ peer, state }) => peer === client.name && state === 'misdirected'),
               )}
-              {#if box}<StageClient {client} {box} {isMisdirected} focus={stage.focus?.partition ?? null} />{/if}
+              {#if box}<StageClient
+                  {client}
+                  names={[...boxes.keys()]}
+                  {box}
+                  {isMisdirected}
+                  focus={stage.focus?.partition ?? null}
+                />{/if}
             {:else}
               <span
                 class="none"

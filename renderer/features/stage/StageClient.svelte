@@ -10,8 +10,15 @@
   import { splitName } from './name-lines.ts';
   import { listCardWarnings } from './stage-harms.ts';
 
-  type Props = { client: StageProducer | StageConsumerGroup; box: Box; focus: number | null; isMisdirected: boolean };
-  const { client, box, focus, isMisdirected }: Props = $props();
+  type Props = {
+    client: StageProducer | StageConsumerGroup;
+    /** The names of all clients in the same column. */
+    names: readonly string[];
+    box: Box;
+    focus: number | null;
+    isMisdirected: boolean;
+  };
+  const { client, names, box, focus, isMisdirected }: Props = $props();
 
   /** A backlog or lag of this many records fills half of the bar. */
   const halfBarRecords = 300;
@@ -35,7 +42,7 @@
   const hasLoss = $derived(lost !== null && lost.most !== 0);
   /** The name gets its room first, except for one row if the client has a loss or a warning. */
   const nameLines = $derived(
-    splitName(client.name, box.width, Math.min(3, spareRows + (hasLoss || warnings.length > 0 ? 0 : 1))),
+    splitName(client.name, box.width, Math.min(3, spareRows + (hasLoss || warnings.length > 0 ? 0 : 1)), names),
   );
   /** The room for rows below the name and the rate. */
   const noteCount = $derived(spareRows - nameLines.length + 1);

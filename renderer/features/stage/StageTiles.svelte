@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { formatCount, formatRate } from '../../text/format.ts';
+  import { isLongName } from '../../text/long-names.ts';
   import type { StagePartition, StageState } from './stage-state.ts';
   import { countByHealth, healthLabels } from './stage-text.ts';
 
@@ -18,6 +19,7 @@
   const labeledMax = 14;
   /** In a topic with more partitions, healthy partitions are the first to go without a tile. */
   const tilesMax = 1000;
+  const followLabel = 'Follow the affected partition';
   const hasTiles = $derived(stage.partitions.length > 1);
   const isLabeled = $derived(stage.partitions.length <= labeledMax);
   const tiles = $derived.by(() => {
@@ -45,12 +47,14 @@
         {/each}
         {#if tiles.length < stage.partitions.length}<span>{formatCount(tiles.length)} shown</span>{/if}
       </span>
-      <label class="follow">
+      {const isBrief = $derived(toolbar !== undefined && isLongName(stage.topic))}
+      <label class="follow" data-tip={isBrief ? followLabel : undefined}>
         <input
           type="checkbox"
+          aria-label={followLabel}
           checked={!stage.isFocusChosen}
           onchange={(event) => onchoose(event.currentTarget.checked ? null : (stage.focus?.partition ?? null))}
-        />Follow the affected partition
+        />{isBrief ? 'Follow' : followLabel}
       </label>
       {#if !isLabeled}
         <input

@@ -11,6 +11,7 @@
   import { formatRateSum } from '../../state/rate-sum.ts';
   import { type TopicRow, TopicRowCache } from './topic-rows.ts';
   import { formatCount, formatPercent, formatCompactNumber, plural } from '../../text/format.ts';
+  import { measureNameColumn } from '../../text/long-names.ts';
   import { formatTopicRecordsOrSize } from './topic-sums.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -85,7 +86,13 @@
     marked = withItemToggled(marked, topic);
   }
 
-  const columns: readonly Column<TopicRow>[] = [
+  const nameWidth = $derived(
+    measureNameColumn(
+      shown.map(({ topic }) => topic),
+      220,
+    ),
+  );
+  const columns: readonly Column<TopicRow>[] = $derived([
     {
       id: 'mark',
       label: 'Select',
@@ -97,7 +104,7 @@
     {
       id: 'topic',
       label: 'Topic',
-      width: 220,
+      width: nameWidth,
       grow: true,
       cell: nameCell,
       sortBy: (row) => nameSortKey(row.topic, isExperimentTopic(model.current.facts, row.topic)),
@@ -163,7 +170,7 @@
       sortBy: (row) => row.messagesIn.perSecond,
       tip: 'Records appended per second (sampled)',
     },
-  ];
+  ]);
   const isReadOnly = $derived(model.current.facts.external?.isReadOnly === true);
 </script>
 
@@ -172,7 +179,7 @@
 {/snippet}
 
 {#snippet nameCell(row: TopicRow)}
-  <a class="truncate" href={router.href('topics', [row.topic])} tabindex="-1">{row.topic}</a>
+  <a class="truncate keep-end" href={router.href('topics', [row.topic])} tabindex="-1"><bdi>{row.topic}</bdi></a>
   {#if row.internal}<Badge tip="Kafka or the schema registry keeps its state here">internal</Badge>{/if}
 {/snippet}
 

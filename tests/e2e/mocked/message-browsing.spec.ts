@@ -164,3 +164,33 @@ test('the Columns dialog lists the fields of messages that arrive after it was o
   release();
   await expect(page.getByRole('checkbox', { name: 'value.amount' })).toBeVisible();
 });
+
+test('long names and keys stay distinct, and the screens fit at a zoom level of 150 %', async ({ page, server }) => {
+  const topic = 'acme.billing.eu-west-1.invoice-events.v2';
+  server.cluster.request('topic.create', { topic, partitions: 3, replicationFactor: 3 });
+  const value = btoa(JSON.stringify({ note: `${'lorem ipsum '.repeat(50)}needle` }));
+  for (const id of [1, 2])
+    server.cluster.request('messages.produce', { topic, key: btoa(`customer-eu-west-1-account-00000${id}`), value });
+  await page.goto(`${server.url}#/cluster?view=stage&topic=${topic}`);
+  for (const size of [
+    { width: 1440, height: 900 },
+    { width: 1280, height: 720 },
+    { width: 960, height: 570 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect(page.getByRole('group', { name: 'Stage options' })).toHaveCSS('height', '40px');
+    await expect(page.getByRole('button', { name: 'Show as text' })).toBeInViewport();
+  }
+  const diagram = page.getByRole('group', { name: 'Cluster diagram' });
+  await expect.poll(() => diagram.evaluate((view) => view.scrollHeight - view.clientHeight)).toBe(0);
+
+  await screenLink(page, 'Topics').click();
+  const link = page.getByRole('link', { name: topic });
+  await expect.poll(() => link.evaluate((name) => name.scrollWidth - name.clientWidth)).toBe(0);
+  await link.click();
+  await page.getByLabel('Filter expression').fill('value.note contains "needle"');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('mark')).toHaveText(['needle', 'needle']);
+  await expect(page.locator('.keep-end', { hasText: 'account-000001' })).toBeVisible();
+  await expect(page.getByText('2 matches', { exact: true })).toBeInViewport();
+});
