@@ -2,16 +2,16 @@
 // build/testing/stage-plan.mjs. Browser tests are configured in playwright.config.ts.
 import { defaultExclude, defineConfig } from 'vitest/config';
 import { LongRunningFirst } from './build/testing/file-order.ts';
+import { testNodeFlags } from './build/testing/node-flags.mjs';
 
 /**
  * Options that speed up the tests:
  * - Node loads the modules directly, in a third of the time that Vite needs.
  * - A worker reuses the loaded modules for all its test files.
- * - A larger V8 young generation reduces garbage collection.
  */
 const onNode = {
   experimental: { viteModuleRunner: false, nodeLoader: false },
-  execArgv: ['--max-semi-space-size=64', '--import', new URL('./build/typescript/register.mjs', import.meta.url).href],
+  execArgv: [...testNodeFlags, '--import', new URL('./build/typescript/register.mjs', import.meta.url).href],
   isolate: false,
 };
 

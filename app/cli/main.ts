@@ -2,6 +2,7 @@
 // are loaded lazily, so that `highwater up` starts quickly.
 
 import { highwaterVersion } from '../../main/core/version.ts';
+import { raiseOptimizationThreshold } from '../../main/runtime/node/optimizer-flags.ts';
 import { silenceLibraryWarnings } from '../library-warnings.ts';
 import { escapeConsoleOutput, isClosedPipe } from './output/terminal.ts';
 import { commands, isCommandName, type CommandName } from './command-table.ts';
@@ -51,6 +52,7 @@ if (process.versions['electron'] !== undefined) delete process.env['ELECTRON_RUN
 
 silenceLibraryWarnings();
 escapeConsoleOutput(console);
+raiseOptimizationThreshold();
 
 async function main(argv: string[]): Promise<void> {
   process.exitCode = await runCommand(argv);

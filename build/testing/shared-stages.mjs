@@ -14,15 +14,7 @@ export const commonCheckStages = {
     if (svelteFiles.length === 0) return;
     await runCheckCommand(
       'formatting of Svelte files (prettier)',
-      [
-        // A larger V8 young generation makes Prettier a quarter faster.
-        '--max-semi-space-size=64',
-        'node_modules/prettier/bin/prettier.cjs',
-        '--check',
-        '--cache',
-        '--log-level=warn',
-        ...svelteFiles,
-      ],
+      ['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level=warn', ...svelteFiles],
       options,
     );
   },

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { root } from '../root.mjs';
 import { spawnWithIdlePriority } from './idle-priority.mjs';
+import { testNodeFlags } from './node-flags.mjs';
 import {
   readPlaywrightDurations,
   readVitestDurations,
@@ -77,7 +78,7 @@ function buildStageEnvironment(usesNetwork) {
 export function run(title, args, { env = {}, label = title, usesNetwork = false, isBackground = false } = {}) {
   console.log(`── ${title}`);
   const start = isBackground ? spawnWithIdlePriority : spawn;
-  const child = start(process.execPath, args, {
+  const child = start(process.execPath, [...testNodeFlags, ...args], {
     cwd: root,
     stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...buildStageEnvironment(usesNetwork), ...env },

@@ -6,6 +6,7 @@ import { closeSync, openSync, readFileSync } from 'node:fs';
 import { moveToBackground } from './background-priority.ts';
 import { withDeferredExtraCaCertificates } from './extra-authorities.ts';
 import { readLockHolderPid } from './lock-file.ts';
+import { optimizerFlags } from './optimizer-flags.ts';
 import { isProcessRunning, lookUpProcess } from './process-table.ts';
 import { supportsSigstop, freezeCommand } from './cooperative-freeze.ts';
 import type { ChildProcess, ExitStatus, Processes, SpawnOptions } from '../processes.ts';
@@ -29,16 +30,6 @@ const engineFlags = [
   ...withoutMemoryReducer(),
   ...serialScavengeFlags(),
 ];
-
-/**
- * Returns the flags that raise V8's optimization threshold on Node 20. By default, V8 fully optimizes any code that has
- * run a few hundred times. That compilation took a fifth of the CPU while a cluster handled its first gigabyte. A four
- * times higher threshold cut the total from 12.4 to 10.5 CPU seconds per GB. Later Node versions have a cheaper
- * mid-tier compiler, and refuse to start with this flag.
- */
-function optimizerFlags(): readonly string[] {
-  return process.versions.node.startsWith('20.') ? ['--interrupt-budget=270336'] : [];
-}
 
 /**
  * Returns the flag that disables V8's memory reducer. The reducer's idle-time garbage collections took a third of the
