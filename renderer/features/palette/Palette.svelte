@@ -36,55 +36,61 @@
   }
 </script>
 
-<Dialog.Root bind:open={page.screen.paletteOpen}>
-  <Dialog.Portal>
-    <Dialog.Overlay class="dialog-overlay" />
-    <Dialog.Content
-      onOpenAutoFocus={(event) => {
-        // By default, the focus moves with the next frame, and the keys that are typed before it are lost.
-        event.preventDefault();
-        palette?.querySelector('input')?.focus();
-      }}
-      onCloseAutoFocus={() => {
-        // Run the command after focus has been restored, so that the command can move focus elsewhere.
-        const command = pendingCommand;
-        pendingCommand = null;
-        if (command) queueMicrotask(() => command.run());
-      }}
-    >
-      {#snippet child({ props })}
-        <div {...props} class="palette" bind:this={palette}>
-          <Dialog.Title class="visually-hidden">All actions</Dialog.Title>
-          <Command.Root label="All actions" loop shouldFilter={false}>
-            <Command.Input class="palette-input" placeholder="What do you want to do?" bind:value={searchText} />
-            <Command.List class="palette-list" tabindex={0}>
-              <Command.Viewport>
-                <Command.Empty class="palette-empty">No action matches.</Command.Empty>
-                {#each groups as [group, found] (group)}
-                  <Command.Group value={group}>
-                    <Command.GroupHeading class="palette-heading">{group}</Command.GroupHeading>
-                    <Command.GroupItems>
-                      {#each found as command (command.id)}
-                        {const Icon = $derived(command.icon)}
-                        <Command.Item class="palette-item" value={command.id} onSelect={() => run(command)}>
-                          <Icon size={14} /><span class="label truncate">{command.label}</span><span
-                            class="hint truncate"
-                          >
-                            {command.hint ?? ''}
-                          </span>{#if command.keys}<kbd>{command.keys}</kbd>{/if}
-                        </Command.Item>
-                      {/each}
-                    </Command.GroupItems>
-                  </Command.Group>
-                {/each}
-              </Command.Viewport>
-            </Command.List>
-          </Command.Root>
-        </div>
-      {/snippet}
-    </Dialog.Content>
-  </Dialog.Portal>
-</Dialog.Root>
+<!--
+  A dialog that closes by itself stays until the next frame, and would take the keys that are meant for the command's screen.
+-->
+{#if page.screen.paletteOpen}
+  <Dialog.Root bind:open={page.screen.paletteOpen}>
+    <Dialog.Portal>
+      <Dialog.Overlay class="dialog-overlay" />
+      <Dialog.Content
+        preventScroll={false}
+        onOpenAutoFocus={(event) => {
+          // By default, the focus moves with the next frame, and the keys that are typed before it are lost.
+          event.preventDefault();
+          palette?.querySelector('input')?.focus();
+        }}
+        onCloseAutoFocus={() => {
+          // Run the command after focus has been restored, so that the command can move focus elsewhere.
+          const command = pendingCommand;
+          pendingCommand = null;
+          if (command) queueMicrotask(() => command.run());
+        }}
+      >
+        {#snippet child({ props })}
+          <div {...props} class="palette" bind:this={palette}>
+            <Dialog.Title class="visually-hidden">All actions</Dialog.Title>
+            <Command.Root label="All actions" loop shouldFilter={false}>
+              <Command.Input class="palette-input" placeholder="What do you want to do?" bind:value={searchText} />
+              <Command.List class="palette-list" tabindex={0}>
+                <Command.Viewport>
+                  <Command.Empty class="palette-empty">No action matches.</Command.Empty>
+                  {#each groups as [group, found] (group)}
+                    <Command.Group value={group}>
+                      <Command.GroupHeading class="palette-heading">{group}</Command.GroupHeading>
+                      <Command.GroupItems>
+                        {#each found as command (command.id)}
+                          {const Icon = $derived(command.icon)}
+                          <Command.Item class="palette-item" value={command.id} onSelect={() => run(command)}>
+                            <Icon size={14} /><span class="label truncate">{command.label}</span><span
+                              class="hint truncate"
+                            >
+                              {command.hint ?? ''}
+                            </span>{#if command.keys}<kbd>{command.keys}</kbd>{/if}
+                          </Command.Item>
+                        {/each}
+                      </Command.GroupItems>
+                    </Command.Group>
+                  {/each}
+                </Command.Viewport>
+              </Command.List>
+            </Command.Root>
+          </div>
+        {/snippet}
+      </Dialog.Content>
+    </Dialog.Portal>
+  </Dialog.Root>
+{/if}
 
 <style>
   .palette {

@@ -106,6 +106,17 @@ test('the palette takes the keys that are typed before its first frame, and “n
   await expect(page.getByRole('option', { name: /^Create (a )?topic/, selected: true })).toHaveCount(1);
 });
 
+test('the keys that follow a command reach its screen, and not the next palette', async ({ page, url }) => {
+  await page.goto(`${url}#/messages/orders`);
+  await expect(page.getByRole('grid', { name: 'Records of orders' })).toBeVisible();
+  await page.evaluate('void (window.requestAnimationFrame = () => 0)');
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('payments\n/x12');
+  await expect(page).toHaveURL(/payments\?text=x12$/);
+  await page.keyboard.press('Control+k');
+  await expect(page.getByPlaceholder('What do you want to do?')).toHaveValue('');
+});
+
 test('a sidebar click survives a change of the old screen’s query, and navigation focuses the content', async ({
   page,
   url,
