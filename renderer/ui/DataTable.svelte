@@ -44,6 +44,8 @@
      * or selected a row.
      */
     keepPlace?: boolean;
+    /** Whether the rows are about to be replaced. A key that moves the active row then waits for the new ones. */
+    isPending?: boolean;
     /** Called with the rendered rows whenever they change. */
     onview?: (rows: readonly Row[]) => void;
     /** A position to scroll to once, as soon as its row exists. */
@@ -70,6 +72,7 @@
     tone,
     rowHeight: leastHeight = 28,
     keepPlace = false,
+    isPending = false,
     onview,
     returnTo = null,
     onplace,
@@ -240,6 +243,11 @@
     if (top !== null) scroller?.scrollTo({ top });
   }
 
+  let deferredKeyActions: (() => void)[] = [];
+  $effect(() => {
+    if (!isPending) untrack(() => deferredKeyActions.splice(0).forEach((act) => act()));
+  });
+
   function onkeydown(event: KeyboardEvent): void {
     if (event.target !== event.currentTarget || event.ctrlKey || event.metaKey || event.altKey) return;
     const page = Math.max(1, Math.floor((viewHeight - headHeight) / rowHeight) - 1);
@@ -259,7 +267,8 @@
     const act = to[event.key];
     if (!act) return;
     event.preventDefault();
-    act();
+    if (isPending) deferredKeyActions.push(act);
+    else act();
   }
 
   function markActive(): void {
@@ -313,14 +322,17 @@
     aria-label={label}
     aria-rowcount={sorted.length + 1}
     aria-colcount={visibleColumns.length}
-    aria-activedescendant={focused && activeIndex >= 0 ? rowId(activeIndex) : undefined}
+    aria-activedescendant={focused && !isPending && activeIndex >= 0 ? rowId(activeIndex) : undefined}
     tabindex="0"
     style:--columns={template}
     style:min-width="{tableWidthMin}px"
     {onkeydown}
     {oncontextmenu}
     onfocus={(event) => (focused = event.currentTarget.matches(':focus-visible'))}
-    onblur={() => (focused = false)}
+    onblur={() => {
+      focused = false;
+      deferredKeyActions = [];
+    }}
   >
     <div class="head" role="row" aria-rowindex={1} style:height="{headHeight}px">
       {#each visibleColumns as column, index (column.id)}

@@ -366,6 +366,7 @@
       {expression}
       {marked}
       {newestFirst}
+      isPending={feed.query?.text !== text || (feed.loading && rows.length === 0)}
       onmark={toggleMark}
       onview={(shown) => ([firstSeen, lastSeen] = [shown[0], shown.at(-1)])}
       returnTo={savedScroll?.query === serializedQuery ? savedScroll.anchor : null}

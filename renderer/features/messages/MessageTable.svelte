@@ -36,6 +36,7 @@
     expression: string;
     marked: ReadonlyMap<string, MessageView>;
     newestFirst: boolean;
+    isPending: boolean;
     onmark: (message: MessageView) => void;
     onview: (visible: readonly MessageView[]) => void;
     returnTo: TableScrollAnchor | null;
@@ -54,6 +55,7 @@
     onview,
     returnTo,
     onplace,
+    isPending,
     empty,
   }: Props = $props();
   const { router } = getPage();
@@ -158,6 +160,7 @@
   {onmark}
   {returnTo}
   {onplace}
+  {isPending}
   onselect={(row) => router.setQuery({ message: keyOf(row) })}
   {empty}
 />

@@ -25,6 +25,14 @@ function produce(server: FixtureServer, value: string): void {
   server.cluster.request('messages.produce', { topic: 'payments', key: null, value: btoa(value) });
 }
 
+test('Enter directly after a search text opens its first match', async ({ page, server }) => {
+  produce(server, 'a needle');
+  await page.goto(`${server.url}#/messages/payments`);
+  await expect(page.getByRole('row').nth(1)).not.toContainText('needle');
+  await page.keyboard.type('/needle\n');
+  await expect(page.getByRole('complementary', { name: 'Selected record' })).toContainText('a needle');
+});
+
 test('the topic picker can be searched by keyboard, virtualizes a long list, and shows favorites first', async ({
   page,
   server,
