@@ -94,7 +94,7 @@
         {formatCount(feed.failed)} could not be evaluated by the filter
       </span>{/if}
     {#if feed.unanswered.length > 0}<span class="lost">
-        {formatPartitionList(feed.unanswered)} not read: {rejection ?? 'no leader is responding'}
+        {formatPartitionList(feed.unanswered)} not read: {rejection ?? 'no leader responded'}
       </span>{/if}
     {#each feed.problems as problem (problem.partition)}<span class="lost">
         partition {problem.partition}: {problem.message}

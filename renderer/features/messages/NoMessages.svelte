@@ -45,7 +45,7 @@
     [
       ...feed.problems.map(({ partition, message }) => `Partition ${partition}: ${message}.`),
       ...feed.unanswered.map(
-        (partition) => `Partition ${partition}: ${explain([partition]) ?? 'its leader is not responding'}.`,
+        (partition) => `Partition ${partition}: ${explain([partition]) ?? 'its leader did not respond'}.`,
       ),
     ].slice(0, partitionErrorsShownMax),
   );
@@ -60,7 +60,7 @@
 {:else if !feed.loading && rejection !== null && feed.bounds.length === 0}
   <EmptyState title={capitalize(rejection)}>Check the user and the password in the connection’s settings.</EmptyState>
 {:else if !feed.loading && feed.unanswered.length > 0 && feed.bounds.length === 0}
-  <EmptyState title="No leader is responding">
+  <EmptyState title="No leader responded">
     The records are still there. They can be read once the partition has a leader again.
   </EmptyState>
 {:else if !feed.loading && partitionErrors.length > 0}

@@ -33,6 +33,7 @@ import {
   previewBytes,
   scanMax,
 } from './feed-query.ts';
+import { LeaderProbe } from './leader-probe.ts';
 
 /**
  * The maximum number of messages in a live view. Older ones are dropped and counted in `dropped`. The "Newest" and "Per
@@ -84,6 +85,7 @@ export class MessageFeed {
   /** Whether `messages` came from the cache and has yet to be replaced with a fresh result. */
   #isFromCache = false;
   readonly #listValidator: ListValidator;
+  readonly #leaderProbe: LeaderProbe;
   /** See `TailState.leaderEpochs`. */
   readonly #tailEpochs = new Map<number, number>();
   /** The partitions that were added to the topic during the tail. All their records are new. */
@@ -93,6 +95,7 @@ export class MessageFeed {
     this.#bridge = bridge;
     this.#responses = responses;
     this.#listValidator = new ListValidator(bridge);
+    this.#leaderProbe = new LeaderProbe(bridge);
   }
 
   /** Restores the cached result of this query, so that a revisited screen has content in its first frame. */
@@ -308,7 +311,7 @@ export class MessageFeed {
 
   /**
    * Applies changes to the topic's partitions: a live view starts to read the added ones, and a list marks the records
-   * that an election removed. It sends no request if nothing has changed.
+   * that an election removed, or is read again once a missing leader responds. It sends no request if nothing has changed.
    */
   async followPartitions(
     partitions: readonly Pick<PartitionView, 'partition' | 'leader' | 'leaderEpoch'>[],
@@ -317,6 +320,12 @@ export class MessageFeed {
     if (query?.live) return this.#tailAddedPartitions(partitions.map(({ partition }) => partition));
     const online = partitions.filter(({ leader }) => leader >= 0);
     const epochs = new Map(online.map(({ partition, leaderEpoch }) => [partition, leaderEpoch]));
+    if (query !== null && !this.loading && !this.stopped && this.unanswered.length > 0) {
+      const generation = this.#generation;
+      const hasReturned = await this.#leaderProbe.hasAnyReturned(query, this.unanswered, epochs);
+      if (generation !== this.#generation) return;
+      if (hasReturned) return this.runQuery(query);
+    }
     const rows = this.loading || query === null ? [] : this.messages;
     const gaps = await this.#listValidator.findTruncations(query?.topic ?? '', rows, epochs);
     if (gaps.length === 0 || this.loading || rows !== this.messages) return;

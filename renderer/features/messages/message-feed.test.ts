@@ -74,6 +74,31 @@ test('clears the listed messages when a search starts, and when a request fails'
   expect(feed.refusal?.message).toBe('no broker answers');
 });
 
+test('a list is read again once its missing leader responds, and asks a silent leader only a few times', async () => {
+  const log: string[] = [];
+  const topic = topicOf(log).bridge;
+  let [responds, requestCount] = [false, 0];
+  const request = (...args: Parameters<EngineTransport['request']>) => {
+    requestCount++;
+    return responds || args[0] !== 'messages.positions'
+      ? topic.request(...args)
+      : Promise.resolve({ positions: [], bounds: [], unanswered: [0] });
+  };
+  const bridge = { request } as unknown as EngineTransport;
+  const feed = new MessageFeed(bridge, new ResponseCache(bridge));
+  await feed.runQuery(newest);
+  requestCount = 0;
+  await feed.followPartitions([{ partition: 0, leader: -1, leaderEpoch: 1 }]);
+  expect(requestCount).toBe(0);
+  for (let poll = 0; poll < 20; poll++) await feed.followPartitions([{ partition: 0, leader: 1, leaderEpoch: 2 }]);
+  expect([requestCount, feed.unanswered]).toEqual([5, [0]]);
+
+  responds = true;
+  log.push('a');
+  await feed.followPartitions([{ partition: 0, leader: 2, leaderEpoch: 3 }]);
+  expect([values(feed), feed.unanswered]).toEqual([['a'], []]);
+});
+
 test('starts tailing a partition once its leader responds', async () => {
   let hasLeader = false;
   const read: number[][] = [];
