@@ -37,6 +37,12 @@ test('hides the events of cluster startup, except for failures', () => {
   expect(rowsOf([started, started, frozen, ready, started])).toEqual(['4', '3', '2']);
 });
 
+test('a broker that is fenced during the start is also shown to recover', () => {
+  const fenced = { kind: 'broker.fenced', brokerId: 1, reason: 'session timeout' } as const;
+  const unfenced = (brokerId: number) => ({ kind: 'broker.unfenced', brokerId }) as const;
+  expect(rowsOf([fenced, unfenced(2), unfenced(1), ready])).toEqual(['3', '2', '0']);
+});
+
 test('hides the creation of internal topics and the initial configs of a topic, but not other config changes', () => {
   const created = (topic: string): JournalEntry => ({
     kind: 'topic.created',

@@ -30,7 +30,12 @@ export function createStartupEventTest(events: readonly JournalEvent[]): EventTe
   const createdWallMs = new Map<string, number>();
   for (const { entry, wallMs } of events)
     if (entry.kind === 'topic.created') createdWallMs.set(`topic ${entry.topic}`, wallMs);
+  const firstFencedWallMs = new Map<number, number>();
+  for (const { entry, wallMs } of events.toReversed())
+    if (entry.kind === 'broker.fenced') firstFencedWallMs.set(entry.brokerId, wallMs);
   return ({ entry, wallMs }) => {
+    // A fencing is always shown, so the broker would seem to stay fenced without this event.
+    if (entry.kind === 'broker.unfenced' && wallMs >= (firstFencedWallMs.get(entry.brokerId) ?? Infinity)) return false;
     if (entry.kind === 'topic.created' && isInternalOrSchemasTopic(entry.topic)) return true;
     if (entry.kind === 'config.changed')
       return (
