@@ -19,6 +19,7 @@ const metrics = (state: WorkspaceMetrics['state'], brokersUp: number) =>
 
 test.each([
   ['degraded, 2 of 3 brokers up', 'running', metrics('degraded', 2)],
+  ['unavailable, 1 of 3 brokers up', 'running', { ...metrics('degraded', 1), status: 'unavailable' }],
   ['ready, 3 of 3 brokers up', 'running', metrics('ready', 3)],
   ['starting, 0 of 3 brokers up', 'starting', metrics('starting', 0)],
   ['stopped', 'stopped', null],

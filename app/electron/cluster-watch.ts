@@ -11,7 +11,7 @@ import { capitalize } from '../../main/core/format.ts';
 import { createNodeNamer } from '../../main/core/nodes.ts';
 
 export type ClusterStatus = {
-  readonly state: ClusterView['state'] | 'stopped';
+  readonly state: ClusterView['state'] | 'unavailable' | 'stopped';
   /** Null while the cluster is stopped or its broker counts are unavailable. */
   readonly brokers: { readonly up: number; readonly count: number } | null;
 };
@@ -25,7 +25,10 @@ export type DesktopAlert = { readonly title: string; readonly body: string; read
  */
 export function clusterStatusOf({ state, figures }: Pick<WorkspaceView, 'state' | 'figures'>): ClusterStatus {
   if (state === 'stopped' || figures === null) return { state: state === 'running' ? 'ready' : state, brokers: null };
-  return { state: figures.state, brokers: { up: figures.brokersUp, count: figures.brokerCount } };
+  return {
+    state: figures.status === 'unavailable' ? figures.status : figures.state,
+    brokers: { up: figures.brokersUp, count: figures.brokerCount },
+  };
 }
 
 /**

@@ -13,6 +13,7 @@ const iconNames: Readonly<Record<ClusterStatus['state'], string>> = {
   stopped: 'stopped',
   ready: 'ready',
   degraded: 'degraded',
+  unavailable: 'degraded',
   failed: 'failed',
 };
 
