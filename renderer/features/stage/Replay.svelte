@@ -248,7 +248,7 @@
 <ScrubberLanes {lanes} {otherLanes} {lengthMs} forkMs={fork?.atMs} playhead={{ atMs: nowMs, seek, step }}>
   {#if showsConsumers && lagHistory}<LagCurve
       history={lagHistory}
-      label={isRecorded ? 'Unprocessed records' : 'Lag'}
+      label={isRecorded ? 'Unprocessed records' : 'Records after the committed offset'}
       toMs={lengthMs}
       atMs={nowMs}
     />{/if}
