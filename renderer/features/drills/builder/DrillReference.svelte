@@ -20,10 +20,10 @@
 </script>
 
 {#snippet inline(text: string)}
-  {#each text.split(/(`[^`]*`|\*\*[^*]*\*\*)/) as part, index (index)}
+  {#each text.split(/(`[^`]*`|\*\*[^*]*\*\*|\b_[A-Z][^_]*_\b)/) as part, index (index)}
     {#if part.startsWith('`')}<code>{part.slice(1, -1)}</code>{:else if part.startsWith('**')}<strong>
         {part.slice(2, -2)}
-      </strong>{:else}{part}{/if}
+      </strong>{:else if part.startsWith('_')}<em>{part.slice(1, -1)}</em>{:else}{part}{/if}
   {/each}
 {/snippet}
 
