@@ -19,6 +19,8 @@ import { CrashAndStallMonitor } from './health-monitor.ts';
 
 const relayNode = 50;
 const workloads = 20;
+/** The workloads share one event loop. At a rate that saturates it, their backlog would pass for a stall. */
+const recordsPerSecond = 20;
 const runMs = 3000;
 const pollIntervalMs = 5;
 const restartMs = 20;
@@ -103,7 +105,7 @@ async function run(random: Random): Promise<number> {
       /** Keeps calling the workload's `start` until the run is over, so that a failed workload restarts. */
       const keepStarted = async (program: DemoWorkload): Promise<void> => {
         while (!isOver) {
-          await program.start(1000).catch(() => undefined);
+          await program.start(recordsPerSecond).catch(() => undefined);
           await new Promise((resolve) => setTimeout(resolve, restartMs));
         }
       };
