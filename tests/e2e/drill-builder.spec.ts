@@ -149,9 +149,12 @@ expect: { lost: 0 }
   await page.getByRole('button', { name: 'On real brokers' }).click();
   await page.getByRole('button', { name: 'Run and compare' }).click();
   const comparison = page.getByRole('region', { name: 'Verdict' });
-  await expect(comparison).toContainText(/When “checkout” used the durable preset, lost records fell from \d+ to 0/, {
-    timeout: 90_000,
-  });
+  await expect(comparison).toContainText(
+    /When “checkout” used the durable preset, lost records fell from [\d,]+ to 0/,
+    {
+      timeout: 90_000,
+    },
+  );
   await page.getByRole('button', { name: 'All figures' }).click();
   await expect(page.getByRole('row', { name: /^Outcome/ }).getByRole('cell')).toHaveText(['Failed', 'Passed']);
   await expectAccessible(page, 'comparison');
@@ -165,7 +168,7 @@ test('a library drill with another preset continues past a wait that can no long
   await page.getByRole('button', { name: 'On real brokers' }).click();
   await page.getByRole('button', { name: 'Run and compare' }).click();
   const comparison = page.getByRole('region', { name: 'Verdict' });
-  await expect(comparison).toContainText(/lost records fell from \d+ to 0/, { timeout: 90_000 });
+  await expect(comparison).toContainText(/lost records fell from [\d,]+ to 0/, { timeout: 90_000 });
   await expect(page.getByRole('list', { name: 'Course of the run' })).toContainText(/Kill broker \d/);
   await page.setViewportSize({ width: 1100, height: 760 });
   await expect(page.getByRole('button', { name: 'Export' })).toBeInViewport({ ratio: 1 });

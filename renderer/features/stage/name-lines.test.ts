@@ -8,7 +8,7 @@ test('a long name breaks after its separators, and keeps all its characters', ()
   expect(splitName('acme.billing.pdf_renderer', 160, 1)).toEqual(['acme.billing.pdf_renderer']);
 });
 
-test('the last line tells a name apart from another with the same start and end', () => {
+test('the last line distinguishes a name from another with the same start and end', () => {
   const nameIn = (region: number) => `acme.billing.eu-west-${region}.reconciliation-service-blue`;
   expect(splitName(nameIn(1), 140, 2, [nameIn(2)])).toEqual(['acme.billing.eu-', 'west-1.…ce-blue']);
 });

@@ -45,7 +45,7 @@ test.each([
   expect(findSoughtTexts(expression, 'value.note')).toEqual(texts);
 });
 
-test('a column keeps the end of its texts only if that tells them apart', () => {
+test('a column keeps the end of its texts only if they differ there', () => {
   const shared = 'customer-eu-west-1-account';
   const records = recordsOf(...[1, 2].map((id) => ({ last: `${shared}-${id}`, first: `${id}-${shared}`, id })));
   expect(['last', 'first', 'id'].map((name) => differsAtEnd(`value.${name}`, records))).toEqual([true, false, false]);
