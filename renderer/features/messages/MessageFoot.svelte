@@ -86,7 +86,9 @@
     {#if deletedCount > 0}<span class="degraded">{formatCount(deletedCount)} since deleted</span>{/if}
     {#if feed.dropped > 0}<span class="degraded">{formatCount(feed.dropped)} older records dropped</span>{/if}
     {#if hasRange && !live && unreadCount === 0}
-      {#if searching}<span data-tip={rangeTip}>{summarizeSearchedRange(feed.started, feed.positions, bounds)}</span>
+      {#if searching}<span data-tip={rangeTip}>
+          {summarizeSearchedRange(feed.started, feed.positions, bounds, feed.scanned)}
+        </span>
       {:else if older !== null}<span>{older > 0 ? 'the newest' : 'nothing older'}</span>{/if}
     {/if}
     {#if feed.stopped}<span class="degraded">stopped</span>{/if}

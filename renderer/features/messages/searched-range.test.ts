@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeSearchedRange } from './searched-range.ts';
+import { describeSearchedRange, summarizeSearchedRange } from './searched-range.ts';
 
 const bound = (partition: number, logStartOffset: number, endOffset: number) => ({
   partition,
@@ -37,4 +37,10 @@ test('counts searched offsets and skipped offsets across several partitions', ()
       bounds,
     ),
   ).toBe('300 of 300 offsets');
+});
+
+test('the searched share includes the step that is still being read', () => {
+  const at = (offset: number) => [{ partition: 0, offset }];
+  const bounds = [{ partition: 0, logStartOffset: 0, endOffset: 12_000 }];
+  expect(summarizeSearchedRange(at(11_760), at(12_000), bounds, 2400)).toBe('20 % searched');
 });

@@ -32,15 +32,19 @@ export function isWholeRangeSearched(
   return before + after === 0;
 }
 
-/** States in a few words whether a count of matches is complete. */
+/**
+ * States in a few words whether a count of matches is complete. A backward search extends its range only after each
+ * step, so `scannedCount` can be ahead of it.
+ */
 export function summarizeSearchedRange(
   started: readonly PartitionOffset[],
   positions: readonly PartitionOffset[],
   bounds: readonly PartitionBounds[],
+  scannedCount: number,
 ): string {
   const { covered, before, after } = countOffsets(started, positions, bounds);
   if (before + after === 0) return 'all records searched';
-  const percent = Math.floor((100 * covered) / (covered + before + after));
+  const percent = Math.min(99, Math.floor((100 * Math.max(covered, scannedCount)) / (covered + before + after)));
   return `${percent === 0 ? 'under 1' : percent} % searched`;
 }
 
