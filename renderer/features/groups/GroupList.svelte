@@ -222,6 +222,7 @@
       { id: 'name', label: 'Group', width: nameWidth, grow: true, cell: nameCell, sortBy: (group) => group.groupId },
       {
         id: 'topics',
+        hideable: true,
         label: 'Topics',
         width: 130,
         grow: true,
@@ -235,9 +236,10 @@
         cell: statusCell,
         sortBy: (group) => lagStatusSortRank(group.status),
       },
-      { id: 'state', label: 'Membership', width: 112, cell: stateCell, sortBy: (group) => group.state },
+      { id: 'state', hideable: true, label: 'Membership', width: 112, cell: stateCell, sortBy: (group) => group.state },
       {
         id: 'members',
+        hideable: true,
         label: 'Members',
         width: 84,
         align: 'end',
