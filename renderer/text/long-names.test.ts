@@ -16,6 +16,14 @@ test('names with the same end keep the part in which they differ', () => {
   ]);
 });
 
+test.each(['-', '.payment-authorizations-'])('names that differ on both sides of “%s” stay distinct', (middle) => {
+  const similar = ['eu-west', 'us-east'].flatMap((region) =>
+    [1, 2].map((zone) => `acme-${region}${middle}${zone}-settlement-writer`),
+  );
+  const labels = similar.map((name) => distinguishName(name, similar, 16).slice(-16));
+  expect(new Set(labels).size).toBe(4);
+});
+
 test('a column grows with its longest name, up to a limit', () => {
   expect([[], names, ['x'.repeat(249)]].map((each) => measureNameColumn(each, 170))).toEqual([170, 300, 400]);
 });

@@ -12,7 +12,7 @@ export function measureNameColumn(names: readonly string[], widthMin: number): n
 
 /**
  * Prepares a name for a place that shows only its last `lengthMax` characters. If another name would look the same
- * there, the result has the part in which they differ, followed by the end. Otherwise it is the whole name.
+ * there, the result has the parts in which they differ, and the end if there is room. Otherwise it is the whole name.
  */
 export function distinguishName(name: string, names: readonly string[], lengthMax: number): string {
   if (name.length <= lengthMax) return name;
@@ -20,12 +20,17 @@ export function distinguishName(name: string, names: readonly string[], lengthMa
   const twins = names.filter((other) => other !== name && other.endsWith(end));
   if (twins.length === 0) return name;
   const characters = Array.from(name);
-  const sharedStart = characters.findIndex((_, index) => {
-    const rest = characters.slice(index).join('');
-    return twins.some((twin) => twin.endsWith(rest));
-  });
+  // For each twin, this is the position after the last character in which it differs.
+  const differenceEnds = twins.map((twin) =>
+    characters.findIndex((_, index) => twin.endsWith(characters.slice(index).join(''))),
+  );
+  const [first, last] = [Math.min(...differenceEnds), Math.max(...differenceEnds)];
   const partLength = Math.floor((lengthMax - 2) / 2);
-  const start = Math.max(0, sharedStart - partLength);
-  const part = characters.slice(start, start + partLength).join('');
-  return `${start > 0 ? '…' : ''}${part}…${characters.slice(-partLength).join('')}`;
+  const partBefore = (position: number, length = partLength): string => {
+    const start = Math.max(0, position - length);
+    return `${start > 0 ? '…' : ''}${characters.slice(start, start + length).join('')}`;
+  };
+  return last - first < partLength
+    ? `${partBefore(last)}${partBefore(characters.length)}`
+    : `${partBefore(first)}${partBefore(last, partLength - 1)}…`;
 }

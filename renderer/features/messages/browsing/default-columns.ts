@@ -73,7 +73,9 @@ export function differsAtEnd(column: string, messages: readonly MessageView[]): 
       : sampleField(column, messages);
   const starts = new Set(texts.map((text) => text.slice(0, visibleLengthMax)));
   const ends = new Set(texts.map((text) => text.slice(-visibleLengthMax)));
-  return ends.size > starts.size && texts.every(({ length }) => length <= nameLengthMax);
+  // A single key has no other to differ from, but its end is usually what identifies it.
+  const isSingleKey = column === 'key' && new Set(texts).size === 1;
+  return (ends.size > starts.size || isSingleKey) && texts.every(({ length }) => length <= nameLengthMax);
 }
 
 export function measureFieldColumn(field: string, messages: readonly MessageView[]): number {

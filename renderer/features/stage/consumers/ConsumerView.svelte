@@ -61,8 +61,9 @@
   const groups = $derived(pictures.filter(({ mode }) => mode === undefined));
   const members = $derived(groups.flatMap((group) => group.members));
   const rows = $derived(groups.flatMap(listRows));
+  const memberPadding = 26;
   const memberWidth = $derived.by(() => {
-    const needed = findLargest(members.map(({ name }) => name.length)) * letterWidth + 26;
+    const needed = findLargest(members.map(({ name }) => name.length)) * letterWidth + memberPadding;
     return Math.round(showsPauses ? needed : Math.max(160, Math.min(needed, width / 4)));
   });
   const cellCount = $derived(
@@ -147,6 +148,7 @@
               {layout}
               {cells}
               {rowHeight}
+              nameLengthMax={Math.round((memberWidth - memberPadding) / letterWidth)}
               {lagLabel}
               {showsPauses}
               {hrefOf}

@@ -1,7 +1,7 @@
 <!-- The members of one group, each beside the rows of its partitions. A row slides to its new owner in a rebalance. -->
 <script lang="ts">
   import { formatCount, formatDuration, formatRate, plural, unknownValueText } from '../../../text/format.ts';
-  import CutText from '../../../ui/CutText.svelte';
+  import { distinguishName } from '../../../text/long-names.ts';
   import CellStrip from './CellStrip.svelte';
   import { type ConsumerRow, describeRow, sumKnown } from './consumer-picture.ts';
   import type { MemberLayout } from './member-layout.ts';
@@ -12,11 +12,14 @@
     layout: MemberLayout;
     cells: ReadonlyMap<number, readonly CellKind[]>;
     rowHeight: number;
+    /** The number of characters that fit on a member's card. */
+    nameLengthMax: number;
     lagLabel: string;
     showsPauses: boolean;
     hrefOf: ((topic: string, partition: number) => string) | undefined;
   };
-  const { topic, layout, cells, rowHeight, lagLabel, showsPauses, hrefOf }: Props = $props();
+  const { topic, layout, cells, rowHeight, nameLengthMax, lagLabel, showsPauses, hrefOf }: Props = $props();
+  const names = $derived(layout.cards.map(({ member }) => member.name));
 </script>
 
 {#snippet figures(rows: readonly ConsumerRow[])}
@@ -49,7 +52,9 @@
         style:translate="0 {top}px"
         style:height="{height}px"
       >
-        <b><CutText text={member.name} /></b>
+        <b class="truncate keep-end" data-tip={member.name}>
+          <bdi dir="ltr">{distinguishName(member.name, names, nameLengthMax)}</bdi>
+        </b>
         <span class="truncate">{member.status.text}</span>
       </li>
     {/each}
@@ -140,7 +145,7 @@
     border-style: dashed;
   }
   b {
-    display: flex;
+    flex: none;
     font-size: var(--size-body);
     font-weight: 600;
     color: var(--text-1);
