@@ -60,7 +60,7 @@ async function showFailover(page: Page): Promise<void> {
   await chooseBrokerAction(page, 'Kill');
   await page
     .getByRole('region', { name: 'Headline' })
-    .filter({ hasText: /paused for \d.* after / })
+    .filter({ hasText: /was killed\. No acknowledged record/ })
     .waitFor();
 }
 
@@ -137,7 +137,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
   },
   targetAt('messages-live', '#/messages/orders?from=live', (page) => row(page, /\{/)),
   targetAt('groups', '#/groups', (page) => row(page, /billing.* 1 s/)),
-  targetAt('group', '#/groups/invoicing', (page) => text(page, /Lag/)),
+  targetAt('group', '#/groups/invoicing', (page) => text(page, /falling behind/i)),
   targetAt('rebalances', '#/groups/shipping?tab=rebalances', (page) =>
     page.getByRole('group', { name: 'Members over time' }).waitFor(),
   ),
