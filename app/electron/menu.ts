@@ -3,8 +3,8 @@
 
 import type { MenuItemConstructorOptions } from 'electron';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
-import { listSidebarEntries, type SidebarEntry } from '../../renderer/state/sidebar.ts';
-import { screenDefinitions } from '../../renderer/state/screen-list.ts';
+import { listSidebarEntries } from '../../renderer/state/sidebar.ts';
+import { screenDefinitions, type ScreenName } from '../../renderer/state/screen-list.ts';
 import { clusterStatusOf, formatClusterStatus } from './cluster-watch.ts';
 
 export type MenuActions = {
@@ -150,21 +150,29 @@ function historyItems(actions: MenuActions, isMac: boolean): MenuItemConstructor
   ];
 }
 
-/** Returns the sidebar's entries with their labels and in their order. The main ones are numbered. */
+/** The screens that Ctrl+1 to Ctrl+8 open. They keep their numbers when the sidebar is rearranged. */
+const numberedScreens: readonly ScreenName[] = [
+  'cluster', 'topics', 'groups', 'producers', 'drills', 'events', 'check', 'learn',
+];
+
+/** Returns the numbered screens, followed by the sidebar's other entries. They have the sidebar's labels. */
 function goItems(actions: MenuActions): MenuItemConstructorOptions[] {
   const { main, more } = listSidebarEntries({ isExternal: false, hasConnect: true });
-  const entries: SidebarEntry[] = [
-    ...main,
-    ...more.filter(({ screen }) => screen !== 'settings'),
-    { screen: 'workspaces' },
-  ];
-  const items = entries.map(({ screen, label }, index) => ({
+  const entries = [...main, ...more];
+  const toItem = (screen: ScreenName): MenuItemConstructorOptions => ({
     id: `go-${screen}`,
-    label: label ?? screenDefinitions.find(({ name }) => name === screen)?.label ?? screen,
-    ...(index < main.length && { accelerator: `CmdOrCtrl+${index + 1}` }),
+    label:
+      entries.find((entry) => entry.screen === screen)?.label ??
+      screenDefinitions.find(({ name }) => name === screen)?.label ??
+      screen,
     click: () => actions.navigate(`#/${screen}`),
-  }));
-  return [...items.slice(0, main.length), separator, ...items.slice(main.length)];
+  });
+  const others = entries.map(({ screen }) => screen).filter((name) => name !== 'settings' && !numberedScreens.includes(name));
+  return [
+    ...numberedScreens.map((screen, index) => ({ ...toItem(screen), accelerator: `CmdOrCtrl+${index + 1}` })),
+    separator,
+    ...[...others, 'quorum' as const, 'workspaces' as const].map(toItem),
+  ];
 }
 
 function installedAppItems(actions: MenuActions, startsAtLogin: boolean | null): MenuItemConstructorOptions[] {

@@ -53,7 +53,7 @@ const explanations: Readonly<Record<ProbeWarning['kind'], Pick<ProbeFinding, 'ti
     title: 'It reorders results after a fault',
     why: 'Without faults, it keeps the order of each partition. Two records with one key can therefore swap places.',
     advice:
-      'Do not resend one failed write after later ones. Wait for each write before the next, which is slower, or use an idempotent producer if Presets advises that for your library. Otherwise update the client library.',
+      'Do not resend one failed write after later ones. Wait for each write before the next, which is slower, or use an idempotent producer if the Producers screen advises that for your library. Otherwise update the client library.',
   },
   stall: {
     title: 'It stalls after a rare coincidence',

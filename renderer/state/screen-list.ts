@@ -216,11 +216,17 @@ const screenList = [
   },
   {
     name: 'producers',
-    label: 'Presets',
+    label: 'Producers',
     hint: 'Verdicts on your producers, and presets with their code',
-    words: 'producers compare measure clients acks linger batch idempotence benchmark configuration safe prove',
+    words: 'clients acks idempotence configuration safe prove fix',
     key: 'p',
     parts: [
+      {
+        label: 'Presets',
+        hint: 'Producer settings with their code, side by side',
+        words: 'producers compare measure acks linger batch idempotence benchmark',
+        query: { tab: 'presets' },
+      },
       { label: 'Producer configuration', hint: 'Paste settings, and see whether they are safe', path: ['check'] },
       { label: 'Producer traffic', hint: 'The rates and errors of the clients that write', path: ['active'] },
       {

@@ -10,13 +10,19 @@ test.each([
   const { main, more } = listSidebarEntries({ isExternal, hasConnect: true });
   const listed = [...main, ...more].map(({ screen }) => screen);
   const names = screenDefinitions.map(({ name }) => name);
-  expect(main.length).toBeLessThanOrEqual(8);
-  expect(main.map(({ screen }) => screen)).toEqual(expect.arrayContaining(['check', 'learn']));
+  expect(main.length).toBeLessThanOrEqual(7);
   expect(new Set(listed).size).toBe(listed.length);
   expect(names.filter((name) => !listed.includes(findSidebarEntry(parseRouteHash(`#/${name}`)).screen))).toEqual([
     'workspaces',
     unlisted,
   ]);
+});
+
+test('Activity and Check are under More for a local cluster, and in the sidebar of a connected one', () => {
+  const listMain = (isExternal: boolean) =>
+    listSidebarEntries({ isExternal, hasConnect: false }).main.map(({ screen }) => screen);
+  expect(listMain(false)).toEqual(['cluster', 'topics', 'producers', 'groups', 'drills', 'learn']);
+  expect(listMain(true)).toEqual(['cluster', 'topics', 'groups', 'check', 'watch', 'events', 'learn']);
 });
 
 test('every screen keeps its address and its key after G', () => {
@@ -30,7 +36,9 @@ test('every screen keeps its address and its key after G', () => {
 test.each([
   ['#/brokers/2', 'cluster', 'Brokers'],
   ['#/cluster?view=table', 'cluster', 'Partitions and replicas'],
-  ['#/quorum?tab=log', 'quorum', undefined],
+  ['#/quorum?tab=log', 'cluster', 'KRaft'],
+  ['#/topics', 'topics', 'List'],
+  ['#/flow?topic=orders', 'topics', 'Flow'],
   ['#/messages/orders', 'topics', undefined],
   ['#/labs/delivery', 'learn', 'Labs'],
   ['#/learn/glossary', 'learn', 'Glossary'],

@@ -29,12 +29,20 @@ export const clusterKindOf = (workspace: WorkspaceView | null): ClusterKind => (
 const customEntries: readonly SidebarEntry[] = [
   {
     screen: 'cluster',
-    hint: 'Partitions and replicas, the flow of records, and brokers',
+    hint: 'Partitions and replicas, brokers and the KRaft quorum',
     tabs: [
       { label: 'Overview', screen: 'cluster', query: { view: 'stage' } },
       { label: 'Partitions and replicas', screen: 'cluster', query: { view: 'table' } },
-      { label: 'Flow', screen: 'flow' },
       { label: 'Brokers', screen: 'brokers' },
+      { label: 'KRaft', screen: 'quorum' },
+    ],
+  },
+  {
+    screen: 'topics',
+    hint: 'Records, partitions and configs, and the clients of each topic',
+    tabs: [
+      { label: 'List', screen: 'topics' },
+      { label: 'Flow', screen: 'flow' },
     ],
   },
   { screen: 'groups', label: 'Groups and lag' },
@@ -70,8 +78,8 @@ const entryOf = (screen: ScreenName): SidebarEntry =>
 export function listSidebarEntries(cluster: ClusterKind): Readonly<Record<'main' | 'more', readonly SidebarEntry[]>> {
   const main: ScreenName[] = cluster.isExternal
     ? ['cluster', 'topics', 'groups', 'check', 'watch', 'events', 'learn']
-    : ['cluster', 'topics', 'groups', 'producers', 'drills', 'events', 'check', 'learn'];
-  const more: ScreenName[] = ['producers', 'schemas', 'connectors', 'access', 'quorum', 'settings'];
+    : ['cluster', 'topics', 'producers', 'groups', 'drills', 'learn'];
+  const more: ScreenName[] = ['events', 'check', 'producers', 'schemas', 'connectors', 'access', 'settings'];
   const isInMenu = (name: ScreenName): boolean => !main.includes(name) && (name !== 'connectors' || cluster.hasConnect);
   return { main: main.map(entryOf), more: more.filter(isInMenu).map(entryOf) };
 }

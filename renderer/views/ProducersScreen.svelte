@@ -1,4 +1,4 @@
-<!-- The Presets screen with its pages for a pasted configuration and the producers' traffic, and the transactions. -->
+<!-- The Producers screen with its pages for a pasted configuration and the producers' traffic, and the transactions. -->
 <script lang="ts">
   import StuckClients from '../features/groups/StuckClients.svelte';
   import OwnConfig from '../features/producers/OwnConfig.svelte';
@@ -16,7 +16,7 @@
   const { cluster, router } = getPage();
   const model = getModel();
   const part = $derived(router.query('tab') === 'transactions' ? 'transactions' : router.route.path[0]);
-  const crumbs = $derived([{ label: 'Presets', href: router.href('producers') }]);
+  const crumbs = $derived([{ label: 'Producers', href: router.href('producers') }]);
 
   const presets = new RequestState(cluster.responses.last('producers.presets', {}));
   const loadPresets = (): void => void presets.load(cluster.responses.request('producers.presets', {}));

@@ -4,13 +4,13 @@
   import MetadataLog from '../features/cluster/quorum/MetadataLog.svelte';
   import QuorumNodes from '../features/cluster/quorum/QuorumNodes.svelte';
   import NeedsLocal from '../features/screen-parts/NeedsLocal.svelte';
+  import ScreenHead from '../features/screen-parts/ScreenHead.svelte';
   import { getModel, getPage } from '../state/context.ts';
   import { formatCount } from '../text/format.ts';
   import { describeQuorum } from '../text/quorum-words.ts';
   import PageBody from '../ui/PageBody.svelte';
   import TabList from '../ui/TabList.svelte';
   import TabPanel from '../ui/TabPanel.svelte';
-  import PageHead from '../ui/PageHead.svelte';
 
   const { router } = getPage();
   const model = getModel();
@@ -26,9 +26,20 @@
 </script>
 
 <main>
-  <PageHead title="KRaft quorum">
-    {#snippet tabs()}
-      {#if !external || quorum.nodes.length > 0}<TabList
+  <ScreenHead title="KRaft quorum">
+    {#snippet facts()}
+      <span>{quorumText.leader}{quorumText.epoch}</span>
+      <span>metadata log committed up to {formatCount(quorum.highWatermark)}</span>
+    {/snippet}
+  </ScreenHead>
+
+  <PageBody>
+    {#if external && quorum.nodes.length === 0}
+      <NeedsLocal title="KRaft quorum unavailable">{unavailableReason}</NeedsLocal>
+    {:else}
+      <QuorumNodes />
+      <div class="tabs">
+        <TabList
           id={uid}
           label="Quorum views"
           current={tab}
@@ -37,19 +48,8 @@
             { id: 'elections', label: 'Elections' },
             { id: 'log', label: 'Metadata log' },
           ]}
-        />{/if}
-    {/snippet}
-    {#snippet facts()}
-      <span>{quorumText.leader}{quorumText.epoch}</span>
-      <span>metadata log committed up to {formatCount(quorum.highWatermark)}</span>
-    {/snippet}
-  </PageHead>
-
-  <PageBody>
-    {#if external && quorum.nodes.length === 0}
-      <NeedsLocal title="KRaft quorum unavailable">{unavailableReason}</NeedsLocal>
-    {:else}
-      <QuorumNodes />
+        />
+      </div>
       <TabPanel id={uid} current={tab}>
         {#if external && tab === 'log'}
           <NeedsLocal title="The metadata log is not readable">
@@ -64,3 +64,11 @@
     {/if}
   </PageBody>
 </main>
+
+<style>
+  .tabs {
+    flex: none;
+    padding: 6px 12px;
+    border-bottom: 1px solid var(--line);
+  }
+</style>

@@ -209,7 +209,7 @@ test('the broker page validates and saves a config change, and shows the brokerâ
 });
 
 test('the Quorum and Events screens show the elections that follow killing the active controller', async ({ app }) => {
-  await openFromMore(app, 'KRaft quorum');
+  await openScreen(app, 'Cluster', 'KRaft');
   const nodes = app.getByRole('table');
   const leading = nodes.getByRole('row').filter({ hasText: 'leader' });
   await expect(leading).toHaveCount(1);
@@ -238,7 +238,7 @@ test('the Quorum and Events screens show the elections that follow killing the a
   await log.getByRole('row').nth(1).click();
   await expect(app.getByRole('complementary', { name: 'Selected record' })).toContainText('"leader"');
 
-  await openScreen(app, 'Activity');
+  await openFromMore(app, 'Activity');
   await app.getByLabel('Search by text, partition, kind or id').fill('leader elected');
   const events = app.getByRole('grid', { name: 'Events, newest first' });
   await events.getByRole('row').nth(1).click();
@@ -290,7 +290,7 @@ test('the Producers screen lists a client that writes, and a groupâ€™s page trac
   await app.getByRole('link', { name: 'Open those records' }).click();
   await expect(app.getByRole('complementary', { name: 'Selected record' })).toContainText('@ 10');
 
-  await openScreen(app, 'Presets');
+  await openScreen(app, 'Producers');
   await app.getByRole('button', { name: 'Show traffic' }).click();
   const row = app.getByRole('grid', { name: 'Producers' }).getByRole('row', { name: /parcel-service/ });
   // Brokers start to report requests shortly after the screen opens, so keep writing until one has been inspected.
@@ -313,7 +313,7 @@ test('the Transactions tab shows an open transaction, and its Fence button abort
   await producer.connect();
   const transaction = await producer.transaction();
   await transaction.send({ topic: 'orders', messages: [{ partition: 0, value: 'half' }] });
-  await openScreen(app, 'Activity', 'Transactions');
+  await openFromMore(app, 'Activity', 'Transactions');
   const row = app.getByRole('row', { name: /settlement/ });
   await expect(row).toContainText('Open');
   await row.click();

@@ -29,7 +29,7 @@ test('Flow shows a producer that has exited, links to its pages, and marks a top
   await Promise.all([admin.disconnect(), producer.disconnect()]);
 
   await page.goto(cluster.ready.uiUrl ?? '');
-  await openScreen(page, 'Cluster', 'Flow');
+  await openScreen(page, 'Topics', 'Flow');
   const card = (column: string) =>
     page.getByRole('region', { name: 'Flow map' }).getByRole('group', { name: column }).getByRole('link');
   await expect(card('Producers')).toContainText(/dead-letter-writer.*orders\.DLT/s);
@@ -41,7 +41,7 @@ test('Flow shows a producer that has exited, links to its pages, and marks a top
   await page.getByRole('row', { name: /dead-letter-writer/ }).click();
   await expect(page.getByRole('grid', { name: 'Producers' })).toContainText(/dead-letter-writer\s*orders\.DLT/);
 
-  await openScreen(page, 'Cluster', 'Flow');
+  await openScreen(page, 'Topics', 'Flow');
   await expect(card('Topics')).toContainText('1 partition');
   await cluster.broker('kill', 2);
   await expect(card('Topics')).toContainText('1 of 1 unavailable');

@@ -48,7 +48,7 @@ test('a Spring file with acks=1 loses records, its fix does not, and no secret i
   await page
     .getByRole('button', { name: 'Cancel' })
     .evaluateAll((buttons) => buttons.forEach((each) => each.dispatchEvent(new Event('click', { bubbles: true }))));
-  await page.getByRole('main').getByRole('link', { name: 'Presets' }).click();
+  await page.getByRole('main').getByRole('link', { name: 'Producers' }).click();
 
   await click('Check the fixed settings');
   await expect(own.getByRole('status').first()).toContainText('Safe');

@@ -44,7 +44,7 @@ test('an unsafe producer leads from its loss to its fix and its proof, which sur
     await page.goto(`${cluster.uiUrl}#/cluster?view=stage&topic=invoices`);
     await unsafe.connect();
     await unsafe.send({ ...batch, acks: 1 });
-    await openScreen(page, 'Presets');
+    await openScreen(page, 'Producers');
     await expect(provenLosses).toHaveText([/^[1-9]/, '0'], { timeout: 60_000 });
     await expect(proof).toContainText('simulated');
     await expectPresentable(page, 'simulated');
@@ -124,7 +124,7 @@ test('an unsafe producer leads from its loss to its fix and its proof, which sur
     ).toBeVisible();
     await expectPresentable(page, 'repeated');
 
-    await page.getByRole('tab', { name: 'All presets' }).click();
+    await page.getByRole('tab', { name: 'Presets' }).click();
     await comparison.getByRole('button', { name: 'billing-api' }).click();
     await page.getByRole('menuitem', { name: 'Without retries' }).click();
     await expect(figures(/^Failed sends/)).toHaveText(['0', /^[1-9]/], { timeout: 60_000 });
@@ -133,7 +133,7 @@ test('an unsafe producer leads from its loss to its fix and its proof, which sur
     cluster = await TestCluster.up('--ui', '--data', directory.path);
     await page.goto(`${cluster.uiUrl}#/producers`);
     await expect(provenLosses).toHaveText(['2', '0']);
-    await page.getByRole('tab', { name: 'All presets' }).click();
+    await page.getByRole('tab', { name: 'Presets' }).click();
     await expect(comparison.getByRole('heading')).toHaveText('Throughput beside Without retries');
     await expect(figures(/^Records per second/)).toHaveText([rate, '—']);
   } finally {

@@ -12,7 +12,7 @@ export type Doubt = {
 };
 
 export const wayForward =
-  'To see the settings in effect, attach the client to a Highwater cluster and choose it under Presets, “Check a configuration…”, “Start from…”, or check the “ProducerConfig values:” block that Java logs.';
+  'To see the settings in effect, attach the client to a Highwater cluster and choose it under Producers, “Check a configuration…”, “Start from…”, or check the “ProducerConfig values:” block that Java logs.';
 
 export const lineAt = (text: string, index: number): number => text.slice(0, Math.max(0, index)).split('\n').length;
 

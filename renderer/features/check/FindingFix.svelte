@@ -55,7 +55,7 @@
       {/if}
     </div>
   {/if}
-  {#if finding.check === 'unsafe-producer'}<a href={router.href('producers')}>Get the code in Presets</a>{/if}
+  {#if finding.check === 'unsafe-producer'}<a href={router.href('producers')}>Get the code under Producers</a>{/if}
   {#if isApplying}<p role="status">Applying the fix…</p>{/if}
   {#if finding.fix.commands.length > 0}<FixCommands commands={finding.fix.commands} />{/if}
 </section>

@@ -12,7 +12,7 @@
   const result = $derived(run?.buildResult());
   const crumb = $derived(
     router.query('from') === 'presets'
-      ? { label: 'Presets', href: router.href('producers', ['check']) }
+      ? { label: 'Producers', href: router.href('producers', ['check']) }
       : { label: 'Drills', href: router.href('drills') },
   );
 

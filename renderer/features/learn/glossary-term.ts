@@ -58,7 +58,7 @@ export const glossaryLinkTargets = {
   requests: { screen: 'requests' },
   quorum: { screen: 'quorum' },
   metadataLog: { screen: 'quorum', query: { tab: 'log' }, label: 'Metadata log' },
-  presets: { screen: 'producers', label: 'Producer presets' },
+  presets: { screen: 'producers', query: { tab: 'presets' }, label: 'Producer presets' },
   transactions: { screen: 'producers', query: { tab: 'transactions' }, label: 'Transactions' },
   quotas: { screen: 'access', label: 'Quotas' },
   users: { screen: 'access', query: { tab: 'users' }, label: 'Users' },

@@ -1,4 +1,4 @@
-<!-- The folded part of the Presets screen: the parameters of a measurement, and the table of all presets. -->
+<!-- The folded part of the Presets tab: the parameters of a measurement, and the table of all presets. -->
 <script lang="ts">
   import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
   import { getModel } from '../../state/context.ts';

@@ -1,4 +1,4 @@
-<!-- The Presets screen. It opens on the user's producers if there are any, and otherwise on the presets. -->
+<!-- The Producers screen. It opens on the user's producers if there are any, and otherwise on the presets. -->
 <script lang="ts">
   import StuckClients from '../groups/StuckClients.svelte';
   import type { ObservedProducer } from '../../../main/contract/observed-producers.ts';
@@ -41,26 +41,25 @@
   const wantsPresets = $derived(
     router.query('tab') === 'presets' || (router.query('preset') !== '' && router.query('producer') === ''),
   );
-  const tab = $derived(wantsPresets || cases.length === 0 ? 'presets' : 'producers');
-  const openTab = (next: string): void => router.go('producers', [], next === 'presets' ? { tab: next } : {});
+  const wantsProducers = $derived(router.query('tab') === 'producers' || !isLoaded || cases.length > 0);
+  const tab = $derived(wantsProducers && !wantsPresets ? 'producers' : 'presets');
+  const openTab = (next: string): void => router.go('producers', [], { tab: next });
 </script>
 
 {#snippet paste()}<a href={router.href('producers', ['check'])}>paste its configuration</a>{/snippet}
 
-<PageHead title="Presets">
+<PageHead title="Producers">
   {#snippet tabs()}
-    {#if cases.length > 0}
-      <TabList
-        {id}
-        label="Presets"
-        current={tab}
-        onchange={openTab}
-        tabs={[
-          { id: 'producers', label: 'Your producers', count: cases.length },
-          { id: 'presets', label: 'All presets' },
-        ]}
-      />
-    {/if}
+    <TabList
+      {id}
+      label="Producer views"
+      current={tab}
+      onchange={openTab}
+      tabs={[
+        { id: 'producers', label: 'Your producers', ...(cases.length > 0 && { count: cases.length }) },
+        { id: 'presets', label: 'Presets' },
+      ]}
+    />
   {/snippet}
   {#snippet actions()}
     {#if model.current.facts.external === null}
@@ -71,22 +70,20 @@
 </PageHead>
 <StuckClients />
 {#if presets.refusal}<RefusalBox refusal={presets.refusal} />{/if}
-<div class="presets" id="{id}-panel" {...cases.length > 0 && { role: 'tabpanel', 'aria-labelledby': `${id}-${tab}` }}>
+<div class="presets" id="{id}-panel" role="tabpanel" aria-labelledby="{id}-{tab}">
   {#if observed?.refusal || observed?.isOutdated}<PollNotice polled={observed} />{:else if observed}<PollNotice
       polled={losses}
     />{/if}
   {#if !isLoaded}<p role="status">Loading your producers…</p>
   {:else if tab === 'producers'}
+{#if cases.length > 0}
     <YourProducers
       {cases}
       isOutdated={observed?.isOutdated === true}
       isMeasuring={speed.isRunning}
       onchange={losses.refresh}
     />
-    <h2>For a new producer</h2>
-    <PresetCards presets={presets.value ?? []} onselect={(preset) => router.go('producers', [], { preset })} />
-  {:else}
-    {#if cases.length === 0 && !observed?.refusal}
+    {:else if !observed?.refusal}
       <Card label="Your producers">
         {#if observed === null}
           <p>
@@ -102,6 +99,9 @@
         {/if}
       </Card>
     {/if}
+    <h2>For a new producer</h2>
+    <PresetCards presets={presets.value ?? []} onselect={(preset) => router.go('producers', [], { preset })} />
+  {:else}
     <PresetCatalog presets={presets.value ?? []} producers={observed?.value ?? []} {speed} {ondeleted} />
   {/if}
 </div>

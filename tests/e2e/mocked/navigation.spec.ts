@@ -22,11 +22,9 @@ test('a narrow window names the main tasks, and each is one click from the first
     [
       'Cluster',
       'Topics',
+      'Producers',
       'Groups and lag',
-      'Presets',
       'Drills',
-      'Activity',
-      'Check',
       'Learn',
       'More',
       'Clusters',

@@ -4,13 +4,18 @@ import type { Page } from '@playwright/test';
 
 export async function openScreen(page: Page, entry: string, tab?: string): Promise<void> {
   await page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: entry }).click();
-  if (tab !== undefined) await page.getByRole('navigation', { name: 'Views' }).getByRole('link', { name: tab }).click();
+  if (tab !== undefined) await openView(page, tab);
+}
+
+async function openView(page: Page, tab: string): Promise<void> {
+  await page.getByRole('navigation', { name: 'Views' }).getByRole('link', { name: tab }).click();
 }
 
 /** Opens a screen that is listed in the sidebar's "More" menu. */
-export async function openFromMore(page: Page, name: string): Promise<void> {
+export async function openFromMore(page: Page, name: string, tab?: string): Promise<void> {
   await page.getByRole('navigation', { name: 'Screens' }).getByRole('button', { name: 'More' }).click();
   await page.getByRole('menuitem', { name }).click();
+  if (tab !== undefined) await openView(page, tab);
 }
 
 /** Chooses an action from the menu of the topic whose page is shown. */
