@@ -152,7 +152,14 @@ function historyItems(actions: MenuActions, isMac: boolean): MenuItemConstructor
 
 /** The screens that Ctrl+1 to Ctrl+8 open. They keep their numbers when the sidebar is rearranged. */
 const numberedScreens: readonly ScreenName[] = [
-  'cluster', 'topics', 'groups', 'producers', 'drills', 'events', 'check', 'learn',
+  'cluster',
+  'topics',
+  'groups',
+  'producers',
+  'drills',
+  'events',
+  'check',
+  'learn',
 ];
 
 /** Returns the numbered screens, followed by the sidebar's other entries. They have the sidebar's labels. */
@@ -167,7 +174,9 @@ function goItems(actions: MenuActions): MenuItemConstructorOptions[] {
       screen,
     click: () => actions.navigate(`#/${screen}`),
   });
-  const others = entries.map(({ screen }) => screen).filter((name) => name !== 'settings' && !numberedScreens.includes(name));
+  const others = entries
+    .map(({ screen }) => screen)
+    .filter((name) => name !== 'settings' && !numberedScreens.includes(name));
   return [
     ...numberedScreens.map((screen, index) => ({ ...toItem(screen), accelerator: `CmdOrCtrl+${index + 1}` })),
     separator,

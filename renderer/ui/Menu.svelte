@@ -21,11 +21,13 @@
         run(): void;
       }
     | { readonly kind: 'check'; readonly label: string; readonly checked: boolean; toggle(): void }
+    | { readonly kind: 'submenu'; readonly label: string; readonly items: readonly MenuItem[] }
     | { readonly kind: 'separator' };
 </script>
 
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { DropdownMenu } from 'bits-ui';
   import { type Snippet, untrack } from 'svelte';
   import MenuTriggerProps from './MenuTriggerProps.svelte';
@@ -102,6 +104,55 @@
   };
 </script>
 
+{#snippet menuRows(list: readonly MenuItem[])}
+  {#each list as item, index (index)}
+    {#if item.kind === 'separator'}
+      <DropdownMenu.Separator class="menu-separator" />
+    {:else if item.kind === 'submenu'}
+      <DropdownMenu.Sub>
+        <DropdownMenu.SubTrigger class="menu-item" textValue={item.label}>
+          <span class="menu-icon"></span>
+          <span class="menu-label">{item.label}</span>
+          <ChevronRight size={14} />
+        </DropdownMenu.SubTrigger>
+        <DropdownMenu.Portal to="#menus">
+          <DropdownMenu.SubContent class="menu" aria-label={item.label} sideOffset={4} collisionPadding={8} loop>
+            {@render menuRows(item.items)}
+          </DropdownMenu.SubContent>
+        </DropdownMenu.Portal>
+      </DropdownMenu.Sub>
+    {:else if item.kind === 'check'}
+      <DropdownMenu.CheckboxItem
+        class="menu-item"
+        checked={item.checked}
+        onCheckedChange={() => item.toggle()}
+        closeOnSelect={false}
+      >
+        {#snippet children({ checked })}
+          <span class="menu-icon">
+            {#if checked}<Check size={14} />{/if}
+          </span>
+          <span class="menu-label">{item.label}</span>
+        {/snippet}
+      </DropdownMenu.CheckboxItem>
+    {:else}
+      <DropdownMenu.Item
+        class={item.danger ? 'menu-item danger' : 'menu-item'}
+        disabled={Boolean(item.blocked)}
+        onSelect={() => item.run()}
+        textValue={item.label}
+      >
+        {const Icon = $derived(item.icon)}
+        <span class="menu-icon">
+          {#if Icon}<Icon size={14} />{/if}
+        </span>
+        <span class="menu-label">{item.label}</span>
+        <span class="menu-hint">{item.blocked ?? item.hint ?? ''}</span>
+      </DropdownMenu.Item>
+    {/if}
+  {/each}
+{/snippet}
+
 {@render trigger?.({ props: triggerProps ?? initialTriggerProps })}
 {#if isMounted}
   <DropdownMenu.Root bind:open>
@@ -134,39 +185,7 @@
               {#if lines.length > 0}<div class="menu-notes" id="{uid}-notes">
                   {#each lines as line}<div>{line}</div>{/each}
                 </div>{/if}
-              {#each rows as item, index (index)}
-                {#if item.kind === 'separator'}
-                  <DropdownMenu.Separator class="menu-separator" />
-                {:else if item.kind === 'check'}
-                  <DropdownMenu.CheckboxItem
-                    class="menu-item"
-                    checked={item.checked}
-                    onCheckedChange={() => item.toggle()}
-                    closeOnSelect={false}
-                  >
-                    {#snippet children({ checked })}
-                      <span class="menu-icon">
-                        {#if checked}<Check size={14} />{/if}
-                      </span>
-                      <span class="menu-label">{item.label}</span>
-                    {/snippet}
-                  </DropdownMenu.CheckboxItem>
-                {:else}
-                  <DropdownMenu.Item
-                    class={item.danger ? 'menu-item danger' : 'menu-item'}
-                    disabled={Boolean(item.blocked)}
-                    onSelect={() => item.run()}
-                    textValue={item.label}
-                  >
-                    {const Icon = $derived(item.icon)}
-                    <span class="menu-icon">
-                      {#if Icon}<Icon size={14} />{/if}
-                    </span>
-                    <span class="menu-label">{item.label}</span>
-                    <span class="menu-hint">{item.blocked ?? item.hint ?? ''}</span>
-                  </DropdownMenu.Item>
-                {/if}
-              {/each}
+              {@render menuRows(rows)}
             </div>
           </div>{/snippet}
       </DropdownMenu.Content>
@@ -198,7 +217,7 @@
     border-radius: var(--radius-control);
     user-select: none;
   }
-  :global(.menu-item[data-highlighted]) {
+  :global(.menu-item:is([data-highlighted], [data-state='open'])) {
     background: var(--surface-3);
     outline: none;
   }

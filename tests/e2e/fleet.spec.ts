@@ -31,6 +31,7 @@ test('replicas move to an added broker, and move away again when the broker is r
 
   await added.getByRole('link', { name: 'Broker 4' }).click();
   await page.getByRole('button', { name: 'Actions', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'More' }).click();
   await page.getByRole('menuitem', { name: /^Remove/ }).click();
   await expect(dialog).toContainText('9 replicas');
   await dialog.getByRole('button', { name: 'Remove broker' }).click();

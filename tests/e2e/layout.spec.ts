@@ -103,7 +103,7 @@ test('no screen has clipped or overlapping text during overlapping faults', asyn
 
     await page.setViewportSize({ width: 1100, height: 700 });
     await page.getByRole('button', { name: 'Actions for broker 2', exact: true }).click();
-    await expect(page.getByRole('menuitem', { name: /^Fill the disk/ })).toBeVisible();
+    await expect(page.getByRole('menuitem', { name: 'More' })).toBeVisible();
     await expect.poll(() => page.getByRole('menu').evaluate((menu) => menu.scrollHeight - menu.clientHeight)).toBe(0);
     if (pictures !== undefined) await page.screenshot({ path: join(pictures, 'broker-menu.png') });
     await page.getByRole('menuitem', { name: /^Cut off / }).click();

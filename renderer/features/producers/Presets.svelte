@@ -76,13 +76,13 @@
     />{/if}
   {#if !isLoaded}<p role="status">Loading your producers…</p>
   {:else if tab === 'producers'}
-{#if cases.length > 0}
-    <YourProducers
-      {cases}
-      isOutdated={observed?.isOutdated === true}
-      isMeasuring={speed.isRunning}
-      onchange={losses.refresh}
-    />
+    {#if cases.length > 0}
+      <YourProducers
+        {cases}
+        isOutdated={observed?.isOutdated === true}
+        isMeasuring={speed.isRunning}
+        onchange={losses.refresh}
+      />
     {:else if !observed?.refusal}
       <Card label="Your producers">
         {#if observed === null}

@@ -26,6 +26,7 @@
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import type { StageLink } from '../stage/stage-state.ts';
   import { linkName } from '../stage/stage-text.ts';
+  import { blockMenu } from '../../ui/menu-items.ts';
   import { buildWhatIfMenu } from './what-if-menu.ts';
   import RunView from '../drills/RunView.svelte';
 
@@ -142,7 +143,7 @@
     const items = buildWhatIfMenu(target, model, (step) => void tryWhatIf({ kind: 'act', atMs: momentMs, step }));
     menu = {
       heading: `${typeof target === 'object' ? linkName(target) : `Broker ${target}`}, at ${(momentMs / 1000).toFixed(2)} s`,
-      items: items.map((item) => (obstacle !== null && item.kind === 'action' ? { ...item, blocked: obstacle } : item)),
+      items: obstacle === null ? items : blockMenu(items, obstacle),
       anchor,
     };
     isMenuOpen = true;

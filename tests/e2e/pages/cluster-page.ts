@@ -8,6 +8,9 @@ export type ReplicaCellContent = {
   readonly logEndOffset: number | null;
 };
 
+/** A broker's menu has its other actions under More. */
+const commonBrokerActions = ['Start', 'Resume', 'Kill', 'Freeze', 'Stop', 'Cut off', 'Power off'];
+
 export class ClusterPage {
   readonly page: Page;
 
@@ -127,8 +130,10 @@ export class ClusterPage {
       .getByRole('gridcell', { name: new RegExp(`^Broker ${brokerId}\\b`) });
   }
 
+  /** An open menu gains no items, so wait until the page shows the broker's fault before choosing Start or Resume. */
   async brokerAction(brokerId: number, action: string): Promise<void> {
     await this.page.getByRole('button', { name: `Actions for broker ${brokerId}`, exact: true }).click();
+    if (!commonBrokerActions.includes(action)) await this.page.getByRole('menuitem', { name: 'More' }).click();
     await this.page.getByRole('menuitem', { name: new RegExp(`^${action} `) }).click();
   }
 

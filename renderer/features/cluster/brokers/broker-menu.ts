@@ -1,5 +1,5 @@
-// Builds a broker's menu, with actions such as stopping it or injecting a fault. Unavailable actions are disabled and
-// show the reason.
+// Builds a broker's menu, with actions such as stopping it or injecting a fault. It shows the five common faults, and
+// the rest under More. Start and Resume appear only when they apply. Other unavailable actions show the reason.
 
 import type { Component } from 'svelte';
 import ArrowRightFromLine from '@lucide/svelte/icons/arrow-right-from-line';
@@ -11,7 +11,7 @@ import Skull from '@lucide/svelte/icons/skull';
 import Sun from '@lucide/svelte/icons/sun';
 import type { BrokerView } from '../../../../main/contract/views.ts';
 import LogOut from '@lucide/svelte/icons/log-out';
-import { brokerActions, type BrokerAction } from '../../../../main/core/menu-faults.ts';
+import type { BrokerAction } from '../../../../main/core/menu-faults.ts';
 import {
   type NodeActions,
   brokerActionDisabledReason,
@@ -60,7 +60,7 @@ export function buildBrokerMenu(
   node?: string,
 ): readonly MenuItem[] {
   const object = node === undefined ? '' : ` ${node}`;
-  const verbs = brokerActions.map((verb): MenuItem => ({
+  const toItem = (verb: BrokerAction): MenuItem => ({
     kind: 'action',
     label: brokerActionTexts[verb].label + object,
     hint: brokerActionTexts[verb].hint,
@@ -68,9 +68,20 @@ export function buildBrokerMenu(
     danger: verb === 'kill',
     blocked: brokerActionDisabledReason(verb, broker),
     run: () => void actions.broker(verb, broker.id),
-  }));
+  });
+  const repairs = (['start', 'resume'] as const).filter((verb) => brokerActionDisabledReason(verb, broker) === null);
   const faults = buildFaultMenu(broker, actions, screen, node);
-  if (broker.isDedicatedController === true || screen === null) return [...verbs, { kind: 'separator' }, ...faults];
+  const placement =
+    broker.isDedicatedController === true || screen === null ? [] : buildPlacementItems(broker, screen, object);
+  return [
+    ...[...repairs, ...(['kill', 'pause', 'stop'] as const)].map(toItem),
+    ...faults.common,
+    { kind: 'separator' },
+    { kind: 'submenu', label: 'More', items: [toItem('restart'), ...faults.others, ...placement] },
+  ];
+}
+
+function buildPlacementItems(broker: BrokerView, screen: ClusterUiState, object: string): readonly MenuItem[] {
   const removal: MenuItem = {
     kind: 'action',
     label: `Remove${object}…`,
@@ -93,5 +104,5 @@ export function buildBrokerMenu(
     blocked: broker.replicaCount === 0 ? 'no replicas' : null,
     run: () => (screen.move = { offBroker: broker.id }),
   };
-  return [...verbs, { kind: 'separator' }, ...faults, { kind: 'separator' }, moveReplicasItem, removal];
+  return [{ kind: 'separator' }, moveReplicasItem, removal];
 }

@@ -1,4 +1,4 @@
-// Builds the fault injection items of a broker's menu. Only the most common faults are included.
+// Builds the fault injection items of a broker's menu.
 
 import type { Component } from 'svelte';
 import CircleX from '@lucide/svelte/icons/circle-x';
@@ -15,19 +15,23 @@ import { type NodeActions, brokerActionDisabledReason, isExternalBroker } from '
 import type { ClusterUiState } from '../../../state/screen.svelte.ts';
 import type { MenuItem } from '../../../ui/Menu.svelte';
 
-type FaultMenuEntry = { readonly label: string; readonly hint: string; readonly icon: Component<{ size?: number }> };
-
-const commonFaults: readonly (FaultMenuEntry & {
+type FaultMenuEntry = {
+  readonly label: string;
+  readonly hint: string;
+  readonly icon: Component<{ size?: number }>;
   readonly isForClients?: true;
   readonly isForDisk?: true;
   readonly fault: (brokerId: number) => Fault;
-})[] = [
-  {
-    label: 'Cut off',
-    hint: 'from other brokers',
-    icon: Unlink,
-    fault: menuFaults['cut-off'],
-  },
+};
+
+const cutOff: FaultMenuEntry = {
+  label: 'Cut off',
+  hint: 'from other brokers',
+  icon: Unlink,
+  fault: menuFaults['cut-off'],
+};
+
+const faultEntries: readonly FaultMenuEntry[] = [
   {
     label: 'Cut clients off',
     hint: 'both ways',
@@ -62,19 +66,20 @@ export function buildFaultMenu(
   actions: NodeActions,
   screen: ClusterUiState | null,
   node?: string,
-): readonly MenuItem[] {
+): Readonly<Record<'common' | 'others', readonly MenuItem[]>> {
   const [object, ofNode] = node === undefined ? ['', ''] : [` ${node}`, ` of ${node}`];
   // These items stay enabled while the broker is down, because a fault that is added now takes effect when the broker
   // starts.
-  const applicable = commonFaults.filter(({ isForClients }) => !(isForClients && broker.isDedicatedController));
-  const faultItems = applicable.map(({ label, hint, icon, fault, isForDisk }): MenuItem => ({
+  const applicable = faultEntries.filter(({ isForClients }) => !(isForClients && broker.isDedicatedController));
+  const toItem = ({ label, hint, icon, fault, isForDisk }: FaultMenuEntry): MenuItem => ({
     kind: 'action',
     label: label + (isForDisk ? ofNode : object),
     hint,
     icon,
     blocked: isExternalBroker(broker) ? 'external broker' : null,
     run: () => void actions.addFault(fault(broker.id)),
-  }));
+  });
+  const faultItems = applicable.map(toItem);
   const powerOff: MenuItem = {
     kind: 'action',
     label: `Power off${object}`,
@@ -93,7 +98,8 @@ export function buildFaultMenu(
     blocked: isExternalBroker(broker) ? 'external broker' : null,
     run: () => void actions.replaceDisk(broker.id),
   };
-  if (broker.isDedicatedController === true || screen === null) return [...faultItems, replaceDisk, powerOff];
+  const common = [toItem(cutOff), powerOff];
+  if (broker.isDedicatedController === true || screen === null) return { common, others: [...faultItems, replaceDisk] };
   const failRequests: MenuItem = {
     kind: 'action',
     label: node === undefined ? 'Fail requests…' : `Fail requests to ${node}…`,
@@ -102,5 +108,5 @@ export function buildFaultMenu(
     blocked: isExternalBroker(broker) ? 'external broker' : null,
     run: () => (screen.brokerToFail = broker.id),
   };
-  return [...faultItems, failRequests, replaceDisk, powerOff];
+  return { common, others: [...faultItems, failRequests, replaceDisk] };
 }

@@ -29,6 +29,7 @@ import { preferredLeader } from '../../../state/replica-rows.ts';
 import { drillPreviewText } from '../../../text/drill-preview.ts';
 import { plural } from '../../../text/format.ts';
 import { screenIcons, screens } from '../../screen-parts/screens.ts';
+import { flattenMenu } from '../../../ui/menu-items.ts';
 import { buildBrokerMenu } from '../../cluster/brokers/broker-menu.ts';
 import { notableLagStyle } from '../../../state/status-styles.ts';
 import { groupStatusStyle } from '../../groups/group-rows.ts';
@@ -151,21 +152,23 @@ function groupAndBrokerCommands({ router }: ClusterPageState, model: ClusterMode
 /** One command for each enabled action in each broker's menu, such as "Kill broker 2". */
 function brokerCommands({ actions, screen }: ClusterPageState, model: ClusterModel): PaletteCommand[] {
   return listClusterNodes(model).flatMap((broker) =>
-    buildBrokerMenu(broker, actions, screen, nodeNamerOf(model.facts)(broker.id)).flatMap((item): PaletteCommand[] => {
-      if (item.kind !== 'action' || item.blocked) return [];
-      const hint = item.hint ?? '';
-      return [
-        {
-          id: item.label,
-          group: 'Brokers',
-          label: item.label,
-          hint: broker.id === model.facts.quorum.leaderId ? `${hint} · active controller` : hint,
-          icon: item.icon ?? Server,
-          isDangerous: item.danger === true,
-          run: () => item.run(),
-        },
-      ];
-    }),
+    flattenMenu(buildBrokerMenu(broker, actions, screen, nodeNamerOf(model.facts)(broker.id))).flatMap(
+      (item): PaletteCommand[] => {
+        if (item.kind !== 'action' || item.blocked) return [];
+        const hint = item.hint ?? '';
+        return [
+          {
+            id: item.label,
+            group: 'Brokers',
+            label: item.label,
+            hint: broker.id === model.facts.quorum.leaderId ? `${hint} · active controller` : hint,
+            icon: item.icon ?? Server,
+            isDangerous: item.danger === true,
+            run: () => item.run(),
+          },
+        ];
+      },
+    ),
   );
 }
 
