@@ -10,6 +10,12 @@ export const pauseMsMin = 250;
 export const announcedPauseMsMin = 1000;
 
 /**
+ * Without any failure, the demo's pause is announced only once it has lasted this long. A busy machine causes shorter
+ * ones, above all while the app starts.
+ */
+export const unexplainedPauseMsMin = 10_000;
+
+/**
  * A consumer is paused once it has waited this long without progress on a partition. A drill's clients measure their own
  * waits (`PauseMeter`). The waits of other groups come from the brokers' Fetch responses (`GroupStalls`).
  *

@@ -22,7 +22,7 @@
   import StateGlyph from '../../../ui/StateGlyph.svelte';
   import EventDetails from './EventDetails.svelte';
   import { formatAffectedBroker } from './event-subject.ts';
-  import { createStartupEventTest, findNotableBursts } from './routine-events.ts';
+  import { createStartupEventTest, findNotableBursts, isBusyMachineNoise } from './routine-events.ts';
   import { eventToneStyles } from './tone-styles.ts';
 
   const { screen, preferences } = getPage();
@@ -45,7 +45,7 @@
   );
   const bursts = $derived(
     allBursts.filter(
-      (burst) => showsRoutine || notable.has(burst) || burst.events.some(({ id }) => id === screen.selectedEvent),
+      (burst) => (showsRoutine && !isBusyMachineNoise(burst)) || notable.has(burst) || burst.events.some(({ id }) => id === screen.selectedEvent),
     ),
   );
   const selectedIndex = $derived(

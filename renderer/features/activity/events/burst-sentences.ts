@@ -4,6 +4,7 @@
 import type { JournalEntry, JournalEvent } from '../../../../main/contract/views.ts';
 import { isInternalOrSchemasTopic } from '../../../../main/core/internal-topics.ts';
 import { keepsLeader } from '../../../../main/core/leader-changes.ts';
+import { unexplainedPauseMsMin } from '../../../../main/core/pauses.ts';
 import type { EventBurst } from '../../../state/bursts.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../../text/format.ts';
 import {
@@ -16,12 +17,9 @@ import { groupBy } from '../../../../main/core/group-by.ts';
 import { capitalize } from '../../../../main/core/format.ts';
 import { createNodeNamer } from '../../../../main/core/nodes.ts';
 
-/** A pause this long is an outage even if no failure preceded it. */
-export const outageMsMin = 2000;
-
 /** Whether the workload reported a short pause without any recent failure, as it does on a busy machine. */
 export function isSlowWrite({ events: [{ entry }], sinceFaultMs }: EventBurst): boolean {
-  return entry.kind === 'client.recovered' && sinceFaultMs === null && entry.unavailableMs < outageMsMin;
+  return entry.kind === 'client.recovered' && sinceFaultMs === null && entry.unavailableMs < unexplainedPauseMsMin;
 }
 
 const isInternal = ({ entry }: JournalEvent): boolean => 'topic' in entry && isInternalOrSchemasTopic(entry.topic);

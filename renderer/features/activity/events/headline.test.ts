@@ -58,11 +58,21 @@ test('reports a problem while writes are rejected or the workload is blocked', (
   expect(clusterStatus(buildClusterModel(buildTestClusterView({ brokers, partitions: refusing })))).toBe('unavailable');
   const workload = { ...buildTestClusterView().workload, running: true, unavailableForMs: 900 };
   expect(headlineOf({ workload })).toMatchObject({ tone: 'good' });
-  expect(headlineOf({ workload }, 2300)).toEqual({
-    sentence: 'The demo has written nothing for 3.2 s.',
+  expect(headlineOf({ workload }, 11_100)).toEqual({
+    sentence: expect.stringMatching(/^The demo has written nothing for 12(\.0)? s\.$/),
     tone: 'bad',
     // The screen reader text omits the duration, which changes ten times per second.
     screenReaderText: 'The demo can’t write.',
+  });
+});
+
+test('a short pause of the demo is a problem only during a failure', () => {
+  const workload = { ...buildTestClusterView().workload, running: true, unavailableForMs: 1200 };
+  expect(headlineOf({ workload })).toMatchObject({ tone: 'good' });
+  const partitions = [buildTestPartitionView('orders', 0, { inSyncReplicas: [1, 2] })];
+  expect(headlineOf({ workload, partitions })).toMatchObject({
+    sentence: 'The demo has written nothing for 1.2 s.',
+    tone: 'bad',
   });
 });
 

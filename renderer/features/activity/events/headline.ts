@@ -3,7 +3,7 @@
 import { describeRejectedLogin, visibleTopicsPhrase } from '../../../../main/contract/coverage.ts';
 import type { BrokerView } from '../../../../main/contract/views.ts';
 import { capitalize } from '../../../../main/core/format.ts';
-import { announcedPauseMsMin } from '../../../../main/core/pauses.ts';
+import { announcedPauseMsMin, unexplainedPauseMsMin } from '../../../../main/core/pauses.ts';
 import type { EventTone } from '../../../../main/results/timeline/journal-sentences.ts';
 import { quorumLostText } from '../../../../main/results/episodes/episode-words.ts';
 import { formatDuration, formatList } from '../../../text/format.ts';
@@ -79,7 +79,9 @@ export function buildClusterStatusSummary(
   }
   const { unavailableForMs } = facts.workload;
   const blockedMs = unavailableForMs === null ? 0 : unavailableForMs + extrapolatedMs;
-  if (blockedMs >= announcedPauseMsMin)
+  const episode = facts.results?.at(-1)?.episode;
+  const hasFailure = worst !== undefined || episode?.endMs === null;
+  if (blockedMs >= (hasFailure ? announcedPauseMsMin : unexplainedPauseMsMin))
     return {
       ...errorSummary(`The demo has written nothing for ${formatDuration(blockedMs)}.${downBrokersText}`),
       screenReaderText: `The demo can’t write.${downBrokersText}`,
@@ -93,7 +95,6 @@ export function buildClusterStatusSummary(
     return warningSummary(`${brokersText(down)}${lagging ? ` ${describe(lagging)}.` : ''}`);
   if (worst?.kind === 'under-replicated' || worst?.kind === 'faults') return warningSummary(`${describe(worst)}.`);
   // The journal reports a failure before the next sample does.
-  const episode = facts.results?.at(-1)?.episode;
   if (episode?.endMs === null && (model.events.at(-1)?.monotonicMs ?? 0) > facts.monotonicMs - sampleDelayMsMax)
     return warningSummary('The cluster has not fully recovered.');
   const ofMovingTopics = [...model.partitions.values()].filter((list) => summarizePartitions(list).moving > 0).flat();

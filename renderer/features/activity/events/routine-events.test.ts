@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { FailureResultView } from '../../../../main/contract/episode-views.ts';
 import type { JournalEntry } from '../../../../main/contract/views.ts';
 import type { EventBurst } from '../../../state/bursts.ts';
-import { findNotableBursts, createStartupEventTest } from './routine-events.ts';
+import { findNotableBursts, createStartupEventTest, isBusyMachineNoise } from './routine-events.ts';
 
 const started: JournalEntry = { kind: 'process.started', brokerId: 1, pid: 7 };
 const frozen: JournalEntry = { kind: 'process.paused', brokerId: 1, pid: 7 };
@@ -91,6 +91,15 @@ test('hides the demo’s short pauses, except for the longest one after each fai
   expect(rowsOf([frozen, ...pauses(260, 270, 900, 300, 400)])).toEqual(['3', '0']);
   expect(rowsOf([frozen, ...pauses(900), frozen, ...pauses(400, 300, 300)])).toEqual(['3', '2', '1', '0']);
   expect(rowsOf([frozen, ...pauses(5000, 3000, 3000)])).toEqual(['3', '2', '1', '0']);
+});
+
+test.each([
+  [{ kind: 'quorum.timeoutsFitted', syncMs: 300, waitMs: 0, fetchTimeoutMs: 900 }, 500, true],
+  [{ kind: 'client.recovered', client: 'producer', unavailableMs: 3000 }, null, true],
+  [{ kind: 'client.recovered', client: 'producer', unavailableMs: 3000 }, 3500, false],
+  [{ kind: 'client.recovered', client: 'producer', unavailableMs: 40_000 }, null, false],
+])('%o at %s ms after a fault is only the noise of a busy machine: %s', (entry, sinceFaultMs, isNoise) => {
+  expect(isBusyMachineNoise({ events: [{ entry }], sinceFaultMs } as unknown as EventBurst)).toBe(isNoise);
 });
 
 test('the end of the demo’s pause has the figure of its result', () => {

@@ -9,7 +9,7 @@ import { selectStatedWait } from '../../../../main/results/claims/stated-wait.ts
 import { eventStyleOf } from '../../../../main/results/timeline/journal-sentences.ts';
 import { findExpiredSessionMs } from '../../../../main/results/recording/consumer-failure.ts';
 import { BrokerFaultTracker, type EventBurst } from '../../../state/bursts.ts';
-import { isSlowWrite, outageMsMin } from './burst-sentences.ts';
+import { isSlowWrite } from './burst-sentences.ts';
 import { describeRebalanceStorms } from './rebalance-storms.ts';
 
 /** Event kinds that are shown despite their low display priority (`weight`). */
@@ -23,6 +23,9 @@ const alwaysShown: ReadonlySet<JournalKind> = new Set([
 
 /** A config change within this time of its topic's creation is part of the creation. */
 const creationConfigMs = 100;
+
+/** After a failure, every pause of this length is listed. */
+const outageMsMin = 2000;
 
 type EventTest = (event: JournalEvent) => boolean;
 
@@ -51,6 +54,13 @@ export function createStartupEventTest(events: readonly JournalEvent[]): EventTe
     return wallMs <= readyWallMs && !isNotable;
   };
 }
+
+/**
+ * Whether a burst shows only that the machine is busy: Highwater adjusted its own timeouts, or a write of the demo was
+ * slow. The panel leaves these out even among the routine events. The Events screen has the whole journal.
+ */
+export const isBusyMachineNoise = (burst: EventBurst): boolean =>
+  burst.events[0].entry.kind === 'quorum.timeoutsFitted' || isSlowWrite(burst);
 
 /** Whether an event is unimportant enough to be left out of the event list. */
 function isRoutine(event: JournalEvent, isStartup: EventTest): boolean {
@@ -117,7 +127,7 @@ export function findNotableBursts(
     if (storm !== undefined) {
       namedStorms.add(storm);
       notable.set(burst, storm);
-    } else if (!isRoutine(burst.events[0], isStartup) && !isSlowWrite(burst) && !recoveries.has(burst))
+    } else if (!isRoutine(burst.events[0], isStartup) && !isBusyMachineNoise(burst) && !recoveries.has(burst))
       notable.set(burst, describeRecovery(burst.events[0], results));
   }
   return notable;
