@@ -117,9 +117,11 @@ for (const [kind, prefix] of [
       await expect(map.getByText('Producers cannot be seen')).toHaveCount(kind === 'external' ? 1 : 0);
       await navigateToHash(page, `${prefix}producers?tab=presets`);
       await expect(page.getByRole('button', { name: 'Copy code' })).toBeVisible();
+      await expect(page.getByRole('button', { name: 'Measure speed' })).toHaveCount(kind === 'external' ? 0 : 1);
+      await page.getByRole('tab', { name: /^Your producers/ }).click();
+      await expect(page.getByRole('heading', { name: 'For a new producer' })).toBeVisible();
       const notice = page.getByText(/does not report its\s+producers.*paste its configuration/s);
       await expect(notice).toHaveCount(kind === 'external' ? 1 : 0);
-      await expect(page.getByRole('button', { name: 'Measure speed' })).toHaveCount(kind === 'external' ? 0 : 1);
     });
 
     test('the Check screen reports a single-replica topic, offers a reassignment, and predicts the outage if the broker fails', async ({

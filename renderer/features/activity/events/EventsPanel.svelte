@@ -45,7 +45,10 @@
   );
   const bursts = $derived(
     allBursts.filter(
-      (burst) => (showsRoutine && !isBusyMachineNoise(burst)) || notable.has(burst) || burst.events.some(({ id }) => id === screen.selectedEvent),
+      (burst) =>
+        (showsRoutine && !isBusyMachineNoise(burst)) ||
+        notable.has(burst) ||
+        burst.events.some(({ id }) => id === screen.selectedEvent),
     ),
   );
   const selectedIndex = $derived(
