@@ -5,9 +5,10 @@
 // an update kills every process that runs from it.
 
 import { existsSync, lstatSync, readFileSync, readlinkSync } from 'node:fs';
-import { chmod, copyFile, mkdir, readdir, rename, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { chmod, copyFile, mkdir, readdir, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { randomUUID } from 'node:crypto';
 import { delimiter, dirname, join, posix, resolve, win32 } from 'node:path';
+import { renameWhenFree } from '../../main/runtime/node/files-in-use.ts';
 
 export type CommandInstallation = {
   readonly platform: NodeJS.Platform;
@@ -73,8 +74,8 @@ async function copyExecutable(installation: CommandInstallation): Promise<void> 
   // A running executable cannot be overwritten. Windows cannot replace or delete it either, but can rename it.
   await copyFile(source, `${copy}.new`);
   await chmod(`${copy}.new`, 0o755);
-  if (installation.platform === 'win32' && existsSync(copy)) await rename(copy, `${copy}.${randomUUID()}.old`);
-  await rename(`${copy}.new`, copy);
+  if (installation.platform === 'win32' && existsSync(copy)) await renameWhenFree(copy, `${copy}.${randomUUID()}.old`);
+  await renameWhenFree(`${copy}.new`, copy);
   await writeFile(buildFile, build);
   // An old executable that is still running stays until the next update.
   const outdated = (await readdir(directory)).filter((name) => name.endsWith('.old'));

@@ -5,6 +5,7 @@ import { app, BrowserWindow, dialog, ipcMain, type SaveDialogOptions } from 'ele
 import * as v from 'valibot';
 import type { JobFiles } from '../../main/records/jobs/files/job-files.ts';
 import { isAppUrl } from './app-protocol.ts';
+import { toSaveOptions } from './save-options.ts';
 
 const sharedFileSchema = v.object({ fileId: v.string(), path: v.string(), size: v.number(), modifiedMs: v.number() });
 
@@ -18,7 +19,7 @@ export function connectFileDialogs(files: JobFiles): void {
   let lastDirectory: string | null = null;
   files.chooseExportPath = async (fileName, directory) => {
     const options: SaveDialogOptions = {
-      title: `Save ${fileName}`,
+      ...toSaveOptions(fileName),
       defaultPath: join(directory ?? lastDirectory ?? app.getPath('downloads'), fileName),
       properties: ['createDirectory', 'showOverwriteConfirmation'],
     };

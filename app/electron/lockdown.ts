@@ -3,6 +3,7 @@
 
 import { app, session, shell, type Session, type WebContents } from 'electron';
 import { isAppUrl } from './app-protocol.ts';
+import { toSaveOptions } from './save-options.ts';
 
 /** The copy buttons need to write to the clipboard. Reading the clipboard remains forbidden. */
 const grantedPermissions: readonly string[] = ['clipboard-sanitized-write'];
@@ -34,7 +35,7 @@ function lockDownSession(appSession: Session): void {
   );
   appSession.setDevicePermissionHandler(() => false);
   // Without a title, the Save dialog shows the download's URL, such as `blob:app://…`.
-  appSession.on('will-download', (_event, item) => item.setSaveDialogOptions({ title: `Save ${item.getFilename()}` }));
+  appSession.on('will-download', (_event, item) => item.setSaveDialogOptions(toSaveOptions(item.getFilename())));
   // Block requests to other origins, except internal URLs such as `devtools:`. The content security policy covers only
   // the app's own page, but this filter covers every page.
   appSession.webRequest.onBeforeRequest(({ url }, callback) =>

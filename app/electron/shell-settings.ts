@@ -5,6 +5,7 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseWindowPlacement, type WindowPlacement } from './window-bounds.ts';
+import { retryWhileInUse } from '../../main/runtime/node/files-in-use.ts';
 
 type StoredSettings = {
   window?: unknown;
@@ -104,7 +105,7 @@ export class DesktopSettings {
     try {
       mkdirSync(dirname(this.#path), { recursive: true });
       writeFileSync(next, `${JSON.stringify(stored, null, 2)}\n`);
-      renameSync(next, this.#path);
+      retryWhileInUse(() => renameSync(next, this.#path));
     } catch (error) {
       console.error(`could not save the desktop settings to ${this.#path}:`, error);
     }

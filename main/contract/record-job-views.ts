@@ -96,6 +96,8 @@ export const recordJobEntries = {
   paths: v.optional(v.array(v.string())),
   /** The path that the user last chose for an export, even if nothing was saved there. */
   chosenPath: v.optional(v.string()),
+  /** The file that a running export is writing. It stays behind if the app is killed. */
+  partialPath: v.optional(v.string()),
   /** The number of the target's partitions at the latest start, if the job chooses partitions by key. */
   partitionCount: v.optional(count),
 };

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { writeAccountSchema } from '../../../main/contract/write-account.ts';
+import { retryWhileInUse } from '../../../main/runtime/node/files-in-use.ts';
 import { partitioners } from '../../../main/serde/records/key-placement.ts';
 import { UsageError } from '../usage.ts';
 
@@ -40,6 +41,6 @@ export function saveResumeFile(
 ): string {
   const draft = `${path}.${process.pid}`;
   writeFileSync(draft, JSON.stringify(progress));
-  renameSync(draft, path);
+  retryWhileInUse(() => renameSync(draft, path));
   return path;
 }

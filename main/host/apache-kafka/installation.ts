@@ -2,7 +2,7 @@
 // are unpacked once, into the `.engines` folder of Highwater's home directory.
 
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -18,6 +18,7 @@ import { requireJava } from './java.ts';
 import { fetchWithMaven, isMavenInstalled, type FetchOptions } from './maven.ts';
 import { downloadRelease, mirrorVariable } from './release-download.ts';
 import { runTool } from './run-tool.ts';
+import { renameWhenFree } from '../../runtime/node/files-in-use.ts';
 
 export type KafkaInstallation = {
   readonly version: string;
@@ -97,7 +98,7 @@ async function fillOnce(cache: string, name: string, fill: (partial: string) => 
   const partial = mkdtempSync(`${directory}.partial-`);
   try {
     await fill(partial);
-    renameSync(partial, directory);
+    if (!existsSync(directory)) await renameWhenFree(partial, directory);
   } catch (error) {
     if (!existsSync(directory)) throw error;
   } finally {

@@ -17,10 +17,15 @@ export function summarizeRecordJob(job: JobOf<'records'>): JobSummary {
   const done = isExport ? job.scanned : account.written + account.refused;
   return {
     title: `${nameJob(plan)} ${status[state]}`,
-    account: [...(isExport ? describeExport(job, plan) : describeWrite(job)), ...warnings],
+    account: [...(isExport ? describeExport(job, plan) : describeWrite(job)), ...describeLeftFile(job), ...warnings],
     progress: { done, of: total, text: `${formatCount(done)} of ${formatCount(total)}` },
     isComplete,
   };
+}
+
+function describeLeftFile({ state, partialPath }: JobOf<'records'>): string[] {
+  const isLeft = state === 'stopped' && partialPath !== undefined;
+  return isLeft ? [`The unfinished file ${partialPath} may be left over. Continuing does not need it.`] : [];
 }
 
 function countSkippedRows(plan: RecordJobPlan): number {

@@ -10,7 +10,7 @@ import {
 import { isUncommitted } from '../../serde/records/record-text.ts';
 import type { ExportEncoder } from '../common/export-records.ts';
 import type { ExportBatch } from './export-batches.ts';
-import type { ExportTarget } from './files/export-target.ts';
+import type { ExportTarget, SavedFile } from './files/export-target.ts';
 import type { ExportCounts } from '../../contract/record-job-views.ts';
 
 /** A batch is encoded in pieces of about this size, so that the engine can handle other events between them. */
@@ -56,7 +56,7 @@ export class ExportFile {
     };
   }
 
-  async commit(part: number | null): Promise<string | null> {
+  async commit(part: number | null): Promise<SavedFile> {
     const { before, after } = this.#form;
     await this.#target.write(Buffer.from(this.progress.messages > 0 ? after : before + after));
     return this.#target.commit(part);

@@ -170,7 +170,7 @@ export class RecordJobService {
         const target = await this.#options.files.openExport(plan, record.chosenPath);
         return (
           target && {
-            record: { ...record, chosenPath: target.chosenPath },
+            record: { ...record, chosenPath: target.chosenPath, partialPath: target.partialPath },
             target,
             work: (job) => runExport(context, job, { plan, target, listed }),
           }

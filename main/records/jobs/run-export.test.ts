@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -9,7 +9,9 @@ import type { PlanOf } from '../../contract/record-job-views.ts';
 import { summarizeRecordJob } from '../common/record-job-words.ts';
 import { createClusterWithJobs } from '../../../renderer/dev/fixture-jobs.ts';
 import { openRecordJobs } from '../../../tests/support/record-jobs.ts';
-import { toFileError } from './files/export-target.ts';
+import { openFileTarget, toFileError } from './files/export-target.ts';
+import { readEarlierJobs } from '../../cluster/operations/saved-jobs.ts';
+import type { JobOf, JobView } from '../../contract/job-views.ts';
 
 const plan: PlanOf<'export'> = {
   action: 'export',
@@ -186,4 +188,40 @@ test.each([
   jobs.files.chooseExportPath = vi.fn(() => Promise.resolve(join(jobs.directory, 'march.txt')));
   await jobs.continue({ jobId: (await jobs.run({ plan, total: 600 })).id });
   expect(jobs.files.chooseExportPath).toHaveBeenLastCalledWith(name, jobs.directory);
+});
+
+test('a finished export whose rename is refused is kept, and its account names the file', async () => {
+  const jobs = setUp((offset) => {
+    // No system renames a file onto a folder.
+    if (offset === 400) mkdirSync(chosen);
+    return readOne(offset);
+  });
+  const chosen = join(jobs.directory, 'march.txt');
+  jobs.files.chooseExportPath = () => Promise.resolve(chosen);
+  const job = await jobs.run({ plan, total: 600 });
+  const [kept = ''] = job.paths ?? [];
+  expect(readFileSync(kept, 'utf8')).toBe('0\n200\n400\n');
+  const { account, isComplete } = summarizeRecordJob(job);
+  expect([account[0], isComplete]).toEqual([`3 records saved in ${kept}.`, false]);
+  expect(account.at(-1)).toContain(`could not be renamed to ${chosen}`);
+}, 30_000);
+
+test('an export counts as saved although its folder cannot be synced', async () => {
+  const path = join(setUp(readOne).directory, 'march.txt');
+  const target = await openFileTarget(path, { syncDirectoryAsync: () => Promise.reject(new Error('EACCES')) });
+  expect(await target.commit(null)).toEqual({ path });
+});
+
+test('the account of an export names its unfinished file only if the app was killed', async () => {
+  let saved: readonly JobView[] = [];
+  let partial = '';
+  const jobs = setUp(() => {
+    saved = jobs.cluster.jobs.list();
+    partial = Object.keys(jobs.readFolder()).find((name) => name.endsWith('.partial')) ?? 'no file';
+    return Promise.reject(new Error('denied'));
+  });
+  const stopped = await jobs.run({ plan, total: 600 });
+  const [killed] = readEarlierJobs({ read: () => saved, write() {} });
+  expect(summarizeRecordJob(killed as JobOf<'records'>).account.join()).toContain(partial);
+  expect(summarizeRecordJob(stopped).account.join()).not.toContain(partial);
 });

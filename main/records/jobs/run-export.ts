@@ -54,7 +54,11 @@ export async function runExport(context: JobContext, job: RecordJob, output: Exp
       job.signal,
       () => void pauseJob(context.clock, ended.signal, downloadGraceMs).then(() => output.target.close()),
     );
-  await exportRest(context, job, output, false).finally(() => ended.abort());
+  await exportRest(context, job, output, false).finally(() => {
+    ended.abort();
+    // The caller closes the target next, so only the record of a killed job keeps this path.
+    job.report({ partialPath: undefined });
+  });
 }
 
 async function exportRest(
@@ -96,8 +100,9 @@ async function saveFile(job: RecordJob, plan: ExportPlan, file: ExportFile, isPa
   const { account } = job.record;
   const { messages, scanned, uncommitted, failed, failedReason, warnings: obstacles } = file.progress;
   const savedFiles = plan.savedFiles + 1;
-  const path = await file.commit(isPart ? savedFiles : null);
+  const { path, warning } = await file.commit(isPart ? savedFiles : null);
   const warnings = [...job.record.warnings];
+  if (warning !== undefined) warnings.push(warning);
   if (obstacles.gaps.length > 0) warnings.push(formatReadWarnings(obstacles));
   if (failed > 0) warnings.push(describeFilterFailures(failed, failedReason));
   if (uncommitted > 0 && plan.format === 'raw')

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { retryWhileInUse } from './files-in-use.ts';
+import { retryWhileInUse, retryWhileInUseAsync } from './files-in-use.ts';
 
 /** Returns an action that fails `times` times with the given error code. */
 function failingAction(times: number, code = 'EPERM'): { tries: number; action: () => void } {
@@ -28,4 +28,19 @@ test('retryWhileInUse retries only file-in-use errors, only on Windows, and for 
   expect(() => retryWhileInUse(failingAction(1, 'ENOENT').action, true, wait)).toThrow('not permitted');
   expect(() => retryWhileInUse(failingAction(1).action, false, wait)).toThrow('not permitted');
   expect(waits).toEqual([]);
+});
+
+test('the asynchronous retry waits for about ten seconds, and on other systems only for a busy file', async () => {
+  let waitedMs = 0;
+  const retry = ({ action }: ReturnType<typeof failingAction>, isWindows: boolean) =>
+    retryWhileInUseAsync(
+      async () => action(),
+      isWindows,
+      async (ms) => void (waitedMs += ms),
+    );
+  await expect(retry(failingAction(100), true)).rejects.toThrow('not permitted');
+  expect(Math.round(waitedMs / 1000)).toBe(10);
+  await retry(failingAction(20), true);
+  await retry(failingAction(1, 'EBUSY'), false);
+  await expect(retry(failingAction(1), false)).rejects.toThrow('not permitted');
 });

@@ -65,12 +65,12 @@ export class Download implements ExportTarget {
     this.#bufferedBytes = 0;
   }
 
-  async commit(): Promise<null> {
+  async commit(): Promise<{ readonly path: null }> {
     for await (const bytes of this.#options.buffer?.createReadStream({ start: 0 }) ?? [])
       await this.#send((response, done) => response.write(bytes, done));
     await this.#send((response, done) => response.end(done));
     this.#isCommitted = true;
-    return null;
+    return { path: null };
   }
 
   async close(): Promise<void> {

@@ -2,21 +2,27 @@
 
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { type FileHandle, open, rename, rm, stat } from 'node:fs/promises';
+import { type FileHandle, open, rm, stat } from 'node:fs/promises';
 import { dirname, join, parse } from 'node:path';
 import { ClusterError } from '../../../cluster/cluster-error.ts';
 import { errorMessage } from '../../../core/error-message.ts';
+import { renameWhenFree } from '../../../runtime/node/files-in-use.ts';
 import type { Disk } from '../../../runtime/runtime.ts';
+
+/** `path` is null for a download. `warning` explains why the file does not have the chosen name. */
+export type SavedFile = { readonly path: string | null; readonly warning?: string };
 
 export type ExportTarget = {
   readonly downloadPath: string | null;
   /** Absent for a download. */
   readonly chosenPath?: string;
+  /** The file that holds the records until they are committed. Absent for a download. */
+  readonly partialPath?: string;
   write(bytes: Uint8Array): Promise<void>;
   /** Drops everything that was written so far. */
   restart(): Promise<void>;
-  /** Completes the file, and returns its path if that is known. `part` is set if records are missing from it. */
-  commit(part: number | null): Promise<string | null>;
+  /** Completes the file. `part` is set if records are missing from it. */
+  commit(part: number | null): Promise<SavedFile>;
   /** Removes whatever was not committed. */
   close(): Promise<void>;
 };
@@ -43,17 +49,30 @@ export async function openFileTarget(path: string, disk: Pick<Disk, 'syncDirecto
   if (existing?.isFile() === false) return fail(new Error('it is not a regular file'));
   const handle = await open(aside, 'wx', existing?.mode).catch(fail);
   let size = 0;
-  const commit = async (part: number | null): Promise<string> => {
+  let isKept = false;
+  const commit = async (part: number | null): Promise<SavedFile> => {
     await handle.sync();
     await handle.close();
     const finalPath = part === null ? path : findUnusedPartPath(path, part);
-    await rename(aside, finalPath);
-    await disk.syncDirectoryAsync(dirname(path));
-    return finalPath;
+    let saved: SavedFile = { path: finalPath };
+    try {
+      await renameWhenFree(aside, finalPath);
+    } catch (error) {
+      // The records may have taken long to read, and the cluster may have deleted them since.
+      isKept = existsSync(aside);
+      if (!isKept) throw error;
+      const cause = (error as NodeJS.ErrnoException).code ?? errorMessage(error);
+      const advice = 'Close any program that uses either file, and rename it yourself.';
+      saved = { path: aside, warning: `${aside} could not be renamed to ${finalPath} (${cause}). ${advice}` };
+    }
+    // A folder that may be written but not listed cannot be synced. The file is there all the same.
+    await disk.syncDirectoryAsync(dirname(path)).catch(() => undefined);
+    return saved;
   };
   return {
     downloadPath: null,
     chosenPath: path,
+    partialPath: aside,
     async write(bytes) {
       size = await writeAt(handle, size, bytes).catch(fail);
     },
@@ -62,7 +81,7 @@ export async function openFileTarget(path: string, disk: Pick<Disk, 'syncDirecto
       size = 0;
     },
     commit: (part) => commit(part).catch(fail),
-    close: () => handle.close().finally(() => rm(aside, { force: true })),
+    close: () => handle.close().finally(() => (isKept ? undefined : rm(aside, { force: true }))),
   };
 }
 
