@@ -6,9 +6,11 @@ import { systemErrorCode } from './disk-errors.ts';
 
 /**
  * On Linux, this nice value gives a third of the normal share of a contended core. A smaller share would distort the
- * times that a drill measures. Windows has no level between normal and below normal.
+ * times that a drill measures. On Windows, a lower priority gets no share of a contended core, so it stays normal there.
  */
-export const backgroundPriority = process.platform === 'win32' ? constants.priority.PRIORITY_BELOW_NORMAL : 5;
+export const chooseBackgroundPriority = (platform: NodeJS.Platform): number =>
+  platform === 'win32' ? constants.priority.PRIORITY_NORMAL : 5;
+export const backgroundPriority = chooseBackgroundPriority(process.platform);
 /** Linux accepts only one change of a session's priority per 100 ms from unprivileged processes. */
 const sessionRetryMs = 110;
 const sessionAttemptsMax = 50;

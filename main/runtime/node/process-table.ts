@@ -4,6 +4,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { SchedulerReading } from '../processes.ts';
 import { systemErrorCode } from './disk-errors.ts';
+import { PsSchedulingReader, toSchedulerState } from './ps-scheduling.ts';
 import { readCommandOutputSync } from './spawn-command.ts';
 
 export type ProcessEntry = {
@@ -75,28 +76,17 @@ export function lookUpProcessWithPs(pid: number): ProcessEntry | null {
   return found === null ? null : { parent: Number(found[1]), commandLine: found[2] ?? '' };
 }
 
-/** Returns null if the process does not exist or the platform cannot look it up. */
+const psScheduling = new PsSchedulingReader();
+
+/** Returns null if the process does not exist or the platform cannot look it up. It never waits for another process. */
 export function readScheduling(pid: number): SchedulerReading | null {
-  if (!hasProcFileSystem) return parsePsScheduling(ps(pid, 'state=,time=') ?? '');
+  if (!hasProcFileSystem) return process.platform === 'win32' ? null : psScheduling.read(pid);
   const state = statFields(pid)?.[0];
   // These two times are those of the main thread, which sends the heartbeats.
   const [cpuNs, waitedNs] = readProcFile(`${pid}/schedstat`)?.split(' ').map(Number) ?? [];
   // A kernel that keeps no such statistics reports zeros.
   if (state === undefined || cpuNs === undefined || cpuNs === 0 || waitedNs === undefined) return null;
   return { state: toSchedulerState(state), cpuMs: cpuNs / 1e6, waitedMs: waitedNs / 1e6 };
-}
-
-/** Parses a line of `ps` on macOS, such as `Rs 12:03.45`, whose time is in minutes and seconds. */
-export function parsePsScheduling(line: string): SchedulerReading | null {
-  const [, state, minutes, seconds] = /^\s*([A-Z])\S*\s+(\d+):(\d+\.\d+)$/.exec(line) ?? [];
-  if (state === undefined) return null;
-  const cpuMs = Math.round((Number(minutes) * 60 + Number(seconds)) * 1000);
-  return { state: toSchedulerState(state), cpuMs, waitedMs: null };
-}
-
-function toSchedulerState(letter: string): SchedulerReading['state'] {
-  if (letter === 'R') return 'runnable';
-  return 'TtZX'.includes(letter) ? 'stopped' : 'sleeping';
 }
 
 /** The wall-clock start time of a running process, or null if the system does not report it. */
