@@ -1,5 +1,6 @@
 // `npm run build`: builds the Node bundles and the renderer into dist/. With --package it builds the npm package, which
 // has type declarations but no source maps and no bytecode (bytecode works with only one version of Node).
+import './explain-blocked-build.mjs';
 import { join } from 'node:path';
 import { build as viteBuild } from 'vite';
 import { identifyInputs, recordBuild } from './build-record.mjs';
