@@ -1,6 +1,10 @@
 // Checks that searching also works when no worker thread can be started.
 
-import { expect, test } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import type { Clock } from '../../runtime/runtime.ts';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { createNoRegistrySchemaTable } from './record-decoder.ts';
@@ -26,3 +30,21 @@ test.each([
   const matcher = new RecordMatcher(nodeClock(), script);
   for (const _again of [1, 2]) expect(await matcher.match(matchRequest)).toMatchObject({ verdicts });
 });
+
+test('the time limit of a filter starts only when the worker thread has begun the request', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'highwater-matcher-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const script = join(directory, 'stuck.cjs');
+  const begin = 'port.postMessage({ id, result: null, error: null })';
+  writeFileSync(
+    script,
+    `const port = require('node:worker_threads').parentPort; port.on('message', ({ id }) => ${begin});`,
+  );
+  const timers: { atMs: number; fire: () => void }[] = [];
+  const at = (atMs: number, fire: () => void) => (timers.push({ atMs, fire }), { cancel() {} });
+  const matching = new RecordMatcher({ monotonicMs: () => 0, at } as unknown as Clock, script).match(matchRequest);
+  expect(timers.map(({ atMs }) => atMs)).toEqual([60_000]);
+  await expect.poll(() => timers[1]?.atMs, { timeout: 20_000 }).toBe(5500);
+  timers[1]?.fire();
+  await expect(matching).rejects.toThrow('the filter took more than 5 s');
+}, 30_000);

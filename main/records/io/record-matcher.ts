@@ -21,10 +21,16 @@ const mainThreadBudgetMs = 50;
  * filter is considered stuck and the thread is terminated.
  */
 const recordTimeoutMs = 5000;
+/** The time that the worker thread gets to begin a request. It includes its start, which says nothing about the filter. */
+const startTimeoutMs = 60_000;
 /** An idle worker thread is stopped after this time, to free its memory. */
 const idleMs = 60_000;
 
-type PendingMatch = { readonly resolve: (result: MatchResult) => void; readonly reject: (error: unknown) => void };
+type PendingMatch = {
+  readonly onBegun: () => void;
+  readonly resolve: (result: MatchResult) => void;
+  readonly reject: (error: unknown) => void;
+};
 
 export class RecordMatcher {
   readonly #clock: Clock;
@@ -54,12 +60,16 @@ export class RecordMatcher {
     if (this.#script === null) return matchOnMainThread();
     this.#idleTimer?.cancel();
     const thread = (this.#thread ??= this.#start(this.#script));
-    const timeout = this.#clock.at(nowMs() + workerBudgetMs + recordTimeoutMs, () =>
-      this.#abortWorker(thread, filterTooSlowError()),
-    );
+    let timeout = this.#clock.at(nowMs() + startTimeoutMs, () => this.#abortWorker(thread, notStartedError()));
+    const onBegun = (): void => {
+      timeout.cancel();
+      timeout = this.#clock.at(nowMs() + workerBudgetMs + recordTimeoutMs, () =>
+        this.#abortWorker(thread, filterTooSlowError()),
+      );
+    };
     try {
       return await new Promise<MatchResult>((resolve, reject) => {
-        this.#pendingRequests.set(id, { resolve, reject });
+        this.#pendingRequests.set(id, { onBegun, resolve, reject });
         thread.postMessage({ ...request, id, budgetMs: workerBudgetMs } satisfies MatchRequest);
       });
     } catch (error) {
@@ -79,8 +89,9 @@ export class RecordMatcher {
     thread.on('message', ({ id, result, error }: MatchResponse) => {
       this.#hasResponded = true;
       const waiting = this.#pendingRequests.get(id);
-      if (result === null) waiting?.reject(new Error(error ?? ''));
-      else waiting?.resolve(result);
+      if (result !== null) waiting?.resolve(result);
+      else if (error !== null) waiting?.reject(new Error(error));
+      else waiting?.onBegun();
     });
     thread.on('error', (error) => {
       // If the worker thread has never responded, assume that this installation cannot run it, and match on the main
@@ -124,5 +135,13 @@ function filterTooSlowError(): ClusterError {
     'FILTER_TOO_SLOW',
     `the filter took more than ${recordTimeoutMs / 1000} s for one message`,
     'use a simpler expression, or start after that message',
+  );
+}
+
+function notStartedError(): ClusterError {
+  return new ClusterError(
+    'FILTER_TOO_SLOW',
+    `the filter's thread did not start within ${startTimeoutMs / 1000} s`,
+    'try again when the computer is less busy',
   );
 }

@@ -58,6 +58,7 @@ export type MatchResult = {
   readonly missing: MissingSchemas | null;
 };
 
+/** A response with neither a result nor an error reports that the worker thread has begun the request. */
 export type MatchResponse = { readonly id: number; readonly result: MatchResult | null; readonly error: string | null };
 
 /** Throws FilterError if the expression is invalid. */
