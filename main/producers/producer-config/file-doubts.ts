@@ -124,11 +124,14 @@ export function findForeignKey(
   const foreign = isBare
     ? entries.find(({ path }) => !isKnown(path))
     : own.find(({ owner, written }) => owner !== '' || !isKnown(written))?.entry;
+  const predicate =
+    'has a key that the library does not read itself, and the program that does may change the defaults';
+  // If the Kafka settings are under the application's own prefix, that is the cause, and not the file's other keys.
+  const prefixed = entries.find(({ path }) => /\.bootstrap\.servers$/.test(path) && !isKnown(path));
+  if (foreign !== undefined && prefixed !== undefined) return doubtAt(lineOf(content, prefixed), predicate, true);
   if (foreign !== undefined)
     return doubtAt(lineOf(content, foreign), 'has a key of another tool, which may change the defaults', true);
   const [first] = own;
   if (first === undefined) return { message: 'The text has no Kafka settings.', hidesDefaults: true };
-  const predicate =
-    'has a key that the library does not read itself, and the program that does may change the defaults';
   return isBare || isIdempotent ? null : doubtAt(lineOf(content, first.entry), predicate);
 }

@@ -7,16 +7,20 @@ import { readFile } from './read-file.ts';
 import { findVersion } from './releases.ts';
 import { findDefinition, type ProducerSource } from './source.ts';
 
+/** A block consists of settings, each after the logger's prefix, and of any comments that the user has added. */
+const blockPattern =
+  /ProducerConfig values:.*((?:\s*?\n(?:(?:.*?\s)?[a-z][\w.]* =(?: .*)?|[ \t]*(?:#|\/\/)(?!.*ProducerConfig values:).*)$)*)/gm;
+
 export function readLog(given: string): readonly ProducerSource[] {
   // JSON logging puts a whole block on one line.
   const text = given.replaceAll(/ProducerConfig values: *\\[rn].*/g, (line) =>
     line.replaceAll(/(?:\\r)?\\n/g, '\n').replaceAll('\\t', '\t'),
   );
   const version = findVersion('java', text);
-  const blocks = [...text.matchAll(/ProducerConfig values:.*((?:\s*?\n(?:.*?\s)?[a-z][\w.]* =(?: .*)?$)*)/gm)];
+  const blocks = [...text.matchAll(blockPattern)];
   return blocks.flatMap(({ index, 1: block = '' }, position) => {
     const values = new Map(
-      [...block.matchAll(/([a-z][\w.]*) = (\S+) *$/gm)].flatMap(([, name = '', value]) =>
+      [...block.matchAll(/([a-z][\w.]*) = (\S+)(?: *|[ \t]+(?:#|\/\/).*)$/gm)].flatMap(([, name = '', value]) =>
         findDefinition('java', name, false) === undefined || value === 'null' ? [] : [[name, value] as const],
       ),
     );

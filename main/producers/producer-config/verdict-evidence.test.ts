@@ -110,3 +110,15 @@ test.each(['acks=all', 'retries=3', 'Producer({"acks": level})', '# acks=1\nling
     expect(check(text).verdict).toBe('unknown');
   },
 );
+
+test('a comment inside a logged block hides none of its settings', () => {
+  const plain = log(-1, 'Instantiated an idempotent producer.');
+  for (const text of [plain.replace('\tacks', '  # my note\n\tacks'), plain.replace('= -1', '= -1 // mine')])
+    expect(check(text).verdict, text).toBe('safe');
+});
+
+test('settings under an application’s own prefix are undecided because of that prefix', () => {
+  const serializer = 'key.serializer: org.apache.kafka.common.serialization.StringSerializer';
+  const text = `server.port: 8080\norder-producer:\n  properties:\n    bootstrap.servers: localhost:9092\n    ${serializer}\n`;
+  expect(check(text).summary).toMatch(/^Line 4 has a key that the library does not read itself/);
+});

@@ -26,7 +26,10 @@ export function mergeComposeFiles(files: readonly ComposeFile[]): ReadonlyMap<st
   for (const file of files) {
     const root = asMapping(file.document.value);
     // In version 1 of the Compose format, the services are at the top level.
-    const all = 'services' in root ? readNode(file, ['services'], root['services'], 0) : readNode(file, [], root, 0);
+    const all =
+      'services' in root || 'include' in root
+        ? readNode(file, ['services'], root['services'], 0)
+        : readNode(file, [], root, 0);
     const services = [...all.children].map(([name, own]) => [name, resolveExtends(all, own, [name])] as const);
     merged = mergeNodes(merged, { ...all, children: new Map(services) }, 'services', 0);
   }

@@ -15,6 +15,8 @@ import {
 export type ComposeVariable = {
   /** The variable's value, or null if it depends on the shell environment and has no default. */
   readonly value: string | null;
+  /** The text of a value that is null, with its unresolved variables. An address can still reveal its port. */
+  readonly unresolved?: string | undefined;
   readonly skip: SkippedItemReporter;
 };
 
@@ -66,15 +68,20 @@ export function readComposeServices(files: readonly ComposeFile[]): ComposeServi
     const replicas = parsedReplicas ?? 1;
     const script = [command, ...hooks].join('\n');
     const healthcheck = commandText(fields['healthcheck']).replace(/^CMD(?:-SHELL)? |^NONE\b.*/s, '');
-    const ports = readPorts(fields['ports']);
+    const ports = readPorts(fields['ports'], (text) => {
+      if (role === 'broker' || role === 'registry')
+        skipAt('ports')(`the port ${text} of service ${name}: it comes from a variable without a default`);
+    });
     return { name, role, image, replicas, environment, ports, script, healthcheck, fields, skipAt };
   });
 }
 
-/** Whether the document looks like a compose file: it has a `services` key, or a top-level entry with an `image`. */
+/** Whether the document looks like a compose file: it has a `services` or `include` key, or a top-level entry with an `image`. */
 export function isComposeFile(value: unknown): boolean {
   const root = asMapping(value);
-  return 'services' in root || Object.values(root).some((service) => 'image' in asMapping(service));
+  return (
+    'services' in root || 'include' in root || Object.values(root).some((service) => 'image' in asMapping(service))
+  );
 }
 
 function roleOf(
@@ -108,12 +115,10 @@ function readEnvironment(environment: ComposeNode | undefined): Map<string, Comp
     [...(environment?.children ?? [])].map(([name, { value: written, skip }]) => {
       const raw = scalarToText(written);
       const isLiteral = raw !== undefined && !/\$[{\w]/.test(substitute(raw.replaceAll('$$', '')));
-      const value = isLiteral
-        ? substitute(raw)
-            .trim()
-            .replace(/^(["'])(.*)\1$/s, '$2')
-        : null;
-      return [name, { value, skip }];
+      const text = substitute(raw ?? '')
+        .trim()
+        .replace(/^(["'])(.*)\1$/s, '$2');
+      return [name, isLiteral ? { value: text, skip } : { value: null, unresolved: text, skip }];
     }),
   );
 }
@@ -128,13 +133,14 @@ function substitute(text: string): string {
   );
 }
 
-function readPorts(ports: unknown): Map<number, number> {
+function readPorts(ports: unknown, onVariable: (text: string) => void): Map<number, number> {
   return new Map(
     asList(ports).flatMap((entry): [number, number][] => {
       const { target, published } = asMapping(entry);
       const text = substitute(scalarToText(entry) ?? `${scalarToText(published)}:${scalarToText(target)}`);
       const [, host, container, last = container] =
         /(?:^|:)(\d+)(?:-\d+)?:(\d+)(?:-(\d+))?(?:\/tcp)?$/.exec(text) ?? [];
+      if (host === undefined && text.includes('$')) onVariable(text);
       if (host === undefined) return [];
       const length = Math.min(Number(last) - Number(container) + 1, 100);
       return Array.from({ length }, (_, index) => [Number(container) + index, Number(host) + index]);

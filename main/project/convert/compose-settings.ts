@@ -69,7 +69,12 @@ export function brokerSettingsOf({ image, environment, script, skipAt }: Compose
   }
   const overrides = parseSettingPairs(findOptionValues(words, '--override'));
   for (const [name, value] of Object.entries(overrides)) {
-    settings.set(name, { value: value.includes('$') ? null : value, variable: name, skip: skipAt('command') });
+    settings.set(name, {
+      value: value.includes('$') ? null : value,
+      unresolved: value,
+      variable: name,
+      skip: skipAt('command'),
+    });
   }
   return settings;
 }

@@ -6,7 +6,7 @@ import { controllersMax } from '../../core/nodes.ts';
 import type { ProjectFileCluster } from '../project-file.ts';
 import { convertDefaults, findImageDefaults } from './compose-defaults.ts';
 import type { ComposeFile } from './compose-merge.ts';
-import { readComposeServices, type ComposeService } from './compose-services.ts';
+import { readComposeServices, type ComposeService, type ComposeVariable } from './compose-services.ts';
 import { brokerSettingsOf, convertBrokerSettings, type ComposeBroker } from './compose-settings.ts';
 import { findComposeTopics, findOptionValues } from './compose-topics.ts';
 import { asMapping, parseNonNegativeInteger, parseConfigValues, type RawTopicDefinition } from './conversion.ts';
@@ -27,7 +27,9 @@ const highestFirstPort = 65_535 - 2 * metricsPortOffset;
 export function convertDockerComposeToProject(files: readonly ComposeFile[]): DockerComposeConversion {
   const services = readComposeServices(files);
   for (const { document, skipAtLine } of files.filter((file) => 'include' in asMapping(file.document.value)))
-    skipAtLine(document.lineOf(['include']))('include: other files are not read');
+    skipAtLine(document.lineOf(['include']))(
+      'include: other files are not read; name each of them as a further source',
+    );
   const topics = services.flatMap((service) => {
     const found = findComposeTopics(service);
     reportUnread(service, found.length > 0);
@@ -146,12 +148,17 @@ function convertPorts(brokers: readonly ComposeBroker[]): number[] {
   return ports;
 }
 
+/** Returns the text of an address, whose host may be a variable. */
+const addressOf = (variable: ComposeVariable | undefined): string | undefined =>
+  variable?.value ?? (variable?.unresolved || undefined);
+
 function advertisedListenersOf({ service, settings }: ComposeBroker): Listener[] {
   const words = service.script.replaceAll(/["']/g, '').split(/\s+/);
-  const ofVariable = service.environment.get('REDPANDA_ADVERTISE_KAFKA_ADDRESS')?.value;
+  const ofVariable = addressOf(service.environment.get('REDPANDA_ADVERTISE_KAFKA_ADDRESS'));
   const redpandaAddress = findOptionValues(words, '--advertise-kafka-addr')[0] ?? ofVariable;
-  const advertised = settings.get('advertised.listeners')?.value ?? redpandaAddress;
-  return parseListeners(advertised ?? settings.get('listeners')?.value ?? '');
+  const advertised = addressOf(settings.get('advertised.listeners')) ?? redpandaAddress;
+  const listeners = parseListeners(advertised ?? '');
+  return listeners.length > 0 ? listeners : parseListeners(addressOf(settings.get('listeners')) ?? '');
 }
 
 /** Returns the host that a broker advertises to the clients outside Docker, which connect to `clientPort`. */
@@ -170,6 +177,11 @@ function advertisedHostOf(broker: ComposeBroker, clientPort: number | undefined)
 function clientPortOf({ service, settings }: ComposeBroker): number | undefined {
   const advertised = settings.get('advertised.listeners');
   const listeners = advertisedListenersOf({ service, settings });
+  const entries = addressOf(advertised)?.split(',') ?? [''];
+  if (advertised?.value === null && entries.some((entry) => parseListeners(entry).length === 0))
+    advertised.skip(
+      `${advertised.variable}: a port comes from a variable without a default, so check the cluster's port`,
+    );
   const protocols = new Map(
     (settings.get('listener.security.protocol.map')?.value ?? '').split(',').map((pair) => {
       const [name = '', protocol = ''] = pair.trim().toUpperCase().split(':');
@@ -185,7 +197,9 @@ function clientPortOf({ service, settings }: ComposeBroker): number | undefined 
   const plain = listeners.filter((listener) => !isSecured(listener) && listener.name !== 'CONTROLLER');
   const hostPorts = new Set(service.ports.values());
   const local = plain.filter(({ host }) => localHost.test(host));
-  const published = [...local, ...plain].find(({ port }) => hostPorts.has(port));
+  // A variable usually holds the address of the computer that runs Docker.
+  const variable = plain.filter(({ host }) => host.includes('$'));
+  const published = [...local, ...variable, ...plain].find(({ port }) => hostPorts.has(port));
   const mapped = plain.map(({ port }) => service.ports.get(port)).find((port) => port !== undefined);
   if (listeners.length > 0) return published?.port ?? local[0]?.port ?? mapped;
   return service.ports.get(9092) ?? [...hostPorts].find((port) => port % 10_000 >= 9091 && port % 10_000 <= 9099);
@@ -231,7 +245,7 @@ function convertRegistry(
 
 /** Returns a registry's listeners. Redpanda's listener for clients outside Docker is usually its last, and comes first. */
 function registryListenersOf({ environment, script }: ComposeService): Listener[] {
-  const valueOf = (name: string) => environment.get(name)?.value ?? '';
+  const valueOf = (name: string) => addressOf(environment.get(name)) ?? '';
   const redpanda = findOptionValues(script.replaceAll(/["']/g, '').split(/\s+/), '--schema-registry-addr');
   return [
     ...parseListeners(valueOf('SCHEMA_REGISTRY_LISTENERS')),

@@ -38,6 +38,7 @@ export function convertFilesToProjectFile(sources: readonly SourceFile[]): Proje
   const resourceTopics: RawTopicDefinition[] = [];
   const composeFiles: ComposeFile[] = [];
   let topicsBeforeCompose = 0;
+  let hasInclude = false;
   for (const [file, { where, text }] of sources.entries()) {
     const toError = (problems: readonly FileProblem[]) => new SourceFileError(`${where} can't be converted`, problems);
     if (text.length > maxProjectFileLength)
@@ -48,6 +49,7 @@ export function convertFilesToProjectFile(sources: readonly SourceFile[]): Proje
         void skipped.push({ file, line, text: `${where}, line ${line}: ${message}`.replaceAll(/[\s\p{C}]+/gu, ' ') });
     for (const document of parseYamlDocuments(text, toError)) {
       const root = asMapping(document.value);
+      hasInclude ||= 'include' in root;
       if ('kind' in root || !isComposeFile(root)) {
         for (const topic of findResourceTopics(document, skipAtLine)) resourceTopics.push(topic);
         continue;
@@ -63,7 +65,9 @@ export function convertFilesToProjectFile(sources: readonly SourceFile[]): Proje
   if (cluster === null && topics.length === 0) {
     const files = sources.map(({ where }) => where).join(', ');
     const found = services.length === 0 ? 'there are no compose services' : `the services are ${services.join(', ')}`;
-    const advice = '"highwater init" without --from writes a starter file';
+    const advice = hasInclude
+      ? 'include is not followed, so name each included file as a further source'
+      : '"highwater init" without --from writes a starter file';
     throw new ClusterError('NOTHING_TO_CONVERT', `found no Kafka broker and no topic in ${files}: ${found}`, advice);
   }
   const replicas = topics.map(({ replicationFactor }) => parseNonNegativeInteger(replicationFactor) ?? 1);

@@ -94,3 +94,11 @@ test('does not report fields that the user declined, or the details that Kafka t
   expect(await notesOf('{"key":"a","value":1,"time":1767225600}', { mapping })).toEqual([]);
   expect(await notesOf('{"topic":"t","partition":0,"offset":1,"key":"a","payload":"b"}')).toEqual([]);
 });
+
+test.each(['1234,50', '1.234,50', '$1234.50', '12,50 €'])('a column with %s stays text, with a note', async (price) => {
+  const text = `id;name;price\n1;a,b;${price}\n2;c;${price}\n`;
+  expect((await notesOf(text)).filter((note) => note.includes('strings'))).toEqual([
+    `"price" has numbers with a comma or a currency sign, such as ${price}, so its cells stay strings`,
+  ]);
+  expect(await valuesOf(text)).toContain(`{"id":2,"name":"c","price":"${price}"}`);
+});

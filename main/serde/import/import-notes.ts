@@ -6,7 +6,7 @@ import type { FileAnalysis, ImportQuestion } from './analyze-sample.ts';
 import { ColumnTypes } from './column-types.ts';
 import { fileEncodings, type FileEncoding } from './decode-file.ts';
 import type { ImportFilePackaging } from './file-contents.ts';
-import { isRecordFieldName, wholeLineColumn } from './import-format.ts';
+import { isRecordFieldName, rowAsJsonColumn, wholeLineColumn } from './import-format.ts';
 import { findColumn, isKafkaUiRecord, isNumberCell, isPseudoColumn, type ImportRecord } from './import-records.ts';
 import { jsonToRow } from './json-rows.ts';
 import { isConsoleSummary, type ImportRow } from './rows.ts';
@@ -29,6 +29,7 @@ export type ImportNoteKind =
   | 'late-key'
   | 'empty-cell'
   | 'text-column'
+  | 'formatted-numbers'
   | 'mixed-column';
 
 /** `text` is a sentence without its capital letter and full stop, so that advice can follow it. */
@@ -42,6 +43,10 @@ const notesMax = 20;
 /** A file's key column is chosen from at most this many rows, so a later one would not be used in a file either. */
 const lateKeyLinesMax = 1000;
 const namesPerNoteMax = 10;
+/** A column's format shows in its first rows, and testing every cell would slow a large import down. */
+const formatRowsMax = 100;
+/** Matches a number with a comma or a currency sign, such as `1234,50`, `1.234,50` or `$1234.50`. */
+const formattedNumber = /^(?=.*[,\p{Sc}])-?(?:\p{Sc}\s?-?)?\d+(?:[.,'\s]\d{3})*(?:[.,]\d+)?(?:\s?\p{Sc})?$/u;
 const redpandaNote =
   'the input is read as an export of Redpanda Console, in which JSON without raw data loses its white space and the last digits of very long numbers';
 
@@ -72,6 +77,7 @@ export class ImportNoteCollector {
   readonly #reported = new Set<string>();
   /** The text columns in which no cell has looked like a number so far. */
   #plainTextColumns: readonly string[];
+  #tableRows = 0;
   #hasKeys = false;
   #keylessLine: number | null = null;
 
@@ -138,6 +144,7 @@ export class ImportNoteCollector {
         `an empty cell in "${mapping.value}", as on line ${row.line}, is written as a tombstone`,
       );
     this.#checkTypes(row);
+    if (this.#tableRows++ < formatRowsMax) this.#checkNumberFormats(row);
   }
 
   /** Control Center and Kafbat save all bytes as text, and replace those that are not valid UTF-8. */
@@ -203,6 +210,17 @@ export class ImportNoteCollector {
       if (!isNumberCell(row.cells.get(column) ?? '')) continue;
       this.#plainTextColumns = this.#plainTextColumns.filter((other) => other !== column);
       noteText(column);
+    }
+  }
+
+  #checkNumberFormats({ cells }: ImportRow): void {
+    const { mapping } = this.#plan;
+    if (mapping.value !== rowAsJsonColumn && mapping.key !== rowAsJsonColumn) return;
+    for (const column of this.#plainTextColumns) {
+      const cell = cells.get(column) ?? '';
+      if (!formattedNumber.test(cell)) continue;
+      const text = `"${column}" has numbers with a comma or a currency sign, such as ${cell}, so its cells stay strings`;
+      this.#note('formatted-numbers', text, column);
     }
   }
 
