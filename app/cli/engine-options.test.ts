@@ -1,6 +1,6 @@
 // Tests how `up --file` treats paths outside a project's repository, and the cluster of another project.
 
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -9,6 +9,10 @@ import { confirmOnTerminal } from './confirm-risks.ts';
 import { parseEngineOptions } from './engine-options.ts';
 import { resolveDataDir } from './options.ts';
 import { parseArguments } from './parse-options.ts';
+import { confirmReview } from './review-risks.ts';
+import { listSavedClusters } from './target/saved-clusters.ts';
+import { listRisks } from '../../main/cluster/risks/list-risks.ts';
+import { reviewOnce } from '../../main/project/risk-review.ts';
 
 let root = '';
 beforeEach(() => {
@@ -120,6 +124,36 @@ describe('programs and providers', () => {
     expect((await start(withEngine(), 'n')).question).toBeNull();
     write('shop/kafka/libs/kafka.jar', 'two');
     expect((await start(withEngine(), 'y')).question).toContain('Java code');
+  });
+
+  test('a Java class is asked about only once the chosen engine can load it', async () => {
+    const file = write('shop/highwater.yaml', 'name: backend\ncluster: { configs: { metric.reporters: a.Plugin } }');
+    expect((await start(file, 'n')).question).toBeNull();
+    expect((await start(file, 'y', '--engine', 'apache-kafka')).question).toContain('a.Plugin');
+    expect((await start(withEngine(), 'n', '--engine', 'highwater')).question).toBeNull();
+  });
+
+  test('a temporary cluster remembers an answer in the home directory, for one file and one content', async () => {
+    const ask = async (file: string, answer: string | null) => {
+      const { question, dataDir } = await start(file, answer, '--ephemeral');
+      rmSync(dataDir, { recursive: true });
+      return question;
+    };
+    write('shop/kafka/libs/kafka.jar', 'one');
+    await ask(withEngine(), null);
+    expect(await ask(withEngine(), 'y')).toContain('Java code');
+    expect(await ask(withEngine(), 'n')).toBeNull();
+    expect(readdirSync(join(root, 'shop')).sort()).toEqual(['highwater.yaml', 'kafka']);
+    expect(listSavedClusters()).toEqual({ clusters: [], damaged: [] });
+    expect(await ask(write('shop/other.yaml', 'cluster: { engine: apache-kafka@./kafka }'), 'y')).not.toBeNull();
+    write('shop/kafka/libs/kafka.jar', 'two');
+    expect(await ask(withEngine(), 'y')).toContain('Java code');
+  });
+
+  test('a drill does not run a jar that is replaced while its prompt waits', async () => {
+    const risks = listRisks({ engine: `apache-kafka@${write('kafka.jar', 'one')}` });
+    const confirm = async () => Boolean(write('kafka.jar', 'two'));
+    await expect(confirmReview(() => reviewOnce(risks, 'apache-kafka'), confirm)).rejects.toThrow('a program changed');
   });
 
   test('a jar that is replaced while the prompt waits does not run', async () => {

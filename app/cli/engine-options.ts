@@ -3,7 +3,6 @@
 
 import { dirname, join } from 'node:path';
 import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-marker.ts';
-import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import { localHosts } from '../../main/cluster/supervisor/cluster-definition.ts';
 import type { UnexpectedBrokerExit } from '../../main/cluster/supervisor/supervised-broker.ts';
 import type { FirstTopic } from '../../main/cluster/topics/first-topic.ts';
@@ -12,8 +11,6 @@ import type { EngineOptions } from '../../main/host/engine-options.ts';
 import { mergeProjectOptions } from '../../main/project/project-launch.ts';
 import { listProjectConcerns } from '../../main/project/project-ownership.ts';
 import { readProject } from '../../main/project/read-project.ts';
-import { reviewStart } from '../../main/project/risk-review.ts';
-import { ClusterDirectory } from '../../main/cluster/supervisor/cluster-directory.ts';
 import { recoverIfInterrupted } from '../../main/cluster/supervisor/recover-directory.ts';
 import { nodeProcesses } from '../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
@@ -34,6 +31,7 @@ import {
 import type { ArgumentsOf } from './command-table.ts';
 import { warnOnce, type ConfirmStart } from './confirm-risks.ts';
 import { UsageError } from './usage.ts';
+import { requireSameRisks, reviewCluster } from './review-risks.ts';
 
 /**
  * Builds the options for starting a local cluster. They come from the command line and from the project file (--file).
@@ -98,25 +96,21 @@ export async function parseEngineOptions(
   // The project file is compared with the stored settings, which a recovery can change.
   if (project !== null && !isTemporary)
     await recoverIfInterrupted({ runtime: nodeRuntime(), processes: nodeProcesses() }, ownDir);
-  const directory = isTemporary ? null : new ClusterDirectory(ownDir, disk);
-  const review = await reviewStart(directory, project);
+  const reviewRisks = () => reviewCluster(isTemporary ? null : ownDir, project, engine);
+  const review = await reviewRisks();
   const takeover = project === null ? [] : listProjectConcerns(disk, isTemporary ? null : ownDir, project);
   const concerns = [...takeover, ...review.risks];
   const confirmation =
     parsed.values.yes === true ? 'all' : concerns.length > 0 && (await confirm(concerns)) ? 'asked' : undefined;
   if (confirmation !== 'asked') for (const risk of review.risks) warnOnce(risk);
-  else if ((await reviewStart(directory, project)).token !== review.token)
-    throw new ClusterError(
-      'RISKS_NOT_ACCEPTED',
-      'the cluster was not started, because a program changed while the question was open',
-      'run the command again to review it',
-    );
+  else requireSameRisks(review, await reviewRisks());
   // Create the temporary directory last, so that an invalid option leaves none behind.
   const dataDir = isTemporary ? makeTemporaryDirectory('highwater-') : ownDir;
   const given = { dataDir, ...options };
   const merged =
     project === null ? given : mergeProjectOptions(disk, given, project, { confirmation, isDirectoryNamed });
-  if (!ephemeral) review.save(confirmation !== undefined);
+  if (isTemporary) review.save(confirmation === 'asked');
+  else if (!ephemeral) review.save(confirmation !== undefined);
   return merged;
 }
 

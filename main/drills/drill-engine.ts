@@ -9,6 +9,7 @@ import {
   type BrokerEngineName,
 } from '../core/broker-engine.ts';
 import { listRisks } from '../cluster/risks/list-risks.ts';
+import type { Risk } from '../cluster/risks/risk.ts';
 import type { DrillAction, DrillPlan } from './drill-plan.ts';
 import { predictReachedLimit } from './run-limits.ts';
 
@@ -26,9 +27,11 @@ export function listUpgradeEngines(plan: DrillSteps): string[] {
 }
 
 /** Describes everything that the drill does outside its cluster. */
-export function describeDrillRisks(plan: DrillPlan): string[] {
-  return listRisks({ ...plan, upgrades: listUpgradeEngines(plan) }).map(({ text }) => text);
+export function listDrillRisks(plan: DrillPlan): Risk[] {
+  return listRisks({ ...plan, upgrades: listUpgradeEngines(plan) });
 }
+
+export const describeDrillRisks = (plan: DrillPlan): string[] => listDrillRisks(plan).map(({ text }) => text);
 
 /**
  * Returns whether the drill's cluster must have eligible leader replicas, or undefined if it stays as it starts.

@@ -389,7 +389,11 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     },
   };
   const merged = project === null ? given : mergeProjectOptions(disk, given, project);
-  const review = await reviewStart(given.ephemeral ? null : new ClusterDirectory(given.dataDir, disk), project);
+  const review = await reviewStart(
+    given.ephemeral ? null : new ClusterDirectory(given.dataDir, disk),
+    project,
+    options.engine,
+  );
   warnOfRisks(review.risks);
   review.save(false);
   let engine = await Engine.prepare(merged);

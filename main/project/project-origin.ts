@@ -6,7 +6,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { listRisks } from '../cluster/risks/list-risks.ts';
-import type { PathResolver, Risk } from '../cluster/risks/risk.ts';
+import { describeRisk, type PathResolver, type Risk } from '../cluster/risks/risk.ts';
 import { expandHome } from '../runtime/node/home-path.ts';
 import type { Project, ProjectOrigin } from './project.ts';
 
@@ -28,7 +28,7 @@ export function findProjectOrigin(
   const check = (risk: Risk) => {
     const { kind, setting, text, path } = risk;
     // A program runs as the user, so it needs consent even inside the repository.
-    if (kind !== 'path' || path === undefined) return [{ ...risk, message: locate(setting, text) }];
+    if (kind !== 'path' || path === undefined) return [{ ...risk, message: locate(setting, describeRisk(risk)) }];
     const inner = relative(repository ?? directory, path);
     const parts = inner.split(sep);
     const isOutside = isAbsolute(inner) || parts[0] === '..';

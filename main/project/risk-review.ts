@@ -8,10 +8,12 @@ import * as v from 'valibot';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { definitionOf } from '../cluster/supervisor/cluster-definition.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import type { Topology } from '../cluster/supervisor/topology.ts';
 import type { ExternalSettings } from '../contract/connection-views.ts';
 import type { RiskQuestion, WorkspaceSettings } from '../contract/workspace-views.ts';
 import { listRisks, type RiskSources } from '../cluster/risks/list-risks.ts';
-import type { Risk } from '../cluster/risks/risk.ts';
+import { describeRisk, type Risk } from '../cluster/risks/risk.ts';
+import { brokerEngineNameOf } from '../core/broker-engine.ts';
 import { DiskError } from '../runtime/runtime.ts';
 import { digestProgram } from './program-digest.ts';
 import { resolveRiskPath } from './project-origin.ts';
@@ -45,16 +47,32 @@ export function reviewConnection(directory: ClusterDirectory, connection: Extern
   return buildReview(directory, accepted, risks);
 }
 
-/** Reviews a local cluster's saved settings and its project file. `directory` is null for a temporary cluster. */
-export async function reviewStart(directory: ClusterDirectory | null, project: Project | null): Promise<RiskReview> {
+/** Returns a filter for the risks that exist on an engine. The others stay unaccepted, in case the engine changes. */
+const existsOn =
+  (engine: string | undefined) =>
+  ({ needsApacheKafka }: Risk): boolean =>
+    needsApacheKafka !== true || brokerEngineNameOf(engine) === 'apache-kafka';
+
+/**
+ * Reviews a local cluster's saved settings and its project file. If `directory` is null, no acceptance is remembered.
+ * `engine` is the choice that overrides both.
+ */
+export async function reviewStart(
+  directory: ClusterDirectory | null,
+  project: Project | null,
+  engine?: string,
+): Promise<RiskReview> {
   const accepted = directory && readAccepted(directory);
   const ofProject = project?.origin?.risks ?? [];
   if (accepted === null && ofProject.length === 0) return noRisks;
-  const saved = listSavedRisks(directory);
+  // A start fails if it cannot read the topology, and reports that itself.
+  const topology = readOr(null, () => directory?.readTopology() ?? null);
+  const saved = topology === null ? [] : listSavedRisks(topology);
   const isReplaced = ({ setting: [, key, name = ''] }: Risk): boolean =>
     key === 'engine' ? project?.cluster.engine !== undefined : project?.cluster.configs[name] !== undefined;
-  const kept = saved.filter((risk) => !isReplaced(risk)).map((risk) => ({ ...risk, message: risk.text }));
-  const risks = await Promise.all([...ofProject, ...kept].map(addKey));
+  const kept = saved.filter((risk) => !isReplaced(risk)).map((risk) => ({ ...risk, message: describeRisk(risk) }));
+  const possible = [...ofProject, ...kept].filter(existsOn(engine ?? project?.cluster.engine ?? topology?.engine));
+  const risks = await Promise.all(possible.map(addKey));
   if (directory === null || accepted !== null) return buildReview(directory, accepted ?? [], risks);
   const confirmedPaths = readConfirmedPaths(directory, project?.origin?.file);
   const existing = [...(await Promise.all(saved.map(addKey))), ...risks.filter(({ text }) => confirmedPaths.has(text))];
@@ -64,6 +82,31 @@ export async function reviewStart(directory: ClusterDirectory | null, project: P
     risks,
     true,
   );
+}
+
+/**
+ * Reviews the project file of a temporary cluster. `record` holds the acceptances of all such clusters, each of which
+ * counts only for its own file.
+ */
+export async function reviewTemporaryStart(
+  record: ClusterDirectory,
+  project: Project | null,
+  engine?: string,
+): Promise<RiskReview> {
+  if (!project?.origin) return noRisks;
+  const { file, risks: all } = project.origin;
+  const risks = await Promise.all(all.filter(existsOn(engine ?? project.cluster.engine)).map(addKey));
+  if (risks.length === 0) return noRisks;
+  const ofFile = risks.map(({ message, key }) => ({ message, key: key && digest([file, key]) }));
+  const review = buildReview(record, readAccepted(record) ?? [], ofFile);
+  // If the home directory cannot be written, the next start only asks again.
+  return { ...review, save: (isAccepted) => readOr(undefined, () => review.save(isAccepted)) };
+}
+
+/** Reviews risks whose acceptance is never remembered, such as those of a drill. */
+export async function reviewOnce(risks: readonly Risk[], engine: string | undefined): Promise<RiskReview> {
+  const possible = risks.filter(existsOn(engine)).map((risk) => ({ ...risk, message: describeRisk(risk) }));
+  return buildReview(null, [], await Promise.all(possible.map(addKey)));
 }
 
 /** A null key belongs to a program whose content is unknown. It needs an acceptance at every start. */
@@ -88,10 +131,7 @@ function buildReview(
   };
 }
 
-function listSavedRisks(directory: ClusterDirectory | null): Risk[] {
-  // A start fails if it cannot read the topology, and reports that itself.
-  const topology = readOr(null, () => directory?.readTopology() ?? null);
-  if (topology === null) return [];
+function listSavedRisks(topology: Topology): Risk[] {
   const { engine, configs, savedAddress } = definitionOf(topology);
   return listRisks({ engine, configs, advertise: savedAddress }, resolveRiskPath);
 }

@@ -8,7 +8,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import {
   findDrillEngineProblem,
   findSimulationProblem,
-  describeDrillRisks,
+  listDrillRisks,
   requireSupportedDrill,
 } from '../../../main/drills/drill-engine.ts';
 import { brokerEngineNameOf, simulationEngine } from '../../../main/core/broker-engine.ts';
@@ -33,7 +33,7 @@ import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { exploreDrill } from '../explore-drill.ts';
 import { InteractiveIncidentPrompt } from '../interactive-incident-prompt.ts';
-import { askOrWarn, confirmOnTerminal } from '../confirm-risks.ts';
+import { confirmOnTerminal } from '../confirm-risks.ts';
 import { createStdioConsole } from '../console.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
 import { brokerScript, drillDirectory, engineOption, printEngineProgress, integerOption } from '../options.ts';
@@ -43,6 +43,8 @@ import { summarizeRun, writeRunFiles } from '../output/run-files.ts';
 import { formatTable } from '../output/table.ts';
 import { writeFile } from '../output/write-file.ts';
 import { unknownSubcommandError, UsageError } from '../usage.ts';
+import { confirmReview } from '../review-risks.ts';
+import { reviewOnce } from '../../../main/project/risk-review.ts';
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.drill);
@@ -140,12 +142,12 @@ function createDrillFile(given: string, parsed: ArgumentsOf<'drill'>): number {
 async function confirmDrill(plan: DrillPlan, { values }: ArgumentsOf<'drill'>): Promise<void> {
   if (plan.engine === simulationEngine) return;
   const programs = plan.programs.map((each) => ({ ...each, directory: resolve(each.directory ?? '.') }));
-  const risks = describeDrillRisks({
+  const risks = listDrillRisks({
     ...plan,
     programs,
     engine: values.engine === undefined ? plan.engine : undefined,
   });
-  await askOrWarn(risks, confirmOnTerminal(createStdioConsole(), 'drill', values));
+  await confirmReview(() => reviewOnce(risks, plan.engine), confirmOnTerminal(createStdioConsole(), 'drill', values));
 }
 
 async function runSingleDrill(subject: string, parsed: ArgumentsOf<'drill'>): Promise<number> {

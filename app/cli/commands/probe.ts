@@ -12,8 +12,8 @@ import { renderProbeReportHtml } from '../../../main/probe/report-html.ts';
 import { ProbePrinter } from '../../../main/probe/report-text.ts';
 import { probeOutcome } from '../../../main/results/words/probe-words.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import { describeProjectRisks } from '../../../main/project/read-project.ts';
-import { askOrWarn, confirmOnTerminal } from '../confirm-risks.ts';
+import { readProject } from '../../../main/project/read-project.ts';
+import { confirmOnTerminal } from '../confirm-risks.ts';
 import { createStdioConsole } from '../console.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
@@ -21,6 +21,7 @@ import { brokerScript, engineOption, printEngineProgress, integerOption, pairsOp
 import { parseArguments, splitOffCommand } from '../parse-options.ts';
 import { writeFile } from '../output/write-file.ts';
 import { UsageError } from '../usage.ts';
+import { confirmReview, reviewCluster } from '../review-risks.ts';
 
 const exitCodes = { passed: 0, broken: 1, undecided: 3 } as const;
 const defaultDuration = '5m';
@@ -35,8 +36,9 @@ export async function run(args: string[]): Promise<number> {
   const partitions = choosePartitionCount(plan, integerOption(parsed, 'partitions'));
   const isJson = parsed.values.json === true;
   const confirm = confirmOnTerminal(createStdioConsole(), 'cluster', parsed.values);
-  await askOrWarn(describeProjectRisks(nodeRuntime().disk, plan.file), confirm);
   const engine = engineOption(parsed);
+  const project = plan.file === null ? null : readProject(nodeRuntime().disk, plan.file);
+  await confirmReview(() => reviewCluster(null, project, engine), confirm);
   const controllers = integerOption(parsed, 'controllers');
   const end = listenForShutdownSignals();
   const printer = isJson ? null : new ProbePrinter(console.log, { foldsRows: parsed.values.only === undefined });

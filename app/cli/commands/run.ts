@@ -12,7 +12,6 @@ import { usesRegistryPlaceholder } from '../../../main/drills/program/placeholde
 import { systemErrorCode } from '../../../main/runtime/node/disk-errors.ts';
 import { runInForeground, type ForegroundExit } from '../../../main/runtime/node/foreground-program.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
 import { confirmOnTerminal } from '../confirm-risks.ts';
 import { createStdioConsole } from '../console.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
@@ -67,16 +66,19 @@ export async function run(args: string[]): Promise<number> {
 
 /** The cluster's own process has no terminal, so it can only warn of the risks. */
 async function confirmStart(parsed: ArgumentsOf<'run'>): Promise<void> {
-  const { file, data, ephemeral } = parsed.values;
+  const { file, data, ephemeral, engine } = parsed.values;
   if ((!file && data === undefined) || !isatty(0)) return;
   // These modules are imported late, because most runs have nothing to review.
   const { readProject } = await import('../../../main/project/read-project.ts');
-  const { reviewStart } = await import('../../../main/project/risk-review.ts');
-  const { disk } = nodeRuntime();
-  const directory = data === undefined || ephemeral ? null : new ClusterDirectory(resolveDataDir(parsed), disk);
-  const review = await reviewStart(directory, file ? readProject(disk, file) : null);
+  const { requireSameRisks, reviewCluster } = await import('../review-risks.ts');
+  const dataDir = data === undefined || ephemeral ? null : resolveDataDir(parsed);
+  const project = file ? readProject(nodeRuntime().disk, file) : null;
+  const reviewRisks = () => reviewCluster(dataDir, project, engine);
+  const review = await reviewRisks();
   const confirm = confirmOnTerminal(createStdioConsole(), 'cluster', parsed.values);
-  if (review.risks.length > 0 && (await confirm(review.risks))) review.save(true);
+  if (review.risks.length === 0 || !(await confirm(review.risks))) return;
+  requireSameRisks(review, await reviewRisks());
+  review.save(true);
 }
 
 function listUpArguments(parsed: ArgumentsOf<'run'>, user: UserCommand): string[] {

@@ -1,5 +1,5 @@
 // Finds the broker configs that reach outside the cluster. Names are matched by their endings, which also covers the
-// prefixes of listeners and plugins. The engine is ignored, because an option can replace the one that a file names.
+// prefixes of listeners and plugins. An option can replace the engine that a file names, so the caller filters by engine.
 
 import type { PathResolver, Risk } from './risk.ts';
 
@@ -27,7 +27,12 @@ export function listConfigRisks(configs: Readonly<Record<string, string>>, resol
       ),
       ...judgeConfig(name, value, (path) => resolvePath(path, 'broker')),
     ];
-    return risks.map((risk) => ({ ...risk, setting: ['cluster', 'configs', name] }));
+    // Highwater's own brokers run no code and have no config providers.
+    return risks.map((risk) => ({
+      ...risk,
+      setting: ['cluster', 'configs', name],
+      ...((risk.kind === 'program' || risk.kind === 'secret') && { needsApacheKafka: true as const }),
+    }));
   });
 }
 

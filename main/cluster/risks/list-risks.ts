@@ -66,7 +66,8 @@ function listEngineRisks(engine: string, resolvePath: PathResolver): Risk[] {
   const choice = parseBrokerEngine(engine);
   if (typeof choice === 'string' || choice.kind !== 'path') return [];
   const path = resolvePath(choice.path, 'engine');
-  return [{ kind: 'program', setting: ['cluster', 'engine'], path, text: `the brokers run the Java code in ${path}` }];
+  const text = `the brokers run the Java code in ${path}`;
+  return [{ kind: 'program', setting: ['cluster', 'engine'], path, text, needsApacheKafka: true }];
 }
 
 function listProgramRisks(program: Program): Risk[] {

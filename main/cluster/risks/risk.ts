@@ -10,7 +10,13 @@ export type Risk = {
   readonly path?: string;
   /** A value that the text must not show, but whose change also ends an acceptance. */
   readonly hiddenValue?: string;
+  /** Set if Highwater's own brokers ignore the setting. */
+  readonly needsApacheKafka?: true;
 };
 
 /** Returns the path that a setting really leads to. */
 export type PathResolver = (path: string, origin: 'engine' | 'broker' | 'topic') => string;
+
+/** Only the start of a cluster checks a program's content, so the user must know that a later change runs too. */
+export const describeRisk = ({ kind, path, text }: Risk): string =>
+  kind === 'program' && path !== undefined ? `${text}, even if it changes while the cluster runs` : text;

@@ -104,7 +104,9 @@ test('a dropped project’s jar needs an acceptance, which ends when the jar cha
   const upload = { fileName: 'highwater.yaml', text: `cluster: { engine: 'apache-kafka@${jars}' }`, files: [] };
   const { id } = await handlers['workspaces.createFromProject']({ name: 'shop', upload });
   const question = await start(id);
-  expect(question?.risks).toEqual([`the brokers run the Java code in ${jars}`]);
+  expect(question?.risks).toEqual([
+    `the brokers run the Java code in ${jars}, even if it changes while the cluster runs`,
+  ]);
   expect(await start(id, question?.token)).toBeUndefined();
   writeFileSync(join(jars, 'kafka.jar'), 'two');
   expect((await start(id, question?.token))?.risks).toEqual(question?.risks);

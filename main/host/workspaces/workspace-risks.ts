@@ -3,6 +3,7 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ExternalSettings } from '../../contract/connection-views.ts';
 import type { RiskQuestion } from '../../contract/workspace-views.ts';
+import { brokerEngineNameOf } from '../../core/broker-engine.ts';
 import type { Project } from '../../project/project.ts';
 import { reviewConnection, reviewStart } from '../../project/risk-review.ts';
 import type { WorkspaceStore } from './workspace-store.ts';
@@ -31,12 +32,15 @@ export async function requireAcceptedStart(
   confirmed: string | undefined,
   launched: LaunchedCluster | null,
 ): Promise<void> {
-  const { name, settings } = store.get(id);
+  const { name, settings, brokerIds } = store.get(id);
   const directory = store.directoryOf(id);
+  // An option of the launch can override the file's engine. Only the stored settings show that, if they exist yet.
+  const mayUseKafka = settings.kind === 'local' && (!brokerIds || brokerEngineNameOf(settings.engine) !== 'highwater');
+  const engine = mayUseKafka ? 'apache-kafka' : undefined;
   const review =
     settings.kind === 'external'
       ? reviewConnection(directory, settings)
-      : await reviewStart(launched?.ephemeral === true ? null : directory, launched?.readProject?.() ?? null);
+      : await reviewStart(launched?.ephemeral === true ? null : directory, launched?.readProject?.() ?? null, engine);
   if (review.risks.length > 0 && confirmed !== review.token) throw new UnacceptedRisksError(name, review);
   review.save(true);
 }
