@@ -25,6 +25,7 @@ import type { Topology } from './topology.ts';
 import { resolveSettings } from './resolve-settings.ts';
 import { decideAccess, decideTopology } from './decide-topology.ts';
 import type { ClusterReservations, LaunchOptions } from './launch-options.ts';
+import { rejectLostMetadata } from './lost-metadata.ts';
 
 export type PreparedCluster = ClusterReservations & {
   readonly supervisor: Supervisor;
@@ -66,6 +67,7 @@ export async function prepareCluster(
     const topology = await decideTopology(runtime, freePorts, directory, stored, { ...options, engine });
     if (stored === null) requireMatchingFolders(runtime.disk, directory.path, topology, options.brokers !== undefined);
     rejectShortenedLogs(runtime.disk, directory.path);
+    if (stored !== null) rejectLostMetadata(runtime.disk, directory, stored);
     const { disk, clock } = runtime;
     if (topology.secured?.isOnlyWay === true) disk.makeDirectory(options.socketDirectory);
     const hosts = [...new Set([topology.advertise ?? [], options.certificates?.hosts ?? []].flat())];

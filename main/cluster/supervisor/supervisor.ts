@@ -42,6 +42,7 @@ import { routeBrokerReport } from './broker-reports.ts';
 import { buildProcessConfig, logFileOf } from './process-config.ts';
 import type { SupervisorOptions } from './supervisor-options.ts';
 import { withAwakeClock } from '../../runtime/awake-clock.ts';
+import { rejectLostMetadata } from './lost-metadata.ts';
 
 export class Supervisor implements ClusterControlOperations {
   readonly view: ClusterViewBuilder;
@@ -282,6 +283,7 @@ export class Supervisor implements ClusterControlOperations {
     if (broker.isAlive) {
       throw new ClusterError('BROKER_RUNNING', `${broker.name} is already running`);
     }
+    rejectLostMetadata(this.#options.runtime.disk, this.#options.directory, this.#topology);
     this.#start(broker, 'broker.start');
     await broker.waitUntilUnfenced(this.#awake.clock.monotonicMs() + this.#startTimeoutMs);
   }

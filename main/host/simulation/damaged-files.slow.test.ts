@@ -147,3 +147,14 @@ test('a launch refuses replicas that have lost records, and finds all records on
   await cluster.world.runFor(2000);
   expect(await countRecords()).toEqual(recordCounts);
 });
+
+test('a launch refuses a cluster whose only controller has lost its directory, until that is back', async () => {
+  const { cluster, disk, countRecords } = await createStoppedCluster({ brokers: 1, controllers: 1 });
+  const path = cluster.directory.logDir(101);
+  disk.rename(path, `${cluster.directory.path}/aside`);
+  await expect(cluster.settle(cluster.start())).rejects.toThrow(/metadata is missing from .*node-101/);
+  disk.rename(`${cluster.directory.path}/aside`, path);
+  await cluster.settle(cluster.start());
+  await cluster.world.runFor(2000);
+  expect(await countRecords()).toEqual(recordCounts);
+});
