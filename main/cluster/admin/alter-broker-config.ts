@@ -3,7 +3,9 @@
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError, requireOkResult } from '../cluster-error.ts';
-import { configResourceType, buildConfigChange } from './config-views.ts';
+import { configResourceType, buildConfigChange, isUnsafeToResend } from './config-views.ts';
+
+const timeoutMs = 15_000;
 
 /**
  * Changes one dynamic broker config. A null `brokerId` changes the cluster-wide default, and a null `value` removes the
@@ -19,9 +21,11 @@ export async function alterBrokerConfig(
   const resourceName = brokerId === null ? '' : String(brokerId);
   const body = { resources: [{ resourceType: configResourceType.broker, resourceName, configs }], validateOnly };
   if (brokerId !== null) await requireKnownBroker(client, brokerId);
-  const response = await (brokerId === null
-    ? client.sendToAny(incrementalAlterConfigsApi, body)
-    : client.send(brokerId, incrementalAlterConfigsApi, body));
+  const response = await (brokerId !== null
+    ? client.send(brokerId, incrementalAlterConfigsApi, body)
+    : isUnsafeToResend(name) && !validateOnly
+      ? client.sendOnce(incrementalAlterConfigsApi, body, timeoutMs)
+      : client.sendToAny(incrementalAlterConfigsApi, body));
   requireOkResult(response.responses);
 }
 

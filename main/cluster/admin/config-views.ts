@@ -70,3 +70,9 @@ export function toConfigView(config: DescribedConfig): ConfigView {
     })),
   };
 }
+
+/**
+ * A new minimum ISR makes Kafka forget which offline replicas may lead. The broker that lost the request may have held
+ * the only such replica, so the user must decide again whether to send it.
+ */
+export const isUnsafeToResend = (name: string): boolean => name === 'min.insync.replicas';

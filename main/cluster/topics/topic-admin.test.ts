@@ -1,10 +1,11 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { TopicAdmin } from './topic-admin.ts';
+import { alterBrokerConfig } from '../admin/alter-broker-config.ts';
 
 test('deleteRecords reports per-partition results when one leader does not respond', async () => {
   const cluster = new SimulatedCluster(11);
@@ -31,5 +32,17 @@ test('deleteRecords reports per-partition results when one leader does not respo
       { partition: 1, code: 'NO_ANSWER', message: 'broker 2 is not responding', logStartOffset: -1 },
     ],
   });
+  admin.close();
+});
+
+test('a new minimum ISR is not sent again after a lost response', async () => {
+  const lost = new Error('the change may have been made');
+  const client = { sendOnce: vi.fn().mockRejectedValue(lost), sendToAny: vi.fn() } as unknown as ClusterClient;
+  const { clock } = new SimulatedCluster(1).world.runtimeFor(101);
+  const throttles = { read: () => ({ topics: {} }), write: () => undefined };
+  const admin = new TopicAdmin({ client, clock, throttles, lastEndOf: () => null });
+  const change = { topic: 'orders', set: {}, unset: ['min.insync.replicas'], validateOnly: false };
+  await expect(admin.handlers()['topic.alterConfigs'](change)).rejects.toBe(lost);
+  await expect(alterBrokerConfig(client, null, { name: 'min.insync.replicas', value: '1' })).rejects.toBe(lost);
   admin.close();
 });

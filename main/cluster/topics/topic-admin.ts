@@ -19,6 +19,7 @@ import {
   buildDescribeAllConfigsRequest,
   toConfigView,
   configResourceType,
+  isUnsafeToResend,
   buildConfigChange,
 } from '../admin/config-views.ts';
 import { describeBrokerFailure } from '../client/open-producers.ts';
@@ -133,7 +134,7 @@ export class TopicAdmin {
       validateOnly: input.validateOnly,
     };
     const response =
-      input.sendsOnce === true
+      input.sendsOnce === true || (!input.validateOnly && configs.some(({ name }) => isUnsafeToResend(name)))
         ? await this.#client.sendOnce(incrementalAlterConfigsApi, request, timeoutMs)
         : await this.#client.sendToAny(incrementalAlterConfigsApi, request, timeoutMs);
     requireOkResult(response.responses);

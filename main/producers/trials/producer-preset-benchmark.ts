@@ -9,7 +9,6 @@ import type {
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { ClusterControlOperations } from '../../cluster/supervisor/cluster-control.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { electLeadersApi } from '../../wire/protocol/messages/elect-leaders.ts';
 import { pause } from '../../runtime/pause.ts';
 import { readTopic } from '../../drills/clients/read-topic.ts';
 import { RecordLedger } from '../../drills/guarantees/record-ledger.ts';
@@ -43,7 +42,6 @@ const killRatePerSecond = 10_000;
 /** How long the killed broker stays down. */
 const downMs = 3000;
 const recordsMax = 4_000_000;
-const adminTimeoutMs = 10_000;
 const settleTimeoutMs = 60_000;
 
 /** Counters that are summed over all rounds. */
@@ -184,7 +182,6 @@ async function measureKill(options: ProducerPresetBenchmarkOptions): Promise<Pro
     await readTopic(client, clock, topic, (partition, record) =>
       ledger.markFoundInLog(partition, parseRecordNumber(record.value())),
     );
-    await electPreferred(client);
     return { ...ledger.count(), brokerId: victim, longestSilenceMs: load.longestWaitMs };
   } finally {
     await load.producer.close(0);
@@ -200,10 +197,4 @@ function busiestLeader(client: ClusterClient, topic: string): number {
   const victim = ranked.find(([id]) => id !== client.controllerId) ?? ranked[0];
   if (victim === undefined) throw new ClusterError('NO_LEADER', `${topic} has no leader to kill`);
   return victim[0];
-}
-
-/** Restores the preferred leaders, because the killed broker leads no partitions after its restart. */
-async function electPreferred(client: ClusterClient): Promise<void> {
-  const body = { electionType: 0, topicPartitions: null, timeoutMs: adminTimeoutMs };
-  await client.sendToAny(electLeadersApi, body, adminTimeoutMs).catch(() => undefined);
 }

@@ -155,7 +155,12 @@ function describeSteps(job: MoveSteps, reading: MoveReading): string[] {
     `${name} of ${topic} changes${before === null ? '' : ` from ${before}`} to ${after ?? 'its default'}`;
   const [moves, moving] = [job.moves.filter(needsRequest), job.moves.filter(({ status }) => status === 'accepted')];
   return [
-    ...job.lowered.filter(needsRequest).map((step) => `${describe(step)}, so that writes continue during the move.`),
+    ...job.lowered
+      .filter(needsRequest)
+      .map(
+        (step) =>
+          `${describe(step)}, so that writes continue during the move. Do not restart a partition’s only replica meanwhile, or it needs an unclean election.`,
+      ),
     ...(job.isRestoring ? describeCancellation(job) : describeMoves(moves, job.bytesPerSecond, reading)),
     ...(moving.length === 0 ? [] : [`The job waits until the move of ${nameMoves(moving)} has ended.`]),
     ...job.settings.filter(needsRequest).map((step) => {
