@@ -29,15 +29,18 @@ export const interruption: ErrorResponse = {
 
 /** Reads the records of a cluster that is not open, so any job that they call running was interrupted. */
 export function readEarlierJobs(store: JobStore | null): readonly JobView[] {
-  return (store?.read() ?? []).map((job) =>
-    job.state === 'running' ? { ...job, state: 'stopped', problem: interruption } : job,
-  );
+  return (store?.read() ?? []).map(toEarlierJob);
 }
+
+const toEarlierJob = (job: JobView): JobView =>
+  job.state === 'running' ? { ...job, state: 'stopped', problem: interruption } : job;
 
 export class SavedJobs implements JobKeeper {
   readonly #options: SavedJobsOptions;
   readonly #stops = new Map<string, () => Promise<void>>();
   #jobs: readonly JobView[] | null = null;
+  /** The stored text of each job that is not running here. Another app that has opened the connection can change it. */
+  readonly #seen = new Map<string, string>();
 
   constructor(options: SavedJobsOptions) {
     this.#options = options;
@@ -48,7 +51,10 @@ export class SavedJobs implements JobKeeper {
       'jobs.list': () => this.list(),
       'jobs.stop': ({ jobId }) => this.stop(jobId),
       'jobs.dismiss': ({ jobId }) => {
-        this.#save(this.list().filter(({ id, state }) => id !== jobId || state === 'running'));
+        this.#save(
+          jobId,
+          this.list().filter(({ id, state }) => id !== jobId || state === 'running'),
+        );
         return null;
       },
     };
@@ -62,7 +68,10 @@ export class SavedJobs implements JobKeeper {
 
   /** The file is read on first use, so that a damaged one does not keep the cluster from opening. */
   list(): readonly JobView[] {
-    this.#jobs ??= readEarlierJobs(this.#options.store);
+    if (this.#jobs !== null) return this.#jobs;
+    const stored = this.#options.store?.read() ?? [];
+    for (const job of stored) this.#seen.set(job.id, JSON.stringify(job));
+    this.#jobs = stored.map(toEarlierJob);
     return this.#jobs;
   }
 
@@ -79,11 +88,11 @@ export class SavedJobs implements JobKeeper {
   /** Saves the record and starts the work. `jobId` names a stopped job to continue. Returns the job's id. */
   start<K extends Kind>(kind: K, details: JobDetails<K>, work: JobWork<K>, jobId?: string): string {
     const { runner, runtime, clusterId } = this.#options;
-    if (jobId !== undefined) this.requireStopped(kind, jobId);
+    if (jobId !== undefined) this.#requireUnchanged(this.requireStopped(kind, jobId).id);
     runner.requireFree(kind);
     const id = jobId ?? Buffer.from(runtime.random.bytes(8)).toString('hex');
     const record = { ...details, kind, id, clusterId: clusterId(), state: 'running', problem: null } as JobOf<K>;
-    this.#save([...this.list().filter((each) => each.id !== id), record]);
+    this.#save(id, [...this.list().filter((each) => each.id !== id), record]);
     const controller = new AbortController();
     const ended = runner
       .run(kind, (signal) => {
@@ -112,7 +121,7 @@ export class SavedJobs implements JobKeeper {
       },
       signal,
       closing,
-      save: (change) => this.#save(this.#withChange(id, change)),
+      save: (change) => this.#save(id, this.#withChange(id, change)),
       report: (change) => this.#show(this.#withChange(id, change)),
     };
   }
@@ -121,11 +130,37 @@ export class SavedJobs implements JobKeeper {
     this.#stops.delete(id);
     const jobs = this.#withChange(id, { state, problem });
     try {
-      this.#save(jobs);
+      this.#save(id, jobs);
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
       // The earlier record stays on a full disk. It is still true, although it calls more of the work unknown.
       this.#show(jobs);
+    }
+    this.#seen.set(id, JSON.stringify(this.#readStored().find((job) => job.id === id) ?? null));
+  }
+
+  /** Continuing from an outdated record would repeat the work that another app has done since. */
+  #requireUnchanged(id: string): void {
+    if (this.#options.store === null) return;
+    const stored = this.#readStored().find((job) => job.id === id);
+    const text = JSON.stringify(stored ?? null);
+    if (text === this.#seen.get(id)) return;
+    this.#seen.set(id, text);
+    this.#show(this.list().flatMap((job) => (job.id !== id ? job : stored === undefined ? [] : toEarlierJob(stored))));
+    throw new ClusterError(
+      'JOB_CHANGED',
+      'another Highwater app has changed this job',
+      'check whether it is running there',
+    );
+  }
+
+  /** If the file cannot be read, the records in memory replace it. */
+  #readStored(): readonly JobView[] {
+    try {
+      return this.#options.store?.read() ?? this.list();
+    } catch (error) {
+      if (error instanceof ClusterError || error instanceof DiskError) return this.list();
+      throw error;
     }
   }
 
@@ -133,8 +168,12 @@ export class SavedJobs implements JobKeeper {
     return this.list().map((job) => (job.id === id ? { ...job, ...change } : job));
   }
 
-  #save(jobs: readonly JobView[]): void {
-    this.#options.store?.write(jobs);
+  /** Stores only the record of `id`, so that it does not overwrite those of another app. */
+  #save(id: string, jobs: readonly JobView[]): void {
+    const stored = this.#readStored();
+    const own = jobs.filter((job) => job.id === id);
+    const isStored = stored.some((job) => job.id === id);
+    this.#options.store?.write(isStored ? stored.flatMap((job) => (job.id === id ? own : job)) : [...stored, ...own]);
     this.#show(jobs);
   }
 
