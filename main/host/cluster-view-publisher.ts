@@ -77,7 +77,7 @@ export class ClusterViewPublisher {
   }
 
   /** Passes every later delta to a new recorder. The recorder never causes a delta while the cluster is healthy. */
-  startRecording(options: Pick<FailureRecorderOptions, 'isRepeating' | 'onFinished'>): FailureRecorder {
+  startRecording(options: Pick<FailureRecorderOptions, 'isRepeating' | 'onFinished' | 'onProgress'>): FailureRecorder {
     const listRecentEvents = () => this.#supervisor.view.recentEvents;
     this.#failureRecorder = new FailureRecorder({ ...options, tracker: this.#results, listRecentEvents });
     return this.#failureRecorder;

@@ -1,5 +1,6 @@
 // Saves the recorded failures of a local cluster in `highwater/failures`, one file each, and reads them back. A file has
-// two lines of JSON: the run without its recording, which is all that a list parses, and the recording.
+// two lines of JSON: the run without its recording, which is all that a list parses, and the recording. A failure in
+// progress has such a file with another suffix, which becomes its run only if Highwater is killed.
 
 import * as v from 'valibot';
 import { ClusterError } from '../cluster/cluster-error.ts';
@@ -15,6 +16,7 @@ export const fileBytesMax = 16 * 1024 * 1024;
 /** A recording is not written if it would leave less than this to the brokers. */
 const reserveBytes = 64 * 1024 * 1024;
 const fileName = /^(failure\.(\d+))\.(brokers|consumer)\.hwfailure\.jsonl$/;
+const unfinishedSuffix = '.unfinished';
 
 const headSchema = v.looseObject({
   format: v.literal(format),
@@ -31,7 +33,7 @@ const recordingSchema = v.nullable(
 export class FailureRunStore {
   readonly #disk: Disk;
   readonly #directory: string;
-  /** The first line of each file, by its name. A file never changes. Null marks one that is damaged. */
+  /** The first line of each file, by its name. A file never changes. Null marks one that could not be read. */
   #heads = new Map<string, FailureRunHead | null>();
   /** The latest run, if it could not be saved whole. It stays readable from memory until the next one is saved. */
   #unwritten: FailureRun | null = null;
@@ -44,27 +46,47 @@ export class FailureRunStore {
   /** Never throws for a disk error. If the recording does not fit, the rest of the run is still saved. */
   save(whole: FailureRun): void {
     const run = fitToFile(whole);
-    const { recording, ...head } = run;
-    const kind = run.result === null ? 'consumer' : 'brokers';
-    const name = `${run.runId}.${kind}.hwfailure.jsonl`;
-    const toBytes = (kept: FailureRecording | null) =>
-      Buffer.from(`${JSON.stringify({ format, ...head })}\n${JSON.stringify(kept)}\n`);
-    const bytes = toBytes(recording);
+    const [kind, name, bytes] = [kindOf(run), nameOf(run), toBytes(run)];
     const isWhole = bytes.length <= fileBytesMax && this.#write(name, bytes, reserveBytes);
     this.#unwritten = isWhole ? null : run;
-    if (!isWhole && !this.#write(name, toBytes(null), 0)) return;
+    if (!isWhole && !this.#write(name, toBytes({ ...run, recording: null }), 0)) return;
     // The new run is kept even if the clock was set back, which makes it look old.
     const others = this.#listFiles().filter((file) => file.kind === kind && file.name !== name);
     for (const file of others.slice(keptMax[kind] - 1))
       ignoreDiskError(() => this.#disk.remove(`${this.#directory}/${file.name}`));
   }
 
+  /** Replaces the saved states of the failures in progress. If one does not fit, its earlier state stays. */
+  saveUnfinished(runs: readonly FailureRun[]): void {
+    for (const run of runs) this.#write(nameOf(run) + unfinishedSuffix, toBytes(fitToFile(run)), reserveBytes);
+    const current = new Set(runs.map(nameOf));
+    for (const name of this.#listUnfinishedNames().filter((each) => !current.has(each)))
+      ignoreDiskError(() => this.#disk.remove(`${this.#directory}/${name}${unfinishedSuffix}`));
+  }
+
+  /** Turns the states that a killed process has left into runs. The caller must hold the cluster's lock. */
+  adoptUnfinished(): void {
+    for (const name of this.#listUnfinishedNames()) {
+      const path = `${this.#directory}/${name}`;
+      ignoreDiskError(() =>
+        this.#disk.exists(path)
+          ? this.#disk.remove(path + unfinishedSuffix)
+          : this.#disk.rename(path + unfinishedSuffix, path),
+      );
+    }
+  }
+
+  /** Returns the runs whose files the last `list` could not read. */
+  listUnreadable(): { readonly runId: string; readonly wallMs: number; readonly path: string }[] {
+    return this.#listFiles().flatMap(({ name, runId, wallMs }) =>
+      this.#heads.get(name) === null ? { runId, wallMs, path: `${this.#directory}/${name}` } : [],
+    );
+  }
+
   /** Includes the runs that another process has saved. It reads only new files. */
   list(): FailureRunHead[] {
     const known = this.#heads;
-    this.#heads = new Map(
-      this.#listFiles().map(({ name }) => [name, known.has(name) ? (known.get(name) ?? null) : this.#readHead(name)]),
-    );
+    this.#heads = new Map(this.#listFiles().map(({ name }) => [name, known.get(name) ?? this.#readHead(name)]));
     const saved = [...this.#heads.values()].flatMap((head) => head ?? []);
     const unwritten = this.#unwritten;
     return unwritten === null || saved.some(({ runId }) => runId === unwritten.runId) ? saved : [unwritten, ...saved];
@@ -98,12 +120,22 @@ export class FailureRunStore {
     return isWritten === true;
   }
 
+  #listNames(): readonly string[] {
+    return (
+      ignoreDiskError(() => (this.#disk.isDirectory(this.#directory) ? this.#disk.list(this.#directory) : [])) ?? []
+    );
+  }
+
+  /** Returns the names without their suffix. */
+  #listUnfinishedNames(): string[] {
+    return this.#listNames().flatMap((name) =>
+      name.endsWith(unfinishedSuffix) ? name.slice(0, -unfinishedSuffix.length) : [],
+    );
+  }
+
   /** Newest first. */
   #listFiles() {
-    const names = ignoreDiskError(() =>
-      this.#disk.isDirectory(this.#directory) ? this.#disk.list(this.#directory) : [],
-    );
-    return (names ?? [])
+    return this.#listNames()
       .flatMap((name) => {
         const [, runId, wallMs, kind] = fileName.exec(name) ?? [];
         return runId === undefined ? [] : { name, runId, wallMs: Number(wallMs), kind };
@@ -120,6 +152,11 @@ export class FailureRunStore {
     return Buffer.from(this.#disk.readFile(`${this.#directory}/${name}`));
   }
 }
+
+const kindOf = ({ result }: FailureRun): keyof typeof keptMax => (result === null ? 'consumer' : 'brokers');
+const nameOf = (run: FailureRun): string => `${run.runId}.${kindOf(run)}.hwfailure.jsonl`;
+const toBytes = ({ recording, ...head }: FailureRun): Buffer =>
+  Buffer.from(`${JSON.stringify({ format, ...head })}\n${JSON.stringify(recording)}\n`);
 
 export const unknownFailure = (runId: string): ClusterError =>
   new ClusterError('UNKNOWN_RUN', `there is no run ${runId}`, `a cluster keeps its last ${keptMax.brokers} failures`);

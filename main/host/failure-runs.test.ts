@@ -73,7 +73,7 @@ test('a recording that exceeds the size of a file is cut, and its rest is listed
   expect(open().read(run.runId)?.recording?.unrecorded).toEqual([{ fromMs: 1300, toMs: recording.elapsedMs }]);
 });
 
-test('a truncated file costs only its recording, and a file without a readable head is skipped', () => {
+test('a truncated file costs only its recording, and a file without a readable head is listed as such', () => {
   const { disk, open, listFiles } = createDirectory();
   for (const wallMs of [1, 2]) open().save(runAt(wallMs));
   const [first = '', second = ''] = listFiles();
@@ -81,6 +81,9 @@ test('a truncated file costs only its recording, and a file without a readable h
   disk.writeFileAtomic(second, Buffer.from('{"format"'));
   expect(open().list()).toMatchObject([{ runId: 'failure.1' }]);
   expect(open().read('failure.1')).toEqual({ ...runAt(1), recording: null });
+  const runs = new FailureRuns({ store: open(), listResults: () => [] });
+  expect(runs.list()[0]).toMatchObject({ runId: 'failure.2', summary: `${second} is damaged or cannot be read.` });
+  expect(() => runs.read('failure.2')).toThrow(`${second} is damaged`);
 });
 
 test('a result that an earlier version stored is a run without a recording, and a recorded one is listed once', () => {
@@ -91,4 +94,26 @@ test('a result that an earlier version stored is a run without a recording, and 
   expect(runs.list().map(({ runId }) => runId)).toEqual([run.runId, 'failure.5']);
   expect(runs.read('failure.5')).toMatchObject({ result: earlier, recording: null });
   expect(() => runs.read('failure.6')).toThrow('there is no run failure.6');
+});
+
+test('a failure in progress becomes a run at the next start, unless it has finished since', () => {
+  const long = new GeneratedFailure(1, 3);
+  long.runFor(1000);
+  long.kill();
+  long.runFor(11_000);
+  expect(long.progress.map((runs) => runs.length)).toEqual([1, 1]);
+  const { open, listFiles } = createDirectory();
+  open().saveUnfinished(long.progress[1] ?? []);
+  expect(open().list()).toEqual([]);
+  open().adoptUnfinished();
+  expect(open().read(run.runId)?.recording?.elapsedMs).toBeGreaterThanOrEqual(10_000);
+
+  open().save(runAt(1));
+  open().saveUnfinished([{ ...runAt(1), title: 'Outdated' }]);
+  open().adoptUnfinished();
+  expect(open().read('failure.1')).toEqual(runAt(1));
+  open().saveUnfinished([runAt(2)]);
+  long.repair();
+  open().saveUnfinished(long.progress.at(-1) ?? [runAt(2)]);
+  expect(listFiles()).toHaveLength(2);
 });

@@ -3,7 +3,7 @@
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { StoredResult } from '../contract/episode-views.ts';
-import { isFailureRunId, toFailureRunId, type FailureRun } from '../contract/failure-runs.ts';
+import { isFailureRunId, toFailureRunId, type FailureRun, type FailureRunSummary } from '../contract/failure-runs.ts';
 import type { EndpointHandlers } from '../contract/host.ts';
 import { exportFailureRun, type ReportSource } from '../drills/report/export-run.ts';
 import type { FailureRecorder } from '../results/recording/failure-recorder.ts';
@@ -47,7 +47,14 @@ export class FailureRuns {
     const { store, listResults: listStored } = this.#sources;
     const runs = [...listStored().map(toUnrecordedRun), ...store.list(), ...this.#listUnfinished(false)];
     const byId = new Map(runs.map((run) => [run.runId, run]));
-    return [...byId.values()].map(summarizeFailureRun).sort((one, other) => other.startedWallMs - one.startedWallMs);
+    const unreadable = store.listUnreadable().filter(({ runId }) => !byId.has(runId));
+    const rows = unreadable.map(({ runId, wallMs, path }): FailureRunSummary => {
+      const summary = `${path} is damaged or cannot be read.`;
+      return { runId, title: 'An unreadable failure', startedWallMs: wallMs, summary, tone: 'muted', bar: [] };
+    });
+    return [...[...byId.values()].map(summarizeFailureRun), ...rows].sort(
+      (one, other) => other.startedWallMs - one.startedWallMs,
+    );
   }
 
   read(runId: string): FailureRun {
@@ -57,14 +64,21 @@ export class FailureRuns {
       store.read(runId) ??
       this.#listUnfinished(true).filter(isWanted).map(fitToFile)[0] ??
       listStored().map(toUnrecordedRun).find(isWanted);
-    if (run === undefined) throw unknownFailure(runId);
-    return run;
+    if (run !== undefined) return run;
+    const listed = this.list().find((each) => each.runId === runId);
+    if (listed === undefined) throw unknownFailure(runId);
+    throw new ClusterError(
+      'UNREADABLE_FILE',
+      listed.summary.slice(0, -1),
+      'delete that file to remove the run from the list',
+    );
   }
 
   /** Saves the failures that are in progress, which no later launch can complete. */
   close(): void {
-    for (const run of this.#listUnfinished(true))
-      this.#sources.store.save({ ...run, result: run.result && interrupt(run.result) });
+    const { store } = this.#sources;
+    for (const run of this.#listUnfinished(true)) store.save(toInterruptedRun(run));
+    if (!this.#isClosed) store.saveUnfinished([]);
     this.#isClosed = true;
   }
 
@@ -82,9 +96,16 @@ export function recordFailures(
   store: FailureRunStore,
   isRepeating: () => boolean,
 ): FailureRuns {
-  const recorder = publisher.startRecording({ isRepeating, onFinished: (run) => store.save(run) });
+  store.adoptUnfinished();
+  const recorder = publisher.startRecording({
+    isRepeating,
+    onFinished: (run) => store.save(run),
+    onProgress: (runs) => store.saveUnfinished(runs.map(toInterruptedRun)),
+  });
   return new FailureRuns({ store, recorder, listResults: () => listResults(publisher.allResults) });
 }
+
+const toInterruptedRun = (run: FailureRun): FailureRun => ({ ...run, result: run.result && interrupt(run.result) });
 
 /** Earlier versions stored only the result, whose summary is the only text that names the failure. */
 function toUnrecordedRun(result: StoredResult): FailureRun {

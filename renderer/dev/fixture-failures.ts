@@ -15,7 +15,13 @@ export class FixtureFailures {
 
   constructor(tracker: FailureResultTracker, listRecentEvents: () => readonly JournalEvent[]) {
     const onFinished = (run: FailureRun): void => void (this.#finished = [run, ...this.#finished].slice(0, runsMax));
-    this.recorder = new FailureRecorder({ tracker, listRecentEvents, isRepeating: () => false, onFinished });
+    this.recorder = new FailureRecorder({
+      tracker,
+      listRecentEvents,
+      isRepeating: () => false,
+      onFinished,
+      onProgress() {},
+    });
   }
 
   list(): FailureRunSummary[] {

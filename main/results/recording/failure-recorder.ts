@@ -27,6 +27,8 @@ export type FailureRecorderOptions = {
   /** Whether a failure that begins now repeats an earlier one. */
   readonly isRepeating: () => boolean;
   readonly onFinished: (run: FailureRun) => void;
+  /** Receives the failures in progress from time to time, and an empty list once they have all finished. */
+  readonly onProgress: (runs: readonly FailureRun[]) => void;
 };
 
 /** The removal of a group member whose partitions may still be taken over. */
@@ -39,6 +41,8 @@ const expiriesMax = 5;
 /** A consumer's failure is over when its group has been settled for this long, or at the latest after `takeoverMsMax`. */
 const settledMs = 10_000;
 const takeoverMsMax = 60_000;
+/** A recording is costly to build, so the interval between reports of progress grows with the failure's length. */
+const progressIntervalMs = { min: 5000, max: 60_000 };
 
 export class FailureRecorder {
   readonly #options: FailureRecorderOptions;
@@ -48,6 +52,7 @@ export class FailureRecorder {
   readonly #expiries = new Map<string, Expiry>();
   /** The status of each of the tracker's results, by its start time. */
   #known = new Map<number, { readonly isRepeated: boolean; readonly isFinished: boolean }>();
+  #progress: { readonly sinceMs: number; dueMs: number } | null = null;
 
   constructor(options: FailureRecorderOptions) {
     this.#options = options;
@@ -79,6 +84,20 @@ export class FailureRecorder {
     if ((this.#events[0]?.monotonicMs ?? Infinity) < keptFromMs)
       this.#events = this.#events.filter(({ monotonicMs }) => monotonicMs >= keptFromMs);
     if (!isDuringFailure) this.#buffer.followed.clear();
+    this.#reportProgress(nowMs, this.isRecordingConsumer || results.some(({ isFinal }) => !isFinal));
+  }
+
+  #reportProgress(nowMs: number, isUnfinished: boolean): void {
+    if (!isUnfinished) {
+      if (this.#progress !== null) this.#options.onProgress([]);
+      this.#progress = null;
+      return;
+    }
+    const { min, max } = progressIntervalMs;
+    const progress = (this.#progress ??= { sinceMs: nowMs, dueMs: nowMs + min });
+    if (nowMs < progress.dueMs) return;
+    progress.dueMs = nowMs + Math.min(max, nowMs - progress.sinceMs);
+    this.#options.onProgress(this.listUnfinished({ withRecordings: true }));
   }
 
   /** Returns the failures that are in progress. A list needs no recordings, which are costly to build. */

@@ -39,6 +39,7 @@ const buildBroker = (id: number, process: BrokerView['process'], isFenced: boole
 
 export class GeneratedFailure {
   readonly finished: FailureRun[] = [];
+  readonly progress: (readonly FailureRun[])[] = [];
   readonly recorder: FailureRecorder;
   nowMs = 1000;
   isRepeating = false;
@@ -88,6 +89,7 @@ export class GeneratedFailure {
       listRecentEvents: () => [],
       isRepeating: () => this.isRepeating,
       onFinished: (run) => this.finished.push(run),
+      onProgress: (runs) => this.progress.push(runs),
     });
   }
 
