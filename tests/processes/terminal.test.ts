@@ -312,7 +312,10 @@ test('consume creates no group, and the group command lists, resets and deletes 
   expect(await json('group describe')).toMatchObject([{ groupId: 'billing', members: [], totalLag: 0 }]);
   const words = ['group', 'delete', '--bootstrap', ...`"${cluster.ready.bootstrap}"`.split(/(:)/)];
   expect((await runAndCaptureOutput(completeNames, words)).stdout).toBe('billing\n');
-  await output('group delete billing --yes');
+  // An interrupted command is repeated with groups that it has already deleted.
+  const repeated = await run('group delete gone billing --yes --json');
+  expect(repeated.code).toBe(1);
+  expect(JSON.parse(repeated.stdout)).toMatchObject({ deleted: ['billing'], refused: [{ groupId: 'gone' }] });
   expect(await json('group list')).toEqual([]);
 });
 

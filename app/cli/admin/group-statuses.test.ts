@@ -11,5 +11,8 @@ test('a failed wait gives the cause of a stall, even if the group has no diagnos
   expect(explain({ status: 'stalled', judgment: { coverage: 'complete', cause: 'left-group', subject } })).toContain(
     'is stalled on jobs-0. It left the group',
   );
+  expect(
+    explain({ status: 'stalled', judgment: { coverage: 'complete', cause: 'commits-refused', subject } }),
+  ).toContain('The commits for jobs-0 are refused.');
   expect(explain({ status: 'stopped', judgment: { coverage: 'complete', cause: 'no-members' } })).toBeUndefined();
 });

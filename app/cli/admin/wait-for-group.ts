@@ -36,7 +36,13 @@ export async function waitForGroup(
 ): Promise<GroupWaitResult> {
   const clock = nodeClock();
   const deadlineMs = clock.monotonicMs() + timeoutMs;
-  let opened: CliClusterConnection | undefined;
+  let opened = undefined as CliClusterConnection | undefined;
+  let hasEnded = false;
+  const connect = async (): Promise<CliClusterConnection> => {
+    opened ??= await connectToCluster(target, { readOnly: true, needsView: false });
+    if (hasEnded) await opened.cluster.stop();
+    return opened;
+  };
   let assignedMs = Infinity;
   let warning = null as string | null;
   let isPartial = false;
@@ -64,8 +70,10 @@ export async function waitForGroup(
     do {
       obstacle = undefined;
       try {
-        opened ??= await connectToCluster(target, { readOnly: true, needsView: false });
-        const work = check(opened).then((result) => (missing = result));
+        // A frozen broker delays the connection too, so that is part of the limited work.
+        const work = connect()
+          .then(check)
+          .then((result) => (missing = result));
         await waitAtMost(clock, Math.max(checkMsMin, deadlineMs - clock.monotonicMs()), work);
       } catch (error) {
         const canRetry = isClusterError(error) ? !permanentErrorCodes.test(error.code) : error instanceof NetworkError;
@@ -82,6 +90,7 @@ export async function waitForGroup(
     const names = (await opened.client.request('cluster.snapshot', {})).view.groups.map(({ groupId }) => groupId);
     return { missing: `${noGroup}${didYouMean(goal.groupId, names)}`, warning };
   } finally {
+    hasEnded = true;
     await opened?.cluster.stop();
   }
 }

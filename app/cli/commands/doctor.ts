@@ -37,8 +37,8 @@ export async function run(args: string[]): Promise<number> {
   const onStep = (step: ConnectionStep): void => {
     if (!isJson) console.log(stepText(step));
   };
-  const uncreatableTopics: UncreatableTopic[] = [];
-  const onUncreatableTopics = (topics: readonly UncreatableTopic[]): void => void uncreatableTopics.push(...topics);
+  let uncreatableTopics = null as readonly UncreatableTopic[] | null;
+  const onUncreatableTopics = (topics: typeof uncreatableTopics): void => void (uncreatableTopics = topics);
   // The test's own failed logins must not be listed, so the refusals are read first. The test runs even if that fails.
   const running = target.kind === 'local' ? await fetchRunningClusterView(target.dataDir).catch(() => null) : null;
   const stuckClients = running?.stuckClients;
@@ -61,14 +61,18 @@ export async function run(args: string[]): Promise<number> {
     return found;
   });
   const isRegistryUsable = registrySteps.every(({ outcome }) => outcome === 'ok');
-  const canStartGroups = !uncreatableTopics.some(({ topic }) => topic === offsetsTopic);
+  const canStartGroups = !uncreatableTopics?.some(({ topic }) => topic === offsetsTopic);
   const ok = report.ok && isRegistryUsable && canStartGroups;
   if (isJson) {
     const steps = [...report.steps, ...registrySteps];
     console.log(JSON.stringify({ ...report, ok, steps, uncreatableTopics, stuckClients }));
     return ok ? 0 : 1;
   }
-  for (const each of uncreatableTopics)
+  if (report.ok && uncreatableTopics === null)
+    console.log(
+      'note    Whether groups and transactions can start is unknown, because the brokers’ settings could not be read.',
+    );
+  for (const each of uncreatableTopics ?? [])
     console.log(`${each.topic === offsetsTopic ? 'FAILED' : 'note  '}  ${describeUncreatableTopic(each)}`);
   for (const { sentence } of stuckClients ?? []) console.log(`note    ${escapeToOneLine(sentence)}`);
   const verdict =

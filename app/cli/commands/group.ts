@@ -329,20 +329,25 @@ async function remove(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>
   const view = await (target.kind === 'local' && isConfirmed(parsed)
     ? fetchRunningClusterView(target.dataDir)
     : fetchViewWithStatuses(opened));
-  const names = [...new Set(parsed.positionals)];
+  const given = [...new Set(parsed.positionals)];
   const polled = new Map(view.groups.map((group) => [group.groupId, group]));
   // Only the JSON of a dry run prints the whole descriptions, each of which takes several requests.
   const needsDetails = parsed.values['dry-run'] === true && parsed.values.json === true;
   const groups: (GroupDescription | GroupView)[] = [];
-  for (const name of names) {
-    io.progress(`Describing group ${groups.length + 1} of ${names.length}`);
+  const refused: { groupId: string; message: string }[] = [];
+  for (const name of given) {
+    io.progress(`Describing group ${groups.length + 1} of ${given.length}`);
     try {
       groups.push((needsDetails ? undefined : polled.get(name)) ?? (await describeGroup(client.request, view, name)));
     } catch (error) {
-      if (names.length > 1) io.note('highwater: no group was deleted; "highwater group list" shows which ones exist');
+      // The list of an interrupted command names groups that are already gone, and the others must still be deleted.
+      const isMissing = isClusterError(error) && error.code === 'GROUP_ID_NOT_FOUND';
+      if (isMissing && refused.push({ groupId: name, message: error.message }) < given.length) continue;
+      if (given.length > 1) io.note('highwater: no group was deleted; "highwater group list" shows which ones exist');
       throw error;
     }
   }
+  const names = groups.map(({ groupId }) => groupId);
   for (const groupId of names) warnAboutChange(io, view, groupId, polled.get(groupId));
   const lines = groups.map((group) => {
     const { groupId, coordinator, partitions } = group;
@@ -353,6 +358,7 @@ async function remove(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>
         : `offsets of ${plural(partitions.length, 'partition')}`;
     return `  ${escapeToOneLine(groupId)}: ${describeMemberCount(group)}, ${offsets}`;
   });
+  for (const { groupId } of refused) lines.push(`${escapeToOneLine(groupId)} does not exist, and is skipped.`);
   const unseenOffsets = warnAboutUnseenOffsets(view);
   if (unseenOffsets !== null) lines.push(unseenOffsets);
   const preview = {
@@ -360,9 +366,8 @@ async function remove(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>
     json: { cluster: target.name, groups },
     question: `Delete ${plural(groups.length, 'group')}?`,
   };
-  if (!(await confirmChange(io, parsed, target, preview))) return 0;
+  if (!(await confirmChange(io, parsed, target, preview))) return refused.length > 0 ? 1 : 0;
   const deleted: string[] = [];
-  const refused: { groupId: string; message: string }[] = [];
   for (let from = 0; from < names.length; from += groupsPerDeletionBatch) {
     io.progress(`Deleted ${deleted.length} of ${names.length} groups`);
     const groupIds = names.slice(from, from + groupsPerDeletionBatch);

@@ -65,8 +65,8 @@ export type ConnectionTestOptions = {
   /** Timeout of each DNS lookup, connection attempt and Kafka request. */
   readonly timeoutMs?: number;
   readonly lookups?: ConnectionTestLookups;
-  /** If set, the test also reads which internal topics the brokers cannot create, and passes them to this function. */
-  readonly onUncreatableTopics?: (topics: readonly UncreatableTopic[]) => void;
+  /** If set, the test also reads which internal topics the brokers cannot create, and passes them to this function. Null means unknown. */
+  readonly onUncreatableTopics?: (topics: readonly UncreatableTopic[] | null) => void;
   /**
    * Called with the result of each step. The steps for the advertised addresses are reported together, after all have
    * finished.
@@ -183,9 +183,8 @@ class ConnectionTest {
       }));
       const suggestedMap = await suggestAddressMap(brokers, where, settings.route, checker);
       const liveIds = metadata.brokers.map(({ nodeId }) => nodeId);
-      // A cluster that does not reveal its settings is not known to have a problem.
       this.#options.onUncreatableTopics?.(
-        await readUncreatableTopics((api, body) => client.send(api, body), liveIds).catch(() => []),
+        await readUncreatableTopics((api, body) => client.send(api, body), liveIds).catch(() => null),
       );
       return { clusterId: metadata.clusterId, brokers, ...(suggestedMap === null ? {} : { suggestedMap }) };
     } finally {

@@ -23,16 +23,14 @@ import {
 /** Sends a request to one broker, whose id need not be known. */
 type Send = <Q, P>(api: Api<Q, P>, body: RequestBody<Q>) => Promise<P>;
 
-/** A larger cluster is not inspected, because a replication factor above this number is unusual. */
-const brokersMax = 5;
 const votersSetting = 'controller.quorum.voters';
 
-/** `liveIds` are the brokers that Metadata lists. Throws if a request fails. */
+/** `liveIds` are the brokers that Metadata lists. Returns null if the settings are hidden, and throws if a request fails. */
 export async function readUncreatableTopics(
   send: Send,
   liveIds: readonly number[],
-): Promise<readonly UncreatableTopic[]> {
-  if (liveIds.length === 0 || liveIds.length > brokersMax) return [];
+): Promise<readonly UncreatableTopic[] | null> {
+  if (liveIds.length === 0) return null;
   // A broker describes only itself, and returns an error for each of the others.
   const configurationKeys = [...coordinatorTopics.map(({ setting }) => setting), votersSetting];
   const resourceType = configResourceType.broker;
@@ -40,6 +38,7 @@ export async function readUncreatableTopics(
   const settings = (await send(describeConfigsApi, { resources })).results
     .filter(({ errorCode }) => errorCode === ErrorCode.NONE)
     .map(({ configs }) => toConfigValuesByName(configs));
+  if (!settings.some((each) => coordinatorTopics[0].setting in each)) return null;
   const suspects = findUncreatableTopics({ brokerIds: liveIds, missingIds: [], settings, isAbsent: () => true });
   if (suspects.length === 0) return [];
   const names = suspects.map(({ topic }) => topic);
@@ -83,8 +82,8 @@ export async function requireOffsetsTopic(client: ClusterClient, groupId: string
   const lists = await Promise.all(client.nodeIds.map((id) => client.send(id, listGroupsApi, {}).catch(() => null)));
   if (lists.some((list) => (list?.groups.length ?? 0) > 0)) return void clientsWithGroups.add(client);
   // The group is absent in any case, so a failure to read the settings only leaves out the reason.
-  const uncreatable = await readUncreatableTopics(send, client.nodeIds).catch(() => []);
-  const obstacle = uncreatable.find(({ topic }) => topic === offsetsTopic);
+  const uncreatable = await readUncreatableTopics(send, client.nodeIds).catch(() => null);
+  const obstacle = uncreatable?.find(({ topic }) => topic === offsetsTopic);
   const advice = obstacle === undefined ? null : describeUncreatableTopic(obstacle);
   throw new ClusterError('GROUP_ID_NOT_FOUND', `there is no group ${groupId}`, advice);
 }

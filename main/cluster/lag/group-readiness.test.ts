@@ -10,6 +10,10 @@ import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { GroupCoordinatorClient } from '../groups/group-coordinator.ts';
 import { checkGroup, type GroupGoal } from './group-readiness.ts';
+import { addOffsetsToTxnApi } from '../../wire/protocol/messages/add-offsets-to-txn.ts';
+import { initProducerIdApi } from '../../wire/protocol/messages/init-producer-id.ts';
+import { txnOffsetCommitApi } from '../../wire/protocol/messages/txn-offset-commit.ts';
+import { findCoordinatorApi } from '../../wire/protocol/messages/find-coordinator.ts';
 
 const groupId = 'billing';
 let cluster: SimulatedCluster;
@@ -116,4 +120,24 @@ test('for a narrow login, a group without members is caught up only on the visib
     return response;
   });
   expect(await check(goal)).toMatchObject({ missing: null, isPartial: true });
+});
+
+test('a group is not ready while an open transaction has pending offsets for it', async () => {
+  const transactionalId = 'copier';
+  const findCoordinator = async (): Promise<number> => {
+    const body = { keyType: 1, coordinatorKeys: [transactionalId] };
+    return (await settle(client.sendToAny(findCoordinatorApi, body))).coordinators[0]?.nodeId ?? -1;
+  };
+  await findCoordinator();
+  await cluster.world.runFor(5000);
+  const nodeId = await findCoordinator();
+  const { producerId, producerEpoch } = await settle(
+    client.send(nodeId, initProducerIdApi, { transactionalId, transactionTimeoutMs: 60_000 }),
+  );
+  const transaction = { transactionalId, producerId, producerEpoch, groupId };
+  await settle(client.send(nodeId, addOffsetsToTxnApi, transaction));
+  const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }] }];
+  await settle(coordinator.send(groupId, txnOffsetCommitApi, { ...transaction, topics }, () => undefined));
+  await join('a', ['orders']);
+  expect((await check()).missing).toBe('an open transaction has pending offset commits for it');
 });

@@ -9,7 +9,7 @@ import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { readLoginScope } from '../client/login-scope.ts';
 import { fetchPartitionNumbers, listOffsets, type TopicPartition } from '../client/partition-leaders.ts';
-import { isDenial, requireOk } from '../cluster-error.ts';
+import { ClusterError, isDenial, requireOk } from '../cluster-error.ts';
 import { judgeGroup } from './judge-group.ts';
 import { OldestUnreadRecordCache } from './unread-records.ts';
 import { GroupCoordinatorClient } from '../groups/group-coordinator.ts';
@@ -51,7 +51,14 @@ export async function checkGroup(client: ClusterClient, clock: Clock, goal: Grou
   // A share group is always stable, and gives each member a partition.
   if (type === 'share' && members.some((each) => each.assignment.length === 0)) return result('it is rebalancing');
   const shared = (await fetchShareOffsets(client, group.coordinator, type === 'share' ? [groupId] : [])).get(groupId);
-  const committed = shared ? [] : await coordinator.fetchCommittedOffsets(groupId, { requireStable: false });
+  // A consumer requires stable offsets, so it cannot start to read while a transaction holds them.
+  const committed = shared
+    ? []
+    : await coordinator.fetchCommittedOffsets(groupId, { requireStable: !goal.isCaughtUp }).catch((error: unknown) => {
+        if (error instanceof ClusterError && error.code === 'UNSTABLE_OFFSET_COMMIT') return null;
+        throw error;
+      });
+  if (committed === null) return result('an open transaction has pending offset commits for it');
   const offsets =
     shared?.offsets.map((each) => ({ ...each, committedOffset: each.startOffset })) ??
     [...committed.values()].flatMap((ofTopic) => [...ofTopic.values()]);

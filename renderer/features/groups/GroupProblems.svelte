@@ -25,14 +25,12 @@
       .sort((a, b) => a.groupId.localeCompare(b.groupId));
   });
 
-  /** Kafka's default replication factor of the offsets topic. Reading a larger cluster's shape would be expensive. */
-  const defaultFactor = 3;
   /** Highwater's own brokers report the clients that wait for the topic. Other clusters reveal only their settings. */
   const mayLackBrokers = $derived.by(() => {
-    const { groups, topics, brokers, facts } = model.current;
+    const { groups, topics, facts } = model.current;
     const isUnobserved = facts.external !== null || facts.engine?.name === 'apache-kafka';
     const hasOffsets = groups.length > 0 || topics.some(({ topic }) => topic === offsetsTopic);
-    return isUnobserved && !hasOffsets && brokers.length < defaultFactor;
+    return isUnobserved && !hasOffsets;
   });
   const shape = new RequestState<ClusterShape>();
   $effect(() => {
