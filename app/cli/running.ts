@@ -10,6 +10,8 @@ import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { operationKinds, type OperationKind } from '../../main/cluster/operations/operation-kinds.ts';
 import { nodeNamerOf, type NodeNamer } from '../../main/core/nodes.ts';
 import { runBeforeTermination } from './end-signal.ts';
+import { quotePath } from './output/quote-path.ts';
+import { findRunningDesktopCluster } from './target/desktop-clusters.ts';
 
 /**
  * Opens a connection for any number of requests and subscriptions. The caller must close it. Throws ClusterError on
@@ -19,10 +21,13 @@ export async function connectToRunningCluster(dataDir: string): Promise<Supervis
   const runtime = nodeRuntime();
   const running = new ClusterDirectory(dataDir, runtime.disk).readLiveSupervisor(nodeProcesses());
   if (running === null) {
+    const desktop = findRunningDesktopCluster();
     throw new ClusterError(
       'NOT_RUNNING',
       `no cluster is running in ${dataDir}`,
-      'start one with "highwater up", or choose one of "highwater cluster list" with --cluster NAME',
+      desktop === undefined
+        ? 'start one with "highwater up", or choose one of "highwater cluster list" with --cluster NAME'
+        : `start one with "highwater up", or choose the one that the desktop app runs with --data ${quotePath(desktop)}`,
     );
   }
   return connectToControlServer(runtime, { ...running, dataDir });

@@ -12,10 +12,13 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   if (subcommand === 'compare') return (await import('../admin/compare-clusters.ts')).runCompareCommand(parsed, io);
   const { clusters, damaged } = listSavedClusters();
   const summaries = clusters.map(summarizeSavedCluster);
-  const rows = summaries.map(({ name, kind, state, environment, readOnly, bootstrap, dataDir }) =>
-    [name, kind, state ?? `${environment}${readOnly ? ', read-only' : ''}`, bootstrap, dataDir].map(formatCell),
+  const rows = summaries.map(({ name, kind, state, environment, readOnly, bootstrap, dataDir, obstacle }) =>
+    [name, kind, obstacle?.kind ?? state ?? `${environment}${readOnly ? ', read-only' : ''}`, bootstrap, dataDir].map(
+      formatCell,
+    ),
   );
   printResult(io, parsed, summaries, formatTable(['name', 'kind', 'state', 'bootstrap', 'directory'], rows));
+  for (const { name, obstacle } of summaries) if (obstacle) io.note(`highwater: ${name}: ${obstacle.text}`);
   for (const { path, problem } of damaged) io.note(`highwater: ${path} cannot be read: ${problem}`);
   return damaged.length > 0 ? 1 : 0;
 }

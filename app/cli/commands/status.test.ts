@@ -13,3 +13,11 @@ test('the text lists an internal partition only if it cannot take writes, and th
   expect(text).toContain('not listed: 2 internal partitions with a leader (1 under-replicated)');
   expect(clusterStatusJson(view).partitions).toHaveLength(5);
 });
+
+test('the text calls a cluster without a quorum unavailable, and the JSON keeps its state', () => {
+  const healthy = buildTestClusterView({});
+  const brokers = healthy.brokers.map((each) => ({ ...each, isController: false }));
+  const view = { ...healthy, brokers, quorum: { ...healthy.quorum, leaderId: null } };
+  expect(statusText(view)).toMatch(/^unavailable /);
+  expect(clusterStatusJson(view).state).toBe('degraded');
+});

@@ -1,6 +1,6 @@
 // `highwater status`: shows the brokers, quorum and partitions of a running cluster.
 
-import { reportClusterStatus } from '../../../main/contract/cluster-status.ts';
+import { judgeCluster, reportClusterStatus, tallyPartitions } from '../../../main/contract/cluster-status.ts';
 import { formatBrokerEngine } from '../../../main/core/broker-engine.ts';
 import { plural } from '../../../main/core/format.ts';
 import { isInternalTopic } from '../../../main/core/internal-topics.ts';
@@ -110,9 +110,12 @@ export function statusText(view: ClusterView): string {
   const unlisted = status.partitions.filter((_, index) => !isListed[index]);
   const lagging = unlisted.filter(({ isr, replicas }) => isr.length < replicas.length).length;
   const unlistedText = `${plural(unlisted.length, 'internal partition')} with a leader${lagging === 0 ? '' : ` (${lagging} under-replicated)`}: see --json`;
+  // The JSON keeps the five states that scripts know.
+  const verdict = judgeCluster({ facts: view, brokers: view.brokers, partitions: tallyPartitions(view.partitions) });
+  const state = verdict.status === 'unavailable' ? verdict.status : status.state;
   const hasRacks = status.brokers.some(({ rack }) => rack !== null);
   return [
-    `${status.state}  ${status.bootstrap}  profile ${status.profile ?? '–'}${status.quickRejoin ? '  quick rejoin' : ''}  cluster ${status.clusterId}${status.engine === null ? '' : `  ${formatBrokerEngine(status.engine)}`}`,
+    `${state}  ${status.bootstrap}  profile ${status.profile ?? '–'}${status.quickRejoin ? '  quick rejoin' : ''}  cluster ${status.clusterId}${status.engine === null ? '' : `  ${formatBrokerEngine(status.engine)}`}`,
     ...(status.notes.length === 0 ? [] : [status.notes.join('; ')]),
     ...(view.stuckClients ?? []).map(({ sentence }) => escapeToOneLine(sentence)),
     ...formatSecuredListenerLines(view.secured),

@@ -2,15 +2,17 @@
 // list from the app, so it works whether or not the app is running.
 
 import { existsSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
 import type { ConnectionSecrets } from '../../../main/contract/connection-views.ts';
+import type { WorkspaceObstacle } from '../../../main/contract/workspace-views.ts';
+import { findObstacle } from '../../../main/host/workspaces/workspace-obstacle.ts';
 import { WorkspaceStore, type StoredWorkspace } from '../../../main/host/workspaces/workspace-store.ts';
 import { nodeProcesses } from '../../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { readEnvironmentVariable, resolveDataDir, resolveWorkspacesDir } from '../options.ts';
+import { desktopRoots } from './desktop-clusters.ts';
 import { didYouMean } from '../usage.ts';
 
 export type SavedCluster = StoredWorkspace & { readSecrets(): ConnectionSecrets };
@@ -70,19 +72,31 @@ export function readSavedCluster(directory: string): SavedCluster | null {
   return id === null ? null : { ...store.get(id), readSecrets: () => store.secretsOf(id) };
 }
 
+type SavedClusterSummary = Readonly<Record<'name' | 'id' | 'kind' | 'dataDir' | 'environment', string>> & {
+  readonly state: 'stopped' | 'running' | null;
+  readonly bootstrap: string | null;
+  readonly readOnly: boolean;
+  /** The condition of a stopped cluster that needs attention, such as an interrupted operation. */
+  readonly obstacle?: WorkspaceObstacle;
+};
+
 /**
  * Summarizes a saved cluster, leaving out its credentials. `state` is null for an external cluster, because finding its
  * state would require connecting.
  */
-export function summarizeSavedCluster({ name, id, path, settings, runBy }: SavedCluster) {
+export function summarizeSavedCluster({ name, id, path, settings, runBy }: SavedCluster): SavedClusterSummary {
   const common = { name, id, kind: settings.kind, dataDir: path };
   if (settings.kind === 'external') {
     const { bootstrap, environment, readOnly } = settings;
     return { ...common, state: null, bootstrap, environment, readOnly };
   }
-  const topology = new ClusterDirectory(path, nodeRuntime().disk).readTopology();
+  const directory = new ClusterDirectory(path, nodeRuntime().disk);
+  const topology = directory.readTopology();
   const bootstrap = topology?.brokers.map(({ port }) => `${topology.host}:${port}`).join(',') ?? null;
-  return { ...common, state: runBy === null ? 'stopped' : 'running', bootstrap, environment: 'local', readOnly: false };
+  const machine = { runtime: nodeRuntime(), processes: nodeProcesses() };
+  const found = runBy === null ? findObstacle(machine, directory, { state: 'stopped' }, undefined) : undefined;
+  const state = runBy === null ? 'stopped' : 'running';
+  return { ...common, state, bootstrap, environment: 'local', readOnly: false, ...(found && { obstacle: found }) };
 }
 
 function readStore(root: string, home: string | null): SavedClusters {
@@ -93,15 +107,4 @@ function readStore(root: string, home: string | null): SavedClusters {
 
 function openStore(root: string, home: string | null): WorkspaceStore {
   return new WorkspaceStore({ root, home, runtime: nodeRuntime(), processes: nodeProcesses() });
-}
-
-/** The directories in which the desktop app may keep its clusters. See app/electron/local-data-dir.ts. */
-function desktopRoots(): readonly string[] {
-  const parents =
-    process.platform === 'win32'
-      ? [readEnvironmentVariable('APPDATA'), readEnvironmentVariable('LOCALAPPDATA')]
-      : process.platform === 'darwin'
-        ? [join(homedir(), 'Library', 'Application Support')]
-        : [readEnvironmentVariable('XDG_CONFIG_HOME') ?? join(homedir(), '.config')];
-  return parents.flatMap((parent) => (parent === undefined ? [] : [join(parent, 'Highwater', 'clusters')]));
 }

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { ExternalSettings } from '../../../main/contract/connection-views.ts';
 import { serializeWorkspaceFile } from '../../../main/host/workspaces/workspace-file.ts';
 import { commands } from '../command-table.ts';
@@ -11,6 +11,9 @@ import { runAndCaptureOutput } from '../console.test-kit.ts';
 import { parseArguments } from '../parse-options.ts';
 import { plaintextConnection } from './login-options.ts';
 import { resolveTargetConnection, selectLocalDataDir, selectTarget } from './select-target.ts';
+import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
+import { fetchRunningClusterView } from '../running.ts';
+import { desktopRoots } from './desktop-clusters.ts';
 
 let home: string;
 
@@ -162,4 +165,36 @@ test('no login option is silently ignored', () => {
     'highwater: --mechanism is ignored without --user',
     'highwater: --password-file is ignored without --user',
   ]);
+});
+
+test('a command addresses the running desktop app, unless the command line has a default cluster of its own', async () => {
+  for (const name of ['HOME', 'USERPROFILE', 'XDG_CONFIG_HOME', 'APPDATA']) vi.stubEnv(name, home);
+  vi.stubEnv('HIGHWATER_HOME', '');
+  const [own, desktop] = [join(home, '.highwater', 'default'), join(desktopRoots()[0] ?? '', 'default')];
+  expect(select()).toMatchObject({ dataDir: own });
+  const live = vi.spyOn(ClusterDirectory.prototype, 'readLiveSupervisor').mockImplementation(function (
+    this: ClusterDirectory,
+  ) {
+    return this.path === desktop ? ({} as never) : null;
+  });
+  onTestFinished(() => live.mockRestore());
+  expect(select()).toMatchObject({ dataDir: desktop });
+  mkdirSync(join(own, 'highwater'), { recursive: true });
+  expect(select()).toMatchObject({ dataDir: own });
+  await expect(fetchRunningClusterView(own)).rejects.toMatchObject({ advice: expect.stringContaining(desktop) });
+});
+
+test('cluster list calls a cluster interrupted if an operation did not end', async () => {
+  const path = join(home, 'shop', 'highwater');
+  mkdirSync(path, { recursive: true });
+  const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs: {} } as const;
+  writeFileSync(
+    join(path, 'workspace.json'),
+    serializeWorkspaceFile({ name: 'shop', settings: { ...settings, racks: [] } }),
+  );
+  writeFileSync(join(path, 'operation.reset.0'), '');
+  expect(await runAndCaptureOutput(cluster, ['list'])).toMatchObject({
+    stdout: expect.stringMatching(/shop +local +interrupted/),
+    stderr: expect.stringContaining('the next start finishes or undoes it'),
+  });
 });

@@ -1,6 +1,8 @@
 // Decides which cluster a command addresses. Options take precedence over $HIGHWATER_CLUSTER, which takes precedence
 // over $HIGHWATER_DATA and the default data directory.
 
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
 import { usesTls } from '../../../main/contract/connection-views.ts';
 import type { RegistrySettings } from '../../../main/contract/registry-settings.ts';
@@ -16,6 +18,7 @@ import { askOrWarn, confirmOnTerminal } from '../confirm-risks.ts';
 import { createStdioConsole } from '../console.ts';
 import { UsageError } from '../usage.ts';
 import { readConfigFile } from './config-file.ts';
+import { findRunningDesktopCluster } from './desktop-clusters.ts';
 import { parseLoginOptions, parseRouteOptions, plaintextConnection } from './login-options.ts';
 import { findSavedCluster, readSavedCluster, type SavedCluster } from './saved-clusters.ts';
 import { SavedConnectionGuard } from '../../../main/host/saved-connection.ts';
@@ -99,10 +102,20 @@ function selectCluster(parsed: ClusterSelectionArguments, keyOption: PrivateKeyO
   if (login !== undefined) throw new UsageError(`--${login} needs --bootstrap HOST:PORT`);
   const name = cluster ?? (data === undefined ? readEnvironmentVariable('HIGHWATER_CLUSTER') : undefined);
   if (name !== undefined) return selectSavedClusterTarget(name);
-  const dataDir = resolveDataDir(parsed);
+  const dataDir = selectDataDir(parsed);
   const selector = `--data ${dataDir}`;
   const saved = readSavedCluster(dataDir);
   return saved === null ? { kind: 'local', name: dataDir, selector, dataDir } : targetOf(saved, selector);
+}
+
+/**
+ * A user who has only the desktop app means its cluster. Once the command line has a default cluster of its own, a
+ * command must never change another one just because that is stopped.
+ */
+function selectDataDir(parsed: ClusterSelectionArguments): string {
+  const dataDir = resolveDataDir(parsed);
+  if (parsed.values.data !== undefined || existsSync(join(dataDir, 'highwater'))) return dataDir;
+  return findRunningDesktopCluster() ?? dataDir;
 }
 
 /**
@@ -113,7 +126,7 @@ export function selectLocalDataDir(parsed: ClusterSelectionArguments): string {
   rejectCombinedOptions(parsed, 'cluster', 'data');
   const { cluster, data } = parsed.values;
   const name = cluster ?? (data === undefined ? readEnvironmentVariable('HIGHWATER_CLUSTER') : undefined);
-  if (name === undefined) return resolveDataDir(parsed);
+  if (name === undefined) return selectDataDir(parsed);
   const target = selectSavedClusterTarget(name);
   if (target.kind === 'local') return target.dataDir;
   const source = cluster === undefined ? '$HIGHWATER_CLUSTER' : '--cluster';
