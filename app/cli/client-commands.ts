@@ -168,7 +168,10 @@ export const clientCommands = {
       partitioner: valueOption('murmur2|crc32|fnv1a', 'hashes keys as Java (the default), librdkafka or Sarama does'),
       uncommitted: flagOption('also writes the records that an export marks as aborted or uncommitted'),
       'delivery-timeout': valueOption('SECONDS', 'how long to retry a batch (default: 120, or 10 for a single record)'),
-      resume: valueOption('FILE', 'writes only the rest of the same input, from the file that a stopped run saved'),
+      resume: valueOption(
+        'FILE',
+        'writes only the rest of the same input, from the file that a stopped run saved; an empty FILE saves the progress from the start, even if the run is killed',
+      ),
       'new-timestamps': flagOption('uses the current time instead of the timestamps in the input'),
       format: valueOption('json|table|keyed|lines', 'the format of the input (default: detected)'),
       encoding: valueOption('NAME', 'the encoding of the input, such as windows-1251 or shift_jis (default: detected)'),

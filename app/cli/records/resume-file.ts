@@ -19,11 +19,15 @@ const progressSchema = v.object({
 });
 export type ProduceProgress = v.InferOutput<typeof progressSchema>;
 
-/** Throws UsageError unless the file belongs to a write like the one that `fresh` describes. */
+/**
+ * Throws UsageError unless the file belongs to a write like the one that `fresh` describes. An empty file starts a
+ * new write. A missing one does not, because a misspelled path would then write every record again.
+ */
 export function readResumeFile(path: string, fresh: ProduceProgress): ProduceProgress {
   let saved: ProduceProgress;
   try {
-    saved = v.parse(progressSchema, JSON.parse(readFileSync(path, 'utf8')));
+    const text = readFileSync(path, 'utf8');
+    saved = text === '' ? fresh : v.parse(progressSchema, JSON.parse(text));
   } catch (error) {
     throw new UsageError(`--resume: ${path} is not a file that produce saved: ${errorMessage(error)}`);
   }

@@ -1,6 +1,6 @@
 // Checks the outcome reported for a record when its leader is unreachable or does not respond.
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import { addOutcome, emptyAccount } from '../../contract/write-account.ts';
@@ -12,6 +12,7 @@ import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { RecordEndpointHandlers } from './record-handlers.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
 
 const clientNode = 200;
 const apiKeyOffset = 4;
@@ -186,3 +187,21 @@ test.each([
     expect(addOutcome({ ...emptyAccount, unknown: [[0, 1]] }, [0], outcome).resent).toBe(1);
   },
 );
+
+test('an import sends a batch again that was corrupted on its way to the broker', async () => {
+  const { world, client, messages } = await clusterWithBlockableLeader(1);
+  const { topicId } = await world.settle(
+    Promise.resolve(messages['messages.checkAccess']({ topic, operation: 'write' })),
+  );
+  const send = client.send.bind(client);
+  const rejections = [
+    { responses: [{ partitionResponses: [{ errorCode: ErrorCode.CORRUPT_MESSAGE, baseOffset: -1 }] }] },
+  ];
+  vi.spyOn(client, 'send').mockImplementation(
+    async (...args) => (args[1].key === produceApi.key && rejections.pop()) || send(...args),
+  );
+  const delivery = { id: 'import', timeoutMs: 60_000, topics: [{ topic, topicId }], partitioner: 'murmur2' as const };
+  const writing = messages['messages.import']({ topic, records: packValues('a'), firstTold: 0, delivery });
+  expect(await world.settle(Promise.resolve(writing))).toMatchObject({ written: 1 });
+  expect(rejections).toEqual([]);
+});

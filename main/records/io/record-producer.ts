@@ -190,7 +190,10 @@ export class RecordProducer {
     try {
       const build = (options: BatchOptions): Buffer => buildPlannedBatch(options, batch, write);
       const send = (compression: ProduceInput['compression']) =>
-        this.#send({ ...destination, compression }, { count: indexes.length, build });
+        this.#send(
+          { ...destination, compression, hasOtherCodecs: destination.compression === 'auto' },
+          { count: indexes.length, build },
+        );
       const { baseOffset, wasRepeated } = await (destination.compression === 'auto'
         ? writeWithReadableCodec({ count: indexes.length, isOversized: batch.bytes > batchBytesMax }, send)
         : send(destination.compression));
@@ -227,7 +230,7 @@ export class RecordProducer {
 
   /** Sends one batch, with retries. */
   async #send(
-    destination: Destination & Pick<ProduceInput, 'compression'>,
+    destination: Destination & Pick<ProduceInput, 'compression'> & { readonly hasOtherCodecs?: boolean },
     contents: BatchContents,
   ): Promise<SentBatch> {
     const { topic, acks, partition, compression, delivery } = destination;
@@ -259,7 +262,7 @@ export class RecordProducer {
       // deduplicate it.
       const mayRetry = mayBeWritten
         ? identity !== null && !isProducerIdUnknown && !isRecordError && attempt.kind !== 'failed'
-        : isRetriedRejection(code, delivery);
+        : isRetriedRejection(code, delivery, destination.hasOtherCodecs === true && compression !== 'none');
       const hasTime =
         delivery?.mayRetry(startedMs) ??
         clock.monotonicMs() - startedMs <= (mayBeWritten ? ambiguousRetryTimeoutMs : timeoutMs);
@@ -324,11 +327,11 @@ export class RecordProducer {
 }
 
 /** Whether a batch that was certainly not written is sent again unchanged. */
-function isRetriedRejection(code: number, delivery: Delivery | undefined): boolean {
+function isRetriedRejection(code: number, delivery: Delivery | undefined, isCodecOnTrial: boolean): boolean {
   if (delivery === undefined)
     return code === ErrorCode.NOT_LEADER_OR_FOLLOWER || code === ErrorCode.LEADER_NOT_AVAILABLE;
   // Some clusters reject a codec with CORRUPT_MESSAGE, and `writeWithReadableCodec` must then try the next one.
-  return isRetriable(code) && code !== ErrorCode.CORRUPT_MESSAGE;
+  return isRetriable(code) && !(isCodecOnTrial && code === ErrorCode.CORRUPT_MESSAGE);
 }
 
 function idempotenceOptions(identity: ProducerIdentity | null, log: string): BatchOptions {
