@@ -6,6 +6,7 @@ import { JsonParseError, parseJson, type Json } from '../json/json-tree.ts';
 import { SchemaDecodeError } from '../schemas/byte-reader.ts';
 import { decodeOrFallBackToHex } from './decoded-value.ts';
 import { decodeAs, type DecodeResult } from './decoders.ts';
+import { isAvroContainer, readAvroContainer } from './formats/avro-container.ts';
 import { readCbor } from './formats/cbor.ts';
 import { readConnectJson, jsonToDecodedValue } from './formats/connect-json.ts';
 import { hasGlueFraming, parseGlueFraming } from './formats/glue-framing.ts';
@@ -26,6 +27,7 @@ function formatDecoder(id: string, label: string, read: (bytes: Uint8Array) => u
 
 const messagePack = formatDecoder('msgpack', 'MessagePack', readMessagePack);
 const cbor = formatDecoder('cbor', 'CBOR', readCbor);
+const avroContainer = formatDecoder('avro-container', 'Avro container', readAvroContainer);
 
 export const schemalessFormatDecoders = [
   messagePack,
@@ -35,13 +37,18 @@ export const schemalessFormatDecoders = [
 ];
 
 /**
- * Decodes like the basic `auto` decoder, and also detects AWS Glue's framing, MessagePack, CBOR and windowed keys.
+ * Decodes like the basic `auto` decoder, and also detects AWS Glue's framing, Avro containers, MessagePack, CBOR and windowed keys.
  * These additional formats are not detected if the bytes are truncated (`isCut`).
  */
 export function decodeAutomatically(bytes: Uint8Array, isCut = false): DecodeResult {
   const plain = decodeAs(bytes, 'auto', isCut);
   if (isCut || plain.kind === 'text' || plain.kind === 'json') return plain;
   if (hasGlueFraming(bytes)) return decodeAwsGluePayload(bytes);
+  if (isAvroContainer(bytes)) {
+    return Object.assign(avroContainer.decode(bytes), {
+      guess: 'read as an Avro container because it starts like one',
+    });
+  }
   return guessStructure(bytes) ?? guessWindowedKey(bytes, plainKey) ?? plain;
 }
 

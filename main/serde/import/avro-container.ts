@@ -6,6 +6,7 @@ import { decodeSnappyBlock, readSnappyBlockHeader } from '../../core/snappy-bloc
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
 import { createSequentialAvroReader } from '../schemas/avro/avro-reader.ts';
 import { type AvroType, resolveType } from '../schemas/avro/avro-types.ts';
+import { avroMagic, checksumBytes, readContainerHeader, syncBytes } from '../schemas/avro/container-format.ts';
 import { logicalTypeOf } from '../schemas/avro/logical-types.ts';
 import { ByteReader, SchemaDecodeError } from '../schemas/byte-reader.ts';
 import { parseHexText } from '../schemas/byte-text.ts';
@@ -16,11 +17,7 @@ import { crc32 } from '../../core/crc32.ts';
 import { inflate } from './inflate.ts';
 import { UnreadableFile } from './unreadable-file.ts';
 
-export const avroMagic = 'Obj\x01';
-
-const syncBytes = 16;
 const longBytesMax = 10;
-const checksumBytes = 4;
 const headerBytesMax = 4 * 1_048_576;
 /**
  * The size limit for an Avro block, both before and after decompression. Avro's Java writer uses blocks of about 64 KB
@@ -86,18 +83,8 @@ export async function* convertAvroToJsonLines(input: ByteQueue): AsyncGenerator<
 
 async function readHeader(input: ByteQueue): Promise<{ type: AvroType; decompress: Codec; sync: string }> {
   const reader = new ByteReader(await input.peek(headerBytesMax), avroMagic.length);
-  const take = (label: string): Uint8Array => reader.take(Number(reader.long('a length')), label);
-  const metadata = new Map<string, Uint8Array>();
-  for (let count = Number(reader.long('a count')); count !== 0; count = Number(reader.long('a count'))) {
-    // In an Avro map, a negative entry count is followed by the size of the entries in bytes. Skip that size.
-    if (count < 0) reader.long('a size');
-    for (let index = Math.abs(count); index > 0; index--) {
-      metadata.set(reader.text(take('a name'), 'a name'), take('a value'));
-    }
-  }
-  const sync = encodeHex(reader.take(syncBytes, 'the sync marker'));
+  const { codec, schema, sync } = readContainerHeader(reader);
   await input.read(reader.at);
-  const codec = reader.text(metadata.get('avro.codec') ?? encodeUtf8('null'), 'the codec');
   const decompress = codecs.get(codec);
   if (decompress === undefined) {
     throw new UnreadableFile(
@@ -105,7 +92,6 @@ async function readHeader(input: ByteQueue): Promise<{ type: AvroType; decompres
         'Convert it with "avro-tools recodec --codec deflate".',
     );
   }
-  const schema = reader.text(metadata.get('avro.schema') ?? reader.fail('it has no schema'), 'the schema');
   return { type: parseAvroDocument(schema), decompress, sync };
 }
 

@@ -1,10 +1,11 @@
 // Opens an import file as a stream of text bytes. It decompresses gzip, converts an Avro container file to JSON Lines,
 // and rejects other binary formats. Formats are recognized by their content, not by the file name.
 
-import { convertAvroToJsonLines, avroMagic } from './avro-container.ts';
+import { convertAvroToJsonLines } from './avro-container.ts';
 import { ByteQueue } from './byte-queue.ts';
 import { gunzip } from './gunzip.ts';
 import { rejectBinaryFile, binaryCheckSampleSize, hasMagicBytes, UnreadableFile } from './unreadable-file.ts';
+import { avroMagic } from '../schemas/avro/container-format.ts';
 
 export type ImportFilePackaging = { readonly isGzip: boolean; readonly isAvro: boolean };
 

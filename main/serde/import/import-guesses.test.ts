@@ -4,6 +4,8 @@ import { expect, test } from 'vitest';
 import { collectRowErrors, importedTextRecords, pastedSource, scanToEnd } from './import.test-kit.ts';
 import type { FileImportChoices } from './read-file.ts';
 import type { ImportSchema } from './schema-encoding.ts';
+import { decodeAutomatically } from '../decoders/format-decoders.ts';
+import { buildAvroFile, encodeAvroValues } from './avro-container.test-kit.ts';
 
 const recordsOf = (text: string, choices?: FileImportChoices) => importedTextRecords(pastedSource(text), choices);
 const valuesOf = async (text: string, choices?: FileImportChoices) =>
@@ -101,4 +103,14 @@ test.each(['1234,50', '1.234,50', '$1234.50', '12,50 €'])('a column with %s st
     `"price" has numbers with a comma or a currency sign, such as ${price}, so its cells stay strings`,
   ]);
   expect(await valuesOf(text)).toContain(`{"id":2,"name":"c","price":"${price}"}`);
+});
+
+test.each(['null', 'deflate', 'snappy'])('a record that holds an Avro file with the codec %s is decoded', (codec) => {
+  const schema = { type: 'record', name: 'Alert', fields: [{ name: 'source', type: 'string' }] };
+  const block = { count: 1, bytes: encodeAvroValues('north') };
+  const file = buildAvroFile(schema, codec, [block]);
+  expect(decodeAutomatically(file).text).toBe('{"source":"north"}');
+  expect(JSON.parse(decodeAutomatically(buildAvroFile(schema, codec, [block, block])).text)).toHaveLength(2);
+  for (let length = 5; length < file.length; length++)
+    expect(decodeAutomatically(file.subarray(0, length)).text).not.toContain('north');
 });
