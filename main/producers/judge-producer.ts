@@ -61,7 +61,9 @@ export function judgeProducer(producer: Omit<CheckedProducer, 'topic'>, topic: T
   }
   if (!producer.isIdempotent)
     return conclude('duplicates', `${kept}. Without idempotence, a retry can duplicate or reorder records.${limit}`);
-  if (library.hasPassed) return conclude('keeps', `${kept}, and the brokers recognize a batch that is sent again.`);
+  const doubt = library.versionDoubt === undefined ? '' : ` ${library.versionDoubt}`;
+  if (library.hasPassed)
+    return conclude('keeps', `${kept}, and the brokers recognize a batch that is sent again.${doubt}`);
   return {
     ...conclude('unknown', `The brokers saw acks=all and idempotence.${limit}`),
     label: library.fault === undefined ? 'Depends on the library' : 'Depends on the version',

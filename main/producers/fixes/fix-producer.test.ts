@@ -100,6 +100,7 @@ test.each([undefined, 'dev', 'v1.61.0', 'v1.9.0', 'v2.3.0', 'v1.61.1-0.202609011
 
 test.each(['v1.61.1', 'v1.62.0', 'v1.100.0'])('sarama %s is told to turn on idempotence', (version) => {
   expect(fixSarama(version)).toMatchObject({ isIdempotent: true, outcome: 'keeps' });
+  expect(fixSarama(version)?.codes[0].notes.join(' ')).toContain('check that go.mod has 1.61.1 or later');
 });
 
 test('pasted sarama code gets idempotence and an unconditional verdict only with a good version', () => {
@@ -126,7 +127,7 @@ test('an old franz-go gets a fix without idempotence that names the release to u
 });
 
 test.each([
-  ['', undefined, true],
+  ['', '1.9.0', true],
   ['# librdkafka 1.8.2\n', '1.9.0', true],
   ['# confluent-kafka==1.8.2\n', '1.9.0', true],
   ['# librdkafka 1.9\n', undefined, false],

@@ -59,6 +59,7 @@ function writeCode(library: ClientLibrary, dialect: Dialect, settings: Settings,
     turnsOff && chosen.hasPassed
       ? 'The tested release of this library did not reuse sequence numbers, so try an update first.'
       : undefined,
+    chosen.hasPassed ? chosen.versionDoubt : undefined,
     chosen.caveat,
   ];
   return {

@@ -24,6 +24,8 @@ export type ClientLibrary = {
   readonly idempotenceLimit?: string;
   /** A risk that remains with any acks and idempotence. */
   readonly caveat?: string;
+  /** The reason why a good version that the producer reports may not be the library's. */
+  readonly versionDoubt?: string;
   /** Set if the library can lose records with acks=all, depending on how the program calls it. */
   readonly dependsOnSending?: true;
   /**
@@ -117,6 +119,7 @@ const table = {
     dialects: [dialects.sarama],
     hasPassed: true,
     fault: libraryFaults.sarama,
+    versionDoubt: `Old releases of sarama report your application’s version, so check that go.mod has ${libraryFaults.sarama.lowestGoodVersion} or later.`,
     conflicts: 'Idempotence needs a Producer.Retry.Max of at least 1, and a Version of at least V0_11_0_0.',
     caveat: warnAboutRetries('Producer.Retry.Max'),
   },

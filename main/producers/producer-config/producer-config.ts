@@ -358,7 +358,7 @@ function judgeProducer(
         ? null
         : writeFix(name, source, changes, topicChange),
     notes: listFixNotes(client, changes, topicChange),
-    ...(verdict === 'safe' && !hasPassed && condition),
+    ...(verdict === 'safe' && (!hasPassed || fault !== undefined) && condition),
     given: isRunnable ? toProducerSettings(name, resolution.values) : null,
     recommended: changes === null ? null : toProducerSettings(name, resolve(new Map([...given, ...changes])).values),
     notImitated: [
