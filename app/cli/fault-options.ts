@@ -79,7 +79,11 @@ function kindsWith(option: string): string {
 export const faultKindsHelp = [
   'Kinds of faults:',
   ...faultKindNames.map((kind) => formatHelpEntry(kind, faultKindSynopsis(kind), faultKindDefinition(kind).does)),
-  formatHelpEntry(powerLoss, '[--torn]', 'kills the process and discards unsynced data; takes --broker 1,2 or all'),
+  formatHelpEntry(
+    powerLoss,
+    '[--torn]',
+    'kills the process and discards the data that it has not synced, but none of an earlier process; takes --broker 1,2 or all',
+  ),
   `  The broker menu's words work too: freeze, ${[...menuWords.keys()].join(', ')}.`,
   '  PEER is the ID of a broker, brokers, clients or everyone. Directions are relative to the broker: in is incoming traffic.',
 ].join('\n');

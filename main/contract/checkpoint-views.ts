@@ -34,7 +34,7 @@ export const checkpointNameLengthMax = 60;
 export function describeRestore({ isUndo, clients }: RestorePreview, savedAt: string): readonly string[] {
   const reason = 'because they remember offsets, transactions and schema ids that will no longer exist';
   return [
-    `All records, topics, offsets, schemas, ACLs, passwords and dynamic configs return to their state of ${savedAt}.`,
+    `All records, topics, offsets, schemas, ACLs, passwords and dynamic configs, such as the minimum ISR, return to their state of ${savedAt}.`,
     isUndo
       ? 'All changes since the restore are deleted. This cannot be undone.'
       : 'The present state is kept until the next restore, so you can undo this once.',

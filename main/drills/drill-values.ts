@@ -16,7 +16,7 @@ const durationErrorText = 'expected a duration like 250ms, 10s or 2m';
 /** A duration: a string such as `10s` or `250ms`, or a number of milliseconds. */
 export const durationSchema = withWords(
   v.union(
-    [v.pipe(v.string(), v.regex(/^\d+(\.\d+)?(ms|s|m)$/, durationErrorText)), v.pipe(v.number(), v.minValue(0))],
+    [v.pipe(v.string(), v.regex(/^\d+(\.\d+)?(ms|s|m|h)$/, durationErrorText)), v.pipe(v.number(), v.minValue(0))],
     durationErrorText,
   ),
   { kind: 'duration' },
@@ -25,7 +25,7 @@ export const durationSchema = withWords(
 const offsetErrorText = 'expected an offset like 10s or -2m';
 /** A duration that may be negative. */
 export const signedDurationSchema = withWords(
-  v.union([v.pipe(v.string(), v.regex(/^[-+]?\d+(\.\d+)?(ms|s|m)$/, offsetErrorText)), v.number()], offsetErrorText),
+  v.union([v.pipe(v.string(), v.regex(/^[-+]?\d+(\.\d+)?(ms|s|m|h)$/, offsetErrorText)), v.number()], offsetErrorText),
   { kind: 'duration' },
 );
 
@@ -40,12 +40,13 @@ export const brokerRoleSchema = v.pipe(
 
 export const brokerOrRackSchema = withWords(brokerRoleSchema, { takesRacks: true });
 
+const unitsMs: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+
 /** Converts a duration such as `10s` or `-2m` to milliseconds. A number is returned unchanged. */
 export function parseDurationMs(value: string | number): number {
   if (typeof value === 'number') return value;
-  const match = /^([-+]?[\d.]+)(ms|s|m)$/.exec(value);
-  const factor = match?.[2] === 'ms' ? 1 : match?.[2] === 's' ? 1000 : 60_000;
-  return Number(match?.[1] ?? 0) * factor;
+  const match = /^([-+]?[\d.]+)(ms|s|m|h)$/.exec(value);
+  return Number(match?.[1] ?? 0) * (unitsMs[match?.[2] ?? ''] ?? 0);
 }
 
 /**

@@ -148,3 +148,11 @@ ${steps}
     expect(problemsOf(file(hold, ', settings: { acks: 1 }'))).toContain('needs acks: all');
   });
 });
+
+test('a duration can be given in hours', () => {
+  const plan = planDrill(
+    JSON.stringify({ name: 'long', title: 'Long', topics: { orders: {} }, steps: [{ wait: '5h' }] }),
+    'long.yaml',
+  );
+  expect(plan.steps[0]).toMatchObject({ action: { kind: 'pause', forMs: 18_000_000 } });
+});

@@ -183,7 +183,7 @@ export class ClusterActions {
     if (reply === undefined || this.#hasHeadline()) return;
     const start = { label: `Start ${this.#nameNodes(brokerId)}`, run: () => void this.broker('start', brokerId) };
     this.#notices.done(
-      `${capitalize(this.#nameNodes(brokerId))} lost power and its recent unsynced writes.`,
+      `${capitalize(this.#nameNodes(brokerId))} lost power and the recent unsynced writes of its process.`,
       start,
       `broker ${brokerId}`,
       'fault',

@@ -3,6 +3,7 @@
 
 import { describeNodeCounts, listNodes } from '../../../main/core/nodes.ts';
 import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { formatBrokerEngine } from '../../../main/core/broker-engine.ts';
@@ -39,6 +40,7 @@ import { metricsUrl } from '../output/metrics-url.ts';
 import { formatPlaintextPortNoticeLines, formatSecuredListenerLines } from '../output/secured.ts';
 import { formatExternalListenerLines } from '../output/external.ts';
 import { isClusterError, UsageError } from '../usage.ts';
+import { listPortNotes } from '../port-notes.ts';
 
 export function run(args: string[]): Promise<number> {
   return withJsonErrorReporting(args, () => runCluster(parseArguments(args, commands.up)));
@@ -116,6 +118,14 @@ export async function prepareClusters<App extends OpenedApp>(
   // With --ephemeral, clusters that the user adds in the app are saved in a temporary directory. It is not created
   // until the first one is added, so that a killed process does not leave an empty directory behind.
   const root = isRootEphemeral ? join(tmpdir(), `highwater-workspaces-${randomUUID()}`) : resolveWorkspacesDir();
+  const notes = listPortNotes({
+    option: portOption,
+    port: integerOption(parsed, 'port'),
+    hadCluster: existsSync(join(engine.dataDir, 'highwater', 'cluster.json')),
+    projectRegistryPort: engine.project?.project.cluster.schemaRegistryPort,
+  });
+  // A program that reads --json takes its addresses from there.
+  if (parsed.values.json !== true) notes.forEach(warnOnce);
   try {
     return await open({ engine, root, isRootEphemeral });
   } catch (error) {

@@ -115,3 +115,12 @@ test.each([
   });
   await expect(connect(port)).rejects.toThrow(message);
 });
+
+test('the control server keeps at most 256 clients without a token, and still admits its owner', async () => {
+  const { world, killed, connect, connectRaw } = await startTestServer();
+  const clients = [];
+  for (let count = 0; count < 257; count++) clients.push(await connectRaw());
+  await world.settle((await connect()).request('broker.kill', { brokerId: 2 }));
+  expect(killed).toEqual([2]);
+  expect(clients.map(({ received }) => received.length).join('')).toBe('11'.padEnd(257, '0'));
+});

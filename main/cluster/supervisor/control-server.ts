@@ -18,6 +18,8 @@ import {
  */
 const handshakeBytesMax = 64 * 1024;
 const handshakeTimeoutMs = 5000;
+/** The oldest such client makes room for a new one, so that silent clients cannot keep the owner out. */
+const anonymousMax = 256;
 /** A subscriber that has stopped reading is disconnected once this many bytes are queued for it. */
 const unreadBytesMax = messageToEngineBytesMax;
 
@@ -27,8 +29,11 @@ export async function startControlServer(
   api: ClusterApi,
 ): Promise<Listener> {
   const connections = new Set<Connection>();
+  const anonymous = new Set<Connection>();
   const listener = await network.listen({ host: '127.0.0.1', port: 0 }, (connection) => {
     connections.add(connection);
+    const [oldest = connection] = anonymous.add(connection);
+    if (anonymous.size > anonymousMax && anonymous.delete(oldest)) oldest.destroy();
     const deadline = clock.at(clock.monotonicMs() + handshakeTimeoutMs, () => connection.destroy());
     let session: EngineSession | null = null;
     let hasHandshake = false;
@@ -41,12 +46,14 @@ export async function startControlServer(
         writeJsonLine(connection, { protocol: controlProtocolVersion, ok: refusal === null, ...refusal });
         if (refusal !== null) return connection.end();
         deadline.cancel();
+        anonymous.delete(connection);
         session = openSession(wrapClusterAsAppApi(api), (message) =>
           connection.bufferedBytes > unreadBytesMax ? connection.destroy() : writeJsonLine(connection, message),
         );
       },
       onClose() {
         connections.delete(connection);
+        anonymous.delete(connection);
         deadline.cancel();
         session?.close();
       },

@@ -1,5 +1,6 @@
 // Compares two states of a cluster's settings. The module does no I/O.
 
+import { isSecretSetting } from '../../core/secret-settings.ts';
 import type { SecuredAccess } from '../security/secured-access.ts';
 import { definitionOf, type ClusterDefinition } from './cluster-definition.ts';
 import type { Topology } from './topology.ts';
@@ -78,11 +79,14 @@ function compareSecurity(before: SecuredAccess, after: SecuredAccess): Definitio
   return Object.values(changes).flat();
 }
 
-/** Broker settings are listed by name only, because their values can be passwords. */
+/** Only numbers and switches are shown, because any other value can be a password. */
 function compareConfigs(before: Topology['configs'], after: Topology['configs']): DefinitionChange[] {
   const changed = Object.keys({ ...after, ...before }).filter((name) => before[name] !== after[name]);
   return changed.map((name) => {
     const subject = configSubject(name);
-    return { subject, text: `${after[name] === undefined ? 'removed' : 'set'} ${subject}` };
+    const value = after[name];
+    if (value === undefined) return { subject, text: `removed ${subject}` };
+    const isShown = /^(?:-?[\d.]+|true|false)$/.test(value) && !isSecretSetting(name);
+    return { subject, text: `set ${subject}${isShown ? ` to ${value}` : ''}` };
   });
 }

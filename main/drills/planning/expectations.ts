@@ -73,7 +73,7 @@ function listImpliedMeasures({ programs, expect }: DrillFile): readonly string[]
 /** Accepts a number, also in quotes, and a duration for a measure in milliseconds. Returns null for anything else. */
 function parseLimit(measure: string, value: number | string): number | null {
   if (typeof value === 'number' || /^\d+(\.\d+)?$/.test(value)) return Number(value);
-  return isDurationKey(measure) && /^\d+(\.\d+)?(ms|s|m)$/.test(value) ? parseDurationMs(value) : null;
+  return isDurationKey(measure) && /^\d+(\.\d+)?(ms|s|m|h)$/.test(value) ? parseDurationMs(value) : null;
 }
 
 function explainWhyUnmeasurable(name: string, file: DrillFile): string | null {

@@ -42,8 +42,8 @@
   const page = getPage();
   const { cluster, router, jobs, clusterPreferences } = page;
   const model = getModel();
-  /** A poll reads the whole cluster, so it is rare. A change that the live view shows causes one at once. */
-  const pollIntervalsMs = { local: 5000, external: 60_000 };
+  /** A poll reads the whole cluster, so a connected one is read again only after a change that the live view shows. */
+  const pollIntervalsMs = { local: 5000, external: 'never' } as const;
 
   async function readCluster() {
     const [shape, presets, observed] = await Promise.all([
@@ -154,6 +154,11 @@
 >
   {#snippet chips()}
     {#if choice.producer}<Chip tip={assumedSettingsNote}>Retries and timeouts are assumed</Chip>{/if}
+    {#if model.current.facts.external && reading.readWallMs !== null}
+      <Chip tip="Run again to read the cluster’s settings again.">
+        Settings read at {new Date(reading.readWallMs).toLocaleTimeString()}
+      </Chip>
+    {/if}
   {/snippet}
   {#snippet controls()}
     {#if reading.value}

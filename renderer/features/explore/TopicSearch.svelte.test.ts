@@ -7,6 +7,7 @@ import { saveSearch } from './saved-searches.ts';
 import type { SearchResult } from './search-result.ts';
 import { readDesign } from './topic-design.ts';
 import TopicSearch from './TopicSearch.svelte';
+import type { ClusterView, ExternalClusterStatus } from '../../../main/contract/views.ts';
 
 const buildShape = (minimum: string) =>
   buildTestClusterShape({
@@ -48,12 +49,13 @@ class StalledWorker {
 }
 
 /** Shows the saved result of a topic whose minimum ISR is 1. Assign to `cluster.shape` to change the topic. */
-function renderSavedResult(result: SearchResult) {
+function renderSavedResult(result: SearchResult, view: Partial<ClusterView> = {}) {
   const cluster = { shape: buildShape('1') };
   let readWallMs = 0;
   const target = { topic: 'payments', topicId: crypto.randomUUID() };
   const design = readDesign(cluster.shape, 'payments', null);
   const rendered = renderOnPage(TopicSearch, target, {
+    cluster: view,
     prepare: (page) =>
       saveSearch(page.clusterPreferences, { ...target, preset: 'durable', design, endedWallMs: 1, result }),
     handlers: {
@@ -99,4 +101,10 @@ test('an outdated result offers no fix, and “Run again” searches the topic a
   expect(StalledWorker.requests[0]).toMatchObject({ source: expect.stringMatching(/min\.insync\.replicas: "?3/) });
   expect(screen.queryByText(/^This result is out of date/)).toBeNull();
   await user.click(screen.getByRole('button', { name: 'Cancel' }));
+});
+
+test('a connected cluster shows when its settings were read', async () => {
+  const external = { gaps: [] } as unknown as ExternalClusterStatus;
+  renderSavedResult(unsafeResult, { external });
+  await screen.findByText(/Settings read at/);
 });

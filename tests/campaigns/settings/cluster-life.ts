@@ -343,7 +343,7 @@ class ClusterLife {
   }
 
   #checkReport(report: StartReport | undefined, { changed, overridden }: ExpectedStart): void {
-    const namesIn = (lines: readonly string[] = [], pattern = /^\w+ broker setting (\S+)$/) =>
+    const namesIn = (lines: readonly string[] = [], pattern = /^\w+ broker setting (\S+)(?: to \S+)?$/) =>
       lines.flatMap((line) => pattern.exec(line)?.[1] ?? []).sort();
     this.#require([
       ...compare('report of changes', namesIn(report?.changes), changed.sort()),

@@ -111,7 +111,12 @@
     close="Keep it"
     danger
   >
-    <p>New logins fail immediately. Open connections stay open.</p>
+    <p>
+      New logins fail immediately. Open connections stay open.
+      {#if model.current.facts.securedSchemaRegistryUrl}
+        The schema registry accepts a recent login for up to a minute longer.
+      {/if}
+    </p>
     {#if model.current.facts.projectUsers?.includes(userToDelete ?? '')}
       <p>
         The project file lists {userToDelete}, so the next start with that file creates the user again. Remove it there

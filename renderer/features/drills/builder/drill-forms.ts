@@ -103,7 +103,7 @@ export function describeLimit(measure: string, limit: unknown): string {
     );
     return bounds.join(', ');
   }
-  if (typeof limit !== 'number') return formatYamlValue(limit).replace(/(?<=^[\d.]+)(ms|s|m)$/, ' $1');
+  if (typeof limit !== 'number') return formatYamlValue(limit).replace(/(?<=^[\d.]+)(ms|s|m|h)$/, ' $1');
   return isDurationKey(measure) && limit >= 1000 ? `${limit / 1000} s` : formatMeasureValue(measure, limit);
 }
 
