@@ -124,10 +124,11 @@ export async function prepareClusters<App extends OpenedApp>(
     hadCluster: existsSync(join(engine.dataDir, 'highwater', 'cluster.json')),
     projectRegistryPort: engine.project?.project.cluster.schemaRegistryPort,
   });
-  // A program that reads --json takes its addresses from there.
-  if (parsed.values.json !== true) notes.forEach(warnOnce);
   try {
-    return await open({ engine, root, isRootEphemeral });
+    const app = await open({ engine, root, isRootEphemeral });
+    // A program that reads --json takes its addresses from there.
+    if (parsed.values.json !== true) notes.forEach(warnOnce);
+    return app;
   } catch (error) {
     if (!isClusterError(error) || error.code !== 'PORT_TAKEN') throw error;
     const free = await findFreePortRange(nodeRuntime().network, engine.brokers ?? 3, new Set());

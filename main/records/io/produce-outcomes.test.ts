@@ -188,7 +188,7 @@ test.each([
   },
 );
 
-test('an import sends a batch again that was corrupted on its way to the broker', async () => {
+test('an import sends a batch again that the broker rejects as corrupt', async () => {
   const { world, client, messages } = await clusterWithBlockableLeader(1);
   const { topicId } = await world.settle(
     Promise.resolve(messages['messages.checkAccess']({ topic, operation: 'write' })),

@@ -21,7 +21,7 @@ const mainThreadBudgetMs = 50;
  * filter is considered stuck and the thread is terminated.
  */
 const recordTimeoutMs = 5000;
-/** The time that the worker thread gets to begin a request. It includes its start, which says nothing about the filter. */
+/** The time that the worker thread gets to begin a request. It includes its start, which does not depend on the filter. */
 const startTimeoutMs = 60_000;
 /** An idle worker thread is stopped after this time, to free its memory. */
 const idleMs = 60_000;
