@@ -43,6 +43,7 @@
   import { ProductionClusterGuard } from './state/production-cluster-guard.svelte.ts';
   import { promptForDiskLoss } from './state/data-loss-prompts.ts';
   import { ClusterUiState } from './state/screen.svelte.ts';
+  import { TourFeed } from './state/tour-feed.svelte.ts';
   import AddBrokerDialog from './features/cluster/brokers/AddBrokerDialog.svelte';
   import ErrorFaultDialog from './features/cluster/faults/ErrorFaultDialog.svelte';
   import RemoveBrokerDialog from './features/cluster/brokers/RemoveBrokerDialog.svelte';
@@ -106,6 +107,7 @@
       drills,
       probes,
       jobs: new JobTracker(link, notices),
+      tour: new TourFeed(link, notices),
       screen: ownScreen,
       actions: ownActions,
     };
@@ -134,6 +136,7 @@
   onMount(() => cluster.follow());
   onMount(() => page.drills.follow());
   onMount(() => page.probes.follow());
+  onMount(() => page.tour.follow());
   onMount(() => () => notices.leave());
   const thisWorkspace = $derived(workspaces.find(workspace));
   /** Whether the screen that lists all clusters is shown. That screen does not need a running cluster. */

@@ -38,6 +38,7 @@ import { metricsHistoryEndpointInputs, type MetricsHistoryEndpointOutputs } from
 import { schemaEndpointInputs, type SchemaEndpointOutputs } from './endpoints/schemas.ts';
 import { segmentEndpointInputs, type SegmentEndpointOutputs } from './endpoints/segments.ts';
 import { topicEndpointInputs, type TopicEndpointOutputs } from './endpoints/topics.ts';
+import { tourEndpointInputs, type TourEndpointOutputs } from './endpoints/tour.ts';
 import { transactionEndpointInputs, type TransactionEndpointOutputs } from './endpoints/transactions.ts';
 import { watchEndpointInputs, type LiveWatch, type WatchEndpointOutputs } from './endpoints/watch.ts';
 import { workspaceEndpointInputs, type WorkspaceEndpointOutputs } from './endpoints/workspaces.ts';
@@ -50,6 +51,7 @@ import type { RehearsalProgress } from './rehearsal-views.ts';
 import type { RequestMonitorUpdate } from './request-views.ts';
 import type { GroupAlert } from './lag-views.ts';
 import type { ClusterMetricsSample } from './sample-views.ts';
+import type { TourView } from './tour.ts';
 import type { ClusterDelta } from './views.ts';
 import type { WorkspaceList } from './workspace-views.ts';
 import type { Previewed } from './previewed.ts';
@@ -84,6 +86,7 @@ export const endpointInputSchemas = {
   ...schemaEndpointInputs,
   ...segmentEndpointInputs,
   ...topicEndpointInputs,
+  ...tourEndpointInputs,
   ...transactionEndpointInputs,
   ...watchEndpointInputs,
   ...workspaceEndpointInputs,
@@ -118,6 +121,7 @@ export type EndpointOutputs = AccessEndpointOutputs &
   SchemaEndpointOutputs &
   SegmentEndpointOutputs &
   TopicEndpointOutputs &
+  TourEndpointOutputs &
   TransactionEndpointOutputs &
   WatchEndpointOutputs &
   WorkspaceEndpointOutputs;
@@ -157,6 +161,8 @@ export type PushChannelPayloads = {
   readonly 'requests.clients': RequestMonitorUpdate;
   /** Requests between brokers. */
   readonly 'requests.brokers': RequestMonitorUpdate;
+  /** Null while there is no tour. Each new subscriber receives the current state. */
+  readonly 'tour.changed': TourView | null;
   readonly 'watch.progress': LiveWatch;
   /** Carries no messages. The shells subscribe to it while a visible window shows the cluster. */
   readonly 'window.visible': null;
@@ -178,6 +184,7 @@ export const allPushChannels = [
   'rehearsal.progress',
   'requests.clients',
   'requests.brokers',
+  'tour.changed',
   'watch.progress',
   'window.visible',
   'workspaces.changed',

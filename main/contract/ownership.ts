@@ -1,7 +1,7 @@
 // Distinguishes the topics, groups and clients of Highwater's experiments and demo from those of the user. Each is
 // recorded when it is created. Anything without a record is the user's, whatever its name.
 
-export const owners = ['drill', 'lab', 'trial', 'demo'] as const;
+export const owners = ['drill', 'lab', 'trial', 'demo', 'tour'] as const;
 export type Owner = (typeof owners)[number];
 
 export const resourceKinds = ['topic', 'group', 'transactionalId', 'client'] as const;

@@ -4,6 +4,7 @@
 import { randomBytes } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { PushChannel } from '../contract/contract.ts';
 import type { DrillRunRecord } from '../contract/drill-views.ts';
 import type { ClusterApi } from '../contract/host.ts';
 import { PushDispatcher } from '../contract/pushes.ts';
@@ -45,6 +46,7 @@ import { CheckpointService, listConnectedClients } from './checkpoint-service.ts
 import { openFailureRunStore, recordFailures, type FailureRuns } from './failure-runs.ts';
 import { HostedDemo } from './hosted-demo.ts';
 import { HostedSchemaRegistry } from './hosted-schema-registry.ts';
+import { HostedTour } from './hosted-tour.ts';
 import type { EngineOptions } from './engine-options.ts';
 import { createExperiments } from './hosted-experiments.ts';
 import { followLosses } from './hosted-losses.ts';
@@ -68,6 +70,7 @@ export class Engine implements LocalOrExternalCluster {
   readonly #options: EngineOptions;
   readonly #reservations: ClusterReservations;
   readonly #demo: HostedDemo;
+  readonly #tour: HostedTour;
   readonly #registry: HostedSchemaRegistry;
   readonly #checkpoints: CheckpointService;
   readonly #services: LocalClusterHandlers;
@@ -117,6 +120,13 @@ export class Engine implements LocalOrExternalCluster {
     const { supervisor, directory, jobs } = this;
     const onViewChange = () => this.#publisher.scheduleDelta();
     this.#demo = new HostedDemo({ runtime, supervisor, directory, socketDirectory, onViewChange });
+    this.#tour = new HostedTour({
+      runtime,
+      supervisor,
+      pushes: this.#pushes,
+      view: () => this.view(),
+      startBroker: (id) => this.#finishStartup(supervisor.start(id)),
+    });
     this.#registry = new HostedSchemaRegistry(withAwakeClock(runtime), supervisor, directory);
     this.savedJobs = new SavedJobs({
       runtime,
@@ -301,6 +311,7 @@ export class Engine implements LocalOrExternalCluster {
 
   #stopComponents(mode: { readonly isRestart: boolean }): Promise<void> {
     return runAllSteps([
+      () => this.#tour.close(),
       () => this.#project.stop(),
       () => this.#losses.close(),
       () => this.#experiments.storageLab.close(),
@@ -458,6 +469,7 @@ export class Engine implements LocalOrExternalCluster {
         ...this.#experiments.handlers,
         ...this.#losses.handlers,
         ...this.#demo.handlers(),
+        ...this.#tour.handlers(),
         ...this.#checkpoints.handlers(),
         ...this.#connect,
         ...createDelegatingSchemaHandlers(() => this.#registry.handlers),
@@ -487,14 +499,15 @@ export class Engine implements LocalOrExternalCluster {
 
   readonly #subscribe: ClusterApi['subscribe'] = (channel, receive) => {
     const end = this.#pushes.subscribe(channel, receive);
-    this.#onAudienceChanged();
+    this.#onAudienceChanged(channel);
     return () => {
       end();
-      this.#onAudienceChanged();
+      this.#onAudienceChanged(channel);
     };
   };
 
-  #onAudienceChanged(): void {
+  #onAudienceChanged(channel: PushChannel): void {
+    if (channel === 'tour.changed') this.#tour.onAudienceChanged();
     this.#services.onAudienceChanged();
     this.#demo.governor.setWindowVisible(this.#pushes.hasReceivers('window.visible'));
   }

@@ -16,6 +16,7 @@ import type { Preferences } from './preferences.svelte.ts';
 import type { Router } from './router.svelte.ts';
 import type { SavedSchemas } from './schemas.svelte.ts';
 import type { ClusterUiState } from './screen.svelte.ts';
+import type { TourFeed } from './tour-feed.svelte.ts';
 import type { WorkspaceActions } from './workspace-actions.svelte.ts';
 import type { WorkspacesState } from './workspaces.svelte.ts';
 import type { BrokerReplicaCounts, HiddenResources } from './hidden-topics.ts';
@@ -43,6 +44,7 @@ export type ClusterPageState = Omit<AppState, 'notices'> & {
   readonly showsIncidentCluster: boolean;
   readonly jobs: JobTracker;
   readonly probes: ProbeProgressTracker;
+  readonly tour: TourFeed;
   readonly screen: ClusterUiState;
   readonly actions: ClusterActions;
   readonly production: ProductionClusterGuard;

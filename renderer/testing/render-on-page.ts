@@ -17,6 +17,7 @@ import { JobTracker } from '../state/job-feed.svelte.ts';
 import { Notices } from '../state/notices.svelte.ts';
 import { PreferenceStore } from '../state/preference-store.svelte.ts';
 import { Preferences } from '../state/preferences.svelte.ts';
+import { TourFeed } from '../state/tour-feed.svelte.ts';
 import { ProbeProgressTracker } from '../state/probe-feed.svelte.ts';
 import { ProductionClusterGuard } from '../state/production-cluster-guard.svelte.ts';
 import { Router } from '../state/router.svelte.ts';
@@ -77,6 +78,7 @@ function createPageState(link: EngineLink, view: ClusterView) {
     drills: new DrillProgressTracker(link, kept),
     jobs: new JobTracker(link, notices),
     probes: new ProbeProgressTracker(link),
+    tour: new TourFeed(link, notices),
     screen: new ClusterUiState(),
     production: new ProductionClusterGuard(() => null),
     showsIncidentCluster: false,

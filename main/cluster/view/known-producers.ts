@@ -17,7 +17,7 @@ import { maxObservedProducers, isHighwaterClientId } from '../../core/own-client
 import { pauseMsMin, recentMs } from '../../core/pauses.ts';
 import { coordinatorPartition } from '../../core/partitioning.ts';
 import { WriteLedger } from '../losses/write-ledger.ts';
-import { isDemoProducer, isExperimentTopic } from '../../contract/ownership.ts';
+import { isDemoProducer, isExperimentTopic, ownerOf } from '../../contract/ownership.ts';
 import type { ObservedBrokerTelemetry } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
 import { PartitionWrites, steadyMs, type LeaderState } from './partition-writes.ts';
@@ -239,8 +239,8 @@ export class KnownProducers implements ProducerAccount {
   #addReport(brokerId: number, report: ProducerReport, nowMs: number): void {
     this.history.add(report, nowMs);
     const ownership = this.#surroundings.ownership();
-    const isDemo = isDemoProducer(ownership, report);
-    if (!isDemo && !isExperimentTopic(ownership, report.topic)) this.seen.add(brokerId, report);
+    const isOwn = isDemoProducer(ownership, report) || ownerOf(ownership, 'client', report.clientId) === 'tour';
+    if (!isOwn && !isExperimentTopic(ownership, report.topic)) this.seen.add(brokerId, report);
     this.ledger.addReport(brokerId, report, nowMs);
     const producer = isHighwaterClientId(report.clientId) ? null : this.#producerOf(report, nowMs);
     if (producer !== null) this.#addWrites(brokerId, producer, report, nowMs);

@@ -22,6 +22,9 @@ const entriesMax = 2000;
 const keyOf = (kind: ResourceKind, name: string): string => `${kind} ${name}`;
 const identify = ({ kind, name, topicId }: Entry): string => keyOf(kind, topicId ?? name);
 
+/** The demo and the tour leave nothing to hide or delete, and record themselves at each start. */
+const isSaved = ({ owner }: Entry): boolean => owner !== 'demo' && owner !== 'tour';
+
 type OwnershipSurroundings = {
   /** Null if the view has no such topic. */
   readonly topicIdOf: (topic: string) => string | null;
@@ -99,8 +102,7 @@ export class OwnershipRecord {
     this.#entries.set(identify(entry), entry);
     const [oldest] = this.#entries.keys();
     if (oldest !== undefined && this.#entries.size > entriesMax) this.#entries.delete(oldest);
-    // The demo leaves nothing to hide or delete, and records itself at each start.
-    if (entry.owner !== 'demo') this.#file.write([...this.#entries.values()].filter(({ owner }) => owner !== 'demo'));
+    if (isSaved(entry)) this.#file.write([...this.#entries.values()].filter(isSaved));
     this.#list(entry.kind, entry.name, entry);
   }
 

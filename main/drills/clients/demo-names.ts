@@ -18,7 +18,21 @@ export const defaultDemoNames: DemoNames = { topic: 'orders', groupId: 'billing'
  * wrote.
  */
 const orderFieldNames = ['order', 'customer', 'items', 'totalCents', 'placedMs'] as const;
-export type DemoOrder = Readonly<Record<(typeof orderFieldNames)[number], number | string>>;
+type DemoOrder = Readonly<Record<(typeof orderFieldNames)[number], number | string>>;
+
+const keyCount = 500;
+
+export function buildDemoOrder(number: number, wallMs: number): { key: string; value: string } {
+  const customer = (number * 7919) % keyCount;
+  const value: DemoOrder = {
+    order: number,
+    customer: `customer-${customer}`,
+    items: (number % 5) + 1,
+    totalCents: (number * 131) % 25_000,
+    placedMs: wallMs,
+  };
+  return { key: `customer-${customer}`, value: JSON.stringify(value) };
+}
 
 type Group = Pick<GroupView, 'groupId' | 'members' | 'partitions'>;
 

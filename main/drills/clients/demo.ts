@@ -13,7 +13,7 @@ import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { CounterRates } from '../../cluster/view/counter-rates.ts';
 import { BrokerSockets, type AddressResolver } from './broker-sockets.ts';
 import { DemoConsumer } from './demo-consumer.ts';
-import { defaultDemoNames, type DemoNames, type DemoOrder } from './demo-names.ts';
+import { buildDemoOrder, defaultDemoNames, type DemoNames } from './demo-names.ts';
 import { LatencyWindow } from './latency-window.ts';
 import { countAcknowledged, createKafkaJsClient, type KafkaJsClient } from './kafkajs.ts';
 
@@ -43,7 +43,6 @@ const slowIntervalMs = 1000;
 const slowPerSecondMax = 20;
 /** After a stall, the producer catches up on at most this many milliseconds' worth of records. */
 const backlogMsMax = 1000;
-const keyCount = 500;
 const resendPauseMs = 50;
 const disconnectMsMax = 2000;
 /** How much of that time a stop gives to the batch in flight. */
@@ -235,7 +234,7 @@ export class Demo {
     const dueMs = Math.min(clock.monotonicMs() - this.#lastBatchMs, backlogMsMax);
     const perSecond = this.#isSlow ? Math.min(this.#perSecond, slowPerSecondMax) : this.#perSecond;
     const count = Math.max(1, Math.round((perSecond * dueMs) / 1000));
-    const messages = Array.from({ length: count }, () => order(++this.#sent, clock.wallMs()));
+    const messages = Array.from({ length: count }, () => buildDemoOrder(++this.#sent, clock.wallMs()));
     const sentMs = clock.monotonicMs();
     this.#isSending = true;
     this.#lastBatchMs = sentMs;
@@ -364,16 +363,4 @@ async function createTopic(kafka: Kafka, topic: string, replicationFactor: numbe
   } finally {
     await admin.disconnect();
   }
-}
-
-function order(number: number, wallMs: number): { key: string; value: string } {
-  const customer = (number * 7919) % keyCount;
-  const value: DemoOrder = {
-    order: number,
-    customer: `customer-${customer}`,
-    items: (number % 5) + 1,
-    totalCents: (number * 131) % 25_000,
-    placedMs: wallMs,
-  };
-  return { key: `customer-${customer}`, value: JSON.stringify(value) };
 }
