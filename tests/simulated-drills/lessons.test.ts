@@ -11,6 +11,7 @@ import { openSimulatedStorageLab } from '../../main/host/simulation/storage-lab.
 import { computeBrokerLoads } from '../../main/learn/common/models/broker-load.ts';
 import { computeKeyLoadDistribution, findPartitionsForKey } from '../../main/learn/common/models/key-load.ts';
 import { listKeysByTraffic } from '../../main/learn/common/models/key-stream.ts';
+import { applyToLog, firstReadLog } from '../../main/learn/common/models/log-reader.ts';
 
 type Picture = CourseStep['picture'];
 
@@ -67,12 +68,13 @@ function countPartitionChanges({ batches }: BatchRun): number {
 }
 
 const learners: Readonly<Record<string, (picture: Picture) => Promise<void> | void>> = {
-  'write-log': (picture) =>
-    followLog(picture, async (lab) => {
-      await lab.act({ kind: 'write' });
-      await lab.find({ offset: 300 });
-      expect((await lab.find({ offset: 300 })).detail?.found?.offset).toBe(300);
-    }),
+  'write-log'(picture) {
+    if (picture.kind !== 'reader') expect.fail('the step has another picture');
+    const written = applyToLog(firstReadLog, 'write');
+    const read = (['read', 'read', 'read'] as const).reduce(applyToLog, written);
+    expectTicksInOrder(picture.tasks, [firstReadLog, written, read]);
+    expect(applyToLog(read, 'rewind')).toEqual(written);
+  },
   'inspect-segments': (picture) =>
     followLog(picture, async (lab) => {
       await lab.act({ kind: 'write' });

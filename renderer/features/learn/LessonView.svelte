@@ -21,6 +21,7 @@
   import type { CoursePosition } from './course-progress.ts';
   import LessonKeys from './LessonKeys.svelte';
   import LessonPanel from './LessonPanel.svelte';
+  import LessonReader from './LessonReader.svelte';
   import LessonReplay from './LessonReplay.svelte';
 
   type Props = { position: CoursePosition; library: RequestState<readonly DrillSummary[]>; whatIfRuns: WhatIfRuns };
@@ -29,8 +30,8 @@
   const model = getModel();
   const { lesson, step } = $derived(position);
   const { picture } = $derived(step);
-  /** The pictures of a log and of batches state their own origin. */
-  const origin = $derived({ drill: 'Simulated', keys: 'Calculated', log: null, batches: null }[picture.kind]);
+  /** The pictures of a log and of batches state their own origin, and the first one is only a drawing. */
+  const origin = $derived({ drill: 'Simulated', keys: 'Calculated', reader: null, log: null, batches: null }[picture.kind]);
   const doneTasks = new SvelteSet<number>();
   const furtherDrills = $derived(library.value?.filter(({ name }) => lesson.furtherDrills.includes(name)) ?? []);
   const source = $derived(
@@ -80,6 +81,8 @@
   <section class="picture" aria-label="Picture">
     {#if picture.kind === 'batches'}
       <BatchLab controls={picture.controls} start={picture.start} onfact={tickTasks(picture.tasks)} />
+    {:else if picture.kind === 'reader'}
+      <PageBody><LessonReader onfact={tickTasks(picture.tasks)} /></PageBody>
     {:else if picture.kind === 'keys'}
       <PageBody><LessonKeys {picture} onfact={tickTasks(picture.tasks)} /></PageBody>
     {:else if model.current.facts.external !== null}

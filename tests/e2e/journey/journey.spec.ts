@@ -159,7 +159,7 @@ for (const [kind, prefix] of [
         await open(page, journey, 'learn');
         await page.getByRole('button', { name: 'Start the course' }).click();
         const lesson = page.getByRole('region', { name: 'Lesson' });
-        await page.getByRole('button', { name: 'Write 100 records' }).click();
+        await page.getByRole('button', { name: 'Write a record' }).click();
         await expect(lesson.getByRole('listitem').first()).toContainText('Done:');
         await lesson.getByRole('button', { name: 'It stays where it is' }).click();
         await open(page, journey, 'learn?lesson=kraft');

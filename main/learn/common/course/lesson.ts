@@ -6,6 +6,7 @@ import type { BatchControl, BatchFact, BatchSetup } from '../../../contract/batc
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import type { KeySkewLabSetup, KeySkewLabTuning } from '../../../contract/lab-views.ts';
 import type { StorageFact } from '../../../contract/storage-lab.ts';
+import type { ReadLog } from '../models/log-reader.ts';
 
 /** Drills are simulated with one seed, so that no answer depends on the machine's load. */
 export const lessonSeed = 1;
@@ -47,6 +48,8 @@ export type KeyPicture = {
   readonly tasks: readonly Task<KeyFact>[];
 };
 
+type ReaderPicture = { readonly kind: 'reader'; readonly tasks: readonly Task<ReadLog>[] };
+
 type LogPicture = {
   readonly kind: 'log';
   readonly scenario: 'segments' | 'retention' | 'compaction';
@@ -69,7 +72,7 @@ export type CourseStep = {
   readonly formerIds?: readonly string[];
   readonly title: string;
   readonly introduction: string;
-  readonly picture: DrillPicture | KeyPicture | LogPicture | BatchPicture;
+  readonly picture: DrillPicture | KeyPicture | ReaderPicture | LogPicture | BatchPicture;
   readonly question: string;
   readonly answers: readonly Answer[];
   /** A screen that shows the same subject on real brokers. */

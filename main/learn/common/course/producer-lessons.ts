@@ -10,7 +10,7 @@ export const presetsLesson: Lesson = {
       id: 'measure-presets',
       title: 'linger.ms and batch.size',
       introduction:
-        'A batch is ready when it reaches `batch.size`, or has waited for `linger.ms`. Waiting costs latency and saves requests. This producer sends one record of 1 KB per millisecond.',
+        'A batch is ready when it reaches `batch.size`, or has waited for `linger.ms`. Waiting costs latency and saves requests. Java’s default is 5 ms since Kafka 4.0. This producer starts at 0, and sends one record of 1 KB per millisecond.',
       picture: {
         kind: 'batches',
         start: {},

@@ -155,7 +155,7 @@ export const acksLesson: Lesson = {
       id: 'min-isr-refuses',
       title: 'The smallest ISR',
       introduction:
-        'An ISR can shrink to the leader alone. `min.insync.replicas` sets how many replicas `acks=all` needs at least. This topic has three replicas, and requires all three.',
+        'An ISR can shrink to the leader alone. `min.insync.replicas` sets how many replicas `acks=all` needs at least. Below that, the *high watermark* stops too, so consumers see no new `acks=1` records. This topic requires all of its three replicas.',
       picture: {
         kind: 'drill',
         drill: 'min-isr-refuses',

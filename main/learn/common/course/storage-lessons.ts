@@ -1,5 +1,6 @@
 // The lessons on how a broker stores and removes records.
 
+import { firstReadLog } from '../models/log-reader.ts';
 import { type Lesson, right, wrong } from './lesson.ts';
 import { atResult } from './run-moments.ts';
 
@@ -12,21 +13,20 @@ export const logLesson: Lesson = {
       formerIds: ['read-offsets'],
       title: 'Append, then read',
       introduction:
-        'A *topic* is split into partitions. Each *partition* is a log: records are added only at its end, and each gets the next *offset*. This is one partition on a real broker.',
+        'A *topic* is split into partitions. Each *partition* is a log: records are added only at its end, and each gets the next *offset*. A *consumer* reads them in that order.',
       picture: {
-        kind: 'log',
-        scenario: 'segments',
+        kind: 'reader',
         tasks: [
-          { text: 'Click “Write 100 records”, and watch the log end move.', isMetBy: ({ kind }) => kind === 'wrote' },
           {
-            text: 'Type 300 into “Find an offset or a time”, and press Enter.',
-            isMetBy: ({ kind }) => kind === 'found-offset',
+            text: 'Click “Write a record”, and see which offset it gets.',
+            isMetBy: ({ values }) => values.length > firstReadLog.values.length,
           },
+          { text: 'Click “Read the next record” three times.', isMetBy: ({ position }) => position >= 3 },
         ],
       },
-      question: 'A consumer reads offset 300. What happens to that record?',
+      question: 'A consumer reads offset 2. What happens to that record?',
       answers: [
-        wrong('It is removed from the log', 'A queue would remove it. Find offset 300 again: it is still there.'),
+        wrong('It is removed from the log', 'A queue would remove it. Go back to offset 0, and read it again.'),
         right(
           'It stays where it is',
           'Reading changes nothing in the log, so many consumers can read it, each from its own offset.',
