@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { groupDrills } from './drill-groups.ts';
+import { groupDrills, leadWithExactMatch } from './drill-groups.ts';
 
 test('lists the leading drills first, and every other drill once, also if its tag is unknown', () => {
   const groups = groupDrills([
@@ -13,4 +13,11 @@ test('lists the leading drills first, and every other drill once, also if its ta
     'Brokers and controllers: untagged',
     'Replication and durability: slow-follower',
   ]);
+});
+
+test('the drill whose title is the search text comes first', () => {
+  const waits = { name: 'clean-election-waits', title: 'Waiting instead of an unclean election', tags: [] };
+  const unclean = { name: 'unclean-election', title: 'An unclean election', tags: [] };
+  const groups = leadWithExactMatch([{ title: 'Replication', drills: [waits, unclean] }], 'an unclean election ');
+  expect(groups.map(({ drills }) => drills)).toEqual([[unclean], [waits]]);
 });

@@ -1,6 +1,7 @@
 // Arranges the drill library: a few drills to start with, then the others by subject.
 
 import type { DrillSummary } from '../../main/contract/drill-views.ts';
+import { isSameText } from '../text/word-search.ts';
 
 export const firstDrillName = 'leader-crash';
 export const leadingNames = [
@@ -32,6 +33,18 @@ export function groupDrills<Drill extends Named>(drills: readonly Drill[]): read
   const starting = startingNames.flatMap((name) => drills.filter((drill) => drill.name === name));
   const others = groupDrillsBySubject(drills.filter((drill) => !starting.includes(drill)));
   return starting.length === 0 ? others : [{ title: 'Start here', drills: starting }, ...others];
+}
+
+/** Moves the drill whose title or name is exactly the search text into a first group of its own. */
+export function leadWithExactMatch<Drill extends Named & Pick<DrillSummary, 'title'>>(
+  groups: readonly DrillGroup<Drill>[],
+  search: string,
+): readonly DrillGroup<Drill>[] {
+  const isExact = ({ title, name }: Drill): boolean => isSameText(title, search) || isSameText(name, search);
+  return [
+    { title: 'Exact match', drills: groups.flatMap(({ drills }) => drills.filter(isExact)) },
+    ...groups.map(({ title, drills }) => ({ title, drills: drills.filter((drill) => !isExact(drill)) })),
+  ].filter(({ drills }) => drills.length > 0);
 }
 
 export function groupDrillsBySubject<Drill extends Named>(drills: readonly Drill[]): readonly DrillGroup<Drill>[] {

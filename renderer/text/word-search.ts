@@ -12,3 +12,9 @@ export function containsEveryWord(text: string, search: string): boolean {
     .split(/\s+/)
     .every((word) => searched.includes(word));
 }
+
+/** Whether `search` is the whole of `text`, apart from case, hyphens and spacing. */
+export function isSameText(text: string, search: string): boolean {
+  const wordsOf = (each: string): string => normalize(each).trim().replaceAll(/\s+/g, ' ');
+  return wordsOf(text) === wordsOf(search);
+}

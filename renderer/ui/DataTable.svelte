@@ -130,6 +130,7 @@
   }
 
   const { visibleColumns, template, tableWidthMin } = $derived(layOutColumns(columns, resizedWidths, viewWidth));
+  const visibleIds = $derived(visibleColumns.map(({ id }) => id));
   const rowId = (index: number): string => `${uid}-row-${index}`;
 
   /** Clears the active row and scrolls to the top, where new rows appear. */
@@ -411,7 +412,7 @@
                 },
               ]}
             >
-              {#if column.cell}{@render column.cell(row, column.id)}{:else if column.keepsEnd}<CutText
+              {#if column.cell}{@render column.cell(row, column.id, visibleIds)}{:else if column.keepsEnd}<CutText
                   text={column.text?.(row) ?? ''}
                 />{:else}{column.text?.(row) ?? ''}{/if}
             </div>

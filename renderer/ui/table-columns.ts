@@ -20,7 +20,7 @@ export type Column<Row> = {
   /** Truncates long text in the middle, so that the part after its last hyphen stays visible. */
   readonly keepsEnd?: boolean;
   /** A custom cell, rendered instead of `text`. */
-  readonly cell?: Snippet<[row: Row, columnId: string]>;
+  readonly cell?: Snippet<[row: Row, columnId: string, visibleColumnIds: readonly string[]]>;
   readonly mono?: boolean;
   readonly quiet?: boolean;
   /**

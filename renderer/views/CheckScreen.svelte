@@ -45,6 +45,7 @@
   );
   const controllerRacks = $derived(savedControllerRacks(clusterPreferences));
   const report = $derived(check.report.value?.value ?? null);
+  const notCheckedCount = $derived(report?.notChecked.length ?? 0);
   const shape = $derived(check.shape.value?.value ?? null);
   const activeRequest = $derived(tab === 'what-if' ? check.shape : check.report);
   const readWallMs = $derived((tab === 'what-if' ? shape : report?.shape)?.readWallMs);
@@ -105,7 +106,7 @@
           tabs={[
             { id: 'findings', label: 'Findings', count: report?.findings.length },
             { id: 'what-if', label: 'Outage impact' },
-            { id: 'not-checked', label: 'Not checked', count: report?.notChecked.length },
+            ...(notCheckedCount > 0 || tab === 'not-checked' ? [{ id: 'not-checked', label: 'Not checked', count: notCheckedCount || undefined }] : []),
           ]}
         />
       {/snippet}

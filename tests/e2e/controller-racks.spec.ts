@@ -49,7 +49,8 @@ test('a rack becomes safe once the racks of the controllers are entered, and the
       await page.keyboard.press('Tab');
     }
     await expect(page.getByRole('row', { name: /^rack a Safe/ })).toBeVisible();
-    await page.getByRole('tab', { name: /^Not checked/ }).click();
+    await expect(page.getByRole('tab', { name: /^Not checked/ })).toBeHidden();
+    await page.goto(`${uiUrl}#/@${id}/check?tab=not-checked`);
     await expect(page.getByText('Every check ran completely.')).toBeVisible();
     await page.reload();
     await expect(page.getByLabel('Controller 102')).toHaveValue('b');

@@ -43,7 +43,7 @@ test('generates messages from a schema and from a template at the requested rate
   // The achieved rate must be within about 10 % of the requested 200/s.
   await expect(bar.getByText(/\b(?:1[89]\d|20\d|21\d)\/s of 200\/s wanted, [\d,]+ written/)).toBeVisible();
   await page.getByRole('button', { name: 'Refresh' }).first().click();
-  await expect(page.getByRole('row', { name: /customer-\d+.*"email":"[a-z.]+@example/ }).first()).toBeVisible();
+  await expect(page.getByRole('row', { name: /customer-\d+.*[a-z.]+@example/ }).first()).toBeVisible();
   await expectAccessible(page);
   const notices = page.getByRole('region', { name: 'Notices' });
   const noticesBottom = await notices.evaluate((list) => list.getBoundingClientRect().bottom);

@@ -131,7 +131,7 @@ test('reports the missing offsets when records are deleted before they can be pa
   await dialog.getByRole('button', { name: 'All', exact: true }).click();
   await downloadFile(page, dialog.getByRole('button', { name: 'Save' }));
   await expect(dialog).toContainText('101 records sent to the browser');
-  await expect(dialog).toContainText('Range: offsets 1,500 to 1,600 of partition 0.');
+  await expect(dialog).not.toContainText('Range: offsets');
   await dialog.getByRole('button', { name: 'Close' }).first().click();
 
   await next.click();

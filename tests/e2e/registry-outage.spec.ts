@@ -7,6 +7,7 @@ import { longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
+import { recordRow } from './pages/record-rows.ts';
 
 /** An HTTP proxy in front of a registry. Closing it simulates a registry outage while the cluster keeps running. */
 class RegistryProxy {
@@ -98,7 +99,7 @@ test('reports decoding and encoding failures during a schema registry outage, an
   await expect(decodeError).toBeVisible();
   await registryProxy.open();
   await expect(decodeError).toBeHidden();
-  await expect(page.getByRole('row', { name: '{"city":"Oslo"}' })).toBeVisible();
+  await expect(recordRow(page, '{"city":"Oslo"}')).toBeVisible();
 
   await registryProxy.close();
   await page.getByRole('button', { name: 'Produce' }).first().click();
@@ -113,5 +114,5 @@ test('reports decoding and encoding failures during a schema registry outage, an
   await registryProxy.close();
   await produce(page, '{"city": "Rome"}');
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('row', { name: '{"city":"Rome"}' })).toBeVisible();
+  await expect(recordRow(page, '{"city":"Rome"}')).toBeVisible();
 });

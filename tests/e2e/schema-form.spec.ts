@@ -6,6 +6,7 @@ import { expectAccessible } from '../support/accessible.ts';
 import { test } from '../support/shared-cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
+import { recordRow } from './pages/record-rows.ts';
 
 const order = JSON.stringify({
   type: 'record',
@@ -74,7 +75,7 @@ test('the form and the JSON editor of a value stay in sync', async ({ registryCl
   await dialog.getByRole('button', { name: 'Close' }).first().click();
   const written =
     '{"id":9007199254740993,"note":null,"amount":"12.30","status":"SENT","ref":"x","address":{"city":"Oslo"},"tags":[],"counts":{}}';
-  await expect(page.getByRole('row', { name: written })).toBeVisible();
+  await expect(recordRow(page, written)).toBeVisible();
 });
 
 test('encodes messages with a pasted schema when there is no registry', async ({ cluster, page }) => {
@@ -94,7 +95,7 @@ test('encodes messages with a pasted schema when there is no registry', async ({
   await dialog.getByRole('button', { name: 'Close' }).first().click();
   await page.getByRole('button', { name: 'Read options' }).click();
   await page.getByLabel('Read values as').selectOption('person (Protobuf)');
-  const row = page.getByRole('row', { name: '{"name":"Ada","id":9007199254740993}' });
+  const row = recordRow(page, '{"name":"Ada","id":9007199254740993}');
   await row.click();
   await page.getByRole('button', { name: /Produce again/ }).click();
   await expect(dialog.getByRole('textbox', { name: 'Value' })).toContainText('"name": "Ada"');

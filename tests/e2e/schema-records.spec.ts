@@ -7,6 +7,7 @@ import { test } from '../support/shared-cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 import { chooseTopicAction } from './pages/navigation.ts';
+import { recordRow } from './pages/record-rows.ts';
 
 const avro = JSON.stringify({
   type: 'record',
@@ -118,14 +119,14 @@ test('produces, reads, filters and exports Avro, Protobuf and JSON Schema messag
   );
 
   // "Produce again" keeps the header that identifies the value's schema.
-  await page.getByRole('row', { name: '{"id":5,"reason":"broken"}' }).click();
+  await recordRow(page, '{"id":5,"reason":"broken"}').click();
   await page.getByRole('button', { name: /Produce again/ }).click();
   const refund = page.getByRole('dialog', { name: 'Produce to payments' });
   await expect(refund.getByRole('textbox', { name: 'Value' })).toContainText('"reason": "broken"');
   await expect(refund.getByText('__value_schema_id identifies the schema of the value')).toBeVisible();
   await produce(refund, '{"id": 6, "reason": "broken"}');
   await refund.getByRole('button', { name: 'Close' }).first().click();
-  await expect(page.getByRole('row', { name: '{"id":6,"reason":"broken"}' })).toBeVisible();
+  await expect(recordRow(page, '{"id":6,"reason":"broken"}')).toBeVisible();
 
   await page.goto(`${ui}#/messages/parcels`);
   const parcels = await openProduce(page, 'parcels');
@@ -137,13 +138,13 @@ test('produces, reads, filters and exports Avro, Protobuf and JSON Schema messag
   await expectReadable(page, 'value.id < 6', '{"id":5,"status":"sent"}', '{"id":6,"status":"new"}');
 
   // "Produce again" shows the value decoded with its schema, ready for editing.
-  await page.getByRole('row', { name: '{"id":5,"status":"sent"}' }).click();
+  await recordRow(page, '{"id":5,"status":"sent"}').click();
   await page.getByRole('button', { name: /Produce again/ }).click();
   const reopenedDialog = page.getByRole('dialog', { name: 'Produce to parcels' });
   await expect(reopenedDialog.getByRole('textbox', { name: 'Value' })).toContainText('"status": "sent"');
   await produce(reopenedDialog, '{"id": 4, "status": "new"}');
   await reopenedDialog.getByRole('button', { name: 'Close' }).first().click();
-  await expect(page.getByRole('row', { name: '{"id":4,"status":"new"}' })).toBeVisible();
+  await expect(recordRow(page, '{"id":4,"status":"new"}')).toBeVisible();
 });
 
 test('produces with an older version of a subject, which a reopened draft keeps', async ({
@@ -171,5 +172,5 @@ test('produces with an older version of a subject, which a reopened draft keeps'
   await page.getByRole('button', { name: 'Produce' }).first().click();
   await produce(dialog, '{"id": 7}');
   await dialog.getByRole('button', { name: 'Close' }).first().click();
-  await expect(page.getByRole('row', { name: '{"id":7}' })).toBeVisible();
+  await expect(recordRow(page, '{"id":7}')).toBeVisible();
 });

@@ -9,6 +9,7 @@ import { test } from '../support/shared-cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 import { chooseTopicAction } from './pages/navigation.ts';
+import { recordRow } from './pages/record-rows.ts';
 
 const reference = (name: string, subject = name) => ({ name, subject, version: 1 });
 const record = (name: string) => JSON.stringify({ type: 'record', name, fields: [{ name: 'id', type: 'string' }] });
@@ -134,8 +135,8 @@ test('Import encodes with the chosen version of the topic’s schema, and Import
       await expect(dialog.getByText(`0 @ ${version + 1}`)).toBeVisible();
     }
     await button('Close').first().click();
-    await expect(page.getByRole('row', { name: '{"id":"v1"}' })).toBeVisible();
-    await expect(page.getByRole('row', { name: '{"id":"v2","note":"new"}' })).toBeVisible();
+    await expect(recordRow(page, '{"id":"v1"}')).toBeVisible();
+    await expect(recordRow(page, '{"id":"v2","note":"new"}')).toBeVisible();
 
     await page.getByRole('row', { name: 'framed' }).click();
     await expect(page.getByText('7 B, Avro, pay-value')).toBeVisible();
@@ -168,10 +169,10 @@ test('shows and filters MessagePack values, CBOR values, and JSON values in AWS 
   await producer.disconnect();
 
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/packs`);
-  await expect(page.getByRole('row', { name: '{"a":1}' })).toBeVisible();
+  await expect(recordRow(page, '{"a":1}')).toBeVisible();
   const filter = page.getByRole('combobox', { name: 'Filter expression' });
   await filter.fill('value.city == "Oslo" and value.n > 4');
   await filter.press('Enter');
-  await expect(page.getByRole('row', { name: '{"a":1}' })).toBeHidden();
-  await expect(page.getByRole('row', { name: '{"city":"Oslo","n":5}' })).toHaveCount(3);
+  await expect(recordRow(page, '{"a":1}')).toBeHidden();
+  await expect(recordRow(page, '{"city":"Oslo","n":5}')).toHaveCount(3);
 });

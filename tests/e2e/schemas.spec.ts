@@ -5,6 +5,7 @@ import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { longTimeouts, TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
+import { recordRow } from './pages/record-rows.ts';
 
 const avro = (...fields: object[]) => JSON.stringify({ type: 'record', name: 'Order', fields });
 const id = { name: 'id', type: 'long' };
@@ -52,8 +53,8 @@ test('a schema can be registered, evolved compatibly and used to decode messages
     await producer.send({ topic: 'orders', messages: [{ value: short }, { value: long }] });
     await producer.disconnect();
     await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/orders`);
-    await expect(page.getByRole('row', { name: /\{"id":5,"note":"hi"\}/ })).toBeVisible();
-    await expect(page.getByRole('row', { name: /\{"id":5,"note":"xxx/ })).toBeVisible();
+    await expect(recordRow(page, '{"id":5,"note":"hi"}')).toBeVisible();
+    await expect(recordRow(page, '{"id":5,"note":"xxx')).toBeVisible();
   } finally {
     await cluster.down();
   }

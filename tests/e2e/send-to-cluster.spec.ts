@@ -8,6 +8,7 @@ import { expectAccessible } from '../support/accessible.ts';
 import { eventually, longTimeouts, TestCluster } from '../support/cluster.ts';
 import { WebSocketApiClient } from '../support/contract-client.ts';
 import { chooseTopicAction } from './pages/navigation.ts';
+import { readRecordValues } from './pages/record-rows.ts';
 
 const schemaWith = (...names: string[]) => ({
   subject: 'users-value',
@@ -65,7 +66,7 @@ test('a record sent to another cluster decodes correctly even if the same schema
     await send.click();
     await expect(dialog.getByText('1 record written to users on Sandbox')).toBeVisible();
     await dialog.getByRole('button', { name: 'Show them' }).click();
-    await expect(page.getByRole('row', { name: 'u1' })).toContainText(/"email":"(?!ada@)\w{3}@.*"plan":"gold"/);
+    await expect.poll(() => readRecordValues(page.getByRole('row', { name: 'u1' }))).toEqual([expect.stringMatching(/"email":"(?!ada@)\w{3}@.*"plan":"gold"/)]);
 
     await chooseTopicAction(page, 'Import');
     const exported = { key: 'u2', value: { base64: value, decoded: { email: 'ada@example.com', plan: 'gold' } } };

@@ -17,7 +17,11 @@ export function summarizeRecordJob(job: JobOf<'records'>): JobSummary {
   const done = isExport ? job.scanned : account.written + account.refused;
   return {
     title: `${nameJob(plan)} ${status[state]}`,
-    account: [...(isExport ? describeExport(job, plan) : describeWrite(job)), ...describeLeftFile(job), ...warnings],
+    account: [
+      ...(isExport ? describeExport(job, plan, isComplete) : describeWrite(job)),
+      ...describeLeftFile(job),
+      ...warnings,
+    ],
     progress: { done, of: total, text: `${formatCount(done)} of ${formatCount(total)}` },
     isComplete,
   };
@@ -84,9 +88,10 @@ function describeSaved({ state, account, paths = [] }: JobOf<'records'>, { saved
   return `${records} sent to the browser${savedFiles > 1 ? ` in ${savedFiles} files` : ''}`;
 }
 
-function describeExport(job: JobOf<'records'>, plan: PlanOf<'export'>): string[] {
+function describeExport(job: JobOf<'records'>, plan: PlanOf<'export'>, isComplete: boolean): string[] {
   const { total, account } = job;
   const saved = describeSaved(job, plan);
+  if (isComplete) return [`${saved}.`];
   if (plan.selection !== null)
     return [`${saved}${account.next < total ? `, ${formatCount(total - account.next)} left` : ''}.`];
   const rangesByLabel = {

@@ -11,6 +11,7 @@
   import { lagText } from './group-rows.ts';
   import {
     formatTimeUntilRecordDeletion,
+    mayExpireSoon,
     timeUntilDeletionTip,
     formatTimeBehind,
     timeLagTooltip,
@@ -28,6 +29,12 @@
   const times = $derived(group.judgment?.cause === 'old-offsets' ? undefined : measured);
   const style = $derived(chooseGroupStyle(group));
   const scope = $derived(group.judgment?.coverage === 'partial' ? 'visible topics only' : undefined);
+  const expiry: MetricTile = $derived({
+    label: 'Expires in',
+    value: formatTimeUntilRecordDeletion(times),
+    tip: timeUntilDeletionTip,
+    tone: times?.expiresInMs === 0 ? 'lost' : undefined,
+  });
   const tiles: readonly MetricTile[] = $derived([
     {
       label: 'Lag',
@@ -40,12 +47,7 @@
       tone: group.status === 'stalled' ? 'lost' : undefined,
       tip: timeLagTooltip,
     },
-    {
-      label: 'Expires in',
-      value: formatTimeUntilRecordDeletion(times),
-      tip: timeUntilDeletionTip,
-      tone: times?.expiresInMs === 0 ? 'lost' : undefined,
-    },
+    ...(mayExpireSoon(times) ? [expiry] : []),
   ]);
   const warnings = $derived.by(() => {
     const problem = failure ?? times?.partitions.find((each) => each.problem !== null)?.problem ?? null;

@@ -32,6 +32,13 @@ export function formatTimeUntilRecordDeletion(times: GroupLagTimes | PartitionLa
   return `${isUpperBound ? '≤ ' : ''}${ageText(expiresInMs)}`;
 }
 
+const soonMs = 24 * 3_600_000;
+
+/** Whether an unread record can expire within a day, or the time was requested and is unknown. */
+export function mayExpireSoon(times: Pick<GroupLagTimes, 'expiresInMs'> | undefined): boolean {
+  return times !== undefined && times.expiresInMs !== 'never' && (times.expiresInMs ?? 0) < soonMs;
+}
+
 export const timeLagTooltip = 'The age of the oldest unread record, by its timestamp';
 export const timeUntilDeletionTip =
   'The time until retention.ms allows the broker to delete the oldest unread record, at the earliest: newer records in its segment keep it longer. retention.bytes can delete it sooner. Transaction markers and aborted records count as lag, but not as unread';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { summarizeLagTimes, type PartitionLagTimes } from '../../../main/contract/lag-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
-import { formatTimeBehind, formatTimeUntilRecordDeletion } from './lag-text.ts';
+import { formatTimeBehind, formatTimeUntilRecordDeletion, mayExpireSoon } from './lag-text.ts';
 import { reconcileLagTimes } from './reconcile-lag-times.ts';
 
 const groupAt = (committedOffset: number, logEndOffset: number | null): GroupView => {
@@ -46,4 +46,14 @@ test('a measured time behind is shown only while the partition is known to have 
   expect(shown(groupAt(5, 12), groupAt(5, 9), behind)).toEqual(['< 1 s', 'no time limit']);
   expect(shown(groupAt(9, 9), groupAt(5, 9), behind)).toEqual(['0 s', 'nothing unread']);
   expect(shown(groupAt(5, null), groupAt(5, 9), behind)).toEqual(['—', '—']);
+});
+
+test.each([
+  [0, true],
+  [3_600_000, true],
+  [null, true],
+  [6 * 86_400_000, false],
+  ['never', false],
+] as const)('a group’s summary shows an expiry of %s: %s', (expiresInMs, isShown) => {
+  expect(mayExpireSoon({ expiresInMs })).toBe(isShown);
 });

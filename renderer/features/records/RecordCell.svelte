@@ -6,13 +6,18 @@
   import { plural } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
   import ColoredText from '../../ui/ColoredText.svelte';
+  import { omitFields } from './browsing/field-columns.ts';
   import { cellText, decodeHeaderValue, excerptAtMatch, type KeyOrValue } from './record-parts.ts';
 
-  type Props = { message: RecordView; part: KeyOrValue; keepsEnd?: boolean };
-  const { message, part, keepsEnd = false }: Props = $props();
+  type Props = { message: RecordView; part: KeyOrValue; keepsEnd?: boolean;
+/** The value leaves out the fields that these columns show. */
+shownColumns?: readonly string[] };
+  const { message, part, keepsEnd = false, shownColumns = [] }: Props = $props();
   const { router } = getPage();
   const search = $derived(router.query('text').normalize());
   const shown = $derived(message.decoded[part]);
+  /** A search shows its match in the whole value, because it may span several fields. */
+  const otherFields = $derived(shown === null || search !== '' ? null : omitFields(shown, shownColumns));
   /** True if the record matches the search in a place that neither its key cell nor its value cell shows. */
   const isMatchElsewhere = $derived(
     search !== '' &&
@@ -65,9 +70,10 @@
       </Badge>{:else if shown.guess !== null}<span class="null" data-tip="A guess: {shown.guess}">
         guess
       </span>{:else if shown.kind === 'hex'}<span class="null" data-tip="Binary data, shown as hex">hex</span>{/if}<span
-      class={['mono truncate', { 'keep-end': keepsEnd && excerptAtMatch(shown.text, search) === null }]}
+      class={['mono truncate', { 'keep-end': keepsEnd && excerptAtMatch(shown.text, search) === null, partial: otherFields !== null }]}
+      data-tip={otherFields === null ? undefined : cellText(shown)}
     >
-      <bdi dir="ltr"><ColoredText text={cellText(shown, search)} {search} /></bdi>
+      <bdi dir="ltr"><ColoredText text={cellText(otherFields === null ? shown : { ...shown, text: otherFields }, search)} {search} /></bdi>
     </span>{/if}
 {/if}
 
@@ -75,6 +81,10 @@
   .header {
     flex: none;
     max-width: 100%;
+  }
+  .partial {
+    flex: 1;
+    min-height: 1lh;
   }
   .null {
     color: var(--text-2);

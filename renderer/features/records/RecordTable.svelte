@@ -144,7 +144,7 @@
     part="key"
     keepsEnd={columnsKeepingEnd.includes('key')}
   />{/snippet}
-{#snippet valueCell(row: RecordView)}<RecordCell message={row} part="value" />{/snippet}
+{#snippet valueCell(row: RecordView, _id: string, shownColumns: readonly string[])}<RecordCell message={row} part="value" {shownColumns} />{/snippet}
 
 <DataTable
   bind:this={table}

@@ -14,6 +14,7 @@ import { WorkspacesPage } from '../pages/workspaces-page.ts';
 import { customerRecords, SharedEndToEndCluster } from './journey-cluster.ts';
 import { PageErrorWatcher } from './page-watch.ts';
 import { chooseTopicAction } from '../pages/navigation.ts';
+import { recordRow } from '../pages/record-rows.ts';
 
 const test = base.extend<{ watch: PageErrorWatcher }, { journey: SharedEndToEndCluster }>({
   journey: [
@@ -428,5 +429,5 @@ test('dropping a highwater.yaml file and a records file on the window starts a n
   await clusters.returnFrom('shop');
   await expect(clusters.row('shop')).toContainText('Ready', { timeout: 90_000 });
   await page.goto(`${journey.url}#/@shop/messages/gifts`);
-  await expect(page.getByRole('row', { name: '{"id":"teapot"}' })).toBeVisible();
+  await expect(recordRow(page, '{"id":"teapot"}')).toBeVisible();
 });

@@ -5,6 +5,7 @@ import { expect, test as base, type Page } from '@playwright/test';
 import { type FixtureServer, startFixtureServer } from '../../../renderer/dev/fixture-server.ts';
 import { expectAccessibleInBothThemes } from '../../support/accessible.ts';
 import { chooseTopicAction } from '../pages/navigation.ts';
+import { recordRow } from '../pages/record-rows.ts';
 
 const test = base.extend<{ server: FixtureServer }>({
   server: async ({ page }, use) => {
@@ -71,7 +72,7 @@ test('returning to the Records screen restores the user’s last query, but not 
   await expression.fill('value.rare == 1');
   await expression.press('Enter');
   await expect(page).toHaveURL(/where=/);
-  await page.getByRole('row', { name: '{"rare":1}' }).click();
+  await recordRow(page, '{"rare":1}').click();
   const address = page.url();
   await screenLink(page, 'Topics').click();
   await page.keyboard.type('gm');

@@ -5,6 +5,7 @@ import { expect, test as base } from '@playwright/test';
 import { type FixtureServer, startFixtureServer } from '../../../renderer/dev/fixture-server.ts';
 import { expectAccessible } from '../../support/accessible.ts';
 import { chooseTopicAction } from '../pages/navigation.ts';
+import { readRecordValues, recordRow } from '../pages/record-rows.ts';
 
 const test = base.extend<{ server: FixtureServer; open: (route: string) => Promise<void> }>({
   server: async ({}, use) => {
@@ -232,7 +233,7 @@ test('a partition’s Forecast tab predicts what retention and compaction will r
 test('opens a message’s details, filters messages by expression, and exports them', async ({ page, open }) => {
   await open('#/messages/orders');
   const grid = page.getByRole('grid', { name: 'Records of orders' });
-  await grid.getByRole('row').filter({ hasText: '"customer":' }).first().click();
+  await recordRow(page, '"customer":').first().click();
   const details = page.getByRole('complementary', { name: 'Selected record' });
   await expect(details.getByRole('region', { name: 'Text of the value' })).toContainText('"customer"');
   await details.getByRole('tab', { name: 'Details' }).click();
@@ -247,7 +248,7 @@ test('opens a message’s details, filters messages by expression, and exports t
   await filterInput.press('Enter');
   await expect(page.getByRole('status').filter({ hasText: 'searched' })).toBeVisible();
   const smallest = async (): Promise<number> => {
-    const texts = await grid.getByRole('row').filter({ hasText: '"amount":' }).allTextContents();
+    const texts = await readRecordValues(grid);
     if (texts.length === 0) return 0;
     return Math.min(...texts.map((text) => Number(/"amount":(\d+)/.exec(text)?.[1])));
   };

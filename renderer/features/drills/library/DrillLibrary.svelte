@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { DrillRunSummary, DrillSummary } from '../../../../main/contract/drill-views.ts';
   import { getPage } from '../../../state/context.ts';
-  import { groupDrills, groupDrillsBySubject } from '../../../state/drill-groups.ts';
+  import { groupDrills, groupDrillsBySubject, leadWithExactMatch } from '../../../state/drill-groups.ts';
   import { containsEveryWord } from '../../../text/word-search.ts';
   import Button from '../../../ui/Button.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
@@ -20,7 +20,7 @@
   const subject = $derived(subjects.find(({ value }) => value === router.query('subject'))?.value ?? '');
   const matching = $derived(drills.filter((drill) => drillMatchesSearch(drill, search)));
   const groups = $derived(
-    subject === '' ? groupDrills(matching) : groupDrillsBySubject(matching).filter(({ title }) => title === subject),
+    leadWithExactMatch(subject === '' ? groupDrills(matching) : groupDrillsBySubject(matching).filter(({ title }) => title === subject), search),
   );
   const files = $derived(
     [...feed.drafts.all]

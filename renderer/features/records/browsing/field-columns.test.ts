@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { RecordView } from '../../../../main/contract/endpoints/records.ts';
-import { fieldValue, parseFieldPath, suggestFields } from './field-columns.ts';
+import type { DecodedKeyOrValue, RecordView } from '../../../../main/contract/endpoints/records.ts';
+import { fieldValue, omitFields, parseFieldPath, suggestFields } from './field-columns.ts';
 
 function messageOf(text: string, isWhole = true): RecordView {
   const headers = [{ key: 'trace-id', value: btoa('t-1') }];
@@ -42,4 +42,13 @@ test('a truncated value yields only the fields that are complete', () => {
       expect(['unknown', read(messageOf(text), path)]).toContain(read(messageOf(text.slice(0, length), false), path));
   }
   expect(read(messageOf(text.slice(0, -2), false), 'value.sum.net')).toBe('45');
+});
+
+test.each([
+  ['{"id":1,"to":{"city":"Oslo","zip":9007199254740993}}', ['value.id', 'value.to.city'], '{"to":{"zip":9007199254740993}}'],
+  ['{"id":1,"to":{"city":"Oslo"}}', ['offset', 'value.id', 'value.to.city'], ''],
+  ['{"id":1,"items":[1,2]}', ['key.id', 'value.items[0]', 'value.absent'], null],
+  ['{"id":1,"note":"cut o', ['value.id'], null],
+])('the value %s beside the columns %j is shown as %j', (text, columns, rest) => {
+  expect(omitFields({ text } as DecodedKeyOrValue, columns)).toBe(rest);
 });

@@ -57,6 +57,31 @@ export function fieldValue(message: RecordView, { part, steps }: FieldPath): Fie
   return { kind: 'text', text: typeof node === 'string' ? node : printJson(node) };
 }
 
+/**
+ * Returns a JSON value without the fields that have a column, and an empty text if no other field remains. Returns null
+ * if the value has none of those fields, is incomplete, or needs its labels.
+ */
+export function omitFields(decoded: DecodedKeyOrValue, columns: readonly string[]): string | null {
+  const paths = columns.flatMap((column) => parseFieldPath(column) ?? []).filter(({ part }) => part === 'value');
+  const tree = paths.length === 0 || decoded.labeledText ? undefined : parseTree(decoded.text);
+  if (tree === undefined) return null;
+  const rest = paths.reduce<Json | undefined>((node, { steps }) => omitPath(node, steps), tree);
+  if (rest === tree) return null;
+  return rest === undefined ? '' : printJson(rest);
+}
+
+/** Returns undefined if nothing remains. An array keeps all its items, because the others would change their indexes. */
+function omitPath(node: Json | undefined, [name, ...steps]: readonly string[]): Json | undefined {
+  if (name === undefined) return undefined;
+  if (!isObject(node) || !node.has(name)) return node;
+  const child = omitPath(node.get(name), steps);
+  if (child === node.get(name)) return node;
+  const rest = new Map(node);
+  if (child === undefined) rest.delete(name);
+  else rest.set(name, child);
+  return rest.size === 0 ? undefined : rest;
+}
+
 /** Returns the field paths found in the first messages of the list. Arrays are not expanded into their items. */
 export function suggestFields(messages: readonly RecordView[]): readonly string[] {
   const paths = new Set<string>();

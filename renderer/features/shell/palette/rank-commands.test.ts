@@ -80,3 +80,9 @@ test.each([
 ])('typing "%s" lists words of labels before keywords, and no scattered letters', (typed, labels) => {
   expect(rankCommands(journey, typed).flatMap(([, found]) => found.map(({ label }) => label))).toEqual(labels);
 });
+
+test('a drill’s exact title ranks above a longer title with the same words', () => {
+  const labels = ['Drill: Waiting instead of an unclean election', 'Drill: An unclean election'];
+  const drills = labels.map((label) => ({ group: 'Drills' as const, label }));
+  expect(rankCommands(drills, 'An unclean election')[0]?.[1][0]?.label).toBe('Drill: An unclean election');
+});

@@ -1,6 +1,7 @@
 // Filters and ranks the palette's commands by the typed text. Enter runs the first one, so text that is not meant as a
 // command, such as a record key, must never select a destructive command.
 
+import { isSameText } from '../../../text/word-search.ts';
 import { type PaletteCommand, commandGroups } from './command.ts';
 
 /**
@@ -23,6 +24,8 @@ const leadingWordBonus = 0.2;
  */
 const exactTermScore = 3;
 const exactLabelScore = 4;
+/** The score of a drill, lesson or lab whose title, which follows a colon in its label, is the typed text. */
+const exactTitleScore = 2.5;
 const searchScore = 0.5;
 
 /** These verbs are interchangeable, so that "new topic" finds "Create topic". */
@@ -76,6 +79,7 @@ function scoreOf({ group, label, hint = '', words = '', isDangerous }: Rankable,
   const verb = /^[a-z]+/.exec(description)?.[0] ?? '';
   if ((isDangerous === true || destructiveVerbs.has(verb)) && !typedWords.includes(verb)) return 0;
   if (plainLabel.replace(/s$/, '') === typedWords.join(' ').replace(/s$/, '')) return exactLabelScore;
+  if (isSameText(plainLabel.replace(/^\w+: /, ''), text)) return exactTitleScore;
   const bonus = labelWords[0] === typedWords[0] ? leadingWordBonus : 0;
   if (typedWords.every((word) => labelWords.includes(word))) return wordScores.wholeInLabel + bonus;
   if (typedWords.every((word) => hasWordStartingWith(plainLabel, word))) return wordScores.prefixInLabel + bonus;
