@@ -127,9 +127,17 @@ export class HostedTour {
     const view = this.#options.view();
     if (!suitsTour({ ...view, facts: view }))
       throw new ClusterError('TOUR_REFUSED', 'the tour needs a cluster of three brokers with nothing but the demo');
-    const { status, reasons } = judgeCluster({ facts: view, brokers: view.brokers, partitions: tallyPartitions(view.partitions) });
+    const { status, reasons } = judgeCluster({
+      facts: view,
+      brokers: view.brokers,
+      partitions: tallyPartitions(view.partitions),
+    });
     if (status !== 'ready' || reasons.length > 0 || this.#options.supervisor.listFaults().length > 0)
-      throw new ClusterError('TOUR_REFUSED', 'the cluster is not healthy', 'end its faults, and wait until it is ready');
+      throw new ClusterError(
+        'TOUR_REFUSED',
+        'the cluster is not healthy',
+        'end its faults, and wait until it is ready',
+      );
     return view;
   }
 

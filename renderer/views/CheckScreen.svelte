@@ -106,7 +106,9 @@
           tabs={[
             { id: 'findings', label: 'Findings', count: report?.findings.length },
             { id: 'what-if', label: 'Outage impact' },
-            ...(notCheckedCount > 0 || tab === 'not-checked' ? [{ id: 'not-checked', label: 'Not checked', count: notCheckedCount || undefined }] : []),
+            ...(notCheckedCount > 0 || tab === 'not-checked'
+              ? [{ id: 'not-checked', label: 'Not checked', count: notCheckedCount || undefined }]
+              : []),
           ]}
         />
       {/snippet}

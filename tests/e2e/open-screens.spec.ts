@@ -5,6 +5,7 @@ import kafkajs, { type Admin } from 'kafkajs';
 import { TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
+import { recordRow } from './pages/record-rows.ts';
 
 let cluster: TestCluster;
 let admin: Admin;
@@ -193,7 +194,7 @@ test('a draft follows its subject, and cannot be sent while the subject is delet
   await submit.click();
   await expect(dialog).toContainText('Partition 0, offset 0');
   await page.keyboard.press('Escape');
-  await expect(rows(page, '{"a":1,"b":2,"added":0}')).toBeVisible();
+  await expect(recordRow(page, '{"a":1,"b":2,"added":0}')).toBeVisible();
 });
 
 test('an error while rendering is shown, and the other screens still work', async ({ page }) => {

@@ -53,12 +53,12 @@ async function produce(dialog: Locator, value: string): Promise<void> {
  */
 async function expectReadable(page: Page, expression: string, kept: string, other: string): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).first().click();
-  for (const text of [kept, other]) await expect(page.getByRole('row', { name: text })).toBeVisible();
+  for (const text of [kept, other]) await expect(recordRow(page, text)).toBeVisible();
   const filterInput = page.getByRole('combobox', { name: 'Filter expression' });
   await filterInput.fill(expression);
   await filterInput.press('Enter');
-  await expect(page.getByRole('row', { name: other })).toBeHidden();
-  await expect(page.getByRole('row', { name: kept })).toBeVisible();
+  await expect(recordRow(page, other)).toBeHidden();
+  await expect(recordRow(page, kept)).toBeVisible();
   await chooseTopicAction(page, 'Export');
   const dialog = page.getByRole('dialog', { name: 'Export records' });
   const download = page.waitForEvent('download');

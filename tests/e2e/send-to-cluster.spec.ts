@@ -66,7 +66,9 @@ test('a record sent to another cluster decodes correctly even if the same schema
     await send.click();
     await expect(dialog.getByText('1 record written to users on Sandbox')).toBeVisible();
     await dialog.getByRole('button', { name: 'Show them' }).click();
-    await expect.poll(() => readRecordValues(page.getByRole('row', { name: 'u1' }))).toEqual([expect.stringMatching(/"email":"(?!ada@)\w{3}@.*"plan":"gold"/)]);
+    await expect
+      .poll(() => readRecordValues(page.getByRole('row', { name: 'u1' })))
+      .toEqual([expect.stringMatching(/"email":"(?!ada@)\w{3}@.*"plan":"gold"/)]);
 
     await chooseTopicAction(page, 'Import');
     const exported = { key: 'u2', value: { base64: value, decoded: { email: 'ada@example.com', plan: 'gold' } } };

@@ -94,7 +94,9 @@ test('a crash of the page ends the tour’s cut and its producer, but not the us
   await crashPage();
   expect(cluster.supervisor.listFaults()).toEqual([own]);
   await cluster.world.runFor(10_000);
-  const writing = cluster.view().producers?.filter(({ clientId, recordsPerSecond }) => clientId === tourClientId && recordsPerSecond);
+  const writing = cluster
+    .view()
+    .producers?.filter(({ clientId, recordsPerSecond }) => clientId === tourClientId && recordsPerSecond);
   expect(writing).toEqual([]);
 });
 

@@ -53,7 +53,10 @@ export class TourProducer {
   }
 
   #send(): void {
-    const { runtime: { clock }, topic } = this.#options;
+    const {
+      runtime: { clock },
+      topic,
+    } = this.#options;
     const { key, value } = buildDemoOrder(++this.#sentCount, clock.wallMs());
     const encoder = new TextEncoder();
     const record = { topic, partition: tourPartition, key: encoder.encode(key), value: encoder.encode(value) };

@@ -1,7 +1,13 @@
 <!-- The course's first picture: a few numbered records, and a consumer that reads them. -->
 <script lang="ts">
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
-  import { applyToLog, canApply, firstReadLog, type ReaderAction, type ReadLog } from '../../../main/learn/common/models/log-reader.ts';
+  import {
+    applyToLog,
+    canApply,
+    firstReadLog,
+    type ReaderAction,
+    type ReadLog,
+  } from '../../../main/learn/common/models/log-reader.ts';
   import Button from '../../ui/Button.svelte';
 
   const { onfact }: { onfact: (log: ReadLog) => void } = $props();
@@ -19,7 +25,9 @@
 </script>
 
 {#snippet consumer(offset: number)}
-  <span class="consumer">{#if log.position === offset}<ArrowUp size={18} />Consumer{/if}</span>
+  <span class="consumer">
+    {#if log.position === offset}<ArrowUp size={18} />Consumer{/if}
+  </span>
 {/snippet}
 
 <div class="reader">

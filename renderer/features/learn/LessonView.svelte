@@ -31,7 +31,9 @@
   const { lesson, step } = $derived(position);
   const { picture } = $derived(step);
   /** The pictures of a log and of batches state their own origin, and the first one is only a drawing. */
-  const origin = $derived({ drill: 'Simulated', keys: 'Calculated', reader: null, log: null, batches: null }[picture.kind]);
+  const origin = $derived(
+    { drill: 'Simulated', keys: 'Calculated', reader: null, log: null, batches: null }[picture.kind],
+  );
   const doneTasks = new SvelteSet<number>();
   const furtherDrills = $derived(library.value?.filter(({ name }) => lesson.furtherDrills.includes(name)) ?? []);
   const source = $derived(

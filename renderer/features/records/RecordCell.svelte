@@ -9,9 +9,13 @@
   import { omitFields } from './browsing/field-columns.ts';
   import { cellText, decodeHeaderValue, excerptAtMatch, type KeyOrValue } from './record-parts.ts';
 
-  type Props = { message: RecordView; part: KeyOrValue; keepsEnd?: boolean;
-/** The value leaves out the fields that these columns show. */
-shownColumns?: readonly string[] };
+  type Props = {
+    message: RecordView;
+    part: KeyOrValue;
+    keepsEnd?: boolean;
+    /** The value leaves out the fields that these columns show. */
+    shownColumns?: readonly string[];
+  };
   const { message, part, keepsEnd = false, shownColumns = [] }: Props = $props();
   const { router } = getPage();
   const search = $derived(router.query('text').normalize());
@@ -70,10 +74,15 @@ shownColumns?: readonly string[] };
       </Badge>{:else if shown.guess !== null}<span class="null" data-tip="A guess: {shown.guess}">
         guess
       </span>{:else if shown.kind === 'hex'}<span class="null" data-tip="Binary data, shown as hex">hex</span>{/if}<span
-      class={['mono truncate', { 'keep-end': keepsEnd && excerptAtMatch(shown.text, search) === null, partial: otherFields !== null }]}
+      class={[
+        'mono truncate',
+        { 'keep-end': keepsEnd && excerptAtMatch(shown.text, search) === null, partial: otherFields !== null },
+      ]}
       data-tip={otherFields === null ? undefined : cellText(shown)}
     >
-      <bdi dir="ltr"><ColoredText text={cellText(otherFields === null ? shown : { ...shown, text: otherFields }, search)} {search} /></bdi>
+      <bdi dir="ltr">
+        <ColoredText text={cellText(otherFields === null ? shown : { ...shown, text: otherFields }, search)} {search} />
+      </bdi>
     </span>{/if}
 {/if}
 

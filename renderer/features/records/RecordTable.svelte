@@ -144,7 +144,11 @@
     part="key"
     keepsEnd={columnsKeepingEnd.includes('key')}
   />{/snippet}
-{#snippet valueCell(row: RecordView, _id: string, shownColumns: readonly string[])}<RecordCell message={row} part="value" {shownColumns} />{/snippet}
+{#snippet valueCell(row: RecordView, _id: string, shownColumns: readonly string[])}<RecordCell
+    message={row}
+    part="value"
+    {shownColumns}
+  />{/snippet}
 
 <DataTable
   bind:this={table}

@@ -1,7 +1,13 @@
 // Decides what the tour says and offers, from its state in the engine and the state of the cluster.
 
 import type { FailureResultView } from '../../../main/contract/episode-views.ts';
-import { suitsTour, tourClientId, tourPartition, type TourFailure, type TourView } from '../../../main/contract/tour.ts';
+import {
+  suitsTour,
+  tourClientId,
+  tourPartition,
+  type TourFailure,
+  type TourView,
+} from '../../../main/contract/tour.ts';
 import { partitionName } from '../../../main/core/ids.ts';
 import { formatInterval, type Interval } from '../../../main/core/interval.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
@@ -44,17 +50,23 @@ export function offerTour(model: ClusterModel): TourStep | null {
 export function findTourStep(tour: TourView, model: ClusterModel): TourStep {
   const { step } = tour;
   const failure = tour.failures[step];
-  const during = failure && (step === 'failover' ? describeKill(tour, failure, model) : describeCut(tour, failure, model));
+  const during =
+    failure && (step === 'failover' ? describeKill(tour, failure, model) : describeCut(tour, failure, model));
   if (during) return during;
-  if (!suitsTour(model)) return say(step, 'This cluster now has more than the demo, so the tour causes no more faults.');
+  if (!suitsTour(model))
+    return say(step, 'This cluster now has more than the demo, so the tour causes no more faults.');
   const result = failure && findResult(failure, model);
   if (!isHealthy(model) || (failure && !result?.isFinal))
     return say(step, 'The tour continues when the cluster is healthy again.');
   if (step === 'failover') {
-    return say('loss', 'The demo waits for all in-sync replicas (acks=all). Now try a producer that waits only for the leader.', {
-      label: 'Add a producer with acks=1',
-      request: { kind: 'startProducer', step: 'loss' },
-    });
+    return say(
+      'loss',
+      'The demo waits for all in-sync replicas (acks=all). Now try a producer that waits only for the leader.',
+      {
+        label: 'Add a producer with acks=1',
+        request: { kind: 'startProducer', step: 'loss' },
+      },
+    );
   }
   return step === 'loss' ? describeLoss(tour, result, model) : describeProof(tour, result, model);
 }

@@ -10,5 +10,7 @@ export function recordRow(page: Page, text: string): Locator {
 
 /** The whole values of the listed records whose fields are shown in columns. */
 export function readRecordValues(list: Locator): Promise<string[]> {
-  return list.locator('[data-tip^="{"]').evaluateAll((cells) => cells.map((cell) => cell.getAttribute('data-tip') ?? ''));
+  return list
+    .locator('[data-tip^="{"]')
+    .evaluateAll((cells) => cells.map((cell) => cell.getAttribute('data-tip') ?? ''));
 }

@@ -20,7 +20,10 @@
   const subject = $derived(subjects.find(({ value }) => value === router.query('subject'))?.value ?? '');
   const matching = $derived(drills.filter((drill) => drillMatchesSearch(drill, search)));
   const groups = $derived(
-    leadWithExactMatch(subject === '' ? groupDrills(matching) : groupDrillsBySubject(matching).filter(({ title }) => title === subject), search),
+    leadWithExactMatch(
+      subject === '' ? groupDrills(matching) : groupDrillsBySubject(matching).filter(({ title }) => title === subject),
+      search,
+    ),
   );
   const files = $derived(
     [...feed.drafts.all]

@@ -45,7 +45,11 @@ test('a truncated value yields only the fields that are complete', () => {
 });
 
 test.each([
-  ['{"id":1,"to":{"city":"Oslo","zip":9007199254740993}}', ['value.id', 'value.to.city'], '{"to":{"zip":9007199254740993}}'],
+  [
+    '{"id":1,"to":{"city":"Oslo","zip":9007199254740993}}',
+    ['value.id', 'value.to.city'],
+    '{"to":{"zip":9007199254740993}}',
+  ],
   ['{"id":1,"to":{"city":"Oslo"}}', ['offset', 'value.id', 'value.to.city'], ''],
   ['{"id":1,"items":[1,2]}', ['key.id', 'value.items[0]', 'value.absent'], null],
   ['{"id":1,"note":"cut o', ['value.id'], null],
