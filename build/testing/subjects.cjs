@@ -51,6 +51,7 @@ const pageSubjects = {
   'screen-parts': [],
   stage: [],
   records: [],
+  tour: [],
   groups: ['screen-parts', 'stage'],
   topics: ['screen-parts', 'stage', 'records', 'groups'],
   drills: ['screen-parts', 'stage'],
