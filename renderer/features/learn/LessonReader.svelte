@@ -63,8 +63,10 @@
     display: grid;
     flex: 1;
     align-content: center;
-    justify-items: center;
     gap: 20px;
+    width: 100%;
+    max-width: 900px;
+    margin: 0 auto;
     padding: var(--panel-padding);
   }
   /* Every record has its column from the start, so that a write moves nothing. */
@@ -72,8 +74,6 @@
     display: grid;
     grid-template-columns: repeat(9, minmax(0, 1fr));
     gap: 6px;
-    width: 100%;
-    max-width: 860px;
     margin: 0;
     padding: 0;
     list-style: none;
@@ -118,7 +118,6 @@
   .buttons {
     display: flex;
     flex-wrap: wrap;
-    justify-content: center;
     gap: 8px;
   }
 </style>

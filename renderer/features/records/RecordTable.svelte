@@ -60,6 +60,9 @@
   }: Props = $props();
   const { router } = getPage();
   const filteredFields = $derived(findFilteredFields(expression, rows));
+  const hasValueColumns = $derived(
+    router.query('text') === '' && [...filteredFields, ...fields].some((id) => id.startsWith('value')),
+  );
   const columnsKeepingEnd = $derived(['key', ...filteredFields, ...fields].filter((id) => differsAtEnd(id, rows)));
 
   /** A column never shrinks, so that a live list does not shift with every record. */
@@ -105,7 +108,13 @@
       hideable: !areFieldsChosen && !filteredFields.includes(id),
       cell: fieldCell,
     })),
-    { id: 'value', label: 'Value', width: filteredFields.length > 0 ? 140 : 220, grow: true, cell: valueCell },
+    {
+      id: 'value',
+      label: hasValueColumns ? 'Rest of the value' : 'Value',
+      width: filteredFields.length > 0 ? 140 : 220,
+      grow: true,
+      cell: valueCell,
+    },
     {
       id: 'size',
       label: 'Bytes',

@@ -1,4 +1,4 @@
-// Decides what the tour says and offers, from its state in the engine and the state of the cluster.
+// Derives the tour's current text and action from its state in the engine and the state of the cluster.
 
 import type { FailureResultView } from '../../../main/contract/episode-views.ts';
 import {
@@ -27,7 +27,7 @@ export type TourStep = {
 
 const stepNumbers = { failover: 1, loss: 2, proof: 3 } as const;
 
-const say = (step: TourView['step'], text: string, action?: TourStep['action']): TourStep => ({
+const buildStep = (step: TourView['step'], text: string, action?: TourStep['action']): TourStep => ({
   lead: `${stepNumbers[step]} of 3.`,
   text,
   ...(action && { action }),
@@ -54,12 +54,12 @@ export function findTourStep(tour: TourView, model: ClusterModel): TourStep {
     failure && (step === 'failover' ? describeKill(tour, failure, model) : describeCut(tour, failure, model));
   if (during) return during;
   if (!suitsTour(model))
-    return say(step, 'This cluster now has more than the demo, so the tour causes no more faults.');
+    return buildStep(step, 'This cluster now has more than the demo, so the tour causes no more faults.');
   const result = failure && findResult(failure, model);
   if (!isHealthy(model) || (failure && !result?.isFinal))
-    return say(step, 'The tour continues when the cluster is healthy again.');
+    return buildStep(step, 'The tour continues when the cluster is healthy again.');
   if (step === 'failover') {
-    return say(
+    return buildStep(
       'loss',
       'The demo waits for all in-sync replicas (acks=all). Now try a producer that waits only for the leader.',
       {
@@ -76,8 +76,8 @@ function describeKill({ topic }: TourView, { brokerId }: TourFailure, model: Clu
   if (model.brokers.find(({ id }) => id === brokerId)?.process !== 'killed') return null;
   const partitions = model.partitions.get(topic) ?? [];
   if (partitions.some(({ leader }) => leader < 0 || leader === brokerId))
-    return say('failover', `The controller will notice that broker ${brokerId} is gone, and elect new leaders.`);
-  return say('failover', `The other brokers took over. Replay it slowly, then start broker ${brokerId} again.`);
+    return buildStep('failover', `The controller will notice that broker ${brokerId} is gone, and elect new leaders.`);
+  return buildStep('failover', `The other brokers took over. Replay it slowly, then start broker ${brokerId} again.`);
 }
 
 /** Returns null once the cut has been healed. */
@@ -92,8 +92,8 @@ function describeCut({ step, topic }: TourView, { brokerId, atMs }: TourFailure,
       : `Broker ${brokerId} cannot acknowledge writes alone, so the producer waits.`;
   // Records are lost only if another broker takes over, so an earlier repair would show nothing.
   const leader = findLeader(model, topic);
-  if (leader === null || leader === brokerId) return say(step, effect);
-  return say(step, `${effect} Broker ${leader} is the new leader.`, {
+  if (leader === null || leader === brokerId) return buildStep(step, effect);
+  return buildStep(step, `${effect} Broker ${leader} is the new leader.`, {
     label: `Heal broker ${brokerId}`,
     request: { kind: 'heal', faultId: cut.id },
   });
@@ -101,7 +101,7 @@ function describeCut({ step, topic }: TourView, { brokerId, atMs }: TourFailure,
 
 function describeLoss(tour: TourView, result: FailureResultView | undefined, model: ClusterModel): TourStep {
   if ((findLost(result)?.least ?? 0) > 0) {
-    return say('proof', 'The new leader never got those records. The fix is acks=all, with idempotence.', {
+    return buildStep('proof', 'The new leader never got those records. The fix is acks=all, with idempotence.', {
       label: 'Apply the fix',
       request: { kind: 'startProducer', step: 'proof' },
     });
@@ -109,17 +109,21 @@ function describeLoss(tour: TourView, result: FailureResultView | undefined, mod
   const text = result
     ? 'No loss was observed. Cut the leader off again, until another broker has taken over.'
     : `${tourClientId} writes to ${partitionName(tour.topic, tourPartition)} with acks=1. Cut its leader off from the other brokers.`;
-  return say('loss', text, offerCut(tour, model));
+  return buildStep('loss', text, offerCut(tour, model));
 }
 
 function describeProof(tour: TourView, result: FailureResultView | undefined, model: ClusterModel): TourStep {
   if (result === undefined)
-    return say('proof', `${tourClientId} now uses acks=all. Repeat the same failure.`, offerCut(tour, model));
+    return buildStep('proof', `${tourClientId} now uses acks=all. Repeat the same failure.`, offerCut(tour, model));
   const name = partitionName(tour.topic, tourPartition);
   if (!result.episode.elections.some(({ of }) => of === name))
-    return say('proof', 'The cut ended before another broker took over, so it proves nothing.', offerCut(tour, model));
+    return buildStep(
+      'proof',
+      'The cut ended before another broker took over, so it proves nothing.',
+      offerCut(tour, model),
+    );
   if (findLost(result)?.most !== 0)
-    return say('proof', 'The brokers could not rule out a loss. Repeat the failure.', offerCut(tour, model));
+    return buildStep('proof', 'The brokers could not rule out a loss. Repeat the failure.', offerCut(tour, model));
   const before = findLost(tour.failures.loss && findResult(tour.failures.loss, model));
   const lost = before === null ? 'records' : formatInterval(before, (count) => plural(count, 'record'), formatCount);
   return {
