@@ -1,5 +1,9 @@
 // Connects the demo workload to a local cluster, and serves the endpoints that start and stop it.
 
+import { ClusterError } from '../cluster/cluster-error.ts';
+import { describeClusterReason } from '../contract/cluster-reason-words.ts';
+import { isOutageReason } from '../contract/cluster-reasons.ts';
+import { judgeCluster } from '../contract/cluster-status.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { plaintextBootstrapServers } from '../cluster/supervisor/topology.ts';
@@ -23,9 +27,11 @@ export type HostedDemoOptions = {
 export class HostedDemo {
   readonly governor: DemoGovernor;
   readonly #stopMarks: StopMarks;
+  readonly #view: HostedDemoOptions['supervisor']['view'];
 
   constructor({ runtime, supervisor, directory, socketDirectory, onViewChange }: HostedDemoOptions) {
     const { topology, view } = supervisor;
+    this.#view = view;
     const endpoints = () => supervisor.topology.brokers.map(({ port }) => ({ host: topology.host, port }));
     const workload = new Demo({
       clock: runtime.clock,
@@ -62,11 +68,22 @@ export class HostedDemo {
     return this.#stopMarks.has('demo');
   }
 
+  /** Unlike a running demo, a starting one cannot wait for a repair, and its client reports only its last attempt. */
+  #explainFailedStart(error: unknown): unknown {
+    const outage = judgeCluster(this.#view.reading()).reasons.find(isOutageReason);
+    if (outage === undefined) return error;
+    const message = `the demo cannot start while ${describeClusterReason(outage)}`;
+    return new ClusterError('BROKER_NOT_AVAILABLE', message, 'repair the cluster, and start the demo again', error);
+  }
+
   handlers(): Pick<EndpointHandlers, 'workload.start' | 'workload.stop'> {
     return {
       'workload.start': ({ messagesPerSecond }) => {
         this.#stopMarks.clear('demo');
-        return this.governor.start(messagesPerSecond).then(() => null);
+        return this.governor.start(messagesPerSecond).then(
+          () => null,
+          (error: unknown) => Promise.reject(this.#explainFailedStart(error)),
+        );
       },
       'workload.stop': async () => {
         const stopping = this.governor.stop();

@@ -186,6 +186,24 @@ test('a demo that is stopped during an outage records its pause once', async () 
   expect(stops[0]?.unavailableMs).toBeGreaterThan(1000);
 });
 
+test('a demo that is stopped during an outage does not write its last batch after the recovery', async () => {
+  const engine = await start();
+  const { handlers } = engine.api();
+  const workload = () => engine.view().workload;
+  await engine.startDemo(100);
+  await eventually('orders are written', () => workload().acknowledged > 0);
+  await handlers['broker.stop']({ brokerId: 1 });
+  await eventually('writes stall', () => (workload().unavailableForMs ?? 0) > 500);
+  await handlers['workload.stop']({});
+  const { sent, acknowledged } = workload();
+  await expect(handlers['workload.start']({ messagesPerSecond: 100 })).rejects.toThrow('the demo cannot start while');
+  await handlers['broker.start']({ brokerId: 1 });
+  await eventually('the partitions have leaders', () => engine.view().partitions.every(({ leader }) => leader === 1));
+  await engine.startDemo(100);
+  await eventually('the last batch is given up', () => workload().failed > 0);
+  expect(workload().failed).toBe(sent - acknowledged);
+}, 120_000);
+
 function endOf(engine: Engine, topic: string): number {
   const partitions = engine.view().partitions.filter((each) => each.topic === topic);
   return partitions.reduce((sum, { logEndOffset }) => sum + (logEndOffset ?? 0), 0);

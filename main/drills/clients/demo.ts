@@ -56,11 +56,15 @@ const flushMsMax = 1000;
  */
 const metadataMaxAgeMs = 2000;
 
+const stoppedMessage = 'the workload was stopped before the batch was acknowledged';
+
 export class Demo {
   readonly #options: DemoOptions;
   readonly #sockets: BrokerSockets;
   /** The partition that kafkajs chose for each message in flight. */
   readonly #partitions = new WeakMap<Message, number>();
+  /** The producers of a stopped demo, which must not write again. */
+  readonly #closedProducers = new WeakSet<Producer>();
   #producer: Producer | null = null;
   #consumer: DemoConsumer | null = null;
   #timers: Timer[] = [];
@@ -182,18 +186,25 @@ export class Demo {
 
   /** kafkajs discards its metadata when it disconnects, which would fail a batch that is still finding its leaders. */
   async #closeProducer(producer: Producer): Promise<void> {
-    await waitAtMost(this.#options.clock, flushMsMax, this.#lastBatchDone);
+    const batchDone = this.#lastBatchDone;
+    await waitAtMost(this.#options.clock, flushMsMax, batchDone);
+    this.#closedProducers.add(producer);
+    // A batch that is still being retried makes kafkajs connect again.
+    void batchDone.then(() => producer.disconnect()).catch(() => undefined);
     await producer.disconnect();
   }
 
   async #connectProducer({ kafka, defaultPartitioner }: KafkaJsClient): Promise<void> {
     // The closest that kafkajs gets to the "durable" producer preset: acks=all, idempotence and unlimited retries.
-    const producer = kafka.producer({
+    const producer: Producer = kafka.producer({
       idempotent: true,
       maxInFlightRequests: 1,
       allowAutoTopicCreation: false,
       metadataMaxAge: metadataMaxAgeMs,
       createPartitioner: () => (placement) => {
+        // kafkajs keeps retrying a batch after a disconnect. It partitions the batch before each attempt, and gives up
+        // if that fails.
+        if (this.#closedProducers.has(producer)) throw new Error(stoppedMessage);
         const partition = defaultPartitioner(placement);
         this.#partitions.set(placement.message, partition);
         return partition;
@@ -235,7 +246,7 @@ export class Demo {
     const perSecond = this.#isSlow ? Math.min(this.#perSecond, slowPerSecondMax) : this.#perSecond;
     const count = Math.max(1, Math.round((perSecond * dueMs) / 1000));
     const messages = Array.from({ length: count }, () => buildDemoOrder(++this.#sent, clock.wallMs()));
-    const sentMs = clock.monotonicMs();
+    const [sentMs, stops] = [clock.monotonicMs(), this.#stops];
     this.#isSending = true;
     this.#lastBatchMs = sentMs;
     this.#unacknowledgedSinceMs ??= sentMs;
@@ -243,9 +254,11 @@ export class Demo {
       () => this.#onAcknowledged(sentMs, count),
       async (error: unknown) => {
         const acknowledged = await countAcknowledged(messages);
+        this.#failed += count - acknowledged;
+        // The demo may have been started again, and then has another batch in flight.
+        if (stops !== this.#stops) return void (this.#acknowledged += acknowledged);
         if (acknowledged > 0) this.#onAcknowledged(sentMs, acknowledged);
         this.#isSending = false;
-        this.#failed += count - acknowledged;
         this.#fail('producer', error);
       },
     );
@@ -264,7 +277,7 @@ export class Demo {
   async #send(client: KafkaJsClient, batch: Message[]): Promise<void> {
     for (let messages = batch; messages.length > 0;) {
       const producer = this.#producer;
-      if (producer === null) throw new Error('the workload was stopped before the batch was acknowledged');
+      if (producer === null) throw new Error(stoppedMessage);
       try {
         const results = await producer.send({ topic: this.topic, acks: -1, messages });
         const written = new Set<number | undefined>(results.map(({ partition }) => partition));
