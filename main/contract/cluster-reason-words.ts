@@ -22,7 +22,7 @@ export function describeClusterReason(reason: ClusterReason): string {
     case 'login-rejected':
       return describeRejectedLogin(reason.brokerIds);
     case 'node-down':
-      return `${reason.isDedicatedController ? 'controller' : 'broker'} ${reason.id} is not up`;
+      return `${reason.isDedicatedController ? 'controller' : 'broker'} ${reason.id} is ${reason.isFenced ? 'running, but fenced' : 'not up'}`;
     case 'faults':
       return `${plural(reason.count, 'fault is', 'faults are')} active`;
     case 'partial-coverage':

@@ -40,7 +40,12 @@ export type ClusterReason =
   | PartitionReason
   | { readonly kind: 'quorum-lost' | 'no-controller' | 'partial-coverage' }
   | { readonly kind: 'login-rejected'; readonly brokerIds: readonly number[] }
-  | { readonly kind: 'node-down'; readonly id: number; readonly isDedicatedController: boolean }
+  | {
+      readonly kind: 'node-down';
+      readonly id: number;
+      readonly isDedicatedController: boolean;
+      readonly isFenced?: true;
+    }
   | { readonly kind: 'faults'; readonly count: number };
 
 const namedTopicsMax = 2;
@@ -90,8 +95,14 @@ function lacksController({ quorum, external }: Pick<ClusterView, 'quorum' | 'ext
   return external === null ? quorum.leaderId === null : external.isControllerSilent === true;
 }
 
-function toNodeDown({ id, isDedicatedController }: BrokerView): ClusterReason {
-  return { kind: 'node-down', id, isDedicatedController: isDedicatedController === true };
+function toNodeDown({ id, isDedicatedController, process, registration }: BrokerView): ClusterReason {
+  const isFenced = process === 'running' && registration === 'fenced';
+  return {
+    kind: 'node-down',
+    id,
+    isDedicatedController: isDedicatedController === true,
+    ...(isFenced && { isFenced }),
+  };
 }
 
 function buildPartitionReasons(

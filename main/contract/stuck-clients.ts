@@ -16,7 +16,7 @@ export type StuckClient = {
   /** The group, topic or transactional id that the client could not use. */
   readonly subject: { readonly kind: 'group' | 'topic' | 'transactionalId' | 'cluster'; readonly name: string };
   readonly reason: (typeof stuckReasons)[number];
-  /** The refused request and Kafka's name of the error. Both are null if the broker closed the connection instead. */
+  /** The refused request and Kafka's name of the error. Both are null if no broker sent an error. */
   readonly api: string | null;
   readonly error: string | null;
   /** States what was refused and why, and the way out if it is known. */

@@ -6,6 +6,7 @@ import type { ConsumerSignal } from '../../core/consumer-signals.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { ClusterViewBuilder } from '../view/cluster-view.ts';
 import { isExperimentGroup } from '../../contract/ownership.ts';
+import { findCutOffProducers } from './cut-off-producers.ts';
 import { diagnoseAbsentGroup, diagnoseGroup, type DiagnosisEvidence } from './group-diagnosis.ts';
 import { matchSignalsWithGroups } from './group-signals.ts';
 import { isRefusal, judgeClients, type JudgedClient } from './judge-clients.ts';
@@ -50,7 +51,16 @@ export class GroupDiagnoser {
     const suspects = [...byGroup].flatMap(([groupId, own]) =>
       readersByGroup.has(groupId) || own.some(isEvidence) ? groupId : [],
     );
-    const stuckClients = this.judgeClients(signals, nowMs).map(({ lastMs: _, ...client }) => client);
+    const refused = this.judgeClients(signals, nowMs).map(({ lastMs: _, ...client }) => client);
+    const { faults, owned } = view.facts;
+    // A refusal is the more specific explanation.
+    const cutOff = findCutOffProducers({ faults, owned, producers: view.publishedProducers }, (topic) =>
+      view.partitionViews(topic),
+    ).filter(
+      ({ clientId, subject }) =>
+        !refused.some((each) => each.clientId === clientId && each.subject.name === subject.name),
+    );
+    const stuckClients = [...refused, ...cutOff];
     const refusedByGroup = groupBy(
       stuckClients.filter(({ subject }) => subject.kind === 'group'),
       ({ subject }) => subject.name,

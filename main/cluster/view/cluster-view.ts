@@ -195,6 +195,11 @@ export class ClusterViewBuilder {
     return this.#facts;
   }
 
+  /** The producers as of the latest delta. They are not among `facts`. */
+  get publishedProducers(): ClusterView['producers'] {
+    return this.#producerUpdates.published ?? undefined;
+  }
+
   get recentEvents(): readonly JournalEvent[] {
     return this.#events.newest;
   }

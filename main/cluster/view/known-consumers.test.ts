@@ -50,3 +50,11 @@ test('follows a consumer to the new leader after its broker has exited', () => {
   consumers.endRunsOf(1, 20_000);
   expect(attribute([], [runOf(2, 8, 25_000)], consumers, 2)).toEqual([2, null]);
 });
+
+test('keeps the run of a consumer whose broker has failed when the group’s coordinator moves', () => {
+  const consumers = new KnownConsumers();
+  attribute([readOf('a', 5)], [runOf(1, 5)], consumers);
+  consumers.endRunsOf(1, 20_000);
+  consumers.forgetGroup('a');
+  expect(consumers.find('a')?.get('orders-0')?.run?.end?.cause).toBe('failed');
+});

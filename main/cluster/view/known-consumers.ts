@@ -99,10 +99,14 @@ export class KnownConsumers {
           this.#applyRun(brokerId, { ...known.run, end: { cause: 'failed', atMs } });
   }
 
-  /** A group is also removed while its coordinator changes, so the runs that continue are kept. */
+  /**
+   * A group is also removed while its coordinator changes, so the runs that continue are kept. So are those
+   * that their broker's failure ended, because their consumers may still be hung.
+   */
   forgetGroup(groupId: string): void {
     const partitions = this.#groups.get(groupId);
-    for (const [name, { run }] of partitions ?? []) if (run?.end !== null) partitions?.delete(name);
+    for (const [name, { run }] of partitions ?? [])
+      if (run?.end !== null && run?.end.cause !== 'failed') partitions?.delete(name);
     if (partitions?.size === 0) this.#groups.delete(groupId);
   }
 

@@ -32,6 +32,13 @@ test.each(['cut', 'refuse'] as const)(
   },
 );
 
+test('a broker that is cut off from the others is reported as fenced, and not as down', async () => {
+  const cluster = await startCluster();
+  await cluster.settle(cluster.supervisor.addFault({ kind: 'cut', brokerId: 1, peer: 'brokers', direction: 'both' }));
+  await cluster.world.runFor(5000);
+  expect(reportClusterStatus(cluster.view()).notes[0]).toBe('broker 1 is running, but fenced');
+});
+
 test('the status does not reveal a fault that the user has to diagnose', async () => {
   const cluster = await startCluster();
   const control = cluster.publisher.forDrill().incidentFilter.over(cluster.supervisor);
