@@ -1,5 +1,6 @@
 // The last phase of a drill: ends its faults, lets every client finish, and reads back the records in its topics.
 
+import { describeStuckCopiers } from './stuck-copiers.ts';
 import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { metadataApi } from '../wire/protocol/messages/metadata.ts';
 import { readFinalLogs } from './clients/read-topic.ts';
@@ -134,13 +135,9 @@ async function drainCopiers({ clients, clock }: FinishRunOptions): Promise<void>
     for (const copier of copiers) copier.beginDrain();
     const isDone = await clock.until(() => copiers.every((copier) => copier.isDrained), withinMs);
     if (isDone) continue;
-    const stuck = copiers.filter(({ isDrained }) => !isDrained).map(({ plan }) => plan.name);
-    const error = clients.marks.findLast(
-      ({ kind, client }) => kind === 'error' && stuck.some((name) => client.startsWith(name)),
-    );
-    throw new Error(
-      `the copiers did not copy all of their input${error ? `; the last error of ${error.client} was “${error.text}”` : ''}`,
-    );
+    const stuck = copiers.filter(({ isDrained }) => !isDrained);
+    const cause = describeStuckCopiers(stuck, clients.marks, clock.elapsedMs - withinMs);
+    throw new Error(`the copiers did not copy all of their input${cause}`);
   }
 }
 
