@@ -11,6 +11,7 @@
   import OriginalResult from './OriginalResult.svelte';
   import RunCharts from './RunCharts.svelte';
   import RunDifferences from './RunDifferences.svelte';
+  import PrefixNote from './PrefixNote.svelte';
   import StepList from './StepList.svelte';
   import type { RunZoom } from '../stage/timeline/run-zoom.ts';
   import VerdictDetails from './VerdictDetails.svelte';
@@ -94,6 +95,7 @@
       <h2>
         Steps{#if run.source !== ''}, with seed {run.seed}{/if}
       </h2>
+      <PrefixNote owned={run.owned} />
       <StepList steps={run.steps} {onseek} />
     </section>
   </div>

@@ -21,6 +21,7 @@
   import Predictions from './Predictions.svelte';
   import ReplayKeys from './ReplayKeys.svelte';
   import RunDetails from './RunDetails.svelte';
+  import PrefixNote from './PrefixNote.svelte';
   import RunSteps from './RunSteps.svelte';
   import StepsPanel from './StepsPanel.svelte';
   import WhatIfList, { type WhatIfOffer } from './WhatIfList.svelte';
@@ -192,6 +193,7 @@
   {#snippet side()}
     <StepsPanel>
       {#snippet actions()}{#if onedit}<Button look="link" size="small" onclick={onedit}>Edit</Button>{/if}{/snippet}
+      <PrefixNote owned={run.owned} />
       <RunSteps
         steps={run.steps}
         source={run.source}
