@@ -17,7 +17,7 @@ export const stuckClientCheck = defineCheck({
       level: 'warning',
       title: `${formatCountWithPlural(stuckClients.length, 'problem keeps', 'problems keep')} clients from working`,
       consequence:
-        'A refused client fails, or retries without making progress. Processes with the same client id and the same problem share a line.',
+        'Such a client fails, or retries without making progress. Processes with the same client id and the same problem share a line.',
       affected: { groups: namesOf('group'), topics: namesOf('topic') },
       areGroupsInDetails: true,
       details: stuckClients.map(({ sentence }) => sentence),

@@ -26,6 +26,7 @@ export type ClaimSubject =
  * The reasons why an observer can have missed part of a figure:
  * - `notObserved`: no observer could see it
  * - `inProgress`: it has not ended yet
+ * - `interrupted`: it had not ended when the cluster was stopped
  * - `notResumed`: the client has not written again, so the end of its pause is unknown
  * - `endedByCleanUp`: only the end of the drill ended it
  * - `sharedIdentity`: several processes use the client id, and their connections cannot be distinguished
@@ -40,6 +41,7 @@ export type ClaimSubject =
 export const blindSpots = [
   'notObserved',
   'inProgress',
+  'interrupted',
   'notResumed',
   'endedByCleanUp',
   'sharedIdentity',

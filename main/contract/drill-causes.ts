@@ -46,6 +46,8 @@ export type SuspectedFailures = {
 export type DrillCauses = {
   /** A sentence about the cause of each harm, by measure and client, such as `lost.checkout`. Absent where it is unknown. */
   readonly causes?: Readonly<Record<string, string>>;
+  /** Further sentences by the keys of `causes`, for the partitions that paused at the same time for another reason. */
+  readonly causesOnOtherPartitions?: Readonly<Record<string, string>>;
   /** The kind of failure that an entry of `causes` names, if it names any. */
   readonly failuresInCauses?: Readonly<Record<string, EpisodeFailure['kind']>>;
   /** The keys of the harms for which a cause was sought and not found. */

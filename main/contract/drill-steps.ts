@@ -60,10 +60,10 @@ export type StepEffect =
   | { readonly kind: 'waited' }
   /** A wait for a change ended at once, although nothing had changed. */
   | { readonly kind: 'alreadyTrue' }
-  /** It had nothing to act on, like a repair of a healthy broker. */
-  | { readonly kind: 'none'; readonly reason: string }
+  /** It had nothing to act on, like a repair of a healthy broker, or its disk never filled up. */
+  | { readonly kind: 'none'; readonly reason: string; readonly faultIds?: readonly string[] }
   /** Its fault is known to have affected no request, file or link. */
-  | { readonly kind: 'unmatched'; readonly reason: string }
+  | { readonly kind: 'unmatched'; readonly reason: string; readonly faultIds?: readonly string[] }
   | { readonly kind: 'skipped' };
 
 export type StepMiss =

@@ -202,10 +202,19 @@ export type Silence = GapStart & {
  * - `waiting`: the leader was reachable, and held its requests or responded to them with errors
  * - `rebalance`: its group was rebalancing
  * - `notBack`: a leader existed, and the client had not reached it, for a reason that no broker saw
+ * - `noRecords`: a group received nothing after a failover, because the log ended below its position or it had no members
  * - `losing`: the records that were acknowledged to it in this period were lost
  */
 export type ClientPeriod = Period & {
-  readonly kind: 'noLeader' | 'formerLeader' | 'notEnoughReplicas' | 'waiting' | 'rebalance' | 'notBack' | 'losing';
+  readonly kind:
+    | 'noLeader'
+    | 'formerLeader'
+    | 'notEnoughReplicas'
+    | 'waiting'
+    | 'rebalance'
+    | 'notBack'
+    | 'noRecords'
+    | 'losing';
   readonly brokerId?: number | undefined;
 };
 

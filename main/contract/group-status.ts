@@ -9,6 +9,9 @@ export type GroupStatus =
   | 'rewound'
   | 'reading';
 
+/** Whether a group's state, in the classic or the consumer protocol, is a part of a rebalance. */
+export const isRebalancing = (state: string): boolean => /rebalance|assigning|reconciling/i.test(state);
+
 /** The rule that decided a group's status, or the reason why the status is unknown. */
 export type GroupStatusCause =
   | 'all-read'

@@ -241,8 +241,8 @@ export function areClientsHealthy({ brokeAtMs, feltAtMs, wellAtMs }: IncidentRep
   return brokeAtMs !== null && (wellAtMs !== null || feltAtMs === null);
 }
 
-/** An incident is `mitigated` if its clients recovered although something is still broken. */
-export type IncidentResolution = 'fixed' | 'mitigated' | 'unsafe' | 'unresolved';
+/** An incident is `mitigated` if its clients recovered although something is still broken, and `unchecked` if that is unknown. */
+export type IncidentResolution = 'fixed' | 'mitigated' | 'unchecked' | 'unsafe' | 'unresolved';
 
 export function resolutionOf(report: IncidentReport): IncidentResolution {
   const { risks = [], leftovers = [] } = report.finalState ?? {};
@@ -250,12 +250,14 @@ export function resolutionOf(report: IncidentReport): IncidentResolution {
   if (!areClientsHealthy(report)) return 'unresolved';
   if (leftovers.length === 0) return 'fixed';
   // Without a symptom so far, healthy clients may only mean that the exercise was closed early.
-  return report.feltAtMs === null ? 'unresolved' : 'mitigated';
+  if (report.feltAtMs === null) return 'unresolved';
+  return leftovers.every((each) => each === causeUnknownText) ? 'unchecked' : 'mitigated';
 }
 
 const outcomeLabels: Readonly<Record<IncidentResolution, { readonly found: string; readonly missed: string }>> = {
   fixed: { found: 'Found and fixed', missed: 'Fixed, cause not found' },
   mitigated: { found: 'Found and mitigated', missed: 'Mitigated, cause not found' },
+  unchecked: { found: 'Found, fix not checked', missed: 'Fix not checked, cause not found' },
   unsafe: { found: 'Found, but made unsafe', missed: 'Made unsafe, cause not found' },
   unresolved: { found: 'Found, not fixed', missed: 'Neither found nor fixed' },
 };

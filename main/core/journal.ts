@@ -105,6 +105,8 @@ export type JournalEntry =
       readonly leaderEpoch: number;
       readonly inSyncReplicas: readonly number[];
       readonly unclean: boolean;
+      /** Set if the election is unclean only because the last leader has returned after an unclean shutdown. */
+      readonly isReturn?: true;
     }
   | {
       readonly kind: 'partition.isrShrunk' | 'partition.isrExpanded';

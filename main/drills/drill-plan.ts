@@ -157,6 +157,8 @@ export type TopicPlan = {
   readonly name: string;
   readonly partitions: number;
   readonly replicationFactor: number;
+  /** Set if the file chose neither a replication factor nor the replicas. */
+  readonly hasDefaultReplicas?: true;
   /**
    * The broker to put first in the topic's replica list, making it the preferred leader. Null if the drill does not
    * specify one.

@@ -428,7 +428,8 @@ export class DrillRun {
 
   #computeVerdict(failure: string | null, logs: readonly FinalLog[], snapshot: ClusterView): DrillVerdict {
     const { plan, world, predictions = [] } = this.#options;
-    const unmatched = findUnmatchedFaults(this.#recording.events, (id) => world.isFaultUnmatched(id));
+    const { events, hasAllEvents } = this.#recording;
+    const unmatched = findUnmatchedFaults(events, (id) => world.isFaultUnmatched(id), hasAllEvents);
     this.#progress.settleEffects((effect) => settleFaultEffect(effect, unmatched, nodeNamerOf(world.view())));
     return computeVerdict({
       plan,

@@ -4,6 +4,7 @@ import type { StepEffect } from '../contract/drill-steps.ts';
 import type { Fault } from '../core/faults.ts';
 import type { JournalEvent } from '../core/journal.ts';
 import type { NodeNamer } from '../core/nodes.ts';
+import { aftermathMs } from '../core/pauses.ts';
 import type { DrillClients } from './drill-clients.ts';
 
 /** Replaces an effect that still awaits a record. Call it before the clean-up, which lets the groups read on. */
@@ -23,12 +24,35 @@ export function settleClientEffect(effect: StepEffect, { groups, producers }: Dr
 export function findUnmatchedFaults(
   events: readonly JournalEvent[],
   isUnmatched: (faultId: string) => boolean,
+  hasAllEvents: boolean,
 ): ReadonlyMap<string, Fault> {
   const faults = new Map<string, Fault>();
-  for (const { entry } of events) {
-    if (entry.kind === 'fault.added' && isUnmatched(entry.faultId)) faults.set(entry.faultId, entry.fault);
+  for (const { entry, monotonicMs } of events) {
+    if (entry.kind !== 'fault.added') continue;
+    const { faultId, fault } = entry;
+    const hasKeptSpace =
+      fault.kind === 'disk-full' && hasAllEvents && !mayHaveFilledUp(events, faultId, fault, monotonicMs);
+    if (hasKeptSpace || isUnmatched(faultId)) faults.set(faultId, fault);
   }
   return faults;
+}
+
+/** A write that fails takes its log directory offline, or ends the process, possibly before it can report that. */
+function mayHaveFilledUp(
+  events: readonly JournalEvent[],
+  faultId: string,
+  { brokerId }: Fault,
+  fromMs: number,
+): boolean {
+  const end = events.find(({ entry }) => entry.kind === 'fault.cleared' && entry.faultId === faultId);
+  const toMs = (end?.monotonicMs ?? Infinity) + aftermathMs;
+  return events
+    .filter(({ monotonicMs }) => monotonicMs >= fromMs && monotonicMs <= toMs)
+    .some(({ entry, source }) =>
+      entry.kind === 'process.exited'
+        ? entry.brokerId === brokerId
+        : entry.kind === 'log.directoryFailed' && source === `broker-${brokerId}`,
+    );
 }
 
 /** A step that added several faults, for example one for each broker of a rack, has an effect if any of them matched. */
@@ -43,7 +67,14 @@ export function settleFaultEffect(
   const [first] = faults;
   if (first === undefined) return { kind: 'unmatched', reason: 'there is no link between the nodes that it names' };
   const brokers = nameNodes([...new Set(faults.map(({ brokerId }) => brokerId))]);
-  return { kind: 'unmatched', reason: `${brokers} ${describeMissingMatch(first)} while the fault was active` };
+  const { faultIds } = effect;
+  // A drill may set out to show that the remaining space suffices, so this does not fail it.
+  if (first.kind === 'disk-full') return { kind: 'none', reason: `no log of ${brokers} ran out of space`, faultIds };
+  return {
+    kind: 'unmatched',
+    reason: `${brokers} ${describeMissingMatch(first)} while the fault was active`,
+    faultIds,
+  };
 }
 
 function describeMissingMatch(fault: Fault): string {

@@ -2,7 +2,7 @@
 
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
-import type { StoredResult } from '../contract/episode-views.ts';
+import type { FailureResultView, StoredResult } from '../contract/episode-views.ts';
 import { isFailureRunId, toFailureRunId, type FailureRun, type FailureRunSummary } from '../contract/failure-runs.ts';
 import type { EndpointHandlers } from '../contract/host.ts';
 import { exportFailureRun, type ReportSource } from '../drills/report/export-run.ts';
@@ -19,6 +19,8 @@ type Sources = {
   readonly listResults: () => readonly StoredResult[];
   /** Absent while the cluster is stopped. */
   readonly recorder?: FailureRecorder;
+  /** Returns the results of this launch with their episodes. */
+  readonly listLiveResults?: () => readonly FailureResultView[];
 };
 
 export class FailureRuns {
@@ -76,8 +78,8 @@ export class FailureRuns {
 
   /** Saves the failures that are in progress, which no later launch can complete. */
   close(): void {
-    const { store } = this.#sources;
-    for (const run of this.#listUnfinished(true)) store.save(toInterruptedRun(run));
+    const { store, listLiveResults } = this.#sources;
+    for (const run of this.#listUnfinished(true)) store.save(toInterruptedRun(run, listLiveResults?.() ?? []));
     if (!this.#isClosed) store.saveUnfinished([]);
     this.#isClosed = true;
   }
@@ -97,15 +99,19 @@ export function recordFailures(
   isRepeating: () => boolean,
 ): FailureRuns {
   store.adoptUnfinished();
+  const listLiveResults = () => publisher.allResults.results ?? [];
   const recorder = publisher.startRecording({
     isRepeating,
     onFinished: (run) => store.save(run),
-    onProgress: (runs) => store.saveUnfinished(runs.map(toInterruptedRun)),
+    onProgress: (runs) => store.saveUnfinished(runs.map((run) => toInterruptedRun(run, listLiveResults()))),
   });
-  return new FailureRuns({ store, recorder, listResults: () => listResults(publisher.allResults) });
+  return new FailureRuns({ store, recorder, listLiveResults, listResults: () => listResults(publisher.allResults) });
 }
 
-const toInterruptedRun = (run: FailureRun): FailureRun => ({ ...run, result: run.result && interrupt(run.result) });
+function toInterruptedRun(run: FailureRun, results: readonly FailureResultView[]): FailureRun {
+  const episode = results.find(({ startWallMs }) => startWallMs === run.result?.startWallMs)?.episode;
+  return run.result && episode ? { ...run, result: interrupt(run.result, episode) } : run;
+}
 
 /** Earlier versions stored only the result, whose summary is the only text that names the failure. */
 function toUnrecordedRun(result: StoredResult): FailureRun {

@@ -90,7 +90,11 @@ test('the counts of a result that a stop interrupts are stored as lower bounds',
     duplicated: none,
   };
   const store = new ResultStore(directory);
-  store.update([{ ...result, isFinal: false, clients: [row] } as unknown as FailureResultView]);
+  const claims = [
+    { subject: { kind: 'producers' }, measure: 'lost', bounds: exactly(48), coverage: 'complete', cause: null },
+  ];
+  const episode = { startMs: 0, endMs: null, failures: [], outages: [], elections: [] };
+  store.update([{ ...result, isFinal: false, episode, claims, clients: [row] } as unknown as FailureResultView]);
   store.save();
   expect(new ResultStore(directory).earlier).toMatchObject([
     { isFinal: true, clients: [{ lost: between(48, null), lostByTopic: [{ lost: between(48, null) }] }] },

@@ -20,6 +20,7 @@ const periodKinds = [
   'waiting',
   'rebalance',
   'notBack',
+  'noRecords',
   'losing',
 ] as const;
 const rowSchema = v.object({
@@ -127,9 +128,10 @@ export class ResultStore {
   /** Saves the results. One that is not final is stored with a caveat, because no later launch can complete it. */
   save(): void {
     if (this.#results.length === 0) return;
-    const results = listResults({ earlierResults: this.earlier, results: this.#results }).map((result) =>
-      result.isFinal ? result : interrupt(result),
+    const completed = this.#results.map((result) =>
+      result.isFinal ? result : { ...interrupt(result, result.episode), episode: result.episode },
     );
+    const results = listResults({ earlierResults: this.earlier, results: completed });
     try {
       this.#directory.writeDocument('results.json', results.slice(-resultsMax).map(toDocument));
     } catch (error) {

@@ -134,7 +134,10 @@ function groupingOf({ source, entry }: JournalEvent): { key: string; gapMs: numb
   const key = `${source} ${entry.kind}`;
   switch (entry.kind) {
     case 'partition.leaderElected':
-      return { key: `${key} ${entry.leader < 0} ${entry.unclean} ${keepsLeader(entry)}`, gapMs: burstGapMs };
+      return {
+        key: `${key} ${entry.leader < 0} ${entry.unclean} ${entry.isReturn} ${keepsLeader(entry)}`,
+        gapMs: burstGapMs,
+      };
     case 'partition.isrShrunk':
     case 'partition.isrExpanded':
     case 'replica.leading':

@@ -7,6 +7,7 @@ import { renderCardHtml } from '../../main/drills/report/card-html.ts';
 import { renderJunitReport } from '../../main/drills/report/junit-report.ts';
 import { verdictText } from '../../main/drills/report/verdict-text.ts';
 import { simulateRequest } from '../../main/host/simulation/simulate-request.ts';
+import { buildDrillTimeline } from '../../main/results/runs/run-timeline.ts';
 import { buildDrillCard } from '../../main/results/words/drill-card.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
@@ -69,6 +70,7 @@ test.each([
   expect(verdict).toMatchObject({ passed: false, failure: null, unmatchedFaults: [expect.stringContaining(reason)] });
   expect(verdict.episodes?.flatMap(({ failures }) => failures)).toEqual([]);
   expect(verdictText(verdict)).not.toContain('During the run');
+  expect(buildDrillTimeline(run).clusterLanes).toEqual([]);
   for (const text of [
     verdict.summary,
     verdictText(verdict),
@@ -83,6 +85,7 @@ test.each([
   failProduce('of: broker 1, count: 1'),
   'hold: { api: Produce, from: shop, to: broker 1, for: 200ms }',
   'diskError: { of: broker 2, on: [write], path: orders }',
+  'diskFull: broker 2',
 ])('the fault `%s` matches, and gets no remark', async (step) => {
   const verdict = await judge([step, 'wait: 500ms']);
   expect([verdict.passed, verdict.unmatchedFaults, verdict.stepNotes]).toEqual([true, undefined, undefined]);
@@ -110,6 +113,7 @@ test('a changed drill marks only the faults that can match nothing as optional',
 
 test.each([
   [['heal: broker 2'], 'had no effect: broker 2 had no fault'],
+  [['diskFull: { of: broker 2, freeBytes: 10000000 }', 'wait: 500ms'], 'no log of broker 2 ran out of space'],
   [['dropMessages: true'], 'had no effect: no message was being held'],
   [['wait: { writesResume: shop }'], 'its condition already held'],
   [['wait: { reassigned: orders }'], 'its condition already held'],
@@ -151,10 +155,18 @@ test.each([
     producers: { shop: { topic: orders, rate: 10 } }, steps: [{ stop: follower of orders-0 }, { wait: 1s }] }`;
   const { verdict } = await simulateDrill({ plan: planDrill(source, 'a'), seed: 1 });
   expect(verdict?.keyAssumptions).toEqual(expected);
+  expect(verdict?.assumptions).toContainEqual(expect.stringContaining('By Highwater’s default, orders has 2 replicas'));
 });
 
 test('a verdict gives the origin of auto.offset.reset if a group followed it', async () => {
   const outOfRange = 'failRequests: { of: broker 1, api: Fetch, code: OFFSET_OUT_OF_RANGE, count: 1 }';
   const { assumptions } = await judge([stable, outOfRange, 'wait: 1s'], billing);
   expect(assumptions).toContainEqual(expect.stringContaining('earliest, which is the default of a drill'));
+});
+
+test.each([
+  ['broker 2', [expect.stringContaining('does not check whether a network fault met any traffic')]],
+  ['broker 1', []],
+])('a verdict warns of a network fault without any effect (%s)', async (broker, expected) => {
+  expect((await judge([`cutClientsOff: ${broker}`, 'wait: 1s'])).keyAssumptions).toEqual(expected);
 });

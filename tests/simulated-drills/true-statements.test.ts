@@ -3,6 +3,7 @@ import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { formatDrillRunLog } from '../../main/drills/report/verdict-text.ts';
 import { findLongestElectionOutage } from '../../main/results/timeline/election-phases.ts';
+import { describeJournalEvent, eventStyleOf } from '../../main/results/timeline/journal-sentences.ts';
 import { buildDrillCharts } from '../../main/results/timeline/run-charts.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { checkSeed } from './check-seed.ts';
@@ -19,12 +20,16 @@ async function simulate(body: string) {
 }
 
 // In seed 7001, a resumed leader acknowledges offsets that its successor has used, and retention then deletes them.
-test.each([1, 2, 3, 4, 5, 6, 7001])('the witnesses confirm every statement of generated drill %i', async (seed) => {
-  const statements: { isTrue: boolean; text: string }[] = [];
-  await checkSeed(seed, (kind, isTrue, statement) => statements.push({ isTrue, text: `${kind}: ${statement}` }));
-  expect(statements.filter(({ isTrue }) => !isTrue)).toEqual([]);
-  expect(statements.length).toBeGreaterThan(10);
-});
+// In 7013, a batch expires in flight. In 7016, a long shutdown ends the quorum, and in 7024, a new leader fails too.
+test.each([1, 2, 3, 4, 5, 6, 7001, 7013, 7016, 7024])(
+  'the witnesses confirm every statement of generated drill %i',
+  async (seed) => {
+    const statements: { isTrue: boolean; text: string }[] = [];
+    await checkSeed(seed, (kind, isTrue, statement) => statements.push({ isTrue, text: `${kind}: ${statement}` }));
+    expect(statements.filter(({ isTrue }) => !isTrue)).toEqual([]);
+    expect(statements.length).toBeGreaterThan(10);
+  },
+);
 
 const overtakenGroup = (preset: string): string => `
 cluster: { brokers: 1, configs: { log.retention.check.interval.ms: 500, log.cleaner.backoff.ms: 500 } }
@@ -62,6 +67,29 @@ test('a broker that is elected without the latest records is not described as ca
   const captions = replay.stops('payments').map((atMs) => replay.at(atMs, 'payments').caption.text);
   expect(captions).toContainEqual(expect.stringContaining('The election was unclean'));
   expect([...captions, formatDrillRunLog(run)].join('\n')).not.toContain(`Broker ${election?.leader} caught up`);
+});
+
+test('the restart of a partition’s only replica is not announced as a possible loss', async () => {
+  const { run, verdict } = await simulate(`
+cluster: { brokers: 1 }
+topics: { orders: {} }
+producers: { shop: { topic: orders, rate: 10 } }
+steps: [wait: 500ms, kill: broker 1, start: broker 1, wait: { writesResume: shop }]`);
+  expect(verdict.measures).toMatchObject({ lost: 0, uncleanElections: 1 });
+  const elections = run.events.filter(({ entry }) => entry.kind === 'partition.leaderElected' && entry.unclean);
+  expect(elections.map(({ entry }) => eventStyleOf(entry).label)).toEqual(['Leader returned']);
+  expect([formatDrillRunLog(run), ...elections.map((each) => describeJournalEvent(each))].join()).not.toContain(
+    'may be lost',
+  );
+});
+
+test('a leader that one step cuts off from the brokers and the clients does not wait for a repair', async () => {
+  const { verdict } = await simulate(`
+cluster: { controllers: 1 }
+topics: { orders: {} }
+producers: { shop: { topic: orders, rate: 10 } }
+steps: [wait: 500ms, cutOff: { of: leader of orders-0, from: [brokers, clients] }, wait: { newLeader: orders-0 }]`);
+  expect(verdict.episodes?.flatMap(({ outages }) => outages).map(({ waits }) => waits)).toEqual([[]]);
 });
 
 test('the wait for a frozen leader is attributed to request.timeout.ms, and only to its own partition', async () => {

@@ -18,6 +18,8 @@ export type Write = {
   readonly partition: number;
   readonly ids: readonly string[];
   readonly acks: number;
+  /** The timestamp of the first record, from which the batch's delivery timeout counts. */
+  readonly createdWallMs: number;
   readonly sentMs: number;
   endMs: number;
   isAcknowledged: boolean;
@@ -36,6 +38,8 @@ export type Delivery = {
 
 type Tap = { readonly onSent: (bytes: Buffer) => void; readonly pending: Map<number, Exchange> };
 type Exchange = { readonly writes: readonly Write[]; onResponse(reader: WireReader): void };
+
+const baseTimestampPosition = 27;
 
 export class WireWitness {
   readonly writes: Write[] = [];
@@ -96,9 +100,12 @@ export class WireWitness {
     const { acks, topicData } = produceApi.request.decode(request, version);
     const sentMs = this.#world.nowMs;
     const writes = (topicData[0]?.partitionData ?? []).map(({ index, records }): Write => {
-      const ids = parseBatches(Buffer.from(records ?? [])).map(({ id }) => id);
+      const batch = Buffer.from(records ?? []);
+      const ids = parseBatches(batch).map(({ id }) => id);
+      const createdWallMs = Number(batch.readBigInt64BE(baseTimestampPosition));
       const endMs = acks === 0 ? sentMs : Infinity;
-      return { client, brokerId, partition: index, ids, acks, sentMs, endMs, isAcknowledged: acks === 0, offset: -1 };
+      const outcome = { endMs, isAcknowledged: acks === 0, offset: -1 };
+      return { client, brokerId, partition: index, ids, acks, createdWallMs, sentMs, ...outcome };
     });
     this.writes.push(...writes);
     const onResponse = (reader: WireReader): void => {

@@ -25,14 +25,21 @@ export async function runWitnessedDrill(source: string, seed: number): Promise<W
   let observe = (): Omit<WitnessedDrill, 'run' | 'verdict'> => {
     throw new Error('the drill did not start');
   };
+  const plan = planDrill(source, `seed ${seed}`);
   const run = await simulateDrill({
-    plan: planDrill(source, `seed ${seed}`),
+    plan,
     seed,
     onStart: (_run, cluster) => {
       const ports = new Map(cluster.supervisor.topology.brokers.map(({ port, id }) => [port, id]));
       const { writes, deliveries } = new WireWitness(cluster.world, ports);
       const disk = new DiskWitness(cluster);
+      const wallStartMs = cluster.view().wallMs - cluster.view().monotonicMs;
+      // As in Java, a batch can expire in flight. Its records have then failed, even if the response reports a success.
+      const hasExpired = ({ client, createdWallMs, endMs }: Write): boolean =>
+        wallStartMs + endMs - createdWallMs >=
+        (plan.producers.find(({ name }) => name === client)?.settings.deliveryTimeoutMs ?? Infinity);
       observe = () => {
+        for (const write of writes) write.isAcknowledged &&= write.acks === 0 || !hasExpired(write);
         const views = cluster.view().partitions.filter((each) => each.topic === topic);
         const leaderOf = (partition: number): number =>
           views.find((each) => each.partition === partition)?.leader ?? -1;

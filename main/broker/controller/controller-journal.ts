@@ -148,6 +148,7 @@ function journalPartition(
     const { leader } = now;
     const startsRecovery = now.leaderRecoveryState === 1 && before.leaderRecoveryState === 0;
     const unclean = leader >= 0 && (startsRecovery || isUncleanCancellation(before, now));
+    const wasLastLeader = before.replicas.length === 1 || before.lastKnownEligibleLeaders[0] === leader;
     const entry = {
       kind: 'partition.leaderElected',
       topic,
@@ -157,6 +158,7 @@ function journalPartition(
       leaderEpoch,
       inSyncReplicas,
       unclean,
+      ...(unclean && wasLastLeader && ({ isReturn: true } as const)),
     } as const;
     partitionCause = journal.record(entry, cause);
   }

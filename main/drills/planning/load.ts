@@ -47,6 +47,7 @@ export function planTopics({ file, names, problem }: DrillPlanningContext): Topi
       name,
       partitions,
       replicationFactor,
+      ...(topic.replicationFactor === undefined && { hasDefaultReplicas: true }),
       leadBy,
       without: excludedBroker,
       rotateLeaders,

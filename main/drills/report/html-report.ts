@@ -1,6 +1,7 @@
 // Renders a run as a self-contained HTML file for readers without the app. The file loads no external resources, and
 // its only script plays the animated replay.
 
+import { measureElection } from '../../results/timeline/election-durations.ts';
 import { describeNodeCounts } from '../../core/nodes.ts';
 import { formatRunEngine } from '../../results/words/run-engine.ts';
 import type { DrillRunRecord, DrillVerdict } from '../../contract/drill-views.ts';
@@ -154,10 +155,10 @@ function verdictHtml(verdict: DrillVerdict): string {
     (each) =>
       `<tr>${cells([each.client, each.copies, each.copiesLost, each.copiesDuplicated, each.workedAgain, each.fenced, findStatedValue(verdict, `copiesUnavailableMs.${each.client}`)])}</tr>`,
   );
-  const elections = verdict.elections.map(
-    (each) =>
-      `<tr>${cells([each.of, each.epoch, each.leader, each.isUnclean ? 'unclean' : 'clean', each.detectionMs, each.voteMs, each.metadataMs, each.discoveryMs, each.refusedMs ?? null, each.totalMs])}</tr>`,
-  );
+  const elections = verdict.elections.map((each) => {
+    const { detectionMs, repairMs, voteMs, metadataMs, discoveryMs, refusedMs } = measureElection(each);
+    return `<tr>${cells([each.of, each.epoch, each.leader, each.isUnclean ? 'unclean' : 'clean', detectionMs, repairMs, voteMs, metadataMs, discoveryMs, refusedMs, each.totalMs])}</tr>`;
+  });
   const expectations = verdict.expectations.map(
     ({ measure, expected, actual, passed }) =>
       `<tr><td>${passed ? '✓ met' : '<span class="bad">✗ not met</span>'}</td><td class="text">${text(formatMeasureLabel(measure))}</td><td>${text(formatCheckedValue(verdict, measure, actual))}</td><td>${text(expected)}</td></tr>`,
@@ -177,7 +178,7 @@ ${questions.length === 0 ? '' : `<h2>Predictions</h2>${table(['question', { word
 ${producers.length === 0 ? '' : `<h2>Producers</h2>${table(['producer', 'preset', 'acks', 'sent', 'acknowledged', 'failed', 'lost', 'duplicated', 'reordered', 'longest wait, ms', 'p99, ms'], producers)}`}
 ${groups.length === 0 ? '' : `<h2>Groups</h2>${table(['group', 'assignor', 'read', 'again', 'highest lag', 'drained, ms', 'reads paused, ms', 'rebalances', 'unassigned, ms'], groups)}`}
 ${copiers.length === 0 ? '' : `<h2>Copy programs</h2>${table(['program', 'copies', 'not copied', 'extra copies', 'processed again', 'fenced', 'paused, ms'], copiers)}`}
-${elections.length === 0 ? '' : `<h2>Elections</h2>${table(['of', 'epoch', 'leader', 'kind', 'detection, ms', 'vote, ms', 'metadata, ms', 'clients, ms', 'refused, ms', 'total, ms'], elections)}`}
+${elections.length === 0 ? '' : `<h2>Elections</h2>${table(['of', 'epoch', 'leader', 'kind', 'detection, ms', 'repair, ms', 'vote, ms', 'metadata, ms', 'clients, ms', 'refused, ms', 'total, ms'], elections)}`}
 ${replicasHtml(verdict)}
 ${verdict.violations.length === 0 ? '' : `<h2>Violated guarantees</h2><pre>${text(verdict.violations.join('\n'))}</pre>`}`;
 }

@@ -4,7 +4,7 @@ import { formatRunEngine } from '../../results/words/run-engine.ts';
 import type { DrillRunRecord, DrillVerdict, ElectionRecord, ExpectationResult } from '../../contract/drill-views.ts';
 import { wereWritesSlow } from '../../results/claims/drill-claims.ts';
 import { describeEpisodes } from '../../results/episodes/episode-words.ts';
-import { durationOf } from '../../results/episodes/periods.ts';
+import { measureElection } from '../../results/timeline/election-durations.ts';
 import { buildDrillResultHeadline, listStepRemarks } from '../../results/words/verdict-headline.ts';
 import { describeAnswer, formatAnswerFigures } from '../../results/words/drill-answer.ts';
 import { compareWithOriginal } from '../../results/words/original-result.ts';
@@ -143,17 +143,17 @@ function listFigures(verdict: DrillVerdict): Paragraph {
 
 function electionText(each: ElectionRecord): string {
   const leaderText = each.leader < 0 ? 'no leader' : `${each.of === 'quorum' ? 'node' : 'broker'} ${each.leader}`;
+  const { detectionMs, voteMs, metadataMs, discoveryMs, refusedMs, repairMs } = measureElection(each);
   const parts = [
-    `noticed ${ms(each.detectionMs)}`,
-    ...(each.voteMs === null ? [] : [`vote ${ms(each.voteMs)}`]),
-    `metadata ${ms(each.metadataMs)}`,
-    ...(each.of === 'quorum' ? [] : [`next write ${ms(each.discoveryMs)} later`]),
-    ...((each.refusedMs ?? null) === null ? [] : [`refused with NOT_ENOUGH_REPLICAS ${ms(each.refusedMs ?? null)}`]),
+    `noticed ${ms(detectionMs)}`,
+    ...(repairMs === null ? [] : [`waiting for a repair ${ms(repairMs)}`]),
+    ...(voteMs === null ? [] : [`vote ${ms(voteMs)}`]),
+    `metadata ${ms(metadataMs)}`,
+    ...(each.of === 'quorum' ? [] : [`next write ${ms(discoveryMs)} later`]),
+    ...(refusedMs === null ? [] : [`refused with NOT_ENOUGH_REPLICAS ${ms(refusedMs)}`]),
   ];
   const title = each.of === 'quorum' ? 'controller election' : `election of ${each.of}`;
-  const waitedMs = (each.waits ?? []).reduce((sum, wait) => sum + durationOf(wait, each.decidedAtMs), 0);
-  const waited = waitedMs === 0 ? '' : `, including ${ms(waitedMs)} of waiting for a repair`;
-  return `${title}: ${leaderText}, epoch ${each.epoch}${each.isUnclean ? ', UNCLEAN' : ''}; ${ms(each.totalMs)} after the fault (${parts.join(', ')})${waited}`;
+  return `${title}: ${leaderText}, epoch ${each.epoch}${each.isUnclean ? ', UNCLEAN' : ''}; ${ms(each.totalMs)} after the fault (${parts.join(', ')})`;
 }
 
 /** Lists a run's steps, cluster events and client events in chronological order, followed by the verdict. */

@@ -3,6 +3,7 @@
 
 import { consumerPropertyNames, javaConsumerDefaults } from '../clients/consumer-settings.ts';
 import { formatCount, formatDuration, formatList, formatPeriod, plural } from '../../core/format.ts';
+import { isNetworkFault } from '../../core/link-conditions.ts';
 import { listBrokerConfigWarnings } from '../broker-config-warnings.ts';
 import { deltasMax, eventsMax } from '../cluster-recording.ts';
 import { marksMax } from '../drill-clients.ts';
@@ -28,6 +29,7 @@ export function listAssumptions(
     describeStarvation(evidence, gaps),
     describeDefaultMinimumIsr(evidence),
     ...listBrokerConfigWarnings(evidence.plan).map((warning) => `Warning: ${warning}`),
+    describeUnseenNetworkFault(evidence, measures, gaps),
     describeRollingRestart(evidence),
     describePadding(evidence),
     ...describeScenery(evidence, measures),
@@ -35,6 +37,7 @@ export function listAssumptions(
   ];
   const general = [
     ...(evidence.plan.original?.leftOut ?? []),
+    describeDefaultReplicas(evidence),
     ...describeClients(evidence, measures),
     ...describeKafkaDifferences(evidence, measures),
     describeLibrdkafka(evidence, measures),
@@ -51,6 +54,36 @@ function describeStarvation({ starvedPeriods = [] }: DrillVerdictInput, gaps: re
     (hasPause || totalMs >= starvedMsMin) &&
     `This run was starved of CPU for ${formatDuration(totalMs)}, which can cause pauses, timeouts and retries without any fault. Repeat it when the computer is less busy, or with lower rates.`
   );
+}
+
+/** Brokers do not report whether traffic met a network fault, so a run without any effect may not have tested it. */
+function describeUnseenNetworkFault(
+  { events, steps }: DrillVerdictInput,
+  measures: DrillMeasures,
+  gaps: readonly ClientOutage[],
+): string | false {
+  const faultIds = steps.flatMap(({ effect }) => (effect?.kind === 'faultsAdded' ? effect.faultIds : []));
+  const hasFault = events.some(
+    ({ entry }) => entry.kind === 'fault.added' && isNetworkFault(entry.fault) && faultIds.includes(entry.faultId),
+  );
+  const hasEffect =
+    gaps.length > 0 ||
+    (measures['lost'] ?? 0) > 0 ||
+    (measures['elections'] ?? 0) > 0 ||
+    events.some(({ entry }) => ['partition.isrShrunk', 'broker.fenced', 'quorum.prospective'].includes(entry.kind));
+  return (
+    hasFault &&
+    !hasEffect &&
+    'No client paused and no leader or ISR changed. Highwater does not check whether a network fault met any traffic, so make sure that its step names a link in use.'
+  );
+}
+
+function describeDefaultReplicas({ plan, prefix, steps }: DrillVerdictInput): string | false {
+  const topics = plan.topics.filter((each) => each.hasDefaultReplicas && each.replicationFactor > 1 && !each.exists);
+  const hasFailure = steps.some(({ kind, client }) => kind === 'fault' && client === undefined);
+  if (topics.length === 0 || !hasFailure) return false;
+  const counts = topics.map(({ name, replicationFactor }) => `${prefix}${name} has ${replicationFactor} replicas`);
+  return `By Highwater’s default, ${formatList(counts)}, because the drill sets no replicationFactor. Apache Kafka’s default is 1.`;
 }
 
 function describeClients({ plan, clients }: DrillVerdictInput, measures: DrillMeasures): (string | false)[] {

@@ -8,12 +8,15 @@ import { capitalize, formatCount, formatList, formatPeriod, plural } from '../..
 import { findShorterPause, formatShorterPauseKey } from '../../results/timeline/client-gaps.ts';
 import type { DrillAction } from '../drill-plan.ts';
 import { explainCoordinatorWait, explainCopierPause } from './coordinator-causes.ts';
-import { explainOfflineTime, explainSessionWait, listInjectedErrors } from './pause-causes.ts';
+import { explainOfflineTime, explainSessionWait, findLongestGap, listInjectedErrors } from './pause-causes.ts';
 import { describeOutOfRange, explainLag, explainReadDelay, explainReadStall } from './read-pause-causes.ts';
 import { explainWritePause } from './write-pause-causes.ts';
 import type { CopierWorkload } from '../clients/copier-load.ts';
 import type { DrillCauses } from '../../contract/drill-causes.ts';
 import type { EpisodeFailure } from '../../contract/episode-views.ts';
+import type { ClientOutage } from '../../contract/drill-views.ts';
+import { formatMeasureKey } from '../../contract/measures.ts';
+import { explainOtherPartitions } from './other-partitions.ts';
 import type { Findings } from './findings.ts';
 import { listSuspectsByHarm } from './harm-suspects.ts';
 import { separateStartUp } from './start-up.ts';
@@ -64,8 +67,10 @@ export function explainHarms(findings: Findings): DrillCauses {
   for (const [name, copier] of clients.copiers) add(`.${name}`, explainCopier(copier, findings));
   add('', { offlineMs: [explainOfflineTime(episodes) || explainSessionWait(findings)] });
   const observations = listObservations(findings);
+  const elsewhere = listCausesOnOtherPartitions(findings);
   return {
     causes,
+    ...(elsewhere.length > 0 && { causesOnOtherPartitions: Object.fromEntries(elsewhere) }),
     failuresInCauses,
     suspects: withoutStarvedSuspects(listSuspectsByHarm(pausesAfterStartUp, findings), findings),
     ...(unexplainedHarms.length > 0 && { unexplainedHarms }),
@@ -73,6 +78,19 @@ export function explainHarms(findings: Findings): DrillCauses {
     ...(pausesAfterStartUp.length > 0 && { pausesAfterStartUp }),
     ...(observations.length > 0 && { observations }),
   };
+}
+
+function listCausesOnOtherPartitions(findings: Findings): (readonly [key: string, text: string])[] {
+  const { producers, groups } = findings.clients;
+  const compare = (name: string, kind: 'writes' | 'reads', explain: (gap: ClientOutage) => CauseSentence[]) => {
+    const main = findLongestGap(findings, name, kind);
+    const text = main === undefined ? '' : explainOtherPartitions(main, findings.gaps, explain);
+    return [formatMeasureKey(`${kind}UnavailableMs`, name), text] as const;
+  };
+  return [
+    ...[...producers].map(([name, each]) => compare(name, 'writes', (gap) => explainWritePause(each, findings, gap))),
+    ...[...groups].map(([name, each]) => compare(name, 'reads', (gap) => explainReadStall(each, findings, gap))),
+  ].filter(([, text]) => text !== '');
 }
 
 function explainProducer(producer: PacedProducer, findings: Findings): Explanations {

@@ -39,7 +39,10 @@ export function checkIncidentExpectations(
   };
   const { onCall } = report;
   const isFound = onCall === null ? [] : [expect('diagnosisMs', 'the correct cause', onCall.diagnosedAtMs !== null)];
-  return [...isFound, expect('repairMs', 'healthy clients', ['fixed', 'mitigated'].includes(resolutionOf(report)))];
+  return [
+    ...isFound,
+    expect('repairMs', 'healthy clients', ['fixed', 'mitigated', 'unchecked'].includes(resolutionOf(report))),
+  ];
 }
 
 export function gradePredictions(

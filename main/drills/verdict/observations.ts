@@ -1,7 +1,7 @@
 // States what happened to a drill's clients even if it did no harm, such as a fenced process or a coordinator that moved.
 
 import type { ClientOutage } from '../../contract/drill-views.ts';
-import { formatDuration, formatList, formatPeriod, plural } from '../../core/format.ts';
+import { formatCount, formatDuration, formatList, formatPeriod, plural } from '../../core/format.ts';
 import { offsetsTopic } from '../../core/internal-topics.ts';
 import { largestOf } from '../../results/episodes/periods.ts';
 import type { CopierWorkload } from '../clients/copier-load.ts';
@@ -17,12 +17,13 @@ export function listObservations(findings: Findings): readonly string[] {
   const { copiers, groups, producers } = findings.clients;
   const ofGroups = [...groups.values()].flatMap((group) => [
     ...describeMemberRestarts(group),
+    describeLostReads(group, findings),
     describeExpiry(group, findings),
     describeIdleMembers(group, findings),
     describeCoordinatorMove(group, findings),
   ]);
   const sentences = [
-    ...[...copiers.values()].map((copier) => describeFencing(copier, findings)),
+    ...[...copiers.values()].flatMap((copier) => [describeFencing(copier, findings), describeAborts(copier, findings)]),
     ...listAddedBrokers(findings).map(describeAddedBroker),
     describeRevocations(findings),
     ...ofGroups,
@@ -43,6 +44,33 @@ function describeFencing({ plan, fenced }: CopierWorkload, { events, prefix }: F
   ].filter((each) => each !== false);
   const subject = `${fenced === 1 ? 'A process' : `${fenced} processes`} of copier “${plan.name}”`;
   return `${subject} ${fenced === 1 ? 'was' : 'were'} fenced${reasons.length === 0 ? '' : ` after ${formatList(reasons)}`}.`;
+}
+
+function describeAborts({ plan }: CopierWorkload, { events, prefix }: Findings): string | false {
+  const { length } = events.filter(
+    ({ entry }) =>
+      entry.kind === 'transaction.prepared' &&
+      entry.decision === 'abort' &&
+      entry.transactionalId === prefix + plan.name,
+  );
+  return (
+    length > 0 &&
+    `${plural(length, 'transaction')} of copier “${plan.name}” ${length === 1 ? 'was' : 'were'} aborted. Aborted records stay in the log, and only consumers with read_uncommitted receive them.`
+  );
+}
+
+function describeLostReads(
+  { plan }: ConsumerGroupWorkload,
+  { lostRecords, clients, prefix }: Findings,
+): string | false {
+  if (lostRecords.length === 0) return false;
+  const idOf = ({ producer, number }: { producer: string; number: number }): string => `${producer}#${number}`;
+  const lost = new Set(lostRecords.map(idOf));
+  const read = clients.history.flatMap((event) =>
+    event.type === 'read' && event.group === prefix + plan.name ? event.records : [],
+  );
+  const { size } = new Set(read.map(idOf).filter((id) => lost.has(id)));
+  return size > 0 && `Group “${plan.name}” had already read ${formatCount(size)} of the lost records.`;
 }
 
 function describeExpiry(group: ConsumerGroupWorkload, findings: Findings): string | false {

@@ -2,9 +2,9 @@
 
 import type { ClientOutage } from '../../contract/drill-views.ts';
 import type { PartitionView } from '../../contract/views.ts';
-import { capitalize, formatPeriod, plural } from '../../core/format.ts';
+import { capitalize, formatDuration, formatPeriod, plural } from '../../core/format.ts';
 import { aftermathMs, announcedPauseMsMin, pauseMsMin, stallMsMin } from '../../core/pauses.ts';
-import { largestOf } from '../../results/episodes/periods.ts';
+import { largestOf, mergePeriods, subtractPeriods } from '../../results/episodes/periods.ts';
 import { formatMeasureValue } from '../../results/words/measure-words.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import { lengthOf } from '../clients/pause-meter.ts';
@@ -70,12 +70,15 @@ function explainMissingOwner(group: ConsumerGroupWorkload, gap: ClientOutage, fi
   const partition = partitionIndexOf(gap);
   // A crash explains only the partitions that its member held.
   const releases = observations.releases.filter((each) => each.partition === partition && each.atMs <= period.toMs);
-  const crashes = observations.incidents.filter(({ kind }) => kind === 'crash');
-  const hasCrash = crashes.some(({ atMs }) => releases.some((release) => Math.abs(release.atMs - atMs) < pauseMsMin));
   const sessionMs =
     plan.protocol === 'classic'
       ? plan.settings.sessionTimeoutMs
       : findings.timeoutsMs?.['group.consumer.session.timeout.ms'];
+  // The session of a member that crashed earlier had already ended.
+  const crashes = observations.incidents.filter(
+    ({ kind, atMs }) => kind === 'crash' && atMs + (sessionMs ?? 0) > period.fromMs,
+  );
+  const hasCrash = crashes.some(({ atMs }) => releases.some((release) => Math.abs(release.atMs - atMs) < pauseMsMin));
   if (hasCrash && sessionMs !== undefined)
     return `A consumer crashed, and the group waits for its session timeout of ${formatPeriod(sessionMs)} before it reassigns the partitions.`;
   const isAdded = findings.plan.topics.some(({ name, partitions }) => name === plan.topic && partition >= partitions);
@@ -93,6 +96,39 @@ function explainMissingOwner(group: ConsumerGroupWorkload, gap: ClientOutage, fi
 function findStatedPart(gap: ClientOutage, { stepsEndMs = Infinity, repairs = [] }: Findings): ClientOutage {
   const isUnresolved = gap.toMs >= stepsEndMs + (repairs.length > 0 ? 0 : aftermathMs);
   return isUnresolved && stepsEndMs - gap.fromMs >= stallMsMin ? { ...gap, toMs: stepsEndMs } : gap;
+}
+
+/** A poll timeout explains the interval that the consumer exceeded, and the time until its partition has an owner again. */
+function explainPollTimeout(
+  { plan, observations }: ConsumerGroupWorkload,
+  gap: ClientOutage,
+  findings: Findings,
+): string | false {
+  const { originMs, clients } = findings;
+  const period = toMonotonic(gap, findings);
+  const assignedMs = clients.marks.findLast(
+    ({ kind, client, atMs }) => kind === 'assigned' && client.startsWith(`${plan.name}-`) && atMs <= gap.fromMs,
+  )?.atMs;
+  const timeouts = observations.incidents.filter(
+    ({ kind, atMs }) => kind === 'pollTimeout' && atMs > originMs + (assignedMs ?? 0) && atMs <= period.toMs,
+  );
+  const [first] = timeouts;
+  if (first === undefined) return false;
+  const intervals = mergePeriods(
+    timeouts.map(({ atMs }) => ({ fromMs: atMs - plan.settings.maxPollIntervalMs, toMs: atMs })),
+  );
+  // A group that cannot reach its coordinator waits for another reason.
+  const later = subtractPeriods({ ...period, fromMs: Math.max(period.fromMs, first.atMs) }, [
+    ...intervals,
+    ...observations.coordinatorWaits,
+  ]);
+  const explainedMs = later.reduce(
+    (sum, part) => sum + (observations.measureStallReasons(partitionIndexOf(gap), part).get('unowned') ?? 0),
+    sumWithin(intervals, period),
+  );
+  const event = `${capitalize(describePollTimeout(plan))}, and ${plan.instanceIdPrefix === undefined ? 'left the group' : 'gave up its partitions'}`;
+  if (explainedMs >= lengthOf(gap) - announcedPauseMsMin) return `${event}.`;
+  return explainedMs >= stallMsMin && `${event}, which explains ${formatDuration(explainedMs)} of the pause.`;
 }
 
 export function explainReadStall(
@@ -124,11 +160,7 @@ export function explainReadStall(
       oldLeader !== null && !hasFetchTimeout && `The consumer kept fetching from the old leader, broker ${oldLeader}.`,
       reason === 'hung' && 'A consumer stopped processing, but kept its partitions.',
       reason === 'unowned' && explainMissingOwner(group, gap, findings),
-      observations.incidents.some(
-        ({ kind, atMs }) =>
-          kind === 'pollTimeout' && atMs <= period.toMs && (reason === 'unowned' || atMs >= period.fromMs),
-      ) &&
-        `${capitalize(describePollTimeout(plan))}, and ${plan.instanceIdPrefix === undefined ? 'left the group' : 'gave up its partitions'}.`,
+      explainPollTimeout(group, findStatedPart(gap, findings), findings),
       hasFetchTimeout &&
         `A consumer waited for a silent broker until its request.timeout.ms of ${formatPeriod(plan.settings.requestTimeoutMs)} expired.`,
     ],

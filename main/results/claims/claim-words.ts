@@ -13,6 +13,7 @@ export const noLossYetText = 'no acknowledged record has been lost';
 export const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
   notObserved: 'No broker could see all of this.',
   inProgress: 'This has not ended yet.',
+  interrupted: 'This had not ended when the cluster was stopped.',
   notResumed: 'The producer has not written there again, so it may have exited or may still be waiting.',
   endedByCleanUp: 'Only the end of the drill ended this.',
   sharedIdentity:
@@ -26,6 +27,10 @@ export const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
   suspended: 'The computer slept or Highwater was suspended, which ended the measurement of pauses.',
   overLimit: 'There were more producers or writes than Highwater follows.',
 };
+
+/** Whether the subject of a claim had not ended at the latest observation. */
+export const isOngoing = ({ coverage }: Pick<Claim, 'coverage'>): boolean =>
+  coverage === 'inProgress' || coverage === 'interrupted';
 
 export function formatSubject(subject: ClaimSubject): string {
   if (subject.kind === 'producers') return 'producers';
@@ -41,17 +46,18 @@ export function formatSubject(subject: ClaimSubject): string {
   return subject.name === '' ? 'a producer without a client id' : `“${subject.name}”`;
 }
 
-/** Bounds are close if the upper one is at most this multiple of the lower one. */
-const closeFactor = 1.5;
+/** Bounds are close if their middle is off by at most a quarter, and by at most a second or a twentieth. */
+function areClose(least: number, most: number): boolean {
+  const errorMs = (most - least) / 2;
+  return errorMs <= least / 4 && errorMs <= Math.max(1000, least / 20);
+}
 
 /** Returns the one figure with which a duration is stated. It has no sign if it is exact to within the sampling. */
 export function toStatedDuration(bounds: Interval): { readonly sign?: '≈' | '≥' | '≤'; readonly valueMs: number } {
   const { least, most } = bounds;
   if (most === null) return { sign: '≥', valueMs: least };
   if (!toPublicPause(bounds).isPauseMaximum) return { valueMs: least };
-  return most <= closeFactor * least
-    ? { sign: '≈', valueMs: Math.round((least + most) / 2) }
-    : { sign: '≤', valueMs: most };
+  return areClose(least, most) ? { sign: '≈', valueMs: Math.round((least + most) / 2) } : { sign: '≤', valueMs: most };
 }
 
 export function formatPause(bounds: Interval): string {
@@ -86,12 +92,15 @@ function describeWritePause({ subject, bounds, coverage }: Claim): string {
   if (coverage === 'notResumed' && isUnknown(bounds)) return `some writes from ${name} have not resumed`;
   if (coverage === 'inProgress')
     return `${name} ${bounds.least > 0 ? 'is still paused' : 'has not resumed all its writes'}`;
+  if (coverage === 'interrupted')
+    return `${name} ${bounds.least > 0 ? 'was still paused' : 'had not resumed all its writes'} at the stop`;
   const producer = coverage === 'sharedIdentity' ? `one of the producers named ${name}` : name;
   return `${producer} paused for ${formatPause(bounds)}`;
 }
 
 function describeUnusableLeader({ subject, bounds, coverage }: Claim): string {
   const name = formatSubject(subject);
+  if (coverage === 'interrupted') return `${name} had not reached a new leader at the stop`;
   return coverage === 'inProgress'
     ? `${name} has not reached a new leader yet`
     : `${name} had no usable leader for ${formatPause(bounds)}`;
@@ -99,14 +108,17 @@ function describeUnusableLeader({ subject, bounds, coverage }: Claim): string {
 
 function describeOutage({ subject, bounds, coverage, cause }: Claim): string {
   const name = formatSubject(subject);
-  if (subject.kind !== 'partitions')
+  if (subject.kind !== 'partitions') {
+    if (coverage === 'interrupted') return `${name} was still lost at the stop`;
     return coverage === 'inProgress' ? `${name} is lost` : `${name} was lost for ${formatPause(bounds)}`;
+  }
   const [is, was, leader] = subject.count === 1 ? ['is', 'was', 'leader'] : ['are', 'were', 'leaders'];
   const isUnreachable = cause?.kind === 'leaderUnreachable';
   if (coverage === 'inProgress')
     return isUnreachable ? `clients cannot reach the ${leader} of ${name}` : `${name} ${is} offline`;
   // The claim is about the longest outage, and the other partitions may have returned sooner.
-  const length = bounds.most === null ? '' : ` for ${subject.count > 1 ? 'up to ' : ''}${formatDuration(bounds.most)}`;
+  const end = coverage === 'interrupted' ? ' at the stop' : '';
+  const length = bounds.most === null ? end : ` for ${subject.count > 1 ? 'up to ' : ''}${formatDuration(bounds.most)}`;
   return isUnreachable
     ? `clients could not reach the ${leader} of ${name}${length}`
     : `${name} ${was} offline${length}`;
@@ -129,6 +141,8 @@ const clauses = {
 
 /** A claim about one of the measures that brokers can observe. */
 export type LiveClaim = Claim & { readonly measure: keyof typeof clauses };
+
+export const isLiveClaim = (claim: Claim): claim is LiveClaim => claim.measure in clauses;
 
 /** Returns a clause without a capital letter or a period. */
 export const describeClaim = (claim: LiveClaim): string => clauses[claim.measure](claim);

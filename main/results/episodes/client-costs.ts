@@ -33,7 +33,13 @@ export function findEpisodeOfPause(episodes: readonly Period[], pause: Period): 
   const next = episodes.findIndex(
     ({ fromMs }) => fromMs >= pause.fromMs && fromMs <= pause.fromMs + leadMs && fromMs < endOf(pause),
   );
-  if (next >= 0) return next;
+  const earlier = episodes[next - 1];
+  // A client that paused right after the previous failure was only kept waiting by the next one.
+  const wasPaused =
+    earlier !== undefined &&
+    pause.fromMs <= earlier.fromMs + leadMs &&
+    (episodes[next]?.fromMs ?? 0) - pause.fromMs > pauseMsMin;
+  if (next >= 0 && !wasPaused) return next;
   return episodes.findLastIndex((each) => each.fromMs <= pause.fromMs && pause.fromMs <= endOf(each) + aftermathMs);
 }
 

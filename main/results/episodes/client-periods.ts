@@ -12,7 +12,16 @@ import { clipPeriods, durationOf, endOf, mergePeriods, periodBetween, subtractPe
 import { findEarliestStartMs, measureGaps } from './producer-pauses.ts';
 
 /** Where the pauses on several partitions overlap, the first of these kinds applies. */
-const precedence = ['noLeader', 'formerLeader', 'notEnoughReplicas', 'rebalance', 'waiting', 'notBack'] as const;
+export const periodPrecedence: readonly ClientPeriod['kind'][] = [
+  'losing',
+  'noLeader',
+  'formerLeader',
+  'notEnoughReplicas',
+  'rebalance',
+  'waiting',
+  'notBack',
+  'noRecords',
+];
 /** Only the longest periods of a client are stored. */
 const periodsMax = 100;
 
@@ -21,7 +30,7 @@ type Failover = Period & { readonly formerLeader: number | null };
 export type Failovers = ReadonlyMap<string, readonly Failover[]>;
 
 /** A leader that the controller has replaced for its silence was not usable, even if clients could still reach it. */
-export function findFailovers({ outages, elections }: Episode): Failovers {
+export function findFailovers({ outages, elections }: Pick<Episode, 'outages' | 'elections'>): Failovers {
   const all = [
     ...outages.map(({ partition, fromMs, toMs, previousLeader }) => ({
       partition,
@@ -120,7 +129,7 @@ export function listWriterPeriods(
 }
 
 export function listReaderPeriods(
-  { waits, outages, rebalances }: ReaderEvidence,
+  { waits, silences, outages, rebalances }: ReaderEvidence,
   { episode, unmeasured }: EpisodeEvidence,
   failovers: Failovers,
 ): readonly ClientPeriod[] {
@@ -135,12 +144,13 @@ export function listReaderPeriods(
     ];
   });
   const offline = outages.map(({ fromMs, toMs }): ClientPeriod => ({ kind: 'noLeader', fromMs, toMs }));
-  return toLane(resolveOverlaps([...parts, ...offline], unmeasured), episode);
+  const silent = silences.map((period): ClientPeriod => ({ kind: 'noRecords', ...period }));
+  return toLane(resolveOverlaps([...parts, ...offline, ...silent], unmeasured), episode);
 }
 
 function resolveOverlaps(parts: readonly ClientPeriod[], unmeasured: readonly Period[]): ClientPeriod[] {
   const resolved: ClientPeriod[] = [];
-  for (const kind of precedence) {
+  for (const kind of periodPrecedence) {
     const ofKind = parts.filter((each) => each.kind === kind);
     for (const [brokerId, own] of groupBy(ofKind, (each) => each.brokerId)) {
       const free = mergePeriods(own).flatMap((period) => subtractPeriods(period, [...resolved, ...unmeasured]));

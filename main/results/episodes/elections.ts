@@ -46,7 +46,11 @@ export function findQuorumElections(context: ElectionContext): readonly Election
     const sampled = input.samples?.find((sample) => sample.atMs < atMs && sample.quorum !== undefined)?.quorum;
     const previousLeader = before?.entry.leader ?? sampled?.leaderId ?? null;
     const termStartMs = before?.atMs ?? -Infinity;
-    const faultAtMs = startOf(findControllerFailure(context, previousLeader, termStartMs, atMs));
+    const failure = findControllerFailure(context, previousLeader, termStartMs, atMs);
+    // Another voter keeps fetching during its shutdown, so the controller loses its majority only when that one exits.
+    const isExitOfVoter =
+      failure?.subject.kind === 'stopped' && failure.subject.brokerId !== previousLeader && failure.silentAtMs <= atMs;
+    const faultAtMs = isExitOfVoter && failure.isStartObserved ? failure.silentAtMs : startOf(failure);
     const notice = notices.find(
       (each) => each.atMs >= (faultAtMs ?? atMs - aftermathMs) && each.atMs > termStartMs && each.atMs <= atMs,
     );

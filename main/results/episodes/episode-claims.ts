@@ -36,10 +36,15 @@ export function makeEpisodeClaims(evidence: EpisodeEvidence): readonly LiveClaim
   ];
 }
 
-const isOffline = ({ outages }: Episode): boolean => outages.some(({ toMs }) => toMs === null);
+/** Whether the next leader may still lack records. A leader that only clients cannot reach keeps its log and its followers. */
+const mayLoseRecords = ({ toMs, waits }: PartitionOutage): boolean =>
+  toMs === null && !waits.some((wait) => wait.reason === 'leaderUnreachable' && wait.toMs === null);
 
 function claimTotals({ episode, totals, writers, areAllProducersObserved }: EpisodeEvidence): LiveClaim[] {
   const subject = { kind: 'producers' } as const;
+  const isPending = episode.outages.some((outage) =>
+    totals.lost.most === null ? outage.toMs === null : totals.lost.most === 0 && mayLoseRecords(outage),
+  );
   const storedWithError = writers.flatMap(({ harms }) => harms.map((each) => exactly(each.storedWithError)));
   return [
     makeClaim(subject, 'lost', {
@@ -47,7 +52,7 @@ function claimTotals({ episode, totals, writers, areAllProducersObserved }: Epis
       blindSpots: [
         writers.some(({ acks }) => acks.includes(0)) && 'acksZero',
         !areAllProducersObserved && 'overLimit',
-        (totals.lost.most ?? 0) === 0 && isOffline(episode) && 'inProgress',
+        isPending && 'inProgress',
       ],
     }),
     makeClaim(subject, 'duplicated', {
@@ -96,7 +101,9 @@ function findOutageCause(outages: readonly PartitionOutage[]): ClaimCause {
 }
 
 function claimRecords(writer: WriterEvidence, { episode, areAllProducersObserved }: EpisodeEvidence): LiveClaim[] {
-  const { subject, harms, acks, rejections } = writer;
+  const { subject, harms, acks, rejections, leaderWaits } = writer;
+  const isPending =
+    harms.every(({ lost }) => lost.most === 0) && leaderWaits.some(({ outage }) => mayLoseRecords(outage));
   const overLimit = !areAllProducersObserved && 'overLimit';
   const unclean = episode.elections.filter(
     ({ of, isUnclean }) => isUnclean && harms.some(({ topic }) => topic === topicOf(of)),
@@ -111,7 +118,7 @@ function claimRecords(writer: WriterEvidence, { episode, areAllProducersObserved
   return [
     makeClaim(subject, 'lost', {
       readings: harms.map(({ lost }) => ({ bounds: lost, cause: lossCause })),
-      blindSpots: [acks.includes(0) && 'acksZero', overLimit],
+      blindSpots: [acks.includes(0) && 'acksZero', overLimit, isPending && 'inProgress'],
     }),
     makeClaim(subject, 'duplicated', {
       readings: harms.map(({ duplicated }) => ({ bounds: duplicated, cause: retry })),

@@ -50,27 +50,50 @@ export function describeEpisodeResult(
 ): EpisodeResult {
   const { episode, writers } = evidence;
   const lost = selectTotal(claims, 'lost');
-  const ranked = rankClaims(claims, episode);
   const errors = [...new Set(writers.flatMap(({ rejections }) => rejections.map(({ error }) => error)))];
-  const causes = listCauses(episode.failures, createNodeNamer(episode.controllerIds));
-  const otherCause = isReassignment ? 'a reassignment removed a leader' : 'a leader changed';
-  const uncleanElections = episode.elections.filter(({ isUnclean }) => isUnclean);
-  const returns = findUncleanReturns(episode);
-  const unclean = uncleanElections.length > returns.length ? ', with an unclean election' : '';
   const retried = clients.reduce((sum, each) => sum + (each.retried ?? 0), 0);
-  const sentences = [
-    ...(causes.length > 0 ? causes : [otherCause]).map((cause) => `${capitalize(cause)}.`),
-    ...describeTakeover(episode),
-    ...(unclean === '' ? [] : ['A replica that was out of sync became a leader.']),
-    ...(returns.length > 0 ? ['The last leader was elected again after an unclean shutdown.'] : []),
-    ...(errors.length > 0 ? [`Producers got ${formatList(errors)}.`] : []),
-    ...(retried > 0 ? [`${plural(retried, 'write')} succeeded in a retry after an error.`] : []),
-    ...describeGaps(clients),
-    ...listOutcomes(ranked, claims, episode),
-  ];
+  const { sentences: outcomes, ...words } = describeClaims(episode, claims, clients, isReassignment);
+  return {
+    ...words,
+    sentences: [
+      ...listFailureClauses(episode, isReassignment).map((cause) => `${capitalize(cause)}.`),
+      ...describeTakeover(episode),
+      ...(hasStaleLeader(episode) ? ['A replica that was out of sync became a leader.'] : []),
+      ...(findUncleanReturns(episode).length > 0
+        ? ['The last leader was elected again after an unclean shutdown.']
+        : []),
+      ...(errors.length > 0 ? [`Producers got ${formatList(errors)}.`] : []),
+      ...(retried > 0 ? [`${plural(retried, 'write')} succeeded in a retry after an error.`] : []),
+      ...describeGaps(clients),
+      ...outcomes,
+    ],
+    caveat: listCaveats(evidence, claims).join(' '),
+    hasLoss: lost.bounds.least > 0,
+    mayHaveLoss: lost.bounds.least === 0 && lost.bounds.most !== 0 && lost.coverage !== 'inProgress',
+  };
+}
+
+const hasStaleLeader = (episode: Episode): boolean =>
+  episode.elections.filter(({ isUnclean }) => isUnclean).length > findUncleanReturns(episode).length;
+
+function listFailureClauses(episode: Episode, isReassignment: boolean): readonly string[] {
+  const causes = listCauses(episode.failures, createNodeNamer(episode.controllerIds));
+  return causes.length > 0 ? causes : [isReassignment ? 'a reassignment removed a leader' : 'a leader changed'];
+}
+
+/** Returns every text of a result that states a claim. Its `sentences` are the last ones of the result. */
+export function describeClaims(
+  episode: Episode,
+  claims: readonly LiveClaim[],
+  clients: readonly ClientResult[],
+  isReassignment = false,
+): Omit<EpisodeResult, 'caveat' | 'hasLoss' | 'mayHaveLoss'> {
+  const lost = selectTotal(claims, 'lost');
+  const ranked = rankClaims(claims, episode);
   const outages = ranked.slice(1).filter(({ subject }) => subject.kind === 'partitions');
   const explanation = [...outages.map((each) => `${capitalize(describeClaim(each))}.`), ...describeTakeover(episode)];
-  const failure = (joinCauses(causes) || otherCause) + unclean;
+  const unclean = hasStaleLeader(episode) ? ', with an unclean election' : '';
+  const failure = joinCauses(listFailureClauses(episode, isReassignment)) + unclean;
   const unanswered = findUnanswered(claims);
   const notes = [
     writePauseNote(ranked),
@@ -82,11 +105,8 @@ export function describeEpisodeResult(
     ...writeConclusion({ episode, claims, ranked, lost, clients, failure }),
     ...writeHeadline(ranked, lost, episode, failure),
     ...(pauseNote !== '' && { pauseNote }),
-    sentences,
+    sentences: listOutcomes(ranked, claims, episode),
     explanation: explanation.join(' '),
-    caveat: listCaveats(evidence, claims).join(' '),
-    hasLoss: lost.bounds.least > 0,
-    mayHaveLoss: lost.bounds.least === 0 && lost.bounds.most !== 0 && lost.coverage !== 'inProgress',
   };
 }
 

@@ -3,7 +3,7 @@
 
 import { reportsTruncations } from '../../core/broker-engine.ts';
 import type { ClientActivity, Episode, Period } from '../../contract/episode-views.ts';
-import { aftermathMs } from '../../core/pauses.ts';
+import { aftermathMs, pauseMsMin } from '../../core/pauses.ts';
 import { attributeCosts, findEpisodeOfPause, withJournaledPauses } from './client-costs.ts';
 import { findQuorumElections, PartitionElectionFinder } from './elections.ts';
 import {
@@ -62,7 +62,13 @@ export function findEpisodes(given: EpisodeInput): readonly Episode[] {
   const isFencing = ({ subject }: Failure): boolean => subject.kind === 'unresponsive' && !isPolled;
   const periodOf = ({ atMs, recoveredAtMs }: Failure): Period => periodBetween(atMs, recoveredAtMs);
   const periods = delimitEpisodes(
-    [...failures.filter((each) => !isFencing(each)).map(periodOf), ...earlySigns],
+    [
+      // A pause begins a moment after its step, so it cannot be assigned to one of two steps in quick succession.
+      ...failures.flatMap((each) =>
+        isFencing(each) ? [] : { ...periodOf(each), slackMs: each.subject.kind === 'client' ? pauseMsMin : 0 },
+      ),
+      ...earlySigns.map((sign) => ({ ...sign, slackMs: 0 })),
+    ],
     [
       ...failures.filter(isFencing).map(periodOf),
       ...(quorumLosses ?? []),
@@ -162,7 +168,7 @@ function findVoters(
  * failure explains gets an episode of its own, so that every observation is in some episode.
  */
 function delimitEpisodes(
-  failures: readonly Period[],
+  failures: readonly (Period & { readonly slackMs: number })[],
   effects: readonly Period[],
   clients: readonly ClientEvidence[],
 ): readonly Period[] {
@@ -178,7 +184,7 @@ function delimitEpisodes(
   };
   const withSlack = (periods: readonly Period[], slackMs: number) =>
     periods.map(({ fromMs, toMs }) => ({ fromMs, toMs, slackMs }));
-  const ofCluster = join([...withSlack(failures, 0), ...withSlack(effects, aftermathMs)]);
+  const ofCluster = join([...failures, ...withSlack(effects, aftermathMs)]);
   const withFailure = ofCluster.filter((each) =>
     failures.some(({ fromMs }) => fromMs >= each.fromMs && fromMs <= endOf(each)),
   );

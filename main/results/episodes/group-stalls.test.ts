@@ -74,3 +74,9 @@ test('after a truncation below its position, a group may have waited until it ne
   expect([hasFetchedAgain, waits.map(({ untilMs }) => untilMs)]).toEqual([true, [11_000, 17_000]]);
   expect(readAfterOutage(100, 17_000).waits.map(({ untilMs }) => untilMs)).toEqual([11_000]);
 });
+
+test('after a truncation, a group has received nothing from the outage until its next records', () => {
+  expect(readAfterOutage(40, 17_000).silences).toEqual([{ fromMs: 1000, toMs: 17_000 }]);
+  expect(readAfterOutage(40).silences).toEqual([{ fromMs: 1000, toMs: null }]);
+  expect(readAfterOutage(100).silences).toEqual([]);
+});

@@ -12,6 +12,7 @@
 
 import type { ClaimCause } from '../../contract/claims.ts';
 import type { Period } from '../../contract/episode-views.ts';
+import { isRebalancing } from '../../contract/group-status.ts';
 import type { GroupView, PartitionView, ProducerView } from '../../contract/views.ts';
 import type { Delivery, LatestDeliveries } from '../../core/deliveries.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -37,6 +38,8 @@ export type FetchStall = GroupStall & { readonly obstacle: ClaimCause | null };
 export type FetchWait = Omit<FetchStall, 'hasResumed'> & { readonly partition: string; readonly isOpen: boolean };
 
 export type GroupReading = {
+  /** The periods after the loss of a leader in which the group received nothing, although it had a reason to. */
+  readonly silences: readonly Period[];
   readonly waits: readonly FetchWait[];
   readonly rebalances: readonly Period[];
   /** Whether the group's client ids identify all its fetches, so that it cannot have waited at any other time. */
@@ -63,12 +66,15 @@ type Wait = {
 type UnconfirmedWait = Pick<Wait, 'firstMs' | 'fromMs'> & {
   /** Whether the log has ended below the group's position. Its end then does not show whether records are waiting. */
   isTruncated: boolean;
+  /** Whether records have waited while the group had no members. */
+  isDeserted: boolean;
 };
 /** A failure can remove members from a group, so client ids and partitions stay until the measurement ends. */
 type Reader = {
   readonly clientIds: Set<string>;
   readonly waits: Map<string, Wait | null>;
   readonly unconfirmed: Map<string, UnconfirmedWait>;
+  silences: readonly Period[];
   hasMembers: boolean;
   readonly rebalances: { readonly fromMs: number; toMs: number | null }[];
   /** The latest sample at which the group may have waited unobserved. */
@@ -77,14 +83,10 @@ type Reader = {
 
 const stallsMax = 2000;
 const rebalancesMax = 100;
-const rebalancingStates: ReadonlySet<string> = new Set([
-  'PreparingRebalance',
-  'CompletingRebalance',
-  'Assigning',
-  'Reconciling',
-]);
 /** A group fetches continuously once it has received records without a stall for this long. */
 const continuousMsMin = 1000;
+
+const isSilence = ({ isTruncated, isDeserted }: UnconfirmedWait): boolean => isTruncated || isDeserted;
 
 function toStall(groupId: string, wait: Wait, untilMs: number, hasResumed: boolean): FetchStall {
   const { fromMs, wasFetching, obstacle, offlineUntilMs } = wait;
@@ -138,7 +140,12 @@ export class GroupStalls {
         const hasWork = reader.hasMembers && (isUnusable || (view?.logEndOffset ?? 0) > latest.highWatermark);
         if (known !== null && hasWork) known.workMs = nowMs;
         if (!hasWork && known?.obstacle?.kind === 'unusableLeader' && !reader.unconfirmed.has(name))
-          reader.unconfirmed.set(name, { firstMs: known.firstMs, fromMs: known.fromMs, isTruncated: false });
+          reader.unconfirmed.set(name, {
+            firstMs: known.firstMs,
+            fromMs: known.fromMs,
+            isTruncated: false,
+            isDeserted: false,
+          });
         this.#confirm(groupId, reader, latest, isUnusable ? undefined : view);
         const continued = known !== null && !this.#finish(groupId, name, known, latest, nowMs) ? known : null;
         const wait = continued ?? (hasWork ? this.#startWait(reader, latest, view, nowMs) : null);
@@ -155,15 +162,19 @@ export class GroupStalls {
   }
 
   /** Ends an unconfirmed wait once the group has received records. After a truncation, it may have lasted until then. */
-  #confirm(groupId: string, { unconfirmed }: Reader, latest: Delivery, view: PartitionView | undefined): void {
+  #confirm(groupId: string, reader: Reader, latest: Delivery, view: PartitionView | undefined): void {
+    const { unconfirmed } = reader;
     const { partition, highWatermark, atMs, sinceMs: untilMs = atMs } = latest;
     const wait = unconfirmed.get(partition);
     if (wait === undefined) return;
     if (atMs <= wait.fromMs) {
       wait.isTruncated ||= (view?.logEndOffset ?? Infinity) < highWatermark;
+      wait.isDeserted ||= !reader.hasMembers && (view?.logEndOffset ?? 0) > highWatermark;
       return;
     }
     unconfirmed.delete(partition);
+    if (isSilence(wait))
+      reader.silences = [...reader.silences, { fromMs: wait.firstMs, toMs: untilMs }].slice(-stallsMax);
     if (wait.isTruncated)
       this.#storeWait({ groupId, partition, fromMs: wait.firstMs, untilMs, isOpen: false, obstacle: null });
   }
@@ -240,7 +251,8 @@ export class GroupStalls {
   /** Returns the observations of a group that overlap a period. */
   findReading(groupId: string, fromMs: number, toMs: number): GroupReading {
     const reader = this.#readers.get(groupId);
-    if (reader === undefined) return { waits: [], rebalances: [], isAttributable: false, hasFetchedAgain: false };
+    if (reader === undefined)
+      return { waits: [], silences: [], rebalances: [], isAttributable: false, hasFetchedAgain: false };
     const open = [...reader.waits].flatMap(([partition, wait]) =>
       wait === null ? [] : toFetchWait(groupId, partition, wait, wait.workMs, true),
     );
@@ -257,7 +269,12 @@ export class GroupStalls {
       partitions.some((partition) => this.#findLatest(reader, partition) !== undefined) &&
       ![...this.#readers.values()].some(sharesFetches);
     const hasFetchedAgain = [...reader.unconfirmed.values()].every(({ firstMs }) => firstMs > toMs);
-    return { waits, rebalances: reader.rebalances.map((each) => ({ ...each })), isAttributable, hasFetchedAgain };
+    const continuing = [...reader.unconfirmed.values()]
+      .filter(isSilence)
+      .map(({ firstMs }) => ({ fromMs: firstMs, toMs: null }));
+    const silences = [...reader.silences, ...continuing].filter((each) => each.fromMs >= fromMs && each.fromMs <= toMs);
+    const rebalances = reader.rebalances.map((each) => ({ ...each }));
+    return { waits, silences, rebalances, isAttributable, hasFetchedAgain };
   }
 
   /** Drops the stalls that ended before a time. Infinity ends the measurement. */
@@ -275,15 +292,15 @@ export class GroupStalls {
       clientIds: new Set(),
       waits: new Map(),
       unconfirmed: new Map(),
+      silences: [],
       hasMembers: true,
       rebalances: [],
       unobservedMs: -Infinity,
     };
     this.#readers.set(groupId, reader);
     const rebalance = reader.rebalances.at(-1);
-    if (rebalance?.toMs === null && !rebalancingStates.has(state)) rebalance.toMs = nowMs;
-    else if (rebalance?.toMs !== null && rebalancingStates.has(state))
-      reader.rebalances.push({ fromMs: nowMs, toMs: null });
+    if (rebalance?.toMs === null && !isRebalancing(state)) rebalance.toMs = nowMs;
+    else if (rebalance?.toMs !== null && isRebalancing(state)) reader.rebalances.push({ fromMs: nowMs, toMs: null });
     if (reader.rebalances.length > rebalancesMax) reader.rebalances.shift();
     for (const { clientId } of members) reader.clientIds.add(clientId);
     for (const { topic, partition, memberId } of partitions) {

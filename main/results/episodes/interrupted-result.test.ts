@@ -1,36 +1,59 @@
 import { expect, test } from 'vitest';
-import type { Claim } from '../../contract/claims.ts';
-import type { StoredResult } from '../../contract/episode-views.ts';
-import { exactly, none, upTo, type Interval } from '../../core/interval.ts';
+import type { Episode } from '../../contract/episode-views.ts';
+import { atLeast, exactly, none, unknown, upTo, type Interval } from '../../core/interval.ts';
+import type { LiveClaim } from '../claims/claim-words.ts';
+import { describeClaims } from './episode-result.ts';
 import { interrupt } from './interrupted-result.ts';
 
-function interruptWith(text: string, measure: Claim['measure'], bounds: Interval): readonly unknown[] {
-  const result: StoredResult = {
-    startWallMs: 1,
-    headline: text,
-    summary: text,
-    lossNote: text,
-    sentences: [text],
-    claims: [{ subject: { kind: 'producers' }, measure, bounds, coverage: 'complete', cause: null }],
-    clients: [],
-    caveat: '',
-    hasLoss: false,
-    mayHaveLoss: false,
-    isFinal: false,
-  };
-  const { headline, summary, lossNote, sentences } = interrupt(result);
-  return [...new Set([headline, summary, lossNote, ...sentences])];
-}
+const episode: Episode = {
+  startMs: 0,
+  endMs: null,
+  failures: [{ kind: 'killed', brokerId: 1, atMs: 0, repairedAtMs: null, isStartObserved: true }],
+  quorumLosses: [],
+  outages: [],
+  offlineMs: 0,
+  elections: [],
+  uncleanElections: 0,
+  truncatedRecords: 0,
+  isrShrinks: 0,
+  isrRecoveryMs: null,
+  clients: [],
+};
+const total = (measure: 'lost' | 'duplicated', bounds: Interval): LiveClaim => ({
+  subject: { kind: 'producers' },
+  measure,
+  bounds,
+  coverage: 'complete',
+  cause: null,
+});
+const ongoing = (subject: LiveClaim['subject'], measure: LiveClaim['measure'], bounds: Interval): LiveClaim[] => [
+  total('lost', none),
+  { subject, measure, bounds, coverage: 'inProgress', cause: null },
+];
+const pay = { kind: 'producer', name: 'pay' } as const;
+const partitions = { kind: 'partitions', count: 2, topics: ['orders'], topicCount: 1, areUsed: true } as const;
 
-test.each([
-  ['No acknowledged record has been lost so far.', 'lost', none, 'Losses are unknown.'],
-  ['No acknowledged record was lost.', 'lost', none, 'Losses are unknown.'],
-  ['No acknowledged record has been lost since it froze.', 'lost', none, 'Losses are unknown after it froze.'],
-  ['pay lost 48 acknowledged records so far.', 'lost', exactly(48), 'pay lost at least 48 acknowledged records.'],
-  ['pay may have lost up to 5 acknowledged records.', 'lost', upTo(5), 'pay may have lost records.'],
-  ['pay wrote 2 duplicates so far.', 'duplicated', exactly(2), 'pay wrote at least 2 duplicates.'],
-  ['pay is still paused.', 'lost', none, 'pay was still paused at the stop.'],
-  ['pay has not reached a new leader yet.', 'lost', none, 'pay had not reached a new leader at the stop.'],
-] as const)('an interrupted result no longer states "%s"', (before, measure, bounds, after) => {
-  expect(interruptWith(before, measure, bounds)).toEqual([after]);
+test.each<[string, LiveClaim[]]>([
+  ['Losses are unknown.', [total('lost', none)]],
+  ['Losses are unknown.', [total('lost', upTo(5))]],
+  ['Producers lost at least 48 acknowledged records.', [total('lost', exactly(48))]],
+  ['Producers wrote at least 2 duplicates.', [total('lost', none), total('duplicated', exactly(2))]],
+  ['pay was still paused at the stop.', ongoing(pay, 'writesUnavailableMs', atLeast(2000))],
+  ['pay had not reached a new leader at the stop.', ongoing(pay, 'leaderUnusableMs', unknown)],
+  [
+    'Group “audit” could not fetch for ≥ 2.0 s.',
+    ongoing({ kind: 'group', name: 'audit' }, 'readsUnavailableMs', atLeast(2000)),
+  ],
+  ['2 partitions of orders were offline at the stop.', ongoing(partitions, 'offlineMs', unknown)],
+  ['The quorum was still lost at the stop.', ongoing({ kind: 'quorum' }, 'offlineMs', unknown)],
+])('an interrupted result states "%s", and nothing as continuing', (sentence, claims) => {
+  const words = describeClaims(episode, claims, []);
+  const sentences = ['Broker 1 was killed.', ...words.sentences];
+  const facts = { startWallMs: 1, claims, clients: [], caveat: '', hasLoss: false, mayHaveLoss: false, isFinal: false };
+  const result = interrupt({ ...words, ...facts, sentences }, episode);
+  expect(result.headline).toContain(sentence);
+  expect(result.sentences[0]).toBe('Broker 1 was killed.');
+  expect(JSON.stringify(result)).not.toMatch(
+    /so far|No acknowledged|has been|has not|is still|is lost|are offline|inProgress/,
+  );
 });

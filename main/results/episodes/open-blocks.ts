@@ -4,9 +4,10 @@ import type { ClientSubject } from '../../contract/claims.ts';
 import type { Episode } from '../../contract/episode-views.ts';
 import { isExperimentTopic } from '../../contract/ownership.ts';
 import type { ClusterView } from '../../contract/views.ts';
+import { formatDuration } from '../../core/format.ts';
 import { exactly, upTo, type Interval } from '../../core/interval.ts';
 import { demoClientId } from '../../core/own-clients.ts';
-import { formatPause, formatSubject } from '../claims/claim-words.ts';
+import { formatSubject } from '../claims/claim-words.ts';
 
 type OpenBlock = {
   readonly subject: ClientSubject;
@@ -50,5 +51,5 @@ export function describeOpenBlocks([block]: readonly OpenBlock[]): string {
   if (block === undefined) return '';
   const { subject, durationMs, isPartial } = block;
   const verb = durationMs.least > 0 ? 'have' : 'may have';
-  return `${isPartial ? 'Some writes' : 'Writes'} from ${formatSubject(subject)} ${verb} been paused for ${formatPause(durationMs)}.`;
+  return `${isPartial ? 'Some writes' : 'Writes'} from ${formatSubject(subject)} ${verb} been paused for ${formatDuration(durationMs.most ?? durationMs.least)}.`;
 }

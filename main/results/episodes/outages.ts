@@ -4,7 +4,8 @@ import type { PartitionOutage, Period, RepairWait } from '../../contract/episode
 import { cutsLink, findUnavailability, type Failure } from './failures.ts';
 import type { LeaderTerm, PartitionHistory } from './partition-history.ts';
 import { clipPeriods, endOf, largestOf, mergePeriods, periodBetween, subtractPeriods, durationOf } from './periods.ts';
-import { recentMs, stallMsMin } from '../../core/pauses.ts';
+import type { LinkEnd } from '../../core/link-conditions.ts';
+import { pauseMsMin, recentMs, stallMsMin } from '../../core/pauses.ts';
 
 /** A planned handover that takes no longer than this is not an outage. Clients retry and barely notice it. */
 const handoverMsMax = 1000;
@@ -81,9 +82,16 @@ export class OutageFinder {
 
   #waitsOfTerm({ leader, fromMs, untilMs }: LeaderTerm, next: LeaderTerm | undefined): readonly RepairWait[] {
     if (leader >= 0) {
-      const cuts = this.#failures
-        .filter((failure) => cutsLink(failure, leader, 'clients') && !cutsLink(failure, leader, anyBrokerId))
-        .map(({ atMs, repairedAtMs }) => periodBetween(atMs, repairedAtMs));
+      const listCuts = (peer: LinkEnd): Period[] =>
+        this.#failures
+          .filter((failure) => cutsLink(failure, leader, peer))
+          .map(({ atMs, repairedAtMs }) => periodBetween(atMs, repairedAtMs));
+      // The controller replaces a leader that is also cut off from the brokers, even if another fault does that. The
+      // faults of one step begin and end a moment apart.
+      const isolations = listCuts(anyBrokerId).map((cut) =>
+        periodBetween(cut.fromMs - pauseMsMin, endOf(cut) + pauseMsMin),
+      );
+      const cuts = listCuts('clients').flatMap((cut) => subtractPeriods(cut, isolations));
       return clipPeriods(cuts, periodBetween(fromMs, untilMs)).map((cut) => ({ ...cut, reason: 'leaderUnreachable' }));
     }
     // The wait ends with the repair of the broker that leads next. Without one, as in an unclean election, it ends with

@@ -5,7 +5,7 @@ import { capitalize, formatDuration, plural } from '../../core/format.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { createNodeNamer } from '../../core/nodes.ts';
 import { announcedPauseMsMin } from '../../core/pauses.ts';
-import { formatSubject, type LiveClaim } from '../claims/claim-words.ts';
+import { formatSubject, isOngoing, type LiveClaim } from '../claims/claim-words.ts';
 import { explainLoss } from '../claims/loss-cause.ts';
 import { selectClientClaim } from '../claims/stated-wait.ts';
 import { findLongestRepairWait, findTakeovers, formatBrokers, repairWaitReasons } from './episode-words.ts';
@@ -32,10 +32,10 @@ function toSentence(clause: string, { subject }: LiveClaim): string {
 
 export function writeConclusion(facts: ConclusionFacts): Pick<EpisodeResult, 'headline' | 'cause'> {
   const { episode, claims, ranked, lost } = facts;
-  const continuing = claims.find((claim) => claim.measure === 'writesUnavailableMs' && claim.coverage === 'inProgress');
+  const continuing = claims.find((claim) => claim.measure === 'writesUnavailableMs' && isOngoing(claim));
   // A pause that has ended must not be the headline while another one continues.
   const isDisplaced = (claim: LiveClaim): boolean =>
-    continuing !== undefined && claim.coverage !== 'inProgress' && claim.measure.endsWith('Ms');
+    continuing !== undefined && !isOngoing(claim) && claim.measure.endsWith('Ms');
   const current = ranked.filter((claim) => !isDisplaced(claim));
   const worst = current[0] ?? continuing ?? lost;
   const effects = [worst, ...(worst.measure.endsWith('Ms') ? [] : [continuing ?? findNotedPause(ranked) ?? []].flat())];
@@ -61,7 +61,7 @@ function explain(worst: LiveClaim, facts: ConclusionFacts): string {
     return explainLoss(worst) ?? `After ${failure}, the leader’s log no longer had those records.`;
   const unanswered = findUnanswered(claims);
   // While a partition is offline, the reason for that matters more.
-  if (unanswered !== undefined && !(worst.measure === 'offlineMs' && worst.coverage === 'inProgress'))
+  if (unanswered !== undefined && !(worst.measure === 'offlineMs' && isOngoing(worst)))
     return toSentence(describeUnanswered(unanswered, claims), unanswered);
   if (worst.measure === 'duplicated' && worst.bounds.least > 0)
     return toSentence(`${name} sent records again whose first attempt had already been stored`, worst);

@@ -3,7 +3,14 @@
 import type { Episode, EpisodeResult } from '../../contract/episode-views.ts';
 import { capitalize } from '../../core/format.ts';
 import { isUnknown } from '../../core/interval.ts';
-import { describeClaim, formatPause, noLossYetText, toStatedDuration, type LiveClaim } from '../claims/claim-words.ts';
+import {
+  describeClaim,
+  formatPause,
+  isOngoing,
+  noLossYetText,
+  toStatedDuration,
+  type LiveClaim,
+} from '../claims/claim-words.ts';
 import { longPauseMsMin, outweighsPause } from '../claims/stated-wait.ts';
 import { findTakeovers } from './episode-words.ts';
 
@@ -23,7 +30,6 @@ const isCertain = ({ bounds }: LiveClaim): boolean => bounds.least > 0;
 const isPossible = ({ bounds }: LiveClaim): boolean => (bounds.most ?? 0) > 0;
 const isTotal = ({ subject }: LiveClaim): boolean => subject.kind === 'producers';
 const isUsed = ({ subject }: LiveClaim): boolean => subject.kind === 'partitions' && subject.areUsed;
-const isOngoing = ({ coverage }: LiveClaim): boolean => coverage === 'inProgress';
 
 /** A producer that fell silent without an error may simply have finished. */
 const hasStopped: Rank = ({ coverage, cause }, { endMs }) =>

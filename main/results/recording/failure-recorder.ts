@@ -1,6 +1,7 @@
 // Records the failures of a local cluster, so that they can be replayed like the runs of drills. It sees only the
 // cluster's view and its journal, which have no record contents and no secrets.
 
+import { isRebalancing } from '../../contract/group-status.ts';
 import type { FailureResultView } from '../../contract/episode-views.ts';
 import { retainEvents } from '../../contract/event-retention.ts';
 import { toFailureRunId, type ConsumerFailureAccount, type FailureRun } from '../../contract/failure-runs.ts';
@@ -196,7 +197,7 @@ export class FailureRecorder {
 
 function isOver({ event, groupEventMs }: Expiry, groupId: string, { facts, groups }: ClusterState): boolean {
   const state = groups.find((group) => group.groupId === groupId)?.state ?? '';
-  const isSettled = !/Rebalance|Assigning|Reconciling/.test(state) && facts.monotonicMs >= groupEventMs + settledMs;
+  const isSettled = !isRebalancing(state) && facts.monotonicMs >= groupEventMs + settledMs;
   return isSettled || facts.monotonicMs >= event.monotonicMs + takeoverMsMax;
 }
 

@@ -41,6 +41,15 @@ export type ClientActivityHistory = {
  */
 export const coveredShareMin = 0.9;
 
+/** Whether a period overlaps the longest one, and is about as long. A result and a chart's label count these together. */
+export function coversMostOf(
+  gap: Pick<ClientOutage, 'fromMs' | 'toMs'>,
+  longest: Pick<ClientOutage, 'fromMs' | 'toMs'>,
+): boolean {
+  const overlaps = gap.fromMs <= longest.toMs && gap.toMs >= longest.fromMs;
+  return overlaps && gap.toMs - gap.fromMs >= (longest.toMs - longest.fromMs) * coveredShareMin;
+}
+
 /**
  * Returns the gaps of a finished run with the lengths that its result states: a pause that only the clean-up ended
  * counts up to the last step. Returns null if the run has no measured gaps.

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ElectionRecord, ClientOutage } from '../../contract/drill-views.ts';
+import { measureElection } from './election-durations.ts';
 import { findLongestElectionOutage } from './election-phases.ts';
 
 const quorum: ElectionRecord = {
@@ -79,4 +80,19 @@ it('findLongestElectionOutage falls back to the slowest election if the longest 
     ms: 673,
   });
   expect(findLongestElectionOutage({ elections: [], gaps: [wait] })).toBeNull();
+});
+
+it('does not blame the fetch timeout for the time before the controller failed', () => {
+  const later = { ...quorum, faultAtMs: 1541, detectionMs: 105 };
+  const phases = findLongestElectionOutage({ elections: [later, partition], gaps: [wait] })?.phases ?? [];
+  expect(phases.slice(0, 2).map(({ ms, setting }) => [ms, setting])).toEqual([
+    [400, null],
+    [105, 'controller.quorum.fetch.timeout.ms'],
+  ]);
+});
+
+it('leaves the wait for a repair out of the phases of an election', () => {
+  const waits = [{ fromMs: 1200, toMs: 2200, reason: 'noQuorum' }] as const;
+  expect(measureElection({ ...partition, waits })).toMatchObject({ detectionMs: 697, repairMs: 1000, metadataMs: 20 });
+  expect(measureElection(partition)).toMatchObject({ detectionMs: 1697, repairMs: null });
 });

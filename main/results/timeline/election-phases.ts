@@ -32,6 +32,13 @@ const controllerDetectionPhase: PhaseDescription = {
   meaning: 'until a voter detected the loss of the active controller',
   setting: 'controller.quorum.fetch.timeout.ms',
 };
+const earlierFailurePhase: PhaseDescription = {
+  tone: 'lost',
+  name: 'Waiting for the old controller',
+  label: 'unnoticed',
+  meaning: 'until the active controller was lost too, before it had replaced the leader',
+  setting: null,
+};
 const resignationPhase: PhaseDescription = {
   tone: 'degraded',
   name: 'Learning of the resignation',
@@ -204,7 +211,10 @@ export function findLongestElectionOutage(verdict: ElectionsAndGaps): OutageBrea
             ...phasesOf(ended, verdict),
             ...phasesAfterFirstWrite(verdict, { fromMs: wait.toMs - backlogMs, toMs: wait.toMs }),
           ]
-        : [...phasesOf({ ...ended, discoveryMs: null, refusedMs: null }, verdict), ...observedPhases(wait, ended)]),
+        : [
+            ...phasesOf({ ...ended, discoveryMs: null, refusedMs: null }, verdict),
+            ...observedPhases(wait, ended, elections),
+          ]),
     ];
     const outage = outageOf(`The longest wait, for writes to ${ended.of}`, phases);
     // Report at least the wait that the producer measured, to match the value shown elsewhere. The sum of the phases
@@ -224,15 +234,24 @@ export function findLongestElectionOutage(verdict: ElectionsAndGaps): OutageBrea
  * Returns what the producer waited for from the new leader's takeover to the end of its outage. Its attempts alternate
  * quickly, so the waits of one kind are added up.
  */
-function observedPhases({ toMs, waits = [] }: ClientOutage, election: ElectionRecord): readonly ElectionPhase[] {
+function observedPhases(
+  { toMs, waits = [] }: ClientOutage,
+  election: ElectionRecord,
+  elections: readonly ElectionRecord[],
+): readonly ElectionPhase[] {
   const fromMs = election.decidedAtMs + (election.metadataMs ?? 0);
   const durations = new Map<PhaseDescription, number>();
   let restMs = toMs - fromMs;
-  for (const wait of clipPeriods(waits, { fromMs, toMs })) {
-    const isFormerLeader = wait.reason === 'response' && wait.brokerId !== election.leader;
-    const phase = producerWaitPhases[isFormerLeader ? 'formerLeader' : wait.reason];
-    durations.set(phase, (durations.get(phase) ?? 0) + durationOf(wait, toMs));
-    restMs -= durationOf(wait, toMs);
+  // The new leader can be replaced in turn while the producer still waits for it.
+  const terms = elections.filter(({ of, decidedAtMs }) => of === election.of && decidedAtMs >= election.decidedAtMs);
+  for (const [index, { leader, decidedAtMs }] of terms.entries()) {
+    const term = { fromMs: Math.max(fromMs, decidedAtMs), toMs: Math.min(toMs, terms[index + 1]?.decidedAtMs ?? toMs) };
+    for (const wait of clipPeriods(waits, term)) {
+      const isFormerLeader = wait.reason === 'response' && wait.brokerId !== leader;
+      const phase = producerWaitPhases[isFormerLeader ? 'formerLeader' : wait.reason];
+      durations.set(phase, (durations.get(phase) ?? 0) + durationOf(wait, toMs));
+      restMs -= durationOf(wait, toMs);
+    }
   }
   durations.set(shortWaitsPhase, restMs);
   return [...durations].map(([phase, ms]) => ({ ...phase, ms })).filter(({ ms }) => ms >= 0.5);
@@ -332,8 +351,14 @@ function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'e
     );
     const beforeMs = (before?.decidedAtMs ?? faultAtMs) - faultAtMs;
     const beforeVoteMs = Math.min(beforeMs, before?.voteMs ?? 0);
+    const leadMs = Math.min(beforeMs - beforeVoteMs, (before?.faultAtMs ?? faultAtMs) - faultAtMs);
+    const earlierMs = leadMs < separatePhaseMsMin ? 0 : leadMs;
     if (before !== undefined)
-      phases.push([quorumDetectionPhaseOf(before), beforeMs - beforeVoteMs], [votePhase, beforeVoteMs]);
+      phases.push(
+        [earlierFailurePhase, earlierMs],
+        [quorumDetectionPhaseOf(before), beforeMs - beforeVoteMs - earlierMs],
+        [votePhase, beforeVoteMs],
+      );
     const detection = partitionDetectionPhases[trigger];
     // The election normally follows the detection at once. A partition that had no replica to elect has to wait.
     const delayMs = election.decidedAtMs - detectedAtMs;

@@ -138,6 +138,8 @@ export function eventStyleOf(entry: JournalEntry): EventStyle {
   if (style === undefined) return unknownEventStyle;
   if (entry.kind === 'process.exited')
     return entry.wanted ? { ...style, tone: 'plain', weight: 0 } : { ...style, label: 'Crashed', weight: 2 };
+  if (entry.kind === 'partition.leaderElected' && entry.isReturn)
+    return { ...style, label: 'Leader returned', tone: 'warn' };
   if (entry.kind === 'partition.leaderElected' && (entry.leader < 0 || entry.unclean))
     return { ...style, label: entry.leader < 0 ? 'Leader lost' : 'Unclean election', tone: 'bad' };
   if (keepsLeader(entry)) return { ...style, label: 'Replicas changed', tone: 'plain' };
@@ -379,8 +381,14 @@ function leaderSentence(entry: Extract<JournalEntry, { kind: 'partition.leaderEl
   if (keepsLeader(entry))
     return `Broker ${entry.leader} still leads ${name} after a change of its replicas, leader epoch ${entry.leaderEpoch}, ISR ${isrText(entry.inSyncReplicas)}.`;
   const before = entry.previousLeader >= 0 ? ` after broker ${entry.previousLeader}` : '';
-  const uncleanWarning = entry.unclean ? ' It was outside the ISR: records may be lost.' : '';
-  return `Broker ${entry.leader} leads ${name}${before}, leader epoch ${entry.leaderEpoch}, ISR ${isrText(entry.inSyncReplicas)}.${uncleanWarning}`;
+  return `Broker ${entry.leader} leads ${name}${before}, leader epoch ${entry.leaderEpoch}, ISR ${isrText(entry.inSyncReplicas)}.${describeElectionRisk(entry)}`;
+}
+
+/** Returns a sentence with a leading space, or an empty string for a clean election. */
+export function describeElectionRisk(entry: Extract<JournalEntry, { kind: 'partition.leaderElected' }>): string {
+  if (entry.isReturn)
+    return ' It was the last leader, and has every record that its disk kept. Kafka calls this election unclean.';
+  return entry.unclean ? ' It was outside the ISR: acknowledged records may be lost.' : '';
 }
 
 export function brokerListText(ids: readonly number[]): string {

@@ -3,22 +3,12 @@
 import type { ClientOutage, DrillVerdict } from '../../contract/drill-views.ts';
 import type { ClientPeriod, Period } from '../../contract/episode-views.ts';
 import { formatDuration } from '../../core/format.ts';
+import { findFailovers, periodPrecedence } from '../episodes/client-periods.ts';
 import { clipPeriods, endOf, mergePeriods, subtractPeriods } from '../episodes/periods.ts';
 import type { TimedEvent, TimelineSpan } from './lane-types.ts';
 import { buildGroupHistory } from './rebalances.ts';
 
 export type PauseEvidence = Partial<Pick<DrillVerdict, 'episodes' | 'elections' | 'groups'>>;
-
-/** Where the pauses of several partitions overlap, a lane shows the first of these kinds that applies. */
-const precedence: readonly ClientPeriod['kind'][] = [
-  'losing',
-  'noLeader',
-  'formerLeader',
-  'notEnoughReplicas',
-  'waiting',
-  'rebalance',
-  'notBack',
-];
 
 /** A shorter wait for a response is an ordinary round trip. */
 const responseWaitMsMin = 100;
@@ -39,6 +29,7 @@ function describePeriod({ kind, brokerId }: ClientPeriod): Pick<TimelineSpan, 't
     waiting: 'waits for the leader',
     rebalance: 'rebalance',
     notBack: 'not back yet',
+    noRecords: 'receives nothing',
   };
   return { label: labels[kind], tone: kind === 'losing' ? 'lost' : kind === 'noLeader' ? 'accent' : 'degraded' };
 }
@@ -46,7 +37,7 @@ function describePeriod({ kind, brokerId }: ClientPeriod): Pick<TimelineSpan, 't
 /** Returns the bars of the periods, in the order in which they cover each other. */
 export function toPeriodSpans(periods: readonly ClientPeriod[]): TimelineSpan[] {
   return periods
-    .toSorted((one, other) => precedence.indexOf(one.kind) - precedence.indexOf(other.kind))
+    .toSorted((one, other) => periodPrecedence.indexOf(one.kind) - periodPrecedence.indexOf(other.kind))
     .map((period) => {
       const { fromMs, toMs } = period;
       const { label, tone } = describePeriod(period);
@@ -81,14 +72,9 @@ export function divideDrillPause(
   ];
 }
 
-/** A leader that the controller has replaced for its silence was not usable, even if clients could still reach it. */
-function listLeaderlessPeriods(partition: string, { episodes = [], elections = [] }: PauseEvidence): Period[] {
-  const replaced = elections.flatMap(({ of, trigger, faultAtMs, decidedAtMs, metadataMs }) =>
-    of === partition && trigger === 'sessionTimeout' && faultAtMs !== null
-      ? { fromMs: faultAtMs, toMs: decidedAtMs + (metadataMs ?? 0) }
-      : [],
-  );
-  return [...episodes.flatMap(({ outages }) => outages.filter((each) => each.partition === partition)), ...replaced];
+function listLeaderlessPeriods(partition: string, { episodes = [], elections = [] }: PauseEvidence): readonly Period[] {
+  const outages = episodes.flatMap((episode) => episode.outages.filter((each) => each.partition === partition));
+  return findFailovers({ outages, elections: elections.filter(({ of }) => of === partition) }).get(partition) ?? [];
 }
 
 /** Returns the long waits for a response, either from a leader that had been replaced or from the current one. */

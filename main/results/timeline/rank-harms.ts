@@ -7,7 +7,13 @@ import { pauseMsMin } from '../../core/pauses.ts';
 import { exactly } from '../../core/interval.ts';
 import { formatDuplicates, formatLoss } from '../claims/claim-words.ts';
 import { wereWritesSlow } from '../claims/drill-claims.ts';
-import { coveredShareMin, findShorterPause, formatShorterPauseKey, listReportedGaps } from './client-gaps.ts';
+import {
+  coveredShareMin,
+  coversMostOf,
+  findShorterPause,
+  formatShorterPauseKey,
+  listReportedGaps,
+} from './client-gaps.ts';
 import type { StatusColor } from './lane-types.ts';
 
 export type Harm = {
@@ -45,7 +51,16 @@ export type HarmEvidence = Pick<
   'claims' | 'measures' | 'producers' | 'causes' | 'unresolvedMs' | 'hadLongerOutage' | 'repairs'
 > &
   Partial<
-    Pick<DrillVerdict, 'gaps' | 'episodes' | 'stepsEndMs' | 'unexplainedHarms' | 'startUpHarms' | 'pausesAfterStartUp'>
+    Pick<
+      DrillVerdict,
+      | 'gaps'
+      | 'episodes'
+      | 'stepsEndMs'
+      | 'unexplainedHarms'
+      | 'startUpHarms'
+      | 'pausesAfterStartUp'
+      | 'causesOnOtherPartitions'
+    >
   >;
 
 /**
@@ -195,7 +210,8 @@ function listOutages(evidence: HarmEvidence): Harm[] {
   for (const [measure, usualState] of outageMeasures) {
     for (const each of listMeasured(evidence, measure)) {
       const state = describeState(each, evidence) ?? usualState;
-      const others = each.isStartUp === true ? '' : describeOtherPauses(each, evidence);
+      const sequels = [evidence.causesOnOtherPartitions?.[each.name] ?? '', describeOtherPauses(each, evidence)];
+      const others = each.isStartUp === true ? '' : sequels.join(' ').trim();
       const lastedMs = unresolvedMs[each.name];
       if (lastedMs !== undefined) {
         // The cause, and the partitions in `state`, are those of the longest pause.
@@ -322,12 +338,6 @@ function listLongestAffected(periods: readonly PartitionPeriod[]): readonly stri
 
 function formatPartitions(partitions: readonly string[]): string | undefined {
   return partitions.length > 1 ? plural(partitions.length, 'partition') : partitions[0];
-}
-
-/** The share is that of a chart's label, so that both count the same partitions. */
-function coversMostOf(gap: PartitionPeriod, longest: PartitionPeriod): boolean {
-  const overlaps = gap.fromMs <= longest.toMs && gap.toMs >= longest.fromMs;
-  return overlaps && gap.toMs - gap.fromMs >= (longest.toMs - longest.fromMs) * coveredShareMin;
 }
 
 /** Every pause delays reads too, so a delay is a harm only if it has a cause of its own. */

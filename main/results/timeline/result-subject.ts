@@ -8,6 +8,7 @@ import {
 } from '../../contract/drill-views.ts';
 import type { ClientActivity, EpisodeFailure, Period } from '../../contract/episode-views.ts';
 import { type MeasureName, parseMeasureKey } from '../../contract/measures.ts';
+import { capitalize, formatList } from '../../core/format.ts';
 import { aftermathMs, pauseMsMin, stallMsMin } from '../../core/pauses.ts';
 import { findCauses } from '../episodes/episode-words.ts';
 import { findMainGap, formatShorterPauseKey } from './client-gaps.ts';
@@ -43,15 +44,32 @@ export function chooseResultSubject(evidence: SubjectEvidence, options: SubjectO
   const harm = chooseHarm(harms, evidence, options.measure) ?? null;
   const gap = harm === null ? undefined : findPause(harm, evidence, options.steps ?? []);
   const failure = findFailure(harm, gap, evidence) ?? null;
+  const ties = harms.filter((each) => harm !== null && isTie(each, harm));
   return {
-    harm,
-    others: harms.filter((each) => each !== harm),
+    harm: harm && withTies(harm, ties),
+    // A tie that has a cause of its own keeps its line.
+    others: harms.filter(
+      (each) => each !== harm && !(ties.includes(each) && each.cause === harm?.cause && each.sequel === harm.sequel),
+    ),
     client: harm?.client ?? null,
     partition: findPartition(harm, gap, evidence) ?? null,
     pause: gap ?? null,
     failure,
     causeAtMs: failure?.atMs ?? findDisturbingStep(harm, gap, options.steps ?? [])?.startMs ?? null,
   };
+}
+
+const isTie = (one: Harm, other: Harm): boolean =>
+  one.client !== other.client &&
+  one.measure === other.measure &&
+  one.predicate === other.predicate &&
+  one.isStartUp === other.isStartUp;
+
+/** A headline about only the first of several clients with the same result would single that one out. */
+function withTies(harm: Harm, ties: readonly Harm[]): Harm {
+  if (ties.length === 0) return harm;
+  const sentence = `${capitalize(formatList(ties.map(({ subject }) => subject)))} had the same result.`;
+  return { ...harm, sequel: `${harm.sequel ?? ''} ${sentence}`.trim() };
 }
 
 /** Whether a key such as `lost` or `lost.checkout` measures a harm. A partition without an owner is not read. */

@@ -69,7 +69,7 @@ function stepsLane(steps: readonly DrillStepRecord[]): TimelineLane {
       .map((step) => ({
         atMs: step.startMs,
         shape: step.kind === 'fault' ? 'cross' : 'disc',
-        tone: tones[step.kind],
+        tone: step.hasNoEffect ? 'muted' : tones[step.kind],
         text: `${step.index + 1}. ${step.text}${step.detail === '' ? '' : `: ${step.detail}`}`,
       })),
   };
@@ -113,7 +113,7 @@ function brokerMark(id: number, event: TimedEvent, topics: readonly string[]): T
   switch (entry.kind) {
     case 'partition.leaderElected':
       if (entry.leader !== id || !topics.includes(entry.topic)) return null;
-      return { atMs, shape: 'diamond', tone: entry.unclean ? 'lost' : 'accent', text };
+      return { atMs, shape: 'diamond', tone: entry.unclean && !entry.isReturn ? 'lost' : 'accent', text };
     case 'quorum.leaderElected':
       return entry.leader === id && event.source === `broker-${id}`
         ? { atMs, shape: 'crown', tone: 'accent', text }

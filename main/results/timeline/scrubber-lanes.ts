@@ -122,9 +122,12 @@ export function buildLiveLanes(input: TimelineInput): ScrubberLane[] {
   return [...buildNodeLanes(input), ...clients];
 }
 
-function listFaultSpans({ events }: TimelineInput, nodeId: number): TimelineSpan[] {
+/** A fault that matched nothing did not happen, so it gets no bar. */
+function listFaultSpans({ events, steps }: TimelineInput, nodeId: number): TimelineSpan[] {
+  const unmatchedIds = steps.flatMap(({ effect }) => (effect && 'reason' in effect ? (effect.faultIds ?? []) : []));
   return events.flatMap(({ entry, atMs }): TimelineSpan[] => {
-    if (entry.kind !== 'fault.added' || entry.fault.brokerId !== nodeId) return [];
+    if (entry.kind !== 'fault.added' || entry.fault.brokerId !== nodeId || unmatchedIds.includes(entry.faultId))
+      return [];
     const end = events.find((each) => each.entry.kind === 'fault.cleared' && each.entry.faultId === entry.faultId);
     const label = entry.fault.kind === 'cut' ? 'links cut' : faultKindDefinition(entry.fault.kind).state(entry.fault);
     return [{ fromMs: atMs, toMs: end?.atMs ?? null, tone: 'degraded', label, text: label }];

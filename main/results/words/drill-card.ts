@@ -57,6 +57,7 @@ export function buildDebriefCard(verdict: DrillVerdict, report: IncidentReport):
   const tones = {
     fixed: verdict.passed ? 'ok' : 'degraded',
     mitigated: 'degraded',
+    unchecked: 'muted',
     unsafe: 'lost',
     unresolved: 'lost',
   } as const;
@@ -139,6 +140,9 @@ function explainCounts({ producers }: DrillVerdict): CardRemark[] {
   const total = losses.reduce((sum, lost) => sum + lost, 0);
   const sentences: string[] = [];
   if (losses.length > 1) sentences.push(`Together, ${losses.length} producers lost ${formatCount(total)} records.`);
+  const repeats = producers.map(({ duplicated }) => duplicated).filter((duplicated) => duplicated > 0);
+  const copies = formatCount(repeats.reduce((sum, duplicated) => sum + duplicated, 0));
+  if (repeats.length > 1) sentences.push(`Together, ${repeats.length} producers wrote ${copies} duplicates.`);
   if (producers.some(({ acks }) => String(acks) === '0'))
     sentences.push('With acks=0, no broker responds, so a record counts as acknowledged once it is sent.');
   return sentences.length === 0 ? [] : [{ sentence: sentences.join(' '), tone: 'muted' }];
@@ -165,7 +169,7 @@ function listTimeoutCaveats({ shortTimeouts, producers }: DrillVerdict): NonNull
     .filter(({ shortenedTimeouts }) => shortenedTimeouts !== undefined)
     .map((each) => `A timeout of “${each.producer}” expired${formatWaitCaveat(each)}.`);
   const text = [describeShortenedTimeouts(shortTimeouts) ?? [], ofProducers].flat().join(' ');
-  return text === '' ? [] : [{ label: 'short timeouts', text }];
+  return text === '' ? [] : [{ label: 'short timeouts', text, isProminent: true }];
 }
 
 const toCaveats = (notes: readonly string[]): NonNullable<ResultCard['caveats']> =>

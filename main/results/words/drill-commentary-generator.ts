@@ -3,7 +3,12 @@
 import { keepsLeader } from '../../core/leader-changes.ts';
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
 import { formatDuration, plural, capitalize } from '../../core/format.ts';
-import { describeJournalEvent, formatFaultSentenceFragment, processFaultVerbs } from '../timeline/journal-sentences.ts';
+import {
+  describeElectionRisk,
+  describeJournalEvent,
+  formatFaultSentenceFragment,
+  processFaultVerbs,
+} from '../timeline/journal-sentences.ts';
 import { isExperimentGroup, type OwnedResource, type Ownership } from '../../contract/ownership.ts';
 import { createNodeNamer, type NodeNamer } from '../../core/nodes.ts';
 
@@ -82,13 +87,12 @@ export class DrillCommentaryGenerator {
             `Broker ${entry.leader} still leads ${name}, epoch ${entry.leaderEpoch}`,
             3,
           );
-        const risk = entry.unclean ? ' It was outside the ISR: acknowledged records may be lost.' : '';
         const commentary = this.#narrateWithCause(
           event,
           `Broker ${entry.leader} leads ${name} now, epoch ${entry.leaderEpoch}`,
           3,
         );
-        return { ...commentary, sentence: commentary.sentence + risk };
+        return { ...commentary, sentence: commentary.sentence + describeElectionRisk(entry) };
       }
       case 'partition.isrShrunk':
         return this.#narrateWithCause(

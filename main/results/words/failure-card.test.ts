@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClientResult } from '../../contract/episode-views.ts';
-import { atLeast, between, exactly, none, unknown, upTo } from '../../core/interval.ts';
-import { buildFailureTables } from './failure-card.ts';
+import { atLeast, between, exactly, none, unknown, upTo, type Interval } from '../../core/interval.ts';
+import { buildFailureCard, buildFailureTables } from './failure-card.ts';
 import { formatFigure } from './result-card.ts';
 
 const client = (name: string, changes: Partial<ClientResult>): ClientResult => ({
@@ -37,4 +37,22 @@ test('an unknown figure is never shown as zero, and has its reason', () => {
   const [row] = rowsOf([client('a', { pauseMs: unknown, lost: unknown, duplicated: null })]);
   expect(row?.figures.map(formatFigure)).toEqual(['unknown', 'unknown', '0', 'unknown']);
   expect(row?.figures[0]?.cause).toBe('No broker could see all of this.');
+});
+
+function listRemarks(measure: 'lost' | 'duplicated', bounds: Interval, clients: readonly ClientResult[]) {
+  const claims = [{ subject: { kind: 'producers' }, measure, bounds, coverage: 'complete', cause: null }] as const;
+  const texts = { summary: '', sentences: [], caveat: '' };
+  const result = { ...texts, startWallMs: 1, hasLoss: false, mayHaveLoss: false, isFinal: true, claims, clients };
+  return buildFailureCard(result).remarks?.map(({ sentence }) => sentence);
+}
+
+test('the card explains an unknown loss above rows of zeros', () => {
+  expect(listRemarks('lost', unknown, [client('a', {})])).toEqual([expect.stringContaining('could not be checked')]);
+  expect(listRemarks('lost', unknown, [client('a', { lost: unknown })])).toEqual([]);
+});
+
+test('the card gives the total of duplicates if no row shows it', () => {
+  const rows = [client('a', { duplicated: exactly(3) }), client('b', { duplicated: exactly(4) })];
+  expect(listRemarks('duplicated', exactly(7), rows)).toEqual(['In all, producers wrote 7 duplicates.']);
+  expect(listRemarks('duplicated', exactly(3), rows.slice(0, 1))).toEqual([]);
 });

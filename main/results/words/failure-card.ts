@@ -5,7 +5,7 @@ import type { Claim, ClaimMeasure } from '../../contract/claims.ts';
 import type { ClientResult, StoredResult } from '../../contract/episode-views.ts';
 import { formatCount, formatDuration, plural } from '../../core/format.ts';
 import { formatInterval, isUnknown, mayBePositive, none, unknown, type Interval } from '../../core/interval.ts';
-import { toStatedDuration } from '../claims/claim-words.ts';
+import { formatDuplicates, isOngoing, toStatedDuration } from '../claims/claim-words.ts';
 import { longPauseMsMin, selectClientClaim, selectStatedWait } from '../claims/stated-wait.ts';
 import { describeGaps, formatTarget } from '../episodes/gap-sentences.ts';
 import { toFigure } from './claim-figures.ts';
@@ -40,8 +40,27 @@ export function buildFailureCard(result: StoredResult): ResultCard {
     cause: cause ?? ([lossNote, explanation].filter(Boolean).join(' ') || null),
     tone: findFailureTone(result),
     tables: buildFailureTables(clients, claims),
+    remarks: describeTotals(result).map((sentence) => ({ sentence, tone: 'muted' })),
     caveats: caveats.filter(({ text }) => text !== ''),
   };
+}
+
+/** Returns the totals that cannot be read from any one row. They include the records of producers without a row. */
+function describeTotals({ clients, claims = [] }: StoredResult): string[] {
+  const writers = clients.filter(({ role }) => role !== 'group');
+  const totalOf = (name: ClaimMeasure): Interval =>
+    claims.find(({ subject, measure }) => subject.kind === 'producers' && measure === name)?.bounds ?? none;
+  const [lost, duplicated] = [totalOf('lost'), totalOf('duplicated')];
+  const sentences = [
+    isUnknown(lost) &&
+      writers.length > 0 &&
+      writers.every((row) => row.lost?.most === 0) &&
+      'These producers lost nothing, but the records of other producers or partitions could not be checked.',
+    writers.every((row) => (row.duplicated?.least ?? 0) < duplicated.least) &&
+      writers.length > 0 &&
+      `In all, producers ${formatDuplicates(duplicated)}.`,
+  ];
+  return sentences.filter((each) => each !== false);
 }
 
 /** A result is green only if upper bounds show that no record was affected, and that every pause was short. */
@@ -53,7 +72,7 @@ export function findFailureTone({ hasLoss, mayHaveLoss, clients, claims = [] }: 
     mayHaveLoss ||
     counts.some((count) => mayBePositive(count ?? none)) ||
     clients.some(({ role, failed }) => role === 'workload' && failed !== 0) ||
-    claims.some(({ coverage }) => coverage === 'inProgress' || coverage === 'noResponse') ||
+    claims.some((claim) => isOngoing(claim) || claim.coverage === 'noResponse') ||
     waits.some((bounds) => toStatedDuration(bounds).valueMs >= longPauseMsMin);
   if (needsAttention) return 'degraded';
   const isCounted = claims.every(({ measure, bounds }) => measure !== 'lost' || bounds.most === 0);

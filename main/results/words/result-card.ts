@@ -64,8 +64,8 @@ export type ResultCard = {
   readonly output?: string | null;
   /** The outcomes that belong to no client's row. */
   readonly remarks?: readonly CardRemark[];
-  /** Each caveat is a short label that explains itself on request. */
-  readonly caveats?: readonly { readonly label: string; readonly text: string }[];
+  /** The caveats are shown on request. The label of a prominent one, which affects every figure, stays in view. */
+  readonly caveats?: readonly { readonly label: string; readonly text: string; readonly isProminent?: true }[];
 };
 
 export const unknownFigure = (cause?: string): CardFigure => ({ text: 'unknown', tone: 'muted', cause });

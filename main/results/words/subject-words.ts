@@ -6,7 +6,7 @@ import { capitalize, formatDuration, plural } from '../../core/format.ts';
 import { createNodeNamer } from '../../core/nodes.ts';
 import { describeActionOf, joinCauses, listCauses } from '../episodes/failure-causes.ts';
 import type { StatusColor } from '../timeline/lane-types.ts';
-import { findSuspects, isSuspected, type ResultSubject } from '../timeline/result-subject.ts';
+import { chooseResultSubject, findSuspects, isSuspected, type ResultSubject } from '../timeline/result-subject.ts';
 import { describeHarm, explainHarm, type Harm } from './harms.ts';
 import { unverifiedText } from './measure-words.ts';
 import { groupBy } from '../../core/group-by.ts';
@@ -157,10 +157,20 @@ export function listKeyNotes(verdict: DrillVerdict, harms: readonly Harm[]): rea
   const hasPause = harms.some(({ measure }) => isDurationKey(measure));
   return [
     hasRepeatedPause(verdict) && 'A client was paused or slow more than once, and the longest period is stated.',
+    hasOverlappingSuspects(verdict) &&
+      'Several failures overlapped, so the headline names none as its trigger. To see whether one mattered, run the drill without it.',
     ...keyAssumptions,
     unverified > 0 && `${plural(unverified, 'record')} remained ${unverifiedText}.`,
     hasShortTimeouts && hasPause && 'This run used short timeouts. With Kafka’s defaults, pauses can be longer.',
   ].filter((note) => note !== false);
+}
+
+function hasOverlappingSuspects(verdict: DrillVerdict): boolean {
+  const { harm } = chooseResultSubject(verdict);
+  if (harm === null || harm.isStartUp === true) return false;
+  // The suspects under `*` are all failures of the run, which need not have overlapped.
+  const suspects = findSuspects(harm, verdict);
+  return suspects?.blame === 'none' && suspects !== verdict.suspects?.['*'];
 }
 
 function hasRepeatedPause({ gaps = [] }: DrillVerdict): boolean {

@@ -127,3 +127,32 @@ test('a later slowdown neither hides the pause after a kill nor is attributed to
     `Failed | degraded | ${slowed} | ${safe} | ${paused}.`,
   );
 });
+
+const emptyVerdict = {
+  passed: true,
+  summary: '',
+  failure: null,
+  expectations: [],
+  producers: [],
+  groups: [],
+  elections: [],
+  gaps: [],
+  lostRecords: [],
+  violations: [],
+  questions: [],
+};
+
+test('a headline names every client that had the same result', () => {
+  const measures = { lost: 0, 'deliveredAgain.a': 5, 'deliveredAgain.b': 5, 'deliveredAgain.c': 4 };
+  const { sentence, cause, others } = buildDrillResultHeadline({ ...emptyVerdict, measures });
+  expect([sentence, cause]).toEqual(['Group “a” read 5 records again.', 'Group “b” had the same result.']);
+  expect(others.map((each) => each.sentence)).toEqual(['No record was lost.', 'Group “c” read 4 records again.']);
+});
+
+test('a verdict explains why it names no trigger if several failures overlapped', () => {
+  const measures = { lost: 0, 'readsUnavailableMs.a': 5000 };
+  const listNotes = (key: string) =>
+    buildDrillResultHeadline({ ...emptyVerdict, measures, suspects: { [key]: { atMs: [1, 2], blame: 'none' } } }).notes;
+  expect(listNotes('readsUnavailableMs.a')).toEqual([expect.stringContaining('Several failures overlapped')]);
+  expect(listNotes('*')).toEqual([]);
+});

@@ -9,6 +9,7 @@
     formatMeasureLabel,
     sumRecordCounts,
   } from '../../../main/results/words/measure-words.ts';
+  import { measureElection } from '../../../main/results/timeline/election-durations.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import { formatCheckedValue, formatPauseLength } from '../../../main/results/words/claim-figures.ts';
 
@@ -49,6 +50,7 @@
   const electionHeaders = {
     Epoch: 'Leader epoch, or the quorum epoch for a controller election',
     Noticed: 'From the fault until the broker was fenced, or a voter detected the loss of the active controller',
+    Repair: 'No leader could be elected until a broker or a link was repaired',
     Vote: 'Until a new active controller was elected',
     Metadata: 'Until the new leader acted on the decision',
     'Next write':
@@ -163,15 +165,17 @@
       </thead>
       <tbody>
         {#each verdict.elections as each (`${each.of}-${each.epoch}`)}
+          {const phases = $derived(measureElection(each))}
           <tr>
             <th scope="row">{each.of}</th>
             <td>{each.of === 'quorum' ? 'Node' : 'Broker'} {each.leader}{each.isUnclean ? ', unclean' : ''}</td>
             <td class="end">{each.epoch}</td>
-            <td class="end">{ms(each.detectionMs)}</td>
-            <td class="end">{ms(each.voteMs)}</td>
-            <td class="end">{ms(each.metadataMs)}</td>
-            <td class="end">{ms(each.discoveryMs)}</td>
-            <td class="end">{ms(each.refusedMs ?? null)}</td>
+            <td class="end">{ms(phases.detectionMs)}</td>
+            <td class="end">{ms(phases.repairMs)}</td>
+            <td class="end">{ms(phases.voteMs)}</td>
+            <td class="end">{ms(phases.metadataMs)}</td>
+            <td class="end">{ms(phases.discoveryMs)}</td>
+            <td class="end">{ms(phases.refusedMs)}</td>
             <td class="end">{ms(each.totalMs)}</td>
             <td class="end">
               {#if onseek}<button type="button" class="link" onclick={() => onseek(each.decidedAtMs)}>

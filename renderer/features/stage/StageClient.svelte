@@ -122,7 +122,8 @@
   {#if shown.has('misdirected')}<div class="warning">to the old leader</div>{/if}
   {#if producer && shown.has('blocked')}
     <div class="problem truncate" data-tip="Writes to some partitions have been paused for this long">
-      paused {observed?.isBlockAssumed ? '≤ ' : ''}{formatDuration(producer.stalledMs)}
+      {observed?.isBlockAssumed ? 'maybe paused' : 'paused'}
+      {formatDuration(producer.stalledMs)}
     </div>
   {/if}
   {#if shown.has('wasBlocked')}

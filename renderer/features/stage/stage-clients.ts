@@ -23,6 +23,7 @@ import {
   type StageProducer,
 } from './stage-state.ts';
 import { findHarmSoFar } from '../../../main/results/timeline/replayed-harms.ts';
+import { isRebalancing } from '../../../main/contract/group-status.ts';
 import { aliasOf, isDemoMember } from '../../../main/contract/ownership.ts';
 import { findProducerTargets } from './producer-targets.ts';
 
@@ -323,7 +324,7 @@ function listMembers(group: GroupView, cluster: ClusterModel, topic: string): re
 
 /** `listed` is the coordinator's count, which includes a crashed member until its session expires. */
 export function describeGroup(members: number, state: string, listed = members): string {
-  if (/rebalanc|reconcil|assigning/i.test(state)) return 'rebalancing';
+  if (isRebalancing(state)) return 'rebalancing';
   return members < listed ? `${members} of ${plural(listed, 'member')} up` : plural(members, 'member');
 }
 

@@ -141,7 +141,7 @@ steps: [wait: 2s, addMember: monitor, addMember: monitor, wait: 8s]`);
 });
 
 test('a group that commits its old position after an unclean election, and then a lower one, violates no guarantee', async () => {
-  const { verdict } = await simulate(`
+  const { verdict, lines } = await simulate(`
 cluster: { controllers: 1 }
 topics: { pay: { replicationFactor: 2, configs: { min.insync.replicas: 1, unclean.leader.election.enable: true } } }
 producers: { app: { topic: pay, rate: 50, timeouts: preset } }
@@ -156,6 +156,7 @@ steps:
   - start: old`);
   expect(verdict.measures['lost']).toBeGreaterThan(100);
   expect(verdict.violations).toEqual([]);
+  expect(lines).toContainEqual(expect.stringMatching(/^Group “billing” had already read \d{3} of the lost records\.$/));
 });
 
 test('the brokers of a rolling restart are not described as down together', async () => {
@@ -182,4 +183,24 @@ topics: { orders: {} }
 producers: { app: { topic: orders, rate: 20, preset: no-retries } }
 steps: [wait: 1s, cutClientsOff: broker 1, wait: 2s, heal: all, wait: 1s]`);
   expect(verdict.causes?.['failed.app']).toContain('REQUEST_TIMED_OUT');
+});
+
+test('the verdict states that the transaction of a crashed copier was aborted', async () => {
+  const { lines } = await simulate(`
+cluster: { brokers: 1 }
+topics: { orders: {}, invoices: {} }
+producers: { shop: { topic: orders, rate: 20 } }
+copiers: { billing: { from: orders, to: invoices, mode: exactly-once } }
+steps: [wait: { copied: { by: billing, more: 5 } }, crashCopier: billing, startCopier: billing, wait: 1s]`);
+  expect(lines).toContainEqual(expect.stringMatching(/^1 transaction of copier “billing” was aborted\./));
+});
+
+test('an earlier poll timeout is not the cause of a later pause', async () => {
+  const { verdict } = await simulate(`
+cluster: { brokers: 1 }
+topics: { mail: {} }
+producers: { shop: { topic: mail, rate: 20 } }
+groups: { mailer: { topic: mail, maxPollInterval: 1s } }
+steps: [wait: 1s, hangMember: mailer, wait: 1500ms, restartClient: mailer, wait: 2s, stopMember: mailer, wait: 8s, addMember: mailer, wait: 2s]`);
+  expect(verdict.causes?.['readsUnavailableMs.mailer']).toBe('No consumer was assigned mail-0.');
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type IncidentReport, describeIncidentOutcome } from '../../../contract/incident-views.ts';
+import { type IncidentReport, causeUnknownText, describeIncidentOutcome } from '../../../contract/incident-views.ts';
 import { formatIncidentFeedback } from './incident-lesson.ts';
 
 const report = (
@@ -57,4 +57,12 @@ test('closing an incident before its symptom appears fixes nothing', () => {
   expect(describeIncidentOutcome({ ...report(11_000, 12_000, null), feltAtMs: null, finalState })).toBe(
     'Found, not fixed',
   );
+});
+
+test.each([
+  [[causeUnknownText], 'Found, fix not checked'],
+  [[causeUnknownText, 'Broker 1 is still down.'], 'Found and mitigated'],
+])('an exercise that ends with %j is graded “%s”', (leftovers, grade) => {
+  const finalState = { leftovers, risks: [], changes: [] };
+  expect(describeIncidentOutcome({ ...report(11_000, 12_000, 20_000), finalState })).toBe(grade);
 });

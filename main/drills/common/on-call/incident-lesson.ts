@@ -25,7 +25,7 @@ export function formatIncidentFeedback(report: IncidentReport): string | null {
   const resolution = resolutionOf(report);
   if (resolution === 'unsafe') return 'A change that risks records is no fix, even if it ends the alert.';
   const isCauseUnknown = report.finalState?.leftovers.includes(causeUnknownText) === true;
-  if (resolution === 'mitigated' && !isCauseUnknown)
+  if (resolution === 'mitigated')
     return 'A mitigation buys time. The incident is over once nothing is broken any more.';
   if (noticedAtMs === null) return `You did not report a problem.${seen}`;
   if (diagnosedAtMs === null) return `You did not find the cause.${seen}`;

@@ -35,9 +35,8 @@
 
   const toggleFigure = (id: string): void => void (openId = openId === id ? null : id);
 
-  /** Short timeouts change the meaning of every duration, so that caveat stays in view. */
-  const timeouts = $derived(caveats.find((each) => each.label === 'short timeouts'));
-  const methods = $derived(caveats.filter((each) => each !== timeouts));
+  const prominent = $derived(caveats.filter(({ isProminent }) => isProminent));
+  const methods = $derived(caveats.filter(({ isProminent }) => !isProminent));
   let showsMethod = $state(false);
 </script>
 
@@ -57,7 +56,7 @@
       {#if status?.hasFailed}<Chip tone="lost">{status.text}</Chip>{:else if status}<span class="status">
           {status.text}
         </span>{/if}
-      {#if timeouts}<Chip tip={timeouts.text}>{timeouts.label}</Chip>{/if}
+      {#each prominent as caveat (caveat.label)}<Chip tip={caveat.text}>{caveat.label}</Chip>{/each}
       {@render actions?.()}
       {#if methods.length > 0}<Button
           look="link"

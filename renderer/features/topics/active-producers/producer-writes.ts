@@ -51,7 +51,7 @@ export function findProducerProblem(writes: ProducerWrites, nowMs: number): Clie
   const { live, blockedMs, lastError, rejectedRecords } = writes;
   if (live?.staleLeaders) return { tone: 'lost', text: 'writes to an old leader' };
   if (blockedMs > 0)
-    return { tone: 'lost', text: `paused ${live?.isBlockAssumed ? '≤ ' : ''}${formatDuration(blockedMs)}` };
+    return { tone: 'lost', text: `${live?.isBlockAssumed ? 'maybe paused' : 'paused'} ${formatDuration(blockedMs)}` };
   const shownMs = rejectedRecords > 0 ? errorShownMs : idleMsMin;
   return lastError !== null && nowMs - lastError.atMs < shownMs ? { tone: 'degraded', text: lastError.name } : null;
 }
