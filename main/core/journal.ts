@@ -319,6 +319,16 @@ export type JournalEntry =
       readonly torn: boolean;
       readonly lostFiles: number | null;
       readonly lostBytes: number | null;
+      /**
+       * The replicas that lost records, with their log end offsets before and after. A large cluster lists only some of
+       * them, and the recordings of earlier versions list none.
+       */
+      readonly discarded?: readonly {
+        readonly topic: string;
+        readonly partition: number;
+        readonly from: number;
+        readonly to: number;
+      }[];
     }
   | { readonly kind: 'cluster.ready'; readonly readyMs: number }
   /** Highwater has just continued after it did not run for at least `durationMs`. */

@@ -10,7 +10,7 @@ import { type ClusterModel, buildClusterModel, applyDelta } from './cluster-mode
 import { isUnreachable } from '../../main/contract/cluster-status.ts';
 import { ResponseCache } from './response-cache.ts';
 import { isCalm, Rest } from './rest.svelte.ts';
-import { TrafficHistory } from './traffic-history.ts';
+import { RecentFrames } from './recent-frames.ts';
 
 /**
  * The data is marked stale after this long without an update. For an external cluster, the polling interval is added.
@@ -33,7 +33,7 @@ export class ClusterState {
   /** The error message if loading the full cluster state failed, or null. Cleared when a retry succeeds. */
   snapshotProblem = $state<string | null>(null);
 
-  readonly history = new TrafficHistory();
+  readonly history = new RecentFrames();
   readonly rest = new Rest();
   readonly bridge: PageTransport;
   readonly responses: ResponseCache;
@@ -160,7 +160,7 @@ export class ClusterState {
     if (another) this.history.clear();
     this.#latest = model;
     this.#latestReceivedAtMs = performance.now();
-    if (model.facts.external === null) this.history.add(model);
+    this.history.add(model, newEvents ?? []);
     if (this.paused) this.heldBack += 1;
     const isUrgent = (newEvents ?? []).length > 0 || !isCalm(model);
     if (!isCalm(model)) this.rest.wake();

@@ -21,11 +21,6 @@ export class ClusterUiState {
   families = $state.raw<ReadonlySet<EventFamily>>(new Set(eventFamilies));
   /** Id of the event whose details are open. */
   selectedEvent = $state<string | null>(null);
-  /**
-   * Consumer groups that the user expanded or collapsed. Any other group is expanded only if the window is wide and the
-   * group has few partitions.
-   */
-  groupsOpen = $state.raw<ReadonlyMap<string, boolean>>(new Map());
   /** Actions that the current screen keeps in a menu. The palette lists them along with the screen's buttons. */
   menuActions = $state.raw<readonly { readonly label: string; run(): void }[]>([]);
   paletteOpen = $state(false);
@@ -71,10 +66,6 @@ export class ClusterUiState {
 
   foldAll(topics: readonly string[]): void {
     this.folded = new Set(topics);
-  }
-
-  setGroupOpen(groupId: string, open: boolean): void {
-    this.groupsOpen = new Map(this.groupsOpen).set(groupId, open);
   }
 
   toggleFamily(family: EventFamily): void {

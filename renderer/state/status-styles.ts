@@ -3,7 +3,7 @@
 import type { ClusterView, GroupStatus, ReplicaView } from '../../main/contract/views.ts';
 import type { ClusterStatus } from '../../main/contract/cluster-status.ts';
 import type { BrokerStatus } from './replica-rows.ts';
-import type { GlyphShape, GlyphTone } from '../ui/StateGlyph.svelte';
+import type { GlyphShape, GlyphTone } from '../ui/glyph.ts';
 
 export type StatusStyle = {
   readonly word: string;
@@ -64,7 +64,7 @@ export const replicaStatusStyles: Readonly<Record<ReplicaView['state'], StatusSt
     meaning: 'In the ISR: has every record that was acknowledged with acks=all.',
   },
   lagging: {
-    word: 'lagging',
+    word: 'out of sync',
     shape: 'half',
     tone: 'degraded',
     meaning: 'Alive, but out of the ISR until it has caught up.',
@@ -83,6 +83,20 @@ export const incomingReplicaStyle: StatusStyle = {
   shape: 'half',
   tone: 'accent',
   meaning: 'Moving here: its records are being copied.',
+};
+
+export const oldLeaderStyle: StatusStyle = {
+  word: 'old leader',
+  shape: 'hollow-diamond',
+  tone: 'degraded',
+  meaning: 'Another replica has been elected, but this one has not learned of that.',
+};
+
+export const losingReplicaStyle: StatusStyle = {
+  word: 'losing records',
+  shape: 'diamond',
+  tone: 'lost',
+  meaning: 'An old leader that still acknowledges records. It will discard them when it learns of the new leader.',
 };
 
 /** Style of an offline replica that the metadata still names as leader. */

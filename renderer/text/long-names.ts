@@ -1,8 +1,5 @@
 // Fits long names of topics, groups and clients into little room.
 
-/** Whether the controls beside this name should shorten their labels to make room for it. */
-export const isLongName = (name: string): boolean => name.length > 16;
-
 /** Returns the width of a table column that shows the longest of the names whole, within limits. */
 export function measureNameColumn(names: readonly string[], widthMin: number): number {
   const [characterWidth, cellPadding, widthMax] = [6.5, 20, 400];

@@ -1,13 +1,9 @@
 <!--
   Shows a status as a shape, so that it is readable without color. Use it beside a label or inside a labeled element.
 -->
-<script lang="ts" module>
-  export type GlyphShape =
-    'diamond' | 'hollow-diamond' | 'disc' | 'half' | 'ring' | 'cross' | 'snow' | 'square' | 'clock' | 'triangle';
-  export type GlyphTone = 'accent' | 'ok' | 'degraded' | 'lost' | 'frozen' | 'muted';
-</script>
-
 <script lang="ts">
+  import type { GlyphShape, GlyphTone } from './glyph.ts';
+
   const { shape, tone, size = 12 }: { shape: GlyphShape; tone: GlyphTone; size?: number } = $props();
 </script>
 
@@ -15,13 +11,7 @@
   {#if shape === 'diamond'}
     <path d="M6 .8 11.200 6 6 11.200.8 6z" fill="currentColor" />
   {:else if shape === 'hollow-diamond'}
-    <path
-      d="M6 1.500 10.500 6 6 10.500 1.500 6z"
-      fill="none"
-      stroke="currentColor"
-      stroke-width="1.500"
-      stroke-dasharray="2.400 1.300"
-    />
+    <path d="M6 1.500 10.500 6 6 10.500 1.500 6z" fill="none" stroke="currentColor" stroke-width="1.500" />
   {:else if shape === 'disc'}
     <circle cx="6" cy="6" r="3.600" fill="currentColor" />
   {:else if shape === 'half'}

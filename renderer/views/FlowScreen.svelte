@@ -2,6 +2,7 @@
 <script lang="ts">
   import { noTopicsTitle } from '../text/external-words.ts';
   import Headline from '../features/activity/events/Headline.svelte';
+  import { followClusterNews } from '../features/activity/events/shown-result.svelte.ts';
   import { CommitRates } from '../features/cluster/flow/commit-rates.ts';
   import { selectFlow } from '../features/cluster/flow/flow-filter.ts';
   import { buildFlowGraph } from '../features/cluster/flow/flow-graph.ts';
@@ -23,6 +24,7 @@
 
   const { cluster, router, preferences, screen } = getPage();
   const model = getModel();
+  const news = followClusterNews();
   $effect(() => cluster.rest.allow(window));
   const feed = new ProducerFeed(cluster.bridge, model);
   const rates = new CommitRates();
@@ -61,7 +63,7 @@
 <main>
   <ScreenHead title="Flow" />
 
-  <Headline />
+  <Headline {news} />
   <PageBody>
     <Toolbar label="Flow options">
       <SearchBox

@@ -57,16 +57,16 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await steps.getByRole('button', { name: /^Kill broker/ }).click();
   await page.getByRole('button', { name: 'Previous event' }).click();
   const stage = page.getByRole('list', { name: 'The stage as text' });
-  await expect(stage).not.toContainText(/Killed|Out of ISR/);
+  await expect(stage).not.toContainText(/Killed|Out of sync/);
   await steps.getByRole('button', { name: /^Start broker/ }).click();
   await expect(page).toHaveURL(/at=\d+/);
-  await expect(stage).toContainText('Out of ISR');
+  await expect(stage).toContainText('Out of sync');
   await expect(stage).toContainText('Leader, epoch 1');
   await page.getByRole('button', { name: /^Speed/ }).click();
   await page.getByRole('menuitem', { name: '1×', exact: true }).click();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.getByRole('region', { name: 'Stage' })).toContainText('The run is over');
-  await expect(stage).not.toContainText('Out of ISR');
+  await expect(stage).not.toContainText('Out of sync');
 
   // Seek by dragging across the timeline. Zoom in with the button and by dragging across a chart, then reset the zoom.
   const timeline = page.getByRole('region', { name: 'Timeline' });

@@ -24,7 +24,7 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
     .getByRole('button', { name: /^Start/ })
     .first()
     .click();
-  await expect(clusterPage.workloadCounts()).toHaveAttribute('data-tip', /acknowledged [\d,]{3}/, eventually);
+  await expect(clusterPage.workload()).toHaveAttribute('data-tip', /acknowledged [\d,]{3}/, eventually);
 
   await clusterPage.brokerAction(1, 'Kill');
   await expect(headline).toContainText(
@@ -36,17 +36,18 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
     /(The demo (paused|had no usable leader)|of orders were offline) for [^?]*\d m?s/,
     eventually,
   );
-  await expect(headline.locator('time')).toHaveText(/^\d\d:\d\d:\d\d$/);
   await expect(
     page.getByText('Broker 1 was killed.', { exact: true }).and(page.locator('[aria-label="Notices"] *')),
   ).toHaveCount(0);
-  await clusterPage.faults().getByRole('button', { name: 'Start broker 1' }).click();
+  await clusterPage.stage().getByRole('button', { name: 'Start broker 1' }).click();
   await expect(headline).toContainText('every replica is in sync', eventually);
   await expectAccessible(page, 'result', 'section[aria-label="Headline"]');
 
-  // The engine has the recording, so it survives a reload. The stage opens on the effect.
+  // The engine has the recording, so it survives a reload, both in place and on the run's page.
   await page.reload();
   await headline.getByRole('button', { name: 'Replay' }).click();
+  await expect(clusterPage.brokerOnStage(1)).toContainText('Killed');
+  await headline.getByRole('button', { name: 'Open run' }).click();
   await expect(page.getByRole('heading', { name: 'Broker 1 was killed' })).toBeVisible();
   const runUrl = page.url();
   const stage = page.getByRole('region', { name: 'Stage' });
@@ -98,6 +99,7 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
   await expect(headline).toContainText('broker 1 was killed');
   await headline.getByRole('button', { name: 'Dismiss the result' }).click();
   await expect(headline).not.toContainText('was killed');
+  await expect(page.getByRole('list', { name: 'Lanes' })).toContainText('Controller');
 
   await headline.getByRole('button', { name: 'Earlier results' }).click();
   await expect(page.getByRole('row', { name: /^Broker 1 was killed.*Ephemeral cluster/ })).toBeVisible();

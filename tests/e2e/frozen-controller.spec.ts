@@ -25,6 +25,7 @@ test('a frozen controller is replaced by another node and becomes a follower whe
   const clusterPage = new ClusterPage(page);
   await clusterPage.open(cluster.ready.uiUrl ?? '');
   await expect(clusterPage.activeControllerIcon()).toBeVisible();
+  await clusterPage.showEvents();
   const frozen = await clusterPage.controller();
   const before = await clusterPage.controllerEpoch();
 

@@ -91,14 +91,18 @@ test('no screen has clipped or overlapping text during overlapping faults', asyn
   const expectWholeStage = async (): Promise<void> => {
     const diagram = cluster.stage().getByRole('group', { name: 'Cluster diagram' });
     await expect.poll(() => diagram.evaluate((view) => view.scrollHeight - view.clientHeight)).toBeLessThanOrEqual(1);
-    await expect(cluster.stage().locator('.client')).toHaveCount(5);
+    await expect.poll(() => cluster.stage().locator('.client').count()).toBeGreaterThanOrEqual(5);
   };
   try {
     const leave = await populateScreenshotCluster(app.ready.bootstrap);
     const stopClients = await startClients(app.ready.bootstrap);
     await page.goto(`${app.uiUrl}#/cluster?view=stage&topic=${topic}`);
-    // The chart and its figure show these clients, although the demo writes to another topic.
-    await expect(cluster.traffic()).toContainText(/(^|\D)[1-6]\d records\/s/);
+    await expect(
+      cluster
+        .stage()
+        .getByRole('button', { name: /^Show the partition of .* records\/s$/ })
+        .first(),
+    ).toBeVisible();
     await inspect('healthy', expectWholeStage);
 
     await page.setViewportSize({ width: 1100, height: 700 });
@@ -112,8 +116,8 @@ test('no screen has clipped or overlapping text during overlapping faults', asyn
     await inspect('two faults', expectWholeStage);
     await page.getByRole('button', { name: 'Network' }).click();
     await inspect('network panel', expectWholeStage);
-    await cluster.headline().getByRole('button', { name: 'Replay' }).click();
-    await page.getByRole('region', { name: 'Timeline' }).waitFor();
+    await cluster.headline().getByRole('button', { name: 'Open run' }).click();
+    await page.getByRole('group', { name: 'Replay' }).waitFor();
     await inspect('run of a failure');
 
     for (const address of [...addresses, `topics/${topic}`, `topics/${topic}/0`, `groups/${longName}.ledger`]) {

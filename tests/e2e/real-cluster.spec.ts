@@ -29,8 +29,7 @@ test('killing a leader shows a new leader and a smaller ISR, and restarting the 
   await expect(cluster.header()).toContainText('Ready');
   const row = cluster.partition('orders', 0);
   await expect(cluster.leader(row)).toHaveCount(1);
-  await expect(cluster.traffic()).toContainText(/[1-9]\d* records\/s/);
-  await expect(cluster.groups()).toContainText('billing');
+  await cluster.showEvents();
 
   const leaderName = (await cluster.leader(row).getAttribute('aria-label')) ?? '';
   const leader = Number(/^Broker (\d+)/.exec(leaderName)?.[1]);
@@ -58,7 +57,10 @@ test('killing a leader shows a new leader and a smaller ISR, and restarting the 
   await cluster.brokerAction(leader, 'Start');
   await expect(cluster.replica(row, leader)).toHaveAccessibleName(/in sync/, { timeout: 30_000 });
   await expect.poll(() => cluster.brokerPid(leader)).not.toBe(pid);
-  await expect(cluster.workloadCounts()).toHaveAttribute('data-tip', /failed 0,/);
+  await cluster.showStage();
+  await expect(cluster.card('Demo')).toHaveAccessibleName(/[1-9]\d* records\/s/);
+  await expect(cluster.card('billing')).toHaveAccessibleName(/reads orders/);
+  await expect(cluster.workload()).toHaveAttribute('data-tip', /failed 0,/);
   await admin.disconnect();
 });
 

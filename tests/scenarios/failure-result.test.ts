@@ -11,7 +11,8 @@ import { renderHtmlReport } from '../../main/drills/report/html-report.ts';
 import { parseSavedRun } from '../../main/drills/run-file.ts';
 import { writeEpisodeDrill } from '../../main/drills/common/what-if/episode-drill.ts';
 import { FailureResultTracker } from '../../main/results/episodes/result-tracker.ts';
-import { findAffectedTopic, findFailureResult } from '../../renderer/features/activity/events/failure-result.ts';
+import { findFailureResult } from '../../renderer/features/activity/events/failure-result.ts';
+import { findResultSubject } from '../../renderer/features/cluster/overview/result-subject.ts';
 import { findDisplayedAgeMs, LiveStageBuilder } from '../../renderer/features/stage/live-stage.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { applyDelta, buildClusterModel } from '../../renderer/state/cluster-model.ts';
@@ -167,7 +168,8 @@ test('the replay and the drill are about the affected topic that was being writt
   if (result === null) return expect.fail('there is no result');
   const { episode } = result;
   const outages = [...episode.outages.map((each) => ({ ...each, partition: 'idle-0' })), ...episode.outages];
-  expect(findAffectedTopic({ ...episode, outages }, model)).toBe('payments');
+  const brokers = { ...result, episode: { ...episode, outages } };
+  expect(findResultSubject({ brokers, consumer: null }, model)?.topic).toBe('payments');
   const broker = [
     { name: 'replica.lag.time.max.ms', value: '7000', source: 'static' },
     { name: 'broker.heartbeat.interval.ms', value: '300', source: 'static' },

@@ -172,7 +172,7 @@ test("the diagram shows a crashed controller's broker session timeout only after
   expect(replay.at(1596, topic).brokers).toMatchObject([
     { vote: null, session: { leftMs: 1000 } },
     { vote: 'Voted for broker 3' },
-    { vote: 'Elected by 2 and 3', isController: true },
+    { vote: 'Elected · 2 votes', isController: true },
   ]);
 });
 

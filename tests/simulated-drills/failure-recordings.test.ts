@@ -61,6 +61,8 @@ const failures = {
   },
 } satisfies Record<string, (cluster: SimulatedCluster) => Promise<() => Promise<unknown>>>;
 
+const typicalMarks = { kill: 'offline', freeze: 'frozen', cut: 'old-leader' };
+
 test.each([
   { seed: 1, kind: 'kill', forMs: 5000, isWatched: false },
   { seed: 2, kind: 'freeze', forMs: 8000, isWatched: true },
@@ -85,6 +87,8 @@ test.each([
     );
     expect(witness.check(assertDefined(recording, 'the recording')).slice(0, 5)).toEqual([]);
 
+    expect([...witness.seen]).toEqual(expect.arrayContaining(['leader', 'in-sync', typicalMarks[kind]]));
+
     const { startMs, endMs } = assertDefined(episode, 'the episode');
     expect(startMs - originMs).toBeGreaterThan(0);
     expect(startMs - originMs).toBeLessThan(2500);
@@ -103,6 +107,17 @@ test.each([
     expect(source).toContain(plan.topics[0].name);
   },
 );
+
+test('the votes and the discarded records after a power loss of the controller are true', async () => {
+  const { cluster, witness, readSaved } = await startUntidyCluster(7);
+  const controllerId = assertDefined(cluster.view().quorum.leaderId, 'the controller');
+  await cluster.settle(cluster.supervisor.powerLoss(controllerId));
+  await cluster.world.runFor(5000);
+  await cluster.settle(cluster.supervisor.start(controllerId));
+  const { recording } = await readSaved();
+  expect(witness.check(assertDefined(recording, 'the recording')).slice(0, 5)).toEqual([]);
+  expect([...witness.seen]).toEqual(expect.arrayContaining(['election', 'discard']));
+});
 
 test('a stop saves a failure in progress, without record contents or secrets', async () => {
   const { cluster, runs, writers, readSaved } = await startUntidyCluster(5);

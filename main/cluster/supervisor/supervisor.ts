@@ -14,6 +14,7 @@ import type { EventId, JournalEntry, JournalEvent } from '../../core/journal.ts'
 import { FaultControl } from '../faults/fault-control.ts';
 import type { BrokerRequestObserver, ProcessState } from './broker-process.ts';
 import type { ClusterControlOperations } from './cluster-control.ts';
+import { withDiscardedRecords } from './discarded-records.ts';
 import { replaceDisks } from './disk-replacement.ts';
 import { requireSupportedFault, withBrokerEngine } from './cluster-engines.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -439,7 +440,7 @@ export class Supervisor implements ClusterControlOperations {
       startTimeoutMs: this.#startTimeoutMs,
       supervisor: {
         recordEvent: (entry, cause) => {
-          this.record(entry, cause);
+          this.record(withDiscardedRecords(entry, this.view, this.#options), cause);
           this.#publish(broker);
         },
         onStatusChange: () => this.#publish(broker),

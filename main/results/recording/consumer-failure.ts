@@ -1,7 +1,7 @@
 // Describes the latest failure of a consumer: a group member that stopped sending heartbeats without leaving its group.
 // Kafka notices this only when the member's session expires, and cannot distinguish a crash from a hang or a network cut.
 
-import { toFailureRunId } from '../../contract/failure-runs.ts';
+import { toFailureRunId, type ConsumerFailureAccount } from '../../contract/failure-runs.ts';
 import { isExperimentGroup, type Ownership } from '../../contract/ownership.ts';
 import type { JournalEvent } from '../../contract/views.ts';
 import { formatDuration, formatList, plural } from '../../core/format.ts';
@@ -149,4 +149,12 @@ export function describeExpiry(
     topic: moves[0]?.partition.replace(/-\d+$/, '') ?? '',
     isRepaired: unassigned === 0 && joined >= expired,
   };
+}
+
+/** Moves the times of a failure to the clock that begins at `originMs`. */
+export function toConsumerAccount(consumer: ConsumerFailure, originMs: number): ConsumerFailureAccount {
+  const { groupId, sentences, caveat, topic, isRepaired } = consumer;
+  const shift = (monotonicMs: number): number => Math.round(monotonicMs - originMs);
+  const times = { silentMs: shift(consumer.silentMs), atMs: shift(consumer.atMs), endMs: shift(consumer.endMs) };
+  return { groupId, sentences, caveat, topic, ...times, isRepaired };
 }

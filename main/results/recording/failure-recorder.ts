@@ -4,7 +4,7 @@
 import { isRebalancing } from '../../contract/group-status.ts';
 import type { FailureResultView } from '../../contract/episode-views.ts';
 import { retainEvents } from '../../contract/event-retention.ts';
-import { toFailureRunId, type ConsumerFailureAccount, type FailureRun } from '../../contract/failure-runs.ts';
+import { toFailureRunId, type FailureRun } from '../../contract/failure-runs.ts';
 import type { JournalEvent } from '../../contract/views.ts';
 import { capitalize } from '../../core/format.ts';
 import { createNodeNamer } from '../../core/nodes.ts';
@@ -17,6 +17,7 @@ import {
   isAfterEpisode,
   isUserExpiry,
   reduceToExpiry,
+  toConsumerAccount,
   type ConsumerFailure,
 } from './consumer-failure.ts';
 import { FrameBuffer } from './frame-buffer.ts';
@@ -170,7 +171,7 @@ export class FailureRecorder {
       title: `${capitalize(causes || 'a leader changed')}${isRepeated ? ', repeated' : ''}`,
       startedWallMs: startWallMs,
       result,
-      consumerFailure: consumer && recording && toAccount(reduceToExpiry(consumer), recording.originMs),
+      consumerFailure: consumer && recording && toConsumerAccount(reduceToExpiry(consumer), recording.originMs),
       recording,
     };
   }
@@ -184,7 +185,7 @@ export class FailureRecorder {
     const source = { frames: this.#buffer.frames, events: this.#events, episode: null, firstTopics: [consumer.topic] };
     const recording = withRecording ? buildRecording({ ...source, fromMs: consumer.silentMs, toMs: Infinity }) : null;
     const startedWallMs = Math.round(event.wallMs);
-    const consumerFailure = toAccount(consumer, recording?.originMs ?? consumer.silentMs);
+    const consumerFailure = toConsumerAccount(consumer, recording?.originMs ?? consumer.silentMs);
     const runId = toFailureRunId(startedWallMs);
     return [{ runId, title: consumer.title, startedWallMs, result: null, consumerFailure, recording }];
   }
@@ -199,11 +200,4 @@ function isOver({ event, groupEventMs }: Expiry, groupId: string, { facts, group
   const state = groups.find((group) => group.groupId === groupId)?.state ?? '';
   const isSettled = !isRebalancing(state) && facts.monotonicMs >= groupEventMs + settledMs;
   return isSettled || facts.monotonicMs >= event.monotonicMs + takeoverMsMax;
-}
-
-function toAccount(consumer: ConsumerFailure, originMs: number): ConsumerFailureAccount {
-  const { groupId, sentences, caveat, topic, isRepaired } = consumer;
-  const shift = (monotonicMs: number): number => Math.round(monotonicMs - originMs);
-  const times = { silentMs: shift(consumer.silentMs), atMs: shift(consumer.atMs), endMs: shift(consumer.endMs) };
-  return { groupId, sentences, caveat, topic, ...times, isRepaired };
 }

@@ -73,8 +73,14 @@ function buildDetailLanes(input: TimelineInput): ScrubberLane[] {
   });
 }
 
-export function buildFailureTimeline(
-  { result, consumerFailure }: FailureRun,
+export function buildFailureTimeline(run: FailureRun, recording: FailureRecording): RunTimeline {
+  const detailLanes = buildDetailLanes(timelineInputFromRun(recording));
+  return { ...buildFailureLanes(run, recording), detailLanes };
+}
+
+/** Returns the timeline without its details. It reads no deltas, so the Overview can build it from the live view. */
+export function buildFailureLanes(
+  { result, consumerFailure }: Pick<FailureRun, 'result' | 'consumerFailure'>,
   recording: FailureRecording,
 ): RunTimeline {
   const input = timelineInputFromRun(recording);
@@ -98,7 +104,7 @@ export function buildFailureTimeline(
       ...(consumerFailure === null || result !== null ? [] : [buildConsumerLane(consumerFailure)]),
     ],
     tables,
-    detailLanes: buildDetailLanes(input),
+    detailLanes: [],
     unrecorded,
   };
 }

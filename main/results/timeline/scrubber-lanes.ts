@@ -29,6 +29,8 @@ export type ScrubberLane = Pick<TimelineLane, 'id' | 'label' | 'spans'> &
     readonly detail?: string;
     /** Short texts at the end of a lane that has no figures. */
     readonly notes?: readonly string[];
+    /** A client's records per second, which are null where they are unknown. */
+    readonly rates?: readonly { readonly atMs: number; readonly perSecond: number | null }[];
   };
 
 const clientSections = [
@@ -130,7 +132,9 @@ function listFaultSpans({ events, steps }: TimelineInput, nodeId: number): Timel
       return [];
     const end = events.find((each) => each.entry.kind === 'fault.cleared' && each.entry.faultId === entry.faultId);
     const label = entry.fault.kind === 'cut' ? 'links cut' : faultKindDefinition(entry.fault.kind).state(entry.fault);
-    return [{ fromMs: atMs, toMs: end?.atMs ?? null, tone: 'degraded', label, text: label }];
+    // The stage draws a cut in the same color.
+    const tone = entry.fault.kind === 'cut' ? 'lost' : 'degraded';
+    return [{ fromMs: atMs, toMs: end?.atMs ?? null, tone, label, text: label }];
   });
 }
 

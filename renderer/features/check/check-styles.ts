@@ -2,7 +2,7 @@
 
 import type { OutageTableRow } from '../../../main/contract/outage-views.ts';
 import type { FindingSeverity } from '../../../main/contract/findings.ts';
-import type { GlyphShape, GlyphTone } from '../../ui/StateGlyph.svelte';
+import type { GlyphShape, GlyphTone } from '../../ui/glyph.ts';
 
 type Style = { readonly label: string; readonly shape: GlyphShape; readonly tone: GlyphTone };
 

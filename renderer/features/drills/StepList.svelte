@@ -2,7 +2,8 @@
 <script lang="ts">
   import type { DrillStepRecord } from '../../../main/contract/drill-views.ts';
   import { formatCount } from '../../text/format.ts';
-  import StateGlyph, { type GlyphShape, type GlyphTone } from '../../ui/StateGlyph.svelte';
+  import type { GlyphShape, GlyphTone } from '../../ui/glyph.ts';
+  import StateGlyph from '../../ui/StateGlyph.svelte';
 
   type Props = { steps: readonly DrillStepRecord[]; onseek?: (atMs: number) => void };
   const { steps, onseek }: Props = $props();

@@ -4,7 +4,7 @@
   import type { DrillProgress } from '../../../main/contract/drill-views.ts';
   import type { ClusterModel } from '../../state/cluster-model.ts';
   import { LiveStageBuilder } from './live-stage.ts';
-  import { hasOnlyProducers, preferredStageHeight, type StageView } from './stage-state.ts';
+  import { hasOnlyProducers, preferredStageHeight, type StageTarget, type StageView } from './stage-state.ts';
   import Stage from './Stage.svelte';
   import StageFocus from './StageFocus.svelte';
   import StageViewSwitch from './StageViewSwitch.svelte';
@@ -27,10 +27,16 @@
   const { run, cluster, ageMs, lanes }: Props = $props();
 
   const diagramBuilder = new LiveStageBuilder();
-  let chosen = $state.raw<{ topic: string; partition: number | null }>({ topic: '', partition: null });
+  let chosen = $state.raw<StageTarget>({ topic: '', partition: null });
   const topic = $derived(run.topics.includes(chosen.topic) ? chosen.topic : (run.topics[0] ?? ''));
   const stage = $derived.by(() => {
-    const state = diagramBuilder.at(cluster, { topic, chosenPartition: chosen.partition, ageMs, drill: run });
+    const state = diagramBuilder.at(cluster, {
+      topic,
+      topics: run.topics,
+      chosenPartition: chosen.partition,
+      ageMs,
+      drill: run,
+    });
     // Unless the drill's steps are running, show its status text as the diagram's caption.
     return run.state === 'running' ? state : { ...state, caption: { text: run.narration, tone: 'plain' as const } };
   });
@@ -49,10 +55,13 @@
   {stage}
   consumers={view === 'consumers' ? consumers : undefined}
   hidesEmptyGroups={hasOnlyProducers(run.samples.at(-1))}
+  showsLoad
   {...lanes ? { grows: true } : { height: preferredStageHeight(cluster.brokers.length) }}
-  onpartition={(partition) => (chosen = { topic, partition })}
+  onchoose={(target) => (chosen = target)}
 >
-  <StageFocus topics={run.topics} {topic} onchange={(name) => (chosen = { topic: name, partition: null })} />
+  {#if view === 'consumers'}
+    <StageFocus topics={run.topics} {topic} onchange={(name) => (chosen = { topic: name, partition: null })} />
+  {/if}
   {#if hasConsumers}<StageViewSwitch {view} onchange={(next) => (chosenView = next)} />{/if}
 </Stage>
 {@render lanes?.(lagHistory)}

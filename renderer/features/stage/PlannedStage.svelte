@@ -3,8 +3,8 @@
   import { readEditedDrill } from '../../../main/drills/common/what-if/edited-drill.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { buildPlannedStage } from './planned-stage.ts';
+  import type { StageTarget } from './stage-state.ts';
   import Stage from './Stage.svelte';
-  import StageFocus from './StageFocus.svelte';
 
   type Props = {
     /** The text of a valid drill, or empty if there is none yet. */
@@ -15,7 +15,7 @@
 
   const file = $derived(readEditedDrill(source));
   const topics = $derived(Object.keys(file?.topics ?? {}));
-  let chosen = $state.raw<{ topic: string; partition: number | null }>({ topic: '', partition: null });
+  let chosen = $state.raw<StageTarget>({ topic: '', partition: null });
   const topic = $derived(topics.includes(chosen.topic) ? chosen.topic : (topics[0] ?? ''));
 </script>
 
@@ -28,8 +28,6 @@
     hidesEmptyGroups
     isStill
     {onbroker}
-    onpartition={(partition) => (chosen = { topic, partition })}
-  >
-    <StageFocus {topics} {topic} onchange={(name) => (chosen = { topic: name, partition: null })} />
-  </Stage>
+    onchoose={(target) => (chosen = target)}
+  />
 {/if}

@@ -7,7 +7,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import Pause from '@lucide/svelte/icons/pause';
   import Play from '@lucide/svelte/icons/play';
-  import { onMount, type Snippet, tick, untrack } from 'svelte';
+  import { onMount, type Snippet, tick } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
   import type { DrillReplayData } from '../../../main/contract/drill-views.ts';
@@ -19,8 +19,15 @@
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import Menu from '../../ui/Menu.svelte';
+  import { advancePlayhead, onEachFrame } from './playback.ts';
   import { ReplayStageBuilder } from './replay-stage.ts';
-  import { hasOnlyProducers, preferredStageHeight, type StageLink, type StageView } from './stage-state.ts';
+  import {
+    hasOnlyProducers,
+    preferredStageHeight,
+    type StageLink,
+    type StageTarget,
+    type StageView,
+  } from './stage-state.ts';
   import Stage from './Stage.svelte';
   import StageFocus from './StageFocus.svelte';
   import StageViewSwitch from './StageViewSwitch.svelte';
@@ -85,11 +92,6 @@
    * browsers limit how often the URL can change.
    */
   const reportIntervalMs = 250;
-  /**
-   * The most time that one animation frame may advance playback. It prevents a jump after a long frame, such as the
-   * first one after the tab was hidden.
-   */
-  const frameMsMax = 100;
   const captionIntervalMs = 50;
 
   /** In a short window, the brokers get compact cards, so that all of them fit below a verdict. */
@@ -97,7 +99,7 @@
 
   const lengthMs = $derived(fork?.lengthMs ?? run.elapsedMs);
   const replay = $derived(new ReplayStageBuilder(run, opening));
-  let chosen = $state.raw<{ topic: string; partition: number | null }>({ topic: '', partition: null });
+  let chosen = $state.raw<StageTarget>({ topic: '', partition: null });
   const topic = $derived(
     [chosen.topic, opening.topic, ...run.topics].find((name) => run.topics.includes(name ?? '')) ?? '',
   );
@@ -153,7 +155,7 @@
   const height = $derived.by(() => {
     const preferred = preferredStageHeight(stage.brokers.length);
     if (!isShort.current || stage.brokers.length < 3) return preferred;
-    const savedByCompactCards = 68;
+    const savedByCompactCards = 84;
     const controllerRowHeight = stage.controllers.length > 0 ? 60 : 0;
     return preferred - savedByCompactCards - controllerRowHeight;
   });
@@ -197,13 +199,6 @@
     return { element, atMs: nowMs };
   }
 
-  /** Playback crosses a fold in about a second, whatever its speed. */
-  function advanceBy(elapsedMs: number): number {
-    const fold = scale.folds.find((each) => isWithin(nowMs, each));
-    if (fold === undefined) return nowMs + elapsedMs * speed;
-    return Math.min(fold.toMs, nowMs + (elapsedMs * (fold.toMs - fold.fromMs)) / 1000);
-  }
-
   // Pause playback if the parent changes the position, for example after a click on the timeline.
   $effect(() => {
     if (atMs !== reportedMs) playheadMs = null;
@@ -211,24 +206,18 @@
 
   $effect(() => {
     if (!isPlaying) return;
-    let previousMs = performance.now();
     let nextReportMs = 0;
-    const advance = (frameMs: number): void => {
-      const elapsedMs = Math.max(0, Math.min(frameMsMax, frameMs - previousMs));
-      const toMs = untrack(() => advanceBy(elapsedMs));
-      previousMs = frameMs;
+    return onEachFrame((elapsedMs) => {
+      const toMs = advancePlayhead(scale, nowMs, elapsedMs, speed);
       const pauseMs = pausesMs.find((each) => each > nowMs && each <= toMs);
       if (pauseMs !== undefined) return seek(pauseMs);
       if (toMs >= lengthMs) return seek(lengthMs);
       playheadMs = toMs;
-      frame = requestAnimationFrame(advance);
-      if (frameMs < nextReportMs) return;
-      nextReportMs = frameMs + reportIntervalMs;
+      if (performance.now() < nextReportMs) return;
+      nextReportMs = performance.now() + reportIntervalMs;
       reportedMs = Math.round(toMs);
       onseek(reportedMs);
-    };
-    let frame = requestAnimationFrame(advance);
-    return () => cancelAnimationFrame(frame);
+    });
   });
 </script>
 
@@ -245,11 +234,14 @@
     hidesEmptyGroups={hasOnlyProducers(run.samples.at(-1))}
     consumers={showsConsumers ? consumers : undefined}
     clockMs={nowMs}
+    showsLoad={run.samples.length > 0}
     onbroker={ontarget && openTarget}
     onlink={ontarget && openTarget}
-    onpartition={(partition) => (chosen = { topic, partition })}
+    onchoose={(target) => (chosen = target)}
   >
-    <StageFocus topics={run.topics} {topic} onchange={(name) => (chosen = { topic: name, partition: null })} />
+    {#if showsConsumers}
+      <StageFocus topics={run.topics} {topic} onchange={(name) => (chosen = { topic: name, partition: null })} />
+    {/if}
     {#if hasConsumers}<StageViewSwitch view={chosenView} onchange={(view) => (chosenView = view)} />{/if}
   </Stage>
 </div>

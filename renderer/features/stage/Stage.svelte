@@ -1,23 +1,27 @@
 <!--
-  The cluster diagram, called the stage in this code. It shows one partition with its producers on the left, the brokers
-  in the middle and its consumer groups on the right, below a tile for each partition of the topic. It only draws a
-  `StageState` and uses no page context, so that the HTML report can include it.
+  The cluster diagram, called the stage in this code. It has the producers on the left, the brokers with their replicas
+  in the middle, and the consumer groups on the right. One partition is framed, and its log and its links are drawn. The
+  component only draws a `StageState` and uses no page context, so that the HTML report can include it.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
-  import { formatCount } from '../../text/format.ts';
+  import Button from '../../ui/Button.svelte';
   import { observeSize } from '../../ui/observe-size.ts';
-  import { computeStageLayout } from './stage-layout.ts';
-  import type { StageCaption, StageLink, StageState } from './stage-state.ts';
+  import StateGlyph from '../../ui/StateGlyph.svelte';
+  import type { BrokerControls } from './broker-button.ts';
+  import { findColumnCenter } from './column-layout.ts';
+  import FoldedClients from './FoldedClients.svelte';
+  import { computeStageLayout, measureBrokerRows } from './stage-layout.ts';
+  import type { StageCaption, StageCard, StageLink, StageState, StageTarget } from './stage-state.ts';
   import { describeStageAsText } from './stage-text.ts';
   import StageBroker from './StageBroker.svelte';
   import StageClient from './StageClient.svelte';
+  import StageColumns from './StageColumns.svelte';
   import StageControllers from './StageControllers.svelte';
   import StageLegend from './StageLegend.svelte';
   import StageLinks from './StageLinks.svelte';
   import StageRack from './StageRack.svelte';
-  import StageTiles from './StageTiles.svelte';
   import { createStripScale } from './strip-cells.ts';
 
   type Props = {
@@ -28,23 +32,29 @@
     grows?: boolean;
     /** Leaves out the column of the consumer groups while it is empty, for a run in which none is expected. */
     hidesEmptyGroups?: boolean;
-    /** Controls that are shown beside the caption. */
+    /** Controls that are shown beside the caption, or beside the legend if there is no caption. */
     children?: Snippet;
     /** The Consumers view, which is then drawn instead of the replicas. */
     consumers?: Snippet | undefined;
     /** The playback time of a replay. If undefined, the diagram shows a live cluster. */
-    clockMs?: number;
+    clockMs?: number | undefined;
     /** Stops the traffic animation, for use while the live data is paused or stale, or the diagram rests. */
     isStill?: boolean;
     /** Omits the caption, for a screen that has its own headline. */
     hidesCaption?: boolean;
-    /** Called with the partition that the user chose, or with null to follow the most affected one again. */
-    onpartition: (partition: number | null) => void;
+    /** Shows the rate of each broker in the framed partition's topic, or the use of its bandwidth. */
+    showsLoad?: boolean;
+    /** Called with the partition that the user wants to frame. */
+    onchoose: (target: StageTarget) => void;
     onbroker?: ((brokerId: number, anchor: HTMLElement) => void) | undefined;
-    /** Adds a Kill button to the card of each running broker. */
-    onkill?: ((brokerId: number) => void) | undefined;
-    /** The controls above the stage. The snippet receives the summary of the partitions. */
-    toolbar?: Snippet<[Snippet]>;
+    /** Adds a button to the card of each node, which kills it or undoes its failure. */
+    brokerControls?: BrokerControls | undefined;
+    /** Returns the address of a client's page. */
+    hrefOf?: ((card: StageCard) => string | undefined) | undefined;
+    /** The controls of the demo. They are on its card, or beside the heading of the producers while it has none. */
+    demoControls?: Snippet | undefined;
+    /** The start of the line below the stage. */
+    status?: Snippet;
     onrack?: ((rack: string, anchor: HTMLElement) => void) | undefined;
     onlink?: ((link: StageLink, anchor: HTMLElement) => void) | undefined;
   };
@@ -54,6 +64,8 @@
   const widthMin = 630;
   let size = $state.raw<{ width: number; height: number } | null>(null);
   let isText = $state(false);
+  /** The card that the user took out of a fold. */
+  let chosenCard = $state.raw<Pick<StageCard, 'role' | 'name'> | null>(null);
   let isInView = $state(true);
   let visibility = $state<DocumentVisibilityState>('visible');
   const isVisible = $derived(isInView && visibility === 'visible');
@@ -65,25 +77,27 @@
     () => (lastStage = isVisible || props.clockMs !== undefined || lastStage === null ? props.stage : lastStage),
   );
   const width = $derived(Math.max(widthMin, size?.width ?? 0));
-  const hasGroupColumn = $derived(!props.hidesEmptyGroups || stage.groups.length > 0);
-  const layout = $derived(
-    computeStageLayout(stage, width, props.height ?? Math.floor(size?.height ?? 0), hasGroupColumn),
-  );
-  const compactHeight = 270;
-  /** The frame of a rack extends below its last broker. */
-  const bottomMargin = 6;
+  const options = $derived({
+    hasGroupColumn: !props.hidesEmptyGroups || stage.cards.some(({ role }) => role === 'group'),
+    hasDemoControls: props.demoControls !== undefined,
+    chosenCard,
+  });
+  const layout = $derived(computeStageLayout(stage, width, props.height ?? Math.floor(size?.height ?? 0), options));
+  const compactHeight = 256;
   const heightMin = $derived.by(() => {
     if (props.height !== undefined) return layout.height;
-    return props.grows ? computeStageLayout(stage, width, compactHeight).height + bottomMargin : null;
+    return props.grows ? computeStageLayout(stage, width, compactHeight, options).height : null;
   });
-  const scale = $derived(stage.focus && createStripScale(stage.focus, layout.cellCount));
-  const leaderCard = $derived(layout.brokers.get(stage.focus?.leader ?? -1));
-  /** A drill's wide cards have a single header line, unless they need the room to compare the brokers' load. */
-  const hasOneHeader = $derived(
-    props.grows === true &&
-      stage.partitionCount === 1 &&
-      [...layout.brokers].every(([id, box]) => id < 100 && box.width >= 560),
-  );
+  const scale = $derived(stage.focus && createStripScale(stage.focus, layout.interior.cellCount));
+  const replicas = $derived({ interior: layout.interior, scale, onchoose: props.onchoose });
+  /** The position of the framed partition's leader mark, which travels to the new leader after an election. */
+  const leaderMark = $derived.by(() => {
+    const card = layout.brokers.get(stage.focus?.leader ?? -1);
+    const center = findColumnCenter(layout.interior.marks, stage.topic, stage.focus?.partition ?? -1);
+    if (card === undefined || center === null) return null;
+    const { logTop, logHeight } = measureBrokerRows(card);
+    return { x: card.x + layout.interior.marksLeft + center, y: card.y + logTop + logHeight / 2 };
+  });
   const consumersIntroduction: StageCaption = {
     text: 'Each partition is read by one consumer of a group.',
     tone: 'plain',
@@ -91,21 +105,14 @@
   const caption = $derived(props.consumers && stage.caption.isIntroduction ? consumersIntroduction : stage.caption);
   const captionLeadIn = $derived(caption.leadIn ?? '');
   const sides = $derived([
-    {
-      title: 'Producers',
-      none: 'No producer',
-      column: layout.columns.producers,
-      boxes: layout.producers,
-      clients: stage.producers,
-    },
-    {
-      title: 'Consumer groups',
-      none: 'No consumer group',
-      column: layout.columns.groups,
-      boxes: layout.groups,
-      clients: stage.groups,
-    },
+    { title: 'Producers', none: 'No producer', column: layout.columns.producers, ...layout.producers },
+    { title: 'Consumer groups', none: 'No consumer group', column: layout.columns.groups, ...layout.groups },
   ]);
+
+  function chooseFolded(target: StageTarget, card: StageCard): void {
+    chosenCard = card;
+    props.onchoose(target);
+  }
 
   const observeView: Attachment = (element) => {
     const observer = new IntersectionObserver((entries) => (isInView = entries.at(-1)?.isIntersecting ?? true));
@@ -133,9 +140,14 @@
     </div>
   {/if}
   {#if props.consumers}{@render props.consumers()}{:else}
-    <StageTiles {stage} onchoose={props.onpartition} toolbar={props.toolbar} />
     {#if stage.controllers.length > 0 && size !== null && !isText}
-      <StageControllers {stage} width={size.width} inset={layout.columns.producers.x} onopen={props.onbroker} />
+      <StageControllers
+        {stage}
+        width={size.width}
+        inset={layout.columns.producers.x}
+        onopen={props.onbroker}
+        controls={props.brokerControls}
+      />
     {/if}
     <!-- A scrollable region must be focusable by keyboard. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -154,13 +166,13 @@
       </ul>
       {#if size !== null && !isText}
         <div class="picture" style:width="{width}px" style:height="{layout.height}px">
-          <span class="title" aria-hidden="true" style:left="{layout.columns.brokers.x}px">
-            {hasOneHeader && stage.focus
-              ? `Brokers · ${stage.topic}-${stage.focus.partition}`
-              : 'Brokers'}{#if stage.controllerId === null && !stage.isExternal && stage.controllers.length === 0}<b>
-                No active controller
-              </b>{/if}
-          </span>
+          <StageColumns
+            {stage}
+            interior={layout.interior}
+            left={layout.cardsLeft}
+            width={layout.columns.brokers.x + layout.columns.brokers.width - layout.cardsLeft}
+            onchoose={props.onchoose}
+          />
           {#each layout.racks as rack (rack.name)}
             <StageRack box={rack} onopen={props.onrack} />
           {/each}
@@ -170,42 +182,36 @@
                 {stage}
                 {broker}
                 {box}
-                {scale}
-                {hasOneHeader}
-                growth={layout.growth}
-                onkill={props.onkill}
+                {replicas}
+                showsLoad={props.showsLoad}
+                controls={props.brokerControls}
                 onopen={props.onbroker}
               />{/if}
           {/each}
-          <!-- The badge is keyed by partition, so that the same element moves to the new leader after an election. -->
+          <!-- The mark is keyed by partition, so that the same element moves to the new leader after an election. -->
           {#key `${stage.topic}-${stage.focus?.partition}`}
-            {#if leaderCard}
-              {const isOffline = $derived(stage.focus?.health === 'offline')}
+            {#if leaderMark}
               <span
-                class={['leader', { offline: isOffline, 'in-header': hasOneHeader, compact: layout.growth < 0 }]}
-                aria-hidden="true"
-                style:left="{leaderCard.x}px"
-                style:translate="0 {leaderCard.y}px"
+                class={['leader', { offline: stage.focus?.health === 'offline' }]}
+                style:left="{leaderMark.x}px"
+                style:translate="0 {leaderMark.y}px"
               >
-                {#if isOffline}Offline{:else}<i></i>Leader{/if}
+                <StateGlyph shape="diamond" tone="accent" size={14} />
               </span>
             {/if}
           {/key}
-          {#each hasGroupColumn ? sides : sides.slice(0, 1) as { title, none, column, boxes, clients } (title)}
+          {#each options.hasGroupColumn ? sides : sides.slice(0, 1) as { title, none, column, cards, fold } (title)}
             <span class="title" aria-hidden="true" style:left="{column.x}px">{title}</span>
-            {#each clients as client (client.name)}
-              {const box = $derived(boxes.get(client.name))}
-              {const isMisdirected = $derived(
-                'backlog' in client &&
-                  stage.links.some(({ peer, state }) => peer === client.name && state === 'misdirected'),
-              )}
-              {#if box}<StageClient
-                  {client}
-                  names={[...boxes.keys()]}
-                  {box}
-                  {isMisdirected}
-                  focus={stage.focus?.partition ?? null}
-                />{/if}
+            {#each cards as { card, box } (card.name)}
+              <StageClient
+                {card}
+                names={cards.map((each) => each.card.name)}
+                {box}
+                isFramed={card.topics.includes(stage.topic)}
+                href={props.hrefOf?.(card)}
+                controls={card.isDemo ? props.demoControls : undefined}
+                onchoose={props.onchoose}
+              />
             {:else}
               <span
                 class="none"
@@ -216,10 +222,11 @@
                 {none}
               </span>
             {/each}
-            {#if clients.length > boxes.size}
-              <span class="more" style:left="{column.x}px">and {formatCount(clients.length - boxes.size)} more</span>
-            {/if}
+            {#if fold}<FoldedClients {...fold} onchoose={chooseFolded} />{/if}
           {/each}
+          {#if props.demoControls && !layout.producers.cards.some(({ card }) => card.isDemo)}
+            <span class="demo" style:left="{layout.columns.producers.x}px">{@render props.demoControls()}</span>
+          {/if}
           <StageLinks
             links={stage.links}
             {layout}
@@ -230,7 +237,19 @@
         </div>
       {/if}
     </div>
-    <StageLegend isExternal={stage.isExternal} recordsPerCell={scale?.recordsPerCell ?? null} bind:isText />
+  {/if}
+  {#if props.hidesCaption || !props.consumers}
+    <div class="bottom" role="group" aria-label="Stage options">
+      {@render props.status?.()}
+      <StageLegend
+        topics={props.consumers ? [] : stage.topics}
+        recordsPerCell={props.consumers ? null : (scale?.recordsPerCell ?? null)}
+      />
+      {#if !props.consumers}
+        <Button size="small" look="quiet" aria-pressed={isText} onclick={() => (isText = !isText)}>Show as text</Button>
+      {/if}
+      {#if props.hidesCaption}{@render props.children?.()}{/if}
+    </div>
   {/if}
 </section>
 
@@ -246,12 +265,16 @@
     flex: 1;
     min-height: 0;
   }
-  /*
-   * Toast notices position themselves above this CSS anchor, so they do not cover the legend. Set it only when the
-   * diagram fills the screen: on a scrolling page, the notices would scroll away with the legend.
-   */
-  .fills > :global(.legend) {
-    anchor-name: --below-notices;
+  .bottom {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 8px;
+    min-height: 30px;
+    padding: 0 8px 0 16px;
+  }
+  .fills .bottom {
+    height: 36px;
   }
   .grows {
     --consumers-height-min: 330px;
@@ -332,21 +355,15 @@
     white-space: nowrap;
   }
   .title,
-  .none,
-  .more {
+  .none {
     font-weight: 500;
     color: var(--text-3);
   }
   .title {
     top: 5px;
   }
-  .title b {
-    margin-left: 10px;
-    padding: 1px 8px;
-    border-radius: 999px;
-    background: var(--lost-soft);
-    color: var(--lost-text);
-    font-weight: 650;
+  .demo {
+    top: 19px;
   }
   .none {
     padding: 12px 0;
@@ -354,43 +371,14 @@
     border-radius: 8px;
     text-align: center;
   }
-  .more {
-    bottom: 4px;
-  }
   .leader {
-    display: flex;
-    align-items: center;
-    gap: 4px;
-    height: 16px;
-    top: 32px;
-    margin-left: 11px;
-    padding: 0 6px;
-    border-radius: 999px;
-    background: var(--accent);
-    color: var(--on-accent);
-    font-weight: 650;
+    top: -7px;
+    margin-left: -7px;
     pointer-events: none;
     transition: translate 450ms var(--ease);
   }
-  .compact {
-    top: 24px;
-  }
-  .in-header {
-    top: 9px;
-    margin-left: 100px;
-  }
-  .in-header.compact {
-    top: 7px;
-  }
   .offline {
-    background: var(--lost-soft);
-    color: var(--lost-text);
-  }
-  .leader i {
-    width: 6px;
-    height: 6px;
-    background: currentColor;
-    rotate: 45deg;
+    visibility: hidden;
   }
   .text {
     display: grid;

@@ -1,14 +1,22 @@
-<!-- A node's card in the cluster diagram: its status, and for a broker its load, session timer and replica's log. -->
+<!-- A node's card on the stage: its status and its button, and for a broker its replicas and the framed partition's log. -->
 <script lang="ts">
   import Crown from '@lucide/svelte/icons/crown';
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import Server from '@lucide/svelte/icons/server';
   import ServerOff from '@lucide/svelte/icons/server-off';
   import Snowflake from '@lucide/svelte/icons/snowflake';
-  import { formatCount } from '../../text/format.ts';
+  import { type BrokerControls, brokerButtonTexts, chooseBrokerButton } from './broker-button.ts';
+  import ReplicaMarks from './ReplicaMarks.svelte';
   import ReplicaStrip from './ReplicaStrip.svelte';
-  import type { Box } from './stage-layout.ts';
-  import { isDown, isServing, showsLossCount, type StageBrokerState, type StageState } from './stage-state.ts';
+  import { type Box, type BrokerInterior, isSlim, measureBrokerRows } from './stage-layout.ts';
+  import {
+    isDown,
+    isServing,
+    showsLossCount,
+    type StageBrokerState,
+    type StageState,
+    type StageTarget,
+  } from './stage-state.ts';
   import { brokerLabels, describeLoad, fitLabels, formatLoad, formatSessionTimeLeft } from './stage-text.ts';
   import type { StripScale } from './strip-cells.ts';
 
@@ -16,32 +24,39 @@
     stage: StageState;
     broker: StageBrokerState;
     box: Box;
-    scale: StripScale | null;
-    growth?: number;
-    /** Puts the replica's role and offsets on the line of the broker's name. */
-    hasOneHeader?: boolean;
+    /** Absent for a dedicated controller, which has no replicas. */
+    replicas?: {
+      readonly interior: BrokerInterior;
+      readonly scale: StripScale | null;
+      readonly onchoose: (target: StageTarget) => void;
+    };
+    showsLoad?: boolean | undefined;
     onopen: ((brokerId: number, anchor: HTMLElement) => void) | undefined;
-    onkill?: ((brokerId: number) => void) | undefined;
+    controls: BrokerControls | undefined;
   };
-  const { stage, broker, box, scale, growth = 0, hasOneHeader = false, onopen, onkill }: Props = $props();
+  const { stage, broker, box, replicas, showsLoad = false, onopen, controls }: Props = $props();
 
   /** A broker that uses this share of its bandwidth limit is marked as saturated. */
   const saturatedShare = 0.9;
+  const kind = $derived(broker.isDedicatedController ? 'controller' : 'broker');
+  const rows = $derived(measureBrokerRows(box));
   const replica = $derived(stage.focus?.replicas.find(({ brokerId }) => brokerId === broker.id));
+  const mark = $derived(
+    stage.topics
+      .find(({ topic }) => topic === stage.topic)
+      ?.columns[stage.focus?.partition ?? -1]?.marks.get(broker.id),
+  );
   const isSaturated = $derived((broker.bandwidthShare ?? 0) >= saturatedShare);
-  /** On a narrow card, the status labels need the button's space. Kill is then only in the menu. */
-  const isCrowded = $derived(box.width < 340 && (isSaturated || brokerLabels(broker).length > 0));
-  const canKill = $derived(onkill !== undefined && !isDown(broker) && !isCrowded);
+  const action = $derived(chooseBrokerButton(broker));
+  /** In a slim row, the marks are between the name and the labels. */
+  const nameWidth = $derived(replicas && isSlim(box) ? replicas.interior.logLeft - 20 : null);
+  const buttonsWidth = $derived((onopen ? 30 : 0) + (controls ? 62 : 0));
   const labels = $derived.by(() => {
-    const nameAndButtonWidth = (broker.isDedicatedController ? 144 : 122) + (canKill ? 36 : 0);
-    const crownWidth = !broker.isController ? 0 : box.width < 400 ? 32 : 92;
-    const replicaWidth = hasOneHeader && replica ? 220 : 0;
+    const crownWidth = broker.isController ? 86 : 0;
+    const room = box.width - buttonsWidth - 24 - (nameWidth ?? (broker.isDedicatedController ? 112 : 84) + crownWidth);
     const saturated = isSaturated ? [{ text: 'Saturated', tone: 'degraded' } as const] : [];
-    const vote = box.width >= 400 ? (broker.wideVote ?? broker.vote) : broker.vote;
-    return fitLabels(
-      [...brokerLabels({ ...broker, vote }), ...saturated],
-      box.width - nameAndButtonWidth - crownWidth - replicaWidth,
-    );
+    const vote = room >= 260 ? (broker.wideVote ?? broker.vote) : broker.vote;
+    return fitLabels([...brokerLabels({ ...broker, vote }), ...saturated], room);
   });
   // Without a bandwidth limit, the bars compare the brokers. An even load fills half of each bar.
   const load = $derived.by(() => {
@@ -51,54 +66,49 @@
   });
   /** A single partition puts the whole load on its leader, and the producers already show that rate. */
   const isLoadComparable = $derived(stage.partitionCount > 1 || broker.bandwidthShare !== null);
-  let button = $state<HTMLElement>();
+  let menuButton = $state<HTMLElement>();
 
-  function kill(event: MouseEvent): void {
+  function runAction(event: MouseEvent): void {
     event.stopPropagation();
-    // The Kill button disappears, so the focus moves to the menu, which can start the broker again.
-    button?.focus();
-    onkill?.(broker.id);
+    // The first click changes the action, so the second click of a double click would undo it.
+    if (event.detail <= 1) controls?.run(action, broker);
   }
 </script>
 
-<!-- Clicking anywhere on the card is a shortcut for its button. Keyboard users use the button itself. -->
+<!-- Clicking anywhere on the card is a shortcut for its menu. Keyboard users use the menu's button. -->
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 <div
   class={[
     'broker',
     {
-      slim: replica === undefined,
-      'one-header': hasOneHeader && replica !== undefined,
-      leads: replica?.role === 'leader',
-      compact: growth < 0,
+      slim: isSlim(box),
       down: isDown(broker) || broker.process === 'starting',
       dead: isDown(broker),
       paused: broker.process === 'paused',
       isolated: broker.isIsolated,
-      killable: canKill,
       clickable: onopen !== undefined,
     },
   ]}
-  style:--heading={replica === undefined ? `${box.height}px` : undefined}
+  style:--heading="{rows.heading}px"
   style:left="{box.x}px"
   style:top="{box.y}px"
   style:width="{box.width}px"
   style:height="{box.height}px"
-  onclick={() => button && onopen?.(broker.id, button)}
+  onclick={({ detail }) => detail <= 1 && menuButton && onopen?.(broker.id, menuButton)}
 >
-  <div class="heading" aria-hidden="true">
-    <span class="name">
+  <div class="heading" aria-hidden="true" style:margin-right="{buttonsWidth}px">
+    <span class="name" style:width={nameWidth === null ? null : `${nameWidth}px`}>
       {#if isDown(broker)}<ServerOff size={14} />{:else if broker.process === 'paused'}<Snowflake
           size={14}
         />{:else}<Server size={14} />{/if}
       {broker.isDedicatedController ? 'Controller' : 'Broker'}
       {broker.id}
+      {#if broker.isController}
+        <span class="controller" data-tip="The active controller, which elects the leaders of partitions">
+          <Crown size={14} />{#if nameWidth === null}{broker.isDedicatedController ? 'active' : 'controller'}{/if}
+        </span>
+      {/if}
     </span>
-    {#if broker.isController}
-      <span class="label controller" data-tip="The active controller, which elects the leaders of partitions">
-        <Crown size={12} /><span class="wide">{broker.isDedicatedController ? 'Active' : 'Controller'}</span>
-      </span>
-    {/if}
     {#each labels.shown as { text, tone }, index (index)}
       <span class="label status truncate {tone}" data-tip={text}>{text}</span>
     {/each}
@@ -110,40 +120,56 @@
     <span class="figures">
       {#if broker.session}
         <span class="session">{formatSessionTimeLeft(broker.session)}</span>
-      {:else if isServing(broker) && !broker.isDedicatedController && isLoadComparable}
+      {:else if showsLoad && isServing(broker) && isLoadComparable}
         <span class={['load', { saturated: isSaturated }]} data-tip="Broker {broker.id} {describeLoad(broker)}">
           <span class="bar"><i style:scale="{load} 1"></i></span><b>{formatLoad(broker)}</b>
         </span>
-        {#if stage.partitionCount > 1}<span>leads {formatCount(broker.leaders)}</span>{/if}
       {/if}
     </span>
   </div>
   {#if broker.session}
     <span class="timer" style:scale="{broker.session.leftMs / broker.session.timeoutMs} 1"></span>
   {/if}
-  {#if stage.focus && replica && scale}
-    <div aria-hidden="true">
-      <ReplicaStrip
-        isExternal={stage.isExternal}
-        isLossCounted={showsLossCount(stage)}
-        topic={stage.topic}
-        partition={stage.focus}
-        {replica}
-        {scale}
-        {growth}
-        {hasOneHeader}
-      />
+  {#if replicas && stage.focus}
+    {const { interior, scale, onchoose } = $derived(replicas)}
+    {const framed = $derived({ topic: stage.topic, partition: stage.focus.partition })}
+    <div
+      class="part"
+      aria-hidden="true"
+      style:left="{interior.marksLeft}px"
+      style:top="{rows.logTop + rows.logHeight / 2}px"
+    >
+      <ReplicaMarks brokerId={broker.id} layout={interior.marks} {framed} {onchoose} />
     </div>
+    {#if !isSlim(box)}
+      <span class="divider" style:left="{interior.logLeft - 12}px"></span>
+      <div class="part" aria-hidden="true" style:left="{interior.logLeft}px" style:top="{rows.logTop}px">
+        {#if replica && scale}
+          <ReplicaStrip
+            isExternal={stage.isExternal}
+            isLossCounted={showsLossCount(stage)}
+            isOffline={mark === 'offline'}
+            partition={stage.focus}
+            {replica}
+            {scale}
+            pitch={interior.cellPitch}
+            height={rows.logHeight}
+          />
+        {:else}<span class="absent" style:line-height="{rows.logHeight}px">no replica of this partition</span>{/if}
+      </div>
+    {/if}
   {/if}
-  {#if canKill}
+  {#if controls}
+    {const { label, tip } = $derived(brokerButtonTexts[action])}
     <button
       type="button"
-      class="kill"
-      aria-label="Kill broker {broker.id}"
-      data-tip="Ends the process at once, as in a crash"
-      onclick={kill}
+      class={['action', action, { suggested: controls.suggestedBrokerId === broker.id }]}
+      aria-label="{label} {kind} {broker.id}"
+      data-tip={tip}
+      onclick={runAction}
+      onkeydown={(event) => event.repeat && event.key === 'Enter' && event.preventDefault()}
     >
-      Kill
+      {label}
     </button>
   {/if}
   {#if onopen}
@@ -151,8 +177,8 @@
       type="button"
       id="broker-menu-{broker.id}"
       aria-haspopup="menu"
-      aria-label="Actions for {broker.isDedicatedController ? 'controller' : 'broker'} {broker.id}"
-      bind:this={button}
+      aria-label="Actions for {kind} {broker.id}"
+      bind:this={menuButton}
     >
       <Ellipsis size={16} />
     </button>
@@ -162,7 +188,6 @@
 <style>
   .broker {
     --edge: var(--line-strong);
-    --heading: 30px;
     position: absolute;
     container-type: inline-size;
     border-radius: 8px;
@@ -172,28 +197,15 @@
     outline-offset: -1px;
     transition: background 160ms var(--ease);
   }
-  .compact {
-    --heading: 24px;
-  }
-  .one-header {
-    --heading: 34px;
-  }
-  .one-header.compact {
-    --heading: 30px;
-  }
-  .leads {
-    --card: var(--accent-soft);
-  }
   .slim {
     --edge: var(--line);
     border-radius: 6px;
   }
   .clickable {
-    --menu-width: 26px;
     cursor: pointer;
   }
-  .clickable:hover {
-    --edge: var(--accent);
+  .clickable:hover:not(.dead, .isolated, .paused) {
+    --edge: var(--text-3);
   }
   .down {
     --silent-log: var(--line-strong);
@@ -205,8 +217,9 @@
     --edge: var(--lost);
     outline-width: 2px;
   }
-  .dead {
-    --card: color-mix(in srgb, var(--lost-soft) 35%, var(--surface-0));
+  .dead,
+  .isolated {
+    --card: color-mix(in srgb, var(--lost-soft) 70%, var(--surface-0));
   }
   .paused {
     --edge: var(--frozen);
@@ -219,38 +232,41 @@
     align-items: center;
     gap: 6px;
     height: var(--heading);
-    padding: 0 12px;
+    padding: 0 10px 0 12px;
     overflow: hidden;
     font-size: var(--size-caption);
     line-height: 16px;
     white-space: nowrap;
   }
-  .clickable .heading {
-    margin-right: 32px;
-    padding-right: 2px;
-  }
-  .killable .heading {
-    margin-right: 68px;
-  }
-  .name {
+  .name,
+  .controller {
     display: flex;
+    flex: none;
     align-items: center;
     gap: 6px;
     margin-right: 2px;
     font-size: var(--size-body);
     font-weight: 600;
   }
-  /* The replica's strip draws its role after the name, and its epoch and log end at the right. */
-  .one-header .heading {
-    margin-right: calc(160px + var(--menu-width, 0px));
-    padding-right: 0;
+  .controller {
+    gap: 4px;
+    margin: 0 0 0 2px;
+    font-size: var(--size-table);
+    font-weight: 400;
+    color: var(--text-1);
   }
-  .one-header .name {
-    flex: none;
-    width: 152px;
+  .part {
+    position: absolute;
   }
-  .one-header.dead {
-    outline-width: 1px;
+  .divider {
+    position: absolute;
+    inset-block: calc(var(--heading) + 2px) 8px;
+    border-left: 1px solid var(--line-strong);
+  }
+  .absent {
+    font-size: var(--size-caption);
+    color: var(--text-3);
+    white-space: nowrap;
   }
   .slim .name {
     font-size: var(--size-table);
@@ -274,8 +290,7 @@
   .status:has(+ .status) {
     flex: none;
   }
-  .more,
-  .controller {
+  .more {
     flex: none;
     color: var(--text-1);
     background: var(--surface-3);
@@ -297,11 +312,6 @@
     color: var(--accent-text);
     background: var(--accent-soft);
   }
-  .label.plain {
-    padding-inline: 0;
-    font-weight: 400;
-    color: var(--text-2);
-  }
   /* Figures that do not fit beside the labels wrap to a second line, which is hidden. */
   .figures {
     display: flex;
@@ -312,9 +322,6 @@
     height: 16px;
     overflow: hidden;
     color: var(--text-3);
-  }
-  .leads .figures {
-    color: var(--text-2);
   }
   .figures::before {
     content: '';
@@ -347,18 +354,13 @@
   .saturated i {
     background: var(--degraded);
   }
-  @container (width < 400px) {
-    .wide {
-      display: none;
-    }
-  }
   .session {
     font-weight: 600;
     color: var(--degraded-text);
   }
   .timer {
     position: absolute;
-    inset: calc(var(--heading) - 4px) 12px auto;
+    inset: 0 8px auto;
     height: 3px;
     background: var(--degraded);
     transform-origin: right;
@@ -375,18 +377,25 @@
     color: var(--text-2);
     cursor: inherit;
   }
-  .kill {
-    right: 31px;
-    width: 34px;
-    border-block: 2px solid transparent;
-    border-radius: 6px / 8px;
-    background: var(--fill) padding-box;
-    font-size: var(--size-caption);
+  .action {
+    right: 32px;
+    width: 58px;
+    border-block: 1px solid transparent;
+    background: var(--fill-hover) padding-box;
+    font-size: var(--size-table);
     font-weight: 600;
     color: var(--text-1);
+    cursor: pointer;
+  }
+  .action:hover {
+    color: var(--accent-text);
   }
   .kill:is(:hover, :focus-visible) {
     background-color: var(--lost-soft);
     color: var(--lost-text);
+  }
+  .suggested:not(:hover, :focus-visible) {
+    background-color: var(--accent);
+    color: var(--on-accent);
   }
 </style>

@@ -1,5 +1,6 @@
 <!-- The dedicated controllers, drawn as a band above the cluster diagram. No records flow through them. -->
 <script lang="ts">
+  import type { BrokerControls } from './broker-button.ts';
   import type { StageState } from './stage-state.ts';
   import StageBroker from './StageBroker.svelte';
 
@@ -9,10 +10,11 @@
     width: number;
     inset: number;
     onopen: ((nodeId: number, anchor: HTMLElement) => void) | undefined;
+    controls: BrokerControls | undefined;
   };
-  const { stage, width, inset, onopen }: Props = $props();
+  const { stage, width, inset, onopen, controls }: Props = $props();
 
-  const [gap, top, height, cardWidthMin] = [8, 26, 24, 200];
+  const [gap, top, height, cardWidthMin] = [8, 26, 24, 280];
   const available = $derived(width - 2 * inset);
   const perRow = $derived(Math.max(1, Math.min(stage.controllers.length, 3, Math.floor(available / cardWidthMin))));
   const pitch = $derived(Math.min(440, (available + gap) / perRow));
@@ -25,7 +27,7 @@
   {#each stage.controllers as broker, index (broker.id)}
     {const x = $derived(inset + (index % perRow) * pitch)}
     {const y = $derived(top + Math.floor(index / perRow) * (height + gap))}
-    <StageBroker {stage} {broker} box={{ x, y, width: pitch - gap, height }} scale={null} {onopen} />
+    <StageBroker {stage} {broker} box={{ x, y, width: pitch - gap, height }} {onopen} {controls} />
   {/each}
 </div>
 

@@ -17,7 +17,10 @@
     onfocus={() => (hasInteracted = true)}
     onchange={(event) => onchange(event.currentTarget.value)}
   >
-    {#each hasInteracted || topics.length <= eagerMax ? topics : [topic] as name (name)}<option value={name}>
+    {#if topic === ''}<option value="" hidden></option>{/if}
+    {#each hasInteracted || topics.length <= eagerMax ? topics : [topic || topics[0]] as name (name)}<option
+        value={name}
+      >
         {name}
       </option>{/each}
   </select>

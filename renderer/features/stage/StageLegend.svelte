@@ -1,67 +1,53 @@
-<!-- The legend for the cells that have no label of their own, and a switch between the diagram and its text version. -->
+<!-- The legend of the marks that are on the stage. -->
 <script lang="ts">
-  import Crown from '@lucide/svelte/icons/crown';
   import { plural } from '../../text/format.ts';
+  import StateGlyph from '../../ui/StateGlyph.svelte';
+  import { markStyles } from './replica-marks.ts';
+  import type { StageTopic } from './stage-state.ts';
 
-  type Props = { isExternal: boolean; recordsPerCell: number | null; isText: boolean };
-  let { isExternal, recordsPerCell, isText = $bindable() }: Props = $props();
+  const { topics, recordsPerCell }: { topics: readonly StageTopic[]; recordsPerCell: number | null } = $props();
+
+  const styles = $derived.by(() => {
+    const marks = new Set<string>();
+    for (const { columns } of topics)
+      for (const column of columns) for (const mark of column.marks.values()) marks.add(mark);
+    return Object.entries(markStyles).flatMap(([mark, style]) => (marks.has(mark) ? style : []));
+  });
 </script>
 
-<div class="legend">
-  <span><i class="committed"></i><i class="committed follower"></i>committed</span>
-  <span><Crown size={12} />active controller</span>
+<div class="legend" aria-hidden="true">
+  {#each styles.toReversed() as { word, shape, tone, meaning } (word)}
+    <span data-tip={meaning}><StateGlyph {shape} {tone} />{word}</span>
+  {/each}
   {#if recordsPerCell !== null}<span class="scale">1 cell ≈ {plural(recordsPerCell, 'record')}</span>{/if}
-  {#if isExternal}<p class="scale truncate">Producers’ names, sessions and votes are not visible from outside.</p>{/if}
-  <button type="button" aria-pressed={isText} onclick={() => (isText = !isText)}>Show as text</button>
 </div>
 
 <style>
+  /* The entries that do not fit wrap out of view. The worst marks are last to go. */
   .legend {
     display: flex;
-    flex: none;
-    align-items: center;
+    flex: 1 1 0;
+    flex-flow: row-reverse wrap;
     gap: 0 12px;
-    min-height: 26px;
-    padding: 0 8px 0 16px;
+    min-width: 0;
+    height: 24px;
+    overflow: hidden;
     font-size: var(--size-caption);
-    line-height: 14px;
     color: var(--text-2);
+  }
+  .legend::before {
+    content: '';
+    height: 24px;
+    margin-left: -12px;
   }
   span {
     display: flex;
     align-items: center;
     gap: 5px;
+    height: 24px;
     white-space: nowrap;
   }
-  i {
-    width: 8px;
-    height: 12px;
-  }
-  .committed {
-    background: var(--accent);
-  }
-  .follower {
-    margin-left: -3px;
-    background: var(--ok);
-  }
   .scale {
-    min-width: 0;
-    overflow: hidden;
     color: var(--text-3);
-  }
-  span.scale {
-    flex: none;
-  }
-  button {
-    flex: none;
-    height: 24px;
-    margin-left: auto;
-    padding: 0 8px;
-    border-radius: var(--radius-control);
-    color: var(--accent-text);
-  }
-  button:hover,
-  button[aria-pressed='true'] {
-    background: var(--surface-3);
   }
 </style>

@@ -72,6 +72,9 @@
       {/if}
     </g>
   {/each}
+  {#each layout.votes as { path, head }, index (index)}
+    <g class="vote"><path class="wire" d={path} /><path class="head" d={head} /></g>
+  {/each}
 </svg>
 <!-- The dots are drawn on their own layer, so that animating them does not repaint the rest of the diagram. -->
 <svg bind:this={dots} class="dots" stroke-dashoffset={-travelled} aria-hidden="true">
@@ -101,7 +104,7 @@
         }
       : { 'aria-hidden': true }}
     role={onopen ? undefined : 'presentation'}
-    class={['tag', link.state, { quiet: (text === '' || isCovered) && hovered !== link.key }]}
+    class={['tag', link.state, { quiet: (link.label === null || isCovered) && hovered !== link.key }]}
     style:left="{shape.label.x}px"
     style:max-width="{shape.label.widthMax}px"
     style:top="{shape.label.y}px"
@@ -120,7 +123,8 @@
     pointer-events: none;
     fill: none;
   }
-  .produce {
+  .produce,
+  .vote {
     --flow: var(--accent);
   }
   .replicate {
@@ -157,7 +161,7 @@
   :is(.blocked, .stalled, .cut) .wire {
     stroke-dasharray: 4 4;
   }
-  :is(.blocked.produce, .stalled, .cut, .slow, .misdirected) .wire,
+  :is(.blocked.produce, .stalled, .cut, .slow, .misdirected, .vote) .wire,
   .wires g.hovered .wire {
     stroke-width: 2;
     opacity: 1;
@@ -201,6 +205,10 @@
   }
   button.tag {
     cursor: pointer;
+  }
+  /* A hidden label must not cover the card beside it. */
+  span.quiet {
+    pointer-events: none;
   }
   .quiet:not(:focus-visible, :hover) {
     opacity: 0;

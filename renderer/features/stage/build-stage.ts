@@ -3,7 +3,9 @@
 
 import { buildStageCaption } from './captions.ts';
 import { deriveClusterStateFromEvents } from './state-from-events.ts';
-import { activeController, buildStageBrokers } from './stage-brokers.ts';
+import { buildStageTopics } from './replica-marks.ts';
+import { activeController, buildStageBrokers, findRecentElection } from './stage-brokers.ts';
+import { buildStageCards } from './stage-cards.ts';
 import { findMostAffectedPartition } from './stage-focus.ts';
 import { buildStageLinks } from './stage-links.ts';
 import { buildStagePartition } from './stage-partitions.ts';
@@ -19,17 +21,21 @@ import { findClusterEpisodes } from './cluster-episodes.ts';
 export function buildStageState(input: StageInput): StageState {
   const { cluster, topic, nowMs, chosenPartition, groups } = input;
   // Brokers report rarely while writes are blocked, so keep an observed block counting between their reports.
-  const producers = input.producers.map((producer) =>
+  const advanceStall = (producer: StageProducer): StageProducer =>
     (producer.observed !== undefined || producer.isDemo) && producer.stalledMs > 0
       ? { ...producer, stalledMs: producer.stalledMs + Math.max(0, nowMs - cluster.facts.monotonicMs) }
-      : producer,
-  );
+      : producer;
+  const producers = input.producers.map(advanceStall);
+  const otherClients = input.otherClients.map((each) => ({ ...each, producers: each.producers.map(advanceStall) }));
   const facts = deriveClusterStateFromEvents(input);
   const partitions = (cluster.partitions.get(topic) ?? []).map((view) => buildStagePartition(view, facts, nowMs));
   const chosen = partitions.find(({ partition }) => partition === chosenPartition);
   const subject = partitions.find(({ partition }) => partition === input.subjectPartition);
   const episode = findClusterEpisodes(input).at(-1);
-  const focus = chosen ?? subject ?? findMostAffectedPartition(partitions, facts);
+  const used = new Set(input.subjectPartitions);
+  const candidates = partitions.filter(({ partition }) => used.has(partition));
+  const focus =
+    chosen ?? subject ?? findMostAffectedPartition(topic, candidates.length > 0 ? candidates : partitions, facts);
   const links = focus === null ? [] : buildStageLinks(input, facts, partitions, focus);
   const nodes = buildStageBrokers(input, facts, partitions, links, episode?.failures ?? []);
   const scene = {
@@ -37,11 +43,11 @@ export function buildStageState(input: StageInput): StageState {
     partitionCount: partitions.length,
     isExternal: cluster.facts.external !== null,
     controllerId: activeController(facts),
+    election: findRecentElection(facts, nowMs),
     brokers: nodes.filter((node) => !node.isDedicatedController),
     controllers: nodes.filter((node) => node.isDedicatedController),
     partitions,
     focus,
-    isFocusChosen: chosen !== undefined,
     producers,
     groups,
   };
@@ -58,10 +64,17 @@ export function buildStageState(input: StageInput): StageState {
     const isDead = hasOneLeader && !isPartial && (state === 'blocked' || state === 'cut');
     return isDead && client.perSecond !== null ? { ...client, perSecond: 0 } : client;
   };
-  return {
-    ...scene,
+  const clients = {
     producers: producers.map((producer) => withRate(producer, 'produce')),
     groups: groups.map((group) => withRate(group, 'fetch')),
+  };
+  const allClients = [{ topic, ...clients }, ...otherClients];
+  const topics = buildStageTopics(input, facts, allClients);
+  return {
+    ...scene,
+    ...clients,
+    topics,
+    cards: buildStageCards(allClients, topics, cluster.facts),
     links,
     caption: buildStageCaption(input, { ...scene, episode }),
   };

@@ -42,5 +42,5 @@ test('the default topic follows traffic that starts later, but stays during a sh
 
 test('the stage has room for the group with a consumer', () => {
   const stage = new LiveStageBuilder().at(clusterAt(0, 'orders'), { topic: 'orders', chosenPartition: null, ageMs: 0 });
-  expect([...computeStageLayout(stage, 1000, 500).groups.keys()]).toContain('orders');
+  expect(computeStageLayout(stage, 1000, 500).groups.cards.map(({ card }) => card.name)).toContain('orders');
 });

@@ -12,6 +12,7 @@ import {
   findClusterClients,
   findDrillClients,
   addMonotonicTimesToClientEvents,
+  listTopicsWithClients,
 } from './stage-clients.ts';
 import type { StageInput, StageState } from './stage-state.ts';
 
@@ -20,7 +21,9 @@ const sampleIntervalMsMin = 200;
 /** The default topic gives way to one with traffic after this long without writes in a healthy cluster. */
 const idleTopicMs = 30_000;
 
-export type LiveStageOptions = Pick<StageInput, 'topic' | 'chosenPartition'> & {
+export type LiveStageOptions = Pick<StageInput, 'topic' | 'chosenPartition' | 'subjectPartitions'> & {
+  /** The topics that get columns. By default, only `topic` does. */
+  readonly topics?: readonly string[];
   /** How far to advance the displayed time past the cluster sample: the sample's age, or 0 to disable extrapolation. */
   readonly ageMs: number;
   readonly drill?: Pick<DrillProgress, 'samples' | 'marks' | 'originMs'>;
@@ -43,7 +46,8 @@ export class LiveStageBuilder {
   #samples: ClusterModel[] = [];
   #journal: { readonly source: readonly JournalEvent[]; readonly sorted: readonly JournalEvent[] } | null = null;
 
-  at(cluster: ClusterModel, { topic, chosenPartition, ageMs, drill }: LiveStageOptions): StageState {
+  at(cluster: ClusterModel, options: LiveStageOptions): StageState {
+    const { topic, topics = [], chosenPartition, subjectPartitions, ageMs, drill } = options;
     const sampledMs = cluster.facts.monotonicMs;
     this.#addSample(cluster);
     const earlier = (age: number): ClusterModel | null => {
@@ -56,12 +60,17 @@ export class LiveStageBuilder {
     }
     const events = this.#journal.sorted;
     const nowMs = sampledMs + findDisplayedAgeMs(cluster, ageMs);
-    const clients = drill
-      ? findDrillClients({ cluster, topic, samples: drill.samples, marks: drill.marks, atMs: nowMs - drill.originMs })
-      : findClusterClients(cluster, earlier(consumptionRateWindowMs), topic);
+    const findClients = (name: string) =>
+      drill
+        ? findDrillClients({ ...drill, cluster, topic: name, atMs: nowMs - drill.originMs })
+        : findClusterClients(cluster, earlier(consumptionRateWindowMs), name);
+    const otherTopics = (drill ? topics : listTopicsWithClients(cluster, topics)).filter((name) => name !== topic);
     const marks = drill ? addMonotonicTimesToClientEvents(drill.marks, drill.originMs) : [];
     return buildStageState({
-      ...clients,
+      ...findClients(topic),
+      otherClients: otherTopics.map((name) => ({ ...findClients(name), topic: name })),
+      topics,
+      subjectPartitions,
       cluster,
       earlier,
       events,

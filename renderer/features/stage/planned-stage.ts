@@ -10,7 +10,8 @@ import {
 import { plural } from '../../../main/core/format.ts';
 import { asYamlMap, type YamlMap } from '../../../main/serde/yaml/edit-yaml.ts';
 import type { EditedDrill, EditedTopic } from '../../../main/drills/common/what-if/edited-drill.ts';
-import type { StageBrokerState, StageLink, StagePartition, StageState } from './stage-state.ts';
+import { buildStageCards } from './stage-cards.ts';
+import type { StageBrokerState, StageLink, StagePartition, StageState, StageTopic } from './stage-state.ts';
 
 type PlannedNode = Pick<StageBrokerState, 'id' | 'rack' | 'isController' | 'isDedicatedController'>;
 
@@ -24,6 +25,8 @@ export function buildPlannedStage(file: EditedDrill, topic: string, chosenPartit
   const partitions = plan === undefined ? [] : placeReplicas(plan, brokers).map(toEmptyPartition);
   const focus = partitions[chosenPartition ?? 0] ?? partitions[0] ?? null;
   const clients = listPlannedClients(file, topic);
+  const topics = Object.entries(file.topics).map(([name, each]) => toPlannedTopic(name, placeReplicas(each, brokers)));
+  const allClients = topics.map((each) => ({ topic: each.topic, ...listPlannedClients(file, each.topic) }));
   const states = nodes.map((node) => toIdleNode(node, partitions));
   states.sort((one, other) => (one.rack ?? '').localeCompare(other.rack ?? ''));
   const caveat =
@@ -38,7 +41,9 @@ export function buildPlannedStage(file: EditedDrill, topic: string, chosenPartit
     controllers: states.filter((node) => node.isDedicatedController),
     partitions,
     focus,
-    isFocusChosen: chosenPartition !== null,
+    election: null,
+    topics,
+    cards: buildStageCards(allClients, topics, null),
     links: focus === null ? [] : listLinks(focus, clients),
     caption: { text: `The drill starts with this cluster.${caveat}`, tone: 'plain' },
   };
@@ -88,6 +93,15 @@ const rotate = (ids: readonly number[], by: number): number[] => [
   ...ids.slice(0, by % ids.length),
 ];
 
+function toPlannedTopic(topic: string, placement: readonly (readonly number[])[]): StageTopic {
+  const columns = placement.map((ids, partition) => ({
+    topic,
+    partition,
+    marks: new Map(ids.map((id, index) => [id, index === 0 ? 'leader' : 'in-sync'] as const)),
+  }));
+  return { topic, columns };
+}
+
 function toEmptyPartition(ids: readonly number[], partition: number): StagePartition {
   return {
     partition,
@@ -118,6 +132,7 @@ function toIdleNode(node: PlannedNode, partitions: readonly StagePartition[]): S
     session: null,
     vote: null,
     faults: [],
+    faultIds: [],
     perSecond: null,
     bandwidthShare: null,
     leaders: partitions.filter(({ leader }) => leader === node.id).length,

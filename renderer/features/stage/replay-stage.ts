@@ -26,10 +26,12 @@ export class ReplayStageBuilder {
   readonly #lostAtMs = new Map<string, number>();
   readonly #harms: ReplayedHarms;
   readonly #focus: ReplayFocus | null;
+  readonly #topics: ReadonlySet<string>;
 
   /** Without a `focus`, each frame shows the partition that is most affected at that time. */
   constructor(run: DrillReplayData, focus: ReplayFocus | null = null) {
     this.#focus = focus;
+    this.#topics = new Set(run.topics);
     this.#harms = new ReplayedHarms(run);
     this.#run = run;
     // The drill stops its own consumers at the end, which is no event of the story.
@@ -106,16 +108,26 @@ export class ReplayStageBuilder {
       };
     };
     const isOver = atMs >= Math.floor(elapsedMs) && verdict !== null;
-    const clients = findDrillClients({ cluster, topic, samples, marks, atMs, verdictOf });
+    const findClients = (name: string) => {
+      const found = findDrillClients({ cluster, topic: name, samples, marks, atMs, verdictOf });
+      const producers = found.producers.map((producer) => this.#harms.markProducer(producer, atMs));
+      return {
+        ...found,
+        topic: name,
+        producers,
+        groups: found.groups.map((each) => this.#harms.markGroup(each, atMs)),
+      };
+    };
+    const clients = findClients(topic);
+    const topics = cluster.topics.flatMap((each) => (this.#topics.has(each.topic) ? each.topic : []));
     return buildStageState({
       ...clients,
-      producers: clients.producers.map((producer) => this.#harms.markProducer(producer, atMs)),
-      groups: clients.groups.map((group) => this.#harms.markGroup(group, atMs)),
+      topics,
+      otherClients: topics.filter((name) => name !== topic).map(findClients),
       cluster,
       earlier: (ageMs) => this.clusterAt(cluster.facts.monotonicMs - ageMs),
       events: this.#events,
       nowMs: atMs,
-      topic,
       chosenPartition,
       subjectPartition: this.#subjectPartitionOf(topic),
       marks: this.#marks,

@@ -4,13 +4,14 @@
 import { listClusterNodes } from '../../state/cluster-model.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
 import { affectsLink, computeLinkCondition, stopsTraffic } from '../../../main/core/link-conditions.ts';
-import { formatList } from '../../text/format.ts';
-import type { ControllerElection, ClusterStateFromEvents } from './state-from-events.ts';
+import { formatList, plural } from '../../text/format.ts';
+import type { ClusterStateFromEvents } from './state-from-events.ts';
 import { faultOn } from './stage-links.ts';
 import {
   isDown,
   peerToLinkEnd,
   type StageBrokerState,
+  type StageElection,
   type StageInput,
   type StageLink,
   type StagePartition,
@@ -35,8 +36,11 @@ export function activeController({ controllerId, processes }: ClusterStateFromEv
   return process !== undefined && (isDown({ process }) || process === 'starting') ? null : controllerId;
 }
 
-function recentElection({ election }: ClusterStateFromEvents, nowMs: number): ControllerElection | null {
-  return election !== null && nowMs - election.atMs < votesShownMs ? election : null;
+export function findRecentElection({ election }: ClusterStateFromEvents, nowMs: number): StageElection | null {
+  if (election === null || nowMs - election.atMs >= votesShownMs) return null;
+  const { candidate, isWon } = election;
+  const voters = [...election.voters].filter((id) => id !== candidate).sort((one, other) => one - other);
+  return { candidate, voters, isWon };
 }
 
 /** Returns the state of each broker and dedicated controller. */
@@ -84,7 +88,8 @@ export function buildStageBrokers(
       isDedicatedController,
       isIsolated: isIsolated(id),
       session: isDedicatedController ? null : estimateSession(id, input, facts),
-      ...describeVote(id, facts, input.nowMs, controllerIdsOf(input.cluster.facts)),
+      ...describeVote(id, facts, input),
+      faultIds: facts.faults.flatMap((each) => (each.fault.brokerId === id ? each.id : [])),
       faults: [
         ...labelProblems(id, failures, facts),
         ...labelUndrawnLinkFaults(id, isIsolated(id) ? [] : connected, links, input, facts, nameNodes),
@@ -160,22 +165,26 @@ function estimateSession(
 function describeVote(
   id: number,
   facts: ClusterStateFromEvents,
-  nowMs: number,
-  controllerIds: readonly number[],
+  { nowMs, cluster }: StageInput,
 ): Pick<StageBrokerState, 'vote' | 'wideVote'> {
   if (facts.processes.get(id) !== 'running') return { vote: null };
   if (nowMs - (facts.preVotesMs.get(id) ?? -Infinity) < votesShownMs) return { vote: 'Pre-vote for controller' };
-  const election = recentElection(facts, nowMs);
-  if (election === null || (election.candidate !== id && !election.voters.has(id))) return { vote: null };
+  const election = findRecentElection(facts, nowMs);
+  if (election === null || (election.candidate !== id && !election.voters.includes(id))) return { vote: null };
+  const controllerIds = controllerIdsOf(cluster.facts);
   if (election.candidate !== id) {
     const vote = `Voted for ${createNodeNamer(controllerIds)(election.candidate)}`;
     // A vote for a broker could be mistaken for a vote for the partition's leader.
     return controllerIds.includes(election.candidate) ? { vote } : { vote, wideVote: `${vote} as controller` };
   }
-  const voters = [...new Set([id, ...election.voters])].sort((one, other) => one - other);
-  if (!election.isWon) return { vote: 'Candidate for controller' };
+  // A candidate votes for itself.
+  const voteCount = election.voters.length + 1;
+  const voterCount = cluster.facts.quorum.voterIds?.length;
+  const votes = voterCount === undefined ? plural(voteCount, 'vote') : `${voteCount} of ${voterCount} votes`;
+  if (!election.isWon) return { vote: `Candidate · ${votes}`, wideVote: `Candidate for controller · ${votes}` };
   // A poll of a connected cluster shows the winner, but no votes.
-  return { vote: voters.length > 1 ? `Elected by ${formatList(voters)}` : 'Elected' };
+  const isCounted = voterCount === undefined ? voteCount > 1 : 2 * voteCount > voterCount;
+  return isCounted ? { vote: `Elected · ${votes}`, wideVote: `Elected by a majority · ${votes}` } : { vote: 'Elected' };
 }
 
 /** Returns the labels of a broker's failures and faults, other than its process state and its network faults. */

@@ -2,7 +2,8 @@
 // state or from a drill's client metrics. A drill is a scripted failure scenario.
 
 import type { Claim } from '../../../main/contract/claims.ts';
-import { describeMemberCount } from '../../../main/cluster/common/group-status-words.ts';
+import type { ClientResult } from '../../../main/contract/episode-views.ts';
+import { describeMemberCount, explainGroupStatus } from '../../../main/cluster/common/group-status-words.ts';
 import type { ClientTimelineEvent, DrillSample, ProducerVerdict } from '../../../main/contract/drill-views.ts';
 import type { GroupView, ProducerView } from '../../../main/contract/views.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
@@ -10,7 +11,7 @@ import { exactly, sumIntervals } from '../../../main/core/interval.ts';
 import { pauseMsMin } from '../../../main/core/pauses.ts';
 import { type BandwidthUsageByBroker, computeLinkLoads } from '../../../main/results/timeline/link-load.ts';
 import { findRecentEffects } from '../../../main/results/words/recent-effects.ts';
-import { isGroupInUse } from '../../state/activity.ts';
+import { isGroupInUse, writeRateOf } from '../../state/activity.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { plural } from '../../text/format.ts';
 import { compareNames } from '../../text/name-order.ts';
@@ -27,6 +28,7 @@ import { isRebalancing } from '../../../main/contract/group-status.ts';
 import { aliasOf, isDemoMember } from '../../../main/contract/ownership.ts';
 import { findProducerTargets } from './producer-targets.ts';
 
+type GroupSample = Pick<ClusterModel, 'groups' | 'facts'>;
 type Clients = Pick<StageInput, 'producers' | 'groups' | 'bandwidthShares'>;
 
 /** A drill's rates are averaged over this many samples. */
@@ -34,6 +36,8 @@ const averagedSamples = 4;
 /** Up to this rate, a sample holds so few records that the rate is averaged over a second instead. */
 const slowPerSecondMax = 30;
 const samplesPerSecond = 10;
+/** A wait that continues is recorded only up to the broker's latest report of it, which can be this old. */
+const waitReportAgeMsMax = 1000;
 /**
  * The time window for deriving a group's consumption rate from its committed offsets. It must be longer than the
  * default commit interval of 5 s.
@@ -181,7 +185,8 @@ function describeAsCopier(
   if (first === undefined || last === undefined) return null;
   const seconds = (last.atMs - first.atMs) / 1000;
   const perSecond = seconds > 0 ? (last.copied - first.copied) / seconds : null;
-  return { ...group, alias, detail: 'copier', perSecond, isEstimated: false };
+  const { observed: _observed, ...measured } = group;
+  return { ...measured, alias, detail: 'copier', perSecond, isEstimated: false };
 }
 
 /** Returns the chart's values for one sample, so that the brokers, the legend and the verdict agree. */
@@ -197,6 +202,16 @@ function isLossOfPredecessor({ acks, hasMixedAcks, clientId }: ProducerView, cla
   return claims.some(
     ({ subject, cause }) => subject.kind === 'producer' && subject.name === clientId && cause?.kind === 'unreplicated',
   );
+}
+
+/** Returns the replaced leader at which the latest result sees a client waiting now. */
+function findAwaitedBroker({ results, wallMs }: ClusterModel['facts'], role: ClientResult['role'], name?: string) {
+  const result = results?.at(-1);
+  const client = result?.clients.find((each) => each.role === role && (name ?? each.name) === each.name);
+  const elapsedMs = wallMs - (result?.startWallMs ?? 0);
+  return client?.periods?.findLast(
+    ({ kind, toMs }) => kind === 'formerLeader' && (toMs ?? Infinity) > elapsedMs - waitReportAgeMsMax,
+  )?.brokerId;
 }
 
 function toStageProducer(view: ProducerView, { facts }: ClusterModel): StageProducer {
@@ -215,6 +230,7 @@ function toStageProducer(view: ProducerView, { facts }: ClusterModel): StageProd
     lost: (lost.most ?? lost.least) === 0 ? null : lost,
     lostPeriod: 'in the last failure',
     staleLeaders: view.staleLeaders,
+    awaitedBrokerId: findAwaitedBroker(facts, 'producer', view.clientId),
     recent: findRecentEffects(facts, 'producer', view.clientId),
     observed: view,
   };
@@ -251,6 +267,7 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
       perSecond: stalledMs > 0 ? 0 : workload.acknowledgedPerSecond,
       backlog: Math.max(0, workload.sent - workload.acknowledged - workload.failed),
       stalledMs,
+      awaitedBrokerId: findAwaitedBroker(cluster.facts, 'workload'),
       lost: null,
     });
     // Show "Other producers" only if the topic's write rate is more than twice the built-in load generator's. The two
@@ -267,36 +284,66 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
     ...named.map((each) => (each.name === producers[0]?.name ? { ...each, name: `${each.name} (client)` } : each)),
   );
 
-  const groups = cluster.groups
-    .filter((group) => consumesTopic(group, topic))
-    .map((group): StageConsumerGroup => {
-      // A stalled demo may still read without committing. Its rate then comes from its commits, as on other screens.
-      const isDemo =
-        hasDemo &&
-        group.status !== 'stalled' &&
-        group.members.some(({ clientId }) => isDemoMember(cluster.facts, group.groupId, clientId));
-      const lags = group.partitions.filter((each) => each.topic === topic).map(({ lag }) => lag);
-      return {
-        name: group.groupId,
-        groupId: group.groupId,
-        detail: describeObservedGroup(group, cluster),
-        perSecond: isDemo ? workload.consumedPerSecond : commitRate(group, cluster, before, topic),
-        isEstimated: !isDemo,
-        ...(!isGroupInUse(group) && { isIdle: true }),
-        lag: lags.includes(null) ? null : lags.reduce<number>((sum, lag) => sum + (lag ?? 0), 0),
-        members: listMembers(group, cluster, topic),
-      };
-    });
+  const groups = (indexGroupsByTopic(cluster).get(topic) ?? []).map((group): StageConsumerGroup => {
+    // A stalled demo may still read without committing. Its rate then comes from its commits, as on other screens.
+    const isDemo =
+      hasDemo &&
+      group.status !== 'stalled' &&
+      group.members.some(({ clientId }) => isDemoMember(cluster.facts, group.groupId, clientId));
+    const lags = group.partitions.filter((each) => each.topic === topic).map(({ lag }) => lag);
+    return {
+      name: group.groupId,
+      groupId: group.groupId,
+      detail: describeObservedGroup(group, cluster),
+      perSecond: isDemo ? workload.consumedPerSecond : commitRate(group, cluster, before, topic),
+      isEstimated: !isDemo,
+      ...(!isGroupInUse(group) && { isIdle: true }),
+      observed: {
+        status: group.status ?? null,
+        explanation: group.diagnosis?.sentence ?? explainGroupStatus(group),
+        isCoordinatorOffline: isCoordinatorOffline(group, cluster),
+        isRebalancing: isRebalancing(group.state),
+        memberCount: describeMemberCount(group),
+      },
+      lag: lags.includes(null) ? null : lags.reduce<number>((sum, lag) => sum + (lag ?? 0), 0),
+      members: listMembers(group, cluster, topic),
+    };
+  });
   return { producers, groups };
 }
 
 /** A topic can have thousands of abandoned groups, each of which is looked up in an earlier sample. */
 const groupIndexes = new WeakMap<readonly GroupView[], ReadonlyMap<string, GroupView>>();
 
-function findGroup({ groups }: ClusterModel, id: string): GroupView | undefined {
+function findGroup({ groups }: GroupSample, id: string): GroupView | undefined {
   const index = groupIndexes.get(groups) ?? new Map(groups.map((group) => [group.groupId, group]));
   groupIndexes.set(groups, index);
   return index.get(id);
+}
+
+const groupsByTopic = new WeakMap<readonly GroupView[], ReadonlyMap<string, readonly GroupView[]>>();
+
+function indexGroupsByTopic({ groups }: ClusterModel): ReadonlyMap<string, readonly GroupView[]> {
+  const known = groupsByTopic.get(groups);
+  if (known !== undefined) return known;
+  const index = new Map<string, GroupView[]>();
+  for (const group of groups) {
+    for (const topic of new Set(group.partitions.map((each) => each.topic))) {
+      const readers = index.get(topic) ?? [];
+      readers.push(group);
+      index.set(topic, readers);
+    }
+  }
+  groupsByTopic.set(groups, index);
+  return index;
+}
+
+/** Returns those of `topics` that can have a client. The others need no search for one. */
+export function listTopicsWithClients(cluster: ClusterModel, topics: readonly string[]): readonly string[] {
+  const { workload, producers = [] } = cluster.facts;
+  const written = new Set([...producers.map(({ topic }) => topic), ...(workload.running ? [workload.topic] : [])]);
+  const read = indexGroupsByTopic(cluster);
+  return topics.filter((topic) => written.has(topic) || read.has(topic) || writeRateOf(cluster, topic) > 0);
 }
 
 const consumesTopic = ({ partitions }: GroupView, topic: string): boolean =>
@@ -322,21 +369,30 @@ function listMembers(group: GroupView, cluster: ClusterModel, topic: string): re
   return unassigned === undefined ? members : [{ name: null, partitions: unassigned }, ...members];
 }
 
+/** Only the coordinator knows the members. */
+const isCoordinatorOffline = ({ coordinator }: GroupView, { brokers }: ClusterModel): boolean =>
+  brokers.some((each) => each.id === coordinator && !isServing(each));
+
 /** `listed` is the coordinator's count, which includes a crashed member until its session expires. */
 export function describeGroup(members: number, state: string, listed = members): string {
   if (isRebalancing(state)) return 'rebalancing';
   return members < listed ? `${members} of ${plural(listed, 'member')} up` : plural(members, 'member');
 }
 
-function describeObservedGroup(group: GroupView, { brokers }: ClusterModel): string {
-  // Only the coordinator knows the members.
-  if (brokers.some((each) => each.id === group.coordinator && !isServing(each))) return 'coordinator offline';
+function describeObservedGroup(group: GroupView, cluster: ClusterModel): string {
+  if (isCoordinatorOffline(group, cluster)) return 'coordinator offline';
   if (group.status && group.status !== 'caught-up') return group.status.replace('-', ' ');
   if (group.areMembersHidden === true) return describeMemberCount(group);
   return describeGroup(group.members.length, group.state);
 }
 
-function commitRate(group: GroupView, now: ClusterModel, before: ClusterModel | null, topic: string): number | null {
+/** Returns the growth of a group's committed offsets in a topic, in records per second, or null if it is unknown. */
+export function commitRate(
+  group: GroupView,
+  now: GroupSample,
+  before: GroupSample | null,
+  topic: string,
+): number | null {
   const earlier = before === null ? undefined : findGroup(before, group.groupId);
   if (before === null || earlier === undefined) return null;
   // If the group has just lost its last member, it has stopped consuming. A group that was already empty may still be

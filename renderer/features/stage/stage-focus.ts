@@ -1,7 +1,7 @@
 // Chooses the partition that the cluster diagram draws large. The choice depends only on the displayed state, so a
 // replay shows the same partition at the same time however it got there.
 
-import type { ClusterStateFromEvents } from './state-from-events.ts';
+import { type ClusterStateFromEvents, findHistory } from './state-from-events.ts';
 import { faultOn } from './stage-links.ts';
 import type { StagePartition } from './stage-state.ts';
 
@@ -14,10 +14,11 @@ const failoverMs = 2000;
  * the lowest partition number.
  */
 export function findMostAffectedPartition(
+  topic: string,
   partitions: readonly StagePartition[],
   facts: ClusterStateFromEvents,
 ): StagePartition | null {
-  const electionOf = ({ partition }: StagePartition) => facts.partitions.get(partition)?.election ?? null;
+  const electionOf = ({ partition }: StagePartition) => findHistory(facts, { topic, partition })?.election ?? null;
   const lastElectionMs = partitions.reduce((last, each) => Math.max(last, electionOf(each)?.atMs ?? last), -Infinity);
   const sizeOf = ({ highWatermark, logStartOffset }: StagePartition): number => (highWatermark ?? 0) - logStartOffset;
   const largestSize = partitions.reduce((largest, each) => Math.max(largest, sizeOf(each)), 0);

@@ -3,7 +3,7 @@
 
 import { formatNetworkFaultLabel } from '../../../main/core/fault-text.ts';
 import { computeLinkCondition, type LinkEnd, linkConditionToFaults } from '../../../main/core/link-conditions.ts';
-import type { ClusterStateFromEvents } from './state-from-events.ts';
+import { type ClusterStateFromEvents, findHistory } from './state-from-events.ts';
 import { isResponsive } from './stage-partitions.ts';
 import {
   peerToLinkEnd,
@@ -139,7 +139,7 @@ function replicationRate(
   if (now === null || previous === null || seconds <= 0) return 0;
   // After a recent election, count only the records written in the new leader's epoch. The follower fetched earlier
   // records from the old leader, so they are not traffic from the new one.
-  const history = facts.partitions.get(partition);
+  const history = findHistory(facts, { topic, partition });
   const isNewLeader = (history?.election?.atMs ?? -Infinity) > before.facts.monotonicMs - replicationWindowMs;
   const from = isNewLeader ? Math.max(previous, history?.epochStarts.get(leaderEpoch) ?? now) : previous;
   return Math.max(0, now - from) / seconds;
@@ -154,15 +154,17 @@ function findStaleTarget({ staleLeaders }: StageProducer, { partition, replicas 
 /**
  * Estimates the target of a producer that did not record its targets. This is normally the leader. If the producer has
  * been stalled since before the last election, the target stays the old leader until the producer finds the new one.
+ * The result is −1 for a stalled producer that the brokers observe, unless one of them saw where it waits.
  */
 function estimateTarget(
-  { name, stalledMs }: StageProducer,
+  { name, stalledMs, observed, isDemo, awaitedBrokerId = -1 }: StageProducer,
   { partition, leader }: StagePartition,
   { marks, topic, nowMs }: StageInput,
   facts: ClusterStateFromEvents,
 ): number {
-  const election = facts.partitions.get(partition)?.election ?? null;
+  const election = findHistory(facts, { topic, partition })?.election ?? null;
   if (election === null || stalledMs === 0 || election.atMs < nowMs - stalledMs) return leader;
+  if (observed !== undefined || isDemo) return awaitedBrokerId;
   const clientMarks = marks.filter(({ client }) => client === name);
   const hasFound = clientMarks.some(
     (mark) =>

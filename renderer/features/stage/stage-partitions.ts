@@ -3,7 +3,13 @@
 
 import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
 import { judgePartition } from '../../../main/contract/partition-health.ts';
-import { type ClusterStateFromEvents, type PartitionHistory, sampleDelayMs } from './state-from-events.ts';
+import {
+  type ClusterStateFromEvents,
+  findHistory,
+  type PartitionHistory,
+  sampleDelayMs,
+  type Truncation,
+} from './state-from-events.ts';
 import { isDown, isServing, type StagePartition, type StageReplica } from './stage-state.ts';
 
 /** How long truncated records stay visible. */
@@ -11,12 +17,38 @@ const truncationShownMs = 30_000;
 /** The longest time that a follower is expected to need to truncate its log after it learns of a new leader. */
 const firstFetchMs = 1000;
 
-export function buildStagePartition(view: PartitionView, facts: ClusterStateFromEvents, nowMs: number): StagePartition {
-  const history = facts.partitions.get(view.partition);
+type Leadership = Pick<StagePartition, 'leader' | 'leaderEpoch' | 'inSyncReplicas'>;
+
+/** Returns the leader and the ISR, from the journal if it is ahead of the sample. */
+export function findLeadership(view: PartitionView, history: PartitionHistory | undefined): Leadership {
   const { leader, leaderEpoch } =
     history?.leadership && history.leadership.leaderEpoch >= view.leaderEpoch ? history.leadership : view;
   const { inSyncReplicas } = history?.isr && history.isr.leaderEpoch >= leaderEpoch ? history.isr : view;
-  const leadership = { leader, leaderEpoch, inSyncReplicas };
+  return { leader, leaderEpoch, inSyncReplicas };
+}
+
+/** Returns a replica's role, and the facts about its leader epoch from which its log is derived. */
+export function findReplicaRole(
+  brokerId: number,
+  { leader, leaderEpoch, inSyncReplicas }: Leadership,
+  history: PartitionHistory | undefined,
+  facts: ClusterStateFromEvents,
+): Pick<StageReplica, 'role' | 'leaderEpoch'> & { readonly isStale: boolean; readonly hasRestarted: boolean } {
+  const isInSync = leader >= 0 && inSyncReplicas.includes(brokerId);
+  const role = brokerId === leader ? 'leader' : isInSync ? 'in-sync' : 'out-of-sync';
+  if (history === undefined || facts.wiped.has(brokerId))
+    return { role, leaderEpoch, isStale: false, hasRestarted: false };
+  const applied = isInSync ? leaderEpoch : Math.min(leaderEpoch, history.appliedEpochs.get(brokerId) ?? leaderEpoch);
+  const isStale = applied < leaderEpoch && history.election?.previousLeader === brokerId && leader >= 0;
+  const hasRestarted = (facts.startedMs.get(brokerId) ?? -Infinity) > (history.election?.atMs ?? 0) - firstFetchMs;
+  const stillLeads = isStale && isResponsive(facts, brokerId) && !hasRestarted;
+  return { role: stillLeads ? 'stale-leader' : role, leaderEpoch: applied, isStale, hasRestarted };
+}
+
+export function buildStagePartition(view: PartitionView, facts: ClusterStateFromEvents, nowMs: number): StagePartition {
+  const history = findHistory(facts, view);
+  const leadership = findLeadership(view, history);
+  const { leader, leaderEpoch, inSyncReplicas } = leadership;
   const replicas = view.replicas.map((replica) => buildReplica(replica, leadership, history, facts, nowMs));
   // The leader's last reported log end offset may be outdated, so raise it to the highest offset that its in-sync
   // followers have fetched.
@@ -49,8 +81,22 @@ export function buildStagePartition(view: PartitionView, facts: ClusterStateFrom
     highWatermark: replicas.every(({ brokerId }) => facts.wiped.has(brokerId)) ? 0 : committed,
     perSecond: view.messagesInPerSecond,
     health: assessHealth({ ...view, leader, inSyncReplicas }, facts),
-    replicas: replicas.map((replica) => ({ ...replica, logEndOffset: endOf(replica) })),
+    replicas: replicas.map((replica) =>
+      applyPowerLoss({ ...replica, logEndOffset: endOf(replica) }, history?.discards.get(replica.brokerId), facts),
+    ),
   };
+}
+
+/** The last report of a broker without power still includes the records that it has discarded. */
+function applyPowerLoss(
+  replica: StageReplica,
+  discard: Truncation | undefined,
+  facts: ClusterStateFromEvents,
+): StageReplica {
+  if (discard === undefined || isResponsive(facts, replica.brokerId)) return replica;
+  const { from, to } = discard;
+  const divergesAt = replica.divergesAt !== null && replica.divergesAt < to ? replica.divergesAt : null;
+  return { ...replica, logEndOffset: to, divergesAt, truncated: { from, to, byPowerLoss: true } };
 }
 
 function assessHealth(
@@ -73,18 +119,17 @@ export function isResponsive({ processes }: ClusterStateFromEvents, brokerId: nu
 
 function buildReplica(
   { brokerId, logEndOffset: sampled }: ReplicaView,
-  { leader, leaderEpoch, inSyncReplicas }: Pick<StagePartition, 'leader' | 'leaderEpoch' | 'inSyncReplicas'>,
+  leadership: Leadership,
   history: PartitionHistory | undefined,
   facts: ClusterStateFromEvents,
   nowMs: number,
 ): StageReplica {
   const broker = { process: facts.processes.get(brokerId) ?? 'absent' };
-  const isInSync = leader >= 0 && inSyncReplicas.includes(brokerId);
-  const role = brokerId === leader ? 'leader' : isInSync ? 'in-sync' : 'out-of-sync';
+  const { leaderEpoch } = leadership;
+  const { role, leaderEpoch: applied, isStale, hasRestarted } = findReplicaRole(brokerId, leadership, history, facts);
   if (history === undefined || facts.wiped.has(brokerId))
     return { brokerId, role, leaderEpoch, logEndOffset: sampled, divergesAt: null, truncated: null };
 
-  const applied = isInSync ? leaderEpoch : Math.min(leaderEpoch, history.appliedEpochs.get(brokerId) ?? leaderEpoch);
   const last = history.truncations.get(brokerId);
   const next = history.nextTruncations.get(brokerId);
   let logEndOffset = sampled;
@@ -93,16 +138,13 @@ function buildReplica(
   // have diverged.
   const missed = [...history.epochStarts].filter(([epoch]) => epoch > applied).map(([, offset]) => offset);
   let divergesAt = Math.min(...missed);
-  const isStale = applied < leaderEpoch && history.election?.previousLeader === brokerId && leader >= 0;
-  const hasRestarted = (facts.startedMs.get(brokerId) ?? -Infinity) > (history.election?.atMs ?? 0) - firstFetchMs;
-  const stillLeads = isStale && isServing(broker) && !hasRestarted;
   if (next !== undefined) {
     const isImminent = next.atMs - nowMs < firstFetchMs && history.epochStarts.get(leaderEpoch) === next.to;
     if (isImminent && role !== 'leader') divergesAt = next.to;
     // A killed broker may never have reported its final log end offset. `next.from` is the log end offset just before
     // the next truncation. Use it if the log stays unchanged until then.
     const isUnchanged =
-      isDown(broker) || broker.process === 'starting' || (isImminent && role !== 'leader' && !stillLeads);
+      isDown(broker) || broker.process === 'starting' || (isImminent && role !== 'leader' && role !== 'stale-leader');
     if (isUnchanged && (role === 'leader' || divergesAt < Infinity)) logEndOffset = next.from;
   }
   // A leader that has just returned may have lost records, which its last sample still includes.
@@ -115,7 +157,7 @@ function buildReplica(
     logEndOffset = Math.max(logEndOffset, divergesAt);
   return {
     brokerId,
-    role: stillLeads ? 'stale-leader' : role,
+    role,
     leaderEpoch: applied,
     logEndOffset,
     divergesAt: logEndOffset !== null && logEndOffset > divergesAt ? divergesAt : null,

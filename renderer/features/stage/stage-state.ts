@@ -5,7 +5,7 @@
 import type { RecentEffects } from '../../../main/results/words/recent-effects.ts';
 import type { Interval } from '../../../main/core/interval.ts';
 import type { ClientTimelineEvent, DrillSample } from '../../../main/contract/drill-views.ts';
-import type { BrokerView, JournalEvent, ProducerView } from '../../../main/contract/views.ts';
+import type { BrokerView, GroupStatus, JournalEvent, ProducerView } from '../../../main/contract/views.ts';
 import type { LinkEnd } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import type { HarmSoFar } from '../../../main/results/timeline/replayed-harms.ts';
@@ -43,6 +43,12 @@ export type StageInput = {
   readonly chosenPartition: number | null;
   /** The partition that a replay's result is about. It counts as the most affected one throughout. */
   readonly subjectPartition?: number | null;
+  /** The partitions of the client that the headline is about. The most affected partition is chosen among them. */
+  readonly subjectPartitions?: readonly number[] | undefined;
+  /** The topics that get columns, in their order. `topic` is added if it is missing. */
+  readonly topics: readonly string[];
+  /** The clients of the topics other than `topic`. */
+  readonly otherClients: readonly TopicClients[];
   /** The used share of each broker's bandwidth limit, by broker id. It is measured only in drills that set a limit. */
   readonly bandwidthShares?: ReadonlyMap<number, number>;
   readonly producers: readonly StageProducer[];
@@ -53,6 +59,15 @@ export type StageInput = {
   /** A sentence about the subject of a replay's result, which is added to the caption. */
   readonly subjectNote?: StageCaption | undefined;
 };
+
+export type TopicClients = {
+  readonly topic: string;
+  readonly producers: readonly StageProducer[];
+  readonly groups: readonly StageConsumerGroup[];
+};
+
+/** A place for the stage's frame. Without a partition, the frame follows the most affected one of the topic. */
+export type StageTarget = { readonly topic: string; readonly partition: number | null };
 
 type ClientHarms = {
   /** The running count of the samples. */
@@ -92,12 +107,22 @@ export type StageProducer = ClientHarms & {
   /** The period that `lost` covers in a live cluster, such as `in the last failure`. */
   readonly lostPeriod?: string;
   readonly staleLeaders?: ProducerView['staleLeaders'];
+  /** The replaced leader at which a broker saw the producer waiting. Only a live cluster's result reports this. */
+  readonly awaitedBrokerId?: number | undefined;
   /** The producer's figures in the latest result of a live cluster. */
   readonly recent?: RecentEffects | null;
   /** The brokers' observations of one of the user's own producers. Absent for any other producer. */
   readonly observed?: Pick<
     ProducerView,
-    'acks' | 'failedRequests' | 'rejectedRecords' | 'unconfirmedRecords' | 'lastError' | 'isBlockAssumed' | 'partitions'
+    | 'clientId'
+    | 'acks'
+    | 'averagePerSecond'
+    | 'failedRequests'
+    | 'rejectedRecords'
+    | 'unconfirmedRecords'
+    | 'lastError'
+    | 'isBlockAssumed'
+    | 'partitions'
   >;
 };
 
@@ -112,6 +137,14 @@ export type StageConsumerGroup = ClientHarms & {
   readonly isEstimated: boolean;
   /** True if the group has no consumer. Such groups are the first to be left out. */
   readonly isIdle?: boolean;
+  /** The brokers' observations of a group that no drill measures. */
+  readonly observed?: {
+    readonly status: GroupStatus | null;
+    readonly explanation: string | null;
+    readonly isCoordinatorOffline: boolean;
+    readonly isRebalancing: boolean;
+    readonly memberCount: string;
+  };
   readonly lag: number | null;
   readonly members: readonly StageGroupMember[];
 };
@@ -133,7 +166,56 @@ export type StageReplica = {
   /** The first offset at which this log differs from the leader's log, or null if it has not diverged. */
   readonly divergesAt: number | null;
   /** The replica's latest truncation, or null if it had none in the last 30 seconds. */
-  readonly truncated: { readonly from: number; readonly to: number } | null;
+  readonly truncated: { readonly from: number; readonly to: number; readonly byPowerLoss?: true } | null;
+};
+
+/** The state of a replica. `losing` is an old leader that still acknowledges a producer's records. */
+export type ReplicaMark =
+  | 'leader'
+  | 'in-sync'
+  | 'copying'
+  | 'out-of-sync'
+  | 'old-leader'
+  | 'frozen'
+  | 'offline'
+  | 'losing';
+
+/** One partition, with the mark of its replica by broker id. */
+export type StageColumn = {
+  readonly topic: string;
+  readonly partition: number;
+  readonly marks: ReadonlyMap<number, ReplicaMark>;
+};
+
+export type StageTopic = { readonly topic: string; readonly columns: readonly StageColumn[] };
+
+/** A producer or a group with one state, over all of its topics. */
+export type StageCard = {
+  readonly role: 'producer' | 'group';
+  readonly name: string;
+  /** The client id or group id that has a page in the app, or null if there is none. */
+  readonly id: string | null;
+  readonly isDemo: boolean;
+  readonly topics: readonly string[];
+  /** The topics and a setting, such as "to orders · acks=all". */
+  readonly detail: string;
+  readonly state: ClientState;
+  /** The client's worst partition, or null if it has no topic. */
+  readonly target: StageTarget | null;
+};
+
+export type ClientState = StageStatusLabel & {
+  /** The state without its figures, by which folded cards are counted. */
+  readonly word: string;
+  readonly tip?: string | undefined;
+};
+
+/** A controller election that is in progress or has just ended. */
+export type StageElection = {
+  readonly candidate: number;
+  /** The other voters that granted their vote. A connected cluster reports none. */
+  readonly voters: readonly number[];
+  readonly isWon: boolean;
 };
 
 export type StagePartition = {
@@ -170,6 +252,8 @@ export type StageBrokerState = {
   readonly wideVote?: string;
   /** Labels of the broker's active faults, except for network faults that are shown on a link. */
   readonly faults: readonly StageStatusLabel[];
+  /** The active faults that were injected into this broker. */
+  readonly faultIds: readonly string[];
   /** The records per second that producers write to this broker's partitions of the topic. */
   readonly perSecond: number | null;
   /** The used share of the broker's bandwidth limit, or null if it is not measured. */
@@ -225,17 +309,19 @@ export type StageState = {
   readonly partitionCount: number;
   readonly isExternal: boolean;
   readonly controllerId: number | null;
+  readonly election: StageElection | null;
   /** Sorted by rack, then by id. */
   readonly brokers: readonly StageBrokerState[];
   /** The dedicated controllers. Empty if the brokers are also the controllers. */
   readonly controllers: readonly StageBrokerState[];
+  readonly topics: readonly StageTopic[];
+  readonly cards: readonly StageCard[];
+  /** `partitions`, `producers` and `groups` describe `topic`, which has the framed partition. */
   readonly partitions: readonly StagePartition[];
   readonly producers: readonly StageProducer[];
   readonly groups: readonly StageConsumerGroup[];
   /** The partition whose replicas are drawn large. Null if the topic does not exist. */
   readonly focus: StagePartition | null;
-  /** True if the user chose `focus`, and false if the stage follows the most affected partition. */
-  readonly isFocusChosen: boolean;
   /** The links that carry the records of `focus`. */
   readonly links: readonly StageLink[];
   readonly caption: StageCaption;
@@ -266,7 +352,7 @@ export function peerToLinkEnd({ peer }: Pick<StageLink, 'peer'>): LinkEnd {
 
 /** Returns the diagram's height in pixels on a scrolling page, where it cannot simply fill the window. */
 export function preferredStageHeight(brokerCount: number): number {
-  return Math.max(200, Math.min(brokerCount, 3) * 106 + Math.max(0, brokerCount - 3) * 30 + 26);
+  return Math.max(200, Math.min(brokerCount, 3) * 100 + Math.max(0, brokerCount - 3) * 30 + 44);
 }
 
 /** No record is acknowledged with acks=0. */

@@ -1,7 +1,7 @@
 // The labels of the cluster diagram, and its text version for screen readers.
 
 import { formatInterval } from '../../../main/core/interval.ts';
-import { formatCount, formatDuration, formatRate, plural } from '../../text/format.ts';
+import { capitalize, formatCount, formatDuration, formatRate, plural } from '../../text/format.ts';
 import { formatRejected } from '../../text/producer-errors.ts';
 import {
   showsLossCount,
@@ -14,7 +14,11 @@ import {
   type StageGroupMember,
   nameLostRecord,
 } from './stage-state.ts';
+import { describeMarkCounts } from './replica-marks.ts';
 import { listCardWarnings } from './stage-harms.ts';
+
+/** The table of partitions has the topics that the text leaves out. */
+const describedTopicsMax = 50;
 
 const processLabels: Readonly<Record<StageBrokerState['process'], StageStatusLabel | null>> = {
   running: null,
@@ -32,10 +36,10 @@ export const roleLabels: Readonly<Record<StageReplica['role'], string>> = {
   leader: 'Leader',
   'stale-leader': 'Old leader',
   'in-sync': 'Follower',
-  'out-of-sync': 'Out of ISR',
+  'out-of-sync': 'Out of sync',
 };
 
-export const healthLabels: Readonly<Record<StagePartition['health'], string>> = {
+const healthLabels: Readonly<Record<StagePartition['health'], string>> = {
   offline: 'offline',
   'below-minimum': 'below min ISR',
   'under-replicated': 'under-replicated',
@@ -43,7 +47,7 @@ export const healthLabels: Readonly<Record<StagePartition['health'], string>> = 
 };
 
 /** Counts the partitions in each state that occurs, the worst state first. */
-export function countByHealth(partitions: readonly StagePartition[]): readonly { health: string; text: string }[] {
+function countByHealth(partitions: readonly StagePartition[]): readonly { health: string; text: string }[] {
   return Object.entries(healthLabels).flatMap(([health, label]) => {
     const count = partitions.filter((each) => each.health === health).length;
     return count === 0 ? [] : [{ health, text: `${formatCount(count)} ${label}` }];
@@ -61,7 +65,7 @@ export function formatPartitions(partitions: readonly number[]): string {
 }
 
 /** The demo's consumer has the same name as its producer. */
-export function formatMemberName({ name, isDemo }: StageGroupMember): string {
+function formatMemberName({ name, isDemo }: StageGroupMember): string {
   return isDemo === true ? 'Demo' : (name ?? 'unassigned');
 }
 
@@ -87,7 +91,7 @@ export function brokerLabels({
     processLabels[process],
     isIsolated ? { text: 'Cut off', tone: 'lost' } : null,
     isFenced ? { text: 'Fenced', tone: 'degraded' } : null,
-    vote === null ? null : { text: vote, tone: 'plain' },
+    vote === null ? null : { text: vote, tone: 'accent' },
     ...faults,
   ];
   return labels.filter((label) => label !== null);
@@ -127,6 +131,7 @@ export function replicaLogStatusLabel(
     text: isLossCounted ? state : `${formatCount(count)} ${state}`,
     tone: 'lost',
   });
+  if (truncated?.byPowerLoss) return { text: `${formatCount(truncated.from - truncated.to)} discarded`, tone: 'lost' };
   if (logEndOffset !== null && divergesAt !== null) return labelDiscarded(logEndOffset - divergesAt, 'diverged');
   if (truncated !== null) return labelDiscarded(truncated.from - truncated.to, 'truncated');
   if (logEndOffset === null || highWatermark === null) return null;
@@ -227,5 +232,12 @@ export function describeStageAsText(stage: StageState): readonly string[] {
           ),
         ]
       : []),
+    ...stage.cards
+      .filter(({ topics }) => !topics.includes(stage.topic))
+      .map(({ role, name, detail, state }) => sentence(`${capitalize(role)} ${name}`, [detail, state.text])),
+    ...stage.topics
+      .filter(({ topic }) => topic !== stage.topic)
+      .slice(0, describedTopicsMax)
+      .map(({ topic, columns }) => sentence(`Replicas of ${topic}`, [describeMarkCounts(columns)])),
   ];
 }

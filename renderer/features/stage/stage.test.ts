@@ -18,31 +18,7 @@ import type { FaultKind, FaultOf } from '../../../main/core/faults.ts';
 import { ownedByDemo } from '../../../main/contract/ownership.test-kit.ts';
 import { createNodeNamer } from '../../../main/core/nodes.ts';
 import { captionFault } from './fault-captions.ts';
-
-const brokers = (count: number, racks = 0): BrokerView[] =>
-  Array.from({ length: count }, (_, index) => ({
-    id: index + 1,
-    pid: 1,
-    host: '',
-    port: 0,
-    controllerPort: null,
-    metricsPort: null,
-    logDir: null,
-    rack: racks === 0 ? null : `rack-${index % racks}`,
-    process: 'running',
-    registration: 'active',
-    isController: index === 0,
-    brokerEpoch: 1,
-    residentBytes: null,
-    cpuShare: null,
-    bytesInPerSecond: null,
-    bytesOutPerSecond: null,
-    messagesInPerSecond: 0,
-    leaderCount: 0,
-    replicaCount: 0,
-    startedWallMs: null,
-    problem: null,
-  }));
+import { buildTestBrokers as brokers } from './test-brokers.test-data.ts';
 
 const partitions = (count: number) =>
   Array.from({ length: count }, (_, index) => buildTestPartitionView('orders', index));
@@ -106,7 +82,7 @@ const cut = (brokerId: number, peer: number) => ({
 
 test('only the links of the chosen partition are drawn, but the broker totals count every partition', () => {
   const stage = stageOf({ brokers: brokers(9), partitions: spread(900, 9) }, new LiveStageBuilder(), 601);
-  expect(stage).toMatchObject({ focus: { partition: 601, leader: 8 }, isFocusChosen: true });
+  expect(stage).toMatchObject({ focus: { partition: 601, leader: 8 } });
   expect(stage.links.map(({ key }) => key)).toEqual(['produce Producers 8', 'replicate 8 9', 'replicate 1 8']);
   expect(stage.brokers[0]).toMatchObject({ leaders: 100, replicas: 300 });
 });
@@ -280,7 +256,7 @@ test('with 3 to 12 brokers and any leader, cards do not overlap, and a replicati
   }
 });
 
-test('nine brokers fit below 500 tiles in a window of 1100 × 800 px', () => {
+test('nine brokers fit into a window of 1100 × 800 px', () => {
   expect(computeStageLayout(stageOf({ brokers: brokers(9) }), 730, 420).height).toBe(420);
 });
 

@@ -25,6 +25,8 @@ export type PartitionHistory = {
   readonly truncations: Map<number, Truncation>;
   /** Each replica's next truncation after the displayed time. This is known only in a replay. */
   readonly nextTruncations: Map<number, Truncation>;
+  /** The records that each replica discarded in a power loss. The entry is removed when its broker has returned. */
+  readonly discards: Map<number, Truncation>;
   /** The time at which the latest leader began its epoch. */
   epochStartMs?: number;
   election: { readonly atMs: number; readonly previousLeader: number } | null;
@@ -53,7 +55,8 @@ export type ClusterStateFromEvents = {
    * begins.
    */
   readonly preVotesMs: Map<number, number>;
-  readonly partitions: Map<number, PartitionHistory>;
+  /** The histories by topic and partition. */
+  readonly histories: Map<string, Map<number, PartitionHistory>>;
   faults: readonly ActiveFault[];
   controllerId: number | null;
   quorumEpoch: number;
@@ -62,7 +65,12 @@ export type ClusterStateFromEvents = {
   election: ControllerElection | null;
 };
 
-export function deriveClusterStateFromEvents({ cluster, events, nowMs, topic }: StageInput): ClusterStateFromEvents {
+export function deriveClusterStateFromEvents({
+  cluster,
+  events,
+  nowMs,
+  topic,
+}: Pick<StageInput, 'cluster' | 'events' | 'nowMs' | 'topic'>): ClusterStateFromEvents {
   const [brokers, sample] = [listClusterNodes(cluster), cluster.facts];
   const facts: ClusterStateFromEvents = {
     processes: new Map(brokers.map(({ id, process }) => [id, process])),
@@ -71,7 +79,7 @@ export function deriveClusterStateFromEvents({ cluster, events, nowMs, topic }: 
     startedMs: new Map(),
     wiped: new Set(),
     preVotesMs: new Map(),
-    partitions: new Map(),
+    histories: new Map(),
     faults: sample.faults,
     controllerId: sample.quorum.leaderId,
     quorumEpoch: sample.quorum.epoch,
@@ -89,7 +97,6 @@ export function deriveClusterStateFromEvents({ cluster, events, nowMs, topic }: 
   const reportedMs = sample.monotonicMs - (hasEmptyLeader ? sampleDelayMs : 0);
   for (const event of events) {
     const { entry, monotonicMs } = event;
-    if ('topic' in entry && entry.topic !== topic) continue;
     if (monotonicMs > nowMs) {
       noteNextTruncation(facts, event);
       continue;
@@ -113,7 +120,8 @@ export function deriveClusterStateFromEvents({ cluster, events, nowMs, topic }: 
       facts.fenced.set(entry.brokerId, entry.kind === 'broker.fenced');
     // A truncation that stayed visible would look like a consequence of the next failure.
     if (/^(process\.(killed|paused|powerLost)|fault\.added)/.test(entry.kind))
-      for (const { truncations } of facts.partitions.values()) truncations.clear();
+      for (const { truncations } of listHistories(facts)) truncations.clear();
+    applyPowerLossEvent(facts, event);
     if (entry.kind === 'process.started') facts.startedMs.set(entry.brokerId, monotonicMs);
     if (entry.kind === 'process.wiped') facts.wiped.add(entry.brokerId);
     if (entry.kind === 'broker.unfenced' && monotonicMs < reportedMs) facts.wiped.delete(entry.brokerId);
@@ -126,6 +134,22 @@ export function deriveClusterStateFromEvents({ cluster, events, nowMs, topic }: 
 /** Returns the id of the broker that recorded the event, or −1 for any other source. */
 export function sourceBrokerOf({ source }: JournalEvent): number {
   return sourceNodeOf({ source }) ?? -1;
+}
+
+export const findHistory = (
+  { histories }: ClusterStateFromEvents,
+  { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
+): PartitionHistory | undefined => histories.get(topic)?.get(partition);
+
+const listHistories = ({ histories }: ClusterStateFromEvents): PartitionHistory[] =>
+  [...histories.values()].flatMap((byPartition) => [...byPartition.values()]);
+
+function applyPowerLossEvent(facts: ClusterStateFromEvents, { entry, monotonicMs: atMs }: JournalEvent): void {
+  if (entry.kind === 'process.powerLost') {
+    for (const { from, to, ...partition } of entry.discarded ?? [])
+      historyOf(facts, partition).discards.set(entry.brokerId, { from, to, atMs });
+  } else if (entry.kind === 'broker.registered' || entry.kind === 'process.wiped')
+    for (const { discards } of listHistories(facts)) discards.delete(entry.brokerId);
 }
 
 function applySupervisorEvent(facts: ClusterStateFromEvents, { entry, monotonicMs, wallMs }: JournalEvent): void {
@@ -175,9 +199,9 @@ function applyQuorumEvent(facts: ClusterStateFromEvents, event: JournalEvent, is
 function applyPartitionEvent(facts: ClusterStateFromEvents, event: JournalEvent, isRecent: boolean): void {
   const { entry, monotonicMs: atMs } = event;
   // A topic that is created again under the same name starts with new logs and epochs.
-  if (entry.kind === 'topic.deleted') facts.partitions.clear();
+  if (entry.kind === 'topic.deleted') facts.histories.delete(entry.topic);
   if (!('partition' in entry) || !('leaderEpoch' in entry)) return;
-  const history = historyOf(facts, entry.partition);
+  const history = historyOf(facts, entry);
   const { leaderEpoch } = entry;
   if ('inSyncReplicas' in entry && isRecent) history.isr = { inSyncReplicas: entry.inSyncReplicas, leaderEpoch };
   if (entry.kind === 'partition.leaderElected') {
@@ -199,17 +223,23 @@ function applyPartitionEvent(facts: ClusterStateFromEvents, event: JournalEvent,
 function noteNextTruncation(facts: ClusterStateFromEvents, event: JournalEvent): void {
   const { entry, monotonicMs: atMs } = event;
   if (entry.kind !== 'replica.truncated' || entry.to >= entry.from) return;
-  const { nextTruncations } = historyOf(facts, entry.partition);
+  const { nextTruncations } = historyOf(facts, entry);
   const brokerId = sourceBrokerOf(event);
   if (!nextTruncations.has(brokerId)) nextTruncations.set(brokerId, { from: entry.from, to: entry.to, atMs });
 }
 
-function historyOf({ partitions }: ClusterStateFromEvents, partition: number): PartitionHistory {
+function historyOf(
+  { histories }: ClusterStateFromEvents,
+  { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
+): PartitionHistory {
+  const partitions = histories.get(topic) ?? new Map<number, PartitionHistory>();
+  histories.set(topic, partitions);
   const history = partitions.get(partition) ?? {
     epochStarts: new Map(),
     appliedEpochs: new Map(),
     truncations: new Map(),
     nextTruncations: new Map(),
+    discards: new Map(),
     election: null,
     leadership: null,
     isr: null,

@@ -51,7 +51,7 @@ const text = (page: Page, words: string | RegExp): Promise<unknown> =>
 /** Shows the stage once the demo has run for over a minute, so that its charts are full and its warm-up has left them. */
 async function showSteadyStage(page: Page): Promise<void> {
   await navigateToHash(page, '#/cluster?view=stage');
-  const counts = new ClusterPage(page).workloadCounts();
+  const counts = new ClusterPage(page).workload();
   await expect(counts).toHaveAttribute('data-tip', /acknowledged (1[6-9]|[2-9]\d|\d{3}),\d{3}/, { timeout: 180_000 });
 }
 

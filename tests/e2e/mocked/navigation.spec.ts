@@ -149,7 +149,7 @@ test('the whole width of the Overview is visible at a zoom level of 150 %', asyn
   ]) {
     await page.setViewportSize(size);
     await expect.poll(() => diagram.evaluate((view) => view.scrollWidth - view.clientWidth)).toBe(0);
-    for (const name of ['Connect a client', 'Create topic', 'Live'])
+    for (const name of ['Connect a client', 'Events', 'Live'])
       await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 1 });
   }
 });

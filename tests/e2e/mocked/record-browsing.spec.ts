@@ -176,7 +176,7 @@ test('long names and keys stay distinct, and the screens fit at a zoom level of 
     { width: 960, height: 570 },
   ]) {
     await page.setViewportSize(size);
-    await expect(page.getByRole('group', { name: 'Stage options' })).toHaveCSS('height', '40px');
+    await expect(page.getByRole('group', { name: 'Stage options' })).toHaveCSS('height', '36px');
     await expect(page.getByRole('button', { name: 'Show as text' })).toBeInViewport();
   }
   const diagram = page.getByRole('group', { name: 'Cluster diagram' });

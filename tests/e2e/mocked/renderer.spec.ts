@@ -42,7 +42,8 @@ test('a healthy cluster is shown with its address, brokers, leaders and groups',
   await expect(clusterPage.brokerHead(1)).not.toContainText('pid');
   expect(await clusterPage.brokerPid(1)).toBeGreaterThan(0);
   await expect(clusterPage.leader(clusterPage.partition('orders', 0))).toHaveCount(1);
-  await expect(clusterPage.groups()).toContainText('demo-readers');
+  await clusterPage.showStage();
+  await expect(clusterPage.card('demo-readers')).toBeVisible();
 });
 
 test.describe('with a browser time zone at least 12 hours from UTC', () => {
@@ -50,6 +51,7 @@ test.describe('with a browser time zone at least 12 hours from UTC', () => {
 
   test('shows times in the local time zone, or in UTC when selected', async ({ start, clusterPage, page }) => {
     await clusterPage.open((await start('healthy')).url);
+    await clusterPage.showEvents();
     const time = page.locator('time[datetime]').first();
     const inUtc = async (): Promise<string> =>
       ((await time.getAttribute('datetime')) ?? '').slice('YYYY-MM-DDT'.length, -1);
@@ -87,9 +89,10 @@ test('killing a leader from the broker menu shows the failure, the election and 
   await expect(clusterPage.leader(row)).toHaveAccessibleName(/Broker [13]: leader/);
   await expect.poll(() => clusterPage.leaderEpoch(row)).toBe(epoch + 1);
   await expect(clusterPage.isr(row)).toHaveText(/^1 3/);
+  await clusterPage.showEvents();
   await expect(clusterPage.event('Broker 2 left the ISR')).toBeVisible();
   await expect(clusterPage.headline()).toContainText('broker 2 was killed');
-  await clusterPage.headline().getByRole('button', { name: 'Replay' }).click();
+  await clusterPage.headline().getByRole('button', { name: 'Open run' }).click();
   await expect(clusterPage.page.getByRole('row', { name: /^Demo/ }).locator('td.figure')).toHaveText([
     '0',
     '0',
@@ -111,6 +114,7 @@ test('after the active controller is frozen, the UI shows the newly elected cont
   await clusterPage.brokerAction(1, 'Freeze');
   await expect(clusterPage.brokerHead(1)).toContainText('Frozen');
   await expect(clusterPage.brokerHead(2).getByRole('img', { name: /Active controller, epoch 5/ })).toBeVisible();
+  await clusterPage.showEvents();
   await clusterPage.event('is now the active controller').click();
   const details = clusterPage.page.getByRole('complementary', { name: 'Selected event' });
   await details.getByRole('button', { name: /Because: Broker 2 won the quorum election/ }).click();
@@ -200,6 +204,8 @@ test('the filter shows routine events, and a tooltip shows truncated text in ful
   page,
 }) => {
   await clusterPage.open((await start('healthy')).url);
+  await clusterPage.showEvents();
+  await expect(page.getByRole('region', { name: 'Events' })).toBeVisible();
   await expect(clusterPage.event('they stay fenced until')).toHaveCount(0);
   await page.getByRole('button', { name: /^Filter events/ }).click();
   await page.getByRole('menuitemcheckbox', { name: 'Routine events' }).click();
@@ -224,7 +230,6 @@ test('an open tooltip updates as the offsets change', async ({ start, clusterPag
 
 test('the metrics of a busy cluster do not overflow their containers', async ({ start, clusterPage, page }) => {
   await clusterPage.open((await start('large')).url);
-  await expect(clusterPage.workloadCounts()).toHaveAttribute('data-tip', /99th percentile 4\.2 s/);
   // The numbers in the broker's column header must fit without being cut off.
   const leads = clusterPage.brokerHead(1).getByText(/^leads/);
   await expect(leads).not.toHaveCSS('text-overflow', 'ellipsis');
@@ -232,6 +237,8 @@ test('the metrics of a busy cluster do not overflow their containers', async ({ 
   await expect(clusterPage.brokerHead(1).getByText('266 ms')).toBeInViewport({ ratio: 1 });
   await leads.hover();
   await expect(page.locator('[role=tooltip]')).toContainText(/^leads [\d,]+ of [\d,]+ replicas/);
+  await clusterPage.showStage();
+  await expect(clusterPage.workload()).toHaveAttribute('data-tip', /99th percentile 4\.2 s/);
 });
 
 test('the screen’s actions stay reachable in a narrow window', async ({ start, clusterPage, page }) => {
@@ -310,11 +317,8 @@ test('the Cluster screen has no axe violations in either theme', async ({ start,
   const inspect = (label: string, selector = 'body') => expectAccessibleInBothThemes(page, label, selector);
   await inspect('healthy');
   await clusterPage.brokerAction(2, 'Kill');
+  await clusterPage.showEvents();
   await expect(clusterPage.event('Broker 2 left the ISR')).toBeVisible();
-  await clusterPage
-    .groups()
-    .getByRole('button', { name: /billing/ })
-    .click();
   await clusterPage.events().getByRole('option').first().click();
   await inspect('broker killed');
   await page.keyboard.press('c');
@@ -351,21 +355,13 @@ for (const [scenario, words] of [
   });
 }
 
-test('the stage remembers its topic, and stays in place when the invitation is dismissed', async ({
-  start,
-  clusterPage,
-}) => {
-  const { page } = clusterPage;
+test('the stage remembers its topic', async ({ start, clusterPage, page }) => {
   await page.goto((await start('healthy')).url);
-  const topic = page.getByRole('group', { name: 'Stage options' }).getByRole('combobox').first();
-  await topic.selectOption('payments');
+  const partition = page.getByRole('radio', { name: /^payments-0:/ });
+  await partition.check();
   await openScreen(page, 'Cluster', 'Brokers');
   await openScreen(page, 'Cluster');
-  await expect(topic).toHaveValue('payments');
-  const box = await clusterPage.stage().boundingBox();
-  await page.getByRole('button', { name: 'Don’t show again' }).click();
-  await expect(page.getByRole('region', { name: 'Welcome' })).toBeHidden();
-  expect(await clusterPage.stage().boundingBox()).toEqual(box);
+  await expect(clusterPage.brokerOnStage(1)).toContainText('payments-');
 });
 
 test('the Cluster screen shows a small cluster as a diagram, where keyboard users can cut links and kill brokers', async ({
@@ -387,19 +383,6 @@ test('the Cluster screen shows a small cluster as a diagram, where keyboard user
   await expect(clusterPage.brokerOnStage(2)).toContainText('Killed, Fenced');
   await expect(clusterPage.brokerOnStage(2)).not.toContainText('Leader');
   await expectAccessible(page, 'stage');
-
-  // The workload chart is a canvas, which CSS cannot restyle. Check that it is redrawn with each theme's grid color.
-  const hasGridColor = `(() => {
-    const canvas = document.querySelector('[data-testid=traffic-chart]');
-    const color = getComputedStyle(document.documentElement).getPropertyValue('--line').trim();
-    const column = canvas.getContext('2d').getImageData(canvas.width / 4, 0, 1, canvas.height).data;
-    return [...column].map((byte) => byte.toString(16).padStart(2, '0')).join('').includes(color.slice(1) + 'ff');
-  })()`;
-  for (const colorScheme of ['light', 'dark'] as const) {
-    await page.emulateMedia({ colorScheme });
-    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
-    await expect.poll(() => page.evaluate(hasGridColor)).toBe(true);
-  }
 
   // A URL with a partition filter and no `view` parameter must open the table, which must stay open when the filter is
   // cleared.

@@ -149,21 +149,25 @@ export class ClusterPage {
     return this.events().getByRole('option').filter({ hasText: text });
   }
 
-  groups(): Locator {
-    return this.page.getByRole('region', { name: 'Consumer groups' });
+  /** Opens the Events panel, which is closed at first. */
+  async showEvents(): Promise<void> {
+    const button = this.page.getByRole('button', { name: 'Events', exact: true });
+    await button.click();
+    await button.blur();
   }
 
+  async showStage(): Promise<void> {
+    await this.page.getByRole('link', { name: 'Overview', exact: true }).click();
+  }
+
+  /** The button that covers a client's card on the stage. Its name has the client's state. */
+  card(name: string): Locator {
+    return this.stage().getByRole('button', { name: `Show the partition of ${name}:` });
+  }
+
+  /** The demo's controls, whose tooltip has its counts. */
   workload(): Locator {
     return this.page.getByRole('group', { name: 'Demo workload' });
-  }
-
-  /** The demo's counts, which are in the tooltip of its status. */
-  workloadCounts(): Locator {
-    return this.workload().locator('.status');
-  }
-
-  traffic(): Locator {
-    return this.page.getByRole('region', { name: 'Traffic' });
   }
 
   faults(): Locator {

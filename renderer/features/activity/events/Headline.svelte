@@ -1,12 +1,11 @@
 <!--
-  The result band of the Cluster screen, which has one sentence. It gives the result of the latest failure until that is
-  dismissed, and otherwise the cluster's current state.
+  The band at the top of the Cluster screen, with a headline and one line below it. It gives the result of the latest
+  failure until that is dismissed, and otherwise the cluster's current state.
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import X from '@lucide/svelte/icons/x';
   import { onMount } from 'svelte';
-  import * as v from 'valibot';
   import { toFailureRunId } from '../../../../main/contract/failure-runs.ts';
   import { listResults } from '../../../../main/contract/stored-results.ts';
   import { findLossFix } from '../../../../main/results/claims/loss-fix.ts';
@@ -15,50 +14,22 @@
   import Button from '../../../ui/Button.svelte';
   import IconButton from '../../../ui/IconButton.svelte';
   import StateGlyph from '../../../ui/StateGlyph.svelte';
-  import { findDisplayedAgeMs, isSteady } from '../../stage/live-stage.ts';
-  import { findConsumerFailure, isAfterEpisode } from '../../../../main/results/recording/consumer-failure.ts';
-  import { findFailureResult } from './failure-result.ts';
-  import { buildClusterStatusSummary } from './headline.ts';
+  import type { ClusterNews } from './shown-result.svelte.ts';
   import { eventToneStyles } from './tone-styles.ts';
-  import { arrangeBand, hasFencingAfter, isFaded } from './result-band.ts';
   import { formatTime } from '../../../text/date-time.ts';
 
+  type Props = {
+    news: ClusterNews;
+    /** Plays the failure on the stage. Absent if the screen has no stage. */
+    onreplay?: (() => void) | undefined;
+  };
+  const { news, onreplay }: Props = $props();
   const page = getPage();
-  const { cluster, clusterPreferences, drills, router } = page;
+  const { router } = page;
   const model = getModel();
 
-  const ageMs = $derived(findDisplayedAgeMs(model.current, isSteady(model.current) ? 0 : cluster.extrapolatedMs));
-  const status = $derived(buildClusterStatusSummary(model.current, ageMs, model.hidden));
-  const latest = $derived(drills.isRunning ? null : findFailureResult(model.current, ageMs));
-  const results = $derived(listResults(model.current.facts));
-  const dismissedMs = $derived(clusterPreferences.get('dismissedFailure', v.number(), -1));
-  const latestConsumer = $derived(
-    drills.isRunning ? null : findConsumerFailure(model.current.events, model.current.facts),
-  );
-  /** A consumer's failure is part of the brokers' episode in which it happens, and replaces an earlier one. */
-  const consumer = $derived((latestConsumer?.atMs ?? 0) >= (latest?.episode.startMs ?? 0) ? latestConsumer : null);
-  const brokers = $derived(isAfterEpisode(consumer, latest?.episode.endMs ?? null) ? null : latest);
-  const startMs = $derived(brokers?.episode.startMs ?? consumer?.atMs ?? 0);
-  const latestResult = $derived.by(() => {
-    const latestMs = Math.max(brokers?.latestMs ?? -1, consumer?.atMs ?? -1);
-    if (latestMs < 0 || latestMs === dismissedMs || !clusterPreferences.isLoaded) return null;
-    const { wallMs, monotonicMs } = model.current.facts;
-    const isOver = (brokers?.isFinal ?? true) && consumer?.isRepaired !== false;
-    return {
-      latestMs,
-      runId: brokers ? toFailureRunId(brokers.startWallMs) : (consumer?.runId ?? ''),
-      title: brokers?.summary ?? consumer?.sentences[0] ?? '',
-      time: formatTime(brokers?.startWallMs ?? wallMs - monotonicMs + startMs),
-      isFaded: isOver && isFaded(Math.max(latestMs, brokers?.episode.endMs ?? 0), monotonicMs),
-    };
-  });
-  /** A present problem matters more than an old result. */
-  const result = $derived.by(() => {
-    if (status.tone === 'good') return latestResult;
-    const isOld =
-      latestResult?.isFaded || (brokers?.isFinal && hasFencingAfter(brokers.episode.endMs, model.current.events));
-    return isOld ? null : latestResult;
-  });
+  const { status, result } = $derived(news);
+  const { brokers, consumer } = $derived(result ?? { brokers: null, consumer: null });
   const tone = $derived.by(() => {
     if (result?.isFaded) return 'plain';
     const resultTone = result && brokers && findFailureTone(brokers);
@@ -68,14 +39,9 @@
   });
 
   const lossFix = $derived(result && brokers && findLossFix(brokers));
-  const band = $derived(
-    result
-      ? arrangeBand(brokers ?? { summary: result.title }, brokers?.ongoing || (status.unfelt ?? ''))
-      : { headline: status.sentence, note: '' },
-  );
-  const note = $derived(`${lossFix?.cause ?? ''} ${band.note}`.trim());
-  /** A longer sentence gets smaller type, so that it fits in the reserved lines. */
-  const largeSentenceLengthMax = 130;
+  const { headline, note } = $derived(result?.band ?? { headline: status.sentence, note: '' });
+  /** A longer headline gets smaller type, so that it fits in its line. */
+  const largeHeadlineLengthMax = 84;
 
   // A user who has caused a failure no longer needs the invitation to do so.
   $effect(() => {
@@ -92,26 +58,30 @@
 
 <section class={['headline panel-surface', tone, { result, faded: result?.isFaded }]} aria-label="Headline">
   <StateGlyph {...eventToneStyles[tone]} size={14} />
-  <p class={{ long: band.headline.length + note.length > largeSentenceLengthMax }}>
+  <p class={{ long: headline.length > largeHeadlineLengthMax }}>
     <span aria-hidden="true">
-      {band.headline}{#if note}<span class="note">{` ${note}`}</span>{/if}
+      <b>{headline}</b>
+      {#if note}<span class="note">{note}</span>{/if}
     </span>
     <!-- The visible sentence can contain a running duration, which a screen reader would announce at every change. -->
     <span class="visually-hidden" role="status">
-      {result?.title}
-      {result && brokers?.lossNote} <span class="state">{status.screenReaderText ?? status.sentence}</span>
+      {brokers?.summary ?? consumer?.sentences[0]}
+      {brokers?.lossNote} <span class="state">{status.screenReaderText ?? status.sentence}</span>
     </span>
   </p>
   {#if result}
-    <time>{result.time}</time>
-    {#if lossFix}<Button size="small" onclick={() => router.go('producers', [], lossFix.query)}>
-        Show the fix
-      </Button>{/if}
-    <Button size="small" onclick={() => router.go('drills', ['runs', result.runId])}><Play size={12} />Replay</Button>
-    <IconButton label="Dismiss the result" onclick={() => clusterPreferences.set('dismissedFailure', result.latestMs)}>
-      <X size={14} />
-    </IconButton>
-  {:else if results.length > 0}
+    {#if result.isFaded}<time>{formatTime(result.startWallMs)}</time>{/if}
+    {#if lossFix}
+      <Button look="primary" onclick={() => router.go('producers', [], lossFix.query)}>Show the fix</Button>
+    {/if}
+    {#if onreplay}
+      <Button look={lossFix || result.isFaded ? 'plain' : 'primary'} onclick={onreplay}>
+        <Play size={12} />Replay
+      </Button>
+    {/if}
+    <Button onclick={() => router.go('drills', ['runs', result.runId])}>Open run</Button>
+    <IconButton label="Dismiss the result" onclick={news.dismiss}><X size={14} /></IconButton>
+  {:else if listResults(model.current.facts).length > 0}
     <Button size="small" look="quiet" onclick={() => router.go('drills', ['runs'])}>Earlier results</Button>
   {/if}
 </section>
@@ -124,7 +94,7 @@
     align-items: center;
     gap: 8px;
     /* Reserve room for two lines, so that a failure does not move the stage. */
-    min-height: 54px;
+    min-height: 62px;
     padding: 4px 8px 4px 16px;
     margin-bottom: var(--panel-gap);
     transition: background 600ms var(--ease);
@@ -151,25 +121,33 @@
     margin-left: 2px;
     font-size: var(--size-headline);
     line-height: 22px;
-    font-weight: 600;
     overflow-wrap: anywhere;
+  }
+  b {
+    font-weight: 600;
   }
   .long {
     font-size: var(--size-heading);
-    line-height: 19px;
+    line-height: 18px;
   }
-  /* A narrow window reserves a third, smaller line. */
-  @media (max-width: 1180px) {
-    .headline {
-      min-height: 58px;
+  .note {
+    display: block;
+    margin-top: 1px;
+    font-size: var(--size-body);
+    line-height: 17px;
+    color: var(--text-2);
+  }
+  @media (max-width: 1280px) {
+    p {
+      font-size: var(--size-heading);
+      line-height: 18px;
     }
-    .long {
-      font-size: var(--size-body);
+    .note {
+      font-size: var(--size-table);
       line-height: 16px;
     }
   }
-  .note,
-  .faded p {
+  .faded b {
     font-weight: 400;
     color: var(--text-2);
   }

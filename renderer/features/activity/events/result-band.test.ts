@@ -19,6 +19,15 @@ test('writes that are still blocked lead once they have outlasted the pause of a
   expect(arrangeBand({ summary, statedMs: 3500, ongoingMs: 3600 }, blocked).headline).toBe(summary);
 });
 
+test('the band gives the conclusion of a result and its cause', () => {
+  const result = {
+    summary: 'A summary.',
+    headline: 'The demo paused for 1.4 s.',
+    cause: 'Broker 1 was the controller.',
+  };
+  expect(arrangeBand(result, '')).toEqual({ headline: result.headline, note: result.cause });
+});
+
 test('only a broker that is fenced after the end of a failure makes its result old', () => {
   const events = [{ monotonicMs: 5000, entry: { kind: 'broker.fenced', brokerId: 2, reason: '' } }] as const;
   expect([4000, 6000, null].map((endMs) => hasFencingAfter(endMs, events))).toEqual([true, false, false]);

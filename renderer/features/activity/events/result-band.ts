@@ -3,7 +3,9 @@
 import type { JournalEvent } from '../../../../main/contract/views.ts';
 import type { FailureResult } from './failure-result.ts';
 
-type BandResult = Pick<FailureResult, 'summary' | 'lossNote' | 'pauseNote' | 'isUneventful' | 'statedMs' | 'ongoingMs'>;
+type BandResult = Pick<FailureResult, 'summary' | 'headline' | 'cause' | 'isUneventful' | 'statedMs' | 'ongoingMs'>;
+
+export type Band = { readonly headline: string; readonly note: string };
 
 const fadesAfterMs = 60_000;
 /** Producers return one after the other in any failover, which must not make the headline flicker. */
@@ -19,13 +21,11 @@ export function hasFencingAfter(
   return events.some(({ entry, monotonicMs }) => entry.kind === 'broker.fenced' && monotonicMs > (endMs ?? Infinity));
 }
 
-/** Returns the band's headline and the quieter note after it. `ongoing` describes the writes that are still blocked. */
-export function arrangeBand(
-  { summary, lossNote = '', pauseNote = '', isUneventful, statedMs = Infinity, ongoingMs = 0 }: BandResult,
-  ongoing: string,
-): { readonly headline: string; readonly note: string } {
+/** Returns the band's headline and the quieter line below it. `ongoing` describes the writes that are still blocked. */
+export function arrangeBand(result: BandResult, ongoing: string): Band {
+  const { summary, headline = summary, cause = '', isUneventful, statedMs = Infinity, ongoingMs = 0 } = result;
   // The worse news leads, because the band's color describes it.
   const isOngoingWorse = isUneventful === true || ongoingMs > statedMs + outlastsByMs;
-  if (isOngoingWorse && ongoing !== '') return { headline: ongoing, note: `${summary} ${lossNote}`.trim() };
-  return { headline: summary, note: `${ongoing || pauseNote} ${lossNote}`.trim() };
+  if (isOngoingWorse && ongoing !== '') return { headline: ongoing, note: summary };
+  return { headline, note: `${cause} ${ongoing}`.trim() };
 }

@@ -1,7 +1,7 @@
 // The shape and color of the status icon for each event severity.
 
 import type { EventTone } from '../../../../main/results/timeline/journal-sentences.ts';
-import type { GlyphShape, GlyphTone } from '../../../ui/StateGlyph.svelte';
+import type { GlyphShape, GlyphTone } from '../../../ui/glyph.ts';
 
 export const eventToneStyles: Readonly<Record<EventTone, { shape: GlyphShape; tone: GlyphTone }>> = {
   bad: { shape: 'cross', tone: 'lost' },

@@ -18,8 +18,11 @@
   import StateGlyph from '../../../ui/StateGlyph.svelte';
   import { nodeNamerOf } from '../../../../main/core/nodes.ts';
 
-  /** The width of the sidebar, the title, the tabs and the Heal button, and the estimated widths of a letter and of a chip's frame. */
-  const widths = { taken: 760, letter: 6.4, frame: 50 };
+  /** With `hasBrokerButtons`, the stage offers the repair of a single broker. */
+  const { hasBrokerButtons }: { hasBrokerButtons: boolean } = $props();
+
+  /** The width of the sidebar, the title, the tabs and the buttons, and the estimated widths of a letter and of a chip's frame. */
+  const widths = { taken: 850, letter: 6.4, frame: 50 };
 
   const { actions } = getPage();
   const model = getModel();
@@ -38,7 +41,7 @@
   const repairs = $derived(
     (['start', 'resume'] as const).flatMap((verb) => {
       const nodes = listClusterNodes(model.current).filter((each) => !brokerActionDisabledReason(verb, each));
-      if (nodes.length === 0 || model.current.facts.state === 'stopping') return [];
+      if (nodes.length < (hasBrokerButtons ? 2 : 1) || model.current.facts.state === 'stopping') return [];
       const ids = nodes.map(({ id }) => id);
       const subject = ids.length > 3 ? plural(ids.length, 'broker') : nameNodes(ids);
       return [{ verb, ids, text: `${brokerActionTexts[verb].label} ${subject}` }];

@@ -1,153 +1,247 @@
-<!-- Shows the live cluster on the stage (the animated cluster diagram), with menus for its brokers, racks and links. -->
+<!-- The live cluster on the stage, above a timeline that takes the stage back to an earlier moment. -->
 <script lang="ts">
-  import { type Snippet, tick } from 'svelte';
-  import { isGroupInUse } from '../../../state/activity.ts';
-  import { listClusterNodes } from '../../../state/cluster-model.ts';
+  import { MediaQuery } from 'svelte/reactivity';
+  import { toDisplayableError } from '../../../engine/engine-link.ts';
   import { getModel, getPage } from '../../../state/context.ts';
-  import { isLongName } from '../../../text/long-names.ts';
-  import Menu, { type MenuItem } from '../../../ui/Menu.svelte';
-  import Toolbar from '../../../ui/Toolbar.svelte';
-  import { formatBrokerLossImpact, buildBrokerMenu } from '../brokers/broker-menu.ts';
-  import { buildRackMenu } from '../brokers/rack-menu.ts';
-  import { isSteady, LiveStageBuilder } from '../../stage/live-stage.ts';
-  import type { StageLink, StageView } from '../../stage/stage-state.ts';
-  import { linkName } from '../../stage/stage-text.ts';
+  import { recentMs } from '../../../state/recent-frames.ts';
+  import Chip from '../../../ui/Chip.svelte';
+  import type { ShownResult } from '../../activity/events/shown-result.svelte.ts';
+  import type { BrokerControls } from '../../stage/broker-button.ts';
+  import DemoControls from '../../stage/demo/DemoControls.svelte';
+  import DemoNotice from '../../stage/demo/DemoNotice.svelte';
+  import { findDisplayedAgeMs, isSteady, LiveStageBuilder } from '../../stage/live-stage.ts';
+  import { onEachFrame } from '../../stage/playback.ts';
+  import type { StageCard, StageTarget } from '../../stage/stage-state.ts';
   import Stage from '../../stage/Stage.svelte';
-  import StageFocus from '../../stage/StageFocus.svelte';
   import StageViewSwitch from '../../stage/StageViewSwitch.svelte';
-  import ConsumerView from '../../stage/consumers/ConsumerView.svelte';
-  import LiveConsumers from '../../stage/consumers/LiveConsumers.svelte';
-  import { listGroupsOf } from '../../stage/consumers/observed-consumers.ts';
-  import ClusterButtons from './ClusterButtons.svelte';
-  import { buildNetworkLinkMenu } from './link-menu.ts';
+  import { buildRecentTimeline, buildTimelineSinceFailure } from '../../stage/timeline/live-timeline.ts';
+  import Timeline from '../../stage/timeline/Timeline.svelte';
+  import { followFramedPartition } from './framed-partition.svelte.ts';
+  import NodeMenus from './NodeMenus.svelte';
+  import OverviewConsumers from './OverviewConsumers.svelte';
+  import PastControls from './PastControls.svelte';
   import ReplicaTableEmpty from './ReplicaTableEmpty.svelte';
+  import { Rewind } from './rewind.svelte.ts';
 
-  const { topic }: { topic: string } = $props();
-  const { cluster, actions, screen, router, preferences, clusterPreferences } = getPage();
+  type Props = {
+    /** The result in the headline, whose lanes and figures stay on the screen with it. */
+    result: ShownResult | null;
+    suggestedBrokerId?: BrokerControls['suggestedBrokerId'];
+  };
+  const { result, suggestedBrokerId }: Props = $props();
+  const { cluster, actions, notices, router, preferences } = getPage();
   const model = getModel();
   $effect(() => cluster.rest.allow(window));
 
-  function chooseTopic(name: string): void {
-    clusterPreferences.set('stageTopic', name);
-    router.setQuery({ topic: name, partition: null });
-  }
-  const topics = $derived(
-    [
-      ...new Set([
-        ...model.listed.topics.flatMap((each) => (!each.internal || preferences.showInternal ? each.topic : [])),
-        topic,
-      ]),
-    ].filter(Boolean),
+  const framed = followFramedPartition(() => result);
+  const { topic } = $derived(framed.current);
+  const isLocal = $derived(model.current.facts.external === null);
+  const topics = $derived.by(() => {
+    const listed = model.listed.topics.flatMap((each) =>
+      !each.internal || preferences.showInternal ? each.topic : [],
+    );
+    return topic === '' || listed.includes(topic) ? listed : [...listed, topic];
+  });
+  const view = $derived(router.query('stage') === 'consumers' && topic !== '' ? 'consumers' : 'replicas');
+
+  /** The cards forget a result together with the headline. */
+  const shownModel = $derived(
+    result?.brokers ? model.current : { ...model.current, facts: { ...model.current.facts, results: [] } },
   );
-  const chosenPartition = $derived(router.query('partition') === '' ? null : Number(router.query('partition')));
-
-  const view = $derived(router.query('stage') === 'consumers' ? 'consumers' : 'replicas');
-  /** Each view has its own toolbar, so the keyboard focus must move to the new switch. */
-  async function chooseView(next: StageView): Promise<void> {
-    router.setQuery({ stage: next === 'replicas' ? null : next });
-    await tick();
-    document.querySelector<HTMLElement>('[aria-label="Stage options"] [role="group"] [aria-pressed="true"]')?.focus();
-  }
-  const groups = $derived(listGroupsOf(model.current, topic));
-  /** The default group stays on the stage, so that the picture does not switch to another one when it recovers. */
-  let shownId: string | undefined;
-  const group = $derived.by(() => {
-    const find = (id: string | undefined) => groups.find(({ groupId }) => groupId === id);
-    const shown = find(router.query('group')) ?? find(shownId) ?? groups[0];
-    shownId = view === 'consumers' && shown && isGroupInUse(shown) ? shown.groupId : undefined;
-    return shown;
-  });
-
-  const diagramBuilder = new LiveStageBuilder();
   const ageMs = $derived(isSteady(model.current) ? 0 : cluster.extrapolatedMs);
-  const stage = $derived(diagramBuilder.at(model.current, { topic, chosenPartition, ageMs }));
-
-  /** A broker's id, a rack's name or a link. */
-  type MenuTarget = number | string | StageLink;
-  let menu = $state.raw<{ target: MenuTarget; anchor: HTMLElement } | null>(null);
-  let isMenuOpen = $state(false);
-  function openMenu(target: MenuTarget, anchor: HTMLElement): void {
-    menu = { target, anchor };
-    isMenuOpen = true;
-  }
-  const items = $derived.by((): readonly MenuItem[] => {
-    const target = menu?.target;
-    if (typeof target === 'string') return buildRackMenu(target, model.current, actions);
-    if (typeof target === 'object') return buildNetworkLinkMenu(target, model.current.facts.faults, actions);
-    const broker = listClusterNodes(model.current).find(({ id }) => id === target);
-    return broker === undefined ? [] : buildBrokerMenu(broker, actions, screen);
+  const nowMs = $derived(model.current.facts.monotonicMs + findDisplayedAgeMs(model.current, ageMs));
+  const builder = new LiveStageBuilder();
+  const liveStage = $derived(builder.at(shownModel, { ...framed.current, topics, ageMs }));
+  const frames = $derived.by(() => {
+    const { monotonicMs } = model.current.facts;
+    return cluster.history.frames.filter(({ atMs }) => atMs <= monotonicMs);
   });
+  const liveTimeline = $derived.by(() => {
+    const moment = { model: model.current, frames, nowMs };
+    return result ? buildTimelineSinceFailure(moment, result) : buildRecentTimeline(moment, liveStage.cards);
+  });
+
+  let rewind = $state.raw<Rewind | null>(null);
+  const past = $derived(rewind?.frame ?? null);
+  const { timeline, scale, cause } = $derived(rewind?.timeline ?? liveTimeline);
+  const pastStage = $derived.by(() => {
+    if (past === null || past.isRecorded) return past?.stage;
+    const text = rewind?.isLoading ? 'Loading the recording…' : 'This moment was not recorded.';
+    return { ...past.stage, caption: { text, tone: 'degraded' as const } };
+  });
+  $effect(() => {
+    if (rewind?.hasEnded) rewind = null;
+  });
+  $effect(() => {
+    const playing = rewind;
+    if (playing?.isPlaying) return onEachFrame((elapsedMs) => playing.advance(elapsedMs));
+  });
+
+  function startRewind(): Rewind {
+    const runId = result?.runId;
+    return new Rewind({
+      timeline: liveTimeline,
+      model: model.current,
+      frames,
+      topics,
+      framed: { topic, partition: liveStage.focus?.partition ?? null },
+      readRecording: runId === undefined ? undefined : () => readRecording(runId),
+    });
+  }
+
+  async function readRecording(runId: string) {
+    try {
+      return (await cluster.bridge.request('failure.get', { runId })).recording;
+    } catch (error) {
+      notices.refused('The recording could not be read', toDisplayableError(error));
+      return null;
+    }
+  }
+
+  /** Plays the failure of the shown result in place. */
+  export function replay(): void {
+    rewind = startRewind();
+    rewind.replay();
+  }
+
+  function seek(atMs: number): void {
+    if (atMs >= scale.toMs) rewind = null;
+    else (rewind ??= startRewind()).seek(atMs);
+  }
+
+  function step(direction: 1 | -1): void {
+    if (rewind === null && direction < 0) seek(scale.toMs - 1);
+    rewind?.step(direction);
+  }
+
+  let surface = $state<HTMLElement>();
+  function leavePast(): void {
+    rewind = null;
+    // The button that had the focus disappears.
+    surface?.querySelector<HTMLElement>('[type="range"]')?.focus({ preventScroll: true });
+  }
+
+  function choose(target: StageTarget): void {
+    if (rewind === null) framed.choose(target);
+    else rewind.framed = target;
+  }
+
+  let menus = $state<NodeMenus>();
+  const brokerControls = $derived<BrokerControls>({
+    suggestedBrokerId,
+    run: (action, { id, faultIds }) =>
+      void (action === 'heal' ? actions.replaceFaults([...faultIds], []) : actions.broker(action, id)),
+  });
+
+  function hrefOf({ role, id }: StageCard): string | undefined {
+    if (id === null) return undefined;
+    return role === 'group' ? router.href('groups', [id]) : router.href('producers', ['client'], { id });
+  }
+
+  const isShort = new MediaQuery('max-height: 800px');
+  const clientsMax = $derived(isShort.current ? 4 : 6);
+  /** The lanes of a failure have their room in advance, so that the stage does not move when one begins. */
+  const laneCount = $derived(2 + Math.min(clientsMax, liveStage.cards.length));
 </script>
 
-{#snippet toolbar(partitionSummary: Snippet)}
-  <Toolbar label="Stage options" edge={false}>
-    <span class="topic">
-      {#if topic !== ''}<span class="caption">Topic</span>{/if}
-      {#if topics.length === 1}<b class="truncate keep-end"><bdi>{topic}</bdi></b>{/if}
-      <StageFocus {topics} {topic} onchange={chooseTopic} />
-    </span>
-    {#if topic !== ''}<StageViewSwitch {view} onchange={(next) => void chooseView(next)} />{/if}
-    {@render partitionSummary()}
-    <ClusterButtons view="stage" hidesLabels={isLongName(topic)} />
-  </Toolbar>
+{#snippet consumers()}
+  <OverviewConsumers
+    topic={rewind?.framed.topic ?? topic}
+    {topics}
+    past={past?.model}
+    ontopic={(name) => choose({ topic: name, partition: null })}
+  />
+{/snippet}
+
+{#snippet demoControls()}<DemoControls />{/snippet}
+
+{#snippet status()}
+  {#if rewind}
+    <PastControls {rewind} {nowMs} onleave={leavePast} />
+  {:else}
+    {#if cluster.freshness === 'live'}<Chip tone="ok">Live</Chip>{/if}
+    <span class="hint truncate">{cause === null ? 'Drag the timeline to go back.' : `Since ${cause}`}</span>
+    <DemoNotice />
+  {/if}
+{/snippet}
+
+<div class={['overview', { past: rewind, unrecorded: past?.isRecorded === false }]} bind:this={surface}>
   {#if topic === '' || model.current.facts.state === 'failed'}<ReplicaTableEmpty isOnStage />{/if}
-{/snippet}
-
-{#snippet groupChoice()}
-  <StageFocus
-    label="Group on the stage"
-    topics={groups.map(({ groupId }) => groupId)}
-    topic={group?.groupId ?? ''}
-    onchange={(groupId) => router.setQuery({ group: groupId })}
-  />
-{/snippet}
-
-{#if view === 'consumers'}
-  {@render toolbar(groupChoice)}
-  {#if group}{#key group.groupId}<LiveConsumers {group} {topic} />{/key}{:else}<ConsumerView pictures={[]} />{/if}
-{:else}
+  {const canAct = $derived(rewind === null && isLocal)}
   <Stage
-    {stage}
+    stage={pastStage ?? liveStage}
     hidesCaption
+    clockMs={rewind?.atMs}
     isStill={cluster.freshness !== 'live' || cluster.rest.isResting}
-    onpartition={(partition) => router.setQuery({ topic, partition: partition === null ? null : String(partition) })}
-    {toolbar}
-    onkill={model.current.facts.external === null ? (id) => void actions.broker('kill', id) : undefined}
-    onbroker={openMenu}
-    onrack={model.current.facts.external === null ? openMenu : undefined}
-    onlink={model.current.facts.external === null ? openMenu : undefined}
-  />
-{/if}
-{#if menu}
-  {const { target, anchor } = $derived(menu)}
-  <Menu
-    heading={typeof target === 'object'
-      ? linkName(target)
-      : `${typeof target === 'number' ? 'Broker' : 'Rack'} ${target}`}
-    notes={() => (typeof target === 'number' ? formatBrokerLossImpact(model.current, target, model.hidden) : [])}
-    {items}
-    {anchor}
-    bind:open={isMenuOpen}
-    onclosed={() => anchor.focus()}
-  />
-{/if}
+    consumers={view === 'consumers' ? consumers : undefined}
+    onchoose={choose}
+    {status}
+    {hrefOf}
+    demoControls={canAct && topic !== '' ? demoControls : undefined}
+    brokerControls={canAct ? brokerControls : undefined}
+    onbroker={rewind === null ? menus?.open : undefined}
+    onrack={canAct ? menus?.open : undefined}
+    onlink={canAct ? menus?.open : undefined}
+  >
+    {#if topic !== ''}
+      <StageViewSwitch {view} onchange={(next) => router.setQuery({ stage: next === 'replicas' ? null : next })} />
+    {/if}
+  </Stage>
+  <div class="lanes" style:min-height="calc({laneCount} * var(--reserved-lane) + 66px)">
+    {#if pastStage}<p class="moment truncate" aria-live="polite">{pastStage.caption.text}</p>{/if}
+    <Timeline
+      sides={[{ timeline }]}
+      {scale}
+      {clientsMax}
+      endText={rewind ? '' : 'now'}
+      tickText={(atMs) => (cause === null ? `${(recentMs - atMs) / 1000} s ago` : atMs < 0 ? '' : `${atMs / 1000} s`)}
+      playhead={{ atMs: rewind?.atMs ?? scale.toMs, lengthMs: scale.toMs, seek, step }}
+    />
+  </div>
+</div>
+<NodeMenus bind:this={menus} />
 
 <style>
-  .topic {
+  .overview {
+    --reserved-lane: 24px;
+    position: relative;
     display: flex;
-    align-items: center;
-    gap: 8px;
-    /* The name takes the spare room first, and shrinks before the toolbar wraps. */
-    flex: 1000000 1 170px;
-    min-width: 0;
-    max-width: max-content;
-    padding-left: 4px;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+    padding-top: 4px;
   }
-  .topic > :global(:not(.caption)) {
-    min-width: 0;
+  @media (max-height: 800px) {
+    .overview {
+      --reserved-lane: 20px;
+    }
   }
-  b {
-    font-size: var(--size-heading);
+  .past::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+    border: 2px dashed var(--text-2);
+    border-radius: var(--radius-panel);
+    pointer-events: none;
+  }
+  .unrecorded :global(.picture) {
+    filter: grayscale(1);
+  }
+  .hint {
+    font-size: var(--size-table);
+    color: var(--text-2);
+  }
+  /* Toast notices position themselves above this anchor, so that they do not cover the timeline. */
+  .lanes {
+    anchor-name: --below-notices;
+    display: flex;
+    flex: none;
+    flex-direction: column;
+    justify-content: end;
+  }
+  .moment {
+    margin-bottom: auto;
+    padding: 0 16px 4px;
     font-weight: 600;
   }
 </style>

@@ -17,6 +17,7 @@
   } from '../../../state/status-styles.ts';
   import { flashOnChange } from '../../../ui/flash.ts';
   import StateGlyph from '../../../ui/StateGlyph.svelte';
+  import { findReplicaMark, markStyles } from '../../stage/replica-marks.ts';
 
   type Props = {
     partition: PartitionView;
@@ -34,7 +35,13 @@
   const model = getModel();
   const isExternal = $derived(model.current.facts.external !== null);
   const kind = $derived.by(() => {
-    if (replica.state === 'offline') return partition.leader === replica.brokerId ? 'dead-leader' : 'offline';
+    if (replica.state === 'offline') {
+      if (partition.leader === replica.brokerId) return 'dead-leader';
+      // The metadata calls every replica of a fenced broker offline, although that broker can still be running.
+      const mark = findReplicaMark(model.current, partition, replica.brokerId);
+      if (mark === 'old-leader' || mark === 'losing') return mark;
+      return mark === 'out-of-sync' ? 'lagging' : 'offline';
+    }
     if (replica.state === 'lagging' && partition.move?.adding.includes(replica.brokerId)) return 'copying';
     if (!frozen) return replica.state;
     return replica.state === 'leader' ? 'frozen-leader' : 'frozen';
@@ -43,6 +50,7 @@
 
   function statusStyleOf(replicaKind: typeof kind): StatusStyle {
     if (replicaKind === 'dead-leader') return deadLeaderStyle;
+    if (replicaKind === 'old-leader' || replicaKind === 'losing') return markStyles[replicaKind];
     if (replicaKind === 'copying') return incomingReplicaStyle;
     if (replicaKind === 'frozen-leader') return frozenLeaderStyle;
     return replicaKind === 'frozen' ? frozenReplicaStyle : replicaStatusStyles[replicaKind];
@@ -151,10 +159,12 @@
     color: var(--accent-text);
     font-weight: 550;
   }
-  .lagging {
+  .lagging,
+  .old-leader {
     background: repeating-linear-gradient(135deg, var(--hatch) 0 4px, transparent 4px 9px);
     border-left-color: var(--degraded);
   }
+  .old-leader .word,
   .lagging .word,
   .lagging .behind {
     color: var(--degraded-text);
@@ -163,6 +173,7 @@
   .dead-leader {
     border-left: 2px dashed var(--lost);
   }
+  .losing .word,
   .offline .word,
   .dead-leader .word {
     color: var(--lost-text);
@@ -185,6 +196,7 @@
   .frozen-leader .word::before {
     display: none;
   }
+  .losing,
   .dead-leader {
     background: var(--lost-soft);
   }

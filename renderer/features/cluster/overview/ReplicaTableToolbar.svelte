@@ -1,17 +1,19 @@
-<!-- The partition table's toolbar, with its filters and the Network and Create topic buttons. -->
+<!-- The partition table's toolbar, with its filters and the button that creates a topic. -->
 <script lang="ts">
+  import Plus from '@lucide/svelte/icons/plus';
   import { getModel, getPage } from '../../../state/context.ts';
   import { type HealthFilter, parseHealthFilter, summarizePartitions } from '../../../state/replica-rows.ts';
   import { formatCount } from '../../../text/format.ts';
+  import Button from '../../../ui/Button.svelte';
   import SearchBox from '../../../ui/SearchBox.svelte';
   import Segmented, { type SegmentedControlOption } from '../../../ui/Segmented.svelte';
   import Switch from '../../../ui/Switch.svelte';
   import Toolbar from '../../../ui/Toolbar.svelte';
-  import ClusterButtons from './ClusterButtons.svelte';
   import { emptySplitCount, formatSplitCount } from '../../../state/hidden-topics.ts';
 
-  const { preferences, router } = getPage();
+  const { preferences, router, screen } = getPage();
   const model = getModel();
+  const isReadOnly = $derived(model.current.facts.external?.isReadOnly === true);
 
   const choices = $derived.by((): readonly SegmentedControlOption<HealthFilter>[] => {
     const [all, underReplicated, offline] = [emptySplitCount(), emptySplitCount(), emptySplitCount()];
@@ -60,5 +62,19 @@
     tip="Show the hidden topics: internal ones, and those of finished drills (I)"
     onchange={(checked) => (preferences.showInternal = checked)}
   />
-  <ClusterButtons view="table" />
+  <span class="space"></span>
+  <Button
+    size="small"
+    disabled={isReadOnly}
+    tip={isReadOnly ? 'This connection is read-only' : 'Create a topic (C)'}
+    onclick={() => (screen.createTopicOpen = true)}
+  >
+    <Plus size={14} /> Create topic
+  </Button>
 </Toolbar>
+
+<style>
+  .space {
+    flex: 1;
+  }
+</style>

@@ -93,7 +93,7 @@
     white-space: normal;
   }
   tbody tr {
-    min-height: 24px;
+    min-height: var(--lane-height);
   }
   tbody th {
     padding-right: 8px;
@@ -130,7 +130,7 @@
   }
   button {
     min-width: 24px;
-    min-height: 24px;
+    min-height: var(--lane-height);
     margin: 0 -4px;
     padding: 0 4px;
     border-radius: var(--radius-control);

@@ -14,6 +14,19 @@
   const widthOf = ({ fromMs, toMs }: Period): number => leftOf(toMs ?? Infinity) - leftOf(fromMs);
   const colorOf = (tone: TimelineSpan['tone']): string => (tone === 'muted' ? 'var(--text-3)' : `var(--${tone})`);
 
+  /** The client's rate as an SVG path, which is interrupted where the rate is unknown. */
+  const ratePath = $derived.by(() => {
+    // The point before the window is kept, so that the line begins at the left edge.
+    const points = (lane.rates ?? []).filter((_, index, all) => (all[index + 1]?.atMs ?? Infinity) >= scale.fromMs);
+    const fullRate = 1.3 * Math.max(1, ...points.map(({ perSecond }) => perSecond ?? 0));
+    const steps = points.map(({ atMs, perSecond }, index) => {
+      if (perSecond === null) return '';
+      const command = (points[index - 1]?.perSecond ?? null) === null ? 'M' : 'L';
+      return `${command}${Math.round(leftOf(atMs))} ${(14 - (13 * perSecond) / fullRate).toFixed(1)}`;
+    });
+    return steps.join('');
+  });
+
   /** Returns the longest label that fits, or null if none does. */
   function fitLabel(span: TimelineSpan): string | null {
     const labels = [span.label, span.shortLabel ?? span.label];
@@ -23,6 +36,7 @@
 </script>
 
 <span class="track">
+  {#if ratePath}<svg aria-hidden="true"><path d={ratePath} /></svg>{/if}
   {#each lane.spans.filter(isVisible) as span, index (index)}
     {const label = $derived(fitLabel(span))}
     <span
@@ -47,15 +61,24 @@
   .track {
     position: relative;
     display: block;
-    height: 20px;
+    height: calc(var(--lane-height) * 0.5 + 8px);
     overflow: clip;
     border-radius: 4px;
     background: var(--surface-2);
   }
+  svg {
+    position: absolute;
+    inset: 2px 0;
+    width: 100%;
+    height: 16px;
+    fill: none;
+    stroke: var(--text-3);
+  }
   .bar {
     position: absolute;
     min-width: 2px;
-    height: 20px;
+    height: 100%;
+    line-height: calc(var(--lane-height) * 0.5 + 6px);
     border: 1px solid var(--tone);
     border-radius: 4px;
     background: color-mix(in srgb, var(--tone) 16%, var(--surface-1));
@@ -73,6 +96,11 @@
     margin-left: -1px;
     border-radius: 2px;
     background: var(--tone);
+  }
+  .muted {
+    border-color: var(--line);
+    background: var(--surface-3);
+    color: var(--text-2);
   }
   .accent {
     background: var(--accent-soft);

@@ -12,7 +12,7 @@
   import { observeSize } from '../../../ui/observe-size.ts';
   import ClientLanes from './ClientLanes.svelte';
   import LaneTrack from './LaneTrack.svelte';
-  import { dropZeroColumns, listPlainLanes, type TimelineSide } from './timeline-rows.ts';
+  import { dropZeroColumns, listPlainLanes, listRowsBeyond, type TimelineSide } from './timeline-rows.ts';
 
   type Props = {
     sides: readonly TimelineSide[];
@@ -27,6 +27,10 @@
       step(direction: 1 | -1): void;
     };
     tickText?: (atMs: number) => string;
+    /** The label of the right edge, such as "now". */
+    endText?: string;
+    /** Makes the lanes lower, and folds the clients beyond this number, those with the mildest figures first. */
+    clientsMax?: number;
     onfigure?: ((key: string | null) => void) | undefined;
     /** Called for a wheel with Ctrl or ⌘. A factor below 1 zooms in. */
     onzoom?: ((factor: number, aroundMs: number) => void) | undefined;
@@ -39,6 +43,8 @@
     forkMs,
     playhead,
     tickText = (ms) => `${ms / 1000} s`,
+    endText,
+    clientsMax,
     onfigure,
     onzoom,
     children,
@@ -60,7 +66,8 @@
   const parts = $derived(
     sides.map(({ name, timeline }) => {
       const tables = fullWidth < allColumnsWidthMin ? timeline.tables.map(dropZeroColumns) : timeline.tables;
-      return { name, timeline, tables, folded: listFoldedRows(tables), plainLanes: listPlainLanes(timeline) };
+      const folded = clientsMax === undefined ? listFoldedRows(tables) : listRowsBeyond(tables, clientsMax);
+      return { name, timeline, tables, folded, plainLanes: listPlainLanes(timeline) };
     }),
   );
   const columnCount = $derived(
@@ -69,6 +76,16 @@
   const foldedCount = $derived(parts.at(-1)?.folded.length ?? 0);
   const hasDetails = $derived(parts.some(({ timeline }) => timeline.detailLanes.length > 0));
   const x = (atMs: number | null): number => scale.shareOf(atMs ?? Infinity) * width;
+
+  /** The label of such a fold moves to the left, to stay clear of `endText`. */
+  const endsInFold = $derived(scale.folds.some(({ toMs }) => x(toMs) > width - tickGapMin));
+  const ticks = $derived(
+    listTicks(scale, tickGapMin / Math.max(tickGapMin, width)).filter(
+      (atMs) =>
+        (clientsMax === undefined || foldedCount === 0 || x(atMs) > 10) &&
+        (endText === undefined || x(atMs) < width - tickGapMin * (endsInFold ? 1.8 : 0.6)),
+    ),
+  );
 
   /** Returns the time under a pointer, or null if it is beside the lanes. */
   function timeAt({ clientX }: MouseEvent): number | null {
@@ -122,7 +139,11 @@
   </ul>
 {/snippet}
 
-<section aria-label="Timeline" {@attach observeSize((box) => (fullWidth = box.width))}>
+<section
+  aria-label="Timeline"
+  class={{ compact: clientsMax !== undefined }}
+  {@attach observeSize((box) => (fullWidth = box.width))}
+>
   <div
     class={['lanes', { draggable: playhead }]}
     role="presentation"
@@ -150,17 +171,17 @@
       {#if showsDetails}{@render list(timeline.detailLanes, isLast ? 'Leaders and events' : `${name}: leaders`)}{/if}
     {/each}
     <div class="plot" bind:this={plot} {@attach observeSize((box) => (width = box.width))}>
-      {#each listTicks(scale, tickGapMin / Math.max(tickGapMin, width)) as atMs, index (index)}<span
-          class="tick"
-          aria-hidden="true"
-          style:left="{x(atMs)}px"
-        >
+      {#if endText}<span class="tick end" aria-hidden="true">{endText}</span>{/if}
+      {#each ticks as atMs, index (index)}<span class="tick" aria-hidden="true" style:left="{x(atMs)}px">
           {tickText(atMs)}
         </span>{/each}
       {#each scale.folds as { fromMs, toMs }, index (fromMs)}
         {const hasRoom = $derived(index === 0 || x(fromMs) - x(scale.folds[index - 1]?.fromMs ?? 0) >= labelWidthMin)}
         <span class="fold" style:left="{x(fromMs)}px" style:width="{x(toMs) - x(fromMs)}px"></span>
-        <span class={hasRoom ? 'tick' : 'visually-hidden'} style:left="{x((fromMs + toMs) / 2)}px">
+        <span
+          class={hasRoom ? 'tick' : 'visually-hidden'}
+          style:left="{Math.min(x((fromMs + toMs) / 2), endText ? width - tickGapMin : width)}px"
+        >
           {formatDuration(toMs - fromMs)} folded
         </span>
       {/each}
@@ -179,7 +200,7 @@
           bind:this={slider}
           type="range"
           aria-label="Moment of the run"
-          min="0"
+          min={Math.min(0, scale.fromMs)}
           max={playhead.lengthMs}
           step="1"
           value={playhead.atMs}
@@ -207,7 +228,7 @@
           onclick={() => (showsUnaffected = !showsUnaffected)}
         >
           {showsUnaffected ? 'Hide' : 'Show'}
-          {plural(foldedCount, 'unaffected client')}
+          {plural(foldedCount, clientsMax === undefined ? 'unaffected client' : 'more client')}
         </Button>{/if}
     </p>
   {/if}
@@ -215,6 +236,7 @@
 
 <style>
   section {
+    --lane-height: 24px;
     --name-width: clamp(104px, 14cqw, 170px);
     container-type: inline-size;
     flex: none;
@@ -222,6 +244,21 @@
     font-size: var(--size-caption);
     line-height: 18px;
     white-space: nowrap;
+  }
+  .compact {
+    position: relative;
+    margin-block: 4px;
+  }
+  /* The button shares the line of the axis, below the names. */
+  .compact p {
+    position: absolute;
+    bottom: 0;
+    margin-left: -8px;
+  }
+  @media (max-height: 800px) {
+    .compact {
+      --lane-height: 20px;
+    }
   }
   .lanes {
     position: relative;
@@ -244,7 +281,7 @@
     align-items: center;
   }
   li {
-    min-height: 24px;
+    min-height: var(--lane-height);
   }
   h2 {
     grid-column: 1 / -1;
@@ -269,7 +306,7 @@
     display: grid;
     grid-column: 3 / -1;
     padding-left: 14px;
-    line-height: 12px;
+    line-height: calc(var(--lane-height) / 2);
     color: var(--text-2);
     text-align: right;
   }
@@ -297,6 +334,10 @@
     bottom: -1px;
     color: var(--text-3);
     translate: -50%;
+  }
+  .end {
+    right: 0;
+    translate: none;
   }
   .fold,
   .fork,

@@ -2,7 +2,7 @@
 
 import type { RunTimeline } from '../../../../main/results/runs/run-timeline.ts';
 import type { ScrubberLane } from '../../../../main/results/timeline/scrubber-lanes.ts';
-import type { CardTable } from '../../../../main/results/words/result-card.ts';
+import type { CardRow, CardTable } from '../../../../main/results/words/result-card.ts';
 
 /** One run's part of a timeline. `name` is set if it is compared with another run. */
 export type TimelineSide = { readonly name?: string; readonly timeline: RunTimeline };
@@ -37,4 +37,14 @@ export function listPlainLanes({ clusterLanes, clientLanes, tables }: RunTimelin
   const hasRow = ({ kind, label }: ScrubberLane): boolean =>
     tables.some(({ title, rows }) => title === kind && rows.some(({ client }) => client === label));
   return [...clusterLanes, ...clientLanes.filter((lane) => lane.spans.length > 0 && !hasRow(lane))];
+}
+
+/** Returns the rows that do not fit if only `max` do. Rows with a loss stay first, and then those with a warning. */
+export function listRowsBeyond(tables: readonly CardTable[], max: number): readonly CardRow[] {
+  const rank = ({ figures }: CardRow): number =>
+    Math.max(0, ...figures.map(({ tone }) => ['degraded', 'lost'].indexOf(tone) + 1));
+  return tables
+    .flatMap(({ rows }) => rows)
+    .sort((one, other) => rank(other) - rank(one))
+    .slice(max);
 }

@@ -1,0 +1,83 @@
+// Selects the result that the Cluster screen shows. The headline, the stage and the timeline all follow it, until it is
+// dismissed or a newer problem replaces it.
+
+import * as v from 'valibot';
+import type { ClientResult } from '../../../../main/contract/episode-views.ts';
+import { toFailureRunId } from '../../../../main/contract/failure-runs.ts';
+import {
+  type ConsumerFailure,
+  findConsumerFailure,
+  isAfterEpisode,
+} from '../../../../main/results/recording/consumer-failure.ts';
+import { getModel, getPage } from '../../../state/context.ts';
+import { findDisplayedAgeMs, isSteady } from '../../stage/live-stage.ts';
+import { type FailureResult, findFailureResult } from './failure-result.ts';
+import { buildClusterStatusSummary, type ClusterStatusSummary } from './headline.ts';
+import { arrangeBand, type Band, hasFencingAfter, isFaded } from './result-band.ts';
+
+export type ShownResult = {
+  readonly runId: string;
+  readonly brokers: FailureResult | null;
+  /** A consumer's failure is part of the brokers' episode in which it happens, and replaces an earlier one. */
+  readonly consumer: ConsumerFailure | null;
+  readonly band: Band;
+  /** The client whose continuing pause has displaced the result from the headline. */
+  readonly blockedClient: Pick<ClientResult, 'role' | 'name'> | undefined;
+  readonly startWallMs: number;
+  /** The monotonic time of the latest failure. A dismissed result returns when this changes. */
+  readonly latestMs: number;
+  readonly isFaded: boolean;
+};
+
+export type ClusterNews = {
+  readonly status: ClusterStatusSummary;
+  readonly result: ShownResult | null;
+  readonly dismiss: () => void;
+};
+
+/** Call it while a component initializes. */
+export function followClusterNews(): ClusterNews {
+  const { cluster, clusterPreferences, drills } = getPage();
+  const model = getModel();
+  const ageMs = $derived(findDisplayedAgeMs(model.current, isSteady(model.current) ? 0 : cluster.extrapolatedMs));
+  const status = $derived(buildClusterStatusSummary(model.current, ageMs, model.hidden));
+  const dismissedMs = $derived(clusterPreferences.get('dismissedFailure', v.number(), -1));
+
+  const result = $derived.by((): ShownResult | null => {
+    if (drills.isRunning || !clusterPreferences.isLoaded) return null;
+    const { events, facts } = model.current;
+    const latest = findFailureResult(model.current, ageMs);
+    const latestConsumer = findConsumerFailure(events, facts);
+    const consumer = (latestConsumer?.atMs ?? 0) >= (latest?.episode.startMs ?? 0) ? latestConsumer : null;
+    const brokers = isAfterEpisode(consumer, latest?.episode.endMs ?? null) ? null : latest;
+    const latestMs = Math.max(brokers?.latestMs ?? -1, consumer?.atMs ?? -1);
+    if (latestMs < 0 || latestMs === dismissedMs) return null;
+    const isOver = (brokers?.isFinal ?? true) && consumer?.isRepaired !== false;
+    const hasFaded = isOver && isFaded(Math.max(latestMs, brokers?.episode.endMs ?? 0), facts.monotonicMs);
+    // A present problem matters more than an old result.
+    const isOld = hasFaded || (brokers?.isFinal === true && hasFencingAfter(brokers.episode.endMs, events));
+    if (isOld && status.tone !== 'good') return null;
+    const [summary = '', cause] = consumer?.sentences ?? [];
+    const band = arrangeBand(brokers ?? { summary, cause }, brokers?.ongoing || (status.unfelt ?? ''));
+    return {
+      runId: brokers ? toFailureRunId(brokers.startWallMs) : (consumer?.runId ?? ''),
+      brokers,
+      consumer,
+      band,
+      blockedClient: band.headline === brokers?.ongoing ? brokers.blockedClient : undefined,
+      startWallMs: brokers?.startWallMs ?? facts.wallMs - facts.monotonicMs + (consumer?.atMs ?? 0),
+      latestMs,
+      isFaded: hasFaded,
+    };
+  });
+
+  return {
+    get status() {
+      return status;
+    },
+    get result() {
+      return result;
+    },
+    dismiss: () => clusterPreferences.set('dismissedFailure', result?.latestMs ?? dismissedMs),
+  };
+}

@@ -1,0 +1,65 @@
+// Finds the topic and the partitions that the headline of a result is about.
+
+import type { ClientResult } from '../../../../main/contract/episode-views.ts';
+import type { ProducerView } from '../../../../main/contract/views.ts';
+import type { ClusterModel } from '../../../state/cluster-model.ts';
+import type { LiveFailure } from '../../stage/timeline/live-timeline.ts';
+
+/** Without `partitions`, the headline can be about any partition of the topic. */
+type Subject = { readonly topic: string; readonly partitions?: readonly number[] | undefined };
+
+export function findResultSubject(
+  {
+    brokers,
+    consumer,
+    blockedClient,
+  }: LiveFailure & { readonly blockedClient?: Pick<ClientResult, 'role' | 'name'> | undefined },
+  model: ClusterModel,
+): Subject | null {
+  const names = [
+    ...(brokers?.episode.outages ?? []).map(({ partition }) => partition),
+    ...(brokers?.episode.elections ?? []).map(({ of }) => of),
+  ];
+  const affected = new Set(names.map((name) => name.slice(0, name.lastIndexOf('-'))));
+  // A result lists the client of its headline first.
+  const client = blockedClient ?? brokers?.clients[0];
+  const writers = (model.facts.producers ?? []).filter(({ topic }) => affected.has(topic));
+  const candidates: readonly (Subject | undefined)[] = [
+    ...(client === undefined ? [] : listSubjectsOf(client, model, affected)),
+    consumer ?? undefined,
+    writers.find(({ acks }) => acks !== -1) ?? writers[0],
+    model.topics.find(({ topic, internal }) => !internal && affected.has(topic)),
+  ];
+  const subject = candidates.find((each) => each !== undefined && model.partitions.has(each.topic));
+  return subject === undefined ? null : { topic: subject.topic, partitions: subject.partitions };
+}
+
+function listSubjectsOf(
+  { role, name, lostByTopic = [], gap, silence }: Pick<ClientResult, 'role' | 'name'> & Partial<ClientResult>,
+  { facts, groups }: ClusterModel,
+  affected: ReadonlySet<string>,
+): readonly (Subject | undefined)[] {
+  if (role === 'workload') return [{ topic: facts.workload.topic }];
+  if (role === 'group') {
+    const read = groups.find(({ groupId }) => groupId === name)?.partitions ?? [];
+    return [read.find(({ topic }) => affected.has(topic)), read[0]];
+  }
+  const own = (facts.producers ?? []).filter(({ clientId }) => clientId === name);
+  const on = (topic: string | undefined): Subject | undefined =>
+    topic === undefined ? undefined : (narrow(own.find((each) => each.topic === topic)) ?? { topic });
+  const [worstLoss] = lostByTopic.filter(({ lost }) => lost.least > 0).toSorted((a, b) => b.lost.least - a.lost.least);
+  return [
+    on(worstLoss?.topic),
+    on((silence ?? gap)?.topic),
+    narrow(own.find(({ blockedMs }) => blockedMs > 0) ?? own.find(({ topic }) => affected.has(topic))),
+  ];
+}
+
+/** A producer that writes to a replaced leader is losing records in those partitions only. */
+function narrow(producer: ProducerView | undefined): Subject | undefined {
+  if (producer === undefined) return undefined;
+  return {
+    topic: producer.topic,
+    partitions: producer.staleLeaders?.map(({ partition }) => partition) ?? producer.partitions,
+  };
+}

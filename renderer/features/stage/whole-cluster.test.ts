@@ -1,0 +1,131 @@
+import { expect, test } from 'vitest';
+import type { FailureResultView } from '../../../main/contract/episode-views.ts';
+import type { ClusterView, GroupView, ProducerView } from '../../../main/contract/views.ts';
+import { seededRandom } from '../../../main/runtime/simulated/seeded-random.ts';
+import { buildClusterModel } from '../../state/cluster-model.ts';
+import {
+  buildTestClusterView,
+  buildTestJournalEvent,
+  buildTestPartitionView,
+  buildTestTopicView,
+} from '../../state/fixtures.test-data.ts';
+import { chooseBrokerButton } from './broker-button.ts';
+import { findColumnCenter, layOutColumns } from './column-layout.ts';
+import { LiveStageBuilder } from './live-stage.ts';
+import { describeFoldedCards } from './stage-cards.ts';
+import { computeStageLayout } from './stage-layout.ts';
+import { buildTestBrokers } from './test-brokers.test-data.ts';
+
+function stageOf(sizes: Record<string, number>, changes: Partial<ClusterView> = {}, chosenPartition = 0) {
+  const topics = Object.keys(sizes);
+  const view = buildTestClusterView({
+    brokers: buildTestBrokers(3),
+    topics: topics.map((topic) => buildTestTopicView(topic, sizes[topic] ?? 0)),
+    partitions: topics.flatMap((topic) =>
+      Array.from({ length: sizes[topic] ?? 0 }, (_, index) => buildTestPartitionView(topic, index)),
+    ),
+    producers: [],
+    ...changes,
+  });
+  const options = { topic: topics[0] ?? '', topics, chosenPartition, ageMs: 0 };
+  return new LiveStageBuilder().at(buildClusterModel(view), options);
+}
+
+const producer = (clientId: string, topic: string, changes: Partial<ProducerView> = {}): ProducerView => ({
+  clientId,
+  topic,
+  acks: -1,
+  recordsPerSecond: 10,
+  failedRequests: 0,
+  lastError: null,
+  blockedMs: 0,
+  partitions: [0],
+  ...changes,
+});
+
+const group = (groupId: string, topic: string, lag: number | null, changes: Partial<GroupView> = {}): GroupView => ({
+  groupId,
+  protocolType: 'consumer',
+  state: 'Stable',
+  generation: 1,
+  coordinator: 2,
+  members: [{ memberId: 'a', clientId: 'a', host: '', partitionCount: 1 }],
+  partitions: [{ topic, partition: 0, committedOffset: 0, logEndOffset: lag, lag, memberId: 'a' }],
+  totalLag: lag,
+  ...changes,
+});
+
+const listCards = (stage: ReturnType<typeof stageOf>) =>
+  stage.cards.map(({ name, detail, state }) => `${name} | ${detail} | ${state.text}`);
+
+test('a client has one card over all of its topics, and an idle group has one only while it has lag', () => {
+  const idle = { state: 'Empty', members: [] };
+  const stage = stageOf(
+    { orders: 2, audit: 1 },
+    {
+      producers: [producer('shop', 'orders'), producer('shop', 'audit'), producer('web', 'audit', { acks: 1 })],
+      groups: [
+        group('billing', 'audit', 3, { status: 'caught-up' }),
+        group('done', 'orders', 0, idle),
+        group('forgotten', 'audit', 70, { ...idle, status: 'stopped' }),
+        group('new', 'orders', null),
+      ],
+    },
+  );
+  expect(listCards(stage)).toEqual([
+    'shop | to 2 topics · acks=all | 20 records/s',
+    'web | to audit · acks=1 | 10 records/s',
+    'billing | reads audit · 1 member | Caught up · lag 3',
+    'forgotten | reads audit · 0 members | Stopped · lag 70',
+    'new | reads orders · 1 member | Lag unknown',
+  ]);
+});
+
+test('the clients of a dead leader show that instead of their last rate or status', () => {
+  const stage = stageOf(
+    { orders: 1, audit: 1 },
+    {
+      events: [buildTestJournalEvent(1, 1000, { kind: 'process.killed', brokerId: 1, pid: 1 })],
+      monotonicMs: 1000,
+      producers: [producer('web', 'audit')],
+      groups: [group('billing', 'audit', 0, { status: 'caught-up' })],
+    },
+  );
+  expect(stage.cards.map(({ state }) => state.text)).toEqual(['No leader', 'No leader']);
+  expect(stage.brokers.map(chooseBrokerButton)).toEqual(['start', 'kill', 'kill']);
+});
+
+test('a producer that lost records keeps its card after it has vanished', () => {
+  const lost = { least: 7, most: 7 };
+  const client = { name: 'web', role: 'producer', lost, lostByTopic: [{ topic: 'audit', lost }] };
+  const results = [{ clients: [client], episode: { startMs: 0 } }] as unknown as FailureResultView[];
+  const stage = stageOf({ orders: 1, audit: 1 }, { results });
+  expect(listCards(stage)).toEqual(['web | to audit | 7 lost']);
+  expect(stage.cards[0]?.target?.topic).toBe('audit');
+});
+
+test('cards with a problem are folded last, and a fold shows its worst member', () => {
+  const producers = Array.from({ length: 30 }, (_, index) =>
+    producer(`service-${index}`, 'audit', index < 20 ? {} : { blockedMs: 3000, recordsPerSecond: 0 }),
+  );
+  const { cards, fold } = computeStageLayout(stageOf({ orders: 1, audit: 1 }, { producers }), 1000, 300).producers;
+  expect(new Set(cards.map(({ card }) => card.state.word))).toEqual(new Set(['paused']));
+  expect(cards.length + (fold?.cards.length ?? 0)).toBe(30);
+  expect(describeFoldedCards(fold?.cards ?? []).text).toBe('Worst: Paused for 3.0 s');
+});
+
+test('the columns fit, show the framed partition, and account for every partition once', () => {
+  const random = seededRandom(127);
+  for (let round = 0; round < 60; round++) {
+    const sizes = Array.from({ length: 1 + random.below(12) }, () => [1, 3, 6, 12, 48, 300][random.below(6)] ?? 1);
+    const named = Object.fromEntries(sizes.map((size, index) => [`${'t'.repeat(1 + random.below(30))}${index}`, size]));
+    const framed = random.below(sizes[0] ?? 1);
+    const stage = stageOf(named, {}, framed);
+    const widthMax = 220 + random.below(400);
+    const layout = layOutColumns(stage, widthMax);
+    const drawn = layout.sections.flatMap(({ columns, folded }) => [...columns, ...folded]);
+    expect(layout.width).toBeLessThanOrEqual(widthMax);
+    expect(findColumnCenter(layout, stage.topic, framed)).not.toBeNull();
+    expect([drawn.length, new Set(drawn).size]).toEqual(Array(2).fill(sizes.reduce((sum, size) => sum + size)));
+  }
+});
