@@ -149,10 +149,6 @@
     // is validated again before it runs.
     untrack(() => void page.drills.drafts.checkRestored().catch(() => undefined));
   });
-  // Any drill ends the invitation to the first one, wherever it was started.
-  $effect(() => {
-    if (page.drills.run !== null) untrack(() => (preferences.welcomed = true));
-  });
   const isStopped = $derived(thisWorkspace !== null && thisWorkspace.figures === null);
   const hasCluster = $derived(cluster.model !== null && !isStopped);
   const showsStoppedDrills = $derived(isStopped && isLocal && opensWhileStopped(router.route));

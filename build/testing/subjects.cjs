@@ -55,7 +55,7 @@ const pageSubjects = {
   groups: ['screen-parts', 'stage'],
   topics: ['screen-parts', 'stage', 'records', 'groups'],
   drills: ['screen-parts', 'stage'],
-  activity: ['stage', 'topics'],
+  activity: ['stage', 'tour', 'topics'],
   check: ['stage', 'drills', 'activity'],
   cluster: ['screen-parts', 'stage', 'groups', 'topics', 'activity'],
   'what-if': ['stage', 'drills', 'cluster'],

@@ -3,9 +3,8 @@
 import type { DrillSummary } from '../../main/contract/drill-views.ts';
 import { isSameText } from '../text/word-search.ts';
 
-export const firstDrillName = 'leader-crash';
 export const leadingNames = [
-  firstDrillName,
+  'leader-crash',
   'acks-one-loses',
   'consumer-crash-eager',
   'hot-partition',

@@ -67,7 +67,7 @@ export class Preferences {
     this.#store.set('reduceMotion', value);
   }
 
-  /** Whether the invitation to the first drill no longer needs to be shown. */
+  /** Whether the user has skipped, left or finished the tour, which is then no longer offered. */
   get welcomed(): boolean {
     return this.#store.get('welcomed', v.boolean(), false);
   }

@@ -17,7 +17,7 @@
   import PanelButtons from '../features/cluster/overview/PanelButtons.svelte';
   import PollChips from '../features/shell/PollChips.svelte';
   import ScreenHead from '../features/screen-parts/ScreenHead.svelte';
-  import Welcome from '../features/shell/Welcome.svelte';
+  import { followTour } from '../features/tour/follow-tour.svelte.ts';
   import { getModel, getPage } from '../state/context.ts';
 
   const { router, preferences } = getPage();
@@ -38,23 +38,32 @@
     requested = requestedView(router.route.query) ?? requested;
     return requested ?? preferences.clusterView ?? defaultView;
   });
+  const hasBrokerButtons = $derived(view === 'stage' && router.query('stage') !== 'consumers');
+  const tour = followTour({
+    canOffer: () => hasBrokerButtons && news.result === null,
+    dismissResult: () => news.dismiss(),
+  });
 </script>
 
 <main>
   <ScreenHead title="Cluster overview" {view}>
     {#snippet actions()}
-      <Welcome />
-      <FaultsBar hasBrokerButtons={view === 'stage' && router.query('stage') !== 'consumers'} />
+      <FaultsBar {hasBrokerButtons} />
       {#if external}<PollChips {external} />{/if}
       <PanelButtons {view} />
     {/snippet}
   </ScreenHead>
-  <Headline {news} onreplay={overview?.replay} />
+  <Headline {news} {tour} onreplay={overview?.replay} />
   <FleetProgress />
   <div class={['columns', view, { 'has-side': isNetworkShown || areEventsShown }]}>
     <section class="matrix panel-surface" aria-label="Brokers and partitions">
       {#if view === 'stage'}
-        <Overview bind:this={overview} result={news.result} />
+        <Overview
+          bind:this={overview}
+          result={news.result}
+          suggestedBrokerId={tour.step?.suggestedBrokerId}
+          onkill={tour.begin}
+        />
       {:else}<ReplicaTableToolbar /><ReplicaTable />{/if}
     </section>
     {#if isNetworkShown || areEventsShown}

@@ -49,7 +49,6 @@
 
   onMount(() => {
     preferences.courseStep = step.id;
-    preferences.welcomed = true;
   });
   $effect(() => {
     if (source === undefined) return;

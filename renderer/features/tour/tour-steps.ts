@@ -89,7 +89,7 @@ function describeCut({ step, topic }: TourView, { brokerId, atMs }: TourFailure,
   const effect =
     step === 'loss'
       ? `Broker ${brokerId} still acknowledges writes that no follower gets.`
-      : `Broker ${brokerId} cannot acknowledge writes alone, so the producer waits.`;
+      : `Broker ${brokerId} cannot acknowledge a write that no follower gets.`;
   // Records are lost only if another broker takes over, so an earlier repair would show nothing.
   const leader = findLeader(model, topic);
   if (leader === null || leader === brokerId) return buildStep(step, effect);

@@ -105,7 +105,11 @@ export class Actions {
     await this.#open(otherCluster);
     await until(async () => {
       const [seen, headline] = [await fetchMetadata(view.bootstrap), await this.#session.readHeadline()];
-      const hasResults = (await screen.headline().getByRole('button').count()) > 0;
+      const hasResults =
+        (await screen
+          .headline()
+          .getByRole('button', { name: /Open run|Earlier results/ })
+          .count()) > 0;
       const isTrue = headline.startsWith('The broker is') && seen.brokerIds.length === 1 && agrees(headline, [], seen);
       return isTrue && !hasResults ? null : `the second cluster shows "${await screen.headline().innerText()}".`;
     });

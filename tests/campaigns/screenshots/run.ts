@@ -120,10 +120,11 @@ async function takeScreenshots(
   const page = await context.newPage();
   await page.goto(`${url}#/cluster`);
   await page.getByRole('contentinfo').waitFor();
-  await page.getByRole('button', { name: 'Don’t show again' }).click();
+  const skipTour = page.getByRole('button', { name: 'Skip the tour' });
   for (const { name, show, after, part, height: ownHeight } of targets) {
     await page.setViewportSize({ width, height: ownHeight ?? height });
     await show(page);
+    if (await skipTour.isVisible()) await skipTour.click();
     await settlePage(page);
     const png = shrinkPng(await (part?.(page) ?? page).screenshot({ animations: 'disabled', caret: 'hide' }));
     writeFileSync(join(outputDirectory, `${name}-${theme}.png`), png);

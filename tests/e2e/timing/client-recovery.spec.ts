@@ -4,12 +4,9 @@ import { expect } from '@playwright/test';
 import { expectAccessible } from '../../support/accessible.ts';
 import { test } from '../../support/ui-cluster.ts';
 
-test('“Start the first drill” starts it, and its result links a client’s error to an election', async ({
-  app,
-  page,
-}) => {
-  await page.goto(app.uiUrl);
-  await page.getByRole('button', { name: 'Start the first drill' }).click();
+test('the first drill’s result links a client’s error to an election', async ({ app, page }) => {
+  await page.goto(`${app.uiUrl}#/drills`);
+  await page.getByRole('button', { name: 'Run: A leader dies', exact: true }).click();
   await expect(page).toHaveURL(/#\/drills\/run/);
   await expect(page.getByRole('heading', { name: 'A leader dies' })).toBeVisible();
   const verdict = page.getByTestId('verdict');

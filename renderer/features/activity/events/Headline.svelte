@@ -14,6 +14,7 @@
   import Button from '../../../ui/Button.svelte';
   import IconButton from '../../../ui/IconButton.svelte';
   import StateGlyph from '../../../ui/StateGlyph.svelte';
+  import type { ShownTour } from '../../tour/follow-tour.svelte.ts';
   import type { ClusterNews } from './shown-result.svelte.ts';
   import { eventToneStyles } from './tone-styles.ts';
   import { formatTime } from '../../../text/date-time.ts';
@@ -22,10 +23,11 @@
     news: ClusterNews;
     /** Plays the failure on the stage. Absent if the screen has no stage. */
     onreplay?: (() => void) | undefined;
+    /** While the tour has a step, that step takes the place of the second line. */
+    tour?: ShownTour | undefined;
   };
-  const { news, onreplay }: Props = $props();
-  const page = getPage();
-  const { router } = page;
+  const { news, onreplay, tour }: Props = $props();
+  const { router } = getPage();
   const model = getModel();
 
   const { status, result } = $derived(news);
@@ -38,15 +40,11 @@
     return result && hasProblem && status.tone === 'good' ? 'warn' : status.tone;
   });
 
+  const step = $derived(tour?.step);
   const lossFix = $derived(result && brokers && findLossFix(brokers));
   const { headline, note } = $derived(result?.band ?? { headline: status.sentence, note: '' });
   /** A longer headline gets smaller type, so that it fits in its line. */
   const largeHeadlineLengthMax = 84;
-
-  // A user who has caused a failure no longer needs the invitation to do so.
-  $effect(() => {
-    if (brokers && page.appPreferences.isLoaded && !page.preferences.welcomed) page.preferences.welcomed = true;
-  });
 
   // The links of earlier versions name a failure by the time at which it began.
   onMount(() => {
@@ -61,29 +59,36 @@
   <p class={{ long: headline.length > largeHeadlineLengthMax }}>
     <span aria-hidden="true">
       <b>{headline}</b>
-      {#if note}<span class="note">{note}</span>{/if}
+      {#if note && !step}<span class="note">{note}</span>{/if}
     </span>
+    {#if step}<span class="note" aria-live="polite"><strong>{step.lead}</strong> {step.text}</span>{/if}
     <!-- The visible sentence can contain a running duration, which a screen reader would announce at every change. -->
     <span class="visually-hidden" role="status">
       {brokers?.summary ?? consumer?.sentences[0]}
       {brokers?.lossNote} <span class="state">{status.screenReaderText ?? status.sentence}</span>
     </span>
   </p>
+  {#if step?.action}
+    {const { label, request } = $derived(step.action)}
+    <!-- The second click of a double click would take the next step. -->
+    <Button look="primary" onclick={({ detail }) => detail <= 1 && tour?.send(request)}>{label}</Button>
+  {/if}
   {#if result}
     {#if result.isFaded}<time>{formatTime(result.startWallMs)}</time>{/if}
     {#if lossFix}
       <Button look="primary" onclick={() => router.go('producers', [], lossFix.query)}>Show the fix</Button>
     {/if}
     {#if onreplay}
-      <Button look={lossFix || result.isFaded ? 'plain' : 'primary'} onclick={onreplay}>
+      <Button look={lossFix || step?.action || result.isFaded ? 'plain' : 'primary'} onclick={onreplay}>
         <Play size={12} />Replay
       </Button>
     {/if}
     <Button onclick={() => router.go('drills', ['runs', result.runId])}>Open run</Button>
-    <IconButton label="Dismiss the result" onclick={news.dismiss}><X size={14} /></IconButton>
-  {:else if listResults(model.current.facts).length > 0}
+    {#if !step}<IconButton label="Dismiss the result" onclick={news.dismiss}><X size={14} /></IconButton>{/if}
+  {:else if !step?.action && listResults(model.current.facts).length > 0}
     <Button size="small" look="quiet" onclick={() => router.go('drills', ['runs'])}>Earlier results</Button>
   {/if}
+  {#if step}<Button look="quiet" onclick={tour?.leave}>{step.exitLabel}</Button>{/if}
 </section>
 
 <style>
@@ -125,6 +130,10 @@
   }
   b {
     font-weight: 600;
+  }
+  strong {
+    font-weight: 600;
+    color: var(--text-1);
   }
   .long {
     font-size: var(--size-heading);

@@ -27,8 +27,10 @@
     /** The result in the headline, whose lanes and figures stay on the screen with it. */
     result: ShownResult | null;
     suggestedBrokerId?: BrokerControls['suggestedBrokerId'];
+    /** Takes over the brokers' Kill buttons. */
+    onkill?: ((brokerId: number) => void) | undefined;
   };
-  const { result, suggestedBrokerId }: Props = $props();
+  const { result, suggestedBrokerId, onkill }: Props = $props();
   const { cluster, actions, notices, router, preferences } = getPage();
   const model = getModel();
   $effect(() => cluster.rest.allow(window));
@@ -129,8 +131,10 @@
   let menus = $state<NodeMenus>();
   const brokerControls = $derived<BrokerControls>({
     suggestedBrokerId,
-    run: (action, { id, faultIds }) =>
-      void (action === 'heal' ? actions.replaceFaults([...faultIds], []) : actions.broker(action, id)),
+    run(action, { id, faultIds }) {
+      if (action === 'kill' && onkill) onkill(id);
+      else void (action === 'heal' ? actions.replaceFaults([...faultIds], []) : actions.broker(action, id));
+    },
   });
 
   function hrefOf({ role, id }: StageCard): string | undefined {
