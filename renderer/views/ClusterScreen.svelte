@@ -113,7 +113,7 @@
   }
   /* In a low window, the screen scrolls, so that the stage keeps the room for three brokers above its timeline. */
   .stage {
-    min-height: 440px;
+    min-height: 484px;
   }
   /* At a high zoom level, the stage needs the whole width, so the panels move above it. */
   @media (max-width: 1079px) {

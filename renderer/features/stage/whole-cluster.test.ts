@@ -1,7 +1,7 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { FailureResultView } from '../../../main/contract/episode-views.ts';
 import type { ClusterView, GroupView, ProducerView } from '../../../main/contract/views.ts';
-import { seededRandom } from '../../../main/runtime/simulated/seeded-random.ts';
 import { buildClusterModel } from '../../state/cluster-model.ts';
 import {
   buildTestClusterView,
@@ -115,13 +115,16 @@ test('cards with a problem are folded last, and a fold shows its worst member', 
 });
 
 test('the columns fit, show the framed partition, and account for every partition once', () => {
-  const random = seededRandom(127);
-  for (let round = 0; round < 60; round++) {
-    const sizes = Array.from({ length: 1 + random.below(12) }, () => [1, 3, 6, 12, 48, 300][random.below(6)] ?? 1);
-    const named = Object.fromEntries(sizes.map((size, index) => [`${'t'.repeat(1 + random.below(30))}${index}`, size]));
-    const framed = random.below(sizes[0] ?? 1);
+  const topics = fc.array(fc.tuple(fc.integer({ min: 1, max: 30 }), fc.constantFrom(1, 3, 6, 12, 48, 300)), {
+    minLength: 1,
+    maxLength: 12,
+  });
+  const cases = fc.tuple(topics, fc.nat(), fc.integer({ min: 220, max: 620 }));
+  for (const [plans, choice, widthMax] of fc.sample(cases, { seed: 127, numRuns: 60 })) {
+    const sizes = plans.map(([, size]) => size);
+    const named = Object.fromEntries(plans.map(([length, size], index) => [`${'t'.repeat(length)}${index}`, size]));
+    const framed = choice % (sizes[0] ?? 1);
     const stage = stageOf(named, {}, framed);
-    const widthMax = 220 + random.below(400);
     const layout = layOutColumns(stage, widthMax);
     const drawn = layout.sections.flatMap(({ columns, folded }) => [...columns, ...folded]);
     expect(layout.width).toBeLessThanOrEqual(widthMax);

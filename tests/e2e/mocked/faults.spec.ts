@@ -27,6 +27,7 @@ test('a fault injected from a broker’s menu is listed until removed, and the r
   await expect(page.getByRole('button', { name: /^Heal/ })).toHaveCount(1);
   await faults.getByRole('button', { name: 'Heal', exact: true }).click();
   await expect(faults).toHaveCount(0);
+  await clusterPage.showEvents();
   await expect(page.getByText('Fault healed: broker 2 ↔ other brokers cut.').first()).toBeVisible();
 
   await clusterPage.brokerAction(1, 'Fail requests…');

@@ -39,8 +39,12 @@ test('the keyboard goes back to a past frame, which offers no action', async ({ 
   await expect(cluster.stage()).not.toContainText('Past:');
 });
 
-test('the frame follows a new failure, and then keeps the partition that the user chooses', async ({ page }) => {
-  const other = page.getByRole('radio', { name: /^payments-0:/ });
+test('the frame follows a new failure, and then keeps the partition that the user chooses', async ({
+  cluster,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1680, height: 900 });
+  const other = cluster.stage().getByRole('radio', { name: /^payments-0:/ });
   await other.check();
   await page.getByRole('button', { name: 'Kill broker 2' }).click();
   await expect(page.getByRole('radio', { checked: true })).toHaveAccessibleName(/^orders-\d+:.*broker 2 offline/);

@@ -230,6 +230,7 @@ test('an open tooltip updates as the offsets change', async ({ start, clusterPag
 
 test('the metrics of a busy cluster do not overflow their containers', async ({ start, clusterPage, page }) => {
   await clusterPage.open((await start('large')).url);
+  await clusterPage.showEvents();
   // The numbers in the broker's column header must fit without being cut off.
   const leads = clusterPage.brokerHead(1).getByText(/^leads/);
   await expect(leads).not.toHaveCSS('text-overflow', 'ellipsis');
