@@ -69,15 +69,6 @@ let watchedCluster: TestCluster | null = null;
 export const screenshotTargets: readonly ScreenshotTarget[] = [
   { name: 'cluster', show: showSteadyStage },
   targetAt('cluster-table', '#/cluster?view=table', (page) => row(page, /orders/)),
-  {
-    name: 'failover',
-    cluster: 'fresh',
-    show: showFailover,
-    after: async (page) => {
-      await chooseBrokerAction(page, 'Start');
-      await page.getByRole('banner').getByText('Ready', { exact: true }).waitFor();
-    },
-  },
   { name: 'apache-kafka', cluster: 'apache-kafka', show: showFailover },
   {
     name: 'network',
@@ -104,7 +95,21 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await page.getByRole('link', { name: 'Watch the simulation' }).waitFor({ timeout: 60_000 });
     }),
     cluster: 'services',
-    height: 940,
+    height: 800,
+  },
+  {
+    name: 'failover',
+    cluster: 'services',
+    height: 860,
+    show: async (page) => {
+      await navigateToHash(page, '#/cluster?view=stage');
+      await chooseBrokerAction(page, 'Cut off');
+      await expect(new ClusterPage(page).headline()).toContainText(/checkout.* [3-9]\d/, { timeout: 60_000 });
+    },
+    after: async (page) => {
+      await page.getByRole('button', { name: 'Heal broker 1', exact: true }).click();
+      await page.getByRole('banner').getByText('Ready', { exact: true }).waitFor();
+    },
   },
   targetAt('quorum', '#/quorum', (page) => page.getByRole('tab', { name: 'Metadata log' }).waitFor()),
   targetAt('topics', '#/topics', (page) => row(page, /balances/)),

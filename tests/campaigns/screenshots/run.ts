@@ -1,12 +1,12 @@
 // `npm run campaign -- screenshots` captures the screens listed in places.ts on a real cluster, in the dark and light
-// themes. Requires `npm run build` and Chromium (see tests/support/chromium.ts).
+// themes. Requires `npm run build`, a JDK and Chromium (see tests/support/chromium.ts).
 //
-// `npm run campaign -- pictures` retakes every file in docs/images instead, which also needs Java. To add a picture, add
+// `npm run campaign -- pictures` retakes every file in docs/images instead. To add a picture, add
 // its screen to places.ts, run `pictures --only NAME`, and show docs/images/NAME-dark.png on a page.
 //
 // Options:
 // - `--to DIR`: output directory (default test-results/screenshots)
-// - `--only a,b`: capture only these screens; `apache-kafka` needs Java, so `screenshots` omits it by default
+// - `--only a,b`: capture only these screens; `screenshots` omits `apache-kafka` by default
 // - `--theme dark|light`: capture only this theme
 // - `--size WxH`: window size (default 1280x800)
 

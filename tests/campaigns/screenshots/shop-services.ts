@@ -1,8 +1,9 @@
-// The clients in the pictures of Flow and Presets: three services, one of them with acks=1, a retry topic, and a
-// consumer of a misspelled topic.
+// The clients in the pictures of the Overview, Flow and Producers: three services, a retry topic, and a consumer of a
+// misspelled topic. The service with acks=1 is a Java client, so that its fix is shown as code.
 
-import { setTimeout as pause } from 'node:timers/promises';
 import { createKafkaJsClient, createTopic } from '../../support/kafkajs.ts';
+import { prepareLibrary } from '../results/libraries.ts';
+import { RealProducer } from '../untidy/real-producer.ts';
 
 type Stop = () => Promise<void>;
 
@@ -21,20 +22,26 @@ export async function startShopServices(bootstrap: string): Promise<Stop> {
   await audit.subscribe({ topics: ['shop.order'] });
   await audit.run({ eachMessage: () => Promise.resolve() });
 
-  const checkout = kafka.producer();
-  await checkout.connect();
-  const stopping = new AbortController();
-  const sending = (async () => {
-    for (let order = 1; !stopping.signal.aborted; order++)
-      await Promise.all([
-        checkout.send({ topic: 'shop.orders', acks: 1, messages: [{ value: String(order) }] }),
-        pause(100),
-      ]);
-  })();
+  const checkout = new RealProducer(
+    {
+      application: 'checkout',
+      clientId: 'checkout',
+      library: 'java',
+      topic: 'shop.orders',
+      acks: 1,
+      isIdempotent: false,
+      rhythm: 'steady',
+      intervalMs: 50,
+      hasShortTimeouts: false,
+    },
+    await prepareLibrary('java', { python: 'python3' }),
+    bootstrap,
+  );
+  const sending = checkout.run(1);
   return async () => {
-    stopping.abort();
+    checkout.stop();
     await sending;
-    await Promise.all([checkout.disconnect(), audit.disconnect(), ...stops.map((stop) => stop())]);
+    await Promise.all([audit.disconnect(), ...stops.map((stop) => stop())]);
   };
 }
 
@@ -50,7 +57,7 @@ async function startService(
   await consumer.subscribe({ topics, fromBeginning: true });
   await consumer.run({
     eachMessage: async ({ topic, message: { value } }) => {
-      await producer.send({ topic: chooseOutput(topic, Number(value)), messages: [{ value }] });
+      await producer.send({ topic: chooseOutput(topic, Number(/\d+/.exec(String(value)))), messages: [{ value }] });
     },
   });
   return () => consumer.disconnect().then(() => producer.disconnect());
