@@ -40,14 +40,14 @@ test('the tour leads from a failover to a loss, its fix and the proof', async ({
     await button('Add a producer with acks=1').click();
     await expectStep('unsafe', /tour-producer writes to orders-0 with acks=1/);
     await button(/^Cut off broker/).click();
-    await expectStep('losing', /is the new leader/);
+    await expectStep('losing', /took over, so heal the cut/);
     await button(/^Heal broker/).click();
 
     await expectStep('loss', /lost [1-9][\d,]* acknowledged record.*3 of 3\./s);
     await button('Apply the fix').click();
     await expectStep('fixed', /now uses acks=all/);
     await button(/^Cut off broker/).click();
-    await expectStep('waiting', /cannot acknowledge a write.* Broker \d is the new leader/);
+    await expectStep('waiting', /acknowledges none of the records.* Broker \d took over/);
     await button(/^Heal broker/).click();
     await expectStep('proof', /lost [^.]*[1-9][\d,]* records? with acks=1, and none with acks=all/);
 

@@ -23,7 +23,8 @@ export class CommitTrend {
     const lag = end - position;
     const recent = this.#before(atMs - keepsUpWithinMs);
     const earlierLag = this.#before(atMs - trendMs)?.lag ?? this.#samples[1]?.lag ?? null;
-    if (lag <= 0 || position >= (recent?.end ?? Infinity)) this.trend = 'keeping-up';
+    if (lag <= 0 || position >= (recent?.end ?? Infinity))
+      this.trend = this.#mayBeSlow(atMs, lag, end - (recent?.end ?? end)) ? null : 'keeping-up';
     else if (earlierLag === null) this.trend = null;
     // The second comparison covers a burst of writes, after which a shrinking lag is still higher than before.
     else this.trend = lag < earlierLag || lag < 0.9 * (recent?.lag ?? 0) ? 'shrinking' : 'growing';
@@ -32,6 +33,13 @@ export class CommitTrend {
     if (lag === 0 && last?.lag === 0 && last.end === end) return;
     this.#samples.push({ atMs, end, lag });
     while (atMs - (this.#samples[1]?.atMs ?? atMs) >= trendMs) this.#samples.shift();
+  }
+
+  /** A slow consumer that has only just started is not far behind yet, but its lag grows with every commit. */
+  #mayBeSlow(atMs: number, lag: number, recentWrites: number): boolean {
+    const isNew = atMs - (this.#samples[0]?.atMs ?? atMs) < trendMs;
+    const previousLag = this.#samples.at(-1)?.lag ?? 0;
+    return isNew && previousLag > 0 && lag > 1.5 * previousLag && lag > recentWrites / 2;
   }
 
   #before(timeMs: number): Sample | undefined {

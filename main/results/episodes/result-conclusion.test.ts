@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Episode } from '../../contract/episode-views.ts';
+import type { ClientResult, Episode } from '../../contract/episode-views.ts';
 import { between, none, unknown, type Interval } from '../../core/interval.ts';
 import type { LiveClaim } from '../claims/claim-words.ts';
 import { writeConclusion } from './result-conclusion.ts';
@@ -22,4 +22,17 @@ test.each([
   const claims = [pause('pay', between(831, 1700)), pause('web', bounds)];
   const { headline } = writeConclusion({ episode, claims, ranked: claims, lost, clients: [], failure: 'it failed' });
   expect(headline).toBe(`No acknowledged record was lost. pay paused for ≤ 1.7 s.${warning}`);
+});
+
+test('a client that still writes to other partitions is not said to have disappeared', () => {
+  const episode = { endMs: null, outages: [], elections: [], failures: [] } as unknown as Episode;
+  const lost: LiveClaim = { ...pause('', none), subject: { kind: 'producers' }, measure: 'lost' };
+  const claims = [pause('pay', between(5000, 6000))];
+  const periods = [
+    { kind: 'noLeader', fromMs: 0, toMs: 939 },
+    { kind: 'notBack', fromMs: 939, toMs: null },
+  ];
+  const clients = [{ role: 'producer', name: 'pay', periods } as unknown as ClientResult];
+  const { cause } = writeConclusion({ episode, claims, ranked: claims, lost, clients, failure: 'it failed' });
+  expect(cause).toBe('The failover took 939 ms, but pay has not yet returned to every partition that moved.');
 });

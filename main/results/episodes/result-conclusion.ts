@@ -113,7 +113,7 @@ function explainOwnPart(claim: LiveClaim, periods: readonly ClientPeriod[], fail
   if (longest.brokerId !== undefined)
     return `${start}, but ${name} kept waiting for ${formatBrokers(longest.brokerId)}`;
   return longest.toMs === null
-    ? `${start}, but ${name} has not been seen since`
+    ? `${start}, but ${name} has not yet returned to every partition that moved`
     : `${start}, and no broker saw why ${name} returned later`;
 }
 

@@ -50,7 +50,7 @@
     disabled={target === null}
     onclick={() => target && onchoose(target)}
   >
-    {#if !(controls && isLow)}<span class="detail">{detail}</span>{/if}
+    {#if !(controls && isLow)}<span class="detail truncate keep-end"><bdi>{detail}</bdi></span>{/if}
     <span class="state">{state.text}</span>
   </button>
   {#if controls}<div class="controls">{@render controls()}</div>{/if}
@@ -112,15 +112,14 @@
   .client:has(button:enabled:hover) {
     outline-color: var(--accent);
   }
-  .detail,
-  .state {
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
   .detail {
+    align-self: start;
+    max-width: 100%;
     color: var(--text-2);
   }
   .state {
+    overflow: hidden;
+    text-overflow: ellipsis;
     font-size: var(--size-table);
     color: var(--text-1);
   }

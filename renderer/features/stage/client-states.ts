@@ -111,9 +111,14 @@ export function findGroupState(evidence: ClientEvidence<StageConsumerGroup>): Cl
   if (trouble !== null) return trouble;
   const wait = result?.periods?.find(({ toMs }) => toMs === null);
   if (wait !== undefined && wait.kind !== 'rebalance' && isInUse)
-    return state('degraded', 'cannot fetch', undefined, 'The failure still keeps records from this group');
+    return state(
+      'degraded',
+      'cannot fetch',
+      'Cannot read all records',
+      'The failure still keeps records from this group',
+    );
   const lag = sumAll(entries.map((each) => each.lag));
-  const lagText = lag === null ? null : `lag ${lag < 10_000 ? formatCount(lag) : formatCompactNumber(lag)}`;
+  const lagText = lag === null ? null : `lag ${lag < 1000 ? formatCount(lag) : formatCompactNumber(lag)}`;
   const { observed, detail } = entries[0] ?? {};
   if (observed?.isCoordinatorOffline) return state('degraded', 'coordinator offline');
   const style = observed?.status ? lagStatusStyles[observed.status] : null;

@@ -21,17 +21,20 @@ type Section = Omit<ColumnSection, 'x'>;
 
 export const foldWidth = 76;
 const sectionGap = 14;
-const pitches = { roomy: 24, tight: 18 };
 const letterWidth = 7;
-/** A longer name is shortened, unless its columns are wider anyway. */
-const headingWidthMax = 98;
+
+/** A name that exceeds `headingWidthMax` is shortened, unless its columns are wider anyway. */
+type Density = { readonly pitchMin: number; readonly headingWidthMax: number };
+const roomy: Density = { pitchMin: 24, headingWidthMax: 98 };
+const tight: Density = { pitchMin: 18, headingWidthMax: 98 };
+const dense: Density = { pitchMin: 16, headingWidthMax: 64 };
 
 export function layOutColumns(
   { topics, topic, focus, cards }: Pick<StageState, 'topics' | 'topic' | 'focus' | 'cards'>,
   widthMax: number,
 ): ColumnLayout {
-  for (const pitch of [pitches.roomy, pitches.tight]) {
-    const layout = place(topics.map((each) => expand(each, pitch)));
+  for (const density of [roomy, tight, dense]) {
+    const layout = place(topics.map((each) => expand(each, density)));
     if (layout.width <= widthMax) return layout;
   }
   const used = new Set(cards.flatMap((card) => card.topics));
@@ -47,7 +50,7 @@ export function layOutColumns(
     // The last topic can have the room of the shared column, unless an earlier one needs that column.
     const needsShared = index < ranked.length - 1 || chosen.size < index;
     const available = room - (needsShared ? foldWidth + sectionGap : 0);
-    const whole = expand(each, pitches.tight);
+    const whole = expand(each, dense);
     const reduced = each.topic === topic ? paginate(each, focus?.partition ?? 0, available) : fold([each]);
     const section = whole.width <= available || whole.width <= reduced.width ? whole : reduced;
     if (section.width > available && each.topic !== topic) continue;
@@ -63,7 +66,7 @@ export function layOutColumns(
 const pitchOf = ({ columns }: StageTopic, pitch: number): number =>
   Math.max(pitch, letterWidth * String(columns.length - 1).length + 4);
 
-function expand(topic: StageTopic, pitchMin: number): Section {
+function expand(topic: StageTopic, { pitchMin, headingWidthMax }: Density): Section {
   const { columns } = topic;
   const pitch = pitchOf(topic, pitchMin);
   const width = Math.max(columns.length * pitch, Math.min(headingWidthMax, topic.topic.length * letterWidth + 4));
@@ -77,7 +80,7 @@ function fold(topics: readonly StageTopic[]): Section {
 
 /** Shows the page of consecutive partitions that has the framed one, and folds the others. */
 function paginate(topic: StageTopic, framed: number, widthMax: number): Section {
-  const pitch = pitchOf(topic, pitches.tight);
+  const pitch = pitchOf(topic, tight.pitchMin);
   const count = Math.max(1, Math.floor((widthMax - foldWidth - sectionGap) / pitch));
   const first = Math.max(0, Math.min(Math.floor(framed / count) * count, topic.columns.length - count));
   return {

@@ -132,3 +132,10 @@ test('the columns fit, show the framed partition, and account for every partitio
     expect([drawn.length, new Set(drawn).size]).toEqual(Array(2).fill(sizes.reduce((sum, size) => sum + size)));
   }
 });
+
+test('five topics with long names and twenty partitions are not folded in a window of 1,440 pixels', () => {
+  const sizes = [6, 3, 6, 4, 1];
+  const stage = stageOf(Object.fromEntries(sizes.map((size, index) => [`acme.commerce.checkout.v${index}`, size])));
+  const { sections } = computeStageLayout(stage, 1262, 400).interior.marks;
+  expect(sections.map(({ columns }) => columns.length)).toEqual(sizes);
+});

@@ -89,11 +89,11 @@ function describeCut({ step, topic }: TourView, { brokerId, atMs }: TourFailure,
   const effect =
     step === 'loss'
       ? `Broker ${brokerId} still acknowledges writes that no follower gets.`
-      : `Broker ${brokerId} cannot acknowledge a write that no follower gets.`;
+      : `This time, broker ${brokerId} acknowledges none of the records that only it has.`;
   // Records are lost only if another broker takes over, so an earlier repair would show nothing.
   const leader = findLeader(model, topic);
   if (leader === null || leader === brokerId) return buildStep(step, effect);
-  return buildStep(step, `${effect} Broker ${leader} is the new leader.`, {
+  return buildStep(step, `${effect} Broker ${leader} took over, so heal the cut.`, {
     label: `Heal broker ${brokerId}`,
     request: { kind: 'heal', faultId: cut.id },
   });

@@ -49,7 +49,7 @@ export class Actions {
     await meanwhile();
     await expectFailure();
     this.#note(`repair broker ${id}`);
-    const repair = screen.faults().getByRole('button', { name: new RegExp(`^(Start|Resume) broker ${id}`) });
+    const repair = screen.page.getByRole('button', { name: new RegExp(`^(Start|Resume) broker ${id}$`) });
     await (kind.startsWith('Cut') ? parts.api.request('fault.clearAll', {}) : repair.click());
     await this.#session.expectHeadline();
   }

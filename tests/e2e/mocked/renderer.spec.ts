@@ -357,6 +357,7 @@ for (const [scenario, words] of [
 }
 
 test('the stage remembers its topic', async ({ start, clusterPage, page }) => {
+  await page.setViewportSize({ width: 1680, height: 900 });
   await page.goto((await start('healthy')).url);
   const partition = page.getByRole('radio', { name: /^payments-0:/ });
   await partition.check();

@@ -127,6 +127,7 @@
     font-size: var(--size-headline);
     line-height: 22px;
     overflow-wrap: anywhere;
+    text-wrap: pretty;
   }
   b {
     font-weight: 600;
