@@ -203,6 +203,15 @@ export class ClusterViewPublisher {
     this.#timer = isOverdue ? this.#clock.soon(publish) : this.#clock.at(dueMs, publish);
   }
 
+  /** Call this regularly. While no broker runs, no report advances the view's time, and a page would stand still. */
+  keepTimeDuringOutage(): void {
+    const { view } = this.#supervisor;
+    if (!this.#results.isTracking || !this.#pushes.hasReceivers('cluster.delta')) return;
+    if (view.brokerViews().some(({ process }) => process === 'running')) return;
+    view.advanceClock(this.#clock.monotonicMs(), this.#clock.wallMs());
+    this.scheduleDelta();
+  }
+
   /** Returns when the pending changes must be published, or Infinity if they can wait for the next change. */
   #nextDeltaMs(): number {
     const nowMs = this.#clock.monotonicMs();

@@ -142,7 +142,10 @@ export class Engine implements LocalOrExternalCluster {
       savedJobs: this.savedJobs,
       handlers: () => this.api().handlers,
       registry: () => this.#registry.handlers,
-      onSample: (sample) => this.#pushes.push('cluster.sample', sample),
+      onSample: (sample) => {
+        this.#pushes.push('cluster.sample', sample);
+        this.#publisher.keepTimeDuringOutage();
+      },
       onViewChange: () => this.#publisher.scheduleDelta(),
       onGroupAlert: (alert) => this.#pushes.push('groups.alert', alert),
       requests: {

@@ -280,6 +280,13 @@ export class ClusterViewBuilder {
     return this.#groups.assess(groupId, change);
   }
 
+  /** Makes the next delta carry the present time, although no report has arrived. */
+  advanceClock(monotonicMs: number, wallMs: number): void {
+    this.#monotonicMs = Math.max(this.#monotonicMs, monotonicMs);
+    this.#wallMs = Math.max(this.#wallMs, wallMs);
+    this.#factsChanged = true;
+  }
+
   /** Call this when a broker's process has exited, because it cannot report that its connections have closed. */
   endFetchesOf(brokerId: number): void {
     this.consumers.endRunsOf(brokerId, this.#monotonicMs);
