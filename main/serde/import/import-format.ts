@@ -312,14 +312,15 @@ const median = (counts: readonly number[]): number =>
 
 /**
  * Finds a separator that splits at least 90% of the valid lines into the same number of cells, or returns null. If
- * several do, the one that gives the most cells wins.
+ * several do, the one that gives the most cells wins, unless it is a comma that occurs only as a decimal comma.
  *
  * The threshold drops to 50% for a .csv or .tsv file (`isTable`), or if the first line consists mostly of names such as
  * `key` and `value`.
  */
 function separatorOf(beginning: string, isTable = false): string | null {
   const found = separators.flatMap((separator) => {
-    const valid = tableOf(beginning, separator).lines.filter(({ problem }) => problem === null);
+    const { titles, lines } = tableOf(beginning, separator);
+    const valid = lines.filter(({ problem }) => problem === null);
     const counts = valid.map(({ cells }) => cells.length);
     const typicalWidth = median(counts);
     const matchingLines = counts.filter((count) => count === typicalWidth).length;
@@ -330,11 +331,21 @@ function separatorOf(beginning: string, isTable = false): string | null {
     return typicalWidth > 1 &&
       valid.length > (isLikelyTable ? 0 : 1) &&
       matchingLines >= valid.length * (isLikelyTable ? 0.5 : 0.9)
-      ? [{ separator, typicalWidth }]
+      ? [{ separator, typicalWidth, titles, valid }]
       : [];
   });
-  return found.toSorted((a, b) => b.typicalWidth - a.typicalWidth)[0]?.separator ?? null;
+  const commaTitles = found.find(({ separator }) => separator === ',')?.titles ?? 0;
+  const hasDecimalCommas = found.some(
+    ({ separator, titles, valid }) => separator !== ',' && titles <= commaTitles && valid.every(hasOnlyDecimalCommas),
+  );
+  const [best] = found
+    .filter(({ separator }) => separator !== ',' || !hasDecimalCommas)
+    .sort((a, b) => b.typicalWidth - a.typicalWidth || a.titles - b.titles);
+  return best?.separator ?? null;
 }
+
+const hasOnlyDecimalCommas = ({ cells }: TableLine): boolean =>
+  cells.every((cell) => cell?.includes(',') !== true || /^[^,]*\d,\d[^,]*$/.test(cell));
 
 const isData = (cell: string): boolean =>
   /^\s*(?:[-+]?[\d.,]*\d[\d.,]*\s*%?|[{[].*|true|false|\d{1,4}[-/.]\d.*)\s*$/i.test(cell);

@@ -105,6 +105,15 @@ test.each(['1234,50', '1.234,50', '$1234.50', '12,50 €'])('a column with %s st
   expect(await valuesOf(text)).toContain(`{"id":2,"name":"c","price":"${price}"}`);
 });
 
+test.each([
+  ['name;price\nLamp;19,99\nDesk;120,50\n', '{"name":"Desk","price":"120,50"}'],
+  ['net;gross\n1,00;1,19\n2,00;2,38\n', '{"net":"2,00","gross":"2,38"}'],
+  ['name;note\nLamp;red, small\nDesk;oak, large\n', '{"name":"Desk","note":"oak, large"}'],
+  ['n,tags\n1,2|3\n4,5|6\n', '{"n":4,"tags":"5|6"}'],
+])('a narrow table %j is split at its separator, and not inside its cells', async (text, last) => {
+  expect((await valuesOf(text, { head: true })).at(-1)).toBe(last);
+});
+
 test.each(['null', 'deflate', 'snappy'])('a record that holds an Avro file with the codec %s is decoded', (codec) => {
   const schema = { type: 'record', name: 'Alert', fields: [{ name: 'source', type: 'string' }] };
   const block = { count: 1, bytes: encodeAvroValues('north') };
