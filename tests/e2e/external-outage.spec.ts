@@ -37,7 +37,9 @@ test('shows a frozen broker as unreachable, and keeps the last known state when 
   await form.getByRole('button', { name: 'Add cluster' }).click();
   await clusters.expectOpen('Shop');
 
-  await expect(page.getByText(/^polled every/)).toHaveAccessibleDescription(/not visible from outside/);
+  await expect(page.getByRole('note').filter({ hasText: /^polled every/ })).toHaveAccessibleDescription(
+    /not visible from outside/,
+  );
   await expect(page.getByRole('button', { name: /^Kill broker/ })).toHaveCount(0);
   await new ClusterPage(page).showTable();
 

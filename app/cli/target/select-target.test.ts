@@ -184,7 +184,10 @@ test('a command addresses the running desktop app, unless the command line has a
   await expect(fetchRunningClusterView(own)).rejects.toMatchObject({ advice: expect.stringContaining(desktop) });
 });
 
-test('cluster list calls a cluster interrupted if an operation did not end', async () => {
+test.each([
+  ['operation.reset.0', 'the next start finishes or undoes it'],
+  ['unfinished-clone.json', 'This clone is incomplete'],
+])('cluster list calls a cluster interrupted if it has %s', async (marker, note) => {
   const path = join(home, 'shop', 'highwater');
   mkdirSync(path, { recursive: true });
   const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs: {} } as const;
@@ -192,9 +195,9 @@ test('cluster list calls a cluster interrupted if an operation did not end', asy
     join(path, 'workspace.json'),
     serializeWorkspaceFile({ name: 'shop', settings: { ...settings, racks: [] } }),
   );
-  writeFileSync(join(path, 'operation.reset.0'), '');
+  writeFileSync(join(path, marker), '');
   expect(await runAndCaptureOutput(cluster, ['list'])).toMatchObject({
     stdout: expect.stringMatching(/shop +local +interrupted/),
-    stderr: expect.stringContaining('the next start finishes or undoes it'),
+    stderr: expect.stringContaining(note),
   });
 });

@@ -143,7 +143,7 @@ function describeSessionLimit(observation: GroupJudgment['observation']): string
 
 export function describeIncident({ sentence, endedWallMs }: GroupIncident, wallMs: number): string {
   if (endedWallMs === null) return `Last incident, with no progress since: ${sentence}`;
-  return `Last incident, ended ${formatAge(Math.max(0, wallMs - endedWallMs))}: ${sentence}`;
+  return `Last incident, ended ${formatAge(Math.max(0, wallMs - endedWallMs))}. At the time: ${sentence}`;
 }
 
 /** Lists the groups whose status a check cannot derive from their offsets. */

@@ -28,7 +28,7 @@ export function convertDockerComposeToProject(files: readonly ComposeFile[]): Do
   const services = readComposeServices(files);
   for (const { document, skipAtLine } of files.filter((file) => 'include' in asMapping(file.document.value)))
     skipAtLine(document.lineOf(['include']))(
-      'include: other files are not read; name each of them as a further source',
+      'include: an included file is read only if you name it as a further source',
     );
   const topics = services.flatMap((service) => {
     const found = findComposeTopics(service);

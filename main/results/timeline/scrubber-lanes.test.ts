@@ -44,9 +44,11 @@ test('a broker that was fenced while it was down is labeled as still fenced afte
     samples: [],
     gaps: [],
   };
-  expect(buildNodeLanes(input)[0]?.spans.map(({ fromMs, label }) => [fromMs, label])).toEqual([
-    [0, 'killed'],
-    [200, 'still fenced'],
-    [400, 'fenced'],
-  ]);
+  expect(buildNodeLanes(input)[0]?.spans.map(({ fromMs, label, shortLabel }) => [fromMs, shortLabel ?? label])).toEqual(
+    [
+      [0, 'killed'],
+      [200, 'still fenced'],
+      [400, 'fenced'],
+    ],
+  );
 });

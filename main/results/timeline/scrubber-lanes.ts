@@ -57,9 +57,7 @@ export function buildNodeLanes(input: TimelineInput): ScrubberLane[] {
       );
     const failures = [...downtimes, ...listFaultSpans(input, nodeId), ...spans];
     const bars = overlay([...failures, ...listCatchUpSpans(input, nodeId, failures)]).map((bar) =>
-      bar.label === 'fenced' && !isFencingAt(bar.fromMs)
-        ? { ...bar, label: 'still fenced', shortLabel: 'fenced' }
-        : bar,
+      bar.label === 'fenced' && !isFencingAt(bar.fromMs) ? { ...bar, label: 'still fenced' } : bar,
     );
     return bars[0] === undefined ? [] : { id, label, detail: bars[0].label, spans: bars };
   });
