@@ -19,11 +19,7 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
   await page.goto(cluster.ready.uiUrl ?? '');
   const headline = clusterPage.headline();
   await expect(headline).toContainText('every replica is in sync', eventually);
-  await clusterPage
-    .workload()
-    .getByRole('button', { name: /^Start/ })
-    .first()
-    .click();
+  await page.getByRole('button', { name: /^Start the demo/ }).click();
   await expect(clusterPage.workload()).toHaveAttribute('data-tip', /acknowledged [\d,]{3}/, eventually);
 
   await clusterPage.brokerAction(1, 'Kill');
