@@ -36,3 +36,19 @@ test('a client that still writes to other partitions is not said to have disappe
   const { cause } = writeConclusion({ episode, claims, ranked: claims, lost, clients, failure: 'it failed' });
   expect(cause).toBe('The failover took 939 ms, but pay has not yet returned to every partition that moved.');
 });
+
+test.each([
+  ['another topic', { gap: { topic: 'orders' } }, 9000],
+  ['a partition that is still offline', {}, null],
+])('a pause that has ended is not blamed on %s', (_, row, toMs) => {
+  const waits = [{ reason: 'noInSyncReplica', fromMs: 0, toMs }];
+  const outages = [{ partition: 'leftover-0', fromMs: 0, toMs, waits }];
+  const episode = { endMs: null, outages, elections: [], failures: [] } as unknown as Episode;
+  const lost: LiveClaim = { ...pause('', none), subject: { kind: 'producers' }, measure: 'lost' };
+  const claims = [pause('pay', between(1700, 1800))];
+  const clients = [{ role: 'producer', name: 'pay', ...row } as unknown as ClientResult];
+  const failure = 'broker 1 lost power';
+  expect(writeConclusion({ episode, claims, ranked: claims, lost, clients, failure }).cause).toBe(
+    'Broker 1 lost power.',
+  );
+});

@@ -1,6 +1,12 @@
 // Writes the conclusion of a live result: a headline about the clients, and one sentence of cause.
 
-import type { ClientPeriod, ClientResult, Episode, EpisodeResult } from '../../contract/episode-views.ts';
+import type {
+  ClientPeriod,
+  ClientResult,
+  Episode,
+  EpisodeResult,
+  PartitionOutage,
+} from '../../contract/episode-views.ts';
 import { capitalize, formatDuration, plural } from '../../core/format.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { createNodeNamer } from '../../core/nodes.ts';
@@ -72,9 +78,22 @@ function explain(worst: LiveClaim, facts: ConclusionFacts): string {
   const ownPart = row && explainOwnPart(worst, row.periods ?? [], failure);
   if (ownPart) return toSentence(ownPart, worst);
   const isUnmoved = episode.outages.length === 0 && episode.elections.every(({ of }) => of === 'quorum');
+  const outages = episode.outages.filter((outage) => row === undefined || canExplainWait(outage, worst, row));
   return (
-    explainFailover(episode) ?? `${capitalize(failure)}${isUnmoved ? ', and every partition kept its leader' : ''}.`
+    explainFailover({ ...episode, outages }) ??
+    `${capitalize(failure)}${isUnmoved ? ', and every partition kept its leader' : ''}.`
   );
+}
+
+/** An offline partition is no reason for a pause on another topic, or for one that ended while it stayed offline. */
+function canExplainWait(
+  { partition, toMs }: PartitionOutage,
+  wait: LiveClaim,
+  { silence, gap }: ClientResult,
+): boolean {
+  const topic = (silence ?? gap)?.topic;
+  if (topic !== undefined && partition.slice(0, partition.lastIndexOf('-')) !== topic) return false;
+  return toMs !== null || isOngoing(wait) || wait.bounds.most === null;
 }
 
 const isUnanswered = ({ coverage }: LiveClaim): boolean => coverage === 'noResponse';
