@@ -297,7 +297,7 @@ function tableOf(beginning: string, separator: string): Sample {
   const all = new TableLineReader(separator, detectLineEnding(beginning)).take(text, true);
   const filled = all.map(({ cells }) => cells.filter((cell) => cell !== null).length);
   const typicalWidth = median(filled);
-  const first = filled.findIndex((count) => count > 1);
+  const first = startsWithProse(all) ? 1 : filled.findIndex((count) => count > 1);
   const titles = typicalWidth > 1 && first > 0 && first <= titlesMax ? first : 0;
   const lines = all.slice(titles);
   const width = Math.max(
@@ -305,6 +305,17 @@ function tableOf(beginning: string, separator: string): Sample {
     0,
   );
   return { titles, lines: lines.map((line) => ({ ...line, cells: line.cells.slice(0, width) })) };
+}
+
+/** A title such as "Prices, March" splits into cells too, but only it has spaces after its separators, and a header follows. */
+function startsWithProse([first, head, ...rows]: readonly TableLine[]): boolean {
+  const isSpaced = ({ cells }: TableLine): boolean => cells.slice(1).some((cell) => cell?.startsWith(' '));
+  if (first === undefined || head === undefined || rows.length === 0) return false;
+  if (!isSpaced(first) || [head, ...rows].some(isSpaced)) return false;
+  const isAboveData = (index: number): boolean => rows.every(({ cells }) => isData(cells[index] ?? ''));
+  return (
+    head.cells.every((cell) => cell !== null && !isData(cell)) && head.cells.some((_, index) => isAboveData(index))
+  );
 }
 
 const median = (counts: readonly number[]): number =>

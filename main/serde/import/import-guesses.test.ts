@@ -109,6 +109,8 @@ test.each([
   ['name;price\nLamp;19,99\nDesk;120,50\n', '{"name":"Desk","price":"120,50"}'],
   ['net;gross\n1,00;1,19\n2,00;2,38\n', '{"net":"2,00","gross":"2,38"}'],
   ['name;note\nLamp;red, small\nDesk;oak, large\n', '{"name":"Desk","note":"oak, large"}'],
+  ['Prices, March 2026\nitem,price\napple,1.5\npear,2.75\n', '{"item":"pear","price":2.75}'],
+  ['item, price\napple,1.5\npear,2.75\n', '{"item":"pear","price":2.75}'],
   ['n,tags\n1,2|3\n4,5|6\n', '{"n":4,"tags":"5|6"}'],
 ])('a narrow table %j is split at its separator, and not inside its cells', async (text, last) => {
   expect((await valuesOf(text, { head: true })).at(-1)).toBe(last);
