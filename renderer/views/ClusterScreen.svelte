@@ -112,8 +112,11 @@
     flex: 1;
   }
   /* In a low window, the screen scrolls, so that the stage keeps the room for three brokers above its timeline. */
+  main:has(.stage) {
+    overflow: hidden auto;
+  }
   .stage {
-    min-height: 484px;
+    min-height: 498px;
   }
   /* At a high zoom level, the stage needs the whole width, so the panels move above it. */
   @media (max-width: 1079px) {

@@ -70,7 +70,9 @@ test('shows a frozen broker as unreachable, and keeps the last known state when 
   await expect(bar).toContainText('0 of 3 brokers up');
   await expect(bar).toContainText(/last seen \d\d:\d\d:\d\d/);
   await expect(bar).not.toContainText('Live');
-  await expect(page.getByText('last poll:')).toContainText(/last poll: \d\d:\d\d:\d\d/);
+  await expect(page.getByRole('note').filter({ hasText: /^polled every/ })).toHaveAccessibleDescription(
+    /last poll was at \d\d:\d\d:\d\d/,
+  );
   await expect(page.locator('.headline .state')).toHaveText(
     'No broker is responding. The page shows the last known state.',
   );

@@ -24,7 +24,7 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
 
   await clusterPage.brokerAction(1, 'Kill');
   await expect(headline).toContainText(
-    /broker 1 was killed\. No acknowledged record has been lost so far\./,
+    /broker 1 was killed\.\s+No acknowledged record has been lost so far\./,
     eventually,
   );
   // The brokers state the outage until they know the demo's rhythm. A timing test checks the demo's pause.

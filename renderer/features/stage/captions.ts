@@ -310,7 +310,7 @@ function describeWait(scene: Scene): string {
     ({ leader, inSyncReplicas }) => leader >= 0 && !isSilent(leader) && inSyncReplicas.some(isSilent),
   );
   if (waiting.length === 0 || !scene.partitions.some(({ leader }) => isSilent(leader))) return leaderWait;
-  return `${leaderWait} With acks=all, ${plural(waiting.length, 'more partition waits', 'more partitions wait')} for a follower.`;
+  return `${leaderWait} On ${plural(waiting.length, 'more partition')}, any acks=all write must wait for a follower.`;
 }
 
 /**

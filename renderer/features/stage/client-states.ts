@@ -43,6 +43,8 @@ export function findProducerState(evidence: ClientEvidence<StageProducer>): Clie
   if (isMisdirected(evidence)) return state('lost', 'losing records', 'Writes to the old leader');
   const trouble = findWarning(entries) ?? findPause(entries) ?? findObstacle(evidence);
   if (trouble !== null) return trouble;
+  if (entries.length > 0 && result?.periods?.some(({ kind, toMs }) => kind === 'notBack' && toMs === null))
+    return state('degraded', 'not back yet', 'Not fully back yet', 'It has not written to every partition that moved');
   if (lost.most !== 0) return state('degraded', 'may have lost records', lostText, lostTip);
   const recent = entries.find((each) => each.recent)?.recent;
   const rejected = formatRejected(
@@ -78,9 +80,12 @@ function findPause(entries: readonly StageProducer[]): ClientState | null {
     const tip = 'It still sends to that broker, which is no longer the leader';
     return state('degraded', 'paused', `Waits for broker ${longest.awaitedBrokerId}`, tip);
   }
-  if (longest.observed?.isBlockAssumed || longest.observed?.acks === 0)
-    return state('degraded', 'paused', `Maybe paused ${duration}`, 'No broker has seen whether it has a write waiting');
-  return entries.some(({ perSecond }) => (perSecond ?? 0) > 0)
+  const isWriting = entries.some(({ perSecond }) => (perSecond ?? 0) > 0);
+  if (longest.observed?.isBlockAssumed || longest.observed?.acks === 0) {
+    const text = isWriting ? 'Maybe partly paused' : `Maybe paused ${duration}`;
+    return state('degraded', 'paused', text, 'No broker has seen whether it has a write waiting');
+  }
+  return isWriting
     ? state('degraded', 'paused', `Partly paused ${duration}`, waiting ?? 'It still writes to other partitions')
     : state('degraded', 'paused', `Paused for ${duration}`, waiting);
 }

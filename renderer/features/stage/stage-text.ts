@@ -187,7 +187,8 @@ export function describeStageAsText(stage: StageState): readonly string[] {
         observed?.lastError ?? false,
         producer.recent?.areFailedSendsUnknown === true && 'sends may have failed',
         stalledMs === 0 && producer.recent?.wait !== undefined && `${producer.recent.wait} in the last failure`,
-        stalledMs > 0 && `${producer.isSlow ? 'slow' : 'paused'} for ${formatDuration(stalledMs)}`,
+        stalledMs > 0 &&
+          `${producer.isSlow ? 'slow' : perSecond ? 'partly paused' : 'paused'} for ${formatDuration(stalledMs)}`,
         stalledMs > 0 && backlog !== null && `${plural(backlog, 'record')} waiting`,
         lost !== null &&
           `${formatInterval(lost, (count) => plural(count, nameLostRecord([producer])), String)} lost ${lostPeriod}`.trim(),

@@ -354,7 +354,7 @@ test('the caption also counts the partitions that wait for a frozen follower', (
   const nodes = brokers(3).map((each): BrokerView => (each.id === 1 ? { ...each, process: 'paused' } : each));
   const led = [1, 2, 3].map((leader, index) => buildTestPartitionView('orders', index, { leader }));
   expect(stageOf({ events, brokers: nodes, partitions: led, monotonicMs: 1500 }).caption.text).toMatch(
-    /Writes to orders-0 are waiting.* With acks=all, 2 more partitions wait for a follower\.$/,
+    /Writes to orders-0 are waiting.* On 2 more partitions, any acks=all write must wait for a follower\.$/,
   );
 });
 

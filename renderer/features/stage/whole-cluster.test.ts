@@ -104,6 +104,21 @@ test('a producer that lost records keeps its card after it has vanished', () => 
   expect(stage.cards[0]?.target?.topic).toBe('audit');
 });
 
+test('a card does not call a writing producer paused, or one that has not returned healthy', () => {
+  const client = {
+    name: 'job',
+    role: 'producer',
+    pauseMs: { least: 0, most: null },
+    lost: null,
+    rejected: null,
+    periods: [{ kind: 'notBack', fromMs: 0, toMs: null }],
+  };
+  const results = [{ clients: [client], episode: { startMs: 0 } }] as unknown as FailureResultView[];
+  const producers = [producer('job', 'audit'), producer('web', 'audit', { blockedMs: 3000, isBlockAssumed: true })];
+  const { cards } = stageOf({ audit: 3 }, { producers, results });
+  expect(cards.map(({ state }) => state.text)).toEqual(['Not fully back yet', 'Maybe partly paused']);
+});
+
 test('cards with a problem are folded last, and a fold shows its worst member', () => {
   const producers = Array.from({ length: 30 }, (_, index) =>
     producer(`service-${index}`, 'audit', index < 20 ? {} : { blockedMs: 3000, recordsPerSecond: 0 }),

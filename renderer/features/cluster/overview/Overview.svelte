@@ -15,6 +15,7 @@
   import Stage from '../../stage/Stage.svelte';
   import StageViewSwitch from '../../stage/StageViewSwitch.svelte';
   import { buildRecentTimeline, buildTimelineSinceFailure } from '../../stage/timeline/live-timeline.ts';
+  import { listPlainLanes } from '../../stage/timeline/timeline-rows.ts';
   import Timeline from '../../stage/timeline/Timeline.svelte';
   import { followFramedPartition } from './framed-partition.svelte.ts';
   import NodeMenus from './NodeMenus.svelte';
@@ -143,9 +144,10 @@
   }
 
   const isShort = new MediaQuery('max-height: 800px');
-  const clientsMax = $derived(isShort.current ? 4 : 6);
+  const lanesMax = $derived(isShort.current ? 6 : 8);
+  const clientsMax = $derived(Math.max(2, lanesMax - Math.max(2, listPlainLanes(timeline).length)));
   /** The lanes of a failure have their room in advance, so that the stage does not move when one begins. */
-  const laneCount = $derived(2 + Math.min(clientsMax, liveStage.cards.length));
+  const laneCount = $derived(Math.min(lanesMax, 2 + liveStage.cards.length));
 </script>
 
 {#snippet consumers()}
@@ -169,7 +171,10 @@
   {/if}
 {/snippet}
 
-<div class={['overview', { past: rewind, unrecorded: past?.isRecorded === false }]} bind:this={surface}>
+<div
+  class={['overview', { past: rewind, empty: topic === '', unrecorded: past?.isRecorded === false }]}
+  bind:this={surface}
+>
   {#if topic === '' || model.current.facts.state === 'failed'}<ReplicaTableEmpty isOnStage />{/if}
   {const canAct = $derived(rewind === null && isLocal)}
   <Stage
@@ -218,7 +223,12 @@
   @media (max-height: 800px) {
     .overview {
       --reserved-lane: 20px;
+      padding-top: 2px;
     }
+  }
+  /* Three brokers and four cards on each side always fit. If the lanes need more room, they scroll. */
+  .overview:not(.empty) > :global(.stage.fills) {
+    min-height: 308px;
   }
   .past::after {
     content: '';
@@ -239,9 +249,12 @@
   .lanes {
     anchor-name: --below-notices;
     display: flex;
-    flex: none;
     flex-direction: column;
-    justify-content: end;
+    justify-content: safe end;
+    overflow: hidden auto;
+  }
+  .lanes > :global(*) {
+    flex: none;
   }
   .moment {
     margin-bottom: auto;

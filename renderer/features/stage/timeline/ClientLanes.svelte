@@ -15,6 +15,9 @@
   const { table, label, lanes, track, onfigure }: Props = $props();
   const { title, columns, rows } = $derived(table);
 
+  /** A longer name leaves no room for its detail, and keeps its end, because names often share a prefix. */
+  const shortNameLengthMax = 24;
+
   let open = $state<{ readonly row: number; readonly column: number } | null>(null);
   function toggle(row: number, column: number, { key }: CardFigure): void {
     open = open?.row === row && open.column === column ? null : { row, column };
@@ -42,9 +45,14 @@
       {const lane = $derived(lanes.find((each) => each.kind === title && each.label === client))}
       {const cause = $derived(open?.row === row ? figures[open.column]?.cause : undefined)}
       {const total = $derived(bar === null ? '' : `${table.barTitle}: ${bar.total}`)}
+      {const isLong = $derived(client.length > shortNameLengthMax)}
       <tr>
-        <th scope="row" class="truncate" data-tip={[client, detail, total].filter(Boolean).join(' · ')}>
-          {client} <small>{detail}</small>
+        <th
+          scope="row"
+          class={['truncate', { 'keep-end': isLong }]}
+          data-tip={[client, detail, total].filter(Boolean).join(' · ')}
+        >
+          <bdi>{client}</bdi> <small class={{ 'visually-hidden': isLong }}>{detail}</small>
         </th>
         <td>
           {#if lane}{@render track(lane)}{/if}
