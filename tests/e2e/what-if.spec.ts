@@ -125,7 +125,7 @@ test('the released page breaks a broker and a link, tries another what-if, and c
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page
     .getByRole('region', { name: 'Stage' })
-    .getByRole('button', { name: /checkout/ })
+    .getByRole('button', { name: /^Link .*checkout/ })
     .first()
     .click();
   await page.getByRole('menuitem', { name: /^Slow down/ }).click();

@@ -21,6 +21,9 @@
 
   const fourLinesHeightMin = 72;
   const isLow = $derived(box.height < fourLinesHeightMin);
+  /** In a narrow card, a long state takes the line of the detail. */
+  const stateCharacterWidth = 6.1;
+  const wrapsState = $derived(controls === undefined && card.state.text.length * stateCharacterWidth > box.width - 18);
   const { name, detail, state, target } = $derived(card);
   const lines = $derived(splitName(name, box.width, isLow ? 1 : 2, names));
 </script>
@@ -50,8 +53,8 @@
     disabled={target === null}
     onclick={() => target && onchoose(target)}
   >
-    {#if !(controls && isLow)}<span class="detail truncate keep-end"><bdi>{detail}</bdi></span>{/if}
-    <span class="state">{state.text}</span>
+    {#if !(controls && isLow) && !wrapsState}<span class="detail truncate keep-end"><bdi>{detail}</bdi></span>{/if}
+    <span class={['state', { wraps: wrapsState }]}>{state.text}</span>
   </button>
   {#if controls}<div class="controls">{@render controls()}</div>{/if}
 </div>
@@ -122,6 +125,11 @@
     text-overflow: ellipsis;
     font-size: var(--size-table);
     color: var(--text-1);
+  }
+  .wraps {
+    margin-top: auto;
+    line-height: 15px;
+    white-space: normal;
   }
   .controls {
     z-index: 1;

@@ -90,7 +90,7 @@
           />
         {/if}
       </div>
-      {#if !lacksController}<small class="truncate">its newest records on each broker</small>{/if}
+      {#if !lacksController}<small class="truncate">its newest records</small>{/if}
     </div>
   {/if}
   {#if lacksController}<span class="no-controller" style:left="{logLeft}px">No active controller</span>{/if}

@@ -274,7 +274,7 @@ for (const [kind, prefix] of [
         new RegExp(`\\n${customerRecords.length} records`),
       );
       for (const customer of wanted) {
-        await expect(page.getByRole('row', { name: JSON.stringify(customer) })).toBeVisible();
+        await expect(recordRow(page, JSON.stringify(customer))).toBeVisible();
       }
       await expect(page.getByText('could not be decoded')).toBeHidden();
     });

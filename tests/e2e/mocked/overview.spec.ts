@@ -47,7 +47,9 @@ test('the frame follows a new failure, and then keeps the partition that the use
   const other = cluster.stage().getByRole('radio', { name: /^payments-0:/ });
   await other.check();
   await page.getByRole('button', { name: 'Kill broker 2' }).click();
-  await expect(page.getByRole('radio', { checked: true })).toHaveAccessibleName(/^orders-\d+:.*broker 2 offline/);
+  await expect(page.getByRole('radio', { checked: true })).toHaveAccessibleName(
+    /^highwater\.demo-\d+:.*broker 2 offline/,
+  );
   await other.check();
   await expect(page.getByRole('list', { name: 'Lanes' })).toContainText('Failover');
   await expect(other).toBeChecked();
