@@ -203,7 +203,7 @@ export class ClusterViewPublisher {
     this.#timer = isOverdue ? this.#clock.soon(publish) : this.#clock.at(dueMs, publish);
   }
 
-  /** Call this regularly. While no broker runs, no report advances the view's time, and a page would stand still. */
+  /** Call this regularly. While no broker runs, no report advances the view's time, so a page's clock would stop. */
   keepTimeDuringOutage(): void {
     const { view } = this.#supervisor;
     if (!this.#results.isTracking || !this.#pushes.hasReceivers('cluster.delta')) return;

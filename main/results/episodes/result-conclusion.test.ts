@@ -24,7 +24,7 @@ test.each([
   expect(headline).toBe(`No acknowledged record was lost. pay paused for ≤ 1.7 s.${warning}`);
 });
 
-test('a client that still writes to other partitions is not said to have disappeared', () => {
+test('a client that still writes to other partitions is not reported as unseen', () => {
   const episode = { endMs: null, outages: [], elections: [], failures: [] } as unknown as Episode;
   const lost: LiveClaim = { ...pause('', none), subject: { kind: 'producers' }, measure: 'lost' };
   const claims = [pause('pay', between(5000, 6000))];

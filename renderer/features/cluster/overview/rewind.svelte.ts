@@ -34,7 +34,7 @@ const slowSpeed = 0.25;
 /** A replay starts this long before the failure, and stays slow for this long after a failover. */
 const marginMs = 400;
 
-/** One visit to the past. The timeline stands still meanwhile, so that it does not move under the pointer. */
+/** One visit to the past. The timeline does not advance meanwhile, so that it does not move under the pointer. */
 export class Rewind {
   readonly timeline: LiveTimeline;
   /** The moment on the timeline's clock. */
