@@ -60,7 +60,7 @@ async function showFailover(page: Page): Promise<void> {
   await chooseBrokerAction(page, 'Kill');
   await page
     .getByRole('region', { name: 'Headline' })
-    .filter({ hasText: /was killed\. No acknowledged record/ })
+    .filter({ hasText: /was killed\.\s+No acknowledged record/ })
     .waitFor();
 }
 
