@@ -20,7 +20,8 @@ export type ScreenshotTarget = {
   readonly cluster?: 'fresh' | 'services' | 'secured' | 'apache-kafka';
   /** Selects the part of the page to capture. The default is the whole window. */
   readonly part?: (page: Page) => Locator;
-  /** The window's height, if the screen needs a different one. */
+  /** The window's size, if the screen needs a different one. */
+  readonly width?: number;
   readonly height?: number;
 };
 
@@ -100,11 +101,14 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
   {
     name: 'failover',
     cluster: 'services',
+    width: 1440,
     height: 860,
     show: async (page) => {
       await navigateToHash(page, '#/cluster?view=stage');
+      const caughtUp = page.getByRole('button', { name: /^Show the partition of .*Caught up · lag/ });
+      await expect(caughtUp).toHaveCount(2, { timeout: 60_000 });
       await chooseBrokerAction(page, 'Cut off');
-      await expect(new ClusterPage(page).headline()).toContainText(/checkout.* [3-9]\d/, { timeout: 60_000 });
+      await expect(new ClusterPage(page).headline()).toContainText(/checkout lost [3-9]\d/, { timeout: 60_000 });
     },
     after: async (page) => {
       await page.getByRole('button', { name: 'Heal broker 1', exact: true }).click();

@@ -121,8 +121,8 @@ async function takeScreenshots(
   await page.goto(`${url}#/cluster`);
   await page.getByRole('contentinfo').waitFor();
   const skipTour = page.getByRole('button', { name: 'Skip the tour' });
-  for (const { name, show, after, part, height: ownHeight } of targets) {
-    await page.setViewportSize({ width, height: ownHeight ?? height });
+  for (const { name, show, after, part, width: ownWidth, height: ownHeight } of targets) {
+    await page.setViewportSize({ width: ownWidth ?? width, height: ownHeight ?? height });
     await show(page);
     if (await skipTour.isVisible()) await skipTour.click();
     await settlePage(page);
