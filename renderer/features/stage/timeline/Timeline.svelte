@@ -82,7 +82,7 @@
   const ticks = $derived(
     listTicks(scale, tickGapMin / Math.max(tickGapMin, width)).filter(
       (atMs) =>
-        (clientsMax === undefined || foldedCount === 0 || x(atMs) > 10) &&
+        (clientsMax === undefined || foldedCount === 0 || x(atMs) > 16) &&
         (endText === undefined || x(atMs) < width - tickGapMin * (endsInFold ? 1.8 : 0.6)),
     ),
   );
@@ -246,6 +246,7 @@
     white-space: nowrap;
   }
   .compact {
+    --name-width: clamp(140px, 14cqw, 170px);
     position: relative;
     margin-block: 4px;
   }
