@@ -23,6 +23,7 @@
   const note = $derived(replicaLogStatusLabel(partition, replica, isLossCounted));
   /** A follower of a connected cluster does not report its epoch, and that of an in-sync follower is the leader's. */
   const showsEpoch = $derived(replica.role === 'leader' || (replica.role !== 'in-sync' && !isExternal));
+  const isNarrow = $derived(count * pitch < 200);
   const isWide = $derived(count * pitch >= 330);
   /** The cells whose records were removed, and which no new record has filled. */
   const removed = $derived({ from: Math.max(cells.truncated.from, cells.diverged.to), to: cells.truncated.to });
@@ -61,7 +62,7 @@
     <span class="role">
       {isOffline
         ? 'Offline'
-        : roleLabels[replica.role]}{#if showsEpoch && (isWide || !note || replica.role === 'leader')}
+        : roleLabels[replica.role]}{#if showsEpoch && (isWide || !note || (replica.role === 'leader' && !isNarrow))}
         {#key replica.leaderEpoch}
           <span class={{ raised: replica.role === 'leader' && replica.leaderEpoch > 0 }}>
             &nbsp;· epoch {replica.leaderEpoch}

@@ -60,8 +60,8 @@
   };
   const props: Props = $props();
 
-  /** Below these widths the picture scrolls horizontally. */
-  const widthsMin = { oneTopic: 630, severalTopics: 780 };
+  /** Below this width the picture scrolls horizontally. */
+  const widthMin = 630;
   let size = $state.raw<{ width: number; height: number } | null>(null);
   let isText = $state(false);
   /** The card that the user took out of a fold. */
@@ -76,7 +76,6 @@
   const stage = $derived.by(
     () => (lastStage = isVisible || props.clockMs !== undefined || lastStage === null ? props.stage : lastStage),
   );
-  const widthMin = $derived(stage.topics.length > 1 ? widthsMin.severalTopics : widthsMin.oneTopic);
   const width = $derived(Math.max(widthMin, size?.width ?? 0));
   const options = $derived({
     hasGroupColumn: !props.hidesEmptyGroups || stage.cards.some(({ role }) => role === 'group'),

@@ -141,7 +141,7 @@
     >
       <ReplicaMarks brokerId={broker.id} layout={interior.marks} {framed} {onchoose} />
     </div>
-    {#if !isSlim(box)}
+    {#if !isSlim(box) && interior.hasLog}
       <span class="divider" style:left="{interior.logLeft - 12}px"></span>
       <div class="part" aria-hidden="true" style:left="{interior.logLeft}px" style:top="{rows.logTop}px">
         {#if replica && scale}

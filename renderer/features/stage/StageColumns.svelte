@@ -72,7 +72,7 @@
       {/if}
     </div>
   {/each}
-  {#if stage.focus}
+  {#if stage.focus && interior.hasLog}
     <div class="section" style:left="{logLeft}px" style:right="0">
       <div class="log">
         <b class="truncate keep-end"><bdi>{stage.topic}-{isPaged ? '' : stage.focus.partition}</bdi></b>

@@ -26,6 +26,8 @@ export type LinkGeometry = {
 export type BrokerInterior = {
   readonly marksLeft: number;
   readonly marks: ColumnLayout;
+  /** False if the topics leave too little room for a legible log. */
+  readonly hasLog: boolean;
   readonly logLeft: number;
   readonly cellCount: number;
   readonly cellPitch: number;
@@ -70,6 +72,7 @@ const clientHeights = { least: 54, most: 78, demoControls: 24 } as const;
 /** In a slim row, the broker's name is to the left of its marks. */
 const slimNameWidth = 112;
 const logWidthMin = 176;
+const legibleLogWidthMin = 150;
 const cardPadding = 12;
 const margin = 12;
 const top = 42;
@@ -198,7 +201,8 @@ function divideCard(stage: StageState, width: number, hasSlimRows: boolean): Bro
   const logLeft = marksLeft + marks.width + gap;
   const logWidth = width - logLeft - cardPadding;
   const cellPitch = logWidth < 280 ? 8 : 12;
-  return { marksLeft, marks, logLeft, cellPitch, cellCount: Math.max(8, Math.floor(logWidth / cellPitch)) };
+  const hasLog = stage.topics.length <= 1 || logWidth >= legibleLogWidthMin;
+  return { marksLeft, marks, hasLog, logLeft, cellPitch, cellCount: Math.max(8, Math.floor(logWidth / cellPitch)) };
 }
 
 /** Stacks the cards around `middle`. If they do not fit, those with a problem stay, and then those of the framed topic. */
