@@ -342,7 +342,8 @@ async function remove(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>
     } catch (error) {
       // The list of an interrupted command names groups that are already gone, and the others must still be deleted.
       const isMissing = isClusterError(error) && error.code === 'GROUP_ID_NOT_FOUND';
-      if (isMissing && refused.push({ groupId: name, message: `there is no group ${name}` }) < given.length) continue;
+      if (isMissing) refused.push({ groupId: name, message: `there is no group ${name}` });
+      if (isMissing && refused.length < given.length) continue;
       if (given.length > 1) io.note('highwater: no group was deleted; "highwater group list" shows which ones exist');
       throw error;
     }

@@ -21,8 +21,8 @@
 
   const fourLinesHeightMin = 72;
   const isLow = $derived(box.height < fourLinesHeightMin);
-  /** In a narrow card, a long state takes the line of the detail. */
   const stateCharacterWidth = 6.1;
+  /** In a narrow card, a long state takes the line of the detail. */
   const wrapsState = $derived(controls === undefined && card.state.text.length * stateCharacterWidth > box.width - 18);
   const { name, detail, state, target } = $derived(card);
   const lines = $derived(splitName(name, box.width, isLow ? 1 : 2, names));

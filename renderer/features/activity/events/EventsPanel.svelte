@@ -12,17 +12,13 @@
   import { describeEventBurst, isInternalRoutine, listNotableEvents } from './burst-sentences.ts';
   import { formatTime } from '../../../text/date-time.ts';
   import { formatCount, formatDuration } from '../../../text/format.ts';
-  import {
-    eventFamilies,
-    eventFamilyNames,
-    eventStyleOf,
-  } from '../../../../main/results/timeline/journal-sentences.ts';
+  import { eventFamilies, eventFamilyNames } from '../../../../main/results/timeline/journal-sentences.ts';
   import Menu from '../../../ui/Menu.svelte';
   import Panel from '../../../ui/Panel.svelte';
   import StateGlyph from '../../../ui/StateGlyph.svelte';
   import EventDetails from './EventDetails.svelte';
   import { formatAffectedBroker } from './event-subject.ts';
-  import { createStartupEventTest, findNotableBursts, isBusyMachineNoise } from './routine-events.ts';
+  import { createStartupEventTest, findNotableBursts, findRowStyle, isBusyMachineNoise } from './routine-events.ts';
   import { eventToneStyles } from './tone-styles.ts';
 
   const { screen, preferences } = getPage();
@@ -38,7 +34,6 @@
       )
       .toReversed(),
   );
-  const stormStyle = { label: 'Repeated rebalances', tone: 'warn' } as const;
   let showsRoutine = $state(false);
   const notable = $derived(
     findNotableBursts(allBursts, createStartupEventTest(model.current.events), model.current.facts.results),
@@ -165,7 +160,7 @@
       {#each shownRows as burst (burst.key)}
         {const event = $derived(burst.events[0])}
         {const count = $derived(listNotableEvents(burst, model.hidden.hasTopic).length)}
-        {const reading = $derived(notable.get(burst) ? stormStyle : eventStyleOf(event.entry))}
+        {const reading = $derived(findRowStyle(event, notable.get(burst)))}
         {const eventStyle = $derived(eventToneStyles[reading.tone])}
         <!-- svelte-ignore a11y_click_events_have_key_events -->
         <div

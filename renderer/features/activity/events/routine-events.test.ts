@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { FailureResultView } from '../../../../main/contract/episode-views.ts';
 import type { JournalEntry } from '../../../../main/contract/views.ts';
 import type { EventBurst } from '../../../state/bursts.ts';
-import { findNotableBursts, createStartupEventTest, isBusyMachineNoise } from './routine-events.ts';
+import { findNotableBursts, findRowStyle, createStartupEventTest, isBusyMachineNoise } from './routine-events.ts';
 
 const started: JournalEntry = { kind: 'process.started', brokerId: 1, pid: 7 };
 const frozen: JournalEntry = { kind: 'process.paused', brokerId: 1, pid: 7 };
@@ -118,4 +118,9 @@ test('the end of the demo’s pause has the figure of its result', () => {
   expect(findNotableBursts([burst], () => false, results).get(burst)).toBe(
     'The demo’s writes resumed. Its longest pause in this failure was ≈ 3.9 s.',
   );
+});
+
+test('the end of the demo’s pause keeps its label when a result supplies its sentence', () => {
+  const event = { entry: { kind: 'client.recovered', unavailableMs: 821 } } as Parameters<typeof findRowStyle>[0];
+  expect(findRowStyle(event, 'The demo’s writes resumed.')).toEqual(findRowStyle(event, null));
 });

@@ -132,3 +132,12 @@ export function findNotableBursts(
   }
   return notable;
 }
+
+/** Returns the label and the tone of a row. `sentence` is its value in the result of `findNotableBursts`. */
+export function findRowStyle(
+  { entry }: Pick<JournalEvent, 'entry'>,
+  sentence: string | null | undefined,
+): Pick<ReturnType<typeof eventStyleOf>, 'label' | 'tone'> {
+  const isStorm = Boolean(sentence) && entry.kind !== 'client.recovered';
+  return isStorm ? { label: 'Repeated rebalances', tone: 'warn' } : eventStyleOf(entry);
+}
