@@ -285,7 +285,8 @@ export class BrokerServices {
     const { access, runtime } = this.#options;
     const tracked = wrapRoutesWithMemberTracking(this.writeGate.wrapRoutes(clientRoutes(this.#handlers)), this.#groups);
     const routes = this.consumerSignals.wrapRoutes(wrapRoutesWithAuthorization(tracked, access, 'client'));
-    const throttled = wrapRoutesWithQuotas(this.withErrorFaults(routes), this.#quotas, runtime.clock);
+    const faulty = this.consumerSignals.wrapCommitRoute(this.withErrorFaults(routes));
+    const throttled = wrapRoutesWithQuotas(faulty, this.#quotas, runtime.clock);
     return this.withRequestLog(throttled);
   }
 

@@ -4,6 +4,8 @@
 import { explainGroupStatus, listDiagnosedGroups } from '../../../main/cluster/common/group-status-words.ts';
 import { listReadGroups } from '../../../main/cluster/common/reader-words.ts';
 import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
+import { describeActiveFault } from '../../../main/core/fault-text.ts';
+import { nodeNamerOf } from '../../../main/core/nodes.ts';
 
 /** Returns the status from the longer observation, unless the newer reading decides it without any history. */
 export function chooseStatus(
@@ -36,13 +38,21 @@ export function findDiagnosis({ groups, absentGroups = [] }: ClusterView, groupI
   return [...groups, ...absentGroups].find((each) => each.groupId === groupId && each.diagnosis)?.diagnosis?.sentence;
 }
 
-/** Returns the group's diagnosis, and the cause of its stall if it is stalled. */
+/** Returns the group's diagnosis, the cause of its stall if it is stalled, and the faults that may have affected it. */
 export function explainFailedWait(view: ClusterView, groupId: string): string | undefined {
   const group = view.groups.find((each) => each.groupId === groupId);
   const diagnosis = findDiagnosis(view, groupId);
   // The diagnosis already names the transaction that holds a group back.
-  if (group?.status !== 'stalled' || (diagnosis !== undefined && group.judgment?.isHeldBack === true)) return diagnosis;
-  return [diagnosis, explainGroupStatus(group)].filter(Boolean).join(' ') || undefined;
+  const isExplained = diagnosis !== undefined && group?.judgment?.isHeldBack === true;
+  const stall = group?.status === 'stalled' && !isExplained ? explainGroupStatus(group) : undefined;
+  return [diagnosis, stall, ...describeErrorFaults(view)].filter(Boolean).join(' ') || undefined;
+}
+
+/** An injected error can be one that is routine in a failover, so no diagnosis of the group would mention it. */
+function describeErrorFaults(view: ClusterView): string[] {
+  return view.faults
+    .filter(({ fault, failedRequests = 0 }) => fault.kind === 'error' && fault.api !== 'Produce' && failedRequests > 0)
+    .map((each) => `An injected fault is active: ${describeActiveFault(each, nodeNamerOf(view))}.`);
 }
 
 /** Returns the input of `check.run` that only the `running` cluster has observed. */

@@ -99,7 +99,6 @@ export class ConsumerSignalCollector {
       [ApiKey.SaslHandshake, this.#onSaslHandshake],
       [ApiKey.Metadata, this.#onMetadata],
       [ApiKey.OffsetFetch, this.#onOffsetFetch],
-      [ApiKey.OffsetCommit, this.#onOffsetCommit],
       [ApiKey.ListOffsets, this.#onListOffsets],
       [ApiKey.Fetch, this.#onFetch],
       [ApiKey.ShareFetch, this.#onShareFetch],
@@ -116,6 +115,21 @@ export class ConsumerSignalCollector {
           if (isScanned) this.#noteRejections(context, route.api.name, response);
           else this.#refusals.observe(context, route.api, request, response);
         });
+      };
+      return { ...route, handler };
+    });
+  }
+
+  /** The routes must already inject errors, because a group whose commits a fault refuses is stalled like any other. */
+  wrapCommitRoute(routes: readonly Route[]): Route[] {
+    return routes.map((route) => {
+      if (route.api.key !== ApiKey.OffsetCommit) return route;
+      const handler: Route['handler'] = (context, request) => {
+        const result = route.handler(context, request);
+        if (isHighwaterClientId(context.clientId)) return result;
+        return observeResponse(result, (response) =>
+          this.#onOffsetCommit(context, request as never, response as never),
+        );
       };
       return { ...route, handler };
     });
