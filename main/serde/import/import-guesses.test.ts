@@ -106,6 +106,16 @@ test.each(['1234,50', '1.234,50', '$1234.50', '12,50 €'])('a column with %s st
 });
 
 test.each([
+  ['12', '12,50'],
+  ['12,50', '12'],
+])('a column with %s and then %s gets one note, which names the decimal comma', async (first, second) => {
+  const notes = await notesOf(`id;name;price\n1;a;${first}\n2;c;${second}\n`);
+  expect(notes.filter((note) => note.includes('strings'))).toEqual([
+    '"price" has numbers with a comma or a currency sign, such as 12,50, so its cells stay strings',
+  ]);
+});
+
+test.each([
   ['name;price\nLamp;19,99\nDesk;120,50\n', '{"name":"Desk","price":"120,50"}'],
   ['net;gross\n1,00;1,19\n2,00;2,38\n', '{"net":"2,00","gross":"2,38"}'],
   ['name;note\nLamp;red, small\nDesk;oak, large\n', '{"name":"Desk","note":"oak, large"}'],

@@ -77,6 +77,7 @@ export class ImportNoteCollector {
   readonly #reported = new Set<string>();
   /** The text columns in which no cell has looked like a number so far. */
   #plainTextColumns: readonly string[];
+  readonly #formattedColumns = new Set<string>();
   #tableRows = 0;
   #hasKeys = false;
   #keylessLine: number | null = null;
@@ -199,8 +200,9 @@ export class ImportNoteCollector {
   }
 
   #checkTypes(row: ImportRow): void {
-    const noteText = (column: string): void =>
-      this.#note('text-column', `"${column}" has both numbers and other text, so all its cells are strings`, column);
+    const noteText = (column: string): void => {
+      if (!this.#formattedColumns.has(column)) this.#note('text-column', describeTextColumn(column), column);
+    };
     for (const column of this.columnTypes.add(row)) {
       const mixed = `"${column}" has text on line ${row.line}, but its other cells are written as numbers`;
       if (this.#isStream) this.#note('mixed-column', mixed, column);
@@ -214,13 +216,16 @@ export class ImportNoteCollector {
   }
 
   #checkNumberFormats({ cells }: ImportRow): void {
-    const { mapping } = this.#plan;
+    const { mapping, textColumns } = this.#plan;
     if (mapping.value !== rowAsJsonColumn && mapping.key !== rowAsJsonColumn) return;
-    for (const column of this.#plainTextColumns) {
+    for (const column of textColumns) {
       const cell = cells.get(column) ?? '';
-      if (!formattedNumber.test(cell)) continue;
+      if (this.#formattedColumns.has(column) || !formattedNumber.test(cell)) continue;
+      this.#formattedColumns.add(column);
       const text = `"${column}" has numbers with a comma or a currency sign, such as ${cell}, so its cells stay strings`;
-      this.#note('formatted-numbers', text, column);
+      // This note names the cause, so it replaces the general one. A stream may already have printed that.
+      const index = this.notes.findIndex((each) => each.text === describeTextColumn(column));
+      this.notes[index < 0 ? this.notes.length : index] = { kind: 'formatted-numbers', text };
     }
   }
 
@@ -232,6 +237,9 @@ export class ImportNoteCollector {
     this.notes.push({ kind, text });
   }
 }
+
+const describeTextColumn = (column: string): string =>
+  `"${column}" has both numbers and other text, so all its cells are strings`;
 
 function describeMapping({ form, mapping, packaging }: NotedPlan): string {
   if (form.kind === 'keyed' && mapping.value !== wholeLineColumn)
