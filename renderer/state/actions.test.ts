@@ -28,3 +28,13 @@ test('a kill is confirmed as a fault, and a start as a success', async () => {
   await actions.broker('start', 2);
   expect(notices.list.map(({ tone }) => tone)).toEqual(['fault', 'done']);
 });
+
+test('the refusal to start the demo is withdrawn once the demo has started', async () => {
+  const request = vi.fn().mockRejectedValueOnce(new Error('no controller is active')).mockResolvedValue(null);
+  const notices = new Notices();
+  const actions = new ClusterActions({ request } as unknown as EngineTransport, notices);
+  await actions.startDemo(200);
+  expect(notices.list.map(({ tone }) => tone)).toEqual(['refused']);
+  await actions.startDemo(200);
+  expect(notices.list.map(({ title }) => title)).toEqual(['The demo has started.']);
+});

@@ -1,6 +1,7 @@
 // The actions that the user can perform on the displayed cluster. Most of them send a request to the engine and show a
 // notice if it fails.
 
+import { toDisplayableError } from '../engine/engine-link.ts';
 import type { PageTransport } from '../engine/page-transport.ts';
 import { visibleTopicsPhrase } from '../../main/contract/coverage.ts';
 import type { InputOf } from '../../main/contract/contract.ts';
@@ -63,6 +64,8 @@ export class ClusterActions {
   readonly #hasHeadline: () => boolean;
   readonly #nameNodes: NodeNamer;
   readonly #confirmDiskLoss: (loss: DiskLoss, brokerIds: readonly number[]) => Promise<boolean>;
+  /** Whether the latest start of the demo was refused. The next successful start replaces that notice. */
+  #wasDemoRefused = false;
 
   /**
    * `hasHeadline` returns whether the current screen announces failures and offers their repair. If so, there is no
@@ -199,7 +202,14 @@ export class ClusterActions {
   }
 
   async startDemo(messagesPerSecond: number): Promise<void> {
-    await this.#requestOrNotify('workload.start', { messagesPerSecond }, 'The demo could not be started');
+    try {
+      await this.#bridge.request('workload.start', { messagesPerSecond });
+      if (this.#wasDemoRefused) this.#notices.done('The demo has started.', null, 'demo');
+      this.#wasDemoRefused = false;
+    } catch (error) {
+      this.#wasDemoRefused = true;
+      this.#notices.refused('The demo could not be started', toDisplayableError(error), 'demo');
+    }
   }
 
   async stopDemo(): Promise<void> {

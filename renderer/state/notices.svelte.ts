@@ -79,15 +79,19 @@ export class Notices {
     this.#add({ tone: 'warning', title, detail, action, subject });
   }
 
-  /** Shows an error notice, which has no timeout, so that the user does not miss it. */
-  refused(title: string, refusal: ErrorResponse): void {
+  /**
+   * Shows an error notice, which has no timeout, so that the user does not miss it. It replaces any notice with the same
+   * subject.
+   */
+  refused(title: string, refusal: ErrorResponse, subject: string | null = null): void {
+    if (subject !== null) this.list = this.list.filter((notice) => notice.subject !== subject);
     const code = refusal.code === 'REQUEST_FAILED' ? '' : ` (${refusal.code})`;
     this.#add({
       tone: 'refused',
       title: `${titlesByCode.get(refusal.code) ?? title}${code}`,
       detail: joinMessageAndAdvice(refusal),
       action: null,
-      subject: null,
+      subject,
     });
   }
 
@@ -153,8 +157,8 @@ export class ClusterNotices implements Notifier {
     this.#all.warn(this.#withClusterName(title), detail, this.#hasLeft ? null : action, subject);
   }
 
-  refused(title: string, refusal: ErrorResponse): void {
-    this.#all.refused(this.#withClusterName(title), refusal);
+  refused(title: string, refusal: ErrorResponse, subject: string | null = null): void {
+    this.#all.refused(this.#withClusterName(title), refusal, this.#hasLeft ? null : subject);
   }
 
   leave(): void {

@@ -33,6 +33,10 @@ test('the rows keep the bounds of their figures', () => {
   ]);
 });
 
+test('the records that the demo gave up are not said to have failed, because a broker may have stored them', () => {
+  expect(rowsOf([client('', { role: 'workload', failed: 200 })])[0]?.detail).toBe('200 not acknowledged');
+});
+
 test('an unknown figure is never shown as zero, and has its reason', () => {
   const [row] = rowsOf([client('a', { pauseMs: unknown, lost: unknown, duplicated: null })]);
   expect(row?.figures.map(formatFigure)).toEqual(['unknown', 'unknown', '0', 'unknown']);

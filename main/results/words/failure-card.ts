@@ -146,8 +146,9 @@ function toWaitFigure(wait: ReturnType<typeof selectStatedWait>, client: ClientR
 }
 
 function listErrors({ role, failed, rejected, retried }: ClientResult): string[] {
+  // A broker may have stored a batch that the demo gave up, for example when it was stopped during an outage.
   if (role === 'workload')
-    return failed === 0 ? [] : [`${failed === null ? 'unknown number' : formatCount(failed)} failed`];
+    return failed === 0 ? [] : [`${failed === null ? 'unknown number' : formatCount(failed)} not acknowledged`];
   if (retried) return [`${formatCount(retried)} retried`];
   return failed && !mayBePositive(rejected ?? none) ? [plural(failed, 'failed request')] : [];
 }

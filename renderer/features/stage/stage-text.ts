@@ -15,6 +15,7 @@ import {
   nameLostRecord,
 } from './stage-state.ts';
 import { describeMarkCounts } from './replica-marks.ts';
+import { failureLabels } from './stage-faults.ts';
 import { listCardWarnings } from './stage-harms.ts';
 
 /** The table of partitions has the topics that the text leaves out. */
@@ -87,12 +88,14 @@ export function brokerLabels({
   vote,
   faults,
 }: StageBrokerState): readonly StageStatusLabel[] {
+  // A simulated power loss ends the process too, which is not a second failure.
+  const powerLoss = process === 'killed' ? faults.find(({ text }) => text === failureLabels.powerLost) : undefined;
   const labels: (StageStatusLabel | null)[] = [
-    processLabels[process],
+    powerLoss === undefined ? processLabels[process] : { ...powerLoss, tone: 'lost' },
     isIsolated ? { text: 'Cut off', tone: 'lost' } : null,
     isFenced ? { text: 'Fenced', tone: 'degraded' } : null,
     vote === null ? null : { text: vote, tone: 'accent' },
-    ...faults,
+    ...faults.filter((label) => label !== powerLoss),
   ];
   return labels.filter((label) => label !== null);
 }
