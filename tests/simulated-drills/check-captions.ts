@@ -40,6 +40,15 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
         ? entry.leader
         : [],
     );
+  const leaderIn = (partition: number, leaderEpoch: number): number | undefined =>
+    run.events.flatMap(({ entry }) =>
+      entry.kind === 'partition.leaderElected' &&
+      entry.topic === topic &&
+      entry.partition === partition &&
+      entry.leaderEpoch === leaderEpoch
+        ? entry.leader
+        : [],
+    )[0];
   const hasCaughtUp = (id: number, partition: number, atMs: number): boolean => {
     // Before its rejoining, the broker must have copied from another one. Its log must reach the last committed record.
     const last = acknowledgedBetween(0, atMs - 100).findLast(
@@ -52,7 +61,8 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
         entry.partition === partition &&
         entry.changed.includes(id) &&
         monotonicMs <= atMs + 1 &&
-        electionsOf(partition, monotonicMs).at(-1) !== id,
+        // A controller that was frozen can report a change after later elections.
+        leaderIn(partition, entry.leaderEpoch) !== id,
     );
     return (
       wasFollower &&
@@ -111,12 +121,15 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
     ],
     [
       'found the leader',
-      /^Producer (\w+) found the new leader of \S+, broker (\d+)/,
-      ({ atMs, match }) =>
-        writes.some(
-          ({ client, brokerId, sentMs }) =>
-            client === match[1] && brokerId === Number(match[2]) && sentMs >= atMs - 200,
-        ) || !isAlive(Number(match[2]), atMs + 100),
+      /^Producer (\w+) found the new leader of \S+-(\d+), broker (\d+)/,
+      ({ atMs, match }) => {
+        const [partition, id] = [Number(match[2]), Number(match[3])];
+        const hasWritten = writes.some(
+          ({ client, brokerId, sentMs }) => client === match[1] && brokerId === id && sentMs >= atMs - 200,
+        );
+        // A producer may have nothing to send, or no room for another request, before the leader fails in turn.
+        return hasWritten || !isAlive(id, atMs + 100) || electionsOf(partition, atMs).at(-1) === id;
+      },
     ],
     [
       'blocked',
@@ -141,7 +154,12 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
           match[1],
           (partition) =>
             !acknowledgedBetween(atMs + 2, atMs + 5).some(
-              (write) => write.partition === partition && write.acks === -1,
+              (write) =>
+                write.partition === partition &&
+                write.acks === -1 &&
+                // An election or a thaw just after the frame ends the wait, which does not refute it.
+                electionsOf(partition, write.endMs - 1).length === electionsOf(partition, atMs - 1).length &&
+                !isFrozen(write.brokerId, atMs - 1),
             ),
         ),
     ],
@@ -165,7 +183,7 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
     [
       'elected',
       new RegExp(`^${nodes} won a majority`),
-      each((id, atMs) => isAliveNear(id, atMs, true) && !isFrozen(id, atMs - 2)),
+      each((id, atMs) => isAliveNear(id, atMs, true) && !(isFrozen(id, atMs - 2) && isFrozen(id, atMs))),
     ],
     [
       'quorum lost',

@@ -87,7 +87,8 @@ export function checkBlamedSettings({ run, verdict, writes }: WitnessedDrill, ju
   );
   const own = writes.filter(({ client }) => client === gap.client);
   const time = { atFormerLeader: 0, anyAtFormerLeader: 0, withoutRequest: 0 };
-  const takeoverMs = Math.min(...leaders.flatMap(({ atMs }) => (atMs > gap.fromMs ? atMs : [])));
+  // After a controlled shutdown, the new leader can take over before the pause begins.
+  const takeoverMs = Math.min(...leaders.flatMap(({ atMs }) => (atMs > gap.fromMs - toleranceMs ? atMs : [])));
   const lastTakeoverMs = Math.max(...leaders.map(({ atMs }) => atMs));
   for (let atMs = takeoverMs; atMs < gap.toMs; atMs++) {
     const leader = leaders.findLast((each) => each.atMs <= atMs)?.brokerId;

@@ -22,8 +22,10 @@ const toSeries = (progress: readonly Progress[], partitions: readonly number[]):
 
 /** The pauses of several partitions can overlap, so each moment of a period needs only one series that was silent. */
 function findBusyMoment({ fromMs, toMs }: Lane, all: readonly Series[]): number | undefined {
-  for (let atMs = fromMs + toleranceMs; atMs + 2 * toleranceMs <= toMs; atMs += toleranceMs) {
+  for (let atMs = fromMs + toleranceMs; atMs + 2 * toleranceMs <= toMs; atMs += toleranceMs / 5) {
     const startMs = atMs;
+    // A long silence that ends just after this moment confirms it.
+    if (all.some((times) => !times.some((each) => each > startMs - toleranceMs && each <= startMs))) continue;
     if (all.every((times) => times.some((each) => each > startMs && each < startMs + toleranceMs))) return atMs;
   }
   return undefined;
