@@ -26,7 +26,7 @@ export type ClientOutage = {
  * - `connection`: the producer was connecting to `brokerId`, or waiting to try again
  * - `metadata`: a metadata request was in flight
  * - `backoff`: the producer paused before it retried a write or requested metadata again
- * - `refused`: the same pause, after NOT_ENOUGH_REPLICAS
+ * - `refused`: the same pause, after NOT_ENOUGH_REPLICAS and until the partition has enough in-sync replicas again
  */
 export type ProducerWait = {
   readonly reason: 'response' | 'connection' | 'metadata' | 'backoff' | 'refused';

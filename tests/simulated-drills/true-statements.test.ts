@@ -7,8 +7,10 @@ import { describeJournalEvent, eventStyleOf } from '../../main/results/timeline/
 import { buildDrillCharts } from '../../main/results/timeline/run-charts.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { checkSeed } from './check-seed.ts';
+import { generateSimulatedDrill } from './generate-drill.ts';
 import { library } from './library.ts';
 import { simulateBundledDrill } from './shared-runs.ts';
+import { runWitnessedDrill } from './witnessed-drill.ts';
 
 async function simulate(body: string) {
   const run = await simulateDrill({ plan: planDrill(`name: case\ntitle: Case${body}`, 'case.yaml'), seed: 1 });
@@ -21,7 +23,9 @@ async function simulate(body: string) {
 
 // In seed 7001, a resumed leader acknowledges offsets that its successor has used, and retention then deletes them.
 // In 7013, a batch expires in flight. In 7016, a long shutdown ends the quorum, and in 7024, a new leader fails too.
-test.each([1, 2, 3, 4, 5, 6, 7001, 7013, 7016, 7024])(
+// In 81055, a refused batch waits for its backoff after an earlier one has been acknowledged.
+// In 81177, a new leader reuses the offsets of lost records for records with acks=0, and retention then deletes them.
+test.each([1, 2, 3, 4, 5, 6, 7001, 7013, 7016, 7024, 81055, 81177])(
   'the witnesses confirm every statement of generated drill %i',
   async (seed) => {
     const statements: { isTrue: boolean; text: string }[] = [];
@@ -30,6 +34,15 @@ test.each([1, 2, 3, 4, 5, 6, 7001, 7013, 7016, 7024])(
     expect(statements.length).toBeGreaterThan(10);
   },
 );
+
+test('the backoff after the ISR has recovered is not blamed on the minimum ISR', async () => {
+  const { run, verdict } = await runWitnessedDrill(generateSimulatedDrill(81095), 81095);
+  const recoveredMs = run.events.findLast(({ entry }) => entry.kind === 'partition.isrExpanded')?.atMs ?? NaN;
+  const { toMs, waits = [] } = verdict.gaps.find(({ client }) => client === 'checkout') ?? expect.fail();
+  expect(toMs - recoveredMs).toBeGreaterThan(800);
+  expect(waits.findLast(({ reason }) => reason === 'refused')?.toMs).toBeLessThan(recoveredMs + 150);
+  expect(findLongestElectionOutage(verdict)?.phases.map(({ setting }) => setting)).toContain('retry.backoff.ms');
+});
 
 const overtakenGroup = (preset: string): string => `
 cluster: { brokers: 1, configs: { log.retention.check.interval.ms: 500, log.cleaner.backoff.ms: 500 } }

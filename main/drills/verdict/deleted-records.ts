@@ -3,7 +3,13 @@
 
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import type { PacedProducer } from '../clients/paced-producer.ts';
-import { recordIdToString, type FinalLog, type HistoryEvent, type SentRecordId } from '../guarantees/history.ts';
+import {
+  recordIdToString,
+  type FinalLog,
+  type HistoryEvent,
+  type HistoryEventOfType,
+  type SentRecordId,
+} from '../guarantees/history.ts';
 import { lastAcknowledgementByOffset } from './cleaned-records.ts';
 import { findRecreationMs, isDeletedUnread } from './deleted-topics.ts';
 import type { DrillVerdictInput } from './evidence.ts';
@@ -20,7 +26,7 @@ export function findUnverifiedRecords(
   const { logs, clients, prefix } = evidence;
   const found = { lost: new Set<number>(), duplicated: new Set<number>(), failedButWritten: new Set<number>() };
   for (const log of logs.filter(({ topic }) => topic === prefix + plan.topic)) {
-    for (const { producer, number } of listContestedRecords(log, clients))
+    for (const { producer, number } of [...listContestedRecords(log, clients), ...listReusedOffsets(log, evidence)])
       if (producer === plan.name) found.lost.add(number);
     const untilMs = Math.max(findUnseenUntilMs(log, clients.history), findRecreationMs(evidence, log.topic));
     for (const { number, partition, sentMs, endMs, outcome, offset, attempts, isRefused } of sentRecords) {
@@ -49,6 +55,29 @@ function listContestedRecords(log: FinalLog, { history, producers }: DrillVerdic
   });
 }
 
+/**
+ * Returns the acknowledgements of deleted offsets that a later leader's log lacked. That leader can have reused them for
+ * records whose offsets are unknown, such as those with acks=0.
+ */
+function listReusedOffsets(
+  log: FinalLog,
+  { clients, events }: DrillVerdictInput,
+): HistoryEventOfType<'acknowledged'>[] {
+  if (log.logStartOffset === 0) return [];
+  const takeovers = events.flatMap(({ entry, monotonicMs }) =>
+    entry.kind === 'replica.leading' &&
+    entry.topic === log.topic &&
+    entry.partition === log.partition &&
+    entry.leaderEpoch > 0
+      ? { monotonicMs, logEndOffset: entry.logEndOffset }
+      : [],
+  );
+  return [...lastAcknowledgementByOffset(log, clients.history)].flatMap(([offset, acknowledgement]) => {
+    const wasLacking = takeovers.some((each) => each.monotonicMs > acknowledgement.atMs && each.logEndOffset <= offset);
+    return offset < log.logStartOffset && wasLacking ? acknowledgement : [];
+  });
+}
+
 /** Returns the time until which a record may have been written to an offset that retention deleted unseen. */
 function findUnseenUntilMs(log: FinalLog, history: readonly HistoryEvent[]): number {
   if (log.logStartOffset === 0) return -Infinity;
@@ -67,8 +96,9 @@ function findUnseenUntilMs(log: FinalLog, history: readonly HistoryEvent[]): num
 export function countSkippedRecords(
   group: Pick<ConsumerGroupWorkload, 'plan' | 'hasProcessed' | 'partitionPositions'>,
   log: FinalLog,
-  { plan, clients, prefix, deletedWrites = [] }: DrillVerdictInput,
+  evidence: DrillVerdictInput,
 ): number | null {
+  const { plan, clients, prefix, deletedWrites = [] } = evidence;
   const { partition, logStartOffset } = log;
   // After a truncation, an offset holds a second record, so a processed offset alone proves nothing.
   const received = new Set<string>();
@@ -89,6 +119,7 @@ export function countSkippedRecords(
   const mayHaveMarkers =
     plan.programs.length > 0 || plan.copiers.some(({ to, mode }) => to === topic?.name && mode === 'exactly-once');
   const acknowledgements = lastAcknowledgementByOffset(log, clients.history);
+  for (const { offset } of listReusedOffsets(log, evidence)) acknowledgements.delete(offset ?? -1);
   let deleted = 0;
   for (let offset = 0; offset < logStartOffset; offset++) {
     const acknowledgement = acknowledgements.get(offset);

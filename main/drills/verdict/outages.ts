@@ -1,5 +1,6 @@
 // Computes the periods in which clients could not write, read or produce results.
 
+import type { ProducerWait } from '../../contract/drill-causes.ts';
 import type { ClientOutage } from '../../contract/drill-views.ts';
 import { pauseMsMin, stallMsMin } from '../../core/pauses.ts';
 import type { SentRecord } from '../clients/paced-producer.ts';
@@ -7,6 +8,7 @@ import type { ProducerWaitTracker } from '../clients/producer/wait-tracker.ts';
 import { clipPeriods } from '../../results/episodes/periods.ts';
 import type { DrillPlan } from '../drill-plan.ts';
 import type { DrillVerdictInput } from './evidence.ts';
+import { lacksReplicas, listStates } from './partition-states.ts';
 import { lengthOf, splitAtProgress, type FinishedPeriod, type PauseMeters } from '../clients/pause-meter.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { clientDisruptionActions, clientFailureActions } from '../../contract/drill-steps.ts';
@@ -21,7 +23,8 @@ export function findClientOutages(evidence: DrillVerdictInput, brokenMs: number)
   const { clients, originMs, startedWallMs = 0, prefix } = evidence;
   const gaps: ClientOutage[] = [];
   for (const { plan, sentRecords, waits } of clients.producers.values()) {
-    gaps.push(...findWriteOutages(plan.name, prefix + plan.topic, sentRecords, originMs, waits));
+    const own = findWriteOutages(plan.name, prefix + plan.topic, sentRecords, originMs, waits);
+    gaps.push(...own.map((gap) => endRefusalsAtRecovery(gap, evidence)));
   }
   for (const { client, kind, topic, pauses } of listReaders(evidence)) {
     for (const [partition, meter] of pauses.byPartition) {
@@ -36,6 +39,27 @@ export function findClientOutages(evidence: DrillVerdictInput, brokenMs: number)
     }
   }
   return gaps.sort((a, b) => a.fromMs - b.fromMs).flatMap((gap) => clipOutage(brokenMs, gap));
+}
+
+/** Once a partition has enough in-sync replicas again, a refused producer waits only for its backoff to end. */
+function endRefusalsAtRecovery(gap: ClientOutage, evidence: DrillVerdictInput): ClientOutage {
+  if (gap.waits?.some(({ reason }) => reason === 'refused') !== true) return gap;
+  const states = listStates(gap.partition, gap, evidence);
+  const recoveriesMs = states.flatMap(({ state, fromMs }, index) => {
+    const previous = states[index - 1]?.state;
+    const hasRecovered =
+      previous !== undefined && lacksReplicas(previous) && !lacksReplicas(state) && state.leader >= 0;
+    return hasRecovered ? Math.round(fromMs) : [];
+  });
+  const waits = gap.waits.flatMap((wait): ProducerWait[] => {
+    const atMs = recoveriesMs.find((each) => each > wait.fromMs && each < wait.toMs);
+    if (wait.reason !== 'refused' || atMs === undefined) return [wait];
+    return [
+      { ...wait, toMs: atMs },
+      { ...wait, reason: 'backoff', fromMs: atMs },
+    ];
+  });
+  return { ...gap, waits };
 }
 
 export type Reader = Pick<ClientOutage, 'client' | 'kind'> & { readonly topic: string; readonly pauses: PauseMeters };

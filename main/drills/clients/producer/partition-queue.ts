@@ -18,7 +18,7 @@ export class PartitionQueue {
   readonly inFlight = new Set<ProducerBatch>();
   /** The broker that received the first request since `inFlightCount` was last 0. */
   inFlightNode = -1;
-  /** Whether the last retry was caused by too few in-sync replicas. */
+  /** Whether the last retry was caused by too few in-sync replicas, and no batch has been acknowledged since. */
   isRefused = false;
   producerId = -1;
   producerEpoch = -1;

@@ -405,6 +405,8 @@ export class Sender {
   }
 
   #acknowledge(node: number, queue: PartitionQueue, batch: ProducerBatch, baseOffset: number): void {
+    // The partition has enough in-sync replicas again, so the batches that were refused wait only for their backoff.
+    queue.isRefused = false;
     if (batch.isSettled) return;
     queue.onAcknowledged(batch);
     this.#accumulator.remove(queue, batch);
