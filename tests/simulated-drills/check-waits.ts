@@ -87,8 +87,9 @@ export function checkBlamedSettings({ run, verdict, writes }: WitnessedDrill, ju
   );
   const own = writes.filter(({ client }) => client === gap.client);
   const time = { atFormerLeader: 0, anyAtFormerLeader: 0, withoutRequest: 0 };
-  // After a controlled shutdown, the new leader can take over before the pause begins.
-  const takeoverMs = Math.min(...leaders.flatMap(({ atMs }) => (atMs > gap.fromMs - toleranceMs ? atMs : [])));
+  // After a controlled shutdown, the new leader can take over before the producer's next record begins the pause.
+  const takeoverLeadMsMax = 250;
+  const takeoverMs = Math.min(...leaders.flatMap(({ atMs }) => (atMs > gap.fromMs - takeoverLeadMsMax ? atMs : [])));
   const lastTakeoverMs = Math.max(...leaders.map(({ atMs }) => atMs));
   for (let atMs = takeoverMs; atMs < gap.toMs; atMs++) {
     const leader = leaders.findLast((each) => each.atMs <= atMs)?.brokerId;

@@ -97,6 +97,8 @@ export class PacedProducer {
   readonly sendErrorCounts = new Map<string, number>();
   /** The timeouts that expired at least once, including before a restart. */
   readonly expiredTimeouts = new Set<ProducerTimeoutName>();
+  /** The partitions on which a new epoch began. A broker cannot recognize the batches that were sent before it. */
+  readonly partitionsWithNewEpoch = new Set<number>();
   /** Whether new batches ever waited for an older one that was in flight to a former leader. */
   wasHeldForFormerLeader = false;
 
@@ -363,6 +365,7 @@ export class PacedProducer {
     const partitionName = `${event.topic}-${event.partition}`;
     const base = { atMs: this.#nowMs, client: plan.name, partition: partitionName };
     if (event.type === 'new-epoch') {
+      this.partitionsWithNewEpoch.add(event.partition);
       // Omit the epoch number, so that repeated events have the same text and are merged on the timeline.
       addMark({ ...base, kind: 'note', text: `switched to a new producer epoch on ${partitionName}` });
       return;

@@ -19,7 +19,7 @@ import type { OffsetsByRecord } from './ledger.ts';
 export type UnverifiedRecords = Readonly<Record<'lost' | 'duplicated' | 'failedButWritten', ReadonlySet<number>>>;
 
 export function findUnverifiedRecords(
-  { plan, sentRecords }: Pick<PacedProducer, 'plan' | 'sentRecords'>,
+  { plan, sentRecords, partitionsWithNewEpoch }: Pick<PacedProducer, 'plan' | 'sentRecords' | 'partitionsWithNewEpoch'>,
   evidence: DrillVerdictInput,
   stored: OffsetsByRecord,
 ): UnverifiedRecords {
@@ -29,9 +29,10 @@ export function findUnverifiedRecords(
     for (const { producer, number } of [...listContestedRecords(log, clients), ...listReusedOffsets(log, evidence)])
       if (producer === plan.name) found.lost.add(number);
     const untilMs = Math.max(findUnseenUntilMs(log, clients.history), findRecreationMs(evidence, log.topic));
+    const isDeduplicated = plan.settings.enableIdempotence && !partitionsWithNewEpoch.has(log.partition);
     for (const { number, partition, sentMs, endMs, outcome, offset, attempts, isRefused } of sentRecords) {
       if (partition !== log.partition || sentMs > untilMs || isRefused) continue;
-      if (attempts > 1 && !plan.settings.enableIdempotence) found.duplicated.add(number);
+      if (attempts > 1 && !isDeduplicated) found.duplicated.add(number);
       if (stored.has(`${plan.name}#${number}`)) continue;
       if (outcome === 'failed') found.failedButWritten.add(number);
       else if (offset === null || isDeletedUnread(evidence, log.topic, endMs ?? sentMs)) found.lost.add(number);

@@ -14,10 +14,8 @@ export class PartitionQueue {
   readonly waiting: ProducerBatch[] = [];
   /** Batches that have a sequence but no final outcome, whether in flight or awaiting a retry. Sorted by sequence. */
   readonly unacknowledged: ProducerBatch[] = [];
-  /** The batches whose requests have no response yet, including those that have expired meanwhile. */
-  readonly inFlight = new Set<ProducerBatch>();
-  /** The broker that received the first request since `inFlightCount` was last 0. */
-  inFlightNode = -1;
+  /** The batches whose requests have no response yet, including expired ones, each with its broker. Oldest first. */
+  readonly inFlight = new Map<ProducerBatch, number>();
   /** Whether the last retry was caused by too few in-sync replicas, and no batch has been acknowledged since. */
   isRefused = false;
   producerId = -1;
@@ -57,6 +55,11 @@ export class PartitionQueue {
 
   get inFlightCount(): number {
     return this.inFlight.size;
+  }
+
+  /** The broker that has the oldest request in flight, or −1 if there is none. */
+  get inFlightNode(): number {
+    return this.inFlight.values().next().value ?? -1;
   }
 
   /** Whether it is unknown if the broker has the sequence numbers of a failed batch. */

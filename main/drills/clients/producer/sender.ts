@@ -211,7 +211,7 @@ export class Sender {
     const { deliveryTimeoutMs } = this.#options.settings;
     let hasExpired = false;
     for (const queue of this.#accumulator.queues()) {
-      for (const batch of [...queue.inFlight, ...queue.waiting]) {
+      for (const batch of [...queue.inFlight.keys(), ...queue.waiting]) {
         if (batch.isSettled || nowMs < batch.createdMs + deliveryTimeoutMs) continue;
         // As in Java, a batch also expires in flight, although its response may yet report a success.
         if (queue.inFlight.has(batch)) batch.mayBeWritten = true;
@@ -259,7 +259,7 @@ export class Sender {
     const upkeepMs = Math.max(this.#metadata.nextMs, nowMs + 1);
     let next = this.#metadata.isStale ? upkeepMs : Infinity;
     for (const queue of this.#accumulator.queues()) {
-      for (const { isSettled, createdMs } of queue.inFlight) {
+      for (const { isSettled, createdMs } of queue.inFlight.keys()) {
         if (!isSettled) next = Math.min(next, createdMs + this.#options.settings.deliveryTimeoutMs);
       }
       const first = queue.waiting[0];
@@ -289,8 +289,7 @@ export class Sender {
       // Prepare the batch while it is still waiting, because a new epoch resets only the sequences of waiting batches.
       this.#prepare(queue, batch);
       queue.waiting.splice(queue.waiting.indexOf(batch), 1);
-      if (queue.inFlightCount === 0) queue.inFlightNode = node;
-      queue.inFlight.add(batch);
+      queue.inFlight.set(batch, node);
       const partitions = topics.get(queue.topic) ?? [];
       partitions.push({ index: queue.partition, records: batch.bytes() });
       topics.set(queue.topic, partitions);
