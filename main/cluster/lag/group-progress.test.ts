@@ -55,6 +55,22 @@ test('a group is "catching-up" if the lag shrinks from commit to commit, and "fa
   expect(new Set(statusesAt(50).slice(10))).toEqual(new Set(['falling-behind']));
 });
 
+test('a member whose whole backlog shrinks is not falling behind while one of its partitions gets a small share', () => {
+  const endAt = (second: number): number => second * 25 + (second > 20 ? 1000 : 0);
+  const backlogCommits = new Map([
+    [25, [510, 1481, 1025]],
+    [30, [1502, 1528, 1550]],
+  ]);
+  const statuses = observe(45, (second) =>
+    [0, 1, 2].map((partition) => {
+      const committed = backlogCommits.get(lastCommit(second))?.[partition] ?? endAt(lastCommit(second));
+      return [committed, endAt(second)];
+    }),
+  );
+  expect(statuses).not.toContain('falling-behind');
+  expect([statuses[32], statuses[45]]).toEqual(['catching-up', 'caught-up']);
+});
+
 test('the group is reported as stalled when one partition has not advanced for a minute, even if another advances', () => {
   const statuses = observe(60, (second) => [
     [5, 10],

@@ -40,6 +40,7 @@ class MemberProgress {
   shortestGapMs = Infinity;
   lastGapMs = Infinity;
   backlogAtCommit: number | null = null;
+  hasBacklogShrunk = false;
   backlogCommitAtMs = -Infinity;
   backlogTrend: CommitTrend | null = null;
   /** True once two successive commits have been observed. The wait for the first one is only a lower bound. */
@@ -270,6 +271,7 @@ export class GroupStatusTracker {
       member.isIntervalKnown ||= isWhole;
       member.lastGapMs = nowMs - member.committedAtMs;
       member.shortestGapMs = Math.min(member.shortestGapMs, member.lastGapMs);
+      member.hasBacklogShrunk = backlog < 0.9 * (member.backlogAtCommit ?? 0);
       member.backlogAtCommit = backlog;
       member.committedAtMs = nowMs;
       if (member.isIntervalKnown) this.#rhythm = member.rhythm;
@@ -288,6 +290,7 @@ export class GroupStatusTracker {
       isIntervalUnknown: !member.isIntervalKnown,
       sinceBacklogCommitMs,
       trend,
+      hasBacklogShrunk: member.hasBacklogShrunk,
       lacksProgress: member.backlogAtCommit === null || (hasPaused && backlog > member.backlogAtCommit),
       shortestGapMs: member.shortestGapMs,
     };

@@ -27,6 +27,8 @@ export type MemberEvidence = {
   readonly shortestGapMs?: number;
   /** The time since the consumer last advanced in a partition in which it is behind. Absent if it never has. */
   readonly sinceBacklogCommitMs?: number;
+  /** Whether the consumer's last commit left a whole backlog that was over 10 % smaller than at the one before. */
+  readonly hasBacklogShrunk?: boolean;
   /** The trend of the consumer's whole backlog. It applies to the partitions that wait for their turn. */
   readonly trend?: Trend | null;
   /** True if the consumer has not committed yet, or its backlog has grown while its commits have paused. */
@@ -241,7 +243,9 @@ function judgeProgress(partition: PartitionEvidence, waitedMs: number, group: Gr
   const trendLastsMs = member.isIntervalUnknown === true ? commitOverdueMsMin : member.overdueMs;
   // The commits of an earlier owner do not show that the new one keeps up.
   const isInherited = trend === 'keeping-up' && partition.sinceHandoverMs !== undefined;
-  if (partition.waitedMs < trendLastsMs && trend && !isInherited) return trend;
+  // A client that works off a backlog serves its partitions unevenly, so the lag of one can grow meanwhile.
+  const isWaitingForTurn = trend === 'growing' && member.hasBacklogShrunk === true;
+  if (partition.waitedMs < trendLastsMs && trend && !isInherited) return isWaitingForTurn ? 'shrinking' : trend;
   const isBusy = (member.sinceBacklogCommitMs ?? Infinity) < member.overdueMs;
   return isBusy && member.trend && member.trend !== 'keeping-up' ? member.trend : 'unobserved';
 }
