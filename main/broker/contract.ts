@@ -360,7 +360,8 @@ export type BrokerReport =
   /**
    * The broker's final report when a power loss is simulated. It gives the amount of unsynced data that was discarded.
    */
-  | { readonly type: 'powerLost'; readonly lostFiles: number; readonly lostBytes: number }
+  /** `atMs` is the monotonic time of the power loss. Discarding the unsynced writes can delay the exit by seconds. */
+  | { readonly type: 'powerLost'; readonly lostFiles: number; readonly lostBytes: number; readonly atMs: number }
   | {
       readonly type: 'telemetry';
       readonly monotonicMs: number;

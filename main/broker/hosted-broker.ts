@@ -157,9 +157,11 @@ export class HostedBroker {
     try {
       // The supervisor needs every acknowledgement to count the losses, because the log will no longer show them.
       this.#running?.sendLastReport();
+      // As with a kill, the failure counts from the moment at which the clients have read the last responses.
+      const atMs = this.#faulty.runtime.clock.monotonicMs() + responseReadMs;
       const lost = this.#faulty.losePower({ torn });
       host.log(`power lost: ${lost.lostBytes} bytes in ${lost.lostFiles} files were not synced`);
-      host.channel.send({ type: 'powerLost', ...lost });
+      host.channel.send({ type: 'powerLost', ...lost, atMs });
       host.block(responseReadMs);
     } finally {
       host.kill();

@@ -39,7 +39,12 @@ export const brokerStatusStyles: Readonly<Record<BrokerStatus, StatusStyle>> = {
     meaning: 'Controlled shutdown: leaders move away, then the process exits.',
   },
   stopped: { word: 'Stopped', shape: 'square', tone: 'muted', meaning: 'Shut down cleanly.' },
-  killed: { word: 'Killed', shape: 'cross', tone: 'lost', meaning: 'Killed with SIGKILL.' },
+  killed: {
+    word: 'Killed',
+    shape: 'cross',
+    tone: 'lost',
+    meaning: 'Killed with SIGKILL, or ended by a simulated power loss.',
+  },
   crashed: { word: 'Crashed', shape: 'triangle', tone: 'lost', meaning: 'The process crashed.' },
   absent: {
     word: 'Gone',

@@ -17,6 +17,7 @@ type Child = {
 let world: SimulatedWorld;
 let children: Child[];
 let journalKinds: JournalEntry['kind'][];
+let journalTimesMs: (number | undefined)[];
 let forwarded: ForwardedBrokerReport['type'][];
 let failures: string[];
 let isStopping: boolean;
@@ -52,7 +53,7 @@ const processes: Pick<Processes, 'spawn'> = {
 
 beforeEach(() => {
   world = new SimulatedWorld({ seed: 1 });
-  [children, journalKinds, forwarded, failures, isStopping] = [[], [], [], [], false];
+  [children, journalKinds, journalTimesMs, forwarded, failures, isStopping] = [[], [], [], [], [], false];
   broker = new SupervisedBroker({
     topologyEntry: { id: 2, port: 9092, controllerPort: 9192, rack: null },
     clock: world.runtimeFor(1).clock,
@@ -61,7 +62,10 @@ beforeEach(() => {
     logFile: 'logs/broker-2.log',
     startTimeoutMs: 60_000,
     supervisor: {
-      recordEvent: ({ kind }) => void journalKinds.push(kind),
+      recordEvent: ({ kind }, _cause, atMs) => {
+        journalKinds.push(kind);
+        journalTimesMs.push(atMs);
+      },
       onStatusChange: () => undefined,
       onReport: ({ type }) => void forwarded.push(type),
       onBrokerExit: () => undefined,
@@ -158,6 +162,16 @@ test('late reports from a previous process are ignored', () => {
 test('a faultsApplied report is forwarded to the supervisor', () => {
   start().sendReport({ type: 'faultsApplied', number: 3 });
   expect(forwarded).toEqual(['faultsApplied']);
+});
+
+test('a power loss is recorded at the time that the broker reports, and not at its later exit', async () => {
+  const child = start();
+  const losing = broker.losePower({ torn: false });
+  await world.runFor(2000);
+  child.sendReport({ type: 'powerLost', lostFiles: 900, lostBytes: 9000, atMs: 20 });
+  child.exit({ code: null, signal: 'SIGKILL' });
+  await losing;
+  expect(journalTimesMs[journalKinds.indexOf('process.powerLost')]).toBe(20);
 });
 
 test('losePower() fails for a paused broker, and stop() fails for a broker that has exited', async () => {

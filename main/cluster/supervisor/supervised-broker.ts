@@ -20,8 +20,8 @@ export type BrokerFailure = { readonly message: string; readonly advice: string;
 export type UnexpectedBrokerExit = BrokerFailure & { readonly brokerId: number };
 
 export type SupervisorCallbacks = {
-  /** Adds an event to the journal (the cluster's event log). */
-  recordEvent(entry: JournalEntry, cause: string | null): void;
+  /** Adds an event to the journal (the cluster's event log). `atMs` is the monotonic time of one that is reported late. */
+  recordEvent(entry: JournalEntry, cause: string | null, atMs?: number): void;
   /**
    * Called when the broker's status has changed. Not called for a change that `recordEvent` already adds to the
    * cluster's event log.
@@ -62,7 +62,7 @@ export class SupervisedBroker {
   #phase: Extract<BrokerReport, { type: 'phase' }>['phase'] | null = null;
   #failure: BrokerFailure | null = null;
   #metricsPort: number | null = null;
-  #powerLost: { torn: boolean; lostFiles: number | null; lostBytes: number | null } | null = null;
+  #powerLost: { torn: boolean; lostFiles: number | null; lostBytes: number | null; atMs?: number } | null = null;
   #startedWallMs: number | null = null;
   #phaseWaiters: (() => void)[] = [];
   #onStopProgress: (() => void) | null = null;
@@ -282,7 +282,8 @@ export class SupervisedBroker {
         return this.#holdWaiters.get(report.number)?.(report.partitions);
       case 'powerLost':
         if (this.#powerLost !== null) {
-          this.#powerLost = { ...this.#powerLost, lostFiles: report.lostFiles, lostBytes: report.lostBytes };
+          const { lostFiles, lostBytes, atMs } = report;
+          this.#powerLost = { ...this.#powerLost, lostFiles, lostBytes, atMs };
         }
         return;
       case 'telemetry':
@@ -300,7 +301,8 @@ export class SupervisedBroker {
     for (const resolve of this.#holdWaiters.values()) resolve(null);
     supervisor.onBrokerExit();
     if (this.#powerLost !== null) {
-      this.#recordEvent({ kind: 'process.powerLost', brokerId, pid, ...this.#powerLost }, 'power-loss');
+      const { atMs, ...loss } = this.#powerLost;
+      supervisor.recordEvent({ kind: 'process.powerLost', brokerId, pid, ...loss }, 'power-loss', atMs);
     }
     const hasFailed = !wanted && !supervisor.isStopping();
     if (hasFailed) {

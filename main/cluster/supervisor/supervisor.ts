@@ -408,8 +408,10 @@ export class Supervisor implements ClusterControlOperations {
    * Adds an event to the journal (the cluster's event log). Events that a broker records itself do not pass through
    * this method; they arrive with the broker's telemetry.
    */
-  record(entry: JournalEntry, cause: EventId | string | null = null): EventId {
+  record(entry: JournalEntry, cause: EventId | string | null = null, atMs = Infinity): EventId {
     const { clock } = this.#options.runtime;
+    const nowMs = clock.monotonicMs();
+    const monotonicMs = Math.min(nowMs, atMs);
     if (/^(?:process|fault|drill)\./.test(entry.kind)) this.#election?.cancel();
     const sequence = ++this.#sequence;
     const source = entry.kind.startsWith('client.') ? 'workload' : 'supervisor';
@@ -417,8 +419,8 @@ export class Supervisor implements ClusterControlOperations {
       id: `${source}:${sequence}`,
       source,
       sequence,
-      wallMs: clock.wallMs(),
-      monotonicMs: clock.monotonicMs(),
+      wallMs: clock.wallMs() - Math.round(nowMs - monotonicMs),
+      monotonicMs,
       cause,
       entry,
       ...(this.#topology.controllers && source === 'supervisor' && { controllerIds: controllerIdsOf(this.#topology) }),
@@ -439,8 +441,8 @@ export class Supervisor implements ClusterControlOperations {
       logFile: logFileOf(this.#options.directory, topologyEntry),
       startTimeoutMs: this.#startTimeoutMs,
       supervisor: {
-        recordEvent: (entry, cause) => {
-          this.record(withDiscardedRecords(entry, this.view, this.#options), cause);
+        recordEvent: (entry, cause, atMs) => {
+          this.record(withDiscardedRecords(entry, this.view, this.#options), cause, atMs);
           this.#publish(broker);
         },
         onStatusChange: () => this.#publish(broker),
