@@ -50,6 +50,8 @@ export class HostedDemo {
       },
       onChange: (changed) => {
         view.setFacts({ workload: changed });
+        // The pause is measured up to now. Without reports, the view's time would be older than that.
+        if (changed.unavailableForMs !== null) view.advanceClock(runtime.clock.monotonicMs(), runtime.clock.wallMs());
         onViewChange();
       },
       record: (entry) => supervisor.record(entry),

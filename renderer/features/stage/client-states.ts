@@ -41,7 +41,7 @@ export function findProducerState(evidence: ClientEvidence<StageProducer>): Clie
   const lostTip = `Records that were acknowledged, and are not in the log${entries[0]?.lostPeriod ? `, ${entries[0].lostPeriod}` : ''}`;
   if (lost.least > 0) return state('lost', 'lost records', lostText, lostTip);
   if (isMisdirected(evidence)) return state('lost', 'losing records', 'Writes to the old leader');
-  const trouble = findWarning(entries) ?? findPause(entries) ?? findObstacle(evidence);
+  const trouble = findWarning(entries) ?? findPause(evidence) ?? findObstacle(evidence);
   if (trouble !== null) return trouble;
   if (entries.length > 0 && result?.periods?.some(({ kind, toMs }) => kind === 'notBack' && toMs === null))
     return state('degraded', 'not back yet', 'Not fully back yet', 'It has not written to every partition that moved');
@@ -70,7 +70,7 @@ function findWarning(entries: readonly (StageProducer | StageConsumerGroup)[]): 
   return first === undefined ? null : state('degraded', 'affected', capitalize(first), capitalize(warnings.join(', ')));
 }
 
-function findPause(entries: readonly StageProducer[]): ClientState | null {
+function findPause({ entries, columns }: ClientEvidence<StageProducer>): ClientState | null {
   const [longest] = entries.toSorted((one, other) => other.stalledMs - one.stalledMs);
   if (longest === undefined || longest.stalledMs === 0) return null;
   const duration = formatDuration(longest.stalledMs);
@@ -80,7 +80,8 @@ function findPause(entries: readonly StageProducer[]): ClientState | null {
     const tip = 'It still sends to that broker, which is no longer the leader';
     return state('degraded', 'paused', `Waits for broker ${longest.awaitedBrokerId}`, tip);
   }
-  const isWriting = entries.some(({ perSecond }) => (perSecond ?? 0) > 0);
+  // A rate covers the last seconds, so it outlasts the loss of every leader.
+  const isWriting = entries.some(({ perSecond }) => (perSecond ?? 0) > 0) && columns.some(hasLeader);
   if (longest.observed?.isBlockAssumed || longest.observed?.acks === 0) {
     const text = isWriting ? 'Maybe partly paused' : `Maybe paused ${duration}`;
     return state('degraded', 'paused', text, 'No broker has seen whether it has a write waiting');

@@ -119,6 +119,12 @@ test('a card does not call a writing producer paused, or one that has not return
   expect(cards.map(({ state }) => state.text)).toEqual(['Not fully back yet', 'Maybe partly paused']);
 });
 
+test('a producer is not partly paused while none of its partitions has a leader, despite its last rate', () => {
+  const partitions = [buildTestPartitionView('audit', 0, { leader: -1, inSyncReplicas: [] })];
+  const { cards } = stageOf({ audit: 1 }, { partitions, producers: [producer('web', 'audit', { blockedMs: 3000 })] });
+  expect(cards.map(({ state }) => state.text)).toEqual(['Paused for 3.0 s']);
+});
+
 test('cards with a problem are folded last, and a fold shows its worst member', () => {
   const producers = Array.from({ length: 30 }, (_, index) =>
     producer(`service-${index}`, 'audit', index < 20 ? {} : { blockedMs: 3000, recordsPerSecond: 0 }),
