@@ -4,6 +4,7 @@
 import { toTopicId } from '../core/ids.ts';
 import type { QuickRejoinState } from '../core/quick-rejoin.ts';
 import { createPermissionCheck } from './reporting/denied-permissions.ts';
+import { ApiKey } from '../wire/protocol/api-keys.ts';
 import { ConsumerSignalCollector } from './reporting/consumer-signal-collector.ts';
 import { ConsumerTraffic } from './reporting/consumer-traffic.ts';
 import type { AccessControl } from './access/access.ts';
@@ -282,10 +283,12 @@ export class BrokerServices {
   }
 
   clientRoutes(): Route[] {
-    const { access, runtime } = this.#options;
+    const { access, runtime, errorFaults } = this.#options;
     const tracked = wrapRoutesWithMemberTracking(this.writeGate.wrapRoutes(clientRoutes(this.#handlers)), this.#groups);
     const routes = this.consumerSignals.wrapRoutes(wrapRoutesWithAuthorization(tracked, access, 'client'));
-    const faulty = this.consumerSignals.wrapCommitRoute(this.withErrorFaults(routes));
+    const faulty = this.consumerSignals.wrapCommitRoute(this.withErrorFaults(routes), (clientId) =>
+      (errorFaults?.matching(ApiKey.OffsetCommit, clientId) ?? []).map(({ errorCode }) => errorCode),
+    );
     const throttled = wrapRoutesWithQuotas(faulty, this.#quotas, runtime.clock);
     return this.withRequestLog(throttled);
   }

@@ -120,15 +120,21 @@ export class ConsumerSignalCollector {
     });
   }
 
-  /** The routes must already inject errors, because a group whose commits a fault refuses is stalled like any other. */
-  wrapCommitRoute(routes: readonly Route[]): Route[] {
+  /**
+   * The routes must already inject errors, because a group whose commits a fault refuses is stalled like any other. An
+   * injected error counts even if it is routine otherwise.
+   */
+  wrapCommitRoute(
+    routes: readonly Route[],
+    listInjectedCodes: (clientId: string | null) => readonly number[],
+  ): Route[] {
     return routes.map((route) => {
       if (route.api.key !== ApiKey.OffsetCommit) return route;
       const handler: Route['handler'] = (context, request) => {
         const result = route.handler(context, request);
         if (isHighwaterClientId(context.clientId)) return result;
         return observeResponse(result, (response) =>
-          this.#onOffsetCommit(context, request as never, response as never),
+          this.#onOffsetCommit(context, request as never, response as never, listInjectedCodes(context.clientId)),
         );
       };
       return { ...route, handler };
@@ -282,13 +288,14 @@ export class ConsumerSignalCollector {
     context: RequestContext,
     request: OffsetCommitRequest,
     { topics = [] }: Encodable<OffsetCommitResponse>,
+    injectedCodes: readonly number[],
   ): void => {
     const { groupId } = request;
     const isFromMember = request.generationIdOrMemberEpoch >= 0;
     for (const { name, topicId, partitions = [] } of topics) {
       for (const { partitionIndex = 0, errorCode } of partitions) {
         const error = errorCode ? errorName(errorCode) : null;
-        if (errorCode ? isRoutineCommitError(errorCode) : isFromMember) continue;
+        if (errorCode ? isRoutineCommitError(errorCode) && !injectedCodes.includes(errorCode) : isFromMember) continue;
         const topic = this.#nameOf(name, topicId);
         const requested = request.topics.find((each) => this.#nameOf(each.name, each.topicId) === topic)?.partitions;
         const offset = requested?.find((each) => each.partitionIndex === partitionIndex)?.committedOffset ?? -1;
