@@ -26,7 +26,8 @@ const faultClauses: { readonly [Kind in FaultKind]: (brokers: string, fault: Fau
   bandwidth: (brokers) => `the bandwidth of ${brokers} was limited`,
   hold: (brokers, { api, message }) =>
     `${brokers} held back one ${api} ${message === 'answer' ? 'response' : 'request'}`,
-  error: (brokers, { api, code }) => `${brokers} responded to ${api} with ${code}`,
+  // A broker may get no such request, for example if it coordinates no group.
+  error: (brokers, { api, code }) => `a fault was set on ${brokers} to fail ${api} with ${code}`,
   'disk-full': (brokers) => `the disk of ${brokers} filled up`,
   'slow-disk': (brokers) => `the disk of ${brokers} slowed down`,
   'disk-error': (brokers) => `the disk of ${brokers} had I/O errors`,

@@ -33,7 +33,7 @@ test('the rows keep the bounds of their figures', () => {
   ]);
 });
 
-test('the records that the demo gave up are not said to have failed, because a broker may have stored them', () => {
+test('the records that the demo gave up are not reported as failed, because a broker may have stored them', () => {
   expect(rowsOf([client('', { role: 'workload', failed: 200 })])[0]?.detail).toBe('200 not acknowledged');
 });
 

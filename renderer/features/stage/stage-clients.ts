@@ -401,6 +401,8 @@ export function commitRate(
   const offsets = new Map(
     earlier.partitions.filter((each) => each.topic === topic).map((each) => [each.partition, each.committedOffset]),
   );
+  // Before a group's first commit, its offsets show nothing about its reads.
+  if ([...offsets.values()].every((offset) => offset === null)) return null;
   let records = 0;
   for (const { topic: name, partition, committedOffset } of group.partitions) {
     const from = name === topic ? (offsets.get(partition) ?? null) : null;

@@ -13,6 +13,7 @@ import { chooseBrokerButton } from './broker-button.ts';
 import { findColumnCenter, layOutColumns } from './column-layout.ts';
 import { LiveStageBuilder } from './live-stage.ts';
 import { describeFoldedCards } from './stage-cards.ts';
+import { commitRate } from './stage-clients.ts';
 import { computeStageLayout } from './stage-layout.ts';
 import { buildTestBrokers } from './test-brokers.test-data.ts';
 
@@ -123,6 +124,16 @@ test('a producer is not partly paused while none of its partitions has a leader,
   const partitions = [buildTestPartitionView('audit', 0, { leader: -1, inSyncReplicas: [] })];
   const { cards } = stageOf({ audit: 1 }, { partitions, producers: [producer('web', 'audit', { blockedMs: 3000 })] });
   expect(cards.map(({ state }) => state.text)).toEqual(['Paused for 3.0 s']);
+});
+
+test('the rate of a group is unknown if it had no commit at the earlier sample', () => {
+  const sampleAt = (monotonicMs: number, committedOffset: number | null) => {
+    const partitions = [{ topic: 'orders', partition: 0, committedOffset }];
+    const group = { groupId: 'ledger', members: [{}], partitions } as unknown as GroupView;
+    return { group, groups: [group], facts: buildTestClusterView({ monotonicMs }) };
+  };
+  const now = sampleAt(10_000, 800);
+  expect([null, 300].map((offset) => commitRate(now.group, now, sampleAt(0, offset), 'orders'))).toEqual([null, 50]);
 });
 
 test('cards with a problem are folded last, and a fold shows its worst member', () => {

@@ -125,7 +125,7 @@ const faultPatterns = {
   loss: /dropped packets/,
   bandwidth: /bandwidth/,
   hold: /held back/,
-  error: /responded to Produce/,
+  error: /to fail Produce/,
   'disk-full': /filled up/,
   'slow-disk': /slowed down/,
   'disk-error': /I\/O errors/,
