@@ -46,6 +46,9 @@ test('the frame follows a new failure, and then keeps the partition that the use
   await page.setViewportSize({ width: 1680, height: 900 });
   const other = cluster.stage().getByRole('radio', { name: /^payments-0:/ });
   await other.check();
+  // The scripted clock moves only with an update. Without one, the kill would have the same time as the choice.
+  const highWatermark = cluster.stage().getByText(/^high watermark [\d,]+$/);
+  await expect(highWatermark).not.toHaveText(await highWatermark.innerText());
   await page.getByRole('button', { name: 'Kill broker 2' }).click();
   await expect(page.getByRole('radio', { checked: true })).toHaveAccessibleName(
     /^highwater\.demo-\d+:.*broker 2 offline/,
