@@ -69,6 +69,15 @@ export function runHighwaterCli(...args: string[]): Promise<CommandResult> {
   });
 }
 
+/** The supervisors of the running ephemeral clusters, by their bootstrap addresses. */
+const ephemeralSupervisors = new Map<string, ChildProcess>();
+
+/** Returns a function that tells whether the ephemeral cluster that is now at `bootstrap` has ended, if there is one. */
+export function watchEphemeralCluster(bootstrap: string): (() => boolean) | undefined {
+  const supervisor = ephemeralSupervisors.get(bootstrap);
+  return supervisor && (() => ephemeralSupervisors.get(bootstrap) !== supervisor);
+}
+
 export class TestCluster {
   readonly ready: ClusterReadyJson;
   readonly supervisor: ChildProcess;
@@ -120,6 +129,10 @@ export class TestCluster {
     });
     const ready = JSON.parse(line) as ClusterReadyJson | { readonly error: unknown };
     if ('error' in ready) throw new Error(`highwater up refused: ${line}`);
+    if (all.includes('--ephemeral')) {
+      ephemeralSupervisors.set(ready.bootstrap, supervisor);
+      supervisor.on('exit', () => ephemeralSupervisors.delete(ready.bootstrap));
+    }
     return new TestCluster(ready, supervisor, output);
   }
 

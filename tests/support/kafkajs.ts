@@ -1,9 +1,15 @@
 // kafkajs helpers. Tests use kafkajs as an independent client to verify Highwater's behavior.
 
+import { connect } from 'node:net';
 import { Kafka, logLevel, type Admin, type Consumer, type Producer } from 'kafkajs';
-import { eventually } from './cluster.ts';
+import { eventually, watchEphemeralCluster } from './cluster.ts';
 
+/**
+ * A client of an ephemeral cluster opens no connection after that cluster has ended. kafkajs can go on retrying after
+ * `disconnect`, and would otherwise join a later test's cluster that gets the same ports.
+ */
 export function createKafkaJsClient(bootstrap: string, clientId = 'test'): Kafka {
+  const hasEnded = watchEphemeralCluster(bootstrap);
   return new Kafka({
     clientId,
     brokers: bootstrap.split(','),
@@ -11,6 +17,12 @@ export function createKafkaJsClient(bootstrap: string, clientId = 'test'): Kafka
     connectionTimeout: 1000,
     requestTimeout: 3000,
     retry: { retries: 100, initialRetryTime: 50, maxRetryTime: 300 },
+    ...(hasEnded && {
+      socketFactory({ host, port, onConnect }) {
+        if (hasEnded()) throw new Error('The cluster of this client has ended.');
+        return connect({ host, port }, onConnect);
+      },
+    }),
   });
 }
 
