@@ -72,7 +72,7 @@ export function runHighwaterCli(...args: string[]): Promise<CommandResult> {
 /** The supervisors of the running ephemeral clusters, by their bootstrap addresses. */
 const ephemeralSupervisors = new Map<string, ChildProcess>();
 
-/** Returns a function that tells whether the ephemeral cluster that is now at `bootstrap` has ended, if there is one. */
+/** If an ephemeral cluster runs at `bootstrap`, returns a function that reports whether that cluster has ended. */
 export function watchEphemeralCluster(bootstrap: string): (() => boolean) | undefined {
   const supervisor = ephemeralSupervisors.get(bootstrap);
   return supervisor && (() => ephemeralSupervisors.get(bootstrap) !== supervisor);

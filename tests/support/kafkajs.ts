@@ -5,7 +5,7 @@ import { Kafka, logLevel, type Admin, type Consumer, type Producer } from 'kafka
 import { eventually, watchEphemeralCluster } from './cluster.ts';
 
 /**
- * A client of an ephemeral cluster opens no connection after that cluster has ended. kafkajs can go on retrying after
+ * A client of an ephemeral cluster opens no connection after that cluster has ended. kafkajs can keep retrying after
  * `disconnect`, and would otherwise join a later test's cluster that gets the same ports.
  */
 export function createKafkaJsClient(bootstrap: string, clientId = 'test'): Kafka {
