@@ -27,7 +27,11 @@ async function expectPresentable(page: Page, label: string): Promise<void> {
 test('an unsafe producer leads from its loss to its fix and its proof, which survive a relaunch', async ({ page }) => {
   test.setTimeout(240_000);
   const directory = createTemporaryDirectory();
-  let cluster = await TestCluster.up('--ui', '--data', directory.path);
+  // Without a home of its own, the app would save its preferences in the developer's ~/.highwater.
+  const variables = { HIGHWATER_HOME: `${directory.path}/home` };
+  const options = ['--json', '--port', '0', '--ui', '--data', `${directory.path}/cluster`];
+  const launch = () => TestCluster.startWith(variables, 'up', ...options);
+  let cluster = await launch();
   const kafka = createKafkaJsClient(cluster.ready.bootstrap, 'billing-api');
   const [admin, unsafe, fixed] = [kafka.admin(), kafka.producer(), kafka.producer()];
   const batch = { topic: 'invoices', messages: [{ value: 'first' }, { value: 'second' }] };
@@ -130,7 +134,7 @@ test('an unsafe producer leads from its loss to its fix and its proof, which sur
     await expect(figures(/^Failed sends/)).toHaveText(['0', /^[1-9]/], { timeout: 60_000 });
 
     await cluster.down();
-    cluster = await TestCluster.up('--ui', '--data', directory.path);
+    cluster = await launch();
     await page.goto(`${cluster.uiUrl}#/producers`);
     await expect(provenLosses).toHaveText(['2', '0']);
     await page.getByRole('tab', { name: 'Presets' }).click();
