@@ -75,7 +75,8 @@ const ephemeralSupervisors = new Map<string, ChildProcess>();
 /** If an ephemeral cluster runs at `bootstrap`, returns a function that reports whether that cluster has ended. */
 export function watchEphemeralCluster(bootstrap: string): (() => boolean) | undefined {
   const supervisor = ephemeralSupervisors.get(bootstrap);
-  return supervisor && (() => ephemeralSupervisors.get(bootstrap) !== supervisor);
+  if (supervisor === undefined) return undefined;
+  return () => ephemeralSupervisors.get(bootstrap) !== supervisor;
 }
 
 export class TestCluster {
