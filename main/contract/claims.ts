@@ -33,7 +33,8 @@ export type ClaimSubject =
  * - `sharedIdentity`: several processes use the client id, and their connections cannot be distinguished
  * - `startedDuringFailure`: the client may have waited before its first request reached a broker
  * - `ignoredResponse`: the client may have given up on a request before its response arrived
- * - `noResponse`: the client waited long enough for a send to expire, which no broker can see
+ * - `noResponse`: there is a sign that a send expired in the client, which no broker can see
+ * - `unseenTimeout`: there is no such sign, but a send may have expired if the client's delivery timeout is short
  * - `acksZero`: no broker knows about a record that did not reach it
  * - `sentAgain`: a group was sent records again that had waited, so its client may have discarded them the first time
  * - `anonymousFetch`: a fetch does not name its group, and the group's client ids do not identify its fetches
@@ -50,6 +51,7 @@ export const blindSpots = [
   'startedDuringFailure',
   'ignoredResponse',
   'noResponse',
+  'unseenTimeout',
   'acksZero',
   'sentAgain',
   'anonymousFetch',

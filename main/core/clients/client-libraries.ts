@@ -21,6 +21,9 @@ const copiesInputTimestamps = (clientId: string): boolean => copyingClientIds.te
 export const findExpiryMsMin = (software: string | undefined, requestTimeoutMs: number): number =>
   software === 'apache-kafka-java' && requestTimeoutMs < Infinity ? requestTimeoutMs : Math.min(requestTimeoutMs, 2000);
 
+/** Whether a producer keeps trying for a minute by default. That is Java's `max.block.ms`, and the other limits are longer. */
+export const isPatientByDefault = (software: string | undefined): boolean => stampingLibraries.test(software ?? '');
+
 /** Whether a producer splits a batch that was too large, and sends its records again. */
 export const splitsLargeBatches = (software: string | undefined): boolean => software === 'apache-kafka-java';
 

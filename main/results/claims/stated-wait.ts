@@ -51,6 +51,9 @@ export function selectClientClaim(
   );
 }
 
+/** Whether a claim warns of failed sends. Without a sign of them, their count is merely unknown. */
+export const warnsOfFailedSends = (claim: Claim | undefined): boolean => claim?.coverage === 'noResponse';
+
 /** The results of earlier versions have only the pause. */
 export const selectWait = ({ writesWaitedMs, readsWaitedMs, pauseMs }: ClientResult): Interval =>
   writesWaitedMs ?? readsWaitedMs ?? pauseMs;

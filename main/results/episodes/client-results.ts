@@ -39,7 +39,7 @@ export function arrangeClaims(
 
 /** Every producer has these two claims, but they matter only if it lost a leader or may have given up on sends. */
 function isInformative({ measure, bounds, coverage }: LiveClaim): boolean {
-  if (measure === 'failed') return coverage === 'noResponse';
+  if (measure === 'failed') return coverage !== 'notObserved';
   return measure !== 'leaderUnusableMs' || (bounds.most ?? bounds.least) > 0 || coverage === 'inProgress';
 }
 

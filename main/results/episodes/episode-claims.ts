@@ -17,7 +17,7 @@ import { durationOf, endOf } from './periods.ts';
 import { findEarliestStartMs, measureGaps, showsDelay, type MeasuredGap } from './producer-pauses.ts';
 import { claimReads } from './read-claims.ts';
 import { overlapsAny } from './suspensions.ts';
-import { mayHaveExpiredSends, measureWriteWaits } from './write-waits.ts';
+import { findExpiry, measureWriteWaits } from './write-waits.ts';
 
 const retry: ClaimCause = { kind: 'retry' };
 const heldRequest: ClaimCause = { kind: 'heldRequest' };
@@ -39,7 +39,7 @@ function claimWrites(writer: WriterEvidence, evidence: EpisodeEvidence): LiveCla
   const waits = measureWriteWaits(writer, evidence);
   const waited = claimWritePause('writesWaitedMs', waits, writer, evidence);
   return [
-    ...claimRecords(writer, evidence, mayHaveExpiredSends(writer, waits, waited.coverage === 'complete')),
+    ...claimRecords(writer, evidence, findExpiry(writer, waits, waited.coverage === 'complete')),
     claimWritePause('writesUnavailableMs', gaps, writer, evidence),
     waited,
     claimUnusableLeader(writer, evidence),
@@ -113,7 +113,7 @@ function findOutageCause(outages: readonly PartitionOutage[]): ClaimCause {
 function claimRecords(
   writer: WriterEvidence,
   { episode, areAllProducersObserved }: EpisodeEvidence,
-  mayHaveExpired: boolean,
+  expiry: ReturnType<typeof findExpiry>,
 ): LiveClaim[] {
   const { subject, harms, acks, rejections, leaderWaits } = writer;
   const isPending =
@@ -146,7 +146,7 @@ function claimRecords(
     // No broker ever sees a send expire in a client. The demo counts its own.
     makeClaim(subject, 'failed', {
       readings: rejected,
-      blindSpots: [subject.kind !== 'demo' && mayHaveExpired && 'noResponse', 'notObserved'],
+      blindSpots: [subject.kind !== 'demo' && expiry, 'notObserved'],
     }),
   ];
 }

@@ -3,6 +3,7 @@ import type { ClientResult, Episode } from '../../contract/episode-views.ts';
 import { between, none, unknown, type Interval } from '../../core/interval.ts';
 import type { LiveClaim } from '../claims/claim-words.ts';
 import { writeConclusion } from './result-conclusion.ts';
+import { rankClaims } from './result-headline.ts';
 
 const pause = (name: string, bounds: Interval): LiveClaim => ({
   subject: { kind: 'producer', name },
@@ -22,6 +23,16 @@ test.each([
   const claims = [pause('pay', between(831, 1700)), pause('web', bounds)];
   const { headline } = writeConclusion({ episode, claims, ranked: claims, lost, clients: [], failure: 'it failed' });
   expect(headline).toBe(`No acknowledged record was lost. pay paused for ≤ 1.7 s.${warning}`);
+});
+
+test('the headline names the longest wait that a row states, even if its lower bound is smaller', () => {
+  const episode = { endMs: 1, outages: [], elections: [], failures: [] } as unknown as Episode;
+  const claims = [
+    pause('pay', between(7700, 7700)),
+    pause('web', between(7400, 8400)),
+    pause('ad', between(900, 9000)),
+  ];
+  expect(rankClaims(claims, episode)).toEqual([claims[1], claims[0], claims[2]]);
 });
 
 test('a client that still writes to other partitions is not reported as unseen', () => {

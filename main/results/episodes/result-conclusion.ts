@@ -14,7 +14,7 @@ import { createNodeNamer } from '../../core/nodes.ts';
 import { announcedPauseMsMin } from '../../core/clients/pauses.ts';
 import { formatSubject, isOngoing, type LiveClaim } from '../claims/claim-words.ts';
 import { explainLoss } from '../claims/loss-cause.ts';
-import { isReadPause, isWritePause, selectClientClaim } from '../claims/stated-wait.ts';
+import { isReadPause, isWritePause, selectClientClaim, warnsOfFailedSends } from '../claims/stated-wait.ts';
 import { findFailovers } from './client-periods.ts';
 import { findLongestRepairWait, findTakeovers, formatBrokers, repairWaitReasons } from './episode-words.ts';
 import { durationOf, isWithin, mergePeriods } from './periods.ts';
@@ -107,8 +107,6 @@ function canExplainWait(
   return toMs !== null || isOngoing(wait) || wait.bounds.most === null;
 }
 
-const isUnanswered = ({ coverage }: LiveClaim): boolean => coverage === 'noResponse';
-
 /** Whether the producer has missing records whose acknowledgements it may not have read. */
 const hasDoubtfulLoss = ({ subject }: LiveClaim, claims: readonly LiveClaim[]): boolean =>
   claims.some(
@@ -121,13 +119,13 @@ const hasDoubtfulLoss = ({ subject }: LiveClaim, claims: readonly LiveClaim[]): 
 
 /** Returns the claim of a producer whose failed sends are unknown, and prefers one with evidence of them. */
 export function findUnanswered(claims: readonly LiveClaim[]): LiveClaim | undefined {
-  const unanswered = claims.filter(isUnanswered);
+  const unanswered = claims.filter(warnsOfFailedSends);
   return unanswered.find((each) => hasDoubtfulLoss(each, claims)) ?? unanswered[0];
 }
 
 /** Among several producers, the sentence names only one with evidence, because no broker saw which of them gave up. */
 export function describeUnanswered(claim: LiveClaim, claims: readonly LiveClaim[]): string {
-  const count = claims.filter(isUnanswered).length;
+  const count = claims.filter(warnsOfFailedSends).length;
   const name = formatSubject(claim.subject);
   if (count === 1) return `${name} may have given up on some sends while it waited`;
   const producers = hasDoubtfulLoss(claim, claims)

@@ -81,9 +81,13 @@ function keepStatedWaits(claims: readonly LiveClaim[], episode: Episode): readon
   return claims.filter((claim) => !dropped.has(claim));
 }
 
-/** A producer without a usable leader may have been idle, so that time counts only half unless a request of it waited. */
+/**
+ * A wait counts with the figure that its row shows, unless that is only an upper bound. A producer without a usable
+ * leader may have been idle, so that time counts only half unless a request of it waited.
+ */
 function weigh({ measure, bounds, cause }: LiveClaim): number {
-  if (measure !== 'leaderUnusableMs') return bounds.least;
+  const { sign, valueMs } = toStatedDuration(bounds);
+  if (measure !== 'leaderUnusableMs') return isWait({ measure }) && sign === '≈' ? valueMs : bounds.least;
   return Math.max(bounds.least / (cause?.kind === 'heldRequest' ? 1 : 2), (bounds.most ?? 0) / 4);
 }
 

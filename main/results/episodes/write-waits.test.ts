@@ -4,8 +4,8 @@ import { between, none, type Interval } from '../../core/interval.ts';
 import type { WriterEvidence } from './episode-evidence.ts';
 import { measureWriteWaits } from './write-waits.ts';
 
-/** A steady librdkafka producer gets no acknowledgement from the failure at 0 until `toMs`. Its oldest survivor waited 4.9 s. */
-function measure(toMs: number, usualGapMsMax: number, lost: Interval) {
+/** A steady librdkafka producer gets no acknowledgement from the failure at 0 until `toMs`. */
+function measure(toMs: number, usualGapMsMax: number, lost: Interval, survivorMs = 4900) {
   const span = { fromMs: 0, toMs };
   const gap = {
     ...span,
@@ -18,7 +18,7 @@ function measure(toMs: number, usualGapMsMax: number, lost: Interval) {
     slowestRequestMs: 0,
     usualIntervalMs: 67,
     restMsMax: 80,
-    oldestRecord: { createdMs: toMs - 4900, acknowledgedMs: toMs, isConfirmed: true, usualGapMsMax },
+    oldestRecord: { createdMs: toMs - survivorMs, acknowledgedMs: toMs, isConfirmed: true, usualGapMsMax },
   };
   const path = { topic: 'clicks', instance: 0 };
   const writer = {
@@ -31,10 +31,20 @@ function measure(toMs: number, usualGapMsMax: number, lost: Interval) {
 }
 
 test('a hole of the usual length is idle time only if the producer has read every response', () => {
-  expect(measure(6200, 1400, none)).toMatchObject({ bounds: between(4900, 4900), mayHaveExpired: false });
-  expect(measure(6200, 1400, between(0, 11))).toMatchObject({ bounds: between(4900, 6200), mayHaveExpired: true });
+  expect(measure(6200, 1400, none)).toMatchObject({ bounds: between(4900, 4900), expiry: 'unseenTimeout' });
+  expect(measure(6200, 1400, between(0, 11))).toMatchObject({ bounds: between(4900, 6200), expiry: 'noResponse' });
 });
 
 test('only the oldest survivor proves a wait if earlier sends may have expired', () => {
-  expect(measure(8900, 100, none)).toMatchObject({ bounds: between(4900, 8900), mayHaveExpired: true });
+  expect(measure(8900, 100, none)).toMatchObject({ bounds: between(4900, 8900), expiry: 'noResponse' });
+});
+
+test.each([
+  ['a wait too short for an expiry', 1500, 1450, false],
+  ['a wait whose first record survived', 3800, 3750, 'unseenTimeout'],
+  ['a wait beyond the request timeout whose first record survived', 35_000, 34_950, 'unseenTimeout'],
+  ['a hole before a fresh record, as a blocked sender leaves it', 3800, 20, 'unseenTimeout'],
+  ['a wait beyond the default limits', 61_000, 60_950, 'noResponse'],
+])('judges the expiry of sends after %s', (_, toMs, survivorMs, expiry) => {
+  expect(measure(toMs, 100, none, survivorMs)?.expiry).toBe(expiry);
 });

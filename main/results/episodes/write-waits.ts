@@ -1,10 +1,11 @@
 // Measures how long a producer's records waited, and whether it may have given up on some. Each gap starts with the
 // bounds of its pause, and the timestamp of the record that ended it can only narrow them.
 
+import type { BlindSpot } from '../../contract/claims.ts';
 import type { ClientResult } from '../../contract/episode-views.ts';
 import type { Gap, OldestRecord, ProducerInstance, Span } from '../../contract/producer-views.ts';
 import { intersect, lengthOf, measurePause, wasIdle } from '../../contract/write-gaps.ts';
-import { findExpiryMsMin } from '../../core/clients/client-libraries.ts';
+import { findExpiryMsMin, isPatientByDefault } from '../../core/clients/client-libraries.ts';
 import { pauseMsMin } from '../../core/clients/pauses.ts';
 import { between } from '../../core/interval.ts';
 import { longPauseMsMin } from '../claims/stated-wait.ts';
@@ -17,27 +18,37 @@ export type WriteWait = MeasuredGap & {
   readonly stampedFromMs?: number;
   /** The part of the gap in which the producer had nothing to send to the partition. */
   readonly idle?: Span;
-  /** Whether the wait was long enough for a send to expire, and nothing shows that all of them survived. */
-  readonly mayHaveExpired: boolean;
+  readonly expiry: Expiry;
 };
+
+/**
+ * `noResponse` if there is a sign that sends expired, `unseenTimeout` if only a short delivery timeout could have
+ * expired one, and false if the wait was too short for that.
+ */
+type Expiry = Extract<BlindSpot, 'noResponse' | 'unseenTimeout'> | false;
 
 type Surroundings = Pick<EpisodeEvidence, 'episode' | 'unmeasured'>;
 
 const dropShort = (durationMs: number): number => (durationMs < pauseMsMin ? 0 : Math.round(durationMs));
 
-/** Only Java's requests reveal a limit. The other libraries are assumed to keep trying for as long as KafkaJS does. */
-const findPatienceMs = (software: string | undefined, timeoutMs = Infinity): number =>
-  software === 'apache-kafka-java' && timeoutMs < Infinity ? timeoutMs : Math.min(timeoutMs, longPauseMsMin);
+const defaultPatienceMs = 60_000;
+
+/** A library whose defaults are unknown is assumed to keep trying for as long as KafkaJS does. */
+function judgeExpiry(waitMs: number, software: string | undefined, timeoutMs: number, hasSign = false): Expiry {
+  if (waitMs < findExpiryMsMin(software, timeoutMs)) return false;
+  const patienceMs = isPatientByDefault(software) ? defaultPatienceMs : Math.min(timeoutMs, longPauseMsMin);
+  return hasSign || waitMs >= patienceMs ? 'noResponse' : 'unseenTimeout';
+}
 
 const findInstance = ({ instances }: WriterEvidence, { topic, instance }: MeasuredGap): ProducerInstance | undefined =>
   instances.find((each) => each.topic === topic && each.instance === instance);
 
-/** Whether a broker accepted records of the producer with a response that came late, or that it may not have read. */
-const hasUnreadResponses = ({ harms }: WriterEvidence, topic: string): boolean =>
-  harms.some(
-    ({ lost, hasIgnoredAcknowledgements, ...each }) =>
-      each.topic === topic && (hasIgnoredAcknowledgements || (lost.most ?? 0) > lost.least),
-  );
+/** Returns whether the producer may have left acknowledgements unread, and whether records of those are not in the log. */
+function inspectResponses({ harms }: WriterEvidence, topic: string) {
+  const own = harms.filter((each) => each.topic === topic);
+  const areMissing = own.some(({ lost }) => (lost.most ?? 0) > lost.least);
+  return { areMissing, isUnread: areMissing || own.some((each) => each.hasIgnoredAcknowledgements) };
+}
 
 /** Returns the waits of a producer. Its figure, its periods and the warning about its failed sends all come from them. */
 export function measureWriteWaits(writer: WriterEvidence, { episode, unmeasured }: Surroundings): readonly WriteWait[] {
@@ -52,14 +63,13 @@ export function measureWriteWaits(writer: WriterEvidence, { episode, unmeasured 
     const record = gap.oldestRecord;
     // A late report can have shortened the gap, so that another record ended it.
     const isUsable = record?.isConfirmed === true && record.acknowledgedMs === gap.toMs && measured.blindSpot === false;
-    const isUnread = hasUnreadResponses(writer, measured.topic);
+    const responses = inspectResponses(writer, measured.topic);
     if (isUsable && !isSkewed && instance !== undefined && !instance.acks.includes(0))
-      return narrow(plain, record, instance, startMs, isUnread);
+      return narrow(plain, record, instance, startMs, responses);
     const hasObstacle = gap.obstacle !== null && (gap.hasEnded || !wasIdle(gap));
     const possibleMs = lengthOf(intersect(gap, { fromMs: startMs, toMs: Infinity }));
-    const findLimitMs = isUnread ? findExpiryMsMin : findPatienceMs;
-    const limitMs = findLimitMs(instance?.software, measured.timeoutMs ?? Infinity);
-    return { ...plain, mayHaveExpired: hasObstacle && possibleMs >= limitMs };
+    const expiry = judgeExpiry(possibleMs, instance?.software, measured.timeoutMs ?? Infinity, responses.areMissing);
+    return { ...plain, expiry: hasObstacle && expiry };
   });
 }
 
@@ -68,7 +78,7 @@ function narrow(
   record: OldestRecord,
   instance: ProducerInstance,
   startMs: number,
-  isUnread: boolean,
+  { isUnread, areMissing }: ReturnType<typeof inspectResponses>,
 ): WriteWait {
   const { gap, scope, cause, timeoutMs = Infinity } = measured;
   // Until the failure, a send would have been acknowledged.
@@ -96,6 +106,14 @@ function narrow(
   // The rhythm proves no wait beyond the time at which the producer may have given up on a record.
   const survivedMs = Math.max(Math.round(gap.toMs - waitedFromMs), expiryMsMin, troubledMs);
   const provenMsMax = isIdle ? limitMs : Math.min(limitMs, survivedMs);
+  // Expired sends leave an unusual hole. If the record after it did not wait, the producer may have avoided the partition.
+  const hasHole =
+    record.createdMs - exposedFromMs > pauseMsMin + 2 * record.usualGapMsMax && gap.toMs - waitedFromMs >= pauseMsMin;
+  const hasSign = !isIdle && (areMissing || hasHole || hasEarlierRequest(gap, record));
+  // The idle part of a long gap does not exhaust a default timeout.
+  const expiry =
+    judgeExpiry(gap.toMs - (isIdle ? waitedFromMs : exposedFromMs), instance.software, timeoutMs, hasSign) ||
+    (gap.toMs - exposedFromMs >= expiryMsMin && 'unseenTimeout');
   return {
     ...measured,
     gap: leastMs > Math.max(seen.least, stampedMs) ? gap : known,
@@ -103,15 +121,18 @@ function narrow(
     ...(stampedMs > 0 && { stampedFromMs }),
     ...(isIdle &&
       scope === 'partition' && { idle: { fromMs: gap.fromMs, toMs: mostMs === 0 ? gap.toMs : waitedFromMs } }),
-    mayHaveExpired: obstacle !== null && (!isIdle || gap.toMs - waitedFromMs >= timeoutMs),
+    expiry: obstacle !== null && expiry,
   };
 }
+
+/** An earlier request shows a record that has not survived. */
+const hasEarlierRequest = ({ requests }: Gap, { createdMs }: OldestRecord): boolean =>
+  requests !== null && requests.fromMs < createdMs - pauseMsMin;
 
 /** Whether the time before the oldest surviving record was idle time. Otherwise it may have had sends that were given up. */
 function isIdleHole(gap: Gap, record: OldestRecord, fromMs: number, expiryMsMin: number, timeoutMs: number): boolean {
   const holeMs = record.createdMs - fromMs;
-  // An earlier request shows a record that has not survived.
-  if (gap.requests !== null && gap.requests.fromMs < record.createdMs - pauseMsMin) return false;
+  if (hasEarlierRequest(gap, record)) return false;
   if (holeMs < pauseMsMin || gap.toMs - fromMs < expiryMsMin) return true;
   // An application that has shortened its request timeout has probably shortened the life of its records too.
   return holeMs <= record.usualGapMsMax && gap.toMs - fromMs < timeoutMs;
@@ -128,12 +149,14 @@ export function findWaitBasis(writer: WriterEvidence, surroundings: Surroundings
   return { waitBasis: measurePause({ ...gap, restMsMax: null }).least < bounds.least ? 'rhythm' : 'requests' };
 }
 
-/** Whether a producer waited for so long that it may have given up on sends, which no broker can see. */
-export function mayHaveExpiredSends(writer: WriterEvidence, waits: readonly WriteWait[], isComplete: boolean): boolean {
-  if (waits.some(({ mayHaveExpired }) => mayHaveExpired)) return true;
-  if (isComplete) return false;
-  // The gaps of this producer are not all known, so it may have waited for as long as it had no leader.
+/** Returns the strongest reason to think that a producer gave up on sends, which no broker can see. */
+export function findExpiry(writer: WriterEvidence, waits: readonly WriteWait[], isComplete: boolean): Expiry {
   const timeoutMs = Math.min(...writer.gaps.map((each) => each.timeoutMs ?? Infinity));
-  const patienceMs = Math.min(...writer.instances.map(({ software }) => findPatienceMs(software, timeoutMs)));
-  return writer.leaderWaits.some((each) => durationOf(each, each.fromMs) >= patienceMs);
+  // If the gaps of a producer are not all known, it may have waited for as long as it had no leader.
+  const unseenMs = isComplete ? 0 : Math.max(0, ...writer.leaderWaits.map((each) => durationOf(each, each.fromMs)));
+  const all = [
+    ...waits.map(({ expiry }) => expiry),
+    ...writer.instances.map(({ software }) => unseenMs > 0 && judgeExpiry(unseenMs, software, timeoutMs)),
+  ];
+  return all.includes('noResponse') ? 'noResponse' : all.includes('unseenTimeout') && 'unseenTimeout';
 }

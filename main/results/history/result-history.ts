@@ -6,7 +6,7 @@ import type { ClientResult, Episode, StoredResult } from '../../contract/episode
 import { aftermathMs } from '../../core/clients/pauses.ts';
 import { formatInterval, isUnknown, mayBePositive } from '../../core/interval.ts';
 import { formatCount } from '../../core/text/format.ts';
-import { selectClientClaim, selectStatedWait } from '../claims/stated-wait.ts';
+import { selectClientClaim, selectStatedWait, warnsOfFailedSends } from '../claims/stated-wait.ts';
 import { isWait, shiftHistories } from './client-history.ts';
 import { shownMs } from '../words/recent-effects.ts';
 
@@ -40,7 +40,7 @@ function toHistory(client: ClientResult, claims: readonly Claim[]): ClientHistor
 
 /** A card warns for a while after the wait in which the producer may have given up on records. */
 function listFailedSends(client: ClientResult, claims: readonly Claim[]): HistoryPeriod[] {
-  if (selectClientClaim(client, claims, 'failed') === undefined) return [];
+  if (!warnsOfFailedSends(selectClientClaim(client, claims, 'failed'))) return [];
   const fromMs = Math.max(0, ...(client.periods ?? []).map((each) => each.toMs ?? each.fromMs));
   return [{ state: 'affected', fromMs, toMs: fromMs + shownMs, words: { text: 'sends may have failed' } }];
 }

@@ -61,7 +61,7 @@ test('the card gives the total of duplicates if no row shows it', () => {
   expect(listRemarks('duplicated', exactly(3), rows.slice(0, 1))).toEqual([]);
 });
 
-test('a wait is not explained by a much shorter gap in the writes to the whole topic', () => {
+test('the explanation of a wait gives no other figure without a reason', () => {
   const explain = (durationMs: number) => {
     const gap = {
       topic: 'orders',
@@ -74,4 +74,6 @@ test('a wait is not explained by a much shorter gap in the writes to the whole t
   };
   expect(explain(1500)).toBe('Some of its records waited this long, while others may have been acknowledged.');
   expect(explain(37_400)).toBe('No write of “shop” to orders was acknowledged for 37.4 s.');
+  expect(explain(37_200)).toBe(explain(1500));
+  expect(explain(37_700)).toMatch(/for 37\.7 s\. That gap can include time in which no record was waiting yet\.$/);
 });

@@ -7,8 +7,13 @@ import type { ClientResult, StoredResult } from '../../contract/episode-views.ts
 import { formatCount, formatDuration, plural } from '../../core/text/format.ts';
 import { isUnknown, mayBePositive, none, unknown, type Interval } from '../../core/interval.ts';
 import { blindSpotTexts, formatDuplicates, isOngoing, toStatedDuration } from '../claims/claim-words.ts';
-import { longPauseMsMin, selectClientClaim, selectStatedWait, selectWait } from '../claims/stated-wait.ts';
-import { stallMsMin } from '../../core/clients/pauses.ts';
+import {
+  longPauseMsMin,
+  selectClientClaim,
+  selectStatedWait,
+  selectWait,
+  warnsOfFailedSends,
+} from '../claims/stated-wait.ts';
 import { describeGaps, formatTarget } from '../episodes/gap-sentences.ts';
 import { toFigure } from './claim-figures.ts';
 import { toListKey } from './counted-words.ts';
@@ -94,7 +99,7 @@ export function findFailureTone({ hasLoss, mayHaveLoss, clients, claims = [] }: 
     mayHaveLoss ||
     counts.some((count) => mayBePositive(count ?? none)) ||
     clients.some(({ role, failed }) => role === 'workload' && failed !== 0) ||
-    claims.some((claim) => isOngoing(claim) || claim.coverage === 'noResponse') ||
+    claims.some((claim) => isOngoing(claim) || warnsOfFailedSends(claim)) ||
     waits.some((bounds) => toStatedDuration(bounds).valueMs >= longPauseMsMin);
   if (needsAttention) return 'degraded';
   const isCounted = claims.every(({ measure, bounds }) => measure !== 'lost' || bounds.most === 0);
@@ -108,7 +113,7 @@ export function buildFailureTables(clients: readonly ClientResult[], claims: rea
   const producerColumns = [
     columns.lost,
     columns.duplicated,
-    claims.some(({ measure }) => measure === 'failed') ? columns.failed : columns.rejected,
+    claims.some(warnsOfFailedSends) ? columns.failed : columns.rejected,
     columns.paused,
   ];
   const tables = [
@@ -130,7 +135,8 @@ function toRow(client: ClientResult, claims: readonly Claim[]): CardRow {
     const figure = select(measure, client[measure], tone);
     return (most ?? least) > 0 ? { ...figure, listKey: toListKey(client, measure) } : figure;
   };
-  const failed = selectClientClaim(client, claims, 'failed');
+  // One warning changes the column for all producers, and their rejections are then only a part of the figure.
+  const failed = claims.some(warnsOfFailedSends) && selectClientClaim(client, claims, 'failed');
   const counts =
     client.role === 'group'
       ? []
@@ -150,10 +156,16 @@ function toRow(client: ClientResult, claims: readonly Claim[]): CardRow {
   };
 }
 
-/** A producer can keep writing to other partitions while some records wait, so its gap can be much shorter than its wait. */
-function describeWait({ least }: Interval, client: ClientResult): readonly string[] {
+/**
+ * Explains why a gap differs from the stated wait. A producer can keep writing to other partitions while some records
+ * wait, so its gap can also be shorter.
+ */
+function describeWait(bounds: Interval, client: ClientResult): readonly string[] {
   const { gap, ...others } = client;
-  if (gap === undefined || gap.durationMs >= least - stallMsMin) return describeGaps([client]);
+  const { valueMs } = toStatedDuration(bounds);
+  if (gap === undefined || formatDuration(gap.durationMs) === formatDuration(valueMs)) return describeGaps([client]);
+  if (gap.durationMs > valueMs)
+    return describeGaps([client]).toSpliced(1, 0, 'That gap can include time in which no record was waiting yet.');
   return ['Some of its records waited this long, while others may have been acknowledged.', ...describeGaps([others])];
 }
 

@@ -5,7 +5,7 @@ import type { ClusterView } from '../../contract/views.ts';
 import { formatInterval, isUnknown, mayBePositive, type Interval } from '../../core/interval.ts';
 import { formatCount } from '../../core/text/format.ts';
 import { formatPause } from '../claims/claim-words.ts';
-import { selectClientClaim, selectStatedWait } from '../claims/stated-wait.ts';
+import { selectClientClaim, selectStatedWait, warnsOfFailedSends } from '../claims/stated-wait.ts';
 
 export type RecentEffects = {
   /** A phrase such as "paused ≈ 2.2 s". Absent if the client did not wait, or still does. */
@@ -48,6 +48,6 @@ export function findRecentEffects(
     wait: hasWaited ? `${waitVerbs[measure] ?? 'paused'} ${formatPause(bounds)}` : undefined,
     loss: lost !== null && lost.least > 0 ? `${formatInterval(lost, formatCount)} lost` : undefined,
     rejected,
-    areFailedSendsUnknown: selectClientClaim(client, claims, 'failed') !== undefined || mayBeRejected,
+    areFailedSendsUnknown: warnsOfFailedSends(selectClientClaim(client, claims, 'failed')) || mayBeRejected,
   };
 }

@@ -183,7 +183,9 @@ export const clientClauseRules = {
       '(?:COUNT producers|CLIENT(?: and (?<others>\\d+) other producers?)?) may have given up on some sends while (?:they|it) waited',
     ),
     isTrue: ({ client, others = '0', count = String(Number(others) + 1) }, clause) => {
-      const names = listClaims(clause, 'failed').flatMap(({ subject }) => ('name' in subject ? subject.name : []));
+      const names = listClaims(clause, 'failed').flatMap(({ subject, coverage }) =>
+        coverage === 'noResponse' && 'name' in subject ? subject.name : [],
+      );
       const mayHaveWaited = ({ plan, partitions, acknowledgements, sinceMs, untilMs }: Truth): boolean =>
         plan.acks === 0 ||
         partitions.some((each) => findLongestGap(timesOf(acknowledgements, each), sinceMs, untilMs) >= expiryMsMin);

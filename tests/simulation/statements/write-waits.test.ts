@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { assertDefined } from '../../../main/core/assert.ts';
 import { toStatedDuration } from '../../../main/results/claims/claim-words.ts';
+import { buildFailureTables } from '../../../main/results/words/failure-card.ts';
 import { listLongWaits } from './check-pauses.ts';
 import { runScenario, type ScenarioOutcome } from './run-scenario.ts';
 import type { Failure, Scenario, WriterPlan } from './scenario.ts';
@@ -47,7 +48,7 @@ function inspect({ results, truths }: ScenarioOutcome, client: string) {
     drawnMs: (row.periods ?? []).reduce((sum, { fromMs, toMs }) => sum + (toMs ?? NaN) - fromMs, 0),
     hasGivenUp: truth.writes.some(({ outcome }) => outcome === 'abandoned'),
     isWarned: result.claims?.some(
-      ({ subject, measure }) => measure === 'failed' && 'name' in subject && subject.name === client,
+      ({ subject, coverage }) => coverage === 'noResponse' && 'name' in subject && subject.name === client,
     ),
   };
 }
@@ -97,6 +98,14 @@ describe('while a partition is offline for seven seconds', () => {
     expect({ hasGivenUp, isWarned }).toEqual({ hasGivenUp: true, isWarned: true });
     expect(waited.least).toBeLessThanOrEqual(2000);
     expect(waited.most).toBeGreaterThanOrEqual(pause.least);
+  });
+
+  test('failed sends are 0 only for a producer whose sends cannot have expired', async () => {
+    const { clients, claims } = assertDefined((await simulate()).results[0], 'a result');
+    const [table] = buildFailureTables(clients, claims);
+    const read = (name: string) => table?.rows.find(({ client }) => client === name)?.figures[2]?.text;
+    expect(table?.columns[2]?.label).toBe('Failed sends');
+    expect(['java', 'librdkafka', 'impatient'].map(read)).toEqual(['0', 'unknown', 'unknown']);
   });
 });
 
