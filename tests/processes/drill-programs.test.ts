@@ -68,6 +68,31 @@ test('a drill verifies one program, and only runs another', async () => {
   expect(code).toBe(0);
 });
 
+test('a drill that is interrupted while its verify command fails is stopped, and has not failed', async () => {
+  const directory = createDirectory();
+  // The first run of the command interrupts the drill, as Ctrl+C would.
+  const interrupt = `
+    try {
+      require('node:fs').writeFileSync(process.argv[2], '', { flag: 'wx' });
+      process.kill(process.ppid, 'SIGINT');
+    } finally {
+      process.exit(2);
+    }`;
+  writeFileSync(join(directory, 'interrupt.cjs'), interrupt);
+  const { code, stdout } = await runDrill(directory, {
+    programs: {
+      balance: {
+        command: ['node', job, '{bootstrap}', 'balance-once', join(directory, 'state.json')],
+        from: 'orders',
+        verify: ['node', join(directory, 'interrupt.cjs'), join(directory, 'interrupted'), '{inputs}'],
+      },
+    },
+    steps: [{ killProgram: 'balance' }],
+  });
+  expect(stdout).toMatch(/^STOPPED .* stopped while the verify command was failing/m);
+  expect(code).toBe(1);
+});
+
 test('the copies that a program makes of a drill’s records violate nothing if it is only run', async () => {
   const copy = `
     const kafka = new (require(process.argv[3]).Kafka)({ brokers: process.argv[2].split(','), logLevel: 0 });

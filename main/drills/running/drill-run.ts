@@ -260,7 +260,7 @@ export class DrillRun {
         ? this.#computeVerdict(null, logs, snapshot)
         : {
             ...this.#computeVerdict(errorMessage(failure), logs, snapshot),
-            isStopped: failure instanceof StoppedByUser,
+            isStopped: failure instanceof StoppedByUser || failure instanceof VerifyInterruptedError,
           };
     this.#enterState(this.#isInterrupted ? 'aborted' : verdict.passed ? 'passed' : 'failed', verdict.summary);
     return this.#buildRunRecord(snapshot, verdict);
