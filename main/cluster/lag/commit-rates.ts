@@ -34,7 +34,8 @@ export class CommitRates {
     const positions = read.flatMap((each) => getGroupPosition(each) ?? []);
     const ends = read.flatMap((each) => (each.isOld === true ? [] : (each.logEndOffset ?? [])));
     const [position, end] = [sum(positions), sum(ends)];
-    const coverage = `${read.length} ${positions.length} ${ends.length}`;
+    // The offsets of a group without members can be reset, and skipped records must not count as read.
+    const coverage = `${read.length} ${positions.length} ${ends.length} ${group.members.length > 0}`;
     const before = this.#position;
     if (coverage !== this.#coverage || position < (before ?? 0)) this.#samples = [];
     [this.#position, this.#coverage] = [position, coverage];

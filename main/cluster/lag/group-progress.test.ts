@@ -122,6 +122,16 @@ test('a group has the status "rewound" for a minute after a committed offset dec
   ]);
 });
 
+test.each([
+  ['has read everything', (second: number) => second - (second % 2)],
+  ['commits everything that was written until a moment ago', (second: number) => lastCommit(second, 2) - 1],
+])('a rewound group that %s is not rewound again between its commits', (_, committedAt) => {
+  const statuses = observe(70, (second) => [[second === 10 ? 0 : Math.max(0, committedAt(second)), second]]);
+  expect(statuses[10]).toBe('rewound');
+  expect(statuses.slice(20)).not.toContain('rewound');
+  expect(statuses.at(-1)).toBe('caught-up');
+});
+
 test('a group that is read without membership is never stopped or stalled between its rare commits', () => {
   const offsetsAt = (second: number) => [[lastCommit(second, 90) * 10, second * 10 + 5]] as const;
   expect(observe(80, offsetsAt, { hasMembers: false })).toContain('stopped');

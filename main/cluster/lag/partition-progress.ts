@@ -139,6 +139,8 @@ export class PartitionProgress {
       if (this.#unread === 'none') this.#trend.add(nowMs, due, due);
       else if (hasAdvanced) this.#trend.add(nowMs, position, due);
     } else this.#recentEnds = [];
+    // Once the consumer has caught up, the ordinary lag between two commits is no longer due to the rewind.
+    if (this.#unread === 'none' || this.isKeepingUp) this.#rewoundAtMs = -Infinity;
     return hasAdvanced ? waitedMs : null;
   }
 
