@@ -26,15 +26,17 @@ export type PlainTroubleKind =
   | 'keepsRebalancing'
   | 'rebalancing';
 
+export type GroupRates = { readonly readPerSecond: number; readonly writtenPerSecond: number };
+
 export type GroupTroubleCause =
   | { readonly kind: PlainTroubleKind }
   /**
    * Records have waited without a commit. `lateCommit` is longer than the group's usual waits, but not overdue yet.
-   * `partition` is present if the group still commits in other partitions.
+   * `partition` is present if the group still commits in other partitions, and `rates` if it was slow until its last commit.
    */
-  | { readonly kind: 'noCommit' | 'lateCommit'; readonly partition?: string }
+  | { readonly kind: 'noCommit' | 'lateCommit'; readonly partition?: string; readonly rates?: GroupRates }
   /** It commits, but its lag grows. The rates count offsets, and are absent unless they show the difference. */
-  | { readonly kind: 'slow'; readonly rates?: { readonly readPerSecond: number; readonly writtenPerSecond: number } }
+  | { readonly kind: 'slow'; readonly rates?: GroupRates }
   /** An `unwrittenTopic` has never had a record, while a topic with a similar name has. */
   | { readonly kind: 'missingTopic' | 'unwrittenTopic'; readonly topic: string };
 

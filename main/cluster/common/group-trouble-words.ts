@@ -1,6 +1,6 @@
 // Words the observed cause of a group's trouble, for cards, lanes and headlines.
 
-import type { GroupTrouble } from '../../contract/group-trouble.ts';
+import type { GroupRates, GroupTrouble } from '../../contract/group-trouble.ts';
 import { formatAge, formatRate } from '../../core/text/format.ts';
 
 export type GroupTroubleWords = {
@@ -12,6 +12,8 @@ export type GroupTroubleWords = {
 
 const words = (text: string, clause: string): GroupTroubleWords => ({ text, clause });
 const perSecond = (rate: number): string => `${formatRate(rate).replace(/\.0$/, '')}/s`;
+const formatRates = (rates: GroupRates): string =>
+  `${perSecond(rates.readPerSecond)} of ${perSecond(rates.writtenPerSecond)}`;
 
 /** `nowMs` is a monotonic time of the engine, such as `monotonicMs` of the cluster view. */
 export function describeGroupTrouble(trouble: GroupTrouble, nowMs: number): GroupTroubleWords {
@@ -54,12 +56,17 @@ export function describeGroupTrouble(trouble: GroupTrouble, nowMs: number): Grou
       return words('Rebalancing', 'is rebalancing');
     case 'noCommit':
     case 'lateCommit': {
+      if (trouble.rates !== undefined)
+        return words(
+          `Slow, last commit ${ago}`,
+          `read only ${formatRates(trouble.rates)} until its last commit, ${ago}`,
+        );
       const rest = `${trouble.partition === undefined ? '' : `in ${trouble.partition} `}for ${duration}`;
       return words(`No commit ${rest}`, `has not committed ${rest}`);
     }
     case 'slow': {
       if (trouble.rates === undefined) return words('Falling behind', 'is falling behind');
-      const rates = `${perSecond(trouble.rates.readPerSecond)} of ${perSecond(trouble.rates.writtenPerSecond)}`;
+      const rates = formatRates(trouble.rates);
       return words(`Reads ${rates}`, `is falling behind, and reads ${rates}`);
     }
     case 'missingTopic':

@@ -5,7 +5,7 @@ import { GroupStatusTracker } from './group-progress.ts';
 import { GroupTroubles } from './group-trouble.ts';
 
 const faultMs = 30_000;
-type Fault = 'none' | 'hang' | 'slow' | 'crash' | 'unnoticed crash' | 'disconnect' | 'leave';
+type Fault = 'none' | 'hang' | 'slow' | 'long poll' | 'crash' | 'unnoticed crash' | 'disconnect' | 'leave';
 
 /** Writes 20 records per second to a group that commits every 5 s, and returns its card `afterMs` after the fault. */
 function showCard(fault: Fault, afterMs: number, rewoundCount = 0): string {
@@ -16,7 +16,8 @@ function showCard(fault: Fault, afterMs: number, rewoundCount = 0): string {
   for (let nowMs = 0; nowMs <= faultMs + afterMs; nowMs += 1000) {
     const current = nowMs > faultMs ? fault : 'none';
     const commitMs = nowMs - (nowMs % 5000);
-    const readSince = current === 'slow' ? (commitMs - faultMs) / 250 : 0;
+    const lastCommitMs = current === 'long poll' ? Math.min(commitMs, 2 * faultMs) : commitMs;
+    const readSince = current === 'slow' || current === 'long poll' ? (lastCommitMs - faultMs) / 250 : 0;
     const committedOffset = current === 'none' ? commitMs / 50 : faultMs / 50 - rewoundCount + readSince;
     const lag = nowMs / 50 - committedOffset;
     const isGone = current === 'crash' || current === 'disconnect';
@@ -53,6 +54,7 @@ test.each([
   ['hang', 12_000, 'No commit for 11 s'],
   ['hang', 29_000, 'No commit for 28 s'],
   ['slow', 30_000, 'Reads 4/s of 20/s'],
+  ['long poll', 50_000, 'Slow, last commit 20 s ago'],
   ['crash', 31_000, 'Exited 31 s ago'],
   ['unnoticed crash', 12_000, 'Exited 12 s ago'],
   ['disconnect', 31_000, 'Disconnected 31 s ago'],

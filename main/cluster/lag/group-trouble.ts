@@ -191,8 +191,10 @@ export class GroupTroubles {
     const { committedMs } = this.#rates;
     // The last commit of a consumer that hangs can follow the start of the wait in another of its partitions.
     const commitsElsewhere = committedMs - wait.sinceMs > nowMs - committedMs;
-    return commitsElsewhere
-      ? { kind, partition: wait.partition, sinceMs: Math.round(wait.sinceMs) }
-      : { kind, sinceMs: Math.round(Math.max(wait.sinceMs, committedMs)) };
+    if (commitsElsewhere) return { kind, partition: wait.partition, sinceMs: Math.round(wait.sinceMs) };
+    // Java commits only between polls, which a slow consumer can take minutes to process.
+    const before = this.#trouble;
+    const rates = before !== undefined && 'rates' in before ? before.rates : undefined;
+    return { kind, sinceMs: Math.round(Math.max(wait.sinceMs, committedMs)), ...(rates && { rates }) };
   }
 }
