@@ -300,6 +300,20 @@ test('a group with members stays in the view when its stopping coordinator unloa
   expect(state.view().groups.map(({ groupId }) => groupId)).toEqual(['kept']);
 });
 
+test('a group keeps its trouble if its former coordinator unloads it before the new one reports it', () => {
+  const offsetsTopic = '__consumer_offsets';
+  const members = [{ memberId: 'm', clientId: 'billing', host: '', partitions: [] }];
+  const groups = [{ groupId: 'g', protocolType: 'consumer', state: 'Stable', generation: 1, members, offsets: [] }];
+  const trouble = { kind: 'exited', sinceMs: 1 } as const;
+  state.applyTelemetry(1, telemetry({ topics: [{ ...topic, topic: offsetsTopic }], groups }), 2);
+  state.updateGroupAssessment('g', { trouble });
+  const replicas = [{ ...replica('follower', 1, 1), topic: offsetsTopic }];
+  state.applyTelemetry(1, telemetry({ replicas, removedGroups: ['g'] }), 3);
+  expect(state.view().groups).toMatchObject([{ trouble }]);
+  state.applyTelemetry(2, telemetry({ groups }), 4);
+  expect(state.view().groups).toMatchObject([{ coordinator: 2, trouble }]);
+});
+
 test('deltas are numbered and contain only what changed', () => {
   const first = state.takeDelta();
   expect(first?.number).toBe(1);

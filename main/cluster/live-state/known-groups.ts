@@ -91,28 +91,38 @@ export class KnownGroups {
    * cut off. The epochs are compared because a new coordinator can report before the controller does.
    */
   isSuperseded(groupId: string, brokerId: number): boolean {
-    const topic = this.#cluster.topics.get(offsetsTopic);
-    if (topic === undefined || !this.#cluster.isLocal()) return false;
-    const key = partitionName(offsetsTopic, coordinatorPartition(groupId, topic.partitions.length));
-    const elected = this.#cluster.partitions.get(key)?.report;
+    const { elected, own } = this.#findOffsetsPartition(groupId, brokerId);
     if (elected === undefined || elected.leader < 0 || elected.leader === brokerId) return false;
-    const own = this.#cluster.brokers.get(brokerId)?.replica(key, topic.topicId);
     return own?.role === 'leader' && own.leaderEpoch < elected.leaderEpoch;
+  }
+
+  /** Returns the controller's and the broker's own report of the partition that stores a local group. */
+  #findOffsetsPartition(groupId: string, brokerId: number) {
+    const topic = this.#cluster.topics.get(offsetsTopic);
+    if (topic === undefined || !this.#cluster.isLocal()) return {};
+    const key = partitionName(offsetsTopic, coordinatorPartition(groupId, topic.partitions.length));
+    const own = this.#cluster.brokers.get(brokerId)?.replica(key, topic.topicId);
+    return { elected: this.#cluster.partitions.get(key)?.report, own };
   }
 
   /** Returns false for a former coordinator, which also reports a group as removed when the group has moved. */
   remove(groupId: string, coordinator: number): boolean {
     const entry = this.#entries.get(groupId);
-    if (entry?.group.coordinator !== coordinator || this.#isUnloadedForStop(entry, coordinator)) return false;
+    if (entry?.group.coordinator !== coordinator || this.#isUnloaded(entry, coordinator)) return false;
     this.#unlink(entry);
     this.#entries.delete(groupId);
     this.changes.remove(groupId);
     return true;
   }
 
-  /** A broker that shuts down unloads its groups. One with members still exists, and a coordinator will report it again. */
-  #isUnloadedForStop({ group }: Entry, brokerId: number): boolean {
-    return group.report.members.length > 0 && this.#cluster.brokers.get(brokerId)?.isStopping === true;
+  /**
+   * A broker unloads its groups when it shuts down or becomes a follower. One with members still exists, and must keep
+   * its assessment until the next coordinator reports it.
+   */
+  #isUnloaded({ group: { report, assessment } }: Entry, brokerId: number): boolean {
+    if (report.members.length === 0 && assessment.trouble === undefined) return false;
+    const { own } = this.#findOffsetsPartition(report.groupId, brokerId);
+    return own?.role === 'follower' || this.#cluster.brokers.get(brokerId)?.isStopping === true;
   }
 
   /** Returns whether the assessment changed. */
