@@ -38,6 +38,6 @@ export type CountedRecordPage = {
   readonly unavailable: 'kafka' | 'notKept' | null;
   /** The brokers whose logs still have missing records, which they will discard when they return. */
   readonly awaitedBrokerIds: readonly number[];
-  /** The topics that have been deleted since the failure began, or whose records have been. */
+  /** The topics whose counted records have been deleted in whole or in part, with the topic or by DeleteRecords. */
   readonly deletedTopics: readonly string[];
 };

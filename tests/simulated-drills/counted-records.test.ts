@@ -168,6 +168,11 @@ test('the list awaits a broker, and the copy is deleted with its run', async () 
   expect(folder.listBatchFiles()).toEqual([]);
 }, 120_000);
 
+function deleteBefore(client: ClusterClient, partitionIndex: number, offset: number) {
+  const topics = [{ name: 'orders', partitions: [{ partitionIndex, offset }] }];
+  return client.send(client.leaderOf('orders', partitionIndex), deleteRecordsApi, { topics, timeoutMs: 5000 });
+}
+
 test.each(['records', 'topic', 'checkpoint'] as const)(
   'the copy is deleted by a request about the %s',
   async (kind) => {
@@ -184,10 +189,14 @@ test.each(['records', 'topic', 'checkpoint'] as const)(
       await cluster.settle(cluster.restoreCheckpoint('after'));
       return expect(folder.listBatchFiles()).toEqual([]);
     }
-    const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, offset: -1 }] }];
     await cluster.settle<unknown>(
       kind === 'records'
-        ? client.send(leader, deleteRecordsApi, { topics, timeoutMs: 5000 })
+        ? Promise.all(
+            cluster
+              .view()
+              .partitions.filter(({ topic }) => topic === 'orders')
+              .map(({ partition }) => deleteBefore(client, partition, -1)),
+          )
         : client.send(leader, deleteTopicsApi, {
             topics: [{ name: 'orders' }],
             topicNames: ['orders'],
@@ -200,6 +209,27 @@ test.each(['records', 'topic', 'checkpoint'] as const)(
   },
   120_000,
 );
+
+test('DeleteRecords removes only the copied records before its offset', async () => {
+  const { cluster, client, finish, list } = await start(6);
+  await failures.cut(cluster);
+  await finish();
+  await cluster.settle(client.refresh(['orders']));
+  const readPlaces = async () =>
+    (await list('till')).records
+      .map(({ partition, offset }) => ({ partition, offset }))
+      .sort((one, other) => one.partition - other.partition);
+  const places = await readPlaces();
+  const own = places.filter(({ partition }) => partition === 0);
+  expect(own.length).toBeLessThan(places.length);
+  await cluster.settle(deleteBefore(client, 0, own[0]?.offset ?? NaN));
+  expect(await readPlaces()).toEqual(places);
+  await cluster.settle(deleteBefore(client, 0, own[3]?.offset ?? NaN));
+  // A later request with a lower offset brings nothing back.
+  await cluster.settle(deleteBefore(client, 0, 1));
+  expect(await readPlaces()).toEqual(places.filter((each) => !own.slice(0, 3).includes(each)));
+  expect((await list('till')).notes[0]).toBe('Some records of orders have been deleted, also from this list.');
+}, 120_000);
 
 test('a copy that cannot be written costs only the list', async () => {
   const run = async (fault: 'no-space' | 'io' | null) => {

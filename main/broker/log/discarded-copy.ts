@@ -6,9 +6,10 @@
 import { int32At } from '../../core/encoding/big-endian.ts';
 import {
   discardedMax,
-  nameDeletionMark,
   nameDiscardedFile,
+  namePurgeMark,
   parseDiscardedFiles,
+  parsePurgeMarks,
 } from '../../core/partitions/discarded-files.ts';
 import { isInternalTopic } from '../../core/partitions/internal-topics.ts';
 import { DiskError, type File, type OpenMode, type Runtime } from '../../runtime/runtime.ts';
@@ -54,21 +55,29 @@ export class DiscardedCopy {
     });
   };
 
-  /** Deletes the topic's records from the copies of all brokers, including those that are down. */
-  forget(topicId: string): void {
+  /**
+   * Deletes a partition's records before `offset` from the copies of all brokers, including those that are down. Like a
+   * segment, a file stays while it has later records, and the mark then hides the others.
+   */
+  forgetBefore(topicId: string, partition: number, offset: number): void {
     const { disk, clock } = this.#runtime;
-    const mark = `${this.#folder}/${nameDeletionMark(topicId)}`;
+    const mark = `${this.#folder}/${namePurgeMark(topicId, partition, offset)}`;
     ignoreDiskError(() => {
-      for (const file of this.#list()) if (file.topicId === topicId) disk.remove(`${this.#folder}/${file.name}`);
+      const names = this.#list();
+      const remove = (files: readonly { readonly name: string; readonly partition: number }[]): void => {
+        for (const file of files) if (file.partition === partition) disk.remove(`${this.#folder}/${file.name}`);
+      };
+      remove(parseDiscardedFiles(names).filter((file) => file.topicId === topicId && file.to <= offset));
       disk.makeDirectory(this.#folder);
       disk.open(mark, 'create').close();
       disk.setModifiedMs(mark, clock.wallMs());
+      remove(parsePurgeMarks(names, topicId).filter((each) => each.offset < offset));
     });
   }
 
-  #list() {
+  #list(): readonly string[] {
     const { disk } = this.#runtime;
-    return parseDiscardedFiles(disk.isDirectory(this.#folder) ? disk.list(this.#folder) : []);
+    return disk.isDirectory(this.#folder) ? disk.list(this.#folder) : [];
   }
 
   /** Returns how many of the wanted bytes fit. */
@@ -76,7 +85,7 @@ export class DiscardedCopy {
     const { disk, clock } = this.#runtime;
     if (wantedBytes <= 0) return 0;
     if (clock.monotonicMs() > this.#listedMs + listingMs) {
-      this.#files = this.#list()
+      this.#files = parseDiscardedFiles(this.#list())
         .filter(({ brokerId }) => brokerId === this.#brokerId)
         .sort((one, other) => one.wallMs - other.wallMs);
       this.#listedMs = clock.monotonicMs();

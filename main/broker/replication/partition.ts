@@ -518,7 +518,7 @@ export class Partition {
   deleteRecordsBefore(offset: number, settle: (errorCode: number, lowWatermark: number) => void): void {
     const role = this.leaderRole();
     if (this.log.incrementLogStartOffset(offset)) this.notifyLogStartOffsetChanged();
-    if (offset > 0) this.context.discarded?.forget(this.topicId);
+    if (offset > 0) this.context.discarded?.forgetBefore(this.topicId, this.partition, offset);
     const lowWatermark = this.lowWatermark(role);
     if (lowWatermark >= offset) settle(ErrorCode.NONE, lowWatermark);
     else this.lowWatermarkWaits.push({ offset, settle });

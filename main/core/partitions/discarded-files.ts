@@ -30,7 +30,18 @@ export function parseDiscardedFiles(names: readonly string[]): (DiscardedFile & 
 }
 
 /**
- * An empty file whose modification time is the last deletion of a topic or of its records. A broker that was down at that
+ * An empty file whose modification time is the deletion of a topic. A broker that was down at that
  * time can still discard records of an earlier failure, and this file keeps them from being listed or kept.
  */
 export const nameDeletionMark = (topicId: string): string => `${topicId}.deleted`;
+
+/** Like the mark of a topic, for the records that DeleteRecords has removed before an offset of one partition. */
+export const namePurgeMark = (topicId: string, partition: number, offset: number): string =>
+  nameDeletionMark(`${topicId}.${partition}.${offset}`);
+
+export function parsePurgeMarks(names: readonly string[], topicId: string) {
+  return names.flatMap((name) => {
+    const [, id, partition, offset] = /^([\w-]+)\.(\d+)\.(\d+)\.deleted$/.exec(name) ?? [];
+    return id === topicId ? { name, partition: Number(partition), offset: Number(offset) } : [];
+  });
+}

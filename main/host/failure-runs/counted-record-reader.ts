@@ -46,14 +46,18 @@ export class CountedRecordReader {
     const { runId, client, measure, decoders, skip = 0 } = input;
     const places = unfinished ?? this.folder.readPlaces(runId);
     const own = places?.lists.filter((each) => each.client === client) ?? [];
-    const deleted = own.filter(({ topicId }) => this.folder.isDeletedSince(topicId, places?.startWallMs ?? 0));
+    const deletedTopics: string[] = [];
     const records: CountedRecordView[] = [];
     const awaited = new Set<number>();
     let [position, bytes, isFull] = [0, 0, false];
-    for (const { topic, topicId, records: all } of own.filter((each) => !deleted.includes(each))) {
+    for (const list of own) {
+      const { topic, topicId } = list;
+      const all = list.records.filter((each) => each.measure === measure);
+      const counted = this.folder.listUndeleted({ ...list, records: all }, places?.startWallMs ?? 0);
+      if (counted.length < all.length) deletedTopics.push(topic);
+      counted.sort((one, other) => one.offset - other.offset);
       const table = this.#schemas.tableFor(topic);
       const decoder = new RecordDecoder(topic, decoders, table);
-      const counted = all.filter((each) => each.measure === measure).sort((one, other) => one.offset - other.offset);
       for (const [partition, wanted] of groupBy(counted, (each) => each.partition)) {
         const { findCopy, findInLogs } = this.#openPartition(topic, topicId, partition);
         let opened: { batch: RecordBatch; records: ReadonlyMap<number, StoredRecord> } | undefined;
@@ -85,7 +89,7 @@ export class CountedRecordReader {
       next: isFull ? position : null,
       unavailable: places === null ? 'notKept' : places.isKafka ? 'kafka' : null,
       awaitedBrokerIds: [...awaited],
-      deletedTopics: deleted.map(({ topic }) => topic),
+      deletedTopics,
     };
   }
 

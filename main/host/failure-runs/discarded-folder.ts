@@ -4,7 +4,7 @@
 import * as v from 'valibot';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { countedMeasures } from '../../contract/counted-records.ts';
-import { nameDeletionMark, parseDiscardedFiles } from '../../core/partitions/discarded-files.ts';
+import { nameDeletionMark, parseDiscardedFiles, parsePurgeMarks } from '../../core/partitions/discarded-files.ts';
 import type { CountedList } from '../../results/episodes/counted-lists.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 
@@ -68,8 +68,15 @@ export class DiscardedFolder {
     return Buffer.from(attempt(() => this.#disk.readFile(`${this.#path}/${name}`)) ?? []);
   }
 
-  isDeletedSince(topicId: string, wallMs: number): boolean {
-    return (attempt(() => this.#disk.modifiedMs(`${this.#path}/${nameDeletionMark(topicId)}`)) ?? -Infinity) >= wallMs;
+  /** Returns the records of a list that have not been deleted since `wallMs`, with their topic or by DeleteRecords. */
+  listUndeleted({ topicId, records }: RunPlaces['lists'][number], wallMs: number, names = this.#list()) {
+    const isRecent = (name: string): boolean =>
+      (attempt(() => this.#disk.modifiedMs(`${this.#path}/${name}`)) ?? -Infinity) >= wallMs;
+    if (isRecent(nameDeletionMark(topicId))) return [];
+    const marks = parsePurgeMarks(names, topicId).filter(({ name }) => isRecent(name));
+    return records.filter(
+      ({ partition, offset }) => !marks.some((each) => each.partition === partition && offset < each.offset),
+    );
   }
 
   forgetTopic(topicId: string, wallMs: number): void {
@@ -90,9 +97,11 @@ export class DiscardedFolder {
     for (const runId of runIds) {
       const { lists = [], startWallMs = 0 } = (names.includes(runId + placesSuffix) && this.readPlaces(runId)) || {};
       needed.add(runId + placesSuffix);
-      for (const { topicId, records } of lists) {
+      for (const list of lists) {
+        const { topicId } = list;
         needed.add(nameDeletionMark(topicId));
-        if (this.isDeletedSince(topicId, startWallMs)) continue;
+        for (const { name } of parsePurgeMarks(names, topicId)) needed.add(name);
+        const records = this.listUndeleted(list, startWallMs, names);
         for (const { name, partition, from, to } of files.filter((each) => each.topicId === topicId))
           if (records.some((each) => each.partition === partition && each.offset >= from && each.offset < to))
             needed.add(name);

@@ -44,7 +44,8 @@ export function describeCountedRecords(
   const notes = [
     awaitedBrokerIds.length > 0 &&
       `The list awaits the return of broker${awaitedBrokerIds.length > 1 ? 's' : ''} ${formatList(awaitedBrokerIds)}.`,
-    deletedTopics.length > 0 && `The records of ${formatList(deletedTopics)} have been deleted, also from this list.`,
+    deletedTopics.length > 0 &&
+      `${records.length > 0 ? 'Some' : 'The'} records of ${formatList(deletedTopics)} have been deleted, also from this list.`,
     !isWhole && !hasReason && explainMissing(measure, total),
     bounds.most === null && `More records may have been ${measure} than could be counted.`,
     possible > 0 &&

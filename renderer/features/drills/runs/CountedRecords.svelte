@@ -9,7 +9,7 @@
   } from '../../../../main/records/common/export-records.ts';
   import { describeCountedRecords, type Count } from '../../../../main/results/words/counted-words.ts';
   import { allDecoders, findDecoder, toDecoderChoice } from '../../../../main/serde/decoders/schema-decoders.ts';
-  import { getPage } from '../../../state/context.ts';
+  import { getModel, getPage } from '../../../state/context.ts';
   import { RequestState } from '../../../state/loaded.svelte.ts';
   import { pollWhileVisible } from '../../../state/polled.svelte.ts';
   import { formatCount } from '../../../text/format.ts';
@@ -27,6 +27,7 @@
 
   const { runId, count, onclose }: { runId: string; count: Count; onclose: () => void } = $props();
   const { cluster, router, schemas } = getPage();
+  const model = getModel();
 
   const parts = ['key', 'value'] as const;
   const decoderOf = (part: 'key' | 'value') => findDecoder(router.query(part), schemas.list);
@@ -62,6 +63,16 @@
 
   const words = $derived(request.value && describeCountedRecords(count, request.value));
   const all = $derived(request.value?.records ?? []);
+  /** The number of listed records that are in no log's range. It changes when their topic or they themselves are deleted. */
+  const outdatedCount = $derived(
+    all.filter(({ topic, partition, offset }) => {
+      const log = model.current.partitions.get(topic)?.[partition];
+      return log === undefined || offset < (log.logStartOffset ?? 0);
+    }).length,
+  );
+  $effect(() => {
+    if (outdatedCount > 0) untrack(load);
+  });
   const topics = $derived([...new Set(all.map((each) => each.topic))]);
   let chosenTopic = $state('');
   const topic = $derived(topics.includes(chosenTopic) ? chosenTopic : topics[0]);
