@@ -61,6 +61,7 @@
         <Overview
           bind:this={overview}
           result={news.result}
+          headline={news.result?.band.headline ?? news.status.sentence}
           suggestedBrokerId={tour.step?.suggestedBrokerId}
           onkill={tour.begin}
         />

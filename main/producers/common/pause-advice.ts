@@ -26,7 +26,8 @@ export type PauseAdvice =
       readonly effect: string;
       readonly price: string;
     }
-  | { readonly kind: 'none'; readonly reason: string };
+  /** `needsSafeProducer` is set if the producer's own fix, which is acks=all with idempotence, must come first. */
+  | { readonly kind: 'none'; readonly reason: string; readonly needsSafeProducer?: true };
 
 const advisedTimeoutMs = 10_000;
 const requestTimeout = { name: 'request.timeout.ms', value: String(advisedTimeoutMs) };
@@ -35,6 +36,7 @@ const promise = 'The wait then usually ends within about 10 s.';
 const refreshPrice = 'The client sends a metadata request every 5 s.';
 
 const none = (reason: string): PauseAdvice => ({ kind: 'none', reason });
+const fixFirst = (reason: string): PauseAdvice => ({ kind: 'none', reason, needsSafeProducer: true });
 
 function adviseLibrdkafka({ activity, software, hasSeveralLeaders, isIdempotent }: PauseConditions): PauseAdvice {
   if (!hasSeveralLeaders)
@@ -42,7 +44,7 @@ function adviseLibrdkafka({ activity, software, hasSeveralLeaders, isIdempotent 
       'All its partitions had one leader, so librdkafka asked no other broker for metadata. A shorter refresh helps only if the partitions have several leaders, and a shorter socket timeout can stall the client on a slow link.',
     );
   if (activity === 'writes' && isIdempotent !== true)
-    return none(
+    return fixFirst(
       'Without idempotence, a producer with a shorter metadata refresh wrote duplicates under load. Turn on enable.idempotence first.',
     );
   const isDotNet = software?.includes('dotnet') === true;
@@ -78,7 +80,9 @@ function adviseJavaConsumer({ hasSeveralLeaders, isLeaderFrozen }: PauseConditio
 
 function adviseJavaProducer({ isIdempotent, timeoutMs = Infinity }: PauseConditions): PauseAdvice {
   if (isIdempotent !== true)
-    return none('Without idempotence, a shorter request timeout writes duplicates. Turn on enable.idempotence first.');
+    return fixFirst(
+      'Without idempotence, a shorter request timeout writes duplicates. Turn on enable.idempotence first.',
+    );
   if (timeoutMs <= advisedTimeoutMs)
     return none('Its request timeout is already 10 s or less. A shorter one can stall a producer on a slow link.');
   return {
@@ -94,7 +98,7 @@ function adviseJavaProducer({ isIdempotent, timeoutMs = Infinity }: PauseConditi
 export function advisePause(conditions: PauseConditions): PauseAdvice {
   const { activity, software, acks } = conditions;
   if (activity === 'writes' && acks !== -1)
-    return none('It writes without acks=all, so a failover can also lose its records. Fix that first.');
+    return fixFirst('It writes without acks=all, so a failover can also lose its records. Fix that first.');
   if (/rdkafka|confluent-kafka/.test(software ?? '')) return adviseLibrdkafka(conditions);
   if (software === 'apache-kafka-java')
     return activity === 'writes' ? adviseJavaProducer(conditions) : adviseJavaConsumer(conditions);

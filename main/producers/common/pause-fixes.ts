@@ -11,6 +11,8 @@ import { advisePause, type PauseAdvice, type PauseConditions } from './pause-adv
 
 export type PauseFix = {
   readonly service: string;
+  /** The name of the producer or the group in the result. */
+  readonly client: string;
   readonly activity: PauseConditions['activity'];
   readonly waitedMs: Interval;
   readonly oldLeaderId: number;
@@ -85,7 +87,7 @@ export function listPauseFixes(run: FailureRun): readonly PauseFix[] {
       if (!leaderIds.has(oldLeader.id)) return [];
       const circumstances = { hasSeveralLeaders: leaderIds.size > 1, isLeaderFrozen: oldLeader.isFrozen };
       const advice = advisePause({ activity, ...conditions, ...circumstances });
-      return [{ service, activity, waitedMs, oldLeaderId: oldLeader.id, advice }];
+      return [{ service, client: row.name, activity, waitedMs, oldLeaderId: oldLeader.id, advice }];
     });
   return fixes.sort((one, other) => other.waitedMs.least - one.waitedMs.least);
 }

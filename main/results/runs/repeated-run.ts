@@ -8,6 +8,7 @@ import { buildFailurePage, type FailurePage } from './failure-page.ts';
 import { concludeRepetition } from './repetition-conclusion.ts';
 import { describeChanges, isRecorded, listChanges, wasPresent, type RecordedRun } from './run-differences.ts';
 import type { RunTimeline } from './run-timeline.ts';
+import { describeService } from './service-rows.ts';
 
 const findFailureMs = ({ recording: { episode, originMs } }: RecordedRun): number => episode.startMs - originMs;
 
@@ -42,7 +43,8 @@ function compareTables(
   const columns = [...new Map(all.map((column) => [column.label, column])).values()].sort(
     (one, other) => Number(one.label.endsWith('waited')) - Number(other.label.endsWith('waited')),
   );
-  const services = [...new Set([...(before?.rows ?? []), ...(now?.rows ?? [])].map(({ client }) => client))];
+  const allRows = [...(before?.rows ?? []), ...(now?.rows ?? [])];
+  const services = [...new Set(allRows.map(({ client }) => client))];
   const rows = services.map((client): CardRow => {
     // A result lists only the services that its failure may have affected.
     const [absentBefore = '', absentNow = ''] = runs.map((run) =>
@@ -58,7 +60,8 @@ function compareTables(
       const isFixed = creditedNames.includes(`${client} ${label}`);
       return { ...figure, before: text, tone: isFixed ? 'ok' : figure.tone === 'plain' ? 'muted' : figure.tone };
     });
-    return { client, detail: describe(client), bar: null, figures, isUnaffected: false };
+    const groupId = allRows.findLast((row) => row.client === client && row.groupId !== undefined)?.groupId;
+    return { client, ...describeService(groupId, [describe(client)]), bar: null, figures, isUnaffected: false };
   });
   return { title: 'Service', barTitle: '', columns, rows };
 }
@@ -78,7 +81,7 @@ function joinLanes(before: RunTimeline, now: RunTimeline, table: CardTable): Run
   );
   const rows = table.rows
     .filter(({ client }) => clientLanes.some(({ label }) => label === client))
-    .map((row) => ({ ...row, detail: '', figures: [] }));
+    .map((row) => ({ ...row, ...describeService(row.groupId, []), figures: [] }));
   return { ...joined, clientLanes, tables: [{ ...table, columns: [], rows }] };
 }
 

@@ -37,6 +37,12 @@ function joinTracks(tracks: readonly ClientTrack[], services: readonly ServiceVi
   return [...rows.values()];
 }
 
+/** `groupId` is given if the service reads in a group with another name. */
+export const describeService = (groupId: string | undefined, details: readonly (string | undefined)[]) => ({
+  detail: [groupId && `group ${groupId}`, ...details].filter(Boolean).join(', '),
+  ...(groupId !== undefined && { groupId }),
+});
+
 /** The rows in trouble come first: those with a loss, a warning or an open bar, and then those with any bar. */
 export function buildServiceRows(
   tracks: readonly ClientTrack[],
@@ -50,10 +56,13 @@ export function buildServiceRows(
       const spans = listHistorySpans(history).map(withLength);
       return { id: `${activity}-${name}`, kind: serviceTitle, label: name, activity, spans, ...(rates && { rates }) };
     });
-    const group = reads === undefined || reads.history.name === name ? '' : `group ${reads.history.name}`;
+    const groupId = reads?.history.name === name ? undefined : reads?.history.name;
     const row: CardRow = {
       client: name,
-      detail: [group, ...own.map(({ detail }) => detail)].filter(Boolean).join(', '),
+      ...describeService(
+        groupId,
+        own.map(({ detail }) => detail),
+      ),
       bar: null,
       figures: columns.map(({ label }) => writes?.figures.get(label) ?? reads?.figures.get(label) ?? blank),
       isUnaffected: false,

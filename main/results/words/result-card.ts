@@ -26,6 +26,8 @@ export type CardBar = {
 
 export type CardRow = {
   readonly client: string;
+  /** The group of a service, if its name differs. */
+  readonly groupId?: string;
   /** A setting or an observation, such as `acks=1`. */
   readonly detail: string;
   readonly bar: CardBar | null;

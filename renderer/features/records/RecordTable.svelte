@@ -43,7 +43,7 @@
     returnTo?: TableScrollAnchor | null;
     onplace?: (anchor: TableScrollAnchor | null) => void;
     empty: Snippet;
-    /** For a side panel, which selects no records and leaves out their offsets. `status` fills the first column. */
+    /** For a side panel, which selects no records and leaves out the offsets of lost ones. `status` fills the first column. */
     narrow?: { readonly status: Snippet<[Row]> | undefined };
   };
   const {
@@ -133,7 +133,8 @@
   const columns = $derived.by((): readonly Column<Row>[] => {
     if (narrow === undefined) return allColumns;
     const status = narrow.status ? [{ id: 'status', label: 'Status', width: 84, cell: narrow.status }] : [];
-    return [...status, ...allColumns.filter(({ id }) => !['mark', 'offset', 'size'].includes(id))];
+    const hidden = ['mark', 'size', rows.some(({ isLost }) => isLost) && 'offset'];
+    return [...status, ...allColumns.filter(({ id }) => !hidden.includes(id))];
   });
 </script>
 

@@ -203,6 +203,15 @@ test('the user’s producers appear by name, and groups list their members with 
   expect(formatPartitions([0, 1, 3, 4, 5, 6, 9])).toBe('P0, 1, 3–6, 9');
 });
 
+test('a producer that no longer writes, such as a script that has exited, is not said to send to a broker', () => {
+  const describe = (recordsPerSecond: number) =>
+    describeStageAsText(stageOf({ producers: [producer('script', { recordsPerSecond })] })).find((line) =>
+      line.startsWith('Producer'),
+    );
+  expect(describe(10)).toContain('sends to broker 1');
+  expect(describe(0)).toBe('Producer script: acks=all, 0 records per second, 0 errors.');
+});
+
 test('strips are to scale, and still show a single uncommitted record next to a million committed ones', () => {
   const lengths = (highWatermark: number, ends: readonly number[]) => {
     const base = buildTestPartitionView('orders', 0, { highWatermark, inSyncReplicas: [1] });

@@ -96,7 +96,8 @@
     {#if result.isFaded}<time>{formatTime(result.startWallMs)}</time>{/if}
     {#if lossFix}
       <Button look="primary" onclick={() => router.go('producers', [], lossFix.query)}>Show the fix</Button>
-    {:else if brokers?.isFinal && !step && hasWaitForOldLeader(brokers, brokers.episode)}
+    {/if}
+    {#if brokers?.isFinal && !step && hasWaitForOldLeader(brokers, brokers.episode)}
       <Button onclick={() => router.go('producers', ['pause'], { run: result.runId })}>Shorten the pause</Button>
     {/if}
     {#if onreplay}

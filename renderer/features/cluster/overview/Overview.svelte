@@ -29,11 +29,12 @@
   type Props = {
     /** The result in the headline, whose lanes and figures stay on the screen with it. */
     result: ShownResult | null;
+    headline: string;
     suggestedBrokerId?: BrokerControls['suggestedBrokerId'];
     /** Takes over the brokers' Kill buttons. */
     onkill?: ((brokerId: number) => void) | undefined;
   };
-  const { result, suggestedBrokerId, onkill }: Props = $props();
+  const { result, headline, suggestedBrokerId, onkill }: Props = $props();
   const { cluster, actions, notices, router, preferences } = getPage();
   const model = getModel();
   $effect(() => cluster.rest.allow(window));
@@ -209,6 +210,7 @@
       {timeline}
       {scale}
       {clientsMax}
+      {headline}
       recordList={result
         ? { key: '', toggle: (records) => router.go('drills', ['runs', result.runId], { records }) }
         : undefined}

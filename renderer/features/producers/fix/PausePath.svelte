@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
-  import type { FailureRun } from '../../../../main/contract/failure-runs.ts';
+  import type { FailureRun, RunRepetition } from '../../../../main/contract/failure-runs.ts';
   import { formatSettings } from '../../../../main/producers/common/pause-advice.ts';
   import { listPauseFixes, type PauseFix } from '../../../../main/producers/common/pause-fixes.ts';
   import { formatPause } from '../../../../main/results/claims/claim-words.ts';
@@ -27,6 +27,9 @@
   const { cluster, router } = getPage();
   const request = new RequestState<FailureRun>();
   onMount(() => void request.load(cluster.bridge.request('failure.get', { runId })));
+  const repetition = new RequestState<RunRepetition | null>();
+  onMount(() => void repetition.load(cluster.bridge.request('failure.repetition', {})));
+  const repeatedId = $derived(repetition.value?.ofRunId === runId ? repetition.value.runId : null);
 
   /** A fix ends a wait after about ten seconds, which a shorter failure cannot show. */
   const provingMsMin = 15_000;
@@ -85,7 +88,10 @@
         title={['No setting is advised', 'Change one setting', 'Change two settings'][lines.length] ?? ''}
       >
         {#snippet action()}
-          {#if lines.length > 0}<CopyButton look="primary" label="Copy" text={lines.join('\n')} />{/if}
+          {#if lines.length > 0}<CopyButton look="primary" label="Copy" text={lines.join('\n')} />
+          {:else if advice.kind === 'none' && advice.needsSafeProducer}
+            <a href={router.href('producers', [], { producer: shown.client })}>Show the producer’s fix</a>
+          {/if}
         {/snippet}
         {#if advice.kind === 'settings'}
           <SettingDiff lines={lines.map((text) => ({ change: 'add', text }))} />
@@ -116,6 +122,7 @@
               visible difference. Cause one of 30 s before you apply it.
             </p>{/if}
         {/if}
+        {#if repeatedId}<p><a href={router.href('drills', ['runs', repeatedId])}>Open the last repetition</a></p>{/if}
       </Step>
     </Steps>
     <RepeatRunDialog {runId} {statedChanges} bind:open={isConfirming} />

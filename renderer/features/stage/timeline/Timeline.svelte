@@ -32,6 +32,8 @@
     endText?: string;
     /** Makes the lanes lower, and folds the clients beyond this number. */
     clientsMax?: number;
+    /** The services that it names are never folded. */
+    headline?: string;
     onfigure?: ((key: string | null) => void) | undefined;
     recordList?: ComponentProps<typeof ClientLanes>['recordList'];
     /** Called for a wheel with Ctrl or ⌘. A factor below 1 zooms in. */
@@ -47,6 +49,7 @@
     tickText = (ms) => `${ms / 1000} s`,
     endText,
     clientsMax,
+    headline,
     onfigure,
     recordList,
     onzoom,
@@ -68,7 +71,9 @@
 
   const hasAllColumns = $derived(fullWidth >= allColumnsWidthMin && timeline.isComparison !== true);
   const tables = $derived(hasAllColumns ? timeline.tables : timeline.tables.map(dropZeroColumns));
-  const folded = $derived(clientsMax === undefined ? listFoldedRows(tables) : listRowsBeyond(tables, clientsMax));
+  const folded = $derived(
+    clientsMax === undefined ? listFoldedRows(tables) : listRowsBeyond(tables, clientsMax, headline),
+  );
   const foldedCount = $derived(folded.length);
   const foldedNoun = $derived(timeline.isComparison ? 'unchanged client' : 'unaffected client');
   const plainLanes = $derived(listPlainLanes(timeline));

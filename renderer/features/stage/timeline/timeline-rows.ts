@@ -36,6 +36,16 @@ export function listPlainLanes({ clusterLanes, clientLanes, tables }: RunTimelin
   return [...clusterLanes, ...clientLanes.filter((lane) => lane.spans.length > 0 && !hasRow(lane))];
 }
 
-/** Returns the rows that do not fit if only `max` do. The rows of services are already ordered by their trouble. */
-export const listRowsBeyond = (tables: readonly CardTable[], max: number): readonly CardRow[] =>
-  tables.flatMap(({ rows }) => rows).slice(max);
+const toWords = (text: string): string => ` ${text.toLowerCase().replace(/[“”]|[.,](?= |$)/g, '')} `;
+
+/**
+ * Returns the rows that do not fit if only `max` do. The services that `headline` names stay, and the others are
+ * already ordered by their trouble.
+ */
+export function listRowsBeyond(tables: readonly CardTable[], max: number, headline = ''): readonly CardRow[] {
+  const words = toWords(headline);
+  const isNamed = ({ client, groupId = client }: CardRow): boolean =>
+    [client, groupId].some((name) => words.includes(toWords(name)));
+  const all = tables.flatMap(({ rows }) => rows);
+  return [...all.filter(isNamed), ...all.filter((row) => !isNamed(row))].slice(max);
+}
