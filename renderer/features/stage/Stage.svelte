@@ -8,6 +8,7 @@
   import type { Attachment } from 'svelte/attachments';
   import Button from '../../ui/Button.svelte';
   import { observeSize } from '../../ui/observe-size.ts';
+  import Sentence from '../../ui/Sentence.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import type { BrokerControls } from './drawing/broker-button.ts';
   import { findColumnCenter } from './drawing/column-layout.ts';
@@ -134,8 +135,8 @@
       <p class="stage-caption {caption.tone}" aria-live="polite">
         <span>
           <span class="lead-in">
-            {caption.isStep ? 'Step run by the drill: ' : ''}{captionLeadIn}
-          </span>{caption.text.slice(captionLeadIn.length)}
+            {caption.isStep ? 'Step run by the drill: ' : ''}<Sentence text={captionLeadIn} />
+          </span><Sentence text={caption.text.slice(captionLeadIn.length)} />
         </span>
       </p>
       {@render props.children?.()}
@@ -248,7 +249,7 @@
       {@render props.status?.()}
       <StageLegend
         topics={props.consumers ? [] : stage.topics}
-        recordsPerCell={props.consumers ? null : (scale?.recordsPerCell ?? null)}
+        recordsPerCell={props.consumers || !layout.interior.hasLog ? null : (scale?.recordsPerCell ?? null)}
       />
       {#if !props.consumers}
         <Button size="small" look="quiet" aria-pressed={isText} onclick={() => (isText = !isText)}>Show as text</Button>

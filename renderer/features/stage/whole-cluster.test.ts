@@ -255,3 +255,33 @@ test('a replay states the time since an exit on its own clock', () => {
   const { facts } = new ReplayStageBuilder({ ...run, snapshot, originMs: 500_000 }).clusterAt(13_000);
   expect(facts.services?.[0]?.exitedMs).toBe(3000);
 });
+
+test('the replay of a failure has one count of the lost records, which is on the card', () => {
+  const truncated = { topic: 'orders', partition: 0, from: 126, to: 100, leaderEpoch: 1 };
+  const event = buildTestJournalEvent(1, 1000, { kind: 'replica.truncated', ...truncated });
+  const describeReplay = (topicOfLoss: string): string => {
+    const run = {
+      topics: ['orders', 'audit'],
+      samples: [],
+      marks: [],
+      events: [{ ...event, source: 'broker-3' as const, atMs: 1000 }],
+      deltas: [],
+      verdict: null,
+      elapsedMs: 9000,
+      originMs: 0,
+      snapshot: buildTestClusterView({
+        brokers: buildTestBrokers(3),
+        topics: [buildTestTopicView('orders', 1), buildTestTopicView('audit', 1)],
+        partitions: [buildTestPartitionView('orders', 0), buildTestPartitionView('audit', 0)],
+        producers: [producer('till', topicOfLoss, { acks: 1 })],
+      }),
+    };
+    const loss = { state: 'lost', lostCount: 27, fromMs: 500, toMs: null, words: { text: '27 lost' } } as const;
+    const replay = new ReplayStageBuilder(run, null, [{ role: 'producer', name: 'till', periods: [loss] }]);
+    const stage = replay.at(1100, 'orders');
+    return [stage.caption.text, ...describeStageAsText(stage), ...listCards(stage)].join('\n');
+  };
+  expect(describeReplay('orders')).toContain('27 lost');
+  expect(describeReplay('orders')).not.toContain('26');
+  expect(describeReplay('audit')).toContain('26 truncated');
+});

@@ -15,6 +15,7 @@
   import { getModel, getPage } from '../../../state/context.ts';
   import Button from '../../../ui/Button.svelte';
   import IconButton from '../../../ui/IconButton.svelte';
+  import Sentence from '../../../ui/Sentence.svelte';
   import StateGlyph from '../../../ui/StateGlyph.svelte';
   import type { ShownTour } from '../../tour/follow-tour.svelte.ts';
   import type { ClusterNews } from './shown-result.svelte.ts';
@@ -77,8 +78,8 @@
   <StateGlyph {...eventToneStyles[tone]} size={14} />
   <p class={{ long: headline.length > largeHeadlineLengthMax }}>
     <span aria-hidden="true">
-      <b>{headline}</b>
-      {#if note && !step}<span class="note">{note}</span>{/if}
+      <b><Sentence text={headline} /></b>
+      {#if note && !step}<span class="note"><Sentence text={note} /></span>{/if}
     </span>
     {#if step}<span class="note" aria-live="polite"><strong>{step.lead}</strong> {step.text}</span>{/if}
     <!-- The visible sentence can contain a running duration, which a screen reader would announce at every change. -->

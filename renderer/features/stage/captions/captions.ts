@@ -43,7 +43,7 @@ const momentShownMs = 12_000;
  * The cluster diagram's state without its caption and links. It includes all partitions of the topic, not only those
  * that are drawn.
  */
-type Picture = Omit<StageState, 'caption' | 'links' | 'topics' | 'cards' | 'idleCards'>;
+type Picture = Omit<StageState, 'caption' | 'links' | 'topics' | 'idleCards'>;
 /** `episode` is the latest episode, which may be over. */
 type Scene = Picture & { readonly episode: Episode | undefined };
 

@@ -1,7 +1,7 @@
 <!-- A producer's or a group's card, with its one state. A click frames the client's worst partition. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { splitName } from './name-lines.ts';
+  import { fitDetail, splitName } from './name-lines.ts';
   import type { Box } from '../drawing/stage-layout.ts';
   import type { StageCard, StageTarget } from '../model/stage-state.ts';
 
@@ -53,7 +53,9 @@
     disabled={target === null}
     onclick={() => target && onchoose(target)}
   >
-    {#if !(controls && isLow) && !wrapsState}<span class="detail truncate keep-end"><bdi>{detail}</bdi></span>{/if}
+    {#if !(controls && isLow) && !wrapsState}<span class="detail truncate keep-end">
+        <bdi dir="ltr">{fitDetail(card, box.width)}</bdi>
+      </span>{/if}
     <span class={['state', { wraps: wrapsState }]}>{state.text}</span>
   </button>
   {#if controls}<div class="controls">{@render controls()}</div>{/if}

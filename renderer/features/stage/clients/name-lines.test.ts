@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { splitName } from './name-lines.ts';
+import { fitDetail, splitName } from './name-lines.ts';
 
 test('a long name breaks after its separators, and keeps all its characters', () => {
   expect(splitName('checkout', 120)).toEqual(['checkout']);
@@ -11,4 +11,19 @@ test('a long name breaks after its separators, and keeps all its characters', ()
 test('the last line distinguishes a name from another with the same start and end', () => {
   const nameIn = (region: number) => `acme.billing.eu-west-${region}.reconciliation-service-blue`;
   expect(splitName(nameIn(1), 140, 2, [nameIn(2)])).toEqual(['acme.billing.eu-', 'west-1.…ce-blue']);
+});
+
+test('a detail is shortened by whole words, and a producer keeps its acks', () => {
+  const fitAll = (role: 'producer' | 'group', detail: string) =>
+    [220, 150, 125].map((width) => fitDetail({ role, detail }, width));
+  expect(fitAll('group', 'reads shop.payments · 1 member')).toEqual([
+    'reads shop.payments · 1 member',
+    'reads shop.payments',
+    'shop.payments',
+  ]);
+  expect(fitAll('producer', 'to shop.orders · acks=all')).toEqual([
+    'to shop.orders · acks=all',
+    'shop.orders · acks=all',
+    '…orders · acks=all',
+  ]);
 });

@@ -1,9 +1,11 @@
-// Breaks a long name into the lines of a client's card.
+// Fits a long name and its detail into the lines of a client's card.
 
-import { distinguishName } from '../../../text/long-names.ts';
+import { distinguishName, shortenName } from '../../../text/long-names.ts';
+import type { StageCard } from '../model/stage-state.ts';
 
 /** A generous average for the bold text of a card's name. */
 const characterWidth = 7.3;
+const detailCharacterWidth = 5.6;
 const cardPadding = 20;
 
 /**
@@ -24,4 +26,17 @@ export function splitName(
   const line = characters.slice(0, end).join('');
   const rests = others.filter((other) => other.startsWith(line)).map((other) => other.slice(line.length));
   return [line, ...splitName(name.slice(line.length), cardWidth, linesMax - 1, rests)];
+}
+
+/**
+ * Shortens a detail such as "reads orders · 1 member" by whole words. A group first loses its members, whereas a
+ * producer keeps its acks. The verb is dropped next, and then words of the topic's name.
+ */
+export function fitDetail({ role, detail }: Pick<StageCard, 'role' | 'detail'>, cardWidth: number): string {
+  const lengthMax = Math.floor((cardWidth - cardPadding) / detailCharacterWidth);
+  const [, verb, topic, setting = ''] = /^(to|reads) (.+?)( · .*)?$/.exec(detail) ?? [];
+  if (detail.length <= lengthMax || topic === undefined) return detail;
+  const suffix = role === 'producer' ? setting : '';
+  const withVerb = `${verb} ${topic}${suffix}`;
+  return withVerb.length <= lengthMax ? withVerb : `${shortenName(topic, [], lengthMax - suffix.length)}${suffix}`;
 }

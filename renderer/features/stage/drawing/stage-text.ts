@@ -145,13 +145,14 @@ export function replicaLogStatusLabel(
 }
 
 export function describeReplica(
-  { topic, isExternal, producers }: Pick<StageState, 'topic' | 'isExternal' | 'producers'>,
+  stage: Pick<StageState, 'topic' | 'isExternal' | 'producers' | 'cards'>,
   partition: StagePartition,
   replica: StageReplica,
 ): string {
+  const { topic, isExternal } = stage;
   const { role, leaderEpoch, logEndOffset } = replica;
   const subject = `${topic}-${partition.partition}: ${role === 'leader' && partition.health === 'offline' ? 'Offline, last leader' : roleLabels[role]}`;
-  const note = replicaLogStatusLabel(partition, replica, showsLossCount({ producers }));
+  const note = replicaLogStatusLabel(partition, replica, showsLossCount(stage));
   const end = logEndOffset === null ? 'not reported' : formatCount(logEndOffset);
   const watermark = role === 'leader' ? `, high watermark ${formatCount(partition.highWatermark)}` : '';
   // A follower of an external cluster does not report which epoch it knows.

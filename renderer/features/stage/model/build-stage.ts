@@ -67,13 +67,15 @@ export function buildStageState(source: StageInput): StageState {
   };
   const allClients = [{ topic, ...clients }, ...otherClients];
   const topics = buildStageTopics(input, facts, allClients);
+  const { cards, idleCards } = buildStageCards(allClients, topics, { ...input, result: cluster.facts.results?.at(-1) });
   return {
     ...scene,
     ...clients,
     topics,
-    ...buildStageCards(allClients, topics, { ...input, result: cluster.facts.results?.at(-1) }),
+    cards,
+    idleCards,
     busyTopics: cluster.facts.busyTopics ?? [],
     links,
-    caption: buildStageCaption(input, { ...scene, episode }),
+    caption: buildStageCaption(input, { ...scene, cards, episode }),
   };
 }

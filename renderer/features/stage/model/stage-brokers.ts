@@ -168,7 +168,8 @@ function describeVote(
   { nowMs, cluster }: StageInput,
 ): Pick<StageBrokerState, 'vote' | 'wideVote'> {
   if (facts.processes.get(id) !== 'running') return { vote: null };
-  if (nowMs - (facts.preVotesMs.get(id) ?? -Infinity) < votesShownMs) return { vote: 'Pre-vote for controller' };
+  if (nowMs - (facts.preVotesMs.get(id) ?? -Infinity) < votesShownMs)
+    return { vote: 'Pre-vote', wideVote: 'Pre-vote for controller' };
   const election = findRecentElection(facts, nowMs);
   if (election === null || (election.candidate !== id && !election.voters.includes(id))) return { vote: null };
   const controllerIds = controllerIdsOf(cluster.facts);

@@ -343,9 +343,20 @@ export type StageState = {
   readonly caption: StageCaption;
 };
 
-/** Whether a producer's card counts lost records. Other counts of those records would differ a little, and are left out. */
-export function showsLossCount({ producers }: Pick<StageState, 'producers'>): boolean {
-  return producers.some(({ lost }) => (lost?.least ?? 0) > 0);
+/**
+ * Whether the lost records of the framed topic are counted for a producer. That count is exact, whereas the length of a
+ * log comes from its last sample, so a count of its diverged records would be slightly lower and is left out. In the
+ * replay of a failure, only the card has the count, because it comes from the final result.
+ */
+export function showsLossCount({
+  topic,
+  producers,
+  cards,
+}: Pick<StageState, 'topic' | 'producers' | 'cards'>): boolean {
+  return (
+    producers.some(({ lost }) => (lost?.least ?? 0) > 0) ||
+    cards.some(({ state, topics }) => state.lostCount !== undefined && topics.includes(topic))
+  );
 }
 
 /** Whether a sample shows that none of a drill's clients reads. */

@@ -5,6 +5,7 @@
   import { plural } from '../../../text/format.ts';
   import Button from '../../../ui/Button.svelte';
   import Chip from '../../../ui/Chip.svelte';
+  import Sentence from '../../../ui/Sentence.svelte';
   import StateGlyph from '../../../ui/StateGlyph.svelte';
   import AnswerFigures from './AnswerFigures.svelte';
   import MethodTable from './MethodTable.svelte';
@@ -37,7 +38,6 @@
   } = $derived(card);
   const tables = $derived(answer ? [] : card.tables);
 
-  const unbreakablePhrase = /(\d[\d.,]* (?:ms|s|min)\b|broker \d+)/;
   const toneShapes = { ok: 'disc', degraded: 'half', lost: 'cross' } as const;
   const folded = $derived(listFoldedRows(tables));
   const columnCount = $derived(Math.max(1, ...tables.map(({ columns }) => columns.length)));
@@ -58,9 +58,7 @@
 {#snippet sentence()}
   <p class="headline" aria-live="polite">
     {#if tone !== 'muted'}<StateGlyph shape={toneShapes[tone]} {tone} size={16} />{/if}
-    {#each headline.split(unbreakablePhrase) as piece, index (index)}<span class={{ unbroken: index % 2 === 1 }}>
-        {piece}
-      </span>{/each}
+    <Sentence text={headline} />
   </p>
 {/snippet}
 
@@ -87,11 +85,11 @@
     <div class="answer">
       <div>
         {@render sentence()}
-        {#if cause}<p class="cause">{cause}</p>{/if}
+        {#if cause}<p class="cause"><Sentence text={cause} /></p>{/if}
       </div>
       <AnswerFigures figures={answer.figures} />
     </div>
-  {:else if cause}<p class="cause">{cause}</p>{/if}
+  {:else if cause}<p class="cause"><Sentence text={cause} /></p>{/if}
   {#if output}
     <!-- A scrollable region must be focusable by keyboard. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -181,9 +179,6 @@
     flex: 1 1 360px;
     align-content: start;
     gap: 3px;
-  }
-  .unbroken {
-    white-space: nowrap;
   }
   .status {
     font-size: var(--size-table);
