@@ -10,7 +10,7 @@ test('the pictures campaign has a scene for every picture', () => {
   const scenes = read('tests/campaigns/screenshots/places.ts').matchAll(
     /(?:^ {2}[{ ] name: |targetAt\(\s*)'([\w-]+)'/gm,
   );
-  const retaken = new Set(['stage.png', ...Array.from(scenes, ([, name]) => `${name}-dark.png`)]);
+  const retaken = new Set(['lost-records.png', ...Array.from(scenes, ([, name]) => `${name}-dark.png`)]);
   expect(pictures.filter((picture) => !retaken.has(picture))).toEqual([]);
 });
 

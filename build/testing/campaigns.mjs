@@ -173,7 +173,6 @@ export const campaigns = {
   },
   simulate: { file: 'tests/simulation/run.ts', summary: 'whole clusters in one process under seeded faults' },
   'slow-stop': { file: 'tests/campaigns/benchmarks/slow-stop/run.ts', summary: 'a shutdown on a slow disk' },
-  'stage-pictures': { file: 'tests/campaigns/screenshots/stage-pictures.ts', summary: "makes the README's animation" },
   suites: {
     file: 'tests/campaigns/suites/run.ts',
     summary: 'the examples for pytest, Go, JUnit, Spring, Vitest and Jest',

@@ -102,23 +102,6 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     cluster: 'services',
     height: 800,
   },
-  {
-    name: 'failover',
-    cluster: 'services',
-    width: 1440,
-    height: 860,
-    show: async (page) => {
-      await navigateToHash(page, '#/cluster?view=stage');
-      const caughtUp = page.getByRole('button', { name: /^Show the partition of .*Caught up · lag/ });
-      await expect(caughtUp).toHaveCount(2, { timeout: 60_000 });
-      await chooseBrokerAction(page, 'Cut off');
-      await expect(new ClusterPage(page).headline()).toContainText(/checkout lost [3-9]\d/, { timeout: 60_000 });
-    },
-    after: async (page) => {
-      await page.getByRole('button', { name: 'Heal broker 1', exact: true }).click();
-      await page.getByRole('banner').getByText('Ready', { exact: true }).waitFor();
-    },
-  },
   targetAt('quorum', '#/quorum', (page) => page.getByRole('tab', { name: 'Metadata log' }).waitFor()),
   targetAt('topics', '#/topics', (page) => row(page, /balances/)),
   targetAt('topic-partitions', '#/topics/orders?tab=partitions', (page) => row(page, /^0\b/)),

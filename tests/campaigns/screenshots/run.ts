@@ -3,6 +3,7 @@
 //
 // `npm run campaign -- pictures` retakes every file in docs/images instead. To add a picture, add
 // its screen to places.ts, run `pictures --only NAME`, and show docs/images/NAME-dark.png on a page.
+// `pictures --only lost-records` records the README's animation (animation.ts), which needs no JDK.
 //
 // Options:
 // - `--to DIR`: output directory (default test-results/screenshots)
@@ -10,7 +11,6 @@
 // - `--theme dark|light`: capture only this theme
 // - `--size WxH`: window size (default 1280x800)
 
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -18,13 +18,14 @@ import { chromium, type Page } from '@playwright/test';
 import { chromiumLaunchOptions } from '../../support/chromium.ts';
 import { authorizerConfig, createTemporaryDirectory, TestCluster } from '../../support/cluster.ts';
 import { WebSocketApiClient } from '../../support/contract-client.ts';
+import { recordAnimation } from './animation.ts';
 import { populateSecuredCluster, populateScreenshotCluster } from './cluster-content.ts';
 import { clusterName, type ScreenshotTarget, screenshotTargets } from './places.ts';
 import { startShopServices } from './shop-services.ts';
 import { shrinkPng } from './small-png.ts';
 
 const bytesMax = 200 * 1024;
-const animationName = 'stage';
+const animationName = 'lost-records';
 
 const { values } = parseArgs({
   options: {
@@ -56,20 +57,17 @@ try {
     return () => Promise.resolve(client.close());
   });
   await takeAll('apache-kafka', ['--engine', 'apache-kafka', '--controllers', '3']);
+  if (only?.includes(animationName)) await takeAnimation();
 } finally {
   await browser.close();
 }
-if (only?.includes(animationName)) takeAnimation();
 
-/** Records a new run, because a cached one may come from older code. */
-function takeAnimation(): void {
-  const runs = createTemporaryDirectory();
-  try {
-    const args = ['build/testing/campaign.mjs', 'stage-pictures', '--runs', runs.path];
-    execFileSync(process.execPath, args, { stdio: 'inherit' });
-  } finally {
-    runs.remove();
-  }
+async function takeAnimation(): Promise<void> {
+  await withApp(['--no-demo'], async (app) => {
+    const png = await recordAnimation(browser, app);
+    writeFileSync(join(outputDirectory, `${animationName}.png`), png);
+    console.log(`${animationName}.png ${Math.round(png.length / 1024)} KB`);
+  });
 }
 
 /**
@@ -84,18 +82,26 @@ async function takeAll(
   const targets = wanted.filter(({ cluster }) => cluster === kind);
   for (const theme of ['dark', 'light'] as const) {
     if (targets.length === 0 || (values.theme ?? theme) !== theme) continue;
-    const project = createTemporaryDirectory();
-    const app = await startAppInProject(project.path, options);
-    let leave: (() => Promise<void>) | undefined;
-    try {
-      leave = await fill?.(app);
-      await takeScreenshots(targets, app.uiUrl, theme);
-    } finally {
-      await leave?.();
-      await app.down();
-      process.chdir(root);
-      project.remove();
-    }
+    await withApp(options, async (app) => {
+      const leave = await fill?.(app);
+      try {
+        await takeScreenshots(targets, app.uiUrl, theme);
+      } finally {
+        await leave?.();
+      }
+    });
+  }
+}
+
+async function withApp(options: readonly string[], use: (app: TestCluster) => Promise<void>): Promise<void> {
+  const project = createTemporaryDirectory();
+  const app = await startAppInProject(project.path, options);
+  try {
+    await use(app);
+  } finally {
+    await app.down();
+    process.chdir(root);
+    project.remove();
   }
 }
 

@@ -1,0 +1,3 @@
+import { readOrders } from './connect.ts';
+
+await readOrders('shipping');
