@@ -12,6 +12,8 @@ import { buildFailurePage } from '../../main/results/runs/failure-page.ts';
 import { isRecorded } from '../../main/results/runs/run-differences.ts';
 import { buildRepeatedPage } from '../../main/results/runs/repeated-run.ts';
 import { LogWitness } from './statements/log-witness.ts';
+import { Reader } from './statements/readers.ts';
+import { toProgram } from './statements/with-services.ts';
 import { Writer } from './statements/writers.ts';
 
 const done = (work: Promise<void>) => work.then(() => null);
@@ -145,4 +147,20 @@ test('a shorter wait in a shorter failure is put down to its duration, and not t
   const first = await app.freezeLeader(12_000);
   const { card } = buildRepeatedPage(await app.freezeLeader(4000), first);
   expect(card.cause).toMatch(/^The failure was shorter this time, so this proves no fix\./);
+});
+
+test('a comparison names the group of a service that has another name', async () => {
+  const app = await launch();
+  const { cluster } = app;
+  const runtime = cluster.createClientRuntime(toProgram('invoices'));
+  const reader = new Reader(
+    { groupId: 'billing', clientId: 'invoices', protocol: 'consumer' },
+    runtime,
+    cluster.bootstrap,
+  );
+  await app.write(-1);
+  const first = await app.freezeLeader(3000);
+  const { card } = buildRepeatedPage(await app.freezeLeader(3000), first);
+  expect(reader.reads).not.toEqual([]);
+  expect(card.tables[0]?.rows.find(({ client }) => client === 'invoices')?.detail).toMatch(/^group billing/);
 });

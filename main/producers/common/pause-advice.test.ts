@@ -28,3 +28,14 @@ test.each<[string | undefined, Partial<PauseConditions>, readonly string[] | nul
   const advice = advisePause({ activity: 'writes', software, ...usual, ...conditions });
   expect(advice.kind === 'settings' ? formatSettings(advice.settings) : null).toEqual(expected);
 });
+
+test.each<[string, Partial<PauseConditions>, boolean]>([
+  [python, { isIdempotent: false }, true],
+  [java, { isIdempotent: false }, true],
+  [java, { acks: 1 }, true],
+  [java, { timeoutMs: 10_000 }, false],
+])('whether %s with %j is sent to the fix of its producer first is %s', (software, conditions, expected) => {
+  const usual = { hasSeveralLeaders: true, isLeaderFrozen: true, acks: -1, isIdempotent: true };
+  const advice = advisePause({ activity: 'writes', software, ...usual, ...conditions });
+  expect(advice.kind === 'none' && advice.needsSafeProducer === true).toBe(expected);
+});
