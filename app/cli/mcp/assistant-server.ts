@@ -6,7 +6,8 @@
 
 import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import { setTimeout as pause } from 'node:timers/promises';
-import { z } from 'zod';
+// The named import `z` would keep all of zod in the bundle, with its messages in every language.
+import * as z from 'zod';
 import { coverageOf, visibleTopicsPhrase } from '../../../main/contract/coverage.ts';
 import { reportClusterStatus } from '../../../main/contract/cluster-status.ts';
 import { isUnderReplicated } from '../../../main/contract/partition-health.ts';

@@ -2,7 +2,7 @@
 // test when the request is cancelled.
 
 import type { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
-import { z } from 'zod';
+import * as z from 'zod';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
 import { recordIdKinds } from '../../../main/contract/program-settings.ts';
