@@ -203,7 +203,7 @@ test('the user’s producers appear by name, and groups list their members with 
   expect(formatPartitions([0, 1, 3, 4, 5, 6, 9])).toBe('P0, 1, 3–6, 9');
 });
 
-test('a producer that no longer writes, such as a script that has exited, is not said to send to a broker', () => {
+test('the text names no target broker for a producer that no longer writes, such as an exited script', () => {
   const describe = (recordsPerSecond: number) =>
     describeStageAsText(stageOf({ producers: [producer('script', { recordsPerSecond })] })).find((line) =>
       line.startsWith('Producer'),
