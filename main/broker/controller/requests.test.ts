@@ -426,6 +426,10 @@ describe('other requests', () => {
     expect(reassign([3, 4])).toBe(0);
     const listed = listPartitionReassignments(cluster.view, { timeoutMs: 1, topics: null }).response;
     expect(listed.topics[0]?.partitions[0]).toMatchObject({ addingReplicas: [3, 4], removingReplicas: [1, 2] });
+    // As in Kafka, a move back to the original replicas keeps the added ones, so only a cancellation ends it.
+    expect(reassign([1, 2])).toBe(0);
+    const movedBack = listPartitionReassignments(cluster.view, { timeoutMs: 1, topics: null }).response;
+    expect(movedBack.topics[0]?.partitions[0]).toMatchObject({ addingReplicas: [3, 4], removingReplicas: [3, 4] });
     expect(reassign(null)).toBe(0);
     expect(cluster.image.topics.byName.get('a')?.partitions.get(0)).toMatchObject({
       replicas: [1, 2],
