@@ -134,6 +134,7 @@ export class GroupMember {
   async #runMembershipLoop(): Promise<void> {
     const { runtime, groupId, waitedForCoordinator } = this.#options;
     let failingSinceMs: number | null = null;
+    let isFailing = false;
     while (this.#state === 'running') {
       // A join waits for the other members, so its duration is no sign of a slow coordinator.
       const [startMs, isJoining] = [this.#nowMs, this.#session.mustRejoin];
@@ -145,6 +146,7 @@ export class GroupMember {
         if (this.#state !== 'running') break;
         if (!(error instanceof RejoinRequired)) {
           failingSinceMs ??= startMs;
+          isFailing = true;
           // An isolated coordinator would name itself again, so the lookup must be able to ask any broker, as Java's does.
           this.#control.learnBrokersFrom(this.#fetcher);
           this.#control.forgetCoordinator(groupId);
@@ -153,11 +155,13 @@ export class GroupMember {
           continue;
         }
       }
-      if (failingSinceMs !== null || !isJoining) waitedForCoordinator(failingSinceMs ?? startMs);
-      failingSinceMs = null;
+      if (isFailing || !isJoining) waitedForCoordinator(failingSinceMs ?? startMs);
+      isFailing = false;
+      // A member cannot commit until it has rejoined, so another failure before that continues the same wait.
+      if (!this.#session.mustRejoin) failingSinceMs = null;
       await pause(runtime.clock, stepMs);
     }
-    if (failingSinceMs !== null) waitedForCoordinator(failingSinceMs);
+    if (isFailing && failingSinceMs !== null) waitedForCoordinator(failingSinceMs);
   }
 
   async #leave(): Promise<void> {

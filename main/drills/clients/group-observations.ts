@@ -68,8 +68,12 @@ export class GroupObservations {
     absence.hasReturned = absence.member === newOwner && absence.generations === generations;
   }
 
+  /** A wait that has continued since it was added is extended. */
   addCoordinatorWait(fromMs: number, toMs: number): void {
-    if (toMs - fromMs >= stallMsMin) this.coordinatorWaits.push({ fromMs, toMs });
+    if (toMs - fromMs < stallMsMin) return;
+    const earlier = this.coordinatorWaits.findLast((each) => each.fromMs === fromMs);
+    if (earlier !== undefined) earlier.toMs = toMs;
+    else this.coordinatorWaits.push({ fromMs, toMs });
   }
 
   addAcknowledgedEnd(partition: number, endOffset: number, atMs: number): void {
