@@ -117,15 +117,14 @@ async function checkShares(
   const total = verdict.measures[harm?.name ?? ''] ?? 0;
   const countWith = async (faults: readonly PerformedAction[]): Promise<number> =>
     (await controls.keep(faults)).measures[harm?.name ?? ''] ?? 0;
-  // Another step can fail more records later in the control run, so this compares only the time until the next one.
+  // Another step can fail more records later in the control run, so this compares only the time until the next one. A
+  // raised minimum fails no record until a broker fails, so that time begins with the first failed record.
   const countSparedFailures = async ([step]: readonly PerformedAction[], others: readonly PerformedAction[]) => {
     const fromMs = step?.startMs ?? 0;
-    const toMs = others.find(({ startMs }) => startMs > fromMs)?.startMs ?? Infinity;
-    const countWithin = ({ samples }: Pick<DrillRunRecord, 'samples'>): number => {
-      const countAt = (timeMs: number) =>
-        samples.findLast(({ atMs }) => atMs <= timeMs)?.producers[harm?.client ?? '']?.failed ?? 0;
-      return countAt(toMs) - countAt(fromMs);
-    };
+    const countAt = ({ samples }: Pick<DrillRunRecord, 'samples'>, timeMs: number): number =>
+      samples.findLast(({ atMs }) => atMs <= timeMs)?.producers[harm?.client ?? '']?.failed ?? 0;
+    const toMs = others.find(({ startMs }) => countAt(run, startMs) > countAt(run, fromMs))?.startMs ?? Infinity;
+    const countWithin = (each: Pick<DrillRunRecord, 'samples'>): number => countAt(each, toMs) - countAt(each, fromMs);
     return countWithin(run) - countWithin(await controls.keep(others));
   };
   judge('share of a count', shares.reduce((sum, { count }) => sum + count, 0) === total, `the sum in: ${division}`);

@@ -15,6 +15,8 @@ export type PauseTruth = {
   /** The moments just before the pause and just after it. */
   readonly before: Moment;
   readonly after: Moment;
+  /** The moment at which the pause ended. Its leader may have been elected just before, and be replaced just after. */
+  readonly end: Moment;
   /** The brokers that led the partition at some time before the pause ended. */
   readonly leaderIds: ReadonlySet<number>;
   readonly voterIds: readonly number[] | 'dedicated';
@@ -59,7 +61,7 @@ const lasting = (pattern: RegExp, mechanism: Mechanism): MechanismRule => ({
   },
 });
 
-const listStates = ({ before, moments, after }: PauseTruth): readonly Moment[] => [before, ...moments, after];
+const listStates = ({ before, moments, end, after }: PauseTruth): readonly Moment[] => [before, ...moments, end, after];
 
 /** Whether a broker ended a time without a working leader, either as a new leader or as the one that had failed. */
 function endedOutage(truth: PauseTruth, id: number, isNew: boolean): boolean {

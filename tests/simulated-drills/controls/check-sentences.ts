@@ -87,6 +87,7 @@ function findPauseTruth(subject: ResultSubject, name: string, checked: CheckedRu
     toMs: run.originMs + pause.toMs,
     moments: listMoments(checked, partition, pause.fromMs, toMs),
     before: findMoment(checked, partition, pause.fromMs - marginMs),
+    end: findMoment(checked, partition, pause.toMs + 1),
     after: findMoment(checked, partition, pause.toMs + marginMs),
     leaderIds: new Set(listMoments(checked, partition, 0, pause.toMs).map(({ leader }) => leader)),
     voterIds: drill.voterIds,
