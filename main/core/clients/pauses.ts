@@ -9,6 +9,9 @@ export const pauseMsMin = 250;
 /** Headlines and captions announce a pause once it has lasted this long. Shorter ones are normal on a busy machine. */
 export const announcedPauseMsMin = 1000;
 
+/** Harm to at most this many records is marginal, because a small change of timing can add or remove it. */
+export const fewRecordsMax = 10;
+
 /**
  * Without any failure, the demo's pause is announced only once it has lasted this long. A busy machine causes shorter
  * ones, above all while the app starts.

@@ -98,6 +98,8 @@ export class PacedProducer {
   readonly sendErrorCounts = new Map<string, number>();
   /** The timeouts that expired at least once, including before a restart. */
   readonly expiredTimeouts = new Set<ProducerTimeoutName>();
+  /** The Produce requests whose request.timeout.ms expired, on the monotonic clock. */
+  readonly expiredRequests: { readonly brokerId: number; readonly atMs: number }[] = [];
   /** The partitions on which a new epoch began. A broker cannot recognize the batches that were sent before it. */
   readonly partitionsWithNewEpoch = new Set<number>();
   /** The periods in which a broker throttled the producer because of its quota. They do not overlap. */
@@ -124,7 +126,10 @@ export class PacedProducer {
       metadataMaxAgeMs: plan.metadataMaxAgeMs,
       onEvent: (event) => this.#onEvent(event),
       onHeldForFormerLeader: () => (this.wasHeldForFormerLeader = true),
-      onTimeout: (setting) => this.expiredTimeouts.add(setting),
+      onTimeout: (setting, brokerId) => {
+        this.expiredTimeouts.add(setting);
+        if (brokerId !== undefined) this.expiredRequests.push({ brokerId, atMs: this.#nowMs });
+      },
       onThrottle: (throttleMs) => this.#addThrottle(throttleMs),
       onWait: (partition, state) => {
         // After a restart, the old producer runs beside the new one for a moment.

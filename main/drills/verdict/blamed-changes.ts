@@ -17,25 +17,20 @@ import {
   type BlamedChange,
 } from './operator-changes.ts';
 import { findLongestGap, wholePauseShareMin } from './pause-causes.ts';
-import { listErrors } from './refusals.ts';
+import { findRefusingConfigs, listErrors, listRecordsEndedIn } from './refusals.ts';
 
 /** `divided` marks a count whose bursts had different causes, so that its headline may name none of them. */
 type Entry = readonly [key: string, cause: BlamedChange | 'divided' | null];
 
 /** Returns the operator's step behind a producer's pause, which can consist of rejected records. */
-export function findChangeBehindWrites(gap: ClientOutage, findings: Findings): BlamedChange | null {
-  const { originMs, clients } = findings;
-  const during = (clients.producers.get(gap.client)?.sentRecords ?? []).filter(
-    ({ partition, endMs }) =>
-      gap.partition.endsWith(`-${partition}`) &&
-      endMs !== null &&
-      endMs - originMs >= gap.fromMs &&
-      endMs - originMs <= gap.toMs,
-  );
+function findChangeBehindWrites(gap: ClientOutage, findings: Findings): BlamedChange | null {
+  const during = listRecordsEndedIn(gap, findings);
   const change = findChangeBehind({ ...gap, errors: listErrors(during) }, findings);
-  // A step cannot explain the part of a pause that came before it.
+  // A step explains a pause only if it was at work for most of it, and rejections only if they hit most of its records.
   const latestMs = gap.fromMs + Math.max(pauseMsMin, lengthOf(gap) * (1 - wholePauseShareMin));
-  return change !== null && change.atMs > latestMs ? { ...change, role: 'part' } : change;
+  const rejected = during.filter(({ error }) => error !== null && findRefusingConfigs(error, findings).length > 0);
+  const isMixed = rejected.length > 0 && rejected.length < during.length * wholePauseShareMin;
+  return change !== null && (change.atMs > latestMs || isMixed) ? { ...change, role: 'part' } : change;
 }
 
 function listProducerEntries(producer: PacedProducer, findings: Findings): readonly Entry[] {
@@ -80,6 +75,7 @@ function listGroupEntries(
 }
 
 export function blameOperatorChanges(
+  causes: Readonly<Record<string, string>>,
   suspects: Readonly<Record<string, SuspectedFailures>>,
   pausesAfterStartUp: readonly ClientOutage[],
   findings: Findings,
@@ -94,8 +90,11 @@ export function blameOperatorChanges(
   const blamedChanges: Record<string, OperatorChange> = {};
   for (const [key, cause] of entries) {
     if (cause === null || findings.measures[key] === 0) continue;
-    if (cause !== 'divided' && cause.role !== 'part') blamedChanges[key] = { atMs: cause.atMs, clause: cause.clause };
-    if (cause === 'divided' || cause.role !== 'withFailure') narrowed[key] = { atMs: [], blame: 'one' };
+    const isCount = burstMeasures.some((measure) => key.startsWith(`${measure}.`));
+    const isNamed =
+      cause !== 'divided' && cause.role !== 'part' && (isCount || (causes[key] ?? '').includes(cause.mechanism ?? ''));
+    if (isNamed) blamedChanges[key] = { atMs: cause.atMs, clause: cause.clause };
+    if (!isNamed || cause.role !== 'withFailure') narrowed[key] = { atMs: [], blame: 'one' };
   }
   return { suspects: narrowed, ...(Object.keys(blamedChanges).length > 0 && { blamedChanges }) };
 }

@@ -79,7 +79,7 @@ export function explainHarms(findings: Findings): DrillCauses {
     causes,
     ...(elsewhere.length > 0 && { causesOnOtherPartitions: Object.fromEntries(elsewhere) }),
     failuresInCauses,
-    ...blameOperatorChanges(suspects, pausesAfterStartUp, findings),
+    ...blameOperatorChanges(causes, suspects, pausesAfterStartUp, findings),
     ...(operatorChanges.length > 0 && { operatorChanges }),
     ...(defaultHarms.length > 0 && { defaultHarms }),
     ...(unexplainedHarms.length > 0 && { unexplainedHarms }),

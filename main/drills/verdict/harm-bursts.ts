@@ -2,14 +2,16 @@
 
 import type { EpisodeFailure } from '../../contract/episode-views.ts';
 import { groupBy } from '../../core/collections/group-by.ts';
-import { announcedPauseMsMin } from '../../core/clients/pauses.ts';
+import { announcedPauseMsMin, fewRecordsMax } from '../../core/clients/pauses.ts';
 import { createNodeNamer } from '../../core/nodes.ts';
 import { formatCount, formatList } from '../../core/text/format.ts';
 import { findCauses } from '../../results/episodes/episode-words.ts';
 import { joinCauses, listCauses } from '../../results/episodes/failure-causes.ts';
+import { clipPeriods } from '../../results/episodes/periods.ts';
 import type { PacedProducer, SentRecord } from '../clients/paced-producer.ts';
 import type { Findings } from './findings.ts';
 import { findChangeBehind, type BlamedChange, type HarmPeriod } from './operator-changes.ts';
+import { wholePauseShareMin } from './pause-causes.ts';
 import { findRefusingConfigs, listErrors } from './refusals.ts';
 import { findStepOf, listPartitionSuspects } from './suspected-failures.ts';
 
@@ -27,6 +29,9 @@ type Burst = HarmPeriod & { readonly count: number };
 
 /** A sentence names at most this many causes. */
 const sharesMax = 4;
+
+/** A few records that are at most this part of a count may have been harmed anyway, so their share names no step. */
+const marginalShareMax = 0.1;
 
 /** Returns a function that computes how much a record adds to a measure. */
 function createCounter(measure: BurstMeasure, name: string, findings: Findings): (record: SentRecord) => number {
@@ -70,7 +75,11 @@ export function listBursts(measure: BurstMeasure, { plan, sentRecords }: PacedPr
 
 function explainBurst(burst: Burst, needsFollowers: boolean, findings: Findings): HarmShare {
   const { count, partition } = burst;
-  const change = findChangeBehind(burst, findings);
+  // The waits show when the producer still addressed a former leader, whose successor's state could not harm it.
+  const waits = findings.gaps
+    .filter((gap) => gap.client === burst.client && gap.partition === partition)
+    .flatMap((gap) => clipPeriods(gap.waits ?? [], burst));
+  const change = findChangeBehind({ ...burst, waits }, findings);
   if (change !== null) return { count, change: change.role === 'part' ? null : change, failures: [] };
   // A record can be acknowledged just before the failure that loses it.
   const period = { fromMs: burst.fromMs, toMs: burst.toMs + announcedPauseMsMin / 4 };
@@ -91,6 +100,8 @@ function isAmidRejections({ fromMs, errors = [] }: Burst, { sentRecords }: Paced
   return latest?.outcome === 'failed';
 }
 
+const sumCounts = (shares: readonly HarmShare[]): number => shares.reduce((sum, { count }) => sum + count, 0);
+
 /** Returns one share for each step, in the order of the steps. The share without a cause comes last. */
 export function divideHarm(measure: BurstMeasure, producer: PacedProducer, findings: Findings): readonly HarmShare[] {
   const needsFollowers = producer.plan.settings.acks === 'all';
@@ -104,7 +115,7 @@ export function divideHarm(measure: BurstMeasure, producer: PacedProducer, findi
   return [...groupBy(shares, findStartMs)]
     .sort(([one], [other]) => one - other)
     .map(([, own]) => ({
-      count: own.reduce((sum, { count }) => sum + count, 0),
+      count: sumCounts(own),
       change: own[0]?.change ?? null,
       failures: [...new Set(own.flatMap(({ failures }) => failures))].sort((one, other) => one.atMs - other.atMs),
     }));
@@ -116,21 +127,27 @@ const hasCause = ({ change, failures }: HarmShare): boolean => change !== null |
 export const isDivided = (shares: readonly HarmShare[]): boolean =>
   shares.filter(hasCause).length > 1 || (shares.length > 1 && shares.some(({ change }) => change !== null));
 
+/** Whether most of a count came in bursts during which a failure struck the brokers of their partitions. */
+export const isTracedToFailures = (shares: readonly HarmShare[]): boolean =>
+  sumCounts(shares.filter(({ failures }) => failures.length > 0)) > sumCounts(shares) * wholePauseShareMin;
+
 /** Returns a sentence such as "Of these, 2 came after broker 1 was shut down, and 3 after orders-0 was reassigned." */
 export function describeShares(shares: readonly HarmShare[], { episodes }: Findings): string | false {
   if (!isDivided(shares)) return false;
   const nameNodes = createNodeNamer(episodes[0]?.controllerIds);
+  const total = sumCounts(shares);
   const largest = shares
-    .filter(hasCause)
+    .filter((share) => hasCause(share) && share.count > Math.min(fewRecordsMax, total * marginalShareMax))
     .toSorted((one, other) => other.count - one.count)
     .slice(0, sharesMax);
+  if (largest.length === 0) return false;
   const parts = shares
     .filter((share) => largest.includes(share))
     .map(({ count, change, failures }, index) => {
       const cause = change?.clause ?? joinCauses(listCauses(failures, nameNodes));
       return `${formatCount(count)} ${index === 0 ? 'came ' : ''}after ${cause}`;
     });
-  const restCount = shares.reduce((sum, share) => sum + (largest.includes(share) ? 0 : share.count), 0);
+  const restCount = total - sumCounts(largest);
   const all = restCount === 0 ? parts : [...parts, `${formatCount(restCount)} at other times`];
   return `Of these, ${all.length === 2 ? all.join(', and ') : formatList(all)}.`;
 }

@@ -8,12 +8,19 @@ import { offsetsTopic } from '../../core/partitions/internal-topics.ts';
 import { announcedPauseMsMin, pauseMsMin } from '../../core/clients/pauses.ts';
 import { findCauses } from '../../results/episodes/episode-words.ts';
 import { subtractPeriods } from '../../results/episodes/periods.ts';
-import { findShorterPause, formatLastPauseKey, formatShorterPauseKey } from '../../results/timeline/client-gaps.ts';
+import { findShorterPause, formatShorterPauseKey } from '../../results/timeline/client-gaps.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import type { PacedProducer } from '../clients/paced-producer.ts';
 import { lengthOf } from '../clients/pause-meter.ts';
 import type { Findings } from './findings.ts';
-import { findCoordinatorPartition, lacksReplicas, listStaleAddresses, listStates } from './partition-states.ts';
+import { burstMeasures, divideHarm, isTracedToFailures } from './harm-bursts.ts';
+import {
+  findCoordinatorPartition,
+  lacksReplicas,
+  listStaleAddresses,
+  listStates,
+  type StatePeriod,
+} from './partition-states.ts';
 import {
   findLongestGap,
   findLongestOutage,
@@ -22,6 +29,7 @@ import {
   wholePauseShareMin,
   type Pause,
 } from './pause-causes.ts';
+import { listPerformedChanges } from './performed-changes.ts';
 import {
   findStepOf,
   isSilence,
@@ -45,6 +53,13 @@ function conclude(failures: readonly EpisodeFailure[], stepsMax: number, finding
   return { atMs: failures.map(({ atMs }) => atMs), blame };
 }
 
+/** Whether a higher minimum ISR or fewer replicas than at the start may have let a single failure halt a partition. */
+function wasWeakened(partition: string, pause: Pause, findings: Findings): boolean {
+  const countSpares = ({ state }: StatePeriod): number => state.replicas.length - (state.inSyncMin ?? 1);
+  const [first] = listStates(partition, { fromMs: 0, toMs: pause.toMs }, findings).map(countSpares);
+  return listStates(partition, pause, findings).some((each) => countSpares(each) < (first ?? 0));
+}
+
 /**
  * Two failures are one cause if together they left too few voters or in-sync replicas for most of a pause. `elsewhere`
  * has the periods in which the client addressed a former leader, so that the ISR did not affect it.
@@ -66,7 +81,8 @@ function concludePause(
       .flatMap((period) => subtractPeriods(period, [...elsewhere, ...outages])),
   ];
   const majorMs = lengthOf(pause) * wholePauseShareMin;
-  const isJoint = shortfalls.some((periods) => sumWithin(periods, pause) >= majorMs);
+  const isJoint =
+    shortfalls.some((periods) => sumWithin(periods, pause) >= majorMs) && !wasWeakened(partition, pause, findings);
   // A failure near the end of a pause did not cause it.
   const lateMs = Math.max(pause.fromMs + majorMs, pause.toMs - announcedPauseMsMin);
   // Neither did a failure that came when a shortfall had already lasted for most of the pause.
@@ -97,20 +113,6 @@ function concludeLoss({ plan }: PacedProducer, findings: Findings): SuspectedFai
   return isExplained ? conclude(silent, 1, findings) : conclude(strong, Infinity, findings);
 }
 
-/** Returns the part before the clean-up of a pause that outlasted the steps, unless it is the client's longest. */
-function findLastPause(client: string, kind: 'reads' | 'writes', findings: Findings): ClientOutage | undefined {
-  const { gaps, stepsEndMs = Infinity } = findings;
-  const [last] = gaps
-    .filter((gap) => gap.client === client && gap.kind === kind && gap.fromMs < stepsEndMs && gap.toMs >= stepsEndMs)
-    .sort((one, other) => one.fromMs - other.fromMs);
-  return last === undefined || last === findLongestGap(findings, client, kind)
-    ? undefined
-    : { ...last, toMs: stepsEndMs };
-}
-
-/** The last pause has no stated mechanism, so its entry only clears the failures, and never singles one out. */
-const hasNoSuspect = ([, { atMs }]: Entry): boolean => atMs.length === 0;
-
 function listProducerSuspects(producer: PacedProducer, findings: Findings): readonly Entry[] {
   const { name, settings } = producer.plan;
   const forPause = (key: string, gap: ClientOutage | undefined): readonly Entry[] => {
@@ -119,19 +121,15 @@ function listProducerSuspects(producer: PacedProducer, findings: Findings): read
     return [[key, concludePause(failures, gap.partition, gap, findings, listStaleAddresses(gap, findings))]];
   };
   const hasLost = findings.lostRecords.some((record) => record.producer === name);
-  // Batches overtake each other while they are retried or delayed, so a failure that caused no such wait is no suspect.
-  const gaps = findings.gaps.filter(({ client, kind }) => client === name && kind === 'writes');
-  const isSpared =
-    gaps.length > 0 && gaps.every((gap) => listPauseSuspects(gap, settings.acks === 'all', findings).length === 0);
+  const tracedMeasures = burstMeasures.filter(
+    (measure) => measure !== 'lost' && isTracedToFailures(divideHarm(measure, producer, findings)),
+  );
+  const ofRun = conclude(listStrongFailures(findings), 1, findings);
   return [
     ...forPause(formatMeasureKey('writesUnavailableMs', name), findLongestGap(findings, name, 'writes')),
-    ...forPause(
-      formatLastPauseKey(formatMeasureKey('writesUnavailableMs', name)),
-      findLastPause(name, 'writes', findings),
-    ).filter(hasNoSuspect),
     ...forPause(formatShorterPauseKey(name), findShorterPause(name, findings.gaps)),
     ...(hasLost ? [[formatMeasureKey('lost', name), concludeLoss(producer, findings)] as const] : []),
-    ...(isSpared ? [[formatMeasureKey('reordered', name), conclude([], 1, findings)] as const] : []),
+    ...(ofRun.blame === 'one' ? tracedMeasures : []).map((measure): Entry => [formatMeasureKey(measure, name), ofRun]),
   ];
 }
 
@@ -150,10 +148,6 @@ function listGroupSuspects(
   };
   const entries = [
     ...forPause(formatMeasureKey('readsUnavailableMs', name), findLongestGap(findings, name, 'reads')),
-    ...forPause(
-      formatLastPauseKey(formatMeasureKey('readsUnavailableMs', name)),
-      findLastPause(name, 'reads', findings),
-    ).filter(hasNoSuspect),
     ...forPause(formatShorterPauseKey(name, 'reads'), pauseAfterStartUp),
   ];
   // A follower's ordinary wait for its next fetch can delay a record by half a second.
@@ -185,7 +179,8 @@ export function listSuspectsByHarm(
   const { producers, groups } = findings.clients;
   const findLaterPause = (name: string) => pausesAfterStartUp.find(({ client }) => client === name);
   return Object.fromEntries([
-    ['*', conclude(listStrongFailures(findings), 1, findings)],
+    // No observation links the remaining harms to a failure, so they name one only if no other step could explain them.
+    ['*', conclude(listStrongFailures(findings), listPerformedChanges(findings).length > 0 ? 0 : 1, findings)],
     ...listOfflineSuspects(findings),
     ...[...producers.values()].flatMap((producer) => listProducerSuspects(producer, findings)),
     ...[...groups].flatMap(([name, group]) => listGroupSuspects(group, findLaterPause(name), findings)),

@@ -17,7 +17,10 @@ import {
   isMainPart,
   lacksQuorum,
   listThrottles,
+  rejectionText,
+  shortageText,
   sumWithin,
+  throttleText,
   wholePauseShareMin,
 } from './pause-causes.ts';
 import { findRefusingConfigs, isRefusal } from './refusals.ts';
@@ -37,7 +40,11 @@ export type HarmPeriod = ClientOutage & {
 };
 
 /** A step can have done harm by itself, or only together with a failure. It can also explain only a part of the harm. */
-export type BlamedChange = OperatorChange & { readonly role: 'alone' | 'withFailure' | 'part' };
+export type BlamedChange = OperatorChange & {
+  readonly role: 'alone' | 'withFailure' | 'part';
+  /** The words for the way in which the step did harm. A pause names the step only if its stated cause has them. */
+  readonly mechanism?: string | undefined;
+};
 
 type ActionOf<Kind> = Extract<DrillAction, { kind: Kind }>;
 
@@ -98,7 +105,8 @@ function blameShortage(
       ]),
     );
   if (short.length === 0) return null;
-  if (sumWithin(short, harm) >= lengthOf(harm) * wholePauseShareMin) return { ...change, role: 'withFailure' };
+  if (sumWithin(short, harm) >= lengthOf(harm) * wholePauseShareMin)
+    return { ...change, role: 'withFailure', mechanism: shortageText };
   return sumWithin(short, harm) >= pauseMsMin ? { ...change, role: 'part' } : null;
 }
 
@@ -112,7 +120,9 @@ function blameConfig(
   const error = harm.errors?.find((each) => findRefusingConfigs(each, findings).some((name) => name in set));
   if (error !== undefined) {
     const first = findings.clients.producers.get(harm.client)?.sentRecords.find((record) => record.error === error);
-    return (first?.endMs ?? 0) - findings.originMs >= change.atMs ? { ...change, role: 'alone' } : null;
+    return (first?.endMs ?? 0) - findings.originMs >= change.atMs
+      ? { ...change, role: 'alone', mechanism: rejectionText }
+      : null;
   }
   return minimumSetting in set ? blameMinimum(change, harm, findings) : null;
 }
@@ -137,7 +147,8 @@ function blameQuota(
   const own = listThrottles(harm.client, findings).filter((each) => each.fromMs >= fromMs && each.fromMs <= toMs);
   const throttledMs = sumWithin(own, harm);
   if (throttledMs === 0 || action.bytesPerSecond === null) return null;
-  return { ...change, role: throttledMs >= lengthOf(harm) / 2 && !hasFailure(harm, findings) ? 'alone' : 'part' };
+  const isAlone = throttledMs >= lengthOf(harm) * wholePauseShareMin && !hasFailure(harm, findings);
+  return { ...change, role: isAlone ? 'alone' : 'part', mechanism: throttleText };
 }
 
 function hasFailure(harm: HarmPeriod, findings: Findings): boolean {
@@ -177,7 +188,9 @@ function isNewPartition({ atMs }: PerformedChange, topic: string, harm: HarmPeri
 function blame(change: PerformedChange, harm: HarmPeriod, findings: Findings): BlamedChange | null {
   const { action, atMs, endMs } = change;
   const { prefix } = findings;
-  const holds = (condition: boolean): BlamedChange | null => (condition ? { ...change, role: 'alone' } : null);
+  // A failure of one of the partition's brokers at that time could explain the harm as well.
+  const holds = (condition: boolean): BlamedChange | null =>
+    condition ? { ...change, role: hasFailure(harm, findings) ? 'part' : 'alone' } : null;
   switch (action.kind) {
     case 'elect':
       return holds(
@@ -195,11 +208,7 @@ function blame(change: PerformedChange, harm: HarmPeriod, findings: Findings): B
     case 'quota':
       return blameQuota(change, action, harm, findings);
     case 'addPartitions':
-      return holds(
-        isNewPartition(change, action.topic, harm, findings) &&
-          isFirstUse(harm, findings) &&
-          !hasFailure(harm, findings),
-      );
+      return holds(isNewPartition(change, action.topic, harm, findings) && isFirstUse(harm, findings));
     default:
       return null;
   }
@@ -224,8 +233,8 @@ export function findChangeBehind(harm: HarmPeriod, findings: Findings): BlamedCh
   const blamed = listPerformedChanges(findings).flatMap((change) => blame(change, harm, findings) ?? []);
   const latest = blamed.at(-1);
   if (latest === undefined) return null;
-  const { atMs, clause, role } = latest;
-  return { atMs, clause, role: blamed.some((each) => each.clause !== clause) ? 'part' : role };
+  const { atMs, clause, role, mechanism } = latest;
+  return { atMs, clause, mechanism, role: blamed.some((each) => each.clause !== clause) ? 'part' : role };
 }
 
 /** Returns the first step that added partitions to a topic, or null if none did. */

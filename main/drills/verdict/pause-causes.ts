@@ -61,6 +61,8 @@ function explainMainPart(clause: string, periods: readonly Period[], gap: Pause)
 }
 
 export const shortageText = 'had fewer in-sync replicas than min.insync.replicas requires';
+export const throttleText = 'brokers throttled it, because it exceeded its quota';
+export const rejectionText = 'The broker rejected its records.';
 
 /** Divides the part of a pause in which the partition had a working leader by the state of its ISR. */
 export function measureReplication(gap: ClientOutage, findings: Findings): { shortageMs: number; followerMs: number } {

@@ -56,10 +56,13 @@ function explainHeldBackRecords(gap: ClientOutage, findings: Findings): CauseSen
   return [explainPart(replicationClause, lengthOf(gap) - shortageMs, gap), explainPart(shortage, shortageMs, gap)];
 }
 
-/** Whether a group had members throughout a pause, and a new assignment ended it. */
-function wasInRebalance({ client, fromMs, toMs }: ClientOutage, { clients, samples }: Findings): boolean {
-  const during = samples.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
-  if (during.some(({ groups }) => groups[client]?.members === 0)) return false;
+const hadMembers = ({ client, fromMs, toMs }: ClientOutage, { samples, stepsEndMs = Infinity }: Findings): boolean =>
+  !samples.some(
+    ({ atMs, groups }) => atMs >= fromMs && atMs <= Math.min(toMs, stepsEndMs) && groups[client]?.members === 0,
+  );
+
+/** Whether a new assignment ended a pause. */
+function wasInRebalance({ client, toMs }: ClientOutage, { clients }: Findings): boolean {
   const assignments = clients.marks.filter((mark) => mark.kind === 'assigned' && mark.client.startsWith(`${client}-`));
   return assignments.some(({ atMs }) => Math.abs(atMs - toMs) < stallMsMin);
 }
@@ -82,10 +85,11 @@ function explainMissingOwner(group: ConsumerGroupWorkload, gap: ClientOutage, fi
   if (hasCrash && sessionMs !== undefined)
     return `A consumer crashed, and the group waits for its session timeout of ${formatPeriod(sessionMs)} before it reassigns the partitions.`;
   const isAdded = findings.plan.topics.some(({ name, partitions }) => name === plan.topic && partition >= partitions);
-  if (isAdded) return `The group had not yet taken on the new partition ${gap.partition}.`;
-  if (wasForming(gap, group, findings))
+  if (isAdded && releases.length === 0) return `The group had not yet taken on the new partition ${gap.partition}.`;
+  const hasMembers = hadMembers(gap, findings);
+  if (hasMembers && wasForming(gap, group, findings))
     return `The group was still forming, and no consumer was assigned ${gap.partition}.`;
-  const occasion = group.crashes === 0 && wasInRebalance(gap, findings) ? ' during a rebalance' : '';
+  const occasion = hasMembers && group.crashes === 0 && wasInRebalance(gap, findings) ? ' during a rebalance' : '';
   const unownedMs = observations.measureStallReasons(partition, period).get('unowned') ?? 0;
   // The reasons are sampled, so the share of a brief pause is too coarse to state.
   const partMs = lengthOf(gap) - unownedMs < announcedPauseMsMin ? lengthOf(gap) : unownedMs;

@@ -1,5 +1,6 @@
 // Describes why a broker rejected a producer's records, and which of a topic's configs can make it do so.
 
+import type { ClientOutage } from '../../contract/drill-views.ts';
 import { formatList } from '../../core/text/format.ts';
 import type { SentRecord } from '../clients/paced-producer.ts';
 import type { Findings } from './findings.ts';
@@ -48,6 +49,14 @@ export const findRefusingConfigs = (error: string, findings: Findings): readonly
   isInjected(error, findings) ? [] : (refusals[error]?.configs ?? []);
 
 export const isRefusal = (error: string): boolean => error in refusals;
+
+/** Returns the records of a pause's partition that were acknowledged or failed during it. */
+export function listRecordsEndedIn(gap: ClientOutage, { clients, originMs }: Findings): readonly SentRecord[] {
+  return (clients.producers.get(gap.client)?.sentRecords ?? []).filter(({ partition, endMs }) => {
+    const atMs = Math.round((endMs ?? Infinity) - originMs);
+    return gap.partition.endsWith(`-${partition}`) && atMs >= gap.fromMs && atMs <= gap.toMs;
+  });
+}
 
 export const listErrors = (records: readonly SentRecord[]): readonly string[] => [
   ...new Set(records.flatMap(({ error }) => error ?? [])),

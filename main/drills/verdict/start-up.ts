@@ -2,7 +2,6 @@
 
 import { isWaitStep, type ClientOutage, type DrillStepRecord } from '../../contract/drill-views.ts';
 import { formatMeasureKey } from '../../contract/measures.ts';
-import { pauseMsMin } from '../../core/clients/pauses.ts';
 import { findMainGap } from '../../results/timeline/client-gaps.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import type { Findings } from './findings.ts';
@@ -13,71 +12,33 @@ export const listActingSteps = ({ steps }: Pick<Findings, 'steps'>): readonly Dr
   steps.filter((step) => !isWaitStep(step) && step.isCleanUp !== true);
 
 /** Whether anything but the joins of the group's first members could have caused a rebalance before `atMs`. */
-function wasDisturbed(
-  group: ConsumerGroupWorkload,
-  atMs: number,
-  findings: Findings,
-  steps = listActingSteps(findings),
-): boolean {
-  const { plan, observations } = group;
-  const { originMs } = findings;
+function wasDisturbed({ plan, observations }: ConsumerGroupWorkload, atMs: number, findings: Findings): boolean {
+  const { events, originMs, prefix } = findings;
   const assignedMs = (observations.assignedAtMs ?? Infinity) - originMs;
   // A member that is added before the first assignment is one of the first members.
   const joinsFirstMembers = ({ index, position = index, startMs }: DrillStepRecord): boolean =>
     plan.members > 0 && findings.plan.steps[position]?.action.kind === 'addMember' && startMs < assignedMs;
-  const disruptions = steps.filter(
+  const disruptions = listActingSteps(findings).filter(
     (step) => step.disruptsClient === true && step.startMs < atMs && !joinsFirstMembers(step),
   );
   // A step without a client changes a topic.
   if (disruptions.some(({ client = plan.name }) => client === plan.name)) return true;
   if (observations.incidents.some((each) => each.kind === 'pollTimeout' && each.atMs - originMs < atMs)) return true;
-  return wasMemberRemoved(group, atMs, findings);
-}
-
-function wasMemberRemoved(
-  { plan }: ConsumerGroupWorkload,
-  atMs: number,
-  { events, originMs, prefix }: Findings,
-): boolean {
   return events.some(
     ({ entry, monotonicMs }) =>
       entry.kind === 'group.memberRemoved' && entry.groupId === prefix + plan.name && monotonicMs - originMs < atMs,
   );
 }
 
-/**
- * Lists the steps that can have caused or prolonged a pause. A crash did neither if the partition had already lost its
- * owner, and got a new one before the coordinator noticed the crash.
- */
-function listStepsAffecting(
-  gap: ClientOutage,
-  group: ConsumerGroupWorkload,
-  findings: Findings,
-): readonly DrillStepRecord[] {
-  const { clients, originMs, plan, isJournalComplete = true } = findings;
-  const steps = listActingSteps(findings);
-  const release = group.observations.releases.findLast(
-    ({ partition, atMs }) => gap.partition.endsWith(`-${partition}`) && atMs - originMs < gap.toMs,
-  );
-  const wasReassigned = clients.marks.some(
-    ({ kind, client, atMs }) =>
-      kind === 'assigned' && client.startsWith(`${gap.client}-`) && Math.abs(atMs - gap.toMs) < pauseMsMin,
-  );
-  if (release === undefined || !wasReassigned || !isJournalComplete || wasMemberRemoved(group, gap.toMs, findings))
-    return steps;
-  return steps.filter(
-    ({ index, position = index, startMs }) =>
-      plan.steps[position]?.action.kind !== 'crashMember' || startMs - pauseMsMin <= release.atMs - originMs,
-  );
-}
-
-/** Whether the group's first members were still dividing the partitions during a pause. */
+/** Whether a partition lost its owner while the group's first members were dividing the partitions, or never had one. */
 export function wasForming(gap: ClientOutage, group: ConsumerGroupWorkload, findings: Findings): boolean {
-  if (group.plan.members === 0) return false;
-  if (gap.fromMs + findings.originMs < (group.observations.assignedAtMs ?? Infinity)) return true;
-  // The members leave when the run ends, which can be during the start-up.
-  const untilMs = Math.min(gap.toMs, findings.stepsEndMs ?? Infinity);
-  return !wasDisturbed(group, untilMs, findings, listStepsAffecting(gap, group, findings));
+  const { balancedAtMs, releases } = group.observations;
+  const { fromMs, toMs } = toMonotonic(gap, findings);
+  const release = releases.findLast(({ partition, atMs }) => gap.partition.endsWith(`-${partition}`) && atMs < toMs);
+  const releasedMs = (release?.atMs ?? toMs) - findings.originMs;
+  return (
+    group.plan.members > 0 && (fromMs < (balancedAtMs ?? Infinity) || !wasDisturbed(group, releasedMs + 1, findings))
+  );
 }
 
 /** Whether a partition had no owner because the group was forming, and no step can have prolonged that. */
@@ -86,8 +47,10 @@ export function isStartUpPause(gap: ClientOutage, group: ConsumerGroupWorkload, 
   const period = toMonotonic(gap, findings);
   if (observations.findStallReason(Number(gap.partition.split('-').at(-1)), period) !== 'unowned') return false;
   if (observations.coordinatorWaits.some(({ fromMs }) => fromMs < period.toMs)) return false;
-  const isFirstAssignment = period.fromMs < (observations.assignedAtMs ?? Infinity);
-  return wasForming(gap, group, findings) && !(isFirstAssignment && wasStartDisturbed(group, findings));
+  if (group.plan.members === 0) return false;
+  if (period.fromMs < (observations.assignedAtMs ?? Infinity)) return !wasStartDisturbed(group, findings);
+  // The members leave when the run ends, which can be during the start-up.
+  return !wasDisturbed(group, Math.min(gap.toMs, findings.stepsEndMs ?? Infinity), findings);
 }
 
 /** Whether a step may have delayed the group's first complete assignment. */

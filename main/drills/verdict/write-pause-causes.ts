@@ -20,13 +20,16 @@ import {
   listInjectedErrors,
   measureReplication,
   orActiveFaults,
+  rejectionText,
   shortageText,
+  throttleText,
   sumWithin,
   listThrottles,
   type Pause,
   wholePauseShareMin,
 } from './pause-causes.ts';
 import { listPerformedChanges } from './performed-changes.ts';
+import { listRecordsEndedIn } from './refusals.ts';
 import { findOldLeader, limitsBandwidth, listPauseSuspects } from './suspected-failures.ts';
 
 /** Whether only a fault explains the NOT_ENOUGH_REPLICAS errors of a pause. */
@@ -94,7 +97,7 @@ function describeLoweredMinimum(gap: ClientOutage, findings: Findings): string |
 }
 
 export function explainWritePause(
-  { plan, expiredTimeouts, failureCounts }: PacedProducer,
+  { plan, expiredRequests }: PacedProducer,
   findings: Findings,
   gap = findLongestGap(findings, plan.name, 'writes'),
 ): CauseSentence[] {
@@ -102,14 +105,15 @@ export function explainWritePause(
   const { requestTimeoutMs, acks } = plan.settings;
   const waitsFor = (reason: ProducerWait['reason']) => gap.waits?.filter((wait) => wait.reason === reason) ?? [];
   const offline = explainOfflinePartition(gap, findings);
-  const hasTimedOut = expiredTimeouts.has('request.timeout.ms') && gap.isSlow !== true;
   const throttles = listThrottles(plan.name, findings);
-  // A timeout explains the length of a pause only if the pause ended soon after it. It does not run during a throttle.
-  const timedOut = waitsFor('response').findLast(
-    (wait) =>
-      hasTimedOut &&
-      lengthOf(wait) - sumWithin(throttles, wait) >= requestTimeoutMs * 0.9 &&
-      gap.toMs - wait.toMs < lengthOf(gap) / 3,
+  const hasExpired = ({ brokerId, fromMs, toMs }: ProducerWait): boolean =>
+    expiredRequests.some((each) => {
+      const atMs = Math.floor(each.atMs - findings.originMs);
+      return each.brokerId === brokerId && atMs > fromMs && atMs <= toMs;
+    });
+  // A timeout explains the length of a pause only if the producer waited for about that long, and resumed soon after it.
+  const timedOut = (gap.isSlow === true ? [] : waitsFor('response')).findLast(
+    (wait) => lengthOf(wait) >= requestTimeoutMs * 0.9 && gap.toMs - wait.toMs < lengthOf(gap) / 3 && hasExpired(wait),
   );
   const moved = findings.deltas
     .flatMap(({ atMs, delta }) => (atMs >= gap.fromMs && atMs <= gap.toMs ? (delta.partitions ?? []) : []))
@@ -126,9 +130,10 @@ export function explainWritePause(
         `An injected error made the leader refuse writes, although ${gap.partition} had enough in-sync replicas.`,
       ...replication,
       offline,
+      offline === false && explainPart(`the ${throttleText}`, sumWithin(throttles, gap), gap),
       offline === false &&
-        explainPart('the brokers throttled it, because it exceeded its quota', sumWithin(throttles, gap), gap),
-      offline === false && failureCounts.has('rejected') && 'The broker rejected its records.',
+        listRecordsEndedIn(gap, findings).some(({ failureReason }) => failureReason === 'rejected') &&
+        rejectionText,
       timedOut !== undefined &&
         !(offline === false && hasAwaitedReplicas) &&
         !lacksQuorum(findings.episodes, gap) &&

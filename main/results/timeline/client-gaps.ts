@@ -241,9 +241,6 @@ export function findShorterPause(client: string, gaps: readonly ClientOutage[]):
 export const formatShorterPauseKey = (client: string, kind: ClientOutage['kind'] = 'writes'): string =>
   `${kind === 'reads' ? 'pauseAfterStartUp' : 'shorterWritePause'}.${client}`;
 
-/** Returns the key under which a verdict lists the suspects of a measure's pause at the end of the steps. */
-export const formatLastPauseKey = (measureKey: string): string => `lastPause.${measureKey}`;
-
 /** Returns the entry of a shorter pause. Earlier versions stored a group's under the key of a producer's. */
 export function findForShorterPause<Value>(
   entries: Readonly<Record<string, Value>> | undefined,

@@ -9,7 +9,7 @@ import {
   measureTable,
 } from '../../contract/measures.ts';
 import { formatDuration, formatList, plural } from '../../core/text/format.ts';
-import { pauseMsMin } from '../../core/clients/pauses.ts';
+import { fewRecordsMax, pauseMsMin } from '../../core/clients/pauses.ts';
 import { exactly } from '../../core/interval.ts';
 import { formatDuplicates, formatLoss } from '../claims/claim-words.ts';
 import { longPauseMsMin } from '../claims/stated-wait.ts';
@@ -161,7 +161,8 @@ export function listStatedHarms(evidence: HarmEvidence): readonly Harm[] {
     const pauses = listOwnGaps(each, gaps).filter((gap) => isAlike(gap) && coversMostOf(gap, shorterPause));
     const predicate = `was paused on ${formatPartitions(listLongestAffected(pauses))} for ${formatDuration(value)}`;
     const cause = findForShorterPause(evidence.causes, shorterPause) ?? null;
-    const origin = { cause, isUnexplained: cause === null, isStartUp: false, isFromDefault: false };
+    const isUnexplained = cause === null && evidence.causes !== undefined;
+    const origin = { cause, isUnexplained, isStartUp: false, isFromDefault: false };
     return [{ ...each, ...origin, kind: 'pause', tone: 'degraded', value, shorterPause, predicate }];
   });
   const harms = [...listHarms(evidence)];
@@ -178,17 +179,20 @@ export function listStatedHarms(evidence: HarmEvidence): readonly Harm[] {
 export const isIncidental = ({ isStartUp, isFromDefault }: Harm): boolean =>
   isStartUp === true || isFromDefault === true;
 
-/** A copier repeats some work after almost any crash, so the long waits of other clients come before that. */
+/**
+ * A copier repeats some work after almost any crash, so the long waits of other clients come before that. A group reads a
+ * few records again after almost any failed commit, so those do not lead above any long wait.
+ */
 function putBystandersFirst(harms: readonly Harm[]): readonly Harm[] {
-  const index = harms.findIndex(({ measure }) => measure === 'workedAgain');
-  if (index < 0) return harms;
+  const isRoutine = ({ measure, value }: Harm): boolean =>
+    measure === 'workedAgain' ||
+    (measure === 'deliveredAgain' && measure === harms[0]?.measure && value <= fewRecordsMax);
+  const index = harms.findLastIndex((harm) => harm.kind === 'records' && !isRoutine(harm)) + 1;
   const rest = harms.slice(index);
+  if (rest[0]?.kind !== 'records') return harms;
+  const copier = rest.find(({ measure }) => measure === 'workedAgain')?.client;
   const isOfBystander = ({ kind, client, measure, value, lastedMs = value }: Harm): boolean =>
-    kind !== 'records' &&
-    isDurationKey(measure) &&
-    client !== null &&
-    client !== rest[0]?.client &&
-    lastedMs >= longPauseMsMin;
+    kind !== 'records' && isDurationKey(measure) && client !== null && client !== copier && lastedMs >= longPauseMsMin;
   return [...harms.slice(0, index), ...rest.filter(isOfBystander), ...rest.filter((harm) => !isOfBystander(harm))];
 }
 

@@ -10,9 +10,9 @@ import type { OperatorChange } from '../../contract/drill-causes.ts';
 import type { ClientActivity, EpisodeFailure, Period } from '../../contract/episode-views.ts';
 import { type MeasureName, parseMeasureKey } from '../../contract/measures.ts';
 import { capitalize, formatList } from '../../core/text/format.ts';
-import { aftermathMs, pauseMsMin, stallMsMin } from '../../core/clients/pauses.ts';
+import { aftermathMs, announcedPauseMsMin, pauseMsMin, stallMsMin } from '../../core/clients/pauses.ts';
 import { findCauses } from '../episodes/episode-words.ts';
-import { findForShorterPause, formatLastPauseKey, findMainGap } from './client-gaps.ts';
+import { findForShorterPause, findMainGap } from './client-gaps.ts';
 import { type Harm, type HarmEvidence, isIncidental, listLagPeaks, listStatedHarms } from './rank-harms.ts';
 
 type SubjectEvidence = HarmEvidence &
@@ -93,7 +93,7 @@ function isMeasuredBy(harm: Harm, key: string): boolean {
 function chooseHarm(harms: readonly Harm[], evidence: SubjectEvidence, requested?: string): Harm | undefined {
   const { expectations = [] } = evidence;
   const demanded = expectations.filter(({ isUpperBound }) => isUpperBound !== true);
-  const effects = harms.filter((harm) => !isIncidental(harm));
+  const effects = harms.filter((harm) => !isIncidental(harm) && !isLikeFetchWait(harm));
   const candidates = [...harms, ...listLagPeaks(evidence)];
   const findMeasured = (keys: readonly { readonly measure: string }[]): Harm | undefined => {
     const measured = candidates.filter((harm) => keys.some(({ measure }) => isMeasuredBy(harm, measure)));
@@ -108,6 +108,10 @@ function chooseHarm(harms: readonly Harm[], evidence: SubjectEvidence, requested
     preferPause(findMeasured(demanded) ?? findWorst(effects), effects)
   );
 }
+
+/** An ordinary fetch can wait for half a second, so a read pause of about that length needs a cause in order to lead. */
+const isLikeFetchWait = ({ measure, cause, value }: Harm): boolean =>
+  measure === 'readsUnavailableMs' && cause === null && value < announcedPauseMsMin;
 
 /** A slowdown without a known cause may come from a busy machine, so the producer's pause leads instead. */
 function preferPause(harm: Harm | undefined, harms: readonly Harm[]): Harm | undefined {
@@ -209,9 +213,7 @@ function findForHarm<Value>(
 ): Value | undefined {
   if (shorterPause !== undefined) return findForShorterPause(entries, shorterPause);
   // The entry of a measure is that of its longest pause.
-  return kind === 'unresolved' && hadLongerOutage.includes(name)
-    ? entries?.[formatLastPauseKey(name)]
-    : entries?.[name];
+  return kind === 'unresolved' && hadLongerOutage.includes(name) ? undefined : entries?.[name];
 }
 
 export function isSuspected(failure: EpisodeFailure, harm: Harm, evidence: SubjectEvidence): boolean {

@@ -5,7 +5,7 @@ import type { DrillVerdict } from '../../contract/drill-views.ts';
 import { isDurationKey } from '../../contract/measures.ts';
 import { capitalize, formatDuration, plural } from '../../core/text/format.ts';
 import { createNodeNamer } from '../../core/nodes.ts';
-import { describeActionOf, joinCauses, listCauses, listTimedCauses } from '../episodes/failure-causes.ts';
+import { describeActionOf, joinCauses, listTimedCauses } from '../episodes/failure-causes.ts';
 import type { StatusColor } from '../timeline/lane-types.ts';
 import {
   chooseResultSubject,
@@ -57,11 +57,7 @@ export function describeLengthOnly(verdict: DrillVerdict, { name, value, lastedM
 
 export function describeSubject(verdict: DrillVerdict, { harm, failure }: ResultSubject): Statement {
   if (harm === null) return describeUneventfulRun(verdict);
-  const [ofFailure, change] = [describeTrigger(verdict, harm, failure), findBlamedChange(harm, verdict)];
-  const causes = [
-    ...(ofFailure === null ? [] : [{ atMs: failure?.atMs ?? 0, clause: ofFailure }]),
-    ...(change ? [change] : []),
-  ];
+  const causes = hasMechanism(harm, verdict) ? listTriggers(verdict, harm, failure) : [];
   if (causes.length === 0) return toStatement(harm);
   const trigger = joinInOrder(causes);
   // A predicate that has a second clause, such as "until the clean-up", cannot take another at its end.
@@ -74,16 +70,27 @@ export function describeSubject(verdict: DrillVerdict, { harm, failure }: Result
 const joinInOrder = (causes: readonly OperatorChange[]): string =>
   joinCauses(causes.toSorted((one, other) => one.atMs - other.atMs).map(({ clause }) => clause));
 
-/** Returns a clause such as "broker 1 was killed", unless the cause names it or the harm may have another origin. */
-function describeTrigger(verdict: DrillVerdict, harm: Harm, failure: ResultSubject['failure']): string | null {
+/**
+ * Whether the run shows how a harm arose. Without that, a step that merely came before it is not named. An offline
+ * partition needs only the failure of its leader, and the last of several outages is never explained.
+ */
+function hasMechanism(harm: Harm, { hadLongerOutage = [] }: DrillVerdict): boolean {
+  if (harm.kind === 'unresolved' && hadLongerOutage.includes(harm.name)) return false;
+  return harm.isUnexplained !== true || harm.measure === 'offlineMs';
+}
+
+/** Returns clauses such as "broker 1 was killed". A failure is left out if the cause names it, or if it is in doubt. */
+function listTriggers(verdict: DrillVerdict, harm: Harm, failure: ResultSubject['failure']): readonly OperatorChange[] {
   const { episodes = [], failuresInCauses = {} } = verdict;
+  const change = findBlamedChange(harm, verdict);
+  const changes = change === undefined ? [] : [change];
   const blame = findSuspects(harm, verdict)?.blame;
-  if (failure === null || failure.kind === 'client' || blame === 'none') return null;
+  if (failure === null || failure.kind === 'client' || blame === 'none') return changes;
   const episode = episodes.find(({ failures }) => failures.includes(failure));
-  if (episode === undefined) return null;
+  if (episode === undefined) return changes;
   // A count covers the whole run, and only a producer's records are traced to the failures of brokers.
   const isOnlyEpisode = episodes.every((each) => each === episode || each.failures.length === 0);
-  if (!isDurationKey(harm.measure) && !(isOnlyEpisode && harm.acks !== undefined)) return null;
+  if (!isDurationKey(harm.measure) && !(isOnlyEpisode && harm.acks !== undefined)) return changes;
   // A loss or a lasting outage often takes two failures, and naming only one of them would mislead.
   const namesAll = harm.measure === 'lost' || harm.kind === 'unresolved' || blame === 'together';
   const suspects = episode.failures.filter((each) => each.kind !== 'client' && isSuspected(each, harm, verdict));
@@ -91,13 +98,16 @@ function describeTrigger(verdict: DrillVerdict, harm: Harm, failure: ResultSubje
     ({ repairedAtMs }) => harm.measure === 'lost' || (repairedAtMs ?? Infinity) >= failure.atMs,
   );
   const nameNodes = createNodeNamer(episode.controllerIds);
-  const clauses = namesAll ? listCauses(contributing, nameNodes) : [describeActionOf(failure, suspects, nameNodes)];
   const isDiskLoss = harm.measure === 'lost' && episode.failures.some(({ kind }) => kind === 'wiped');
   const isInCause =
     harm.cause !== null &&
     (namesAll ? contributing : [failure]).some(({ kind }) => kind === failuresInCauses[harm.name]);
-  if (isDiskLoss || isInCause || clauses.length > 2) return null;
-  return joinCauses(clauses);
+  if (isDiskLoss || isInCause) return changes;
+  if (!namesAll) return [...changes, { atMs: failure.atMs, clause: describeActionOf(failure, suspects, nameNodes) }];
+  // Two like failures share a clause only if the operator's step did not come between them.
+  const sides = groupBy(contributing, ({ atMs }) => atMs < (change?.atMs ?? 0));
+  const ofFailures = [...sides.values()].flatMap((side) => listTimedCauses(side, nameNodes));
+  return ofFailures.length > 2 ? changes : [...changes, ...ofFailures];
 }
 
 function describeUneventfulRun(verdict: DrillVerdict): Statement {

@@ -147,12 +147,24 @@ const rowsBySeed: readonly (readonly [number, readonly Row[]])[] = [
     ],
   ],
   [
-    5044,
+    90011,
     [
       ['share of a count', 'a doubled share', 'Of these, 1 came', 'Of these, 2 came'],
-      ['share of a count', 'swapped shares', /1 came after (.*), and 85 after/, '85 came after $1, and 1 after'],
+      ['share of a count', 'swapped shares', /1 came after (.*), and 5 after/, '5 came after $1, and 1 after'],
     ],
   ],
+  [
+    100021,
+    [
+      [
+        'share of a count',
+        'a step that came amid the failed records',
+        '336 came after min.insync.replicas=3 was set on orders',
+        '336 came after the preferred leader of orders-0 was elected',
+      ],
+    ],
+  ],
+  [100105, [['mechanism: no working leader', 'a broker that never led', 'broker 2 took over', 'broker 3 took over']]],
   [103, [['figure: member’s session', 'a doubled duration', 'timeout of 10 s', 'timeout of 20 s']]],
   [
     107,

@@ -3,13 +3,14 @@ import { planDrill } from '../../../main/drills/planning/plan-drill.ts';
 import { simulateDrill } from '../../../main/host/simulation/simulate-drill.ts';
 import { buildDrillCard } from '../../../main/results/words/drill-card.ts';
 import { buildDrillResultHeadline } from '../../../main/results/words/verdict-headline.ts';
-import { checkCauses } from './check-causes.ts';
+import { simulateCasualDrill } from './casual-run.ts';
+import { checkCauses, listCauseStatements } from './check-causes.ts';
 
 // In seed 134, the first failure moves a partition's leadership to the broker that fails next.
 // In seed 4186, a healthy follower backs off after a change of leader. The other seeds once had a wrong cause.
 test.each([
   12, 63, 134, 1089, 1108, 1134, 3082, 3239, 4186, 5013, 5036, 5041, 5052, 60099, 60288, 70214, 70130, 70134, 70245,
-  70133, 70140, 70142,
+  70133, 70140, 70142, 80059, 80108, 80119, 80207, 90039, 90091, 90125,
 ])('the causes of casual drill %i survive their control runs', async (seed) => {
   const statements: { isTrue: boolean; kind: string; text: string }[] = [];
   await checkCauses(seed, (kind, isTrue, text) => statements.push({ isTrue, kind, text }));
@@ -22,6 +23,19 @@ test('a pause at the end of the steps is not blamed on an earlier failure that i
   await checkCauses(70163, (_kind, isTrue, text) => statements.push({ isTrue, text }));
   expect(statements.filter(({ isTrue }) => !isTrue)).toEqual([]);
   expect(statements.map(({ text }) => text)).toContain('Producer “shop” was paused for 420 ms, until the clean-up.');
+});
+
+const listStatements = async (seed: number): Promise<readonly string[]> =>
+  listCauseStatements(await simulateCasualDrill(seed)).map(({ text }) => text);
+
+test('a pause without an observed mechanism names no step', async () => {
+  expect(await listStatements(80144)).toContainEqual(
+    expect.stringContaining('was unable to write to orders-0 for 948 ms. The run shows no cause for this.'),
+  );
+});
+
+test('a rebalance that cannot finish does not split a commit pause', async () => {
+  expect(await listStatements(70032)).toContainEqual(expect.stringContaining('unable to commit offsets for 37.9 s'));
 });
 
 async function simulate(body: string) {
@@ -212,3 +226,20 @@ groups: { mailer: { topic: mail, maxPollInterval: 1s } }
 steps: [wait: 1s, hangMember: mailer, wait: 1500ms, restartClient: mailer, wait: 2s, stopMember: mailer, wait: 8s, addMember: mailer, wait: 2s]`);
   expect(verdict.causes?.['readsUnavailableMs.mailer']).toBe('No consumer was assigned mail-0.');
 });
+
+test.each([
+  [2000, /^Group “billing” was paused on orders-0 for \d\.\d s/],
+  [60_000, /^Group “billing” read \d{2} records again/],
+])(
+  'a long pause leads before repeated reads only if they are few, with commits every %i ms',
+  async (interval, headline) => {
+    const { sentence, verdict } = await simulate(`
+cluster: { brokers: 1 }
+topics: { orders: {} }
+producers: { shop: { topic: orders, rate: 5 } }
+groups: { billing: { topic: orders, settings: { auto.commit.interval.ms: ${interval} } } }
+steps: [wait: 3500ms, crashMember: billing, addMember: billing, wait: 9s]`);
+    expect(verdict.measures['deliveredAgain']).toBeGreaterThan(0);
+    expect(sentence).toMatch(headline);
+  },
+);

@@ -105,6 +105,24 @@ steps: [wait: 1s, stop: broker 2, wait: 1s, kill: broker 1, start: broker 2, wai
   expect(text).toMatch(sentence);
 });
 
+test('the steps of a joint cause are listed in their order', async () => {
+  const { sentence } = await simulate(`
+cluster: { brokers: 2, controllers: 1, configs: { unclean.leader.election.interval.ms: 500 } }
+topics: { orders: { replicas: [[1, 2]], configs: { min.insync.replicas: 1 } } }
+producers: { shop: { topic: orders, rate: 20 } }
+steps:
+  - wait: 1s
+  - kill: broker 2
+  - wait: 3s
+  - config: { topic: orders, set: { unclean.leader.election.enable: true } }
+  - kill: broker 1
+  - start: broker 2
+  - wait: 4s`);
+  expect(sentence).toMatch(
+    /after broker 2 was killed, then unclean.leader.election.enable=true was set on orders, then broker 1 was killed\.$/,
+  );
+});
+
 test('the records that compaction removed are counted', async () => {
   const { text } = await simulate(`
 cluster: { brokers: 1, configs: { log.cleaner.backoff.ms: 500 } }

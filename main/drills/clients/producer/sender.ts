@@ -44,7 +44,7 @@ export type SenderOptions = {
   readonly accumulator: RecordAccumulator;
   readonly onEvent: (event: ProducerEvent) => void;
   /** Called when a Produce request times out, or when a batch fails after its delivery timeout. */
-  readonly onTimeout: (setting: ProducerTimeoutName) => void;
+  readonly onTimeout: (setting: ProducerTimeoutName, brokerId?: number) => void;
   /** Called when new batches wait for an older one at a former leader. Java's producer would send them. */
   readonly onHeldForFormerLeader?: (() => void) | undefined;
   /** Called for each partition after each run of the send loop. */
@@ -371,7 +371,7 @@ export class Sender {
     this.#endRequest(node, entries);
     const isUnsent = error instanceof NetworkError && ['refused', 'unreachable', 'overloaded'].includes(error.code);
     const hasTimedOut = error instanceof NetworkError && error.code === 'timeout';
-    if (hasTimedOut) this.#options.onTimeout('request.timeout.ms');
+    if (hasTimedOut) this.#options.onTimeout('request.timeout.ms', node);
     // Java reports a timeout under its own name, but refreshes the metadata as after any other disconnection.
     const errorCode = hasTimedOut ? ErrorCode.REQUEST_TIMED_OUT : ErrorCode.NETWORK_EXCEPTION;
     const message = errorMessage(error);
