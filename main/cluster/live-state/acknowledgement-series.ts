@@ -5,6 +5,7 @@
 
 import type { WriteOutcome } from '../../broker/contract.ts';
 import type { Gap, OldestRecord, Span } from '../../contract/producer-views.ts';
+import { lengthOf } from '../../contract/write-gaps.ts';
 import { pauseMsMin } from '../../core/clients/pauses.ts';
 import { UsualInterval } from './usual-interval.ts';
 import { provesPresence } from './client-presence.ts';
@@ -33,6 +34,8 @@ export class AcknowledgementSeries {
   #latestMs: number;
   #latestBrokerId: number | null = null;
   #open = createOpenGap();
+  /** The latest troubled requests of the open gap between which a record was waiting all the time. */
+  #troubledRun: Span | null = null;
   #obstructedUntilMs = -Infinity;
   #backlogUntilMs = -Infinity;
   readonly #correctableGaps: MutableGap[] = [];
@@ -66,11 +69,18 @@ export class AcknowledgementSeries {
     const { receivedMs, atMs, error } = outcome;
     const open = this.#open;
     this.#obstructedUntilMs = Math.max(this.#obstructedUntilMs, atMs);
-    const fromMs = open.requests?.fromMs ?? Math.max(receivedMs, this.#latestMs);
-    open.requests = { fromMs, toMs: Math.max(atMs, open.requests?.toMs ?? fromMs) };
+    const fromMs = this.#troubledRun?.fromMs ?? Math.max(receivedMs, this.#latestMs);
+    const run = (this.#troubledRun = { fromMs, toMs: Math.max(atMs, this.#troubledRun?.toMs ?? fromMs) });
+    if (open.requests === null || lengthOf(run) >= lengthOf(open.requests)) open.requests = run;
     if (provesPresence(outcome)) open.presentMs = Math.max(open.presentMs, atMs);
     open.slowestRequestMs = Math.max(open.slowestRequestMs, atMs - receivedMs);
     open.lastError = error ?? open.lastError;
+  }
+
+  /** Takes the success of a failed record on another partition. Nothing waits here until the next troubled request. */
+  addRedirectedRetry(atMs: number): void {
+    this.addDoubtfulAcknowledgement(atMs);
+    this.#troubledRun = null;
   }
 
   addDoubtfulAcknowledgement(atMs: number): void {
@@ -107,6 +117,7 @@ export class AcknowledgementSeries {
     this.#latestBrokerId = brokerId;
     const obstacleMs = Math.max(lastAtMs, this.#open.obstacle?.atMs ?? lastAtMs);
     this.#open = createOpenGap();
+    this.#troubledRun = null;
     // An acknowledgement that is reported late does not remove an obstacle that was seen after it.
     if (this.#obstructedUntilMs > lastAtMs) this.#open.obstacle = { atMs: obstacleMs, wasWriting: true };
     return gap;

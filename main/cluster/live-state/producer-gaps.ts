@@ -140,7 +140,7 @@ export class ProducerGaps {
     for (const [failed, id] of this.#failedIds) {
       if (ids?.includes(id) !== true) continue;
       this.#failedIds.delete(failed);
-      this.#seriesOf(failed).addDoubtfulAcknowledgement(atMs);
+      this.#seriesOf(failed).addRedirectedRetry(atMs);
     }
   }
 

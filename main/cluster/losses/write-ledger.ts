@@ -270,13 +270,13 @@ export class WriteLedger {
     const written = { fromMs: sinceMs + scanLeadMs, toMs: query.toMs };
     const isIncomplete =
       isAtLimit || (!isRead && query.isLast) || entries.some(({ ledger }) => ledger.hasMissedWrites(written));
-    const resenders = entries.flatMap(({ ledger }, index) =>
-      isIncomplete && doubtsMs[index] !== Infinity ? ledger.listWriters(mayResend) : [],
-    );
-    const atRisk = unchecked.flatMap((ledger) => ledger.listWriters());
     // A write that was in flight during the failure does not belong to a client that was idle throughout.
     const isActive = ({ clientId }: Sender): boolean =>
       (this.#activeMs.get(`${topic} ${clientId}`) ?? Infinity) >= query.fromMs - recentMs;
+    const resenders = entries.flatMap(({ ledger }, index) =>
+      isIncomplete && doubtsMs[index] !== Infinity ? ledger.listWriters(mayResend).filter(isActive) : [],
+    );
+    const atRisk = unchecked.flatMap((ledger) => ledger.listWriters());
     const sent = copies
       .flat()
       .map((each) =>

@@ -34,6 +34,13 @@ test('a producer has a usable leader while that acknowledges its writes, althoug
   expect((await runScenario(528_806, generateScenario(528_806))).problems).toEqual([]);
 });
 
+test.each([
+  ['a KafkaJS producer does not wait between two refusals whose retries succeeded on another partition', 91_027],
+  ['an idle producer has no unknown duplicates if retention deletes the records of others', 91_002],
+])('%s', async (_, seed) => {
+  expect((await runScenario(seed, generateScenario(seed))).problems).toEqual([]);
+});
+
 test('the quorum survives when the disks of all brokers are replaced at the same time', async () => {
   const { problems, results } = await runScenario(2, withWipes(generateScenario(2)));
   expect(problems).toEqual([]);
