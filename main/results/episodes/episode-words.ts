@@ -190,6 +190,17 @@ export function findTakeovers({ elections, uncleanElections }: Episode): readonl
   );
 }
 
+/**
+ * Returns the election that deposed the broker from which a takeover's leader took over. It precedes the takeover if
+ * the controller first elected a broker that was down.
+ */
+export function findDeposition(takeover: ElectionRecord, episode: Episode): ElectionRecord {
+  const takeovers = findTakeovers(episode);
+  const earlier = episode.elections.filter(({ of, epoch }) => of === takeover.of && epoch < takeover.epoch);
+  const unused = earlier.slice(earlier.findLastIndex((each) => takeovers.includes(each)) + 1);
+  return unused.find(({ leader, previousLeader }) => leader !== previousLeader) ?? takeover;
+}
+
 /** Kafka also calls it unclean when it elects the last leader again after a crash, although that one never fell behind. */
 export function findUncleanReturns(episode: Episode): readonly ElectionRecord[] {
   return episode.elections.filter((each) => each.isUnclean && isReturn(each, episode));

@@ -16,7 +16,13 @@ import { formatSubject, isOngoing, type LiveClaim } from '../claims/claim-words.
 import { explainLoss } from '../claims/loss-cause.ts';
 import { isReadPause, isWritePause, selectClientClaim, warnsOfFailedSends } from '../claims/stated-wait.ts';
 import { findFailovers } from './client-periods.ts';
-import { findLongestRepairWait, findTakeovers, formatBrokers, repairWaitReasons } from './episode-words.ts';
+import {
+  findLongestRepairWait,
+  findDeposition,
+  findTakeovers,
+  formatBrokers,
+  repairWaitReasons,
+} from './episode-words.ts';
 import { durationOf, isWithin, mergePeriods } from './periods.ts';
 import { describeLossMechanism } from './loss-mechanism.ts';
 import { describeSoFar, findNotedPause, haveSameFigure, isWriteWait, warnOfLongerWaits } from './result-headline.ts';
@@ -180,7 +186,10 @@ function measureFailover(episode: Episode, part: ClientPeriod, periods: readonly
 function explainFailover(episode: Episode): string | null {
   const wait = findLongestRepairWait([episode]);
   if (wait !== null) return `No replica could take over, because ${repairWaitReasons[wait.reason]}.`;
-  const takeovers = findTakeovers(episode);
+  const takeovers = findTakeovers(episode).map((each) => {
+    const { previousLeader, trigger } = findDeposition(each, episode);
+    return { ...each, previousLeader, trigger };
+  });
   const former = [
     ...new Set(takeovers.flatMap(({ previousLeader }) => ((previousLeader ?? -1) < 0 ? [] : (previousLeader ?? [])))),
   ];

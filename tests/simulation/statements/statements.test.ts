@@ -37,6 +37,7 @@ test('a producer has a usable leader while that acknowledges its writes, althoug
 test.each([
   ['a KafkaJS producer does not wait between two refusals whose retries succeeded on another partition', 91_027],
   ['an idle producer has no unknown duplicates if retention deletes the records of others', 91_002],
+  ['a broker that was elected while it was down is not named as the former leader', 92_056],
 ])('%s', async (_, seed) => {
   expect((await runScenario(seed, generateScenario(seed))).problems).toEqual([]);
 });
