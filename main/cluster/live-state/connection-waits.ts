@@ -10,11 +10,14 @@ import { UsualInterval } from './usual-interval.ts';
 
 /** A broker that can be reached again reads the requests that waited in its sockets within this time. */
 const readMsMax = 500;
+const unconfirmedResponsesMax = 20;
 
 export class ConnectionWaits {
   readonly #isTrusted: boolean;
   readonly #rhythm = new UsualInterval();
   #respondedMs: number | null = null;
+  /** The times of the latest responses that have left, but were not yet known to have been read. */
+  readonly #unconfirmedMs: number[] = [];
   #unreachable = { fromMs: -Infinity, toMs: -Infinity };
   #reportedMs = 0;
 
@@ -29,9 +32,12 @@ export class ConnectionWaits {
 
   /** Returns a wait that is longer than the one returned before for the same request, or null. */
   add(outcome: WriteOutcome): Gap | null {
-    if (!this.#isTrusted || !provesPresence(outcome)) return null;
     const { kind, atMs, lastAtMs = atMs } = outcome;
-    const span = { fromMs: this.#findSentMs(outcome), toMs: atMs };
+    if (kind === 'sent' && this.#unconfirmedMs.push(atMs) > unconfirmedResponsesMax) this.#unconfirmedMs.shift();
+    if (!this.#isTrusted || !provesPresence(outcome)) return null;
+    // The response to an earlier request may have ended the pause, although this request kept waiting.
+    const progressMs = this.#unconfirmedMs.findLast((each) => each < atMs) ?? -Infinity;
+    const span = { fromMs: Math.max(this.#findSentMs(outcome), progressMs), toMs: atMs };
     const waitMs = span.toMs - span.fromMs;
     const isReported = waitMs >= announcedPauseMsMin + (kind === 'waiting' ? this.#reportedMs : 0);
     if (isReported) this.#reportedMs = waitMs;
