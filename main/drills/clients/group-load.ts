@@ -403,7 +403,9 @@ export class ConsumerGroupWorkload {
     progress.acknowledgedEnd = offset;
     this.observations.addAcknowledgedEnd(partition, offset, this.#nowMs);
     this.#updateBacklog(partition);
-    if (isBehind(progress)) this.observations.addStallReason(partition, this.#findStallReason(progress), this.#nowMs);
+    // A partition without an owner cannot resume, even if its pause began with a fetch and no record is waiting.
+    if (isBehind(progress) || progress.owner === null)
+      this.observations.addStallReason(partition, this.#findStallReason(progress), this.#nowMs);
   }
 
   #findStallReason({ owner, nextOffset, highWatermark, openTransactionOffset }: PartitionProgress): StallReason {

@@ -169,8 +169,9 @@ function blameFewerReplicas(change: PerformedChange, harm: HarmPeriod, findings:
   const sparedIds = before?.replicas.filter(isUp).map(({ brokerId }) => brokerId) ?? [];
   const wouldSuffice = ({ replicas, inSyncMin = 1 }: PartitionView): boolean =>
     replicas.length < (before?.replicas.length ?? 0) && sparedIds.length >= Math.max(inSyncMin, before?.inSyncMin ?? 1);
-  const replicaCount = findStateAt(harm, harm.fromMs, findings)?.replicas.length ?? Infinity;
-  const hadSuccessor = replicaCount < (before?.replicas.length ?? 0) && sparedIds.length > 0;
+  const state = findStateAt(harm, harm.fromMs, findings);
+  // A successor without enough in-sync replicas could neither have acknowledged records nor have shown them to readers.
+  const hadSuccessor = state !== undefined && wouldSuffice(state);
   const waits = findings.episodes
     .flatMap(({ outages }) => outages.filter(({ partition }) => partition === harm.partition))
     .flatMap((outage) => outage.waits.filter(({ reason }) => reason === 'noInSyncReplica'));

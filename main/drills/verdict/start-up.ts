@@ -2,11 +2,15 @@
 
 import { isWaitStep, type ClientOutage, type DrillStepRecord } from '../../contract/drill-views.ts';
 import { formatMeasureKey } from '../../contract/measures.ts';
+import { pauseMsMin } from '../../core/clients/pauses.ts';
+import { profileConfigs } from '../../core/settings/broker-profiles.ts';
 import { findMainGap } from '../../results/timeline/client-gaps.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import type { Findings } from './findings.ts';
 import { findLongestGap, isLagOfPause, toMonotonic } from './pause-causes.ts';
 import { listStrongFailures } from './suspected-failures.ts';
+
+const defaultHeartbeatIntervalMs = 5000;
 
 export const listActingSteps = ({ steps }: Pick<Findings, 'steps'>): readonly DrillStepRecord[] =>
   steps.filter((step) => !isWaitStep(step) && step.isCleanUp !== true);
@@ -30,14 +34,25 @@ function wasDisturbed({ plan, observations }: ConsumerGroupWorkload, atMs: numbe
   );
 }
 
+/** With KIP-848, the first owner learns only from its next heartbeat that the other first members get partitions too. */
+function isFirstHeartbeat(atMs: number, { plan, observations }: ConsumerGroupWorkload, findings: Findings): boolean {
+  const configs = { ...profileConfigs(findings.plan.profile), ...findings.plan.configs };
+  const intervalMs = Number(configs['group.consumer.heartbeat.interval.ms'] ?? defaultHeartbeatIntervalMs);
+  const dueMs = (observations.assignedAtMs ?? Infinity) + intervalMs;
+  return plan.protocol === 'consumer' && plan.members > 1 && Math.abs(atMs - dueMs) < pauseMsMin;
+}
+
 /** Whether a partition lost its owner while the group's first members were dividing the partitions, or never had one. */
 export function wasForming(gap: ClientOutage, group: ConsumerGroupWorkload, findings: Findings): boolean {
   const { balancedAtMs, releases } = group.observations;
   const { fromMs, toMs } = toMonotonic(gap, findings);
+  if (group.plan.members === 0) return false;
   const release = releases.findLast(({ partition, atMs }) => gap.partition.endsWith(`-${partition}`) && atMs < toMs);
-  const releasedMs = (release?.atMs ?? toMs) - findings.originMs;
+  const releasedMs = release?.atMs ?? toMs;
   return (
-    group.plan.members > 0 && (fromMs < (balancedAtMs ?? Infinity) || !wasDisturbed(group, releasedMs + 1, findings))
+    fromMs < (balancedAtMs ?? Infinity) ||
+    isFirstHeartbeat(releasedMs, group, findings) ||
+    !wasDisturbed(group, releasedMs - findings.originMs + 1, findings)
   );
 }
 

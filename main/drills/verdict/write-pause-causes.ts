@@ -8,7 +8,7 @@ import type { PacedProducer } from '../clients/paced-producer.ts';
 import { lengthOf } from '../clients/pause-meter.ts';
 import type { CauseSentence } from './cause-sentence.ts';
 import type { Findings } from './findings.ts';
-import { lacksReplicas, listStaleAddresses } from './partition-states.ts';
+import { lacksReplicas, listStaleAddresses, listStates } from './partition-states.ts';
 import {
   explainOfflinePartition,
   explainPart,
@@ -120,7 +120,13 @@ export function explainWritePause(
     .find(({ move }) => move !== undefined);
   const wasRefused = offline === false ? waitsFor('refused').length > 0 : isMainPart(waitsFor('refused'), gap);
   const isInjected = wasRefused && isRefusalInjected(gap, findings);
-  const refusedMs = wasRefused && !isInjected ? sumWithin(waitsFor('refused'), gap) : 0;
+  // A broker that has lost its leadership without knowing it refuses writes too, but is no longer the leader.
+  const deposed = [
+    ...listStates(gap.partition, gap, findings).filter(({ state }) => state.leader < 0),
+    ...listStaleAddresses(gap, findings),
+  ];
+  const refusals = waitsFor('refused').flatMap((wait) => subtractPeriods(wait, deposed));
+  const refusedMs = wasRefused && !isInjected ? sumWithin(refusals, gap) : 0;
   const replication = acks === 'all' ? explainReplicationWait(gap, refusedMs, throttles, findings) : [];
   const hasAwaitedReplicas = replication.some((sentence) => sentence !== false);
   const suspects = listPauseSuspects(gap, acks === 'all', findings);
