@@ -167,8 +167,15 @@ function blameFewerReplicas(change: PerformedChange, harm: HarmPeriod, findings:
   const isUp = ({ brokerId }: { readonly brokerId: number }): boolean =>
     listStrongFailures(findings).every((each) => each.brokerId !== brokerId || each.atMs > harm.toMs);
   const sparedIds = before?.replicas.filter(isUp).map(({ brokerId }) => brokerId) ?? [];
+  // A partition's own minimum is capped at its replica count, so with the removed replicas a higher one would have applied.
+  const minimums = listPerformedChanges(findings).flatMap(({ action, atMs }) =>
+    action.kind === 'config' && atMs <= harm.toMs && isOfTopic(harm.partition, findings.prefix + action.topic)
+      ? Number(action.set[minimumSetting] ?? 1)
+      : [],
+  );
   const wouldSuffice = ({ replicas, inSyncMin = 1 }: PartitionView): boolean =>
-    replicas.length < (before?.replicas.length ?? 0) && sparedIds.length >= Math.max(inSyncMin, before?.inSyncMin ?? 1);
+    replicas.length < (before?.replicas.length ?? 0) &&
+    sparedIds.length >= Math.max(inSyncMin, before?.inSyncMin ?? 1, ...minimums);
   const state = findStateAt(harm, harm.fromMs, findings);
   // A successor without enough in-sync replicas could neither have acknowledged records nor have shown them to readers.
   const hadSuccessor = state !== undefined && wouldSuffice(state);
