@@ -23,7 +23,7 @@ function findPossibleWaitMs(reader: ReaderTruth, act: ActRecord): number {
     // Only a record with acks=all is known to have been readable when it was acknowledged.
     const unread = writers.flatMap(({ plan, writes }) =>
       writes
-        .filter((each) => each.partition === partition)
+        .filter((each) => (each.partition ?? each.acknowledgedPartition) === partition)
         .map(({ sentMs, doneMs, outcome }) => ({
           sentMs,
           readableMs: plan.acks === -1 && outcome === 'acknowledged' ? doneMs : Infinity,

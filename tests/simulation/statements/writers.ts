@@ -22,6 +22,8 @@ export type Write = {
   /** Null if each attempt chooses its partition again. */
   partition: number | null;
   rejectedPartition?: number;
+  /** The partition on which a record without a fixed one was acknowledged. */
+  acknowledgedPartition?: number;
   /** Set if the record was sent more than once. The real libraries do not report this. */
   wasRetried?: boolean;
   doneMs: number;
@@ -192,8 +194,11 @@ export class Writer {
       const response =
         leader < 0 ? Promise.resolve(null) : this.#client.send(leader, produceApi, request, { version: 7 });
       const errorCode = (await response.catch(() => null))?.responses[0]?.partitionResponses[0]?.errorCode;
-      if (errorCode === 0) this.#acknowledge(index);
-      if (errorCode === 0) return 'acknowledged';
+      if (errorCode === 0) {
+        write.acknowledgedPartition = index;
+        this.#acknowledge(index);
+        return 'acknowledged';
+      }
       this.#noteFailure(errorCode === undefined ? null : errorName(errorCode));
       if (errorCode !== undefined && !isRetriable(errorCode)) {
         write.rejectedPartition = index;
