@@ -77,7 +77,7 @@ export async function populateScreenshotCluster(bootstrap: string): Promise<() =
   });
   await fillTransfers(kafka);
   await fillBalances(kafka);
-  await admin.setOffsets({ groupId: 'fraud-check', topic: 'transfers', partitions: [{ partition: 0, offset: '3' }] });
+  await leaveUnreadRecords(bootstrap);
   const member = await ShareMember.join(bootstrap, 'couriers', 'transfers');
   const readers = [...(await growGroup(bootstrap)), await startSlowReader(bootstrap)];
   const openTransactions = await startOpenTransactions(kafka);
@@ -88,6 +88,14 @@ export async function populateScreenshotCluster(bootstrap: string): Promise<() =
     await member.leave().catch(() => undefined);
     await Promise.all(readers.map((reader) => reader.disconnect()));
   };
+}
+
+/** Creates a group that has a lag and no members. kafkajs joins the group to set its offsets, so it appears as a service. */
+async function leaveUnreadRecords(bootstrap: string): Promise<void> {
+  const admin = createKafkaJsClient(bootstrap, 'fraud-check').admin();
+  await admin.connect();
+  await admin.setOffsets({ groupId: 'fraud-check', topic: 'transfers', partitions: [{ partition: 0, offset: '3' }] });
+  await admin.disconnect();
 }
 
 /** Starts three members one after another, so that the group has rebalances to show. */
@@ -107,7 +115,7 @@ async function growGroup(bootstrap: string): Promise<Consumer[]> {
 
 /** Starts a group that is slower than the demo's producer, so that it has a growing lag to show. */
 async function startSlowReader(bootstrap: string): Promise<Consumer> {
-  const reader = createKafkaJsClient(bootstrap, 'invoicing-1').consumer({
+  const reader = createKafkaJsClient(bootstrap, 'invoicing').consumer({
     groupId: 'invoicing',
     maxBytesPerPartition: 8192,
   });

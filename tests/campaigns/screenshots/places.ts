@@ -63,6 +63,8 @@ async function showFailover(page: Page): Promise<void> {
     .getByRole('region', { name: 'Headline' })
     .filter({ hasText: /was killed\.\s+No acknowledged record/ })
     .waitFor();
+  await expect(new ClusterPage(page).headline()).toContainText('The demo paused for', { timeout: 60_000 });
+  await page.getByRole('button', { name: /^Show the partition of billing.*Caught up/ }).waitFor();
 }
 
 let watchedCluster: TestCluster | null = null;
@@ -100,7 +102,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await page.getByRole('link', { name: 'Watch the simulation' }).waitFor({ timeout: 60_000 });
     }),
     cluster: 'services',
-    height: 800,
+    height: 690,
   },
   targetAt('quorum', '#/quorum', (page) => page.getByRole('tab', { name: 'Metadata log' }).waitFor()),
   targetAt('topics', '#/topics', (page) => row(page, /balances/)),
@@ -219,6 +221,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
   },
   {
     name: 'search',
+    height: 722,
     cluster: 'fresh',
     show: async (page) => {
       await navigateToHash(page, '#/topics');
@@ -244,6 +247,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
   },
   {
     name: 'probe',
+    height: 900,
     cluster: 'fresh',
     show: async (page) => {
       await navigateToHash(page, '#/drills/probe');

@@ -6,7 +6,7 @@
   import { MetricSamples } from '../../../state/samples.svelte.ts';
   import { formatPeriod } from '../../../text/format.ts';
   import ConsumerView from './ConsumerView.svelte';
-  import { summarizeLiveLines } from './lag-curve.ts';
+  import { buildLiveLagHistory } from './lag-curve.ts';
   import LagCurve from './LagCurve.svelte';
   import { drawObservedGroup } from './observed-consumers.ts';
 
@@ -28,18 +28,7 @@
   });
 
   const pictures = $derived([drawObservedGroup(group, topic, model.current)]);
-  const prefix = $derived(`${topic}-`);
-  const history = $derived.by(() => {
-    const { list } = samples;
-    const lines = Object.keys(list.at(-1)?.partitionLags ?? {})
-      .filter((key) => key.slice(0, key.lastIndexOf('-') + 1) === prefix)
-      .map((key) => ({
-        label: `P${key.slice(prefix.length)}`,
-        values: list.map(({ partitionLags }) => partitionLags[key] ?? null),
-      }));
-    const totals = list.map(({ lag }) => lag);
-    return { timesMs: list.map(({ wallMs }) => wallMs), lines: summarizeLiveLines(lines, totals) };
-  });
+  const history = $derived(buildLiveLagHistory(samples.list, group, topic));
   const toMs = $derived(history.timesMs.at(-1) ?? 0);
   const spanMs = $derived(60_000 * Math.max(1, Math.round((toMs - (history.timesMs[0] ?? 0)) / 60_000 + 0.4)));
   const everyMs = $derived(Math.max(sampleIntervalMs, model.current.facts.external?.everyMs ?? 0));

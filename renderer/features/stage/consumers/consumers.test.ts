@@ -7,7 +7,7 @@ import type { GroupPartitionView, GroupView } from '../../../../main/contract/vi
 import { assertDefined } from '../../../../main/core/assert.ts';
 import { drawCloseUp } from './close-up.ts';
 import { type ConsumerPicture, listRows } from './consumer-picture.ts';
-import { summarizeLines, summarizeLiveLines } from './lag-curve.ts';
+import { buildLiveLagHistory, summarizeLines, summarizeLiveLines } from './lag-curve.ts';
 import { layOutMembers } from './member-layout.ts';
 import { drawObservedGroup, listGroupsOf } from './observed-consumers.ts';
 import { historyCells, listRowCells } from './offset-cells.ts';
@@ -136,6 +136,13 @@ test('the lag curve names the partitions that stand out, and an unknown lag make
     { label: 'P2', values: [5, 900] },
     { label: 'Others', isRest: true, values: [6, null] },
   ]);
+});
+
+test('the live lag curve ends on the current lag, and not on that of the newest sample', () => {
+  const samples = [10, 20].map((lag) => ({ wallMs: lag * 100, lag, partitionLags: { 'orders-0': lag } }));
+  const group = { ...groupOf({ lag: 26 }), totalLag: 26 };
+  expect(buildLiveLagHistory(samples, group, 'orders').lines).toEqual([{ label: 'P0', values: [10, 26] }]);
+  expect(buildLiveLagHistory(samples, group, 'audit').lines).toEqual([{ label: 'Group', values: [10, 26] }]);
 });
 
 test('members with one client id have distinct names, and only the disconnected one is marked', () => {

@@ -1,5 +1,7 @@
 // Chooses the few lines of the lag curve below the Consumers view.
 
+import type { GroupMetricsSample } from '../../../../main/contract/sample-views.ts';
+import type { GroupView } from '../../../../main/contract/views.ts';
 import { findLargest, sumKnown } from './consumer-picture.ts';
 
 export type LagLine = {
@@ -24,6 +26,23 @@ export function summarizeLines(lines: readonly LagLine[]): readonly LagLine[] {
   const others = lines.filter((line) => !named.includes(line));
   const values = others[0]?.values.map((_, index) => sumKnown(others.map((line) => line.values[index] ?? null))) ?? [];
   return [...named, { label: named.length > 0 ? 'Others' : 'Total', isRest: named.length > 0, values }];
+}
+
+/** The newest sample is up to a second old. The curve ends on the group's current lags instead, which the rows above it show. */
+export function buildLiveLagHistory(
+  samples: readonly (Pick<GroupMetricsSample, 'lag' | 'partitionLags'> & { readonly wallMs: number })[],
+  group: GroupView,
+  topic: string,
+): LagHistory {
+  const last = samples.length - 1;
+  const lines = group.partitions.flatMap(({ partition, lag, ...each }) => {
+    const key = `${topic}-${partition}`;
+    if (each.topic !== topic || samples[last]?.partitionLags[key] === undefined) return [];
+    const values = samples.map(({ partitionLags }, index) => (index === last ? lag : (partitionLags[key] ?? null)));
+    return { label: `P${partition}`, values };
+  });
+  const totals = samples.map(({ lag }, index) => (index === last ? group.totalLag : lag));
+  return { timesMs: samples.map(({ wallMs }) => wallMs), lines: summarizeLiveLines(lines, totals) };
 }
 
 /** Chooses the lines of a live group, in which a partition without an offset would make every sum unknown. */

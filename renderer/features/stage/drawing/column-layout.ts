@@ -25,6 +25,7 @@ export const letterWidth = 7;
 
 /** A name that exceeds `headingWidthMax` is shortened, unless its columns are wider anyway. */
 type Density = { readonly pitchMin: number; readonly headingWidthMax: number };
+const spacious: Density = { pitchMin: 24, headingWidthMax: 180 };
 const roomy: Density = { pitchMin: 24, headingWidthMax: 98 };
 const tight: Density = { pitchMin: 18, headingWidthMax: 98 };
 const dense: Density = { pitchMin: 16, headingWidthMax: 64 };
@@ -36,7 +37,7 @@ export function layOutColumns(
   widthMax: number,
 ): ColumnLayout {
   const { topics, topic, focus } = stage;
-  for (const density of [roomy, tight, dense]) {
+  for (const density of [spacious, roomy, tight, dense]) {
     const layout = place(topics.map((each) => expand(each, density)));
     if (layout.width <= widthMax) return layout;
   }

@@ -59,11 +59,11 @@
       {const isLong = $derived(client.length > shortNameLengthMax)}
       <tr>
         <th scope="row" data-tip={[client, detail, total].filter(Boolean).join(' · ')}>
-          <span class={['truncate', { 'keep-end': isLong }]}>
+          <span class={isLong ? 'truncate keep-end' : 'whole-words'}>
             {#if isLong}
               <bdi dir="ltr" aria-hidden="true">{shortenName(client, names, shortNameLengthMax)}</bdi>
               <span class="visually-hidden">{client}</span>
-            {:else}<bdi>{client}</bdi>{/if}
+            {:else}<bdi class="name truncate">{client}</bdi>{/if}
             <small class={{ 'visually-hidden': isLong }}>{detail}</small>
           </span>
           <span class="activities" aria-hidden="true">
@@ -145,7 +145,14 @@
     padding-right: 8px;
     font-size: var(--size-table);
   }
+  .name {
+    display: inline-block;
+    max-width: 100%;
+    vertical-align: top;
+  }
+  /* A detail that does not fit is left to the tooltip. */
   small {
+    white-space: nowrap;
     font-size: var(--size-caption);
     color: var(--text-3);
   }
