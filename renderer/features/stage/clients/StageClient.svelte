@@ -25,6 +25,8 @@
   /** In a narrow card, a long state takes the line of the detail. */
   const wrapsState = $derived(controls === undefined && card.state.text.length * stateCharacterWidth > box.width - 18);
   const { name, detail, state, target } = $derived(card);
+  /** The button's accessible name must contain its visible text. The tooltip has the whole detail. */
+  const shownDetail = $derived(fitDetail(card, box.width));
   const lines = $derived(splitName(name, box.width, isLow ? 1 : 2, names));
 </script>
 
@@ -46,7 +48,7 @@
   {/if}
   <button
     type="button"
-    aria-label="Show the partition of {name}: {[detail, state.text].filter(Boolean).join(', ')}"
+    aria-label="Show the partition of {name}: {[shownDetail, state.text].filter(Boolean).join(', ')}"
     data-tip={[detail, state.text, state.tip]
       .filter((line, index, all) => line && all.indexOf(line) === index)
       .join('\n')}
@@ -54,7 +56,7 @@
     onclick={() => target && onchoose(target)}
   >
     {#if !(controls && isLow) && !wrapsState}<span class="detail truncate keep-end">
-        <bdi dir="ltr">{fitDetail(card, box.width)}</bdi>
+        <bdi dir="ltr">{shownDetail}</bdi>
       </span>{/if}
     <span class={['state', { wraps: wrapsState }]}>{state.text}</span>
   </button>

@@ -14,14 +14,14 @@ test('the last line distinguishes a name from another with the same start and en
 });
 
 test('a detail is shortened by whole words, and a producer keeps its acks', () => {
-  const fitAll = (role: 'producer' | 'group', detail: string) =>
-    [220, 150, 125].map((width) => fitDetail({ role, detail }, width));
-  expect(fitAll('group', 'reads shop.payments · 1 member')).toEqual([
+  const fitAll = (role: 'producer' | 'group', detail: string, narrowest: number) =>
+    [220, 150, narrowest].map((width) => fitDetail({ role, detail }, width));
+  expect(fitAll('group', 'reads shop.payments · 1 member', 125)).toEqual([
     'reads shop.payments · 1 member',
     'reads shop.payments',
     'shop.payments',
   ]);
-  expect(fitAll('producer', 'to shop.orders · acks=all')).toEqual([
+  expect(fitAll('producer', 'to shop.orders · acks=all', 135)).toEqual([
     'to shop.orders · acks=all',
     'shop.orders · acks=all',
     '…orders · acks=all',

@@ -38,5 +38,8 @@ export function fitDetail({ role, detail }: Pick<StageCard, 'role' | 'detail'>, 
   if (detail.length <= lengthMax || topic === undefined) return detail;
   const suffix = role === 'producer' ? setting : '';
   const withVerb = `${verb} ${topic}${suffix}`;
-  return withVerb.length <= lengthMax ? withVerb : `${shortenName(topic, [], lengthMax - suffix.length)}${suffix}`;
+  if (withVerb.length <= lengthMax) return withVerb;
+  const room = lengthMax - suffix.length;
+  // A shortened name can have two ellipses, each of which is as wide as two letters.
+  return `${topic.length <= room ? topic : shortenName(topic, [], room - 2)}${suffix}`;
 }
