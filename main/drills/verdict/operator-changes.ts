@@ -193,6 +193,14 @@ function isNewPartition({ atMs }: PerformedChange, topic: string, harm: HarmPeri
   return isOfTopic(harm.partition, name) && Number(harm.partition.slice(name.length + 1)) >= firstAdded;
 }
 
+/** A client that was also paused on an old partition at the time had another obstacle than the new ones. */
+function hasOldPartitionPaused(change: PerformedChange, topic: string, harm: HarmPeriod, findings: Findings): boolean {
+  const stated = { fromMs: harm.fromMs, toMs: Math.min(harm.toMs, findings.stepsEndMs ?? Infinity) };
+  return findings.gaps
+    .filter(({ client, kind }) => client === harm.client && kind === harm.kind)
+    .some((gap) => !isNewPartition(change, topic, gap, findings) && isMainPart([gap], stated));
+}
+
 function blame(change: PerformedChange, harm: HarmPeriod, findings: Findings): BlamedChange | null {
   const { action, atMs, endMs } = change;
   const { prefix } = findings;
@@ -216,7 +224,11 @@ function blame(change: PerformedChange, harm: HarmPeriod, findings: Findings): B
     case 'quota':
       return blameQuota(change, action, harm, findings);
     case 'addPartitions':
-      return holds(isNewPartition(change, action.topic, harm, findings) && isFirstUse(harm, findings));
+      return holds(
+        isNewPartition(change, action.topic, harm, findings) &&
+          isFirstUse(harm, findings) &&
+          !hasOldPartitionPaused(change, action.topic, harm, findings),
+      );
     default:
       return null;
   }
