@@ -2,13 +2,13 @@
 
 import type { ClientOutage, DrillCauses, OperatorChange, SuspectedFailures } from '../../contract/drill-causes.ts';
 import { formatMeasureKey } from '../../contract/measures.ts';
-import { pauseMsMin } from '../../core/clients/pauses.ts';
+import { fewRecordsMax, pauseMsMin } from '../../core/clients/pauses.ts';
 import { findShorterPause, formatShorterPauseKey } from '../../results/timeline/client-gaps.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import type { PacedProducer } from '../clients/paced-producer.ts';
 import { lengthOf } from '../clients/pause-meter.ts';
 import type { Findings } from './findings.ts';
-import { burstMeasures, divideHarm, isDivided } from './harm-bursts.ts';
+import { burstMeasures, divideHarm, isDivided, type HarmShare } from './harm-bursts.ts';
 import {
   findAddedPartitions,
   findChangeBehind,
@@ -18,9 +18,10 @@ import {
 } from './operator-changes.ts';
 import { findLongestGap, wholePauseShareMin } from './pause-causes.ts';
 import { findRefusingConfigs, listErrors, listRecordsEndedIn } from './refusals.ts';
+import { listStrongFailures } from './suspected-failures.ts';
 
-/** `divided` marks a count whose bursts had different causes, so that its headline may name none of them. */
-type Entry = readonly [key: string, cause: BlamedChange | 'divided' | null];
+/** `inDoubt` marks a count that no single step explains, so that its headline may name none. */
+type Entry = readonly [key: string, cause: BlamedChange | 'inDoubt' | null];
 
 /** Returns the operator's step behind a producer's pause, which can consist of rejected records. */
 function findChangeBehindWrites(gap: ClientOutage, findings: Findings): BlamedChange | null {
@@ -33,6 +34,12 @@ function findChangeBehindWrites(gap: ClientOutage, findings: Findings): BlamedCh
   return change !== null && (change.atMs > latestMs || isMixed) ? { ...change, role: 'part' } : change;
 }
 
+/** A step can move the leaders that a later failure strikes, so a few records might have been harmed without it too. */
+const isMarginal = ({ count, change }: HarmShare, findings: Findings): boolean =>
+  change?.role === 'alone' &&
+  count <= fewRecordsMax &&
+  listStrongFailures(findings).some(({ atMs }) => atMs > change.atMs);
+
 function listProducerEntries(producer: PacedProducer, findings: Findings): readonly Entry[] {
   const { name } = producer.plan;
   const forPause = (key: string, gap: ClientOutage | undefined): Entry => [
@@ -43,7 +50,8 @@ function listProducerEntries(producer: PacedProducer, findings: Findings): reado
   const ofCounts = burstMeasures.map((measure): Entry => {
     const unclean = measure === 'lost' ? findUncleanChange(name, findings) : null;
     const shares = divideHarm(measure, producer, findings);
-    return [formatMeasureKey(measure, name), isDivided(shares) ? 'divided' : (shares[0]?.change ?? unclean)];
+    const isInDoubt = isDivided(shares) || shares.some((share) => isMarginal(share, findings));
+    return [formatMeasureKey(measure, name), isInDoubt ? 'inDoubt' : (shares[0]?.change ?? unclean)];
   });
   return [longest, forPause(formatShorterPauseKey(name), findShorterPause(name, findings.gaps)), ...ofCounts];
 }
@@ -92,7 +100,7 @@ export function blameOperatorChanges(
     if (cause === null || findings.measures[key] === 0) continue;
     const isCount = burstMeasures.some((measure) => key.startsWith(`${measure}.`));
     const isNamed =
-      cause !== 'divided' && cause.role !== 'part' && (isCount || (causes[key] ?? '').includes(cause.mechanism ?? ''));
+      cause !== 'inDoubt' && cause.role !== 'part' && (isCount || (causes[key] ?? '').includes(cause.mechanism ?? ''));
     if (isNamed) blamedChanges[key] = { atMs: cause.atMs, clause: cause.clause };
     if (!isNamed || cause.role !== 'withFailure') narrowed[key] = { atMs: [], blame: 'one' };
   }

@@ -73,14 +73,16 @@ export function listBursts(measure: BurstMeasure, { plan, sentRecords }: PacedPr
   });
 }
 
-function explainBurst(burst: Burst, needsFollowers: boolean, findings: Findings): HarmShare {
+function explainBurst(burst: Burst, measure: BurstMeasure, needsFollowers: boolean, findings: Findings): HarmShare {
   const { count, partition } = burst;
   // The waits show when the producer still addressed a former leader, whose successor's state could not harm it.
   const waits = findings.gaps
     .filter((gap) => gap.client === burst.client && gap.partition === partition)
     .flatMap((gap) => clipPeriods(gap.waits ?? [], burst));
   const change = findChangeBehind({ ...burst, waits }, findings);
-  if (change !== null) return { count, change: change.role === 'part' ? null : change, failures: [] };
+  // A throttle, a rejection or a shortage of replicas makes records wait or fail, but loses no acknowledged one.
+  const isUnrelated = measure === 'lost' && change?.mechanism !== undefined;
+  if (change !== null && !isUnrelated) return { count, change: change.role === 'part' ? null : change, failures: [] };
   // A record can be acknowledged just before the failure that loses it.
   const period = { fromMs: burst.fromMs, toMs: burst.toMs + announcedPauseMsMin / 4 };
   const failures = findCauses(listPartitionSuspects(partition, period, needsFollowers, findings));
@@ -108,7 +110,7 @@ export function divideHarm(measure: BurstMeasure, producer: PacedProducer, findi
   const shares = listBursts(measure, producer, findings).map((burst): HarmShare =>
     measure === 'failed' && isAmidRejections(burst, producer, findings)
       ? { count: burst.count, change: null, failures: [] }
-      : explainBurst(burst, needsFollowers, findings),
+      : explainBurst(burst, measure, needsFollowers, findings),
   );
   const findStartMs = ({ change, failures: [first] }: HarmShare): number =>
     change?.atMs ?? (first === undefined ? Infinity : (findStepOf(first, findings)?.startMs ?? first.atMs));

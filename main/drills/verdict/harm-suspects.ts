@@ -11,7 +11,7 @@ import { subtractPeriods } from '../../results/episodes/periods.ts';
 import { findShorterPause, formatShorterPauseKey } from '../../results/timeline/client-gaps.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import type { PacedProducer } from '../clients/paced-producer.ts';
-import { lengthOf } from '../clients/pause-meter.ts';
+import { lengthOf, overlapOf } from '../clients/pause-meter.ts';
 import type { Findings } from './findings.ts';
 import { burstMeasures, divideHarm, isTracedToFailures } from './harm-bursts.ts';
 import {
@@ -53,11 +53,20 @@ function conclude(failures: readonly EpisodeFailure[], stepsMax: number, finding
   return { atMs: failures.map(({ atMs }) => atMs), blame };
 }
 
-/** Whether a higher minimum ISR or fewer replicas than at the start may have let a single failure halt a partition. */
+/**
+ * Whether a higher minimum ISR or fewer replicas than at the start may have let a single failure halt a partition. A
+ * sentence counts the partitions that paused together, so this covers the other paused ones of the topic too.
+ */
 function wasWeakened(partition: string, pause: Pause, findings: Findings): boolean {
   const countSpares = ({ state }: StatePeriod): number => state.replicas.length - (state.inSyncMin ?? 1);
-  const [first] = listStates(partition, { fromMs: 0, toMs: pause.toMs }, findings).map(countSpares);
-  return listStates(partition, pause, findings).some((each) => countSpares(each) < (first ?? 0));
+  const topicOf = (name: string): string => name.slice(0, name.lastIndexOf('-'));
+  const others = findings.gaps.filter(
+    (gap) => topicOf(gap.partition) === topicOf(partition) && overlapOf(gap, pause) > 0,
+  );
+  return [...new Set([partition, ...others.map((gap) => gap.partition)])].some((name) => {
+    const [first = 0] = listStates(name, { fromMs: 0, toMs: pause.toMs }, findings).map(countSpares);
+    return listStates(name, pause, findings).some((each) => countSpares(each) < first);
+  });
 }
 
 /**

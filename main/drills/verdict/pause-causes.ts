@@ -12,7 +12,7 @@ import type {
 import type { PartitionView } from '../../contract/views.ts';
 import { capitalize, formatDuration, formatPeriod } from '../../core/text/format.ts';
 import { createNodeNamer } from '../../core/nodes.ts';
-import { announcedPauseMsMin, pauseMsMin, stallMsMin } from '../../core/clients/pauses.ts';
+import { aftermathMs, announcedPauseMsMin, pauseMsMin, stallMsMin } from '../../core/clients/pauses.ts';
 import { findLongestRepairWait, repairWaitReasons } from '../../results/episodes/episode-words.ts';
 import { joinCauses, listCauses } from '../../results/episodes/failure-causes.ts';
 import { clipPeriods, durationOf, endOf, largestOf, subtractPeriods } from '../../results/episodes/periods.ts';
@@ -35,6 +35,12 @@ export function findLongestGap(
 ): ClientOutage | undefined {
   const own = gaps.filter((gap) => gap.client === client && gap.kind === kind);
   return findMainGap(own, steps);
+}
+
+/** A result gives the length of an unresolved pause only up to the last step, so its cause must explain that part. */
+export function findStatedPart(gap: ClientOutage, { stepsEndMs = Infinity, repairs = [] }: Findings): ClientOutage {
+  const isUnresolved = gap.toMs >= stepsEndMs + (repairs.length > 0 ? 0 : aftermathMs);
+  return isUnresolved && stepsEndMs - gap.fromMs >= stallMsMin ? { ...gap, toMs: stepsEndMs } : gap;
 }
 
 export function sumWithin(periods: readonly Period[], gap: Pause): number {

@@ -3,7 +3,7 @@
 import type { ClientOutage } from '../../contract/drill-views.ts';
 import type { PartitionView } from '../../contract/views.ts';
 import { capitalize, formatDuration, formatPeriod, plural } from '../../core/text/format.ts';
-import { aftermathMs, announcedPauseMsMin, pauseMsMin, stallMsMin } from '../../core/clients/pauses.ts';
+import { announcedPauseMsMin, pauseMsMin, stallMsMin } from '../../core/clients/pauses.ts';
 import { largestOf, mergePeriods, subtractPeriods } from '../../results/episodes/periods.ts';
 import { formatMeasureValue } from '../../results/words/measure-words.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
@@ -17,6 +17,7 @@ import {
   explainPart,
   findLagRise,
   findLongestGap,
+  findStatedPart,
   isLagOfPause,
   listInjectedErrors,
   measureReplication,
@@ -94,12 +95,6 @@ function explainMissingOwner(group: ConsumerGroupWorkload, gap: ClientOutage, fi
   // The reasons are sampled, so the share of a brief pause is too coarse to state.
   const partMs = lengthOf(gap) - unownedMs < announcedPauseMsMin ? lengthOf(gap) : unownedMs;
   return explainPart(`no consumer was assigned ${gap.partition}${occasion}`, partMs, gap);
-}
-
-/** A result gives the length of an unresolved pause only up to the last step, so its cause must explain that part. */
-function findStatedPart(gap: ClientOutage, { stepsEndMs = Infinity, repairs = [] }: Findings): ClientOutage {
-  const isUnresolved = gap.toMs >= stepsEndMs + (repairs.length > 0 ? 0 : aftermathMs);
-  return isUnresolved && stepsEndMs - gap.fromMs >= stallMsMin ? { ...gap, toMs: stepsEndMs } : gap;
 }
 
 /** A poll timeout explains the interval that the consumer exceeded, and the time until its partition has an owner again. */

@@ -14,6 +14,7 @@ import {
   explainPart,
   findLongestGap,
   findStateAt,
+  findStatedPart,
   handoverMsMax,
   isMainPart,
   lacksQuorum,
@@ -102,6 +103,7 @@ export function explainWritePause(
   gap = findLongestGap(findings, plan.name, 'writes'),
 ): CauseSentence[] {
   if (gap === undefined) return [];
+  const stated = findStatedPart(gap, findings);
   const { requestTimeoutMs, acks } = plan.settings;
   const waitsFor = (reason: ProducerWait['reason']) => gap.waits?.filter((wait) => wait.reason === reason) ?? [];
   const offline = explainOfflinePartition(gap, findings);
@@ -126,8 +128,8 @@ export function explainWritePause(
     ...listStaleAddresses(gap, findings),
   ];
   const refusals = waitsFor('refused').flatMap((wait) => subtractPeriods(wait, deposed));
-  const refusedMs = wasRefused && !isInjected ? sumWithin(refusals, gap) : 0;
-  const replication = acks === 'all' ? explainReplicationWait(gap, refusedMs, throttles, findings) : [];
+  const refusedMs = wasRefused && !isInjected ? sumWithin(refusals, stated) : 0;
+  const replication = acks === 'all' ? explainReplicationWait(stated, refusedMs, throttles, findings) : [];
   const hasAwaitedReplicas = replication.some((sentence) => sentence !== false);
   const suspects = listPauseSuspects(gap, acks === 'all', findings);
   const sentences = orActiveFaults(
@@ -136,7 +138,7 @@ export function explainWritePause(
         `An injected error made the leader refuse writes, although ${gap.partition} had enough in-sync replicas.`,
       ...replication,
       offline,
-      offline === false && explainPart(`the ${throttleText}`, sumWithin(throttles, gap), gap),
+      offline === false && explainPart(`the ${throttleText}`, sumWithin(throttles, stated), stated),
       offline === false &&
         listRecordsEndedIn(gap, findings).some(({ failureReason }) => failureReason === 'rejected') &&
         rejectionText,
