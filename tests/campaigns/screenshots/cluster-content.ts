@@ -121,7 +121,7 @@ async function startSlowReader(bootstrap: string): Promise<Consumer> {
   });
   await reader.connect();
   await reader.subscribe({ topics: ['orders'] });
-  await reader.run({ eachMessage: () => pause(6) });
+  await reader.run({ eachMessage: () => pause(10) });
   return reader;
 }
 

@@ -135,7 +135,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
   },
   targetAt('messages-live', '#/messages/orders?from=live', (page) => row(page, /\{/)),
   targetAt('groups', '#/groups', (page) => row(page, /billing.* 1 s/)),
-  targetAt('group', '#/groups/invoicing', (page) => text(page, /falling behind/i)),
+  targetAt('group', '#/groups/invoicing', (page) => text(page, /falling behind on 6 partitions/i)),
   targetAt('rebalances', '#/groups/shipping?tab=rebalances', (page) =>
     page.getByRole('group', { name: 'Members over time' }).waitFor(),
   ),
@@ -228,6 +228,8 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await page.getByRole('button', { name: 'Create topic' }).first().click();
       const dialog = page.getByRole('dialog');
       await dialog.getByPlaceholder('min.insync.replicas=2').fill('min.insync.replicas=1');
+      // With one leader, the headline and the card show the same sequence of failures.
+      await dialog.getByLabel('Partitions', { exact: true }).fill('1');
       await dialog.getByLabel('Name').fill('payments');
       await dialog.getByLabel('Name').press('Enter');
       await dialog.waitFor({ state: 'hidden' });
