@@ -33,6 +33,9 @@ import { listPerformedChanges } from './performed-changes.ts';
 import { listRecordsEndedIn } from './refusals.ts';
 import { findOldLeader, limitsBandwidth, listPauseSuspects } from './suspected-failures.ts';
 
+/** A wait is rounded, and is measured from slightly after its request's timer was set. */
+const timerErrorMs = 10;
+
 /** Whether only a fault explains the NOT_ENOUGH_REPLICAS errors of a pause. */
 function isRefusalInjected(gap: ClientOutage, findings: Findings): boolean {
   const hasFault = listInjectedErrors(findings, 'NOT_ENOUGH_REPLICAS').some(
@@ -108,7 +111,12 @@ export function explainWritePause(
   const waitsFor = (reason: ProducerWait['reason']) => gap.waits?.filter((wait) => wait.reason === reason) ?? [];
   const offline = explainOfflinePartition(gap, findings);
   const throttles = listThrottles(plan.name, findings);
+  // A metadata request that expires closes the connection too, and ends the writes on it before their own timeout.
+  const fullWaits = findings.gaps
+    .flatMap(({ client, waits = [] }) => (client === plan.name ? waits : []))
+    .filter((wait) => wait.reason === 'response' && lengthOf(wait) >= requestTimeoutMs - timerErrorMs);
   const hasExpired = ({ brokerId, fromMs, toMs }: ProducerWait): boolean =>
+    fullWaits.some((each) => each.brokerId === brokerId && each.toMs > fromMs && each.fromMs < toMs) &&
     expiredRequests.some((each) => {
       const atMs = Math.floor(each.atMs - findings.originMs);
       return each.brokerId === brokerId && atMs > fromMs && atMs <= toMs;
