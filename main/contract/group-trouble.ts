@@ -10,7 +10,7 @@ export type PlainTroubleKind =
   | 'timedOut'
   /** Its last member has left, and its lag grows. */
   | 'left'
-  /** It has no members and a growing lag, and its last member's departure was not observed. */
+  /** It has no members, its lag grew recently, and its last member's departure was not observed. */
   | 'noMembers'
   /** A member has left with uncommitted records, but is still connected. */
   | 'stoppedPolling'

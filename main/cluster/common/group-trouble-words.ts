@@ -27,9 +27,9 @@ export function describeGroupTrouble(trouble: GroupTrouble, nowMs: number): Grou
     case 'timedOut':
       return words(`Timed out ${ago}`, `was removed from its group ${ago} for missing heartbeats`);
     case 'left':
-      return words(`Left ${ago}`, `left its group ${ago}, and its lag is growing`);
+      return words(`Left ${ago}`, `left its group ${ago}, and still has lag`);
     case 'noMembers':
-      return words('No members', 'has no members and a growing lag');
+      return words('No members', 'has lag and no members');
     case 'stoppedPolling':
       return words('Left, but still connected', 'left its group with uncommitted records, but is still connected');
     case 'restarting':

@@ -70,9 +70,14 @@ export function listServiceTroubles(state: ObservedState): ServiceTrouble[] {
   return [...groupBy(troubles, ({ name }) => name).values()].flatMap(([worst]) => worst ?? []);
 }
 
-/** Whether a service got into trouble after a time, such as the end of the failure whose result is shown. */
+/**
+ * Whether a service got into trouble after a time, such as the end of the failure whose result is shown. A slow one does
+ * not count, because a failure interrupts the measurement of its trend, so it may have been slow all along.
+ */
 export const hasTroubleAfter = (troubles: readonly ServiceTrouble[], atMs: number): boolean =>
-  troubles.some(({ isAlarming, sinceMs }) => isAlarming && sinceMs !== null && sinceMs > atMs);
+  troubles.some(
+    ({ isAlarming, state, sinceMs }) => isAlarming && state !== 'slow' && sinceMs !== null && sinceMs > atMs,
+  );
 
 /** Names the services that a headline's first line leaves out, or returns '' if there are none. */
 export function describeOtherTroubles(others: readonly ServiceTrouble[]): string {

@@ -123,20 +123,29 @@ test('the headline of a healthy cluster leads with a stalled group', () => {
   });
   const keys = summarize().troubles?.map(({ key }) => key) ?? [];
   expect(summarize(...keys.slice(0, 2))).toMatchObject({
-    sentence: 'died has no members and a growing lag.',
+    sentence: 'died has lag and no members.',
     tone: 'good',
   });
   expect(summarize(...keys)).toEqual({ sentence: healthy, tone: 'good' });
 });
 
+test('the headline does not claim that the lag of a group that has left is still growing', () => {
+  const common = { protocolType: 'consumer', state: 'Empty', generation: 1, coordinator: 1, totalLag: 40 } as const;
+  const trouble = { kind: 'left', sinceMs: 0 } as const;
+  const groups = [{ ...common, groupId: 'billing', members: [], partitions: [], status: 'stopped', trouble }] as const;
+  const model = buildClusterModel(buildTestClusterView({ monotonicMs: 420_000, groups }));
+  expect(buildClusterStatusSummary(model, 0).sentence).toBe('billing left its group 7 m ago, and still has lag.');
+});
+
 test('only a trouble that was seen to begin after a failure is newer than its result', () => {
   const common = { protocolType: 'consumer', state: 'Stable', generation: 1, coordinator: 1, totalLag: 5 } as const;
-  const isNewer = (trouble?: { kind: 'exited'; sinceMs: number }) => {
+  const isNewer = (trouble?: { kind: 'exited' | 'slow'; sinceMs: number }) => {
     const group = { ...common, groupId: 'billing', members: [], partitions: [], status: 'stalled' } as const;
     const view = buildTestClusterView({ monotonicMs: 60_000, groups: [trouble ? { ...group, trouble } : group] });
     return hasTroubleAfter(buildClusterStatusSummary(buildClusterModel(view), 0).troubles ?? [], 20_000);
   };
   expect(isNewer({ kind: 'exited', sinceMs: 30_000 })).toBe(true);
   expect(isNewer({ kind: 'exited', sinceMs: 10_000 })).toBe(false);
+  expect(isNewer({ kind: 'slow', sinceMs: 30_000 })).toBe(false);
   expect(isNewer()).toBe(false);
 });
