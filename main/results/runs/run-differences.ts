@@ -134,7 +134,10 @@ export function describeCircumstances(before: RecordedRun, now: RecordedRun, ser
   const traffic = services.flatMap((service) => {
     const [old, current] = [before, now].map((run) => {
       const rates = listWrites(run, service).map((each) => each.averagePerSecond ?? each.recordsPerSecond);
-      return rates.includes(null) ? null : rates.reduce((sum: number, rate) => sum + (rate ?? 0), 0);
+      // A connected producer without a rate can be between two bursts.
+      return rates.includes(null) || (rates.length > 0 && rates.every((rate) => rate === 0))
+        ? null
+        : rates.reduce((sum: number, rate) => sum + (rate ?? 0), 0);
     });
     if (typeof old !== 'number' || typeof current !== 'number' || Math.abs(old - current) < 1) return [];
     return differs(old, current)
@@ -148,6 +151,6 @@ export function describeCircumstances(before: RecordedRun, now: RecordedRun, ser
     hasDurations &&
       differs(earlier.durationMs, later.durationMs) &&
       `The failure lasted ${formatDuration(later.durationMs)} instead of ${formatDuration(earlier.durationMs)}.`,
-    traffic.length > 0 && `The traffic differed: ${formatList(traffic)}.`,
+    traffic.length > 0 && `Just before the failure, ${formatList(traffic)}.`,
   ].filter((each) => each !== false);
 }
