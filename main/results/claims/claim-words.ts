@@ -22,7 +22,7 @@ export const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
   ignoredResponse: 'The producer may have given up on a request before its response arrived.',
   noResponse:
     'A send may have expired while the producer waited. That depends on its delivery timeout, which no broker can see. Check its own errors.',
-  unseenTimeout: 'Nothing suggests that a send failed, but no broker can see a short delivery timeout.',
+  unseenTimeout: 'A send may have expired if the producer has a short delivery timeout, which no broker can see.',
   acksZero: 'With acks=0, no broker knows about a record that did not reach it.',
   sentAgain: 'The group fetched the waiting records again, so its client may have discarded them the first time.',
   anonymousFetch:

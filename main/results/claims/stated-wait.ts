@@ -54,6 +54,10 @@ export function selectClientClaim(
 /** Whether a claim warns of failed sends. Without a sign of them, their count is merely unknown. */
 export const warnsOfFailedSends = (claim: Claim | undefined): boolean => claim?.coverage === 'noResponse';
 
+/** Whether a producer waited long enough for a send to expire, with or without a sign of that. */
+export const mayHaveFailedSends = (claim: Claim): boolean =>
+  warnsOfFailedSends(claim) || claim.coverage === 'unseenTimeout';
+
 /** The results of earlier versions have only the pause. */
 export const selectWait = ({ writesWaitedMs, readsWaitedMs, pauseMs }: ClientResult): Interval =>
   writesWaitedMs ?? readsWaitedMs ?? pauseMs;

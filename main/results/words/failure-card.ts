@@ -12,6 +12,7 @@ import {
   selectClientClaim,
   selectStatedWait,
   selectWait,
+  mayHaveFailedSends,
   warnsOfFailedSends,
 } from '../claims/stated-wait.ts';
 import { describeGaps, formatTarget } from '../episodes/gap-sentences.ts';
@@ -113,7 +114,7 @@ export function buildFailureTables(clients: readonly ClientResult[], claims: rea
   const producerColumns = [
     columns.lost,
     columns.duplicated,
-    claims.some(warnsOfFailedSends) ? columns.failed : columns.rejected,
+    claims.some(mayHaveFailedSends) ? columns.failed : columns.rejected,
     columns.paused,
   ];
   const tables = [
@@ -135,8 +136,8 @@ function toRow(client: ClientResult, claims: readonly Claim[]): CardRow {
     const figure = select(measure, client[measure], tone);
     return (most ?? least) > 0 ? { ...figure, listKey: toListKey(client, measure) } : figure;
   };
-  // One warning changes the column for all producers, and their rejections are then only a part of the figure.
-  const failed = claims.some(warnsOfFailedSends) && selectClientClaim(client, claims, 'failed');
+  // One such producer changes the column for all, and their rejections are then only a part of the figure.
+  const failed = claims.some(mayHaveFailedSends) && selectClientClaim(client, claims, 'failed');
   const counts =
     client.role === 'group'
       ? []

@@ -109,6 +109,15 @@ describe('while a partition is offline for seven seconds', () => {
   });
 });
 
+test('failed sends are shown as unknown, without a warning, if only a short delivery timeout can have expired one', async () => {
+  const writer = name('sensors', { library: 'librdkafka', rhythm: 'steady', intervalMs: 100 });
+  const { results } = await plan([writer], [kill(4, 3000)]);
+  const { clients, claims, cause } = assertDefined(results[0], 'a result');
+  const [table] = buildFailureTables(clients, claims);
+  expect([table?.columns[2]?.label, table?.rows[0]?.figures[2]?.text]).toEqual(['Failed sends', 'unknown']);
+  expect(cause).not.toContain('given up');
+});
+
 test('a short restart does not warn of failed sends', async () => {
   const writers = [name('java', { intervalMs: 100 }), name('kafkajs', { library: 'kafkajs', intervalMs: 100 })];
   const outcome = await plan(writers, [{ kind: 'stop', brokerIds: [4], afterMs: 0, forMs: 300 }]);
