@@ -253,6 +253,26 @@ test('`produce`, `consume` and `generate` use the schemas that `schema register`
   expect(await withRefusingRegistry('consume orders --filter value=="none"')).toMatchObject({ code: 1, stdout: '' });
 });
 
+test('`consume` and `search` count the Protobuf records that lack their message index, on standard error', async () => {
+  await output('topic create unindexed --partitions 1');
+  await output('schema register unindexed-value - --type protobuf', {
+    stdin: 'syntax = "proto3"; message Item { int32 qty = 1; }',
+  });
+  await output('produce unindexed --value {"qty":7}');
+  const [whole] = await readPartition(direct.messages, 'unindexed');
+  const bytes = Buffer.from(whole?.value ?? []);
+  const base64 = Buffer.concat([bytes.subarray(0, 5), bytes.subarray(6)]).toString('base64');
+  await output('produce unindexed', { stdin: `${JSON.stringify({ key: null, value: { base64 } })}\n`.repeat(2) });
+  const note =
+    '2 records decoded despite a defect. The message index after the schema id is missing, so Confluent’s deserializers will refuse such a record.';
+  const printed = await run('consume unindexed');
+  expect(printed).toMatchObject({ code: 0, stdout: '{"qty":7}\n'.repeat(3) });
+  expect(printed.stderr.trim()).toBe(`highwater: ${note}`);
+  for (const line of ['consume unindexed --json', 'search qty --topic unindexed'])
+    expect(await run(line)).toMatchObject({ code: 0, stderr: expect.stringContaining(note) });
+  expect((await run('consume unindexed --count 1')).stderr).toBe('');
+});
+
 test('produce rejects an input record whose "base64" and "decoded" fields disagree, unless --reencode is given', async () => {
   for (const topic of ['payments', 'schemaless']) await output(`topic create ${topic} --partitions 1`);
   await output('schema register payments-value -', { stdin: orderSchema.replace('"id"', '"cents"') });

@@ -7,10 +7,11 @@ import { run as generate } from '../../app/cli/commands/generate.ts';
 import { run as group } from '../../app/cli/commands/group.ts';
 import { run as produce } from '../../app/cli/commands/produce.ts';
 import { run as schema } from '../../app/cli/commands/schema.ts';
+import { run as search } from '../../app/cli/commands/search.ts';
 import { run as topic } from '../../app/cli/commands/topic.ts';
 import { runAndCaptureOutput, type CapturedRun } from '../../app/cli/console.test-kit.ts';
 
-const runners = { acl, consume, generate, group, produce, schema, topic };
+const runners = { acl, consume, generate, group, produce, schema, search, topic };
 
 export type CommandRunner = (
   line: string | readonly string[],

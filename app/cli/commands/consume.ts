@@ -9,6 +9,7 @@ import {
   describeMissingPaths,
   describeThrottling,
 } from '../../../main/records/common/search/read-obstacles.ts';
+import { describeFlawedRecords } from '../../../main/records/common/undecoded-text.ts';
 import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../../main/contract/undecoded.ts';
 import { formatCount, formatPercent, plural } from '../../../main/core/text/format.ts';
 import { commands } from '../command-table.ts';
@@ -143,6 +144,7 @@ class ReadReport {
   readonly #io: CommandConsole;
   readonly #reported = new Set<string>();
   #undecoded: readonly DecodeFailureCount[] = [];
+  #flawed: readonly DecodeFailureCount[] = [];
   #readWarnings = noReadWarnings;
   #tombstones = 0;
   #hasLineBreaks = false;
@@ -159,6 +161,7 @@ class ReadReport {
   add(read: RecordLinesResponse): void {
     this.count += read.count;
     this.#undecoded = mergeDecodeFailureCounts(this.#undecoded, read.undecoded);
+    this.#flawed = mergeDecodeFailureCounts(this.#flawed, read.flawed ?? []);
     this.#readWarnings = accumulateTopicReadWarnings(this.#readWarnings, read);
     this.#tombstones += read.tombstones;
     if (this.#query.format !== 'json' && !this.#io.isOutputTerminal) {
@@ -184,6 +187,7 @@ class ReadReport {
   finish(): number {
     for (const { reason, count } of this.#undecoded)
       this.#warn(reason, `${plural(count, 'record')} not decoded. ${reason}`);
+    for (const flawed of this.#flawed) this.#warn(flawed.reason, describeFlawedRecords(flawed));
     if (this.#tombstones > 0 && this.#query.format !== 'json') {
       this.#warn('null', `${plural(this.#tombstones, 'null value')} printed as an empty line; --json shows null`);
     }

@@ -10,6 +10,8 @@ import {
 import { decodedKeyAndValueText, toRawRecord } from '../../../main/records/common/decoded-parts.ts';
 import { type DecodedKeyOrValue, previewBytesForWholeRecord } from '../../../main/contract/endpoints/records.ts';
 import { describeUnknownReaders, findRecordReaders } from '../../../main/records/common/record-readers.ts';
+import { describeFlawedRecords, findRecordFlaw } from '../../../main/records/common/undecoded-text.ts';
+import { mergeDecodeFailureCounts } from '../../../main/contract/undecoded.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
 import { formatPercent, plural } from '../../../main/core/text/format.ts';
 import { formatIsoTime } from '../../../main/core/time/iso-time.ts';
@@ -68,7 +70,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
       const unknownReaders = report.hits.length === 0 ? null : describeUnknownReaders(view.external);
       const omissions = [...report.omissions, ...(unknownReaders === null ? [] : [unknownReaders])];
       io.note(`${summarizeSearch(report)}.`);
-      for (const sentence of [...omissions, ...report.notes]) io.note(sentence);
+      for (const sentence of [...omissions, ...report.notes, ...describeFlawedHits(report.hits)]) io.note(sentence);
       if (report.hits.length === 0 && filterLikeText.test(text))
         io.note('The text was searched for literally. To evaluate it as an expression, pass it with --filter.');
       if (target.kind !== 'local' && query.topics === null)
@@ -83,6 +85,12 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     });
     return finished.finally(release);
   });
+}
+
+function describeFlawedHits(hits: readonly SearchHit[]): readonly string[] {
+  const flaws = hits.flatMap(({ message }) => findRecordFlaw(message.decoded) ?? []);
+  const counts = flaws.map((reason) => ({ reason, count: 1 }));
+  return mergeDecodeFailureCounts([], counts).map(describeFlawedRecords);
 }
 
 /** Formats a match as a line of `consume --json`, with its topic, transaction state and groups as further members. */

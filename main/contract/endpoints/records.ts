@@ -540,6 +540,8 @@ export type RecordEndpointOutputs = {
     readonly tombstones: number;
     /** The number of records that were not decoded because a schema lookup failed. */
     readonly failedLookups: number;
+    /** The printed records that have a `flaw`. Absent if the cluster runs an earlier version. */
+    readonly flawed?: readonly DecodeFailureCount[];
   };
   'messages.latest': Pick<
     RecordEndpointOutputs['messages.read'],

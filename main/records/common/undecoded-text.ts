@@ -1,5 +1,6 @@
-// Builds the warnings about records that could not be decoded, or on which the filter expression failed.
+// Builds the warnings about records that could not be decoded, have a defect, or made the filter expression fail.
 
+import type { RecordView } from '../../contract/endpoints/records.ts';
 import { type DecodeFailureCount, sumDecodeFailureCounts } from '../../contract/undecoded.ts';
 import { formatCount, plural } from '../../core/text/format.ts';
 
@@ -15,4 +16,13 @@ export function describeUndecodedRecords(counts: readonly DecodeFailureCount[]):
 /** Returns a sentence about the records on which the filter threw an error. */
 export function describeFilterFailures(failed: number, reason: string | undefined): string {
   return `The filter could not be evaluated for ${plural(failed, 'record')}${reason === undefined ? '' : `: ${reason}`}.`;
+}
+
+/** Returns the defect of a decoded key or value that other readers do not tolerate, or undefined if there is none. */
+export function findRecordFlaw({ key, value }: RecordView['decoded']): string | undefined {
+  return value?.flaw ?? key?.flaw;
+}
+
+export function describeFlawedRecords({ reason, count }: DecodeFailureCount): string {
+  return `${plural(count, 'record')} decoded despite a defect. ${reason}`;
 }

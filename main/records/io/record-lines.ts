@@ -3,6 +3,7 @@
 
 import { isUtf8 } from 'node:buffer';
 import { decodedKeyAndValueText } from '../common/decoded-parts.ts';
+import { findRecordFlaw } from '../common/undecoded-text.ts';
 import type { LineFormat, RecordView } from '../../contract/endpoints/records.ts';
 import { previewBytesForWholeRecord } from '../../contract/endpoints/records.ts';
 import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../contract/undecoded.ts';
@@ -25,9 +26,15 @@ export type FormattedRecordLines = {
   readonly tombstones: number;
   readonly failedLookups: number;
   readonly undecoded: readonly DecodeFailureCount[];
+  readonly flawed: readonly DecodeFailureCount[];
 };
 
-type DecodedLine = { readonly line: string; readonly failure: string | null; readonly hasFailedLookup: boolean };
+type DecodedLine = {
+  readonly line: string;
+  readonly failure: string | null;
+  readonly hasFailedLookup: boolean;
+  readonly flaw?: string | undefined;
+};
 
 /** Formats the record at the cursor if it needs no decoder. Otherwise keeps the record for `formatRecordLines`. */
 export function takeRecordLine(
@@ -76,19 +83,21 @@ export function formatRecordLines(
   decoder: RecordDecoder,
 ): FormattedRecordLines {
   let undecoded: readonly DecodeFailureCount[] = [];
+  let flawed: readonly DecodeFailureCount[] = [];
   let [tombstones, failedLookups] = [0, 0];
   const lines = records.map((each) => {
     if ('line' in each ? each.isTombstone : each.record.value === null) tombstones += 1;
     if ('line' in each) return each.line;
-    const { line, failure, hasFailedLookup } =
+    const { line, failure, hasFailedLookup, flaw } =
       format === 'json' ? formatJsonLine(each, decoder) : formatValueLine(each.record, format, decoder);
     if (failure !== null) undecoded = mergeDecodeFailureCounts(undecoded, [{ reason: failure, count: 1 }]);
+    if (flaw !== undefined) flawed = mergeDecodeFailureCounts(flawed, [{ reason: flaw, count: 1 }]);
     if (hasFailedLookup) failedLookups += 1;
     return line;
   });
   // The empty last item gives the last line its line feed.
   lines.push('');
-  return { lines: lines.join('\n'), tombstones, failedLookups, undecoded };
+  return { lines: lines.join('\n'), tombstones, failedLookups, undecoded, flawed };
 }
 
 function formatValueLine(record: StoredRecord, format: LineFormat, decoder: RecordDecoder): DecodedLine {
@@ -97,7 +106,7 @@ function formatValueLine(record: StoredRecord, format: LineFormat, decoder: Reco
   if (decoded === null) return { line: record.value?.toString('latin1') ?? '', failure: null, hasFailedLookup: false };
   const failure = decoder.failureOf('value', decoded);
   const hasFailedLookup = failure !== null && decoder.hasFailedLookup('value', record);
-  return { line: toByteString(decoded.exactText?.() ?? decoded.text), failure, hasFailedLookup };
+  return { line: toByteString(decoded.exactText?.() ?? decoded.text), failure, hasFailedLookup, flaw: decoded.flaw };
 }
 
 function formatJsonLine(
@@ -115,6 +124,7 @@ function formatJsonLine(
     line: toByteString(line),
     failure: decoded?.failure ?? null,
     hasFailedLookup: decoded?.hasFailedLookup ?? false,
+    flaw: decoded === null ? undefined : findRecordFlaw(decoded),
   };
 }
 

@@ -218,7 +218,7 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
       note: messageIndexes === null ? null : `schema id ${schemaIdOf(bytes)}`,
       flaw:
         lacksIndexes &&
-        'The message index after the schema id is missing, so Confluent’s deserializers will refuse this record.',
+        'The message index after the schema id is missing, so Confluent’s deserializers will refuse such a record.',
     };
   };
 }
