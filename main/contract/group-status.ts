@@ -77,6 +77,11 @@ export type GroupJudgment = {
     /** True if the broker has ended the client's fetches, as by exiting, so the client may no longer be connected. */
     readonly isConnectionUnknown?: boolean;
   };
+  /**
+   * Set if the group has no members, and a partition's last consumer disconnected at a compressed batch without committing
+   * it. `offset` is the offset of its last fetch. This does not affect the status.
+   */
+  readonly lastFetch?: { readonly partition: string; readonly offset: number; readonly codec: string };
   /** True if the cause is `no-commit`, and an open transaction explains it. */
   readonly isHeldBack?: boolean;
   /** True if `isHeldBack` assumes that the consumer reads only committed records. */

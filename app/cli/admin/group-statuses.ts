@@ -1,7 +1,11 @@
 // Gives the terminal and MCP the group statuses that the app shows for a local cluster. The process that runs the
 // cluster observes its groups continuously, whereas a command polls only once, which cannot show a trend or a stall.
 
-import { explainGroupStatus, listDiagnosedGroups } from '../../../main/cluster/common/group-status-words.ts';
+import {
+  explainGroupStatus,
+  explainLastFetch,
+  listDiagnosedGroups,
+} from '../../../main/cluster/common/group-status-words.ts';
 import { describeGroupTrouble, lateCommitSentences } from '../../../main/cluster/common/group-trouble-words.ts';
 import { listReadGroups } from '../../../main/cluster/common/reader-words.ts';
 import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
@@ -53,7 +57,7 @@ export function explainCrash(
   const { trouble, status, judgment } = running?.groups.find((each) => each.groupId === groupId) ?? {};
   const isExplained = status === 'stopped' || judgment?.cause === 'disconnected';
   if (running === undefined || trouble === undefined || !crashes.has(trouble.kind) || isExplained) return undefined;
-  return `Its consumer ${describeGroupTrouble(trouble, running.monotonicMs).clause}.`;
+  return `Its consumer ${describeGroupTrouble(trouble, running.monotonicMs).clause}.${judgment ? explainLastFetch(judgment) : ''}`;
 }
 
 /** Returns the partitions of `newer`, with the offsets at which members without a commit were observed to start. */

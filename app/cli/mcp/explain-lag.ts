@@ -66,7 +66,8 @@ function causesOf(group: GroupView, partitions: LagReport['partitions']): readon
     const observation = partitions.some(({ committedPerSecond }) => (committedPerSecond ?? 0) > 0)
       ? 'The group has no members, but its offsets advance: a consumer assigns its partitions manually.'
       : 'The group has no members, and its offsets did not advance. Only a consumer without membership could still be reading.';
-    return status && status !== 'stopped' ? [reason, observation] : [observation];
+    const addsDetail = (status && status !== 'stopped') || judgment?.lastFetch !== undefined;
+    return addsDetail ? [reason, observation] : [observation];
   }
   if (members.length > 0 && state !== 'Stable')
     return [reason, `The group is in state ${state}: its members are waiting for their assignments.`];

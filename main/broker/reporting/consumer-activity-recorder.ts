@@ -11,13 +11,17 @@ import {
 import { partitionName } from '../../core/ids.ts';
 import { setBounded } from '../../core/collections/set-bounded.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
+import { forEachBatch } from '../../wire/records/record-batch.ts';
 
 /** The limit of each list in a report, and of the partitions that are followed on one connection. */
 const entriesMax = 10_000;
+/** The codecs by their id. A damaged batch can have an id that no codec has. */
+const codecNames = [undefined, 'gzip', 'snappy', 'lz4', 'zstd'];
 
 type Client = Pick<RequestContext, 'connectionId' | 'clientId'>;
 type Run = { -readonly [Key in keyof FetchRun]: FetchRun[Key] };
-type Cursor = { readonly run: Run; servedOffset: number };
+/** `servedCodecs` has one bit for each codec id that the run has received. */
+type Cursor = { readonly run: Run; servedOffset: number; servedCodecs: number };
 type Connection = { readonly topics: Map<string, Map<number, Cursor>>; size: number };
 
 export class ConsumerActivityRecorder {
@@ -55,19 +59,40 @@ export class ConsumerActivityRecorder {
       end: null,
     };
     const cursors = connection.topics.get(topic) ?? new Map<number, Cursor>();
-    connection.topics.set(topic, cursors.set(index, { run, servedOffset: -1 }));
+    connection.topics.set(topic, cursors.set(index, { run, servedOffset: -1, servedCodecs: 0 }));
     this.#connections.set(connectionId, connection);
     this.#changed.add(run);
   }
 
+  /** Records the complete batches in the response to the latest fetch. */
+  noteBatches(client: Client, topic: string, index: number, records: Uint8Array | readonly Uint8Array[]): void {
+    const cursor = this.#find(client.connectionId, topic, index);
+    if (cursor?.run.end !== null) return;
+    const { run } = cursor;
+    let servedEnd: number | undefined;
+    for (const chunk of records instanceof Uint8Array ? [records] : records) {
+      if (!Buffer.isBuffer(chunk)) continue;
+      forEachBatch(chunk, (batch) => {
+        const id = batch.compressionId;
+        const name = (cursor.servedCodecs & (1 << id)) === 0 ? codecNames[id] : undefined;
+        if (name !== undefined) {
+          if (!run.hasRecords && servedEnd === undefined) run.codec = name;
+          run.newCodec = { name, offset: Math.max(batch.baseOffset, run.offset), fetchOffset: run.offset };
+          cursor.servedCodecs |= 1 << id;
+        }
+        servedEnd = batch.nextOffset;
+      });
+    }
+    this.noteRecords(client, topic, index, servedEnd);
+  }
+
   /** Records that the response to the latest fetch contained records, which end before `servedEnd`. */
-  noteRecords({ connectionId }: Client, topic: string, index: number, servedEnd?: number, codec?: string): void {
+  noteRecords({ connectionId }: Client, topic: string, index: number, servedEnd?: number): void {
     const cursor = this.#find(connectionId, topic, index);
     if (cursor?.run.end !== null) return;
     cursor.servedOffset = cursor.run.offset;
     if (!cursor.run.hasRecords || cursor.run.servedEnd !== servedEnd) this.#changed.add(cursor.run);
     cursor.run.servedEnd = servedEnd;
-    if (!cursor.run.hasRecords && codec !== undefined) cursor.run.codec = codec;
     cursor.run.hasRecords = true;
   }
 

@@ -34,7 +34,6 @@ import { describeTlsMismatch, saslMismatchMessage, type ReportedListener } from 
 import { RefusalRecorder } from './refusal-recorder.ts';
 import { isRoutineCommitError } from './refusal-table.ts';
 import { outcomeReaders } from './request-outcomes.ts';
-import { forEachBatch, RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 
 /** Beyond this number, the oldest signals are dropped. It also limits the remembered log ends and each partition list. */
 const signalsMax = 1000;
@@ -382,7 +381,7 @@ export class ConsumerSignalCollector {
         // A consumer that is sent to a follower continues there, as it does with a new leader after an error.
         if (errorCode || preferredReadReplica >= 0) this.activity.noteFetchError(context, topic, partitionIndex, atMs);
         if (!records?.length) continue;
-        this.activity.noteRecords(context, topic, partitionIndex, findServedEnd(records), findFirstCodec(records));
+        this.activity.noteBatches(context, topic, partitionIndex, records);
         this.#served.add({ clientId, partition: partitionName(topic, partitionIndex), highWatermark, atMs });
       }
       if (request.isolationLevel !== readCommitted) continue;
@@ -491,21 +490,6 @@ function isFromFollower(route: Route, request: unknown): boolean {
   if (route.api.key !== ApiKey.Fetch) return false;
   const { replicaId, replicaState } = request as FetchRequest;
   return replicaId >= 0 || replicaState.replicaId >= 0;
-}
-
-/** Returns the offset after the last complete batch. */
-function findServedEnd(records: Uint8Array | readonly Uint8Array[]): number | undefined {
-  const last = records instanceof Uint8Array ? records : records.at(-1);
-  let end: number | undefined;
-  if (Buffer.isBuffer(last)) forEachBatch(last, (batch) => void (end = batch.nextOffset));
-  return end;
-}
-
-function findFirstCodec(records: Uint8Array | readonly Uint8Array[]): string | undefined {
-  const first = records instanceof Uint8Array ? records : records[0];
-  if (!Buffer.isBuffer(first) || first.length < recordBatchOverheadBytes) return undefined;
-  // A damaged batch can have an id that no codec has.
-  return [undefined, 'gzip', 'snappy', 'lz4', 'zstd'][new RecordBatch(first, 0).compressionId];
 }
 
 function logEndKey({ clientAddress, clientId }: RequestContext, partition: string): string {

@@ -33,6 +33,13 @@ export function explainMissingCommits(judgment: GroupJudgment): string {
   return ` No commit of it has been observed, so its handler may be hung, ${failure}, or its commits may be switched off.`;
 }
 
+/** Returns the compressed batch at which the last consumer disconnected, with a leading space, or an empty string. */
+export function explainLastFetch({ lastFetch }: GroupJudgment): string {
+  if (lastFetch === undefined) return '';
+  const { partition, offset, codec } = lastFetch;
+  return ` The last consumer of ${partition} fetched from offset ${offset}, received a batch with ${codec} compression, and disconnected without committing it. One possible cause is that it lacks a library for ${codec}.`;
+}
+
 /** Offsets show only that nothing waits. A group that was reset, or started at the log end, has not read the records. */
 function describeNoLag({ skippedOffsets }: GroupJudgment): string {
   if (skippedOffsets === undefined) return 'No record is waiting for the group.';
@@ -109,7 +116,7 @@ export function explainGroupStatus(group: JudgedGroup): string | null {
     otherPartitionCount > 0 ? ` The same applies to ${plural(otherPartitionCount, 'other partition')}.` : '';
   const isPartial = coverage === 'partial' && cause !== 'caught-up-where-visible';
   const detail = describeObservation(group.judgment);
-  return `${sentences[cause]}${detail === null ? '' : ` ${detail}`}${others}${isPartial ? ` This covers ${visibleTopicsPhrase}.` : ''}${hidden && ` This login cannot see ${hidden}.`}`;
+  return `${sentences[cause]}${detail === null ? '' : ` ${detail}`}${others}${explainLastFetch(group.judgment)}${isPartial ? ` This covers ${visibleTopicsPhrase}.` : ''}${hidden && ` This login cannot see ${hidden}.`}`;
 }
 
 /** States what was observed of the consumer, with a possible cause. Returns null if only its lag is known. */

@@ -1,6 +1,6 @@
 // Turns the fetches and commits that local brokers observed into evidence about one group. The caller passes the time.
 
-import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
+import type { GroupJudgment, GroupPartitionView, GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import { commitOverdueMsMin, commitStallMsMin } from '../../core/clients/pauses.ts';
 import type { PartitionActivity } from '../live-state/known-consumers.ts';
@@ -42,6 +42,8 @@ export class ConsumerEvidence {
   readonly #departures = new Map<string, { readonly connectionId: string; readonly committedOffset: number | null }>();
   /** When each partition last had no unread record. Earlier repeats fetched only markers and aborted records. */
   readonly #allReadMs = new Map<string, number>();
+  /** For each codec, the id of the last client that committed past a batch with that compression. */
+  readonly #codecReaders = new Map<string, string>();
 
   observe(
     group: GroupView,
@@ -68,6 +70,8 @@ export class ConsumerEvidence {
       const hasLeft = isOutside && run?.end === null && run.startedMs < owner.seenMs + closingMs;
       const isWaiting = hasFetchedUnread(activity, view, lookUp);
       if (view !== undefined && lookUp(view)?.kind === 'none') this.#allReadMs.set(name, nowMs);
+      if (run?.newCodec !== undefined && (view?.committedOffset ?? -1) > run.newCodec.offset)
+        this.#codecReaders.set(run.newCodec.name, run.clientId);
       this.#trackDeparture(name, activity, view, hasLeft && isWaiting, hasExited);
       // The lag is unknown while the partition has no working leader, but the records still wait.
       const isDeserted = view?.isOld === true && this.#departures.has(name);
@@ -85,7 +89,26 @@ export class ConsumerEvidence {
       isActive ||= found !== undefined || run?.end === null;
     }
     obstacles.sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
-    return { fetches, obstacles, interrupted, commitsOften, isActive };
+    const lastFetch = group.members.length === 0 ? this.#findExitAtCodec(activities, views, lookUp) : undefined;
+    return { fetches, obstacles, interrupted, commitsOften, isActive, lastFetch };
+  }
+
+  /** Finds a consumer that disconnected after its first batch of a codec, and neither committed nor fetched beyond it. */
+  #findExitAtCodec(
+    activities: GroupActivity,
+    views: ReadonlyMap<string, GroupPartitionView>,
+    lookUp: UnreadRecordLookup,
+  ): GroupJudgment['lastFetch'] {
+    for (const [partition, activity] of activities) {
+      const { run } = activity;
+      if (run?.end?.cause !== 'disconnected' || run.newCodec?.fetchOffset !== run.offset) continue;
+      const codec = run.newCodec.name;
+      if (this.#codecReaders.get(codec) === run.clientId) continue;
+      const view = views.get(partition);
+      if ((view?.committedOffset ?? -1) <= run.newCodec.offset && hasFetchedUnread(activity, view, lookUp))
+        return { partition, offset: run.offset, codec };
+    }
+    return undefined;
   }
 
   #trackDeparture(

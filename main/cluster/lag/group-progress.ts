@@ -241,7 +241,11 @@ export class GroupStatusTracker {
       }),
     );
     const skippedOffsets = this.#skips.observe(group, verdict.status);
-    return skippedOffsets === 0 ? verdict : { ...verdict, judgment: { ...verdict.judgment, skippedOffsets } };
+    // The lag is unknown if the consumer exited before the group's first commit.
+    const isDeserted = !isRead && ['no-members', 'unknown-lag'].includes(verdict.judgment.cause);
+    const lastFetch = isDeserted ? observed?.lastFetch : undefined;
+    const details = { ...(skippedOffsets !== 0 && { skippedOffsets }), ...(lastFetch && { lastFetch }) };
+    return { ...verdict, judgment: { ...verdict.judgment, ...details } };
   }
 
   /** Returns when an abandoned group next reaches one of the durations on which its verdict and its lookups depend. */

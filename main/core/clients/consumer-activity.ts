@@ -18,6 +18,8 @@ export type FetchRun = {
   readonly servedEnd?: number | undefined;
   /** The compression of the first batch that the broker returned. Absent if that batch was not compressed. */
   readonly codec?: string;
+  /** The latest codec that was new to this run, with the offsets of its first record and of the fetch that received it. */
+  readonly newCodec?: { readonly name: string; readonly offset: number; readonly fetchOffset: number };
   /** A run has `failed` if the broker returned an error, as for a new leader, or closed the connection itself. */
   readonly end: { readonly cause: 'disconnected' | 'rewound' | 'failed'; readonly atMs: number } | null;
 };

@@ -7,6 +7,7 @@ import { partitionName } from '../../../main/core/ids.ts';
 import {
   describeObservation,
   explainGroupStatus,
+  explainLastFetch,
   explainMissingCommits,
 } from '../../../main/cluster/common/group-status-words.ts';
 import { lateCommitSentences } from '../../../main/cluster/common/group-trouble-words.ts';
@@ -109,7 +110,8 @@ export function explainLag(group: GroupView, hotKey: HotKey | null, rates?: Grou
   if (cause === 'no-commit') return `Records are waiting, but it is not committing.${explainMissingCommits(judgment)}`;
   const hasBacklog = ['growing', 'shrinking', 'no-members', 'rewound', 'fetching'].includes(cause);
   const evidence = hasBacklog ? describeLagEvidence(group, hotKey, rates) : null;
-  return evidence ?? describeObservation(judgment) ?? plainReasons[cause] ?? reason;
+  const explanation = evidence ?? describeObservation(judgment) ?? plainReasons[cause];
+  return explanation === undefined ? reason : `${explanation}${explainLastFetch(judgment)}`;
 }
 
 /** Returns the partition whose unread records the card links to, with the offset from which they are read. */

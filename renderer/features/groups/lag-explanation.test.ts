@@ -138,6 +138,16 @@ test('links to the records that a restarting consumer fetches, even if its group
   expect(findWaitingRecords(group)).toMatchObject({ topic: 'parcels', partition: 4, committedOffset: 5112 });
 });
 
+test('the card of a stopped group names the codec at which its last consumer disconnected', () => {
+  const lastFetch = { partition: 'parcels-0', offset: 3, codec: 'snappy' };
+  const group: GroupView = {
+    ...groupOf([20]),
+    status: 'stopped',
+    judgment: { coverage: 'complete', cause: 'no-members', lastFetch },
+  };
+  expect(explainLag(group, null)).toMatch(/\. The last consumer of parcels-0 .* it lacks a library for snappy\.$/);
+});
+
 test('does not claim that a consumer without membership is reading', () => {
   const group: GroupView = {
     ...groupOf([627]),
