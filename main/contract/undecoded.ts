@@ -3,6 +3,13 @@
 
 export type DecodeFailureCount = { readonly reason: string; readonly count: number };
 
+export type LineDecodeCounts = {
+  /** The number of records that were not decoded because a schema lookup failed. */
+  readonly failedLookups: number;
+  /** The printed records that have a `flaw`. Absent if the cluster runs an earlier version. */
+  readonly flawed?: readonly DecodeFailureCount[];
+};
+
 /** The maximum number of distinct failure reasons that are listed. Further reasons are counted in one shared entry. */
 const reasonsMax = 5;
 const otherReasons = 'other reasons';

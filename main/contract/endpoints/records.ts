@@ -8,7 +8,7 @@ import { batchSizeMax } from '../../serde/generator/generation-run.ts';
 import { keyDistributions } from '../../serde/generator/key-skews.ts';
 import { schemaFileBytesMax, schemaFileLimitMessage } from '../../serde/schemas/schema-files.ts';
 import { type Timestamp, parseRecordTimestamp } from '../../core/time/timestamp.ts';
-import type { DecodeFailureCount } from '../undecoded.ts';
+import type { DecodeFailureCount, LineDecodeCounts } from '../undecoded.ts';
 import { type KeyPlacement, partitioners } from '../../serde/records/key-placement.ts';
 import { deliveryIdSchema, deliverySchema } from '../delivery.ts';
 
@@ -538,11 +538,7 @@ export type RecordEndpointOutputs = {
     readonly count: number;
     /** The number of records with a null value. */
     readonly tombstones: number;
-    /** The number of records that were not decoded because a schema lookup failed. */
-    readonly failedLookups: number;
-    /** The printed records that have a `flaw`. Absent if the cluster runs an earlier version. */
-    readonly flawed?: readonly DecodeFailureCount[];
-  };
+  } & LineDecodeCounts;
   'messages.latest': Pick<
     RecordEndpointOutputs['messages.read'],
     'positions' | 'bounds' | 'problems' | 'scanned' | 'failed' | 'failedReason' | 'undecoded' | 'gaps' | 'throttledMs'
