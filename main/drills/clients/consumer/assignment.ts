@@ -153,7 +153,11 @@ export class AssignmentState {
       const isNew = offset === null && plan.offsetReset === 'latest';
       if (isNew) await metadata.refresh([topic]);
       const start = isNew ? await this.#offsetAt(partitionIndex, latest) : (offset ?? 0);
-      if (isNew && start > 0) observed('startedAtEnd', start);
+      if (isNew && start > 0) {
+        observed('startedAtEnd', start);
+        // The earlier records are skipped now, even if no fetch of this partition ever succeeds.
+        this.#options.sought(partitionIndex, start);
+      }
       const event = { topic, partition: partitionIndex, startMs, atMs: this.#nowMs, group: groupId, offset };
       history.push({ type: 'committedRead', ...event });
       this.#committed.set(partitionIndex, committedOffset);
