@@ -165,6 +165,17 @@ const rowsBySeed: readonly (readonly [number, readonly Row[]])[] = [
     ],
   ],
   [100105, [['mechanism: no working leader', 'a broker that never led', 'broker 2 took over', 'broker 3 took over']]],
+  [
+    150174,
+    [
+      [
+        'blamed fault',
+        'added partitions as the cause of a pause on an older one',
+        /broker 1 was cut off from the other brokers(?=.*“tracker” was|.*kept waiting for the old leader)/,
+        'partitions were added to orders',
+      ],
+    ],
+  ],
   [103, [['figure: member’s session', 'a doubled duration', 'timeout of 10 s', 'timeout of 20 s']]],
   [
     107,
