@@ -13,7 +13,7 @@ import type { Findings } from './findings.ts';
 import { findChangeBehind, type BlamedChange, type HarmPeriod } from './operator-changes.ts';
 import { wholePauseShareMin } from './pause-causes.ts';
 import { findRefusingConfigs, listErrors } from './refusals.ts';
-import { findStepOf, listPartitionSuspects } from './suspected-failures.ts';
+import { findStepOf, listPartitionSuspects, slowsLinks } from './suspected-failures.ts';
 
 export const burstMeasures = ['lost', 'failed', 'failedButWritten', 'duplicated'] as const;
 export type BurstMeasure = (typeof burstMeasures)[number];
@@ -82,10 +82,15 @@ function explainBurst(burst: Burst, measure: BurstMeasure, needsFollowers: boole
   const change = findChangeBehind({ ...burst, waits }, findings);
   // A throttle, a rejection or a shortage of replicas makes records wait or fail, but loses no acknowledged one.
   const isUnrelated = measure === 'lost' && change?.mechanism !== undefined;
-  if (change !== null && !isUnrelated) return { count, change: change.role === 'part' ? null : change, failures: [] };
   // A record can be acknowledged just before the failure that loses it.
   const period = { fromMs: burst.fromMs, toMs: burst.toMs + announcedPauseMsMin / 4 };
   const failures = findCauses(listPartitionSuspects(partition, period, needsFollowers, findings));
+  if (change !== null && !isUnrelated) {
+    if (change.role !== 'part') return { count, change, failures: [] };
+    // A slow link keeps the followers behind, but loses records only together with a change of leaders.
+    const isJoint = measure === 'lost' && failures.length > 0 && failures.every(slowsLinks);
+    return { count, change: isJoint ? { ...change, role: 'withFailure' } : null, failures: [] };
+  }
   const isOneStep = new Set(failures.map((failure) => findStepOf(failure, findings))).size === 1;
   return { count, change: null, failures: isOneStep ? failures : [] };
 }

@@ -118,6 +118,9 @@ export const isSilence = (failure: EpisodeFailure): boolean =>
 export const limitsBandwidth = (failure: EpisodeFailure): boolean =>
   failure.kind === 'fault' && failure.fault.kind === 'bandwidth';
 
+export const slowsLinks = (failure: EpisodeFailure): boolean =>
+  limitsBandwidth(failure) || (failure.kind === 'fault' && failure.fault.kind === 'delay');
+
 function listRecentFailures({ fromMs, toMs }: FinishedPeriod, findings: Findings): readonly EpisodeFailure[] {
   return listStrongFailures(findings).filter(
     ({ atMs, repairedAtMs }) => atMs <= toMs && (repairedAtMs ?? Infinity) + aftermathMs >= fromMs,

@@ -26,6 +26,21 @@ steps: [wait: 1s, restart: broker 1, wait: 6s, electPreferred: orders-0, wait: 1
   );
 });
 
+test('a loss at an election beside a slow link names both steps', async () => {
+  const { sentence } = await simulate(`
+cluster: { controllers: 1 }${shop('preset: leader-only')}
+steps:
+  - reassign: { of: orders-0, to: [broker 2, broker 3, broker 1] }
+  - wait: 1s
+  - delay: { of: broker 1, by: 100ms }
+  - wait: 2s
+  - electPreferred: orders-0
+  - wait: 2s`);
+  expect(sentence).toMatch(
+    /lost \d+ acknowledged records after links of broker 1 were slowed down, then the preferred leader of orders-0 was elected\.$/,
+  );
+});
+
 test.each([
   ['max.message.bytes: 70', 'max.message.bytes=70', 'MESSAGE_TOO_LARGE (they exceeded the topic’s max.message.bytes)'],
   [
