@@ -32,7 +32,10 @@ function toHistory(client: ClientResult, claims: readonly Claim[]): ClientHistor
   const hasWaited = [pauseMs, writesWaitedMs, readsWaitedMs].some((bounds) => (bounds?.least ?? 0) > 0);
   const parts = periods.map(({ kind, mayBeIdle, ...period }): HistoryPeriod => {
     if (kind === 'losing') return { ...period, state: 'losing' };
-    return { ...period, state: hasWaited && !mayBeIdle ? 'paused' : 'obstructed', cause: kind };
+    const state = hasWaited && !mayBeIdle ? 'paused' : 'obstructed';
+    // A consumer can keep processing the records that it has fetched, so its bar states what the brokers saw.
+    const isUnexplainedRead = role === 'group' && state === 'paused' && kind === 'notBack';
+    return { ...period, state, cause: isUnexplainedRead ? 'noRecords' : kind };
   });
   const waitedMs = selectStatedWait(client, claims).bounds;
   return { role, name, waitedMs, periods: [...parts, ...listLosses(client), ...listFailedSends(client, claims)] };
