@@ -67,6 +67,7 @@ export function buildHeadline(group: GroupView): string {
   if (judgment?.cause === 'no-membership') return 'A consumer is connected without membership.';
   if (judgment?.cause === 'old-commit') return 'A consumer is connected, but has not committed recently.';
   if (!status && judgment?.cause === 'last-record') return 'The group stays one record behind.';
+  if (!status && judgment?.lastFetch !== undefined) return 'The last consumer disconnected without a commit.';
   if (!status) return 'The group’s status is unknown.';
   const word = lagStatusStyles[status].word.toLowerCase();
   const { subject, cause } = judgment ?? {};

@@ -146,6 +146,12 @@ test('the card of a stopped group names the codec at which its last consumer dis
     judgment: { coverage: 'complete', cause: 'no-members', lastFetch },
   };
   expect(explainLag(group, null)).toMatch(/\. The last consumer of parcels-0 .* it lacks a library for snappy\.$/);
+  const withoutCommits: GroupView = {
+    ...group,
+    status: null,
+    judgment: { coverage: 'complete', cause: 'unknown-lag', lastFetch },
+  };
+  expect(buildHeadline(withoutCommits)).toBe('The last consumer disconnected without a commit.');
 });
 
 test('does not claim that a consumer without membership is reading', () => {
