@@ -218,6 +218,11 @@ export class ClusterViewPublisher {
     this.#timer = isOverdue ? this.#clock.soon(publish) : this.#clock.at(dueMs, publish);
   }
 
+  /** A failure gets no result if it shares a delta with the start, because there is no earlier state to compare. */
+  finishStart(): void {
+    this.#publishDelta();
+  }
+
   /** Call this regularly. While no broker runs, no report advances the view's time, so a page's clock would stop. */
   keepTimeDuringOutage(): void {
     const { view } = this.#supervisor;

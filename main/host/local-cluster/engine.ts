@@ -301,6 +301,7 @@ export class Engine implements LocalOrExternalCluster {
     this.onViewChanged();
     await this.#revertLeftoverChanges();
     await waitForStartedView(withAwakeClock(this.#runtime).clock, () => this.view(), this.#options);
+    this.#publisher.finishStart();
     return started;
   }
 
