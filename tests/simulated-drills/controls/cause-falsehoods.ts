@@ -73,7 +73,7 @@ const rowsBySeed: readonly (readonly [number, readonly Row[]])[] = [
         '',
         asHeadline,
       ],
-      ['mechanism: no quorum', 'a doubled duration', 'For 1.4 s', 'For 2.8 s'],
+      ['mechanism: no quorum', 'a doubled duration', 'For 1.2 s', 'For 2.4 s'],
       ['mechanism: all replicas down', 'a lost quorum', noQuorum, 'All replicas of orders-0 were down'],
       [
         'mechanism: no in-sync replica',
