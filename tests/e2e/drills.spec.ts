@@ -9,6 +9,7 @@ import { createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
 import { figuresOf, runFromMenu } from './pages/drill-page.ts';
 import { enterEndlessDrill } from './pages/endless-drill.ts';
+import { openScreen } from './pages/navigation.ts';
 
 async function openDrill(page: Page, title: string): Promise<void> {
   await page.getByLabel('Search drills').fill(title);
@@ -17,7 +18,7 @@ async function openDrill(page: Page, title: string): Promise<void> {
 
 test('runs, replays, compares and stops failure drills, and downloads a report', async ({ app, page }) => {
   await page.goto(app.uiUrl);
-  await page.getByRole('link', { name: 'Drills' }).click();
+  await openScreen(page, 'Drills');
   await expect(page.getByRole('link', { name: 'A leader dies', exact: true })).toBeVisible();
   await expectAccessible(page, 'library');
 
@@ -90,7 +91,7 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await expect(page).not.toHaveURL(/from=/);
 
   // Second drill: the record counts in the drill's result match what kafkajs reads.
-  await page.getByRole('link', { name: 'Drills' }).first().click();
+  await openScreen(page, 'Drills');
   await openDrill(page, 'acks=1 and acks=all, side by side');
   await runFromMenu(page, 'Run on this cluster');
   await expect(verdict).toContainText('As expected', { timeout: 60_000 });
@@ -138,7 +139,7 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await expect(steps.getByRole('deletion')).toHaveCount(0);
 
   // Third drill: stopping the drill manually undoes its faults, and the run is still saved.
-  await page.getByRole('link', { name: 'Drills' }).first().click();
+  await openScreen(page, 'Drills');
   await page.getByRole('button', { name: 'New drill' }).click();
   await page.getByRole('menuitem', { name: /^Untitled drill/ }).click();
   await page.getByRole('button', { name: 'Show YAML' }).click();
@@ -159,7 +160,7 @@ test('the drill editor reports mistakes, keeps edits across screens, and opens a
   page,
 }) => {
   await page.goto(app.uiUrl);
-  await page.getByRole('link', { name: 'Drills' }).click();
+  await openScreen(page, 'Drills');
   await openDrill(page, 'A leader dies');
   await page.getByRole('button', { name: 'Edit', exact: true }).click();
   await page.getByRole('button', { name: 'Show YAML' }).click();
@@ -172,8 +173,9 @@ test('the drill editor reports mistakes, keeps edits across screens, and opens a
   await expect(editor).toContainText('losst: 0 # tick it');
   await expect(page.getByRole('alert')).toContainText('did you mean "lost"?');
   await expectAccessible(page, 'editor');
-  await page.getByRole('link', { name: 'Topics', exact: true }).click();
-  await page.getByRole('link', { name: 'Drills' }).click();
+  await openScreen(page, 'Topics');
+  await expect(editor).toHaveCount(0);
+  await openScreen(page, 'Drills');
   await expect(page.getByRole('navigation', { name: 'Drills' })).toContainText(/changed/i);
   await openDrill(page, 'A leader dies');
   await page.getByRole('button', { name: 'Edit', exact: true }).click();
@@ -203,7 +205,7 @@ test('a new drill runs its program in the chosen folder, and can be edited and r
   mkdirSync(folder, { recursive: true });
   writeFileSync(`${folder}/service.cjs`, 'console.error("no database"); process.exit(3);');
   await page.goto(app.uiUrl);
-  await page.getByRole('link', { name: 'Drills' }).click();
+  await openScreen(page, 'Drills');
   await page.getByRole('button', { name: 'New drill' }).click();
   await page.getByRole('menuitem', { name: /^Untitled drill/ }).click();
   await page.getByRole('button', { name: 'Show YAML' }).click();
@@ -239,7 +241,7 @@ test('the drill timeline shows that a zombie producer’s transaction is aborted
   page,
 }) => {
   await page.goto(app.uiUrl);
-  await page.getByRole('link', { name: 'Drills' }).click();
+  await openScreen(page, 'Drills');
   await openDrill(page, 'A zombie process resumes');
   await page.getByRole('button', { name: 'Run it' }).click();
   await expect(page.getByTestId('verdict')).toContainText('As expected', { timeout: 90_000 });
