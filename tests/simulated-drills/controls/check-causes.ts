@@ -143,13 +143,15 @@ async function checkShares(
 
 /**
  * Returns the steps behind each fault that a statement names, or none if one of its brokers had no such step. Its words
- * cannot distinguish two equal steps.
+ * cannot distinguish two equal steps. A step that is reported to have had no effect cannot be meant.
  */
 function listBlamedSteps(statement: string, faults: readonly PerformedAction[]): (readonly PerformedAction[])[] {
   return Object.entries(blamePatterns).flatMap(([verb, pattern]) =>
     [...statement.matchAll(pattern)].map((match) => {
       const ids = (match[1] ?? match[2])?.match(/\d+/g)?.map(Number);
-      const steps = faults.filter((each) => each.verb === verb && (ids?.includes(each.brokerId ?? -1) ?? true));
+      const steps = faults.filter(
+        (each) => each.hasEffect && each.verb === verb && (ids?.includes(each.brokerId ?? -1) ?? true),
+      );
       return (ids ?? []).every((id) => steps.some(({ brokerId }) => brokerId === id)) ? steps : [];
     }),
   );

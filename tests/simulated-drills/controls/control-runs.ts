@@ -9,6 +9,7 @@ import { formatDrill, type CasualAction, type CasualDrill } from './generate-cas
 /** An action that took place, with the broker that its role named. */
 export type PerformedAction = CasualAction & {
   readonly brokerId: number | null;
+  readonly hasEffect: boolean;
   readonly startMs: number;
   readonly text: string;
 };
@@ -29,9 +30,13 @@ export class ControlRuns {
       if ('waitMs' in step || record === undefined) return [];
       const broker = step.role === null ? null : (record.roles?.[0]?.[1] ?? null);
       // A start fails if it cannot wait for its broker's registration, although the process runs.
-      if (record.miss !== undefined && (step.verb !== 'start' || broker === null)) return [];
+      const hasStarted = step.verb === 'start' && broker !== null;
+      // A change that timed out can take effect once the quorum is back, and the control runs show whether it did.
+      const mayBeApplied = record.detail.includes('may still apply it');
+      if (record.miss !== undefined && !hasStarted && !mayBeApplied) return [];
       const brokerId = broker === null ? null : Number(/\d+$/.exec(broker)?.[0]);
-      return { ...step, brokerId, startMs: record.startMs, text: step.format(broker ?? '') };
+      const hasEffect = record.hasNoEffect !== true;
+      return { ...step, brokerId, hasEffect, startMs: record.startMs, text: step.format(broker ?? '') };
     });
   }
 

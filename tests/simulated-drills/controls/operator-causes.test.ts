@@ -6,6 +6,7 @@ import { briefVerdictText } from '../../../main/drills/report/verdict-text.ts';
 import { simulateDrill } from '../../../main/host/simulation/simulate-drill.ts';
 import { buildDrillCard } from '../../../main/results/words/drill-card.ts';
 import { buildDrillResultHeadline } from '../../../main/results/words/verdict-headline.ts';
+import { simulateCasualDrill } from './casual-run.ts';
 
 async function simulate(body: string, seed = 1) {
   const { verdict } = await simulateDrill({ plan: planDrill(`name: case\ntitle: Case${body}`, 'case.yaml'), seed });
@@ -315,4 +316,14 @@ steps: [wait: 2s, kill: broker 1, wait: 4s]`);
   expect(text).toContain('Group “inventory” was paused on orders-0');
   expect(text).toMatch(/The longest pause of each producer was .* for “shop” and none for “inventory”/);
   expect(JSON.stringify(buildDrillCard(verdict).remarks)).not.toContain('The longest pause of each');
+});
+
+test('a change that timed out and took effect later is not said to have been left unapplied', async () => {
+  const { run, verdict, witness } = await simulateCasualDrill(160259);
+  expect(witness.stateAt('orders', 2, Infinity).replicas).toHaveLength(3);
+  expect(run.steps[7]?.miss).toEqual({
+    kind: 'failedAction',
+    reason: 'the request kept timing out, and the cluster may still apply it',
+  });
+  expect(verdict.stepNotes).toContainEqual(expect.stringMatching(/^Step 8 .* may still apply it\.$/));
 });
