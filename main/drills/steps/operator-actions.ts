@@ -68,15 +68,7 @@ export class OperatorActions {
         return await clock.pollWhile(request());
       } catch (error) {
         const isTimeout = error instanceof ClusterError && error.code === 'REQUEST_TIMED_OUT';
-        if (!isTimeout) throw error;
-        // The last error can say that its own attempt was not applied, which says nothing about the earlier ones.
-        if (clock.nowMs >= deadlineMs)
-          throw new ClusterError(
-            error.code,
-            'the request kept timing out, and the cluster may still apply it',
-            null,
-            error,
-          );
+        if (!isTimeout || clock.nowMs >= deadlineMs) throw error;
         await clock.pause(telemetryDelayMs);
       }
     }

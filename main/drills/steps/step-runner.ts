@@ -33,6 +33,7 @@ import type { OperatorActions } from './operator-actions.ts';
 import type { DrillClock } from '../running/drill-clock.ts';
 import { restartMembers } from './restart-members.ts';
 import { StepHistory } from './step-history.ts';
+import { noteUnknownOutcome } from './unanswered-change.ts';
 
 export type StepRunnerOptions = {
   readonly world: DrillEnvironmentWithChangeTracker;
@@ -87,7 +88,11 @@ export class StepRunner {
       const leaderOf = role.kind === 'leader' ? `${this.#options.topicName(role.topic)}-${role.partition}` : null;
       onRole(roleText(role), nodeNamerOf(world.view())(id), leaderOf);
       return id;
-    }).finally(() => frozen.forEach((id) => client.setUnresponsive(id, false)));
+    })
+      .catch((error: unknown) => {
+        throw noteUnknownOutcome(action, error);
+      })
+      .finally(() => frozen.forEach((id) => client.setUnresponsive(id, false)));
     if (afterMs === undefined && action.kind === 'broker' && ['kill', 'pause', 'powerLoss'].includes(action.verb))
       this.#lastFault = { ...this.#lastFault, effectiveMs: clock.nowMs };
     this.#history.add(action, kind, afterMs === undefined ? viewBefore : null);

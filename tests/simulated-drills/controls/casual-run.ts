@@ -9,13 +9,7 @@ import { OffsetWitness, type SeenOffset } from '../offset-witness.ts';
 import { WireWitness, type Write } from '../wire-witness.ts';
 import { BackoffWitness } from './backoff-witness.ts';
 import { ControlRuns } from './control-runs.ts';
-import {
-  formatCasualDrill,
-  generateCasualDrill,
-  raisedMinimum,
-  topic,
-  type CasualDrill,
-} from './generate-casual-drill.ts';
+import { formatCasualDrill, generateCasualDrill, topic, type CasualDrill } from './generate-casual-drill.ts';
 import { MetadataWitness, type TrueState } from './metadata-witness.ts';
 
 type Witnesses = {
@@ -80,10 +74,10 @@ export const hasWorkingLeader = ({ leader, impaired }: Moment): boolean => leade
 export function findMoment(checked: CheckedRun, partition: number, atMs: number): Moment {
   const { run, witness, backoffs } = checked;
   const state = witness.stateAt(topic, partition, run.originMs + atMs);
-  const isRaised = checked.controls.faults.some(({ verb, startMs }) => verb === 'raiseMinimum' && startMs <= atMs);
+  const minimum = witness.configAt(topic, 'min.insync.replicas', run.originMs + atMs);
   return {
     ...state,
-    minInSyncReplicas: Math.min(state.replicas.length, isRaised ? raisedMinimum : checked.drill.minInSyncReplicas),
+    minInSyncReplicas: Math.min(state.replicas.length, Number(minimum ?? checked.drill.minInSyncReplicas)),
     impaired: findImpairedBrokers(checked, atMs, findCleanUpMs(checked)),
     backingOff: backoffs.findWaitingFollowers(topic, partition, state.leader, run.originMs + atMs),
   };

@@ -32,7 +32,7 @@ export class ControlRuns {
       // A start fails if it cannot wait for its broker's registration, although the process runs.
       const hasStarted = step.verb === 'start' && broker !== null;
       // A change that timed out can take effect once the quorum is back, and the control runs show whether it did.
-      const mayBeApplied = record.detail.includes('may still apply it');
+      const mayBeApplied = record.detail.includes('may still be applied');
       if (record.miss !== undefined && !hasStarted && !mayBeApplied) return [];
       const brokerId = broker === null ? null : Number(/\d+$/.exec(broker)?.[0]);
       const hasEffect = record.hasNoEffect !== true;

@@ -36,7 +36,7 @@ const harmlessFaults = {
 
 /** The earlier seeds keep their drills, because tests name them. */
 export const firstSeedWithOperator = 5000;
-export const raisedMinimum = 3;
+const raisedMinimum = 3;
 /** Every producer sends more bytes per second than this. */
 export const tightQuota = 300;
 export const addedPartitions = 2;

@@ -3,7 +3,10 @@
 
 import { MetadataLoader } from '../../../main/broker/metadata/metadata-loader.ts';
 import type { MetadataImage } from '../../../main/broker/metadata/metadata-image.ts';
+import { configResourceKey } from '../../../main/broker/metadata/settings-image.ts';
 import type { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
+
+const topicResourceType = 2;
 
 export type TrueState = {
   readonly leader: number;
@@ -37,6 +40,11 @@ export class MetadataWitness {
         inSyncReplicas: [],
       }
     );
+  }
+
+  /** Returns the value of a config that is set on a topic. */
+  configAt(topic: string, name: string, atMs: number): string | undefined {
+    return this.#imageAt(atMs)?.configs.get(configResourceKey(topicResourceType, topic))?.values.get(name);
   }
 
   /** Returns a value that changes whenever a new process of the broker registers. */

@@ -323,7 +323,15 @@ test('a change that timed out and took effect later is not said to have been lef
   expect(witness.stateAt('orders', 2, Infinity).replicas).toHaveLength(3);
   expect(run.steps[7]?.miss).toEqual({
     kind: 'failedAction',
-    reason: 'the request kept timing out, and the cluster may still apply it',
+    reason: 'the request timed out; the change may still be applied',
   });
-  expect(verdict.stepNotes).toContainEqual(expect.stringMatching(/^Step 8 .* may still apply it\.$/));
+  expect(verdict.stepNotes).toContainEqual(expect.stringMatching(/^Step 8 .* may still be applied\.$/));
+});
+
+test('a config that got no response and took effect later is not reported as a plain failure', async () => {
+  const { verdict, witness } = await simulateCasualDrill(170201);
+  expect(witness.configAt('orders', 'min.insync.replicas', Infinity)).toBe('3');
+  expect(verdict.stepNotes).toContainEqual(
+    expect.stringMatching(/no broker in this cluster is responding; the change may still be applied\.$/),
+  );
 });
