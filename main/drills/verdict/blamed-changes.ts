@@ -26,10 +26,11 @@ type Entry = readonly [key: string, cause: BlamedChange | 'inDoubt' | null];
 /** Returns the operator's step behind a producer's pause, which can consist of rejected records. */
 function findChangeBehindWrites(gap: ClientOutage, findings: Findings): BlamedChange | null {
   const during = listRecordsEndedIn(gap, findings);
-  const change = findChangeBehind({ ...gap, errors: listErrors(during) }, findings);
+  const rejected = during.filter(({ error }) => error !== null && findRefusingConfigs(error, findings).length > 0);
+  // Other errors do not show what the producer waited for, which can have been a throttle.
+  const change = findChangeBehind({ ...gap, errors: listErrors(rejected) }, findings);
   // A step explains a pause only if it was at work for most of it, and rejections only if they hit most of its records.
   const latestMs = gap.fromMs + Math.max(pauseMsMin, lengthOf(gap) * (1 - wholePauseShareMin));
-  const rejected = during.filter(({ error }) => error !== null && findRefusingConfigs(error, findings).length > 0);
   const isMixed = rejected.length > 0 && rejected.length < during.length * wholePauseShareMin;
   return change !== null && (change.atMs > latestMs || isMixed) ? { ...change, role: 'part' } : change;
 }

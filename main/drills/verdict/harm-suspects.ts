@@ -153,7 +153,9 @@ function listGroupSuspects(
     const reason = observations.findStallReason(Number(gap.partition.split('-').at(-1)), toMonotonic(gap, findings));
     // No broker can serve a partition that has no owner, or whose owner does not read.
     const failures = reason === 'unowned' || reason === 'hung' ? [] : listPauseSuspects(gap, true, findings);
-    return [[key, concludePause(failures, gap.partition, gap, findings)]];
+    // Unless a consumer was seen to wait for replication, it may still have been fetching from the former leader.
+    const elsewhere = reason === 'replication' ? [] : listStaleAddresses(gap, findings);
+    return [[key, concludePause(failures, gap.partition, gap, findings, elsewhere)]];
   };
   const entries = [
     ...forPause(formatMeasureKey('readsUnavailableMs', name), findLongestGap(findings, name, 'reads')),

@@ -63,6 +63,7 @@ export function isStartUpPause(gap: ClientOutage, group: ConsumerGroupWorkload, 
   if (observations.findStallReason(Number(gap.partition.split('-').at(-1)), period) !== 'unowned') return false;
   if (observations.coordinatorWaits.some(({ fromMs }) => fromMs < period.toMs)) return false;
   if (group.plan.members === 0) return false;
+  if (listStrongFailures(findings).some(({ atMs }) => atMs >= gap.fromMs && atMs < gap.toMs)) return false;
   if (period.fromMs < (observations.assignedAtMs ?? Infinity)) return !wasStartDisturbed(group, findings);
   // The members leave when the run ends, which can be during the start-up.
   return !wasDisturbed(group, Math.min(gap.toMs, findings.stepsEndMs ?? Infinity), findings);

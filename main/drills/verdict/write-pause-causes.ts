@@ -154,7 +154,7 @@ export function explainWritePause(
         !(offline === false && hasAwaitedReplicas) &&
         !lacksQuorum(findings.episodes, gap) &&
         `The producer waited for broker ${timedOut.brokerId} until its request.timeout.ms of ${formatPeriod(requestTimeoutMs)} expired.`,
-      timedOut === undefined && explainStaleLeader(gap, findings),
+      timedOut === undefined && explainStaleLeader(stated, findings),
     ],
     gap,
     findings,
