@@ -8,16 +8,16 @@ import { checkCauses, listCauseStatements } from './check-causes.ts';
 
 // In seed 134, the first failure moves a partition's leadership to the broker that fails next.
 // In seed 4186, a healthy follower backs off after a change of leader. The other seeds once had a wrong cause.
-test.each([
-  12, 63, 134, 1089, 1108, 1134, 3082, 3239, 4186, 5013, 5036, 5041, 5052, 60099, 60288, 70214, 70130, 70134, 70245,
-  70133, 70140, 70142, 80059, 80108, 80119, 80207, 90039, 90091, 90125, 110079, 110111, 110249, 120042, 130008, 140044,
-  140057, 140259, 140289, 150112, 150146, 150174, 160086, 160259,
-])('the causes of casual drill %i survive their control runs', async (seed) => {
-  const statements: { isTrue: boolean; kind: string; text: string }[] = [];
-  await checkCauses(seed, (kind, isTrue, text) => statements.push({ isTrue, kind, text }));
-  expect(statements.filter(({ isTrue }) => !isTrue)).toEqual([]);
-  expect(statements.map(({ kind }) => kind)).toContain('harm with a cause');
-});
+// The release runs more of them, in causes.sweep.ts.
+test.each([12, 63, 134, 1089, 1108, 1134, 3082, 3239, 4186, 170062, 170157, 170192])(
+  'the causes of casual drill %i survive their control runs',
+  async (seed) => {
+    const statements: { isTrue: boolean; kind: string; text: string }[] = [];
+    await checkCauses(seed, (kind, isTrue, text) => statements.push({ isTrue, kind, text }));
+    expect(statements.filter(({ isTrue }) => !isTrue)).toEqual([]);
+    expect(statements.map(({ kind }) => kind)).toContain('harm with a cause');
+  },
+);
 
 test('a pause at the end of the steps is not blamed on an earlier failure that it did not depend on', async () => {
   const statements: { isTrue: boolean; text: string }[] = [];
