@@ -4,7 +4,7 @@ import { exactly } from '../../core/interval.ts';
 import { listResultHistories } from './result-history.ts';
 import { describeBar } from './state-table.ts';
 
-test('the bar of a group that has not reached a new leader says that it receives nothing', () => {
+test('the bar of a group that has not reached a new leader shows that it receives nothing', () => {
   const group: ClientResult = {
     name: 'invoices',
     role: 'group',

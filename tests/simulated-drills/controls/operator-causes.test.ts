@@ -318,7 +318,7 @@ steps: [wait: 2s, kill: broker 1, wait: 4s]`);
   expect(JSON.stringify(buildDrillCard(verdict).remarks)).not.toContain('The longest pause of each');
 });
 
-test('a change that timed out and took effect later is not said to have been left unapplied', async () => {
+test('a change that timed out and took effect later is not reported as unapplied', async () => {
   const { run, verdict, witness } = await simulateCasualDrill(160259);
   expect(witness.stateAt('orders', 2, Infinity).replicas).toHaveLength(3);
   expect(run.steps[7]?.miss).toEqual({
