@@ -1,7 +1,10 @@
 // The generated drills on which the control test once found a false statement. The suite runs only a sample of its seeds.
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { checkCauses } from './check-causes.ts';
+
+// This is the limit of the suite's simulations.
+vi.setConfig({ testTimeout: 120_000 });
 
 test.each([
   5013, 5036, 5041, 5052, 60099, 60288, 70130, 70133, 70134, 70140, 70142, 70214, 70245, 80059, 80108, 80119, 80207,
