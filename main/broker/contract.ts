@@ -436,6 +436,10 @@ export type ClientConnectionChange = {
   readonly transactionalIds: readonly string[];
   readonly writtenTopics: readonly string[];
   readonly readTopics: readonly string[];
+  /** The values of `acks` in its Produce requests. */
+  readonly acks: readonly number[];
+  /** The member id in its latest request to a group, or null if there was none. */
+  readonly memberId: string | null;
 };
 
 /** The Produce requests of one client id for one topic since the previous report. */

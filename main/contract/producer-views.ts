@@ -208,7 +208,7 @@ export type ProducerAccount = {
   /** Returns the gaps that overlap a period of monotonic time, and the rejections within it. */
   findCosts(fromMs: number, toMs: number): ProducerCosts;
   /** Whether the reports of a healthy broker are overdue, so that its producers only seem to be silent. */
-  isBehind?(nowMs: number): boolean;
+  isBehind?(nowMs: number, untilMs?: number): boolean;
   readonly ledger: {
     findHarm(query: HarmQuery): HarmCounts;
     /** Drops what no result can need. `neededFromMs` is the start of the oldest unfinished failure, or Infinity. */

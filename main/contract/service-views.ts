@@ -15,6 +15,16 @@ export type ServiceView = {
   readonly groupIds: readonly string[];
   readonly writtenTopics: readonly string[];
   readonly readTopics: readonly string[];
+  /** Set for a short script or a tool such as kcat that has exited. Screens leave it out unless a failure harmed it. */
+  readonly isFinishedCommand?: true;
+};
+
+/** The process behind a member of a group. Both fields are absent if it is unknown. */
+export type MemberService = {
+  /** Also absent if the service's name is the client id. */
+  readonly service?: string | undefined;
+  /** The monotonic time at which the process was found to be gone. It remains a member until its session expires. */
+  readonly exitedMs?: number;
 };
 
 export type ServiceClient = {

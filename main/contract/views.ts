@@ -12,7 +12,7 @@ import type { RegistrySettings } from './registry-settings.ts';
 import type { OwnedResource } from './ownership.ts';
 import type { GroupIncident, GroupJudgment, GroupStatus } from './group-status.ts';
 import type { GroupTrouble } from './group-trouble.ts';
-import type { ServiceView } from './service-views.ts';
+import type { MemberService, ServiceView } from './service-views.ts';
 import type { StuckClient } from './stuck-clients.ts';
 
 export type {
@@ -211,7 +211,11 @@ export type GroupPartitionView = {
   /** Present if the same records were fetched `count` times, at least twice, and no commit has passed `offset`. */
   readonly repeatedFetch?: { readonly offset: number; readonly count: number };
   /** Present while the partition's last consumer is disconnected. `disconnectedMs` is a monotonic time. */
-  readonly lastOwner?: { readonly memberId: string; readonly clientId: string; readonly disconnectedMs: number };
+  readonly lastOwner?: MemberService & {
+    readonly memberId: string;
+    readonly clientId: string;
+    readonly disconnectedMs: number;
+  };
 };
 
 export type GroupView = {
@@ -227,14 +231,14 @@ export type GroupView = {
   /** Absent if the group has not chosen an assignor, or if the brokers do not report it. */
   readonly assignor?: string;
   readonly coordinator: number;
-  readonly members: readonly {
+  readonly members: readonly (MemberService & {
     readonly memberId: string;
     readonly clientId: string;
     readonly host: string;
     readonly partitionCount: number;
     /** The monotonic time at which the member closed its last connection to the coordinator, if it has not returned. */
     readonly disconnectedMs?: number;
-  }[];
+  })[];
   readonly partitions: readonly GroupPartitionView[];
   /**
    * The sum of the partitions' lags. Null if the group has no offsets or a partition's lag is unknown. Empty partitions

@@ -15,6 +15,10 @@ export type Program = {
   readonly file: string;
   /** A digest that is equal for two processes only if they run the same program. It survives a restart. */
   readonly identity: string;
+  /** The nearest folder with a specific name, which distinguishes programs whose files have the same name. */
+  readonly folder?: string;
+  /** Set if other programs can have the same identity, such as a `main.py` whose folder is unknown. */
+  readonly isAmbiguous?: true;
 };
 
 export type OwningProcess = {
@@ -33,8 +37,11 @@ export type OwningProcess = {
 export type SocketOwner = ({ readonly kind: 'process' } & OwningProcess) | { readonly kind: 'hidden' | 'missing' };
 
 export type SocketOwners = {
-  /** Returns one owner for each socket, in order. Rejects if the system could not be queried. It never blocks. */
-  find(sockets: readonly ClientSocket[]): Promise<readonly SocketOwner[]>;
+  /**
+   * Returns one owner for each socket, in order. The owner of a process that is already known does not wait for the
+   * description of a new one. Each promise rejects if the system could not be queried. It never blocks.
+   */
+  find(sockets: readonly ClientSocket[]): Promise<readonly Promise<SocketOwner>[]>;
   /** Whether a process is still running. It is cheap enough to be polled. */
   isRunning(process: OwningProcess): boolean;
 };

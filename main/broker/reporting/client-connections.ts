@@ -20,6 +20,8 @@ type Entry = {
   readonly transactionalIds: Set<string>;
   readonly writtenTopics: Set<string>;
   readonly readTopics: Set<string>;
+  readonly acks: Set<number>;
+  memberId: string | null;
   hasChanged: boolean;
 };
 
@@ -30,6 +32,7 @@ const clientIdLengthMax = 200;
 /** Only a member of a group sends these requests. A member that follows a new coordinator starts with a heartbeat. */
 const memberApis: ReadonlySet<number> = new Set([
   ApiKey.JoinGroup,
+  ApiKey.SyncGroup,
   ApiKey.Heartbeat,
   ApiKey.ConsumerGroupHeartbeat,
   ApiKey.ShareGroupHeartbeat,
@@ -76,6 +79,8 @@ export class ClientConnections {
         transactionalIds: [...entry.transactionalIds],
         writtenTopics: [...entry.writtenTopics],
         readTopics: [...entry.readTopics],
+        acks: [...entry.acks],
+        memberId: entry.memberId,
       });
     }
     return changes;
@@ -97,6 +102,8 @@ export class ClientConnections {
       transactionalIds: new Set(),
       writtenTopics: new Set(),
       readTopics: new Set(),
+      acks: new Set(),
+      memberId: null,
       hasChanged: false,
     };
     this.#entries.set(path, entry);
@@ -111,18 +118,25 @@ export class ClientConnections {
       entry.hasChanged = true;
     }
     if (apiKey === ApiKey.Produce) {
-      const { transactionalId, topicData } = body as ProduceRequest;
+      const { transactionalId, topicData, acks } = body as ProduceRequest;
+      addName(entry, entry.acks, acks);
       addName(entry, entry.transactionalIds, transactionalId);
       for (const { name, topicId } of topicData)
         addName(entry, entry.writtenTopics, name || this.#topicNameOf(topicId));
     } else if (apiKey === ApiKey.Fetch) {
       for (const { topic, topicId } of (body as FetchRequest).topics)
         addName(entry, entry.readTopics, topic || this.#topicNameOf(topicId));
-    } else if (memberApis.has(apiKey)) addName(entry, entry.groupIds, (body as { readonly groupId: string }).groupId);
+    } else if (memberApis.has(apiKey)) {
+      const { groupId, memberId } = body as Readonly<Record<'groupId' | 'memberId', string>>;
+      addName(entry, entry.groupIds, groupId);
+      if (memberId === '' || memberId === entry.memberId) return;
+      entry.memberId = memberId;
+      entry.hasChanged = true;
+    }
   }
 }
 
-function addName(entry: Entry, names: Set<string>, name: string | null): void {
+function addName<Name>(entry: Entry, names: Set<Name>, name: Name | null): void {
   if (name === null || names.has(name) || names.size >= namesMax) return;
   names.add(name);
   entry.hasChanged = true;

@@ -82,6 +82,7 @@ export class ClusterViewBuilder {
     brokers: this.#brokers,
     topics: this.#topics,
     partitions: this.#partitions,
+    identifyMember: (memberId) => this.clients.services.identifyMember(memberId),
     isLocal: () => this.#facts.external === null,
     nowMs: () => this.#monotonicMs,
   });
@@ -524,6 +525,7 @@ export class ClusterViewBuilder {
   takeDelta(): ClusterDelta | null {
     const services = this.clients.takeServices(this.#monotonicMs);
     if (services !== null) this.setFacts({ services });
+    for (const groupId of this.clients.services.takeChangedGroups()) this.#groups.onMemberChange(groupId);
     const busyTopics = this.#busyTopics.update(this.#monotonicMs, () => this.#writeRates());
     if (busyTopics !== null) this.setFacts({ busyTopics });
     const { brokers, topics, partitions, groups } = this.#changes;

@@ -1,6 +1,7 @@
 // Builds a group's view: each partition's assigned member and lag. The module does no I/O.
 
 import { hasUnknownLag, sumKnownLag } from '../../contract/lag-views.ts';
+import type { MemberService } from '../../contract/service-views.ts';
 import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { ObservedGroup } from './cluster-report.ts';
@@ -30,6 +31,7 @@ export function buildGroupView(
   rangeOf: (partition: string) => PartitionLogRange,
   unclaimed: readonly { readonly topic: string; readonly partition: number }[],
   fetches?: KnownGroup['fetches'],
+  identifyMember: (memberId: string) => MemberService = () => ({}),
 ): GroupView {
   const owners = new Map<string, string>();
   const names = new Map<string, { topic: string; partition: number }>();
@@ -51,6 +53,7 @@ export function buildGroupView(
     const position = committedOffset ?? share?.startOffset ?? null;
     const deletedUnread = position === null || range.start === null ? 0 : range.start - position;
     const isBeyondEnd = range.freshness === 'current' && (committedOffset ?? -1) > (range.end ?? Infinity);
+    const lastOwner = fetches?.[key]?.lastOwner;
     return {
       topic,
       partition,
@@ -64,6 +67,7 @@ export function buildGroupView(
       ...(isBeyondEnd ? { isBeyondEnd } : {}),
       ...(range.freshness === 'unreadable' && { isOld: true }),
       ...clampFetches(fetches?.[key], committedOffset, range.end),
+      ...(lastOwner && { lastOwner: { ...lastOwner, ...identifyMember(lastOwner.memberId) } }),
     };
   });
   partitions.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
@@ -77,6 +81,7 @@ export function buildGroupView(
     members: report.members.map((member) => ({
       memberId: member.memberId,
       clientId: member.clientId,
+      ...identifyMember(member.memberId),
       host: member.host,
       partitionCount: member.partitions.length,
       ...(member.disconnectedMs !== undefined && { disconnectedMs: member.disconnectedMs }),

@@ -19,7 +19,7 @@ export class KnownClients {
     const { clientConnections = [], deliveries = [], replicas, monotonicMs } = report;
     this.services.apply(brokerId, clientConnections, monotonicMs);
     this.services.updateNames();
-    this.fetches.release(monotonicMs);
+    this.fetches.release();
     for (const delivery of deliveries) this.fetches.add(brokerId, delivery, monotonicMs);
     for (const { topic, partition, role, highWatermark } of replicas)
       if (role === 'leader' && highWatermark !== null)
@@ -28,7 +28,7 @@ export class KnownClients {
 
   /** Returns the services if they have changed since the last call, and otherwise null. */
   takeServices(nowMs: number): readonly ServiceView[] | null {
-    this.fetches.release(nowMs);
+    this.fetches.release();
     return this.services.takeViews(nowMs);
   }
 

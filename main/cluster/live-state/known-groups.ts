@@ -3,6 +3,7 @@
 // such change, because a cached view would otherwise show an outdated lag indefinitely.
 
 import type { TopicReport } from '../../broker/contract.ts';
+import type { MemberService } from '../../contract/service-views.ts';
 import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import { offsetsTopic } from '../../core/partitions/internal-topics.ts';
@@ -35,6 +36,7 @@ type ClusterOfGroups = {
   readonly topics: ReadonlyMap<string, TopicReport>;
   readonly partitions: ReadonlyMap<string, KnownPartition>;
   readonly consumers: KnownConsumers;
+  identifyMember(memberId: string): MemberService;
   isLocal(): boolean;
   nowMs(): number;
 };
@@ -166,6 +168,12 @@ export class KnownGroups {
     }
   }
 
+  /** Call this when a member has got another service, or its process has exited. */
+  onMemberChange(groupId: string): void {
+    const entry = this.#entries.get(groupId);
+    if (entry !== undefined) this.#republish(entry);
+  }
+
   /** Discards the views of a topic's groups. */
   invalidateTopic(topic: string): void {
     for (const entry of this.#readersByTopic.get(topic) ?? []) entry.view = null;
@@ -244,7 +252,14 @@ export class KnownGroups {
     const { report, coordinator, commits, assessment, isSettled } = group;
     const unclaimed = this.#listUnclaimed(group);
     const rangeOf = (key: string) => this.#logRange(key, commits.get(key));
-    const view = buildGroupView(report, coordinator, rangeOf, isSettled ? unclaimed : [], group.fetches);
+    const view = buildGroupView(
+      report,
+      coordinator,
+      rangeOf,
+      isSettled ? unclaimed : [],
+      group.fetches,
+      this.#cluster.identifyMember,
+    );
     const uncommittedPartitions = (isSettled ? [] : unclaimed)
       .map(({ topic, partition }) => rangeOf(partitionName(topic, partition)))
       .filter(({ start, end, freshness }) => freshness === 'unreadable' || (end ?? 0) > (start ?? 0)).length;

@@ -4,7 +4,7 @@ import type { ProducerReport } from '../../broker/contract.ts';
 import type { ProducerView } from '../../contract/views.ts';
 import { pauseMsMin, recentMs } from '../../core/clients/pauses.ts';
 import { isExact, type Interval } from '../../core/interval.ts';
-import { serviceField, type ProcessClient, type Sender } from '../services/senders.ts';
+import { serviceField, type ProcessClient } from '../services/senders.ts';
 import type { CounterRates } from './counter-rates.ts';
 import type { PartitionWrites } from './partition-writes.ts';
 import type { ProducerInstances } from './producer-instances.ts';
@@ -13,10 +13,10 @@ import type { UnresolvedWrites } from './unresolved-writes.ts';
 /** The writes of one process with one client id to one topic. The connections without a known process share an entry. */
 export type KnownProducer = {
   readonly client: ProcessClient | null;
-  /** The connections of an entry without a process, for as long as a late lookup may find a process for all of them. */
-  lateSenders: Set<Sender> | null;
   /** The time up to which its reports are complete. It does not advance while some of them are delayed. */
   nowMs: number;
+  /** The longest block of its partitions at that time. */
+  block: Interval | null;
   readonly partitions: Map<number, PartitionWrites>;
   /** The brokers to which the producer has an open connection. It is empty once the producer has exited. */
   readonly brokerIds: Set<number>;
@@ -35,14 +35,10 @@ export type KnownProducer = {
   lastError: string | null;
 };
 
-/** `block` is the longest present block of its partitions. This also takes a sample of its rate. */
-export function buildProducerView(
-  producer: KnownProducer,
-  block: Interval | null,
-  unresolved: UnresolvedWrites,
-): ProducerView {
+export function buildProducerView(producer: KnownProducer, unresolved: UnresolvedWrites): ProducerView {
   const {
     client,
+    block,
     nowMs,
     latest,
     rates,
@@ -52,7 +48,6 @@ export function buildProducerView(
     rejectedRecords,
     lastError,
   } = producer;
-  rates.add(nowMs, { records: producer.records });
   const staleLeaders = [...partitions].flatMap(([partition, { staleLeader: brokerId, seenMs }]) =>
     brokerId !== null && nowMs - seenMs <= recentMs ? [{ partition, brokerId }] : [],
   );
@@ -61,9 +56,7 @@ export function buildProducerView(
   const averagePerSecond = recordsPerSecond === 0 ? findAverageRate(producer, nowMs) : null;
   // The acknowledgements that would have ended the block may have gone to a connection that is unresolved.
   const mayHaveEnded =
-    client !== null &&
-    blockedMs > 0 &&
-    unresolved.mayAffect(latest, client, { fromMs: nowMs - blockedMs, toMs: nowMs });
+    client !== null && blockedMs > 0 && unresolved.mayAffect(latest, { fromMs: nowMs - blockedMs, toMs: nowMs });
   return {
     clientId: latest.clientId,
     ...serviceField(client),

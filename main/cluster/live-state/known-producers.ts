@@ -36,6 +36,7 @@ import type { CountedRejection } from './rejected-records.ts';
 import { SeenProducers } from './seen-producers.ts';
 import { splitByProcess, type ReportPart } from './split-by-process.ts';
 import { UnresolvedWrites } from './unresolved-writes.ts';
+import { copyConditions, type WriteConditions } from './write-conditions.ts';
 
 type Telemetry = Pick<ObservedBrokerTelemetry, 'monotonicMs' | 'producers' | 'removedReplicas'>;
 
@@ -48,6 +49,7 @@ type RoutedReport = {
 };
 
 const toPairKey = ({ topic, clientId }: Pick<ProducerReport, 'topic' | 'clientId'>): string => `${topic} ${clientId}`;
+const topicOfPair = (pairKey: string): string => pairKey.slice(0, pairKey.indexOf(' '));
 const toKey = ({ client, report }: ReportPart): string => `${client?.number ?? ''} ${toPairKey(report)}`;
 
 /** The account keeps updating this record, which must not change the evidence of a final result. */
@@ -63,7 +65,6 @@ const gapsMax = 20_000;
 const visitsMax = 20_000;
 const rejectionsMax = 20_000;
 const instanceClientsMax = 20_000;
-const lateSendersMax = 100;
 /** Rejections of the same kind within this time share an entry. */
 const rejectionMergeMs = 500;
 /** Even an idle broker reports every two seconds. */
@@ -83,7 +84,11 @@ export class KnownProducers implements ProducerAccount {
   #endedVisits: WriteVisit[] = [];
   #rejections: CountedRejection[] = [];
   readonly #directory: ServiceDirectory;
-  readonly #held = new HeldReports<RoutedReport>((routed) => this.#addRouted(routed));
+  readonly #held = new HeldReports();
+  readonly #present: WriteConditions;
+  /** The conditions of the past, while the evidence that waited for a lookup is being applied. */
+  #past: WriteConditions | null = null;
+  readonly #clientsByProducerId = new Map<number, ProcessClient>();
   readonly #unresolved = new UnresolvedWrites();
   /** The client behind each instance, by the instance's number, and behind each rejection. */
   readonly #instanceClients = new Map<number, ProcessClient>();
@@ -100,6 +105,7 @@ export class KnownProducers implements ProducerAccount {
     this.#directory = directory;
     this.#surroundings = surroundings;
     this.ledger = new WriteLedger(surroundings);
+    this.#present = { ...surroundings, findFailureMs: () => this.ledger.failureMs, reportedMs: this.#reportedMs };
   }
 
   /** Whether any broker has reported on its producers. */
@@ -107,8 +113,9 @@ export class KnownProducers implements ProducerAccount {
     return this.#reportedMs.size > 0;
   }
 
-  isBehind(nowMs: number): boolean {
-    if (!this.#held.isEmpty) return true;
+  /** `untilMs` is the end of the period whose evidence is needed. */
+  isBehind(nowMs: number, untilMs = nowMs): boolean {
+    if (Math.min(this.#held.oldestMs, this.#directory.pendingSinceMs) <= untilMs) return true;
     return [...this.#reportedMs].some(
       ([id, atMs]) => nowMs - atMs > reportAgeMsMax && this.#surroundings.isHealthy(id),
     );
@@ -117,7 +124,7 @@ export class KnownProducers implements ProducerAccount {
   apply(brokerId: number, { monotonicMs, producers, removedReplicas }: Telemetry): void {
     if (producers === undefined) return;
     this.#reportedMs.set(brokerId, monotonicMs);
-    this.#held.release(monotonicMs);
+    this.#held.release();
     for (const report of producers) {
       if ('unobservedMs' in report) this.#unobservedMs = monotonicMs;
       else if ('endedMs' in report) this.ledger.transactions.add(report);
@@ -126,10 +133,22 @@ export class KnownProducers implements ProducerAccount {
     for (const name of removedReplicas) this.ledger.closeReplica(brokerId, name);
   }
 
-  /** Call this when lookups have ended. A report is interpreted with the present state of the brokers, so it must not wait. */
-  releaseHeld(): void {
-    this.#directory.updateNames();
-    this.#held.release(this.#nowMs);
+  get #conditions(): WriteConditions {
+    return this.#past ?? this.#present;
+  }
+
+  /** Runs `apply` once the senders' lookups have ended, under the conditions of the present moment. */
+  #hold(pairKey: string, senders: readonly Sender[], atMs: number, apply: () => void): void {
+    const conditions = copyConditions(this.#conditions, topicOfPair(pairKey));
+    const applyInPast = (): void => {
+      this.#past = conditions;
+      try {
+        apply();
+      } finally {
+        this.#past = null;
+      }
+    };
+    this.#held.hold(pairKey, { senders, atMs, apply: applyInPast });
   }
 
   /** Removes the producers of a deleted topic, so that they are not listed for a new topic with the same name. */
@@ -137,6 +156,7 @@ export class KnownProducers implements ProducerAccount {
     this.history.forgetTopic(topic);
     this.seen.forgetTopic(topic);
     this.ledger.forgetTopic(topic);
+    for (const key of this.#held.keys) if (topicOfPair(key) === topic) this.#held.discard(key);
     for (const [key, each] of this.#instances) if (each.topic === topic) this.#instances.delete(key);
     for (const [key, { latest }] of this.#producers) if (latest.topic === topic) this.#producers.delete(key);
   }
@@ -155,7 +175,7 @@ export class KnownProducers implements ProducerAccount {
       const consumption = findConsumption(client);
       const isIncomplete =
         pairsWithProcess.has(toPairKey(instance)) &&
-        this.#unresolved.mayAffect(instance, client, { fromMs: fromMs - recentMs, toMs });
+        this.#unresolved.mayAffect(instance, { fromMs: fromMs - recentMs, toMs });
       return {
         ...instance,
         ...serviceField(client),
@@ -200,28 +220,17 @@ export class KnownProducers implements ProducerAccount {
   /** Advances every producer to `nowMs`, and returns the writes of each client id to each topic, sorted by client id. */
   update(nowMs: number): readonly ProducerView[] {
     this.#nowMs = nowMs;
-    this.#held.release(nowMs);
     this.#directory.updateNames();
+    this.#held.release();
+    for (const pairKey of this.#held.keys) this.#hold(pairKey, [], nowMs, () => this.#advance(nowMs, pairKey));
+    this.#advance(nowMs);
     this.seen.keepConnectionsOf(this.#surroundings.isReachable);
     const all: ProcessWrites[] = [];
-    for (const [key, producer] of this.#producers) {
-      if (this.#dropIfResolved(key, producer)) continue;
-      const { client, latest, partitions, brokerIds, seenMs } = producer;
-      if (!this.#held.isHolding(toPairKey(latest))) producer.nowMs = nowMs;
-      const exitedMs = client?.process.exitedMs ?? null;
-      if (exitedMs !== null) {
-        producer.instances.markExited(exitedMs);
-        brokerIds.clear();
-      }
-      const block = this.#updatePartitions(producer, producer.nowMs);
-      const isDeleted = this.#surroundings.assignmentOf(latest.topic, 0) === undefined;
-      if (isDeleted ? nowMs - seenMs > steadyMs && block === null : partitions.size === 0) {
-        this.#producers.delete(key);
-        continue;
-      }
+    for (const producer of this.#producers.values()) {
+      const { latest, brokerIds, seenMs } = producer;
       // The page shows the demo from the view of the workload.
       if (isDemoProducer(this.#surroundings.ownership(), latest)) continue;
-      const view = buildProducerView(producer, block, this.#unresolved);
+      const view = buildProducerView(producer, this.#unresolved);
       all.push({ view, isConnected: brokerIds.size > 0, seenMs });
     }
     this.#processWrites = all;
@@ -229,27 +238,29 @@ export class KnownProducers implements ProducerAccount {
     return mergeProducerViews(withoutServices, ({ clientId }) => clientId);
   }
 
-  /** Removes an entry without a process once late lookups have found one for all its connections. It was no client of its own. */
-  #dropIfResolved(key: string, producer: KnownProducer): boolean {
-    const senders = [...(producer.lateSenders ?? [])];
-    if (senders.some(({ origin }) => origin === 'hidden')) producer.lateSenders = null;
-    if (senders.length === 0 || senders.some((each) => findProcessClient(each) === null)) return false;
-    const { latest } = producer;
-    const isOfEntry = (each: InstanceKey): boolean =>
-      toPairKey(each) === toPairKey(latest) && !this.#instanceClients.has(each.instance);
-    this.#endedGaps = this.#endedGaps.filter((each) => !isOfEntry(each));
-    this.#endedVisits = this.#endedVisits.filter((each) => !isOfEntry(each));
-    this.#rejections = this.#rejections.filter(
-      (each) => toPairKey(each) !== toPairKey(latest) || this.#rejectionClients.has(each),
-    );
-    this.seen.forgetWithoutProcess(latest);
-    this.#instances.delete(key);
-    return this.#producers.delete(key);
+  /** Advances the producers of one client id and topic, or else all whose reports are complete. */
+  #advance(nowMs: number, onlyPairKey?: string): void {
+    for (const [key, producer] of this.#producers) {
+      const { client, latest, partitions, brokerIds, seenMs } = producer;
+      const pairKey = toPairKey(latest);
+      if (onlyPairKey === undefined ? this.#held.mustHold(pairKey) : pairKey !== onlyPairKey) continue;
+      producer.nowMs = nowMs;
+      const exitedMs = client?.process.exitedMs ?? null;
+      if (exitedMs !== null && (this.#past === null || exitedMs <= nowMs)) {
+        producer.instances.markExited(exitedMs);
+        brokerIds.clear();
+      }
+      producer.block = this.#updatePartitions(producer, nowMs);
+      producer.rates.add(nowMs, { records: producer.records });
+      const isDeleted = this.#conditions.assignmentOf(latest.topic, 0) === undefined;
+      if (isDeleted ? nowMs - seenMs > steadyMs && producer.block === null : partitions.size === 0)
+        this.#producers.delete(key);
+    }
   }
 
   /** Starts and ends the blocks of a producer's partitions, and returns the longest one. A proven block takes precedence. */
   #updatePartitions(producer: KnownProducer, nowMs: number): Interval | null {
-    const { assignmentOf, hasClientFault, isAlive, isReachable } = this.#surroundings;
+    const { assignmentOf, hasClientFault, isAlive, isReachable } = this.#conditions;
     const isConnected = producer.brokerIds.size > 0;
     producer.instances.checkBrokers(nowMs);
     const coordinators = [...producer.transactionPartitions].flatMap(
@@ -286,14 +297,14 @@ export class KnownProducers implements ProducerAccount {
 
   /** A broker that hangs, or that another program has stopped, still counts as running. Only its silence reveals it. */
   #listHungBrokers(nowMs: number): readonly (readonly [brokerId: number, silentSinceMs: number])[] {
-    const { isReachable, isHealthy } = this.#surroundings;
-    return [...this.#reportedMs].filter(
+    const { isReachable, isHealthy, reportedMs } = this.#conditions;
+    return [...reportedMs].filter(
       ([id, atMs]) => nowMs - atMs > busyReportAgeMsMax && !isHealthy(id) && isReachable(id),
     );
   }
 
   #findLeaderState(brokerIds: readonly number[]): LeaderState {
-    const { isReachable, isRefusing } = this.#surroundings;
+    const { isReachable, isRefusing } = this.#conditions;
     const lostIds = brokerIds.filter((brokerId) => !isReachable(brokerId));
     if (lostIds.length === 0) return 'reachable';
     return lostIds.every(isRefusing) ? 'refusing' : 'unresponsive';
@@ -306,25 +317,25 @@ export class KnownProducers implements ProducerAccount {
     const senderOf = (connectionId = -1): Sender => senders.get(connectionId) ?? findSender();
     this.history.add(report, nowMs);
     this.ledger.addReport(brokerId, report, senderOf, nowMs);
-    this.#held.add(toPairKey(report), { brokerId, report, senderOf, nowMs }, [...senders.values()], nowMs);
+    const apply = (): void => this.#addRouted({ brokerId, report, senderOf, nowMs });
+    const [pairKey, all] = [toPairKey(report), [...senders.values()]];
+    if (this.#held.mustHold(pairKey, all)) this.#hold(pairKey, all, nowMs, apply);
+    else apply();
   }
 
   #addRouted(routed: RoutedReport): void {
-    const { brokerId, report, senderOf } = routed;
-    const parts = splitByProcess(report, senderOf);
-    for (const part of parts) if (!this.#isLeftOver(part, senderOf)) this.#addPart(routed, part);
-    // A connection whose process was found late has left the entry without a process.
-    const empty = {
-      client: null,
-      report: { ...report, outcomes: [], receipts: [], connections: [], failedRequests: 0, isConnected: false },
-    };
-    if (
-      parts.some(({ client }) => client === null) ||
-      this.#producers.get(toKey(empty))?.brokerIds.has(brokerId) !== true
-    )
-      return;
-    this.#addPart(routed, empty);
-    this.seen.disconnectWithoutProcess(brokerId, report);
+    const { report, senderOf } = routed;
+    for (const { id, producerId } of report.connections)
+      if (producerId !== null) this.#followProducerId(producerId, senderOf(id));
+    for (const part of splitByProcess(report, senderOf))
+      if (!this.#isLeftOver(part, senderOf)) this.#addPart(routed, part);
+  }
+
+  /** A producer id belongs to one process, so it identifies a connection that closed before its lookup. */
+  #followProducerId(producerId: number, sender: Sender): void {
+    const [client, known] = [findProcessClient(sender), this.#clientsByProducerId.get(producerId)];
+    if (client !== null) setBounded(this.#clientsByProducerId, producerId, client, instanceClientsMax);
+    else if (known?.clientId === sender.clientId) this.#directory.adopt(sender, known);
   }
 
   /**
@@ -350,10 +361,7 @@ export class KnownProducers implements ProducerAccount {
     const producer = isHighwaterClientId(report.clientId) ? null : this.#producerOf(part, nowMs);
     if (producer !== null) this.#addWrites(brokerId, producer, report, nowMs);
     this.#instances.get(toKey(part))?.updateConnections(brokerId, report.connections, nowMs);
-    if (producer === null || client !== null) return;
-    this.#unresolved.add(report, senderOf);
-    for (const { id } of report.connections) producer.lateSenders?.add(senderOf(id));
-    if ((producer.lateSenders?.size ?? 0) > lateSendersMax) producer.lateSenders = null;
+    if (producer !== null && client === null) this.#unresolved.add(report, senderOf);
   }
 
   #addWrites(brokerId: number, producer: KnownProducer, report: ProducerReport, nowMs: number): void {
@@ -371,7 +379,7 @@ export class KnownProducers implements ProducerAccount {
     this.#addTransactions(producer, report);
     producer.isIdempotent = report.receipts.at(-1)?.isIdempotent ?? producer.isIdempotent;
     producer.failedRequests += report.failedRequests;
-    const { isReachable } = this.#surroundings;
+    const { isReachable } = this.#conditions;
     if (report.isConnected) producer.brokerIds.add(brokerId);
     // A network cut also closes connections, but does not mean that the producer has exited.
     else if (isReachable(brokerId)) {
@@ -384,7 +392,7 @@ export class KnownProducers implements ProducerAccount {
     let count = 0;
     for (const { transactionalId } of receipts) {
       if (transactionalId === undefined) continue;
-      while (this.#surroundings.assignmentOf(transactionsTopic, count) !== undefined) count += 1;
+      while (this.#conditions.assignmentOf(transactionsTopic, count) !== undefined) count += 1;
       if (count > 0) transactionPartitions.add(coordinatorPartition(transactionalId, count));
     }
   }
@@ -394,7 +402,7 @@ export class KnownProducers implements ProducerAccount {
   };
 
   #addToGaps(brokerId: number, producer: KnownProducer, connection: ProducerConnection, outcome: WriteOutcome): void {
-    for (const ended of producer.instances.add(brokerId, connection, outcome, this.ledger.failureMs))
+    for (const ended of producer.instances.add(brokerId, connection, outcome, this.#conditions.findFailureMs()))
       if (this.#endedGaps.push(ended) > gapsMax) this.#endedGaps.shift();
   }
 
@@ -407,7 +415,7 @@ export class KnownProducers implements ProducerAccount {
   ): void {
     const { kind, partition, records, atMs, error } = outcome;
     const { clientId, topic } = producer.latest;
-    const isLeader = this.#surroundings.assignmentOf(topic, partition)?.leader === brokerId;
+    const isLeader = this.#conditions.assignmentOf(topic, partition)?.leader === brokerId;
     if (kind === 'accepted') {
       producer.records += records;
       // With acks=all, the followers have the records, so they survive even if the response comes from a former leader.
@@ -494,12 +502,12 @@ export class KnownProducers implements ProducerAccount {
     if (this.#hasNamesake(report)) rates.add(nowMs - rateLeadMs, { records: 0 });
     const instances =
       this.#instances.get(key) ??
-      new ProducerInstances(report.clientId, report.topic, this.#surroundings, this.#addEndedVisit, takeNumber);
+      new ProducerInstances(report.clientId, report.topic, () => this.#conditions, this.#addEndedVisit, takeNumber);
     this.#instances.set(key, instances);
     const producer: KnownProducer = {
       client,
-      lateSenders: client === null ? new Set() : null,
-      nowMs: this.#nowMs,
+      nowMs: Math.min(this.#nowMs, nowMs),
+      block: null,
       partitions: new Map(),
       brokerIds: new Set(),
       rates,

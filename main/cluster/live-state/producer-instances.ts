@@ -14,7 +14,7 @@ import { retriesInSamePartition } from '../../core/clients/client-libraries.ts';
 import { ConnectionVisits } from './connection-visits.ts';
 import { ConnectionWaits } from './connection-waits.ts';
 import { ProducerGaps } from './producer-gaps.ts';
-import type { ProducerSurroundings } from './producer-surroundings.ts';
+import type { WriteConditions } from './write-conditions.ts';
 
 type Instance = {
   identity: ProducerIdentity;
@@ -51,7 +51,7 @@ const refusedIdErrors: ReadonlySet<string | null> = new Set(['OUT_OF_ORDER_SEQUE
 export class ProducerInstances {
   readonly topic: string;
   readonly #clientId: string;
-  readonly #surroundings: ProducerSurroundings;
+  readonly #readConditions: () => WriteConditions;
   readonly #onVisitEnd: (visit: WriteVisit) => void;
   /** Oldest first. */
   #instances: Instance[] = [];
@@ -63,14 +63,14 @@ export class ProducerInstances {
   constructor(
     clientId: string,
     topic: string,
-    surroundings: ProducerSurroundings,
+    readConditions: () => WriteConditions,
     onVisitEnd: (visit: WriteVisit) => void,
     takeNumber: () => number,
   ) {
     this.#takeNumber = takeNumber;
     this.#clientId = clientId;
     this.topic = topic;
-    this.#surroundings = surroundings;
+    this.#readConditions = readConditions;
     this.#onVisitEnd = onVisitEnd;
   }
 
@@ -97,7 +97,7 @@ export class ProducerInstances {
     const isSuccess = outcome.kind === 'accepted' || outcome.kind === 'sent';
     link.healthySinceMs = isSuccess ? Math.min(link.healthySinceMs, outcome.atMs) : Infinity;
 
-    const leadership = this.#surroundings.assignmentOf(this.topic, outcome.partition);
+    const leadership = this.#readConditions().assignmentOf(this.topic, outcome.partition);
     const endedVisit = link.visits.add(outcome, connection.acks, leadership, failureMs);
     if (endedVisit !== null) this.#onVisitEnd(endedVisit);
     if (!retriesInSamePartition(connection.software)) instance.gaps.followRetry(outcome);
@@ -122,7 +122,7 @@ export class ProducerInstances {
 
   /** Notes the connections whose brokers have failed. Their end does not show that a process has exited. */
   checkBrokers(nowMs: number): void {
-    const { isAlive, isHealthy, isReachable } = this.#surroundings;
+    const { isAlive, isHealthy, isReachable } = this.#readConditions();
     for (const [key, link] of this.#links) {
       if (isHealthy(link.brokerId)) continue;
       link.healthySinceMs = Infinity;
@@ -202,7 +202,7 @@ export class ProducerInstances {
 
   #close(key: string, link: Link, nowMs: number): void {
     const { instance, brokerId, healthySinceMs } = link;
-    const { isReachable } = this.#surroundings;
+    const { isReachable } = this.#readConditions();
     this.#removeLink(key, link, nowMs);
     // A network cut also closes connections, but does not mean that the producer has exited.
     if (isReachable(brokerId))

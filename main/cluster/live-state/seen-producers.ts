@@ -6,7 +6,7 @@ import { maxRememberedProducers } from '../../contract/producer-views.ts';
 import { isDefaultClientId, namesOnlyFirstConnection } from '../../core/clients/client-libraries.ts';
 import { groupBy } from '../../core/collections/group-by.ts';
 import { isInternalTopic } from '../../core/partitions/internal-topics.ts';
-import { isHighwaterClientId } from '../../core/clients/own-clients.ts';
+import { isOwnToolClientId } from '../../core/clients/own-clients.ts';
 import { setBounded } from '../../core/collections/set-bounded.ts';
 import { serviceField, type ProcessClient } from '../services/senders.ts';
 
@@ -50,7 +50,7 @@ export class SeenProducers {
   readonly #softwareByClientId = new Map<string, string>();
 
   add(brokerId: number, { clientId, topic, connections }: ProducerReport, client: ProcessClient | null = null): void {
-    if (isHighwaterClientId(clientId) || isInternalTopic(topic)) return;
+    if (isOwnToolClientId(clientId) || isInternalTopic(topic)) return;
     // A producer is connected if any of its connections is open, so the open ones are applied last.
     const closedFirst = connections.toSorted((one, other) => Number(one.isConnected) - Number(other.isConnected));
     for (const connection of closedFirst)
@@ -61,15 +61,6 @@ export class SeenProducers {
   keepConnectionsOf(isReachable: (brokerId: number) => boolean): void {
     for (const { brokerIds } of this.#entries.values())
       for (const brokerId of brokerIds) if (!isReachable(brokerId)) brokerIds.delete(brokerId);
-  }
-
-  /** Takes the end of a broker's connections that had no process, because a late lookup has found one for them. */
-  disconnectWithoutProcess(brokerId: number, writer: Pick<ProducerReport, 'clientId' | 'topic'>): void {
-    for (const entry of this.#entries.values()) if (isWithoutProcess(entry, writer)) entry.brokerIds.delete(brokerId);
-  }
-
-  forgetWithoutProcess(writer: Pick<ProducerReport, 'clientId' | 'topic'>): void {
-    for (const [key, entry] of this.#entries) if (isWithoutProcess(entry, writer)) this.#entries.delete(key);
   }
 
   forgetTopic(topic: string): void {
@@ -165,9 +156,6 @@ const toProgramKey = (client: ProcessClient | null): string =>
 
 const toClientName = ({ client, topic, clientId, software }: Entry): string =>
   `${toProgramKey(client)} ${topic} ${software} ${clientId}`;
-
-const isWithoutProcess = (entry: Entry, { clientId, topic }: Pick<ProducerReport, 'clientId' | 'topic'>): boolean =>
-  entry.client === null && entry.clientId === clientId && entry.topic === topic;
 
 /**
  * A producer is taken to have restarted with other settings if a namesake connected after its last request. That does

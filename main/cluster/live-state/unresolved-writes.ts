@@ -3,7 +3,7 @@
 
 import type { ProducerReport } from '../../broker/contract.ts';
 import { setBounded } from '../../core/collections/set-bounded.ts';
-import { findProcessClient, isInDoubt, type ProcessClient, type Sender } from '../services/senders.ts';
+import { isInDoubt, type Sender } from '../services/senders.ts';
 
 const pairsMax = 2000;
 const sendersMax = 200;
@@ -29,19 +29,10 @@ export class UnresolvedWrites {
     }
   }
 
-  /**
-   * Whether the account of a client's writes may be incomplete in a period. `client` is null for the connections without a
-   * process, whose other writes may be in the account of a service.
-   */
-  mayAffect(
-    { clientId, topic }: Pick<ProducerReport, 'clientId' | 'topic'>,
-    client: ProcessClient | null,
-    { fromMs, toMs }: Period,
-  ): boolean {
-    for (const [sender, period] of this.#periods.get(`${topic} ${clientId}`) ?? []) {
-      const mayBeClient = isInDoubt(sender) || (client !== null && findProcessClient(sender) === client);
-      if (mayBeClient && period.toMs >= fromMs && period.fromMs <= toMs) return true;
-    }
+  /** Whether the account of the writes with a client id may be incomplete in a period. */
+  mayAffect({ clientId, topic }: Pick<ProducerReport, 'clientId' | 'topic'>, { fromMs, toMs }: Period): boolean {
+    for (const [sender, period] of this.#periods.get(`${topic} ${clientId}`) ?? [])
+      if (sender.origin !== 'hidden' && period.toMs >= fromMs && period.fromMs <= toMs) return true;
     return false;
   }
 }

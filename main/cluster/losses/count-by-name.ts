@@ -45,6 +45,13 @@ export function countByName(
   ]);
   const clientIds = nameSenders(senders, naming);
   const names = new Set([...clients.keys(), ...atRisk.keys(), ...resenders.keys(), ...discarded.keys()]);
+  // A connection whose lookup is still in progress widens the bounds of the known services, but is no writer of its own.
+  const settledNames = nameSenders(
+    [...senders].filter(({ origin }) => origin !== 'pending'),
+    naming,
+  );
+  for (const sender of senders)
+    if (naming(sender).size > 1 && !settledNames.has(sender.clientId)) names.delete(sender.clientId);
   const writers = [...names].map((name): WriterHarm => {
     const harm = clients.get(name) ?? noHarm;
     const lost = widen(harm.lost, atRisk.has(name), discarded.get(name));

@@ -1,6 +1,7 @@
 // Decides which part of a client id the user chose.
 
 import { isDefaultClientId } from '../../core/clients/client-libraries.ts';
+import { groupBy } from '../../core/collections/group-by.ts';
 import type { ProcessClient } from './senders.ts';
 
 type Client = Pick<ProcessClient, 'clientId' | 'software' | 'groupIds' | 'transactionalIds'>;
@@ -10,9 +11,7 @@ type Client = Pick<ProcessClient, 'clientId' | 'software' | 'groupIds' | 'transa
  * - `derived`: the library appended a suffix to the name of the application
  * - `chosen`: the user chose the whole id
  */
-export type ClientIdMeaning =
-  | { readonly kind: 'default' }
-  | { readonly kind: 'derived' | 'chosen'; readonly name: string };
+type ClientIdMeaning = { readonly kind: 'default' } | { readonly kind: 'derived' | 'chosen'; readonly name: string };
 
 const uuid = '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}';
 
@@ -30,12 +29,31 @@ const javaSuffixes = [
   /-(?:producer|consumer|admin)-\d+$/,
 ];
 
+const javaLibrary = 'apache-kafka-java';
+
+/**
+ * Takes the clients of one process. Spring appends a number to a configured id, as in `billing-0` and `billing-1`. One such
+ * id alone may be the user's own choice.
+ */
+export function interpretClientIds<Each extends Client>(clients: readonly Each[]) {
+  const all = clients.map((client) => {
+    const meaning = interpretClientId(client);
+    const isChosenInJava = meaning.kind === 'chosen' && client.software?.name === javaLibrary;
+    return { client, meaning, stem: isChosenInJava ? /^(.+)-\d+$/.exec(client.clientId)?.[1] : undefined };
+  });
+  const byStem = groupBy(all, ({ stem }) => stem);
+  return all.map(({ client, meaning, stem }): { readonly client: Each; readonly meaning: ClientIdMeaning } => {
+    const isNumbered = stem !== undefined && (byStem.get(stem)?.length ?? 0) > 1;
+    return { client, meaning: isNumbered ? { kind: 'derived', name: stem } : meaning };
+  });
+}
+
 /** Only Java's clients get suffixes, so `orders-producer-1` is the user's own choice in any other library. */
-export function interpretClientId(client: Client): ClientIdMeaning {
+function interpretClientId(client: Client): ClientIdMeaning {
   const { clientId, software } = client;
   if (isDefaultClientId(clientId) || otherDefaults.some((pattern) => pattern.test(clientId)))
     return { kind: 'default' };
-  if (software?.name !== 'apache-kafka-java') return { kind: 'chosen', name: clientId };
+  if (software?.name !== javaLibrary) return { kind: 'chosen', name: clientId };
   if (isJavaDefault(clientId, client)) return { kind: 'default' };
   const suffix = javaSuffixes.find((pattern) => pattern.test(clientId));
   const name = suffix === undefined ? '' : clientId.replace(suffix, '');

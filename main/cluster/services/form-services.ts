@@ -1,11 +1,11 @@
 // Divides the clients of the known processes into services, and names them. This is a pure function.
 //
 // An instance consists of the clients of one process that have the same name. Instances belong to one service only if
-// they run the same program and do the same work, or if one has taken the place of another that had exited. Everything
+// they run the same program and do the same work with the same `acks`, or if one has taken the place of another that had exited. Everything
 // else is kept apart, because a figure under the wrong name is worse than a service that appears twice.
 
 import { groupBy } from '../../core/collections/group-by.ts';
-import { interpretClientId } from './client-id-meaning.ts';
+import { interpretClientIds } from './client-id-meaning.ts';
 import type { KnownProcess, ProcessClient } from './senders.ts';
 
 export type Instance = {
@@ -15,6 +15,8 @@ export type Instance = {
   readonly name: string;
   /** The groups and topics that define its work. */
   readonly work: ReadonlySet<string>;
+  /** Equal for two instances with the same work and the same `acks`. */
+  readonly signature: string;
 };
 
 /** `instances` are in the order of their starts. */
@@ -42,13 +44,16 @@ export function formServices(
     takenNames.add(earlier);
     return earlier;
   });
-  return groups.map((group, index) => ({ name: keptNames[index] ?? takeName(group, takenNames), instances: group }));
+  return groups.map((group, index) => ({
+    name: keptNames[index] ?? takeName(group, instances, takenNames),
+    instances: group,
+  }));
 }
 
 const startOf = ([first]: readonly Instance[]): number => first?.process.firstSeenMs ?? 0;
 
 function listInstances(process: KnownProcess): readonly Instance[] {
-  const clients = [...process.clients.values()].map((client) => ({ client, meaning: interpretClientId(client) }));
+  const clients = interpretClientIds([...process.clients.values()]);
   // Spring names its producers after the application, but leaves its consumers with Java's default id.
   const [application, ...others] = new Set(
     clients.flatMap(({ meaning }) => (meaning.kind === 'derived' ? meaning.name : [])),
@@ -59,7 +64,9 @@ function listInstances(process: KnownProcess): readonly Instance[] {
   );
   return [...byName].map(([name, own]) => {
     const members = own.map(({ client }) => client);
-    return { process, name, clients: members, work: listWork(members) };
+    const work = listWork(members);
+    const acks = new Set(members.flatMap((each) => [...each.acks].map(String)));
+    return { process, name, clients: members, work, signature: JSON.stringify([[...work].sort(), [...acks].sort()]) };
   });
 }
 
@@ -77,33 +84,33 @@ function listWork(clients: readonly ProcessClient[]): ReadonlySet<string> {
 /** Takes the instances of one program with one name. */
 function groupInstances(instances: readonly Instance[]): readonly (readonly Instance[])[] {
   const services: Instance[][] = [];
-  const byWork = new Map<string, Instance[]>();
   for (const instance of instances) {
-    const key = JSON.stringify([...instance.work].sort());
-    const same = byWork.get(key);
-    // Two processes that cannot be named may run different programs, so only a restart joins them.
-    const twins = instance.process.program === null ? undefined : same;
-    const service = twins ?? [...(same ? [same] : []), ...services].find((each) => isRestartOf(each, instance));
+    const candidates = services.filter((service) => service.every((each) => mayShareService(each, instance)));
+    const service =
+      candidates.find((each) => each.some(({ signature }) => signature === instance.signature)) ??
+      candidates.find((each) => continuesWork(each.at(-1), instance));
     if (service === undefined) services.push([instance]);
     else service.push(instance);
-    const joined = service ?? services.at(-1);
-    if (joined !== undefined) byWork.set(key, joined);
   }
   return services;
 }
 
 /**
- * A process that has just started has done only a part of its predecessor's work, and one that crashed early has done only
- * a part of its successor's. An exit is noticed with a delay, so it suffices that the predecessors are gone by now.
+ * Instances that run at the same time must be alike. Two processes that cannot be identified may run different programs,
+ * so only a restart joins them. An exit is noticed with a delay, so it suffices that the earlier one is gone by now.
  */
-function isRestartOf(service: readonly Instance[], instance: Instance): boolean {
-  const last = service.at(-1);
-  if (last === undefined || !(includesAll(last.work, instance.work) || includesAll(instance.work, last.work)))
-    return false;
-  return service.every(
-    ({ process }) => (process.exitedMs ?? Infinity) <= instance.process.firstSeenMs + exitDelayMsMax,
-  );
+function mayShareService(earlier: Instance, later: Instance): boolean {
+  const { program, firstSeenMs } = later.process;
+  if ((earlier.process.exitedMs ?? Infinity) <= firstSeenMs + exitDelayMsMax) return true;
+  return program !== null && program.isAmbiguous !== true && earlier.signature === later.signature;
 }
+
+/**
+ * A process that has just started has done only a part of its predecessor's work, and one that crashed early has done only
+ * a part of its successor's.
+ */
+const continuesWork = (last: Instance | undefined, { work }: Instance): boolean =>
+  last !== undefined && (includesAll(last.work, work) || includesAll(work, last.work));
 
 /** The longest time from the exit of a process until the directory learns of it. */
 const exitDelayMsMax = 3000;
@@ -115,22 +122,27 @@ function isVariantOf(name: string, [first]: readonly Instance[]): boolean {
   return first !== undefined && (name === first.name || name.startsWith(`${first.name} (`));
 }
 
-/** A name that is taken gets the program, a group or a topic in parentheses, and a number if nothing else helps. */
-function takeName(group: readonly Instance[], takenNames: Set<string>): string {
+/** A name that is taken gets the program, its folder, a group or a topic in parentheses, and a number if nothing else helps. */
+function takeName(group: readonly Instance[], all: readonly Instance[], takenNames: Set<string>): string {
   const [first] = group;
   const base = first?.name ?? '';
+  if (!takenNames.has(base)) return take(base, takenNames);
   const program = first?.process.program;
   const subjects = (first?.clients ?? []).flatMap((each) => [
     ...each.groupIds,
     ...each.writtenTopics,
     ...each.readTopics,
   ]);
-  const details = [...(program ? [program.name] : []), ...subjects.filter((each) => each !== base).slice(0, 1)].filter(
-    (detail) => detail !== base,
-  );
-  let name = [base, ...details.map((detail) => `${base} (${detail})`)].find((each) => !takenNames.has(each));
+  const hasOtherFolder = all.find(({ name }) => name === base)?.process.program?.folder !== program?.folder;
+  const details = [program?.name, hasOtherFolder ? program?.folder : undefined, subjects.find((each) => each !== base)];
+  const variants = details.flatMap((detail) => (detail === undefined || detail === base ? [] : `${base} (${detail})`));
+  let name = variants.find((each) => !takenNames.has(each));
   for (let number = 2; name === undefined; number++)
     if (!takenNames.has(`${base} (${number})`)) name = `${base} (${number})`;
+  return take(name, takenNames);
+}
+
+function take(name: string, takenNames: Set<string>): string {
   takenNames.add(name);
   return name;
 }

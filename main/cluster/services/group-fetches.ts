@@ -17,12 +17,7 @@ export class GroupFetches implements GroupFetchSource {
   readonly #byProcess = new LatestDeliveries();
   readonly #unresolved = new LatestDeliveries();
   readonly #directory: ServiceDirectory;
-  readonly #held = new HeldReports<readonly [Delivery, Sender, number]>(([delivery, sender, brokerId]) => {
-    this.#addReads(brokerId, delivery, sender);
-    if (!hasRecords(delivery)) return;
-    if (isInDoubt(sender)) this.#unresolved.add(delivery);
-    else if (findProcessClient(sender) !== null) this.#byProcess.add({ ...delivery, clientId: toFetcher(sender) });
-  });
+  readonly #held = new HeldReports();
 
   constructor(directory: ServiceDirectory) {
     this.#directory = directory;
@@ -32,7 +27,15 @@ export class GroupFetches implements GroupFetchSource {
     const { clientId, partition, socketId } = delivery;
     const sender = this.#directory.findSender(brokerId, socketId, clientId);
     if (hasRecords(delivery)) this.byClientId.add(delivery);
-    this.#held.add(`${partition} ${clientId}`, [delivery, sender, brokerId], [sender], nowMs);
+    const apply = (): void => {
+      this.#addReads(brokerId, delivery, sender);
+      if (!hasRecords(delivery)) return;
+      if (isInDoubt(sender)) this.#unresolved.add(delivery);
+      else if (findProcessClient(sender) !== null) this.#byProcess.add({ ...delivery, clientId: toFetcher(sender) });
+    };
+    const key = `${partition} ${clientId}`;
+    if (this.#held.mustHold(key, [sender])) this.#held.hold(key, { senders: [sender], atMs: nowMs, apply });
+    else apply();
   }
 
   #addReads(brokerId: number, { clientId, partition, highWatermark, served = [] }: Delivery, sender: Sender): void {
@@ -44,8 +47,8 @@ export class GroupFetches implements GroupFetchSource {
     }
   }
 
-  release(nowMs: number): void {
-    this.#held.release(nowMs);
+  release(): void {
+    this.#held.release();
   }
 
   listFetchers(groupId: string, clientId: string): readonly string[] {

@@ -1,52 +1,45 @@
-// Holds back the reports that mention a connection whose process is still being looked up. A lookup usually takes a few
-// milliseconds, but a client's first write can be reported even sooner. The reports with one key keep their order.
+// Keeps the evidence about a connection until the lookup of its process has ended, however long that takes. The resolver
+// gives every lookup a deadline. The entries with one key keep their order.
 
 import type { Sender } from './senders.ts';
 
-/** A report is released after this time, and its pending connections then count as unresolved. */
-const heldMsMax = 2000;
+type Held = { readonly senders: readonly Sender[]; readonly atMs: number; readonly apply: () => void };
 
-type Held<Report> = { readonly report: Report; readonly senders: readonly Sender[]; readonly sinceMs: number };
+const isPending = ({ origin }: Sender): boolean => origin === 'pending';
 
-export class HeldReports<Report> {
-  readonly #queues = new Map<string, Held<Report>[]>();
-  readonly #deliver: (report: Report) => void;
-  /** The connections that have already held up a report for the longest time, and must not do so again. */
-  readonly #overdue = new WeakSet<Sender>();
+export class HeldReports {
+  readonly #queues = new Map<string, Held[]>();
 
-  constructor(deliver: (report: Report) => void) {
-    this.#deliver = deliver;
+  /** The time of the oldest entry, or Infinity if there is none. */
+  get oldestMs(): number {
+    return Math.min(...[...this.#queues.values()].map(([first]) => first?.atMs ?? Infinity));
   }
 
-  get isEmpty(): boolean {
-    return this.#queues.size === 0;
+  /** While a key has entries, its client only seems to be silent. */
+  get keys(): readonly string[] {
+    return [...this.#queues.keys()];
   }
 
-  add(key: string, report: Report, senders: readonly Sender[], nowMs: number): void {
+  mustHold(key: string, senders: readonly Sender[] = []): boolean {
+    return this.#queues.has(key) || senders.some(isPending);
+  }
+
+  hold(key: string, entry: Held): void {
     const queue = this.#queues.get(key);
-    if (queue !== undefined) queue.push({ report, senders, sinceMs: nowMs });
-    else if (senders.some(this.#isAwaited)) this.#queues.set(key, [{ report, senders, sinceMs: nowMs }]);
-    else this.#deliver(report);
+    if (queue === undefined) this.#queues.set(key, [entry]);
+    else queue.push(entry);
   }
 
-  /** While a key has held reports, its client only seems to be silent. */
-  isHolding(key: string): boolean {
-    return this.#queues.has(key);
+  discard(key: string): void {
+    this.#queues.delete(key);
   }
 
-  /** Delivers the reports whose lookups have ended or are overdue. */
-  release(nowMs: number): void {
+  /** Applies the entries whose lookups have ended. */
+  release(): void {
     for (const [key, queue] of this.#queues) {
-      for (let [first] = queue; first !== undefined; [first] = queue) {
-        const awaited = first.senders.filter(this.#isAwaited);
-        if (awaited.length > 0 && nowMs - first.sinceMs < heldMsMax) break;
-        for (const sender of awaited) this.#overdue.add(sender);
-        queue.shift();
-        this.#deliver(first.report);
-      }
-      if (queue.length === 0) this.#queues.delete(key);
+      const pendingIndex = queue.findIndex(({ senders }) => senders.some(isPending));
+      if (pendingIndex < 0) this.#queues.delete(key);
+      for (const { apply } of queue.splice(0, pendingIndex < 0 ? queue.length : pendingIndex)) apply();
     }
   }
-
-  readonly #isAwaited = (sender: Sender): boolean => sender.origin === 'pending' && !this.#overdue.has(sender);
 }

@@ -2,6 +2,7 @@
 // It does nothing while no connection opens or closes.
 
 import type { OpenedClientConnection } from '../../broker/contract.ts';
+import { isOwnToolClientId } from '../../core/clients/own-clients.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import type { ClientSocket, SocketOwner, SocketOwners } from '../../runtime/socket-owners.ts';
 import { LookupPacer } from './lookup-pacer.ts';
@@ -22,6 +23,8 @@ type Lookup = { readonly connection: KnownConnection; readonly socket: ClientSoc
 const queuedMax = 5000;
 const attemptsMax = 3;
 const retryDelayMs = 1000;
+/** A connection's evidence waits for its lookup, so an attempt that takes longer than this counts as a final failure. */
+const lookupMsMax = 45_000;
 /** A process closes its sockets just before it is gone, so it is checked repeatedly for a while after each close. */
 const exitCheck = { intervalMs: 250, forMs: 2000, disconnectedIntervalMs: 2000 };
 const advertisedListener = 'EXTERNAL';
@@ -49,9 +52,9 @@ export class ProcessResolver {
   add(brokerId: number, report: OpenedClientConnection): void {
     const { clock, directory } = this.#options;
     const { socketId, clientId, listenerName, clientAddress, clientPort, serverPort } = report;
-    const connection = directory.open(brokerId, socketId, clientId);
+    const connection = directory.open(brokerId, socketId, clientId, clock.monotonicMs());
     // The advertised listener serves containers and other machines, whose connections can arrive through a local relay.
-    if (listenerName === advertisedListener || !loopbackAddress.test(clientAddress))
+    if (listenerName === advertisedListener || !loopbackAddress.test(clientAddress) || isOwnToolClientId(clientId))
       return directory.setOwner(connection, { kind: 'hidden' }, clock.monotonicMs());
     if (this.#isClosed || this.#queue.length >= queuedMax)
       return directory.setOwner(connection, null, clock.monotonicMs());
@@ -74,40 +77,51 @@ export class ProcessResolver {
     this.#at(this.#pacer.nextMs, () => void this.#lookUp());
   }
 
+  /** The next batch waits only for the table of sockets, and not for the descriptions of new processes. */
   async #lookUp(): Promise<void> {
-    const { clock, owners, directory, onChange } = this.#options;
+    const { clock, owners, onChange } = this.#options;
     const batch = this.#queue;
     this.#queue = [];
     const startMs = clock.monotonicMs();
-    // A failure costs only the names: its connections appear by their client ids, and the figures become bounds.
-    const found: readonly SocketOwner[] = await owners.find(batch.map(({ socket }) => socket)).catch(() => []);
+    let deadline: Timer | undefined;
+    const timeout = new Promise<null>((resolve) => (deadline = this.#at(startMs + lookupMsMax, () => resolve(null))));
+    const limit = <Result>(query: Promise<Result>) => Promise.race([query.catch(() => null), timeout]);
+    const found = await limit(owners.find(batch.map(({ socket }) => socket)));
     if (this.#isClosed) return;
-    const nowMs = clock.monotonicMs();
-    this.#pacer.record(startMs, nowMs);
-    for (const [index, lookup] of batch.entries()) {
-      const owner = found[index] ?? null;
-      directory.setOwner(lookup.connection, owner, nowMs);
-      if (owner === null && lookup.attempt < attemptsMax) this.#retryLater(lookup, nowMs);
-    }
+    this.#pacer.record(startMs, clock.monotonicMs());
     this.#isLookingUp = false;
     if (this.#queue.length > 0) this.#scheduleLookup();
-    onChange();
+    const answers = batch.map(async (lookup, index) => {
+      const owner = found?.[index] === undefined ? null : await limit(found[index]);
+      if (this.#isClosed) return;
+      this.#takeAnswer(lookup, owner, clock.monotonicMs() - startMs < lookupMsMax);
+      onChange();
+    });
+    await Promise.all(answers);
+    if (deadline !== undefined && this.#timers.delete(deadline)) deadline.cancel();
   }
 
-  #retryLater(lookup: Lookup, nowMs: number): void {
-    this.#at(nowMs + retryDelayMs, () => {
+  /** A failure costs only the name: the connection appears by its client id, and the figures become bounds. */
+  #takeAnswer(lookup: Lookup, owner: SocketOwner | null, mayRetry: boolean): void {
+    const { clock, directory } = this.#options;
+    const { connection, attempt } = lookup;
+    if (owner !== null || !mayRetry || attempt >= attemptsMax)
+      return directory.setOwner(connection, owner, clock.monotonicMs());
+    this.#at(clock.monotonicMs() + retryDelayMs, () => {
       // Another process may have taken the port of a closed connection.
-      if (lookup.connection.isOpen) this.#enqueue({ ...lookup, attempt: lookup.attempt + 1 });
+      if (connection.isOpen) this.#enqueue({ ...lookup, attempt: attempt + 1 });
+      else this.#takeAnswer(lookup, null, false);
     });
   }
 
-  #at(dueMs: number, action: () => void): void {
+  #at(dueMs: number, action: () => void): Timer {
     const { clock } = this.#options;
     const timer = clock.at(Math.max(dueMs, clock.monotonicMs()), () => {
       this.#timers.delete(timer);
       action();
     });
     this.#timers.add(timer);
+    return timer;
   }
 
   #scheduleExitCheck(delayMs: number): void {

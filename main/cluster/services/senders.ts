@@ -10,6 +10,8 @@ export type Usage = {
   readonly transactionalIds: Set<string>;
   readonly writtenTopics: Set<string>;
   readonly readTopics: Set<string>;
+  /** The values of `acks` in its Produce requests. */
+  readonly acks: Set<number>;
 };
 
 export type KnownProcess = OwningProcess & {
@@ -17,6 +19,7 @@ export type KnownProcess = OwningProcess & {
   /** The time at which the process was found to be gone, or null while it is running. */
   exitedMs: number | null;
   openConnections: number;
+  /** Ordered by the latest connection. */
   readonly clients: Map<string, ProcessClient>;
 };
 
@@ -27,6 +30,7 @@ export type ProcessClient = Usage & {
   readonly process: KnownProcess;
   readonly clientId: string;
   software: ServiceClient['software'];
+  openConnections: number;
   /** The name of its service, which can change as more of the process's work is observed. */
   service: string;
 };
@@ -34,7 +38,7 @@ export type ProcessClient = Usage & {
 /**
  * The origin of a request:
  * - `pending`: the operating system has not responded yet
- * - `unresolved`: the lookup failed or came too late, so this may be any service with the client id
+ * - `unresolved`: the lookup failed or the connection had closed, so this may be any service with the client id
  * - `hidden`: the client has no process that can be seen, so it is none of the services
  */
 export type Sender = {

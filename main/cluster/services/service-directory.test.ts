@@ -18,15 +18,16 @@ function setUp() {
     usage: Partial<ClientConnectionChange>,
   ) => {
     const socketId = String(state.sockets++);
-    const connection = directory.open(1, socketId, clientId);
+    const connection = directory.open(1, socketId, clientId, state.nowMs);
     const name = path?.split('/').at(-1) ?? '';
-    const program = path === null ? null : { name, file: `${name}.py`, identity: path };
+    const program =
+      path === null ? null : { name, file: `${name}.py`, identity: path, folder: path.split('/').at(-2) ?? 'code' };
     directory.setOwner(
       connection,
       typeof pid === 'number' ? { kind: 'process', pid, startTime: '', program } : { kind: pid },
       state.nowMs,
     );
-    const lists = { groupIds: [], transactionalIds: [], writtenTopics: [], readTopics: [] };
+    const lists = { groupIds: [], transactionalIds: [], writtenTopics: [], readTopics: [], acks: [], memberId: null };
     directory.apply(1, [{ socketId, isOpen: true, software: null, ...lists, ...usage }], state.nowMs);
     directory.updateNames();
     return connection;
@@ -84,7 +85,7 @@ test('processes are instances of one service only if they run the same program a
   expect(list()).toEqual({
     worker: [1, 2],
     'worker (mail)': [3],
-    'worker (billing)': [4],
+    'worker (b)': [4],
     rdkafka: [5],
     'rdkafka (orders)': [6],
   });
@@ -132,4 +133,54 @@ test('two instances that start together get the plain name, whichever is seen wo
   connect(1, 'payments', 'rdkafka', { groupIds: ['payments'] });
   connect(1, 'payments', 'rdkafka', writesOrders);
   expect(list()).toEqual({ payments: [1, 2] });
+});
+
+test('processes of one script that run at the same time are separate if their acks differ, but a restart may change them', () => {
+  const { connect, exit, list } = setUp();
+  exit(connect(1, 'manage', 'rdkafka', { ...writesOrders, acks: [1] }));
+  connect(2, 'manage', 'rdkafka', { ...writesOrders, acks: [-1] });
+  expect(list()).toEqual({ manage: [2] });
+  connect(3, 'manage', 'rdkafka', { ...writesOrders, acks: [1] });
+  expect(list()).toEqual({ manage: [2], 'manage (orders)': [3] });
+});
+
+test('two programs that one launcher has started by exec are different services', () => {
+  const { connect, list } = setUp();
+  for (const pid of [1, 2]) connect(pid, 'wait_for_kafka', 'rdkafka', {});
+  connect(1, 'tracker', 'rdkafka', writesOrders);
+  connect(2, 'payments', 'rdkafka', writesOrders);
+  expect(list()).toEqual({ tracker: [1], payments: [2] });
+});
+
+test('the numbered ids of one Spring application form one service', () => {
+  const { connect, list } = setUp();
+  for (const id of ['billing-0', 'billing-1']) connect(1, 'Shop', id, { software: java, groupIds: ['billing'] });
+  expect(list()).toEqual({ billing: [1] });
+});
+
+test('a process that invents client ids keeps only its latest ones', () => {
+  const { connect, list } = setUp();
+  for (let index = 0; index < 150; index++) connect(1, 'api', `api-${index}`, { ...writesOrders, isOpen: false });
+  expect(Object.keys(list())).toEqual(Array.from({ length: 100 }, (_, index) => `api-${index + 50}`));
+});
+
+test('members with one client id get the service and the exit of their own process', () => {
+  const { directory, connect, exit } = setUp();
+  exit(connect(1, 'mailer', 'rdkafka', { groupIds: ['mail'], memberId: 'a' }));
+  connect(2, 'pager', 'rdkafka', { groupIds: ['mail'], memberId: 'b' });
+  expect(directory.takeChangedGroups()).toEqual(['mail']);
+  const members = ['a', 'b', 'c'].map((memberId) => directory.identifyMember(memberId));
+  expect(members).toEqual([{ service: 'mailer', exitedMs: 0 }, { service: 'pager' }, {}]);
+});
+
+test('running services come first, and a finished command comes last', () => {
+  const { directory, state, connect, exit } = setUp();
+  exit(connect(1, 'kcat', 'rdkafka', writesOrders));
+  exit(connect(2, 'mailer', 'rdkafka', { groupIds: ['mail'] }));
+  connect(3, 'checkout', 'rdkafka', writesOrders);
+  expect(directory.takeViews(state.nowMs)?.map((each) => [each.name, each.isFinishedCommand])).toEqual([
+    ['checkout', undefined],
+    ['mailer', undefined],
+    ['kcat', true],
+  ]);
 });

@@ -2,14 +2,15 @@
 // supply the connections, and `process-resolver.ts` supplies the processes. No clock is read.
 
 import type { ClientConnectionChange } from '../../broker/contract.ts';
-import type { ServiceView } from '../../contract/service-views.ts';
+import type { MemberService, ServiceView } from '../../contract/service-views.ts';
 import { isHighwaterClientId } from '../../core/clients/own-clients.ts';
 import { setBounded } from '../../core/collections/set-bounded.ts';
 import type { OwningProcess, SocketOwner } from '../../runtime/socket-owners.ts';
-import { formServices, type FormedService } from './form-services.ts';
+import { formServices, type FormedService, type Instance } from './form-services.ts';
 import {
   findProcessClient,
   isInDoubt,
+  serviceField,
   type KnownConnection,
   type KnownProcess,
   type ProcessClient,
@@ -19,12 +20,17 @@ import {
 
 /** Beyond these numbers, the oldest closed connections, exited processes and client ids are dropped. */
 const closedConnectionsMax = 5000;
-const exitedProcessesMax = 500;
+const exitedClientsMax = 500;
+const disconnectedClientsPerProcessMax = 100;
+const membersMax = 10_000;
 const hiddenClientIdsMax = 1000;
 /** A service stays listed for this long after its last process has exited. */
 const exitedListedMs = 15 * 60_000;
 /** A connection that the system did not list belongs to another account if it is still open after this time. */
 const stillOpenMsMin = 1000;
+/** A process without a group that exits within this time was a command rather than a service. */
+const commandMsMax = 10_000;
+const commandLineTools = /^(?:kcat|kafkacat|kaf|kafkactl|kcl|rpk|Console(?:Producer|Consumer))$/;
 
 const usageNames = ['groupIds', 'transactionalIds', 'writtenTopics', 'readTopics'] as const;
 const createUsage = (): Usage => ({
@@ -32,7 +38,9 @@ const createUsage = (): Usage => ({
   transactionalIds: new Set(),
   writtenTopics: new Set(),
   readTopics: new Set(),
+  acks: new Set(),
 });
+const isConnection = (sender: Sender): sender is KnownConnection => 'isOpen' in sender;
 const keyOf = (brokerId: number, socketId: string): string => `${brokerId} ${socketId}`;
 
 export class ServiceDirectory {
@@ -40,6 +48,12 @@ export class ServiceDirectory {
   onDisconnect: (process: KnownProcess) => void = () => undefined;
   readonly #open = new Map<string, KnownConnection>();
   readonly #closed = new Map<string, KnownConnection>();
+  /** The connections whose lookups have not ended, oldest first, each with the time at which it was opened. */
+  readonly #pending = new Map<KnownConnection, number>();
+  /** The connection on which each member of a group was last seen. */
+  readonly #memberConnections = new Map<string, KnownConnection>();
+  /** The groups whose members may have got another service or state. */
+  readonly #changedGroups = new Set<string>();
   /** The open connections that the system did not list, each with the time of that lookup. */
   readonly #missing = new Map<KnownConnection, number>();
   readonly #running = new Map<string, KnownProcess>();
@@ -56,12 +70,19 @@ export class ServiceDirectory {
   #hasNewServices = false;
   #nextNumber = 0;
 
+  /** The time since which a connection has waited for its lookup, or Infinity if none does. */
+  get pendingSinceMs(): number {
+    const [oldestMs = Infinity] = this.#pending.values();
+    return oldestMs;
+  }
+
   /** Takes a new connection, whose origin is `pending` until `setOwner` is called. */
-  open(brokerId: number, socketId: string, clientId: string): KnownConnection {
+  open(brokerId: number, socketId: string, clientId: string, nowMs: number): KnownConnection {
     const connection: KnownConnection = { clientId, origin: 'pending', software: null, isOpen: true, ...createUsage() };
     // A client's port is used again, and its earlier connection may have ended without a report.
     this.#close(keyOf(brokerId, socketId));
     this.#open.set(keyOf(brokerId, socketId), connection);
+    this.#pending.set(connection, nowMs);
     return connection;
   }
 
@@ -83,6 +104,8 @@ export class ServiceDirectory {
       if (connection === undefined) continue;
       connection.software = change.software;
       for (const name of usageNames) for (const each of change[name]) connection[name].add(each);
+      for (const acks of change.acks) connection.acks.add(acks);
+      if (change.memberId !== null) setBounded(this.#memberConnections, change.memberId, connection, membersMax);
       this.#passOnUsage(connection);
       if (!change.isOpen) this.#close(key);
     }
@@ -101,20 +124,39 @@ export class ServiceDirectory {
   /** `owner` is null if the lookup failed. */
   setOwner(connection: KnownConnection, owner: SocketOwner | null, nowMs: number): void {
     this.#missing.delete(connection);
-    if (owner?.kind === 'process') {
-      const client = this.#clientOf(this.#processOf(owner, nowMs), connection.clientId);
-      connection.origin = client;
-      if (connection.isOpen) client.process.openConnections += 1;
-      else this.onDisconnect(client.process);
-    } else connection.origin = owner?.kind === 'hidden' ? 'hidden' : 'unresolved';
+    this.#pending.delete(connection);
+    if (owner?.kind === 'process')
+      return this.#attach(connection, this.#clientOf(this.#processOf(owner, nowMs), connection.clientId));
+    connection.origin = owner?.kind === 'hidden' ? 'hidden' : 'unresolved';
     if (owner?.kind === 'missing' && connection.isOpen) this.#missing.set(connection, nowMs);
     this.#passOnUsage(connection);
+  }
+
+  /** Gives an unresolved connection the client to which other evidence shows that it belongs. */
+  adopt(sender: Sender, client: ProcessClient): void {
+    if (sender.origin === 'unresolved' && isConnection(sender)) this.#attach(sender, client);
+  }
+
+  /** Returns the service of a group's member, or nothing if its process is unknown. */
+  identifyMember(memberId: string): MemberService {
+    const connection = this.#memberConnections.get(memberId);
+    const client = connection === undefined ? null : findProcessClient(connection);
+    if (client === null) return {};
+    const { exitedMs } = client.process;
+    return { ...serviceField(client), ...(exitedMs !== null && { exitedMs }) };
+  }
+
+  /** Returns the groups for whose members `identifyMember` may have changed since the last call. */
+  takeChangedGroups(): readonly string[] {
+    const groupIds = [...this.#changedGroups];
+    this.#changedGroups.clear();
+    return groupIds;
   }
 
   markExited(process: KnownProcess, nowMs: number): void {
     process.exitedMs = nowMs;
     if (this.#running.get(processKeyOf(process)) === process) this.#running.delete(processKeyOf(process));
-    this.#members = null;
+    for (const client of process.clients.values()) this.#touchGroupsOf(client);
     this.#isOutdated = true;
   }
 
@@ -164,6 +206,7 @@ export class ServiceDirectory {
     this.#services = formServices([...this.#processes], new Set(this.#hiddenClientIds.keys()), earlierName);
     for (const { name, instances } of this.#services)
       for (const client of instances.flatMap(({ clients }) => clients)) {
+        if (client.service !== name) this.#touchGroupsOf(client);
         client.service = name;
         this.#namedClients.add(client);
       }
@@ -175,7 +218,7 @@ export class ServiceDirectory {
     this.updateNames();
     if (!this.#hasNewServices) return null;
     this.#hasNewServices = false;
-    const views = this.#services.map(buildServiceView);
+    const views = this.#services.map(buildServiceView).sort((one, other) => rankService(one) - rankService(other));
     const text = JSON.stringify(views);
     if (text === this.#published) return null;
     this.#published = text;
@@ -183,10 +226,11 @@ export class ServiceDirectory {
   }
 
   #forgetExited(nowMs: number): void {
-    let excess = this.#processes.size - this.#running.size - exitedProcessesMax;
-    for (const process of this.#processes) {
-      if (process.exitedMs === null || (excess <= 0 && nowMs - process.exitedMs < exitedListedMs)) continue;
-      excess -= 1;
+    const exited = [...this.#processes].filter(({ exitedMs }) => exitedMs !== null);
+    let excess = exited.reduce((sum, { clients }) => sum + clients.size, -exitedClientsMax);
+    for (const process of exited) {
+      if (excess <= 0 && nowMs - (process.exitedMs ?? nowMs) < exitedListedMs) continue;
+      excess -= process.clients.size;
       this.#processes.delete(process);
       this.#isOutdated = true;
     }
@@ -204,9 +248,36 @@ export class ServiceDirectory {
     return members;
   }
 
+  #touchGroupsOf({ groupIds }: Usage): void {
+    if (groupIds.size > 0) this.#members = null;
+    for (const groupId of groupIds) this.#changedGroups.add(groupId);
+  }
+
+  #attach(connection: KnownConnection, client: ProcessClient): void {
+    this.#missing.delete(connection);
+    connection.origin = client;
+    this.#passOnUsage(connection);
+    this.#countConnection(client, connection.isOpen ? 1 : 0);
+  }
+
+  /** A process that invents a client id for each connection keeps only the latest of those that have disconnected. */
+  #countConnection(client: ProcessClient, change: number): void {
+    const { process } = client;
+    client.openConnections += change;
+    process.openConnections += change;
+    if (change > 0) return;
+    this.onDisconnect(process);
+    if (process.clients.size <= disconnectedClientsPerProcessMax) return;
+    const disconnected = [...process.clients.values()].filter(({ openConnections }) => openConnections === 0);
+    for (const { clientId } of disconnected.slice(0, -disconnectedClientsPerProcessMax)) {
+      process.clients.delete(clientId);
+      this.#isOutdated = true;
+    }
+  }
+
   #passOnUsage(connection: KnownConnection): void {
     const { origin, clientId, software } = connection;
-    if (connection.groupIds.size > 0) this.#members = null;
+    this.#touchGroupsOf(connection);
     const hasWork = usageNames.some((name) => connection[name].size > 0);
     if (origin === 'hidden' && hasWork && !this.#hiddenClientIds.has(clientId)) {
       setBounded(this.#hiddenClientIds, clientId, true, hiddenClientIdsMax);
@@ -214,10 +285,11 @@ export class ServiceDirectory {
     }
     if (typeof origin === 'string') return;
     const countFacts = (): number =>
-      usageNames.reduce((sum, name) => sum + origin[name].size, Number(origin.software !== null));
+      usageNames.reduce((sum, name) => sum + origin[name].size, origin.acks.size + Number(origin.software !== null));
     const before = countFacts();
     origin.software ??= software;
     for (const name of usageNames) for (const each of connection[name]) origin[name].add(each);
+    for (const acks of connection.acks) origin.acks.add(acks);
     this.#isOutdated ||= countFacts() > before;
   }
 
@@ -229,16 +301,16 @@ export class ServiceDirectory {
     this.#missing.delete(connection);
     setBounded(this.#closed, key, connection, closedConnectionsMax);
     if (connection.groupIds.size > 0) this.#members = null;
-    const process = findProcessClient(connection)?.process;
-    if (process === undefined) return;
-    process.openConnections -= 1;
-    this.onDisconnect(process);
+    const client = findProcessClient(connection);
+    if (client !== null) this.#countConnection(client, -1);
   }
 
   #processOf({ pid, startTime, program }: OwningProcess, nowMs: number): KnownProcess {
     const key = processKeyOf({ pid, startTime });
     const known = this.#running.get(key);
-    if (known !== undefined) return known;
+    if (known !== undefined && known.program?.identity === program?.identity) return known;
+    // `exec` has replaced the program, and kept the pid and the start time.
+    if (known !== undefined) this.markExited(known, nowMs);
     const process = {
       pid,
       startTime,
@@ -254,20 +326,24 @@ export class ServiceDirectory {
   }
 
   #clientOf(process: KnownProcess, clientId: string): ProcessClient {
-    const known = process.clients.get(clientId);
-    if (known !== undefined) return known;
-    const client = {
+    const client = process.clients.get(clientId) ?? {
       number: this.#nextNumber++,
       process,
       clientId,
       software: null,
+      openConnections: 0,
       service: clientId,
       ...createUsage(),
     };
+    process.clients.delete(clientId);
     process.clients.set(clientId, client);
     return client;
   }
 }
+
+/** Running services come first, and finished commands last. */
+const rankService = ({ exitedMs, isFinishedCommand }: ServiceView): number =>
+  Number(exitedMs !== null) + Number(isFinishedCommand ?? false);
 
 const processKeyOf = ({ pid, startTime }: Pick<OwningProcess, 'pid' | 'startTime'>): string => `${pid} ${startTime}`;
 
@@ -277,7 +353,7 @@ function buildServiceView({ name, instances }: FormedService): ServiceView {
   const clients = current.flatMap((each) => each.clients);
   // A restarted service keeps the groups and topics of its predecessor until it has used them again.
   const recent = [...new Set([...instances.slice(-2), ...running])].flatMap((each) => each.clients);
-  const list = (usage: keyof Usage): readonly string[] =>
+  const list = (usage: (typeof usageNames)[number]): readonly string[] =>
     [...new Set(recent.flatMap((each) => [...each[usage]]))].sort();
   return {
     name,
@@ -288,5 +364,11 @@ function buildServiceView({ name, instances }: FormedService): ServiceView {
     groupIds: list('groupIds'),
     writtenTopics: list('writtenTopics'),
     readTopics: list('readTopics'),
+    ...(instances.every(wasCommand) && { isFinishedCommand: true }),
   };
+}
+
+function wasCommand({ process: { program, firstSeenMs, exitedMs }, clients }: Instance): boolean {
+  if (exitedMs === null || clients.some(({ groupIds }) => groupIds.size > 0)) return false;
+  return exitedMs - firstSeenMs < commandMsMax || commandLineTools.test(program?.name ?? '');
 }

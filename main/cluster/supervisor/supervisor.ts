@@ -102,10 +102,7 @@ export class Supervisor implements ClusterControlOperations {
       clock: options.runtime.clock,
       owners: options.socketOwners,
       directory: this.view.clients.services,
-      onChange: () => {
-        this.view.producers.releaseHeld();
-        this.#notifyChange();
-      },
+      onChange: () => this.#notifyChange(),
     });
     this.#faults = new FaultControl({
       clock: options.runtime.clock,

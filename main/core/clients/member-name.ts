@@ -1,23 +1,26 @@
 // Display names for the members of a group.
 
-type Member = { readonly memberId: string; readonly clientId: string };
+type Member = { readonly memberId: string; readonly clientId: string; readonly service?: string | undefined };
+
+const nameOf = ({ service, clientId }: Member): string => service ?? clientId;
 
 /**
- * Maps each member id to a display name. The name is the client id, followed by the end of the member id if the client
- * id is empty or not unique.
+ * Maps each member id to a display name. The name is the member's service or else its client id, followed by the end of
+ * the member id if that name is empty or not unique.
  */
 export function buildMemberDisplayNames(members: readonly Member[]): ReadonlyMap<string, string> {
   const counts = new Map<string, number>();
-  for (const { clientId } of members) counts.set(clientId, (counts.get(clientId) ?? 0) + 1);
+  for (const name of members.map(nameOf)) counts.set(name, (counts.get(name) ?? 0) + 1);
   return new Map(
     members.map((member) => {
-      const hasUniqueClientId = member.clientId !== '' && counts.get(member.clientId) === 1;
-      return [member.memberId, hasUniqueClientId ? member.clientId : nameWithTail(member)];
+      const name = nameOf(member);
+      return [member.memberId, name !== '' && counts.get(name) === 1 ? name : nameWithTail(member)];
     }),
   );
 }
 
-function nameWithTail({ memberId, clientId }: Member): string {
+function nameWithTail(member: Member): string {
+  const { memberId, clientId } = member;
   const tail = memberId.startsWith(`${clientId}-`) ? memberId.slice(clientId.length + 1) : memberId;
-  return tail.length > 8 ? `${clientId} …${tail.slice(-6)}`.trim() : `${clientId} ${tail}`.trim();
+  return `${nameOf(member)} ${tail.length > 8 ? `…${tail.slice(-6)}` : tail}`.trim();
 }

@@ -17,13 +17,17 @@ export function isHighwaterClientId(clientId: string | null): boolean {
 export const isSchemaRegistryWriter = ({ clientId, topic }: Readonly<Record<'clientId' | 'topic', string>>): boolean =>
   clientId === 'schema-registry' && topic === schemasTopic;
 
-/** The command line and the connections read with these ids. They run in other processes, so no cluster records them. */
+/** The command line and the connections use these ids. They run in other processes, so no cluster records them. */
 export const readingToolClientIds: ReadonlySet<string> = new Set([
   'highwater-messages',
   'highwater-check',
   'highwater-watch',
   'highwater-canary',
 ]);
+
+/** Whether a client is one of Highwater's tools, such as `highwater produce`, and therefore none of the user's services. */
+export const isOwnToolClientId = (clientId: string): boolean =>
+  isHighwaterClientId(clientId) || readingToolClientIds.has(clientId);
 
 /** The account of the producers follows at most this many pairs of client id and topic at a time. */
 export const maxObservedProducers = 1000;

@@ -227,7 +227,7 @@ export class FailureResultTracker {
   #isSettled(episode: Episode): boolean {
     const { endMs } = episode;
     if (endMs === null || this.#nowMs <= endMs + aftermathMs) return false;
-    if (this.#account.isBehind?.(this.#nowMs) === true) return false;
+    if (this.#account.isBehind?.(this.#nowMs, endMs + aftermathMs) === true) return false;
     const hasNextFailure = this.#journal.baselines.some(({ failureMs }) => failureMs > endMs);
     if (hasNextFailure) return true;
     if (this.#nowMs <= endMs + rejoinMsMax && this.#reads.isWaitingSince(endMs + aftermathMs)) return false;

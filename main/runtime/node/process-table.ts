@@ -6,6 +6,7 @@ import type { SchedulerReading } from '../processes.ts';
 import { systemErrorCode } from './disk-errors.ts';
 import { PsSchedulingReader, toSchedulerState } from './ps-scheduling.ts';
 import { readCommandOutputSync } from './spawn-command.ts';
+import { systemTools } from './system-tools.ts';
 
 export type ProcessEntry = {
   readonly parent: number;
@@ -31,6 +32,12 @@ export function isProcessRunning(pid: number): boolean {
 /** Returns the start time of a process in clock ticks since boot, or null if /proc does not provide it. */
 export function readProcessStartTicks(pid: number): string | null {
   return statFields(pid)?.[19] ?? null;
+}
+
+/** Returns a process's start time and the addresses of its code, stack and arguments, which `exec` changes. */
+export function readProcessImage(pid: number): string | null {
+  const fields = statFields(pid);
+  return fields && [19, 23, 24, 25, 45, 46].map((index) => fields[index]).join(' ');
 }
 
 /** Returns the pid of a process's parent, or null if /proc does not provide it. */
@@ -124,7 +131,7 @@ export function cachedProcessStartMs(pid: number): number | null {
 
 function startedMsByPowerShell(pid: number): number | null {
   const script = `(Get-Process -Id ${pid}).StartTime.ToUniversalTime().ToString('o')`;
-  const command = ['powershell.exe', '-NoProfile', '-NonInteractive', '-Command', script];
+  const command = [systemTools.powershell, '-NoProfile', '-NonInteractive', '-Command', script];
   const startMs = Date.parse(readCommandOutputSync(command, { timeout: 10_000 }) ?? '');
   return Number.isNaN(startMs) ? null : startMs;
 }
@@ -138,7 +145,7 @@ export function readProcessStartTimeWithPs(pid: number): number | null {
 function ps(pid: number, columns: string): string | null {
   if (process.platform === 'win32') return null;
   // `ps` exits with code 1 if the process does not exist.
-  return readCommandOutputSync(['ps', '-ww', '-o', columns, '-p', String(pid)], {
+  return readCommandOutputSync([systemTools.ps, '-ww', '-o', columns, '-p', String(pid)], {
     env: { ...process.env, LC_ALL: 'C' },
   });
 }

@@ -24,7 +24,7 @@ export class SimulatedSocketOwners {
         const delayMs = this.planLookup();
         await pause(clock, delayMs ?? 1);
         if (delayMs === null) throw new Error('the simulated lookup failed');
-        return sockets.map((socket) => this.#findOwner(socket));
+        return sockets.map((socket) => Promise.resolve(this.#findOwner(socket)));
       },
       isRunning: ({ pid }) => this.#world.isAlive(pid),
     };

@@ -24,7 +24,7 @@ await owners.find([]);
 
 async function resolvePending(): Promise<{ latencyMs: number; cpuMs: number }> {
   const [startMs, startCpu] = [performance.now(), process.cpuUsage()];
-  const found = await owners.find(pending.splice(0));
+  const found = await Promise.all(await owners.find(pending.splice(0)));
   const { user, system } = process.cpuUsage(startCpu);
   if (found.some(({ kind }) => kind !== 'process')) throw new Error('a connection was not resolved');
   return { latencyMs: performance.now() - startMs, cpuMs: (user + system) / 1000 };

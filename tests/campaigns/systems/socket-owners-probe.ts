@@ -14,8 +14,9 @@ if (portArgument === undefined) {
   const [socket] = (await once(server, 'connection')) as [Socket];
   const result = await nodeSocketOwners(() => false)
     .find([{ clientAddress: socket.remoteAddress ?? '', clientPort: socket.remotePort ?? 0, serverPort }])
+    .then(([owner]) => owner)
     .then(
-      ([owner]) => ({ owner }),
+      (owner) => ({ owner }),
       (error: Error) => ({ error: error.message }),
     );
   console.log(JSON.stringify({ pid, ...result }));

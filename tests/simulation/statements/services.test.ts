@@ -68,6 +68,15 @@ test('four programs with one client id get their own figures, and JSON keeps the
   expect(json?.services[0]).toMatchObject({ name: 'checkout', lost });
 });
 
+test('a late lookup gives the same result as a prompt one', async () => {
+  const summarize = async (lookups: 'prompt' | 'late') => {
+    const { problems, results } = await runScenario(1, { ...shop, lookups });
+    expect(problems).toEqual([]);
+    return results[0]?.clients.map(({ name, lost, pauseMs }) => ({ name, lost, pauseMs }));
+  };
+  expect(await summarize('late')).toEqual(await summarize('prompt'));
+});
+
 test('a service whose new connection cannot be looked up has a pause without an upper bound', async () => {
   const { problems, results } = await runScenario(1, { ...shop, lookups: 'failing' });
   expect(problems).toEqual([]);

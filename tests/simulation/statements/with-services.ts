@@ -6,7 +6,7 @@ import { defaultClientIds } from '../../support/untidy-world.ts';
 import type { ActRecord } from './act-record.ts';
 import { generateScenario, type Scenario, type WriterPlan } from './scenario.ts';
 
-/** The behavior of the lookups once the programs have started. A `late` one outlasts the time for which reports are held. */
+/** The behavior of the lookups once the programs have started. A `late` one takes seconds, as PowerShell can. */
 export type LookupMode = 'prompt' | 'slow' | 'late' | 'failing';
 
 const lookupModes: readonly LookupMode[] = ['prompt', 'prompt', 'slow', 'late', 'failing'];

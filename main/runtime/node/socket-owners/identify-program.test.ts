@@ -4,7 +4,8 @@ import type { Program } from '../../socket-owners.ts';
 import { seededRandom } from '../../simulated/seeded-random.ts';
 import { identifyProgram } from './identify-program.ts';
 import { splitArgumentFile } from './java-arguments.ts';
-import type { ProgramFiles } from './program-files.ts';
+import { createProgramFiles, type ProgramFiles } from './program-files.ts';
+import { fileStem } from './program-name.ts';
 import { isForwarder } from './runtimes.ts';
 import type { ProcessDescription } from './system-reader.ts';
 
@@ -21,6 +22,7 @@ const existing = new Set([
   '/code/other/target/classes/com/acme/Main.class',
   '/home/alice/main.py',
   'C:\\work\\shop\\index.js',
+  'C:\\work\\shop\\main.py',
 ]);
 const files: ProgramFiles = {
   path: posix,
@@ -124,14 +126,35 @@ describe('program names', () => {
     expect(worker).toEqual(await identify('python checkout.py'));
   });
 
-  it('needs an absolute path for a general name on Windows, and keeps the programs of two shells apart', async () => {
+  it('identifies a program on Windows whichever process started it', async () => {
     const windows = { workingDirectory: null, executable: 'C:\\node\\node.exe' };
     expect(await identify('node C:\\work\\shop\\index.js', windows)).toMatchObject({ name: 'shop' });
-    expect(await identify('node index.js', windows)).toBeNull();
+    expect(await identify('node index.js', windows)).toMatchObject({ name: 'index.js', isAmbiguous: true });
+    expect(await identify('node billing\\index.js', windows)).toMatchObject({ name: 'billing' });
     const first = await identify('node .\\mailer.js', windows);
     expect(first).toMatchObject({ name: 'mailer', file: 'mailer.js' });
-    expect(await identify('node mailer.js', windows)).toEqual(first);
-    expect(await identify('node mailer.js', { ...windows, parentPid: 2 })).not.toEqual(first);
+    expect(await identify('node mailer.js', { ...windows, parentPid: 2 })).toEqual(first);
+  });
+
+  it.each([
+    'node --require C:\\work\\shop\\node_modules\\tsx\\dist\\preflight.cjs index.js',
+    'node C:\\work\\shop\\node_modules\\.bin\\\\..\\ts-node\\dist\\bin.js index.js',
+    'python C:\\work\\shop\\.venv\\Scripts\\uvicorn.exe main:app',
+  ])('finds the project of %s on Windows', async (command) => {
+    expect(await identify(command, { workingDirectory: null })).toMatchObject({ name: 'shop', folder: 'shop' });
+  });
+
+  it.each([
+    ['store-1.0-agent.jar', 'store-agent'],
+    ['store-1.0-SNAPSHOT-checkout.jar', 'store-checkout'],
+    ['store-2.1.0-RC1-jar-with-dependencies.jar', 'store'],
+    ['store-1.0-20270105.101500-3.jar', 'store'],
+    ['store-1.4.2-7-g1a2b3c4.jar', 'store'],
+  ])('keeps the classifier of %s, but not its version', (jar, name) => expect(fileStem(jar)).toBe(name));
+
+  it('treats a file as absent if its query never returns', async () => {
+    const blocked = createProgramFiles({ ...files, findFile: () => new Promise(() => undefined) }, 1);
+    expect(await blocked.findFile('/code/shop/checkout.py')).toBeNull();
   });
 
   it('recognizes forwarders by their whole name', () => {

@@ -9,6 +9,7 @@ import type { ProgramFiles } from './program-files.ts';
 import {
   chooseName,
   fileStem,
+  findFolderName,
   isGeneralName,
   scriptExtension,
   toPrintable,
@@ -33,19 +34,42 @@ const toolScript = /[\\/]node_modules[\\/]|[\\/](?:surefirebooter[^\\/]*|sbt-lau
 const classPathEntriesMax = 500;
 const argumentFilesMax = 8;
 
+/** A virtual environment or an installed package lies directly in its project's folder. */
+const insideProject = /^(.+?)[\\/](?:\.?venv|node_modules)[\\/]/i;
+
+/** A process that rewrites its title overwrites its arguments with arbitrary text. */
+export const hasRewrittenTitle = ({ executable, argv }: ProcessDescription): boolean =>
+  findRuntime(argv[0] ?? '') !== findRuntime(executable);
+
 export async function identifyProgram(context: Context): Promise<Program | null> {
   const { description } = context;
   const runtime = findRuntime(description.executable);
   if (runtime === undefined) return identifyExecutable(context);
-  const [title = '', ...rest] = description.argv;
-  // A process that rewrites its title overwrites its arguments with arbitrary text.
-  if (findRuntime(title) !== runtime) return null;
+  if (hasRewrittenTitle(description)) return null;
+  const rest = description.argv.slice(1);
   const words = runtime.hasArgumentFiles === true ? await expandArgumentFiles(rest, context) : rest;
-  for (const entry of runtime.parse({ words, areExact: description.hasExactArguments })) {
-    const program = await resolveEntryPoint(entry, context);
+  const entries = runtime.parse({ words, areExact: description.hasExactArguments });
+  // Without a working directory, the project's folder takes its place if the entry point is there.
+  const project = description.workingDirectory === null && entries.length > 0 ? await guessProject(context) : null;
+  const inProject = { ...context, description: { ...description, workingDirectory: project } };
+  for (const entry of entries) {
+    const found =
+      project !== null && 'isCertain' in entry
+        ? await resolveEntryPoint({ ...entry, isCertain: false }, inProject)
+        : null;
+    const program = found ?? (await resolveEntryPoint(entry, context));
     if (program !== null) return program;
   }
   return null;
+}
+
+/** On Windows, the `python.exe` of a virtual environment is a launcher, so it is the parent of the real interpreter. */
+async function guessProject({ description, files, describeParent }: Context): Promise<string | null> {
+  const findIn = (paths: readonly string[]): string | undefined =>
+    paths.flatMap((each) => (files.path.isAbsolute(each) && insideProject.exec(each)?.[1]) || [])[0];
+  const own = findIn([description.executable, ...description.argv]);
+  if (own !== undefined || !/^python/i.test(commandName(description.executable))) return own ?? null;
+  return findIn([(await describeParent().catch(() => null))?.executable ?? '']) ?? null;
 }
 
 function toProgram(name: string, file: string, ...identity: string[]): Program | null {
@@ -56,14 +80,26 @@ function toProgram(name: string, file: string, ...identity: string[]): Program |
 function fileProgram(location: string, { files: { path } }: Context): Program | null {
   const file = path.basename(location);
   const stablePath = withoutJarVersion(location).replace(/(?<=__debug_bin)\d+/, '');
-  return toProgram(chooseName(fileStem(file), path.dirname(location)), file, stablePath);
+  const directory = path.dirname(location);
+  return withFolder(toProgram(chooseName(fileStem(file), directory), file, stablePath), directory);
+}
+
+function withFolder(program: Program | null, directory: string): Program | null {
+  const folder = toPrintable(findFolderName(directory) ?? '');
+  return program === null || folder === '' ? program : { ...program, folder };
+}
+
+/** A general name, such as `main.py`, is all that can be known about a program whose folder is unknown. */
+function toAmbiguous(file: string, ...identity: string[]): Program | null {
+  const program = toProgram(file, file, ...identity);
+  return program && { ...program, isAmbiguous: true };
 }
 
 /**
- * Distinguishes programs whose location is unknown. Without a working directory, as on Windows, only the processes that
- * one shell started count as the same program.
+ * Distinguishes programs whose location is unknown. The parent cannot replace a missing working directory, because
+ * launchers give a program a new parent with every start.
  */
-const origin = ({ description }: Context): string => description.workingDirectory ?? `parent ${description.parentPid}`;
+const origin = ({ description }: Context): string => description.workingDirectory ?? '';
 
 function toAbsolute(file: string, { description: { workingDirectory }, files: { path } }: Context): string | null {
   if (path.isAbsolute(file)) return path.normalize(file);
@@ -134,10 +170,13 @@ async function resolveFile(operand: string, isCertain: boolean, context: Context
   if (toAbsolute(operand, context) === null) {
     // The file cannot be checked without a working directory, but the runtime would have exited if it did not exist.
     const file = context.files.path.basename(operand);
-    const isScript =
-      isCertain && scriptExtension.test(file) && !/[:?]/.test(operand) && !toolScript.test(`/${operand}`);
-    if (!isScript || isGeneralName(fileStem(file))) return null;
-    return toProgram(fileStem(file), file, origin(context), withoutJarVersion(context.files.path.normalize(operand)));
+    // Node.js adds the extension to an operand such as `dist/main`.
+    const isFile = scriptExtension.test(file) || isGeneralName(file);
+    if (!isCertain || !isFile || /[:?]/.test(operand) || toolScript.test(`/${operand}`)) return null;
+    const location = withoutJarVersion(context.files.path.normalize(operand));
+    const directory = context.files.path.dirname(location);
+    const name = chooseName(fileStem(file), directory);
+    return isGeneralName(name) ? toAmbiguous(file, location) : withFolder(toProgram(name, file, location), directory);
   }
   const candidates = operandSuffixes.map((suffix) => operand + suffix);
   const location = await findFirstFile(candidates, context);
@@ -167,7 +206,7 @@ async function resolveClass(entry: EntryPoint & { kind: 'class' }, context: Cont
       : (await files.findFile(files.path.join(root, classFile))) !== null;
     if (!isFound) continue;
     const container = withoutJarVersion(root).replace(/\.jar$/i, '');
-    return toProgram(chooseName(simpleName, container), simpleName, container, entry.name);
+    return withFolder(toProgram(chooseName(simpleName, container), simpleName, container, entry.name), container);
   }
   if (!entry.isCertain) return null;
   const name = chooseName(simpleName, context.description.workingDirectory);

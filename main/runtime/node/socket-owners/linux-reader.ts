@@ -6,7 +6,7 @@ import { readdir, readFile, readlink } from 'node:fs/promises';
 import { setImmediate as nextIteration } from 'node:timers/promises';
 import type { ClientSocket } from '../../socket-owners.ts';
 import { systemErrorCode } from '../disk-errors.ts';
-import { readParentPid, readProcessStartTicks } from '../process-table.ts';
+import { readParentPid, readProcessImage, readProcessStartTicks } from '../process-table.ts';
 import { clientSocketKey } from './connection-key.ts';
 import { parseProcNetTcp, type ListedSocket } from './proc-net-tcp.ts';
 import type { ProcessDescription, SocketHolder, SystemReader } from './system-reader.ts';
@@ -32,6 +32,11 @@ export class LinuxReader implements SystemReader {
       if (socket === undefined) return 'missing';
       return holders.get(descriptorLink(socket)) ?? (stillListed.has(key) ? 'hidden' : 'missing');
     });
+  }
+
+  readImages(pids: readonly number[]): Promise<ReadonlyMap<number, string>> {
+    const images = pids.map((pid) => [pid, readProcessImage(pid)] as const);
+    return Promise.resolve(new Map(images.flatMap(([pid, image]) => (image === null ? [] : [[pid, image]]))));
   }
 
   async describe(pids: readonly number[]): Promise<ReadonlyMap<number, ProcessDescription>> {

@@ -1,6 +1,8 @@
 // Finds the processes behind sockets with `lsof` and `ps`, on macOS and other systems without Linux's /proc.
 
+import { hash } from 'node:crypto';
 import type { ClientSocket } from '../../socket-owners.ts';
+import { systemTools } from '../system-tools.ts';
 import { clientSocketKey, connectionKey, parseEndpoint } from './connection-key.ts';
 import { queryCommand, type QueryCommand } from './query-command.ts';
 import type { ProcessDescription, SocketHolder, SystemReader } from './system-reader.ts';
@@ -13,8 +15,11 @@ type OpenFile = {
   readonly name: string;
 };
 
-/** These options turn off warnings and the resolution of host and port names, and select the fields of `OpenFile`. */
-const lsof = ['lsof', '-w', '-n', '-P', '-FpRufn'];
+/**
+ * These options avoid the calls that an unresponsive mount blocks, turn off warnings and the resolution of host and port
+ * names, and select the fields of `OpenFile`.
+ */
+const lsof = [systemTools.lsof, ...(process.platform === 'linux' ? [] : ['-b']), '-w', '-n', '-P', '-FpRufn'];
 
 export class LsofReader implements SystemReader {
   readonly #query: QueryCommand;
@@ -46,9 +51,20 @@ export class LsofReader implements SystemReader {
     });
   }
 
+  async readImages(pids: readonly number[]): Promise<ReadonlyMap<number, string>> {
+    const rows = (await this.#listProcesses(pids)).matchAll(psRowPattern);
+    return new Map(
+      [...rows].map(([, pid, , startTime, command]) => [Number(pid), hash('sha256', `${startTime} ${command}`)]),
+    );
+  }
+
+  #listProcesses(pids: readonly number[]): Promise<string> {
+    return this.#query([systemTools.ps, '-ww', '-o', 'pid=,ppid=,lstart=,command=', '-p', pids.join(',')]);
+  }
+
   async describe(pids: readonly number[]): Promise<ReadonlyMap<number, ProcessDescription>> {
     const [table, listing] = await Promise.all([
-      this.#query(['ps', '-ww', '-o', 'pid=,ppid=,lstart=,command=', '-p', pids.join(',')]),
+      this.#listProcesses(pids),
       this.#query([...lsof, '-a', '-d', 'cwd,txt', '-p', pids.join(',')]),
     ]);
     const files = parseLsof(listing);
@@ -64,15 +80,29 @@ export class LsofReader implements SystemReader {
         parentPid: Number(parentPid),
         startTime,
         executable: executable.replace(/ \(deleted\)$/, ''),
-        argv: command.startsWith(`${executable} `)
-          ? [executable, ...command.slice(executable.length + 1).split(' ')]
-          : command.split(' '),
+        argv: splitCommand(command, [executable, ...listAncestors(pathOf('cwd'))]),
         hasExactArguments: false,
         workingDirectory: pathOf('cwd'),
       });
     }
     return descriptions;
   }
+}
+
+/** Returns a folder and the folders above it. */
+function listAncestors(folder: string | null): string[] {
+  const parts = folder?.split('/') ?? [];
+  return parts.map((_, index) => parts.slice(0, parts.length - index).join('/'));
+}
+
+/** `ps` joins the arguments with spaces. Those within a path that is known to exist do not separate words. */
+function splitCommand(command: string, knownPaths: readonly string[]): string[] {
+  const protect = (text: string, path: string): string =>
+    path.includes(' ') ? text.replaceAll(path, () => path.replaceAll(' ', '\0')) : text;
+  return knownPaths
+    .reduce(protect, command)
+    .split(' ')
+    .map((word) => word.replaceAll('\0', ' '));
 }
 
 const psRowPattern = /^ *(\d+) +(\d+) +(\w{3} \w{3} +\d+ [\d:]{8} \d{4}) +(.*)$/gm;

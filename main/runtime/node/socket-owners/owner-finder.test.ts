@@ -48,7 +48,7 @@ describe.each([
   { name: 'lsof', isAvailable: hasLsof, createReader: () => new LsofReader() },
 ])('finding owners through $name', ({ isAvailable, createReader }) => {
   const find = (...sockets: ClientSocket[]) =>
-    new OwnerFinder((pid) => pid === process.pid, createReader()).find(sockets);
+    new OwnerFinder((pid) => pid === process.pid, createReader()).find(sockets).then((owners) => Promise.all(owners));
 
   it.runIf(isAvailable)('names a child process, hides its own process and misses a closed socket', async () => {
     const { child, socket } = await startClient();
@@ -85,12 +85,37 @@ describe.each([
 it.runIf(isLinux)('a process stops running when it exits, and a reused pid does not revive it', async () => {
   const { child, socket } = await startClient();
   const owners = nodeSocketOwners(() => false);
-  const [owner] = await owners.find([socket]);
+  const [owner] = await Promise.all(await owners.find([socket]));
   if (owner?.kind !== 'process') return expect.unreachable('the child process was not found');
-  expect(await nodeSocketOwners((pid) => pid === child.pid).find([socket])).toEqual([{ kind: 'hidden' }]);
+  const [own] = await nodeSocketOwners((pid) => pid === child.pid).find([socket]);
+  expect(await own).toEqual({ kind: 'hidden' });
   expect(owners.isRunning(owner)).toBe(true);
   expect(owners.isRunning({ ...owner, startTime: '1' })).toBe(false);
   child.kill('SIGKILL');
   await once(child, 'exit');
   expect(owners.isRunning(owner)).toBe(false);
+});
+
+it('a known process does not wait for the description of another, and is described again after exec', async () => {
+  const state = { image: 'first', executable: '/code/launcher' };
+  const description = () => ({
+    ...state,
+    parentPid: 1,
+    startTime: '',
+    argv: [],
+    hasExactArguments: true,
+    workingDirectory: null,
+  });
+  const finder = new OwnerFinder(() => false, {
+    findHolders: (sockets) => Promise.resolve(sockets.map(({ clientPort }) => clientPort)),
+    readImages: (pids) => Promise.resolve(new Map(pids.map((pid) => [pid, state.image]))),
+    describe: (pids) =>
+      pids.includes(2) ? new Promise(() => undefined) : Promise.resolve(new Map([[1, description()]])),
+  });
+  const findFirst = async (...pids: number[]) =>
+    (await finder.find(pids.map((clientPort) => ({ clientAddress: '127.0.0.1', clientPort, serverPort: 9092 }))))[0];
+  expect(await findFirst(1)).toMatchObject({ program: { name: 'launcher' } });
+  expect(await findFirst(1, 2)).toMatchObject({ program: { name: 'launcher' } });
+  Object.assign(state, { image: 'second', executable: '/code/payments' });
+  expect(await findFirst(1)).toMatchObject({ program: { name: 'payments' } });
 });

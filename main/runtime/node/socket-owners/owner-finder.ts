@@ -1,16 +1,21 @@
 // Combines a system's sockets and processes with the names of their programs.
 
-import type { ClientSocket, Program, SocketOwner } from '../../socket-owners.ts';
+import { setBounded } from '../../../core/collections/set-bounded.ts';
+import type { ClientSocket, SocketOwner } from '../../socket-owners.ts';
 import { isProcessRunning } from '../process-table.ts';
-import { identifyProgram } from './identify-program.ts';
+import { hasRewrittenTitle, identifyProgram } from './identify-program.ts';
 import { LinuxReader } from './linux-reader.ts';
 import { LsofReader } from './lsof-reader.ts';
-import { nodeProgramFiles } from './program-files.ts';
+import { createProgramFiles } from './program-files.ts';
 import { isForwarder } from './runtimes.ts';
 import type { ProcessDescription, SystemReader } from './system-reader.ts';
 import { WindowsReader } from './windows-reader.ts';
 
-const cachedProgramsMax = 1000;
+const knownProcessesMax = 1000;
+/** The processes that have exited are forgotten at this interval, because Windows soon reuses their pids. */
+const exitCheckIntervalMs = 1000;
+
+type KnownOwner = { readonly image: string; readonly owner: Promise<SocketOwner> };
 
 function createSystemReader(): SystemReader {
   if (process.platform === 'linux') return new LinuxReader();
@@ -20,48 +25,73 @@ function createSystemReader(): SystemReader {
 export class OwnerFinder {
   readonly #isOwnProcess: (pid: number) => boolean;
   readonly #reader: SystemReader;
-  /** A process keeps its first name, even if it later changes its directory or its title, or its script is removed. */
-  readonly #programs = new Map<string, Program | null>();
+  /** A process is described once, so that its later connections do not wait for a slow tool. */
+  readonly #known = new Map<number, KnownOwner>();
+  #exitCheck: NodeJS.Timeout | null = null;
 
   constructor(isOwnProcess: (pid: number) => boolean, reader = createSystemReader()) {
     this.#isOwnProcess = isOwnProcess;
     this.#reader = reader;
   }
 
-  async find(sockets: readonly ClientSocket[]): Promise<readonly SocketOwner[]> {
+  async find(sockets: readonly ClientSocket[]): Promise<readonly Promise<SocketOwner>[]> {
     if (sockets.length === 0) return [];
     const holders = await this.#reader.findHolders(sockets);
     const pids = [...new Set(holders.filter((holder) => typeof holder === 'number'))].filter(
       (pid) => !this.#isOwnProcess(pid),
     );
-    const descriptions = pids.length === 0 ? null : await this.#reader.describe(pids);
-    const owners = new Map(
-      await Promise.all(pids.map(async (pid) => [pid, await this.#toOwner(pid, descriptions?.get(pid))] as const)),
-    );
+    const owners = pids.length === 0 ? null : await this.#findOwners(pids);
     return holders.map((holder) =>
-      typeof holder === 'number' ? (owners.get(holder) ?? { kind: 'hidden' }) : { kind: holder },
+      typeof holder === 'number'
+        ? (owners?.get(holder) ?? Promise.resolve({ kind: 'hidden' }))
+        : Promise.resolve({ kind: holder }),
     );
   }
 
-  async #toOwner(pid: number, description: ProcessDescription | undefined): Promise<SocketOwner> {
+  async #findOwners(pids: readonly number[]): Promise<ReadonlyMap<number, Promise<SocketOwner>>> {
+    const images = await this.#reader.readImages(pids);
+    const isCurrent = (pid: number): boolean => images.has(pid) && this.#known.get(pid)?.image === images.get(pid);
+    const newPids = pids.filter((pid) => !isCurrent(pid));
+    const descriptions = newPids.length === 0 ? null : this.#reader.describe(newPids);
+    return new Map(
+      pids.map((pid) => {
+        const known = this.#known.get(pid)?.owner;
+        if (known !== undefined && !newPids.includes(pid)) return [pid, known];
+        const owner = Promise.resolve(descriptions).then((all) => this.#toOwner(pid, all?.get(pid), known));
+        this.#remember(pid, { image: images.get(pid) ?? '', owner });
+        return [pid, owner];
+      }),
+    );
+  }
+
+  #remember(pid: number, entry: KnownOwner): void {
+    setBounded(this.#known, pid, entry, knownProcessesMax);
+    const forget = (): void => void (this.#known.get(pid) === entry && this.#known.delete(pid));
+    entry.owner.then(({ kind }) => kind === 'missing' && forget(), forget);
+    this.#exitCheck ??= setTimeout(() => this.#forgetExited(), exitCheckIntervalMs).unref();
+  }
+
+  #forgetExited(): void {
+    for (const pid of this.#known.keys()) if (!isProcessRunning(pid)) this.#known.delete(pid);
+    if (this.#known.size > 0) this.#exitCheck?.refresh();
+    else this.#exitCheck = null;
+  }
+
+  async #toOwner(
+    pid: number,
+    description: ProcessDescription | undefined,
+    earlier: Promise<SocketOwner> | undefined,
+  ): Promise<SocketOwner> {
     if (description === undefined) return { kind: isProcessRunning(pid) ? 'hidden' : 'missing' };
-    const { executable, argv, startTime } = description;
+    const { executable, argv, startTime, parentPid } = description;
     // The brokers of the Apache Kafka engine are JVMs with this main class.
     if (isForwarder(executable) || argv.includes('kafka.Kafka')) return { kind: 'hidden' };
-    return { kind: 'process', pid, startTime, program: await this.#identify(pid, description) };
-  }
-
-  async #identify(pid: number, description: ProcessDescription): Promise<Program | null> {
-    const { parentPid, startTime, executable } = description;
-    const key = `${pid} ${startTime} ${executable}`;
-    const cached = this.#programs.get(key);
-    if (cached !== undefined) return cached;
     const describeParent = async (): Promise<ProcessDescription | null> =>
       (await this.#reader.describe([parentPid])).get(parentPid) ?? null;
-    const program = await identifyProgram({ description, files: nodeProgramFiles, describeParent });
-    const [oldestKey] = this.#programs.keys();
-    if (oldestKey !== undefined && this.#programs.size >= cachedProgramsMax) this.#programs.delete(oldestKey);
-    this.#programs.set(key, program);
-    return program;
+    const program = await identifyProgram({ description, files: createProgramFiles(), describeParent });
+    // A process that has rewritten its title looks replaced on macOS, but keeps its name.
+    const before = hasRewrittenTitle(description) ? await earlier?.catch(() => null) : null;
+    if (before?.kind === 'process' && before.startTime === startTime) return before;
+    return { kind: 'process', pid, startTime, program };
   }
 }

@@ -1,6 +1,7 @@
-// The file system queries that confirm a program's name. Each of them treats an error as an absent file.
+// The file system queries that confirm a program's name. Each of them treats an error or a timeout as an absent file.
 
 import { open, readdir, readFile, realpath, stat } from 'node:fs/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import path, { type PlatformPath } from 'node:path';
 
 export type ProgramFiles = {
@@ -12,6 +13,8 @@ export type ProgramFiles = {
   jarContains(jar: string, entry: string): Promise<boolean>;
 };
 
+/** An unresponsive mount, or a question from macOS about a protected folder, blocks a query indefinitely. */
+const queriesMsMax = 15_000;
 const textBytesMax = 1024 * 1024;
 const jarDirectoryBytesMax = 32 * 1024 * 1024;
 /** The record that ends a ZIP file has 22 bytes, and a comment of up to 65,535 bytes can follow it. */
@@ -47,7 +50,7 @@ async function jarContains(jar: string, entry: string): Promise<boolean> {
   }
 }
 
-export const nodeProgramFiles: ProgramFiles = {
+const nodeProgramFiles: ProgramFiles = {
   path,
   findFile: async (file) => ((await regularFileSize(file)) === null ? null : realpath(file).catch(() => null)),
   listFolder: (folder) => readdir(folder).catch(() => []),
@@ -55,3 +58,18 @@ export const nodeProgramFiles: ProgramFiles = {
     ((await regularFileSize(file)) ?? Infinity) > textBytesMax ? null : readFile(file, 'utf8').catch(() => null),
   jarContains: (jar, entry) => jarContains(jar, entry).catch(() => false),
 };
+
+/** Returns the queries for one program, which share a deadline. None starts after it, because each can block a thread. */
+export function createProgramFiles(files = nodeProgramFiles, timeoutMs = queriesMsMax): ProgramFiles {
+  let isLate = false;
+  const deadline = sleep(timeoutMs, undefined, { ref: false }).then(() => (isLate = true));
+  const limit = <Result>(query: () => Promise<Result>, absent: Result): Promise<Result> =>
+    isLate ? Promise.resolve(absent) : Promise.race([query(), deadline.then(() => absent)]);
+  return {
+    path: files.path,
+    findFile: (file) => limit(() => files.findFile(file), null),
+    listFolder: (folder) => limit(() => files.listFolder(folder), []),
+    readText: (file) => limit(() => files.readText(file), null),
+    jarContains: (jar, entry) => limit(() => files.jarContains(jar, entry), false),
+  };
+}

@@ -4,7 +4,8 @@ import { readCommandOutput } from '../spawn-command.ts';
 
 export type QueryCommand = (command: readonly string[]) => Promise<string>;
 
-const timeoutMs = 10_000;
+/** PowerShell can take 16 s to start on a busy machine. */
+const timeoutMs = 20_000;
 const outputBytesMax = 32 * 1024 * 1024;
 /** An English UTF-8 locale fixes the format of dates, and keeps `ps` from escaping the letters of other alphabets. */
 const locale = process.platform === 'darwin' ? 'en_US.UTF-8' : 'C.UTF-8';

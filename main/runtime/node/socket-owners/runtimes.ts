@@ -41,7 +41,12 @@ const parseNodeLauncher = firstOperand({
 
 function parseNodeArguments(args: Arguments): EntryPoint[] {
   const index = skipOptions(args.words, node);
-  const isLauncher = nodeLauncher.test(commandName(args.words[index] ?? ''));
+  const script = args.words[index] ?? '';
+  // npm's launchers for Windows run a script inside the package, such as `ts-node\dist\bin.js`.
+  const packageName = /node_modules[\\/](?:\.bin[\\/]+\.\.[\\/])?([^\\/]+)[\\/](?:dist[\\/])?(?:bin|cli)\.m?js$/.exec(
+    script,
+  )?.[1];
+  const isLauncher = nodeLauncher.test(packageName ?? commandName(script));
   return isLauncher ? parseNodeLauncher(argumentsAfter(args, index)) : filesAt(args, index);
 }
 

@@ -20,6 +20,11 @@ export type SocketHolder = number | 'hidden' | 'missing';
 
 export type SystemReader = {
   findHolders(sockets: readonly ClientSocket[]): Promise<readonly SocketHolder[]>;
+  /**
+   * Returns a token for each process that changes when the process is replaced, by `exec` or by another with its pid. It
+   * must be much faster than `describe`. A process without a token is described again.
+   */
+  readImages(pids: readonly number[]): Promise<ReadonlyMap<number, string>>;
   /** Omits the processes that have exited or that this account may not inspect. */
   describe(pids: readonly number[]): Promise<ReadonlyMap<number, ProcessDescription>>;
 };

@@ -1,4 +1,5 @@
 import { endianness } from 'node:os';
+import { win32 } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { ClientSocket } from '../../socket-owners.ts';
 import { seededRandom } from '../../simulated/seeded-random.ts';
@@ -57,11 +58,13 @@ const powerShell = JSON.stringify([
 type Corrupt = (text: string) => string;
 const macReader = (corrupt: Corrupt = String, uid = 501): LsofReader =>
   new LsofReader(
-    async (command) => corrupt(command[0] === 'ps' ? ps : command.includes('-p') ? lsofFiles : lsofSockets),
+    async (command) => corrupt(command[0]?.endsWith('/ps') ? ps : command.includes('-p') ? lsofFiles : lsofSockets),
     uid,
   );
 const windowsReader = (outputs: Record<string, string>): WindowsReader =>
-  new WindowsReader(async ([program = '']) => outputs[program] ?? Promise.reject(new Error('not installed')));
+  new WindowsReader(
+    async ([program = '']) => outputs[win32.basename(program)] ?? Promise.reject(new Error('not installed')),
+  );
 
 it.runIf(endianness() === 'LE')('/proc lists the open loopback sockets of both address families', () => {
   expect(Object.fromEntries(parseProcNetTcp(procNetTcp, clientPorts))).toEqual({
@@ -73,7 +76,7 @@ it.runIf(endianness() === 'LE')('/proc lists the open loopback sockets of both a
 
 describe('macOS', () => {
   it('names a parent, and hides a forwarder and a connection of which only the broker’s end is listed', async () => {
-    expect(await new OwnerFinder(() => false, macReader()).find(sockets)).toMatchObject([
+    expect(await Promise.all(await new OwnerFinder(() => false, macReader()).find(sockets))).toMatchObject([
       { kind: 'process', pid: 411, startTime: 'Mon Jan  4 09:05:01 2027', program: { name: 'ledger' } },
       ...['hidden', 'hidden', 'missing', 'missing'].map((kind) => ({ kind })),
     ]);
@@ -89,6 +92,14 @@ describe('macOS', () => {
       workingDirectory: '/Users/a/café',
     });
   });
+});
+
+it('the spaces in the path of a project do not separate the words of a command line on macOS', async () => {
+  const row = '7 1 Mon Jan  4 09:05:01 2027 /My Work/shop/.venv/bin/python /My Work/shop/.venv/bin/celery worker\n';
+  const files = 'p7\nfcwd\nn/My Work/shop/src\nftxt\nn/usr/bin/python3\n';
+  const reader = new LsofReader(async ([tool]) => (tool?.endsWith('/ps') ? row : files));
+  const { argv } = (await reader.describe([7])).get(7) ?? {};
+  expect(argv).toEqual(['/My Work/shop/.venv/bin/python', '/My Work/shop/.venv/bin/celery', 'worker']);
 });
 
 describe('Windows', () => {

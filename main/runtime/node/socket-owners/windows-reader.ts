@@ -1,25 +1,23 @@
 // Finds the processes behind sockets on Windows, with `netstat` and PowerShell. Windows reports no working directory.
 
 import type { ClientSocket } from '../../socket-owners.ts';
+import { systemTools } from '../system-tools.ts';
 import { clientSocketKey, connectionKey, parseEndpoint } from './connection-key.ts';
 import { queryCommand, type QueryCommand } from './query-command.ts';
 import type { ProcessDescription, SocketHolder, SystemReader } from './system-reader.ts';
 
-/** PowerShell takes half a second to start, so its results are reused. They expire because pids are reused too. */
-const descriptionMaxAgeMs = 10_000;
 /** The state is localized and can have several words, so a row is recognized by its other columns. */
 const netstatRowPattern = /^ *TCP +(\S+) +(\S+) +\S.* (\d+) *\r?$/gm;
 
 export class WindowsReader implements SystemReader {
   readonly #query: QueryCommand;
-  readonly #cache = new Map<number, { readonly description: ProcessDescription; readonly expiresMs: number }>();
 
   constructor(query = queryCommand) {
     this.#query = query;
   }
 
   async findHolders(sockets: readonly ClientSocket[]): Promise<readonly SocketHolder[]> {
-    const output = await this.#query(['netstat.exe', '-ano']);
+    const output = await this.#query([systemTools.netstat, '-ano']);
     const rows = [...output.matchAll(netstatRowPattern)];
     // The brokers' listeners are always in the table, so an empty one is a failure.
     if (rows.length === 0) throw new Error('netstat listed no TCP socket with a process id');
@@ -31,18 +29,14 @@ export class WindowsReader implements SystemReader {
     return sockets.map((socket) => holders.get(clientSocketKey(socket)) ?? 'missing');
   }
 
+  /** Windows has no `exec`, and the finder forgets a process when it exits, so the pid suffices. */
+  readImages(pids: readonly number[]): Promise<ReadonlyMap<number, string>> {
+    return Promise.resolve(new Map(pids.map((pid) => [pid, ''])));
+  }
+
   async describe(pids: readonly number[]): Promise<ReadonlyMap<number, ProcessDescription>> {
-    for (const [pid, { expiresMs }] of this.#cache) if (expiresMs <= performance.now()) this.#cache.delete(pid);
-    const unknown = pids.filter((pid) => !this.#cache.has(pid));
-    if (unknown.length > 0) {
-      const found = await this.#readCommandLines(unknown).catch(() => this.#readExecutableNames());
-      const expiresMs = performance.now() + descriptionMaxAgeMs;
-      for (const [pid, description] of found)
-        if (unknown.includes(pid)) this.#cache.set(pid, { description, expiresMs });
-    }
-    return new Map(
-      [...this.#cache].filter(([pid]) => pids.includes(pid)).map(([pid, each]) => [pid, each.description]),
-    );
+    const found = await this.#readCommandLines(pids).catch(() => this.#readExecutableNames());
+    return new Map(found.filter(([pid]) => pids.includes(pid)));
   }
 
   async #readCommandLines(pids: readonly number[]): Promise<[number, ProcessDescription][]> {
@@ -53,7 +47,7 @@ export class WindowsReader implements SystemReader {
       'Select-Object ProcessId, ParentProcessId, ExecutablePath, CommandLine,',
       "@{ Name = 'Started'; Expression = { [string]$_.CreationDate.ToFileTimeUtc() } })",
     ].join(' ');
-    const output = await this.#query(['powershell.exe', '-NoProfile', '-NonInteractive', '-Command', script]);
+    const output = await this.#query([systemTools.powershell, '-NoProfile', '-NonInteractive', '-Command', script]);
     const rows = JSON.parse(output.trim()) as Record<string, unknown>[];
     return rows.flatMap(({ ProcessId, ParentProcessId, ExecutablePath, CommandLine, Started }) => {
       // Both are null for a process of another account.
@@ -72,7 +66,7 @@ export class WindowsReader implements SystemReader {
 
   /** The fallback for a machine on which a policy blocks PowerShell. It can name only native executables. */
   async #readExecutableNames(): Promise<[number, ProcessDescription][]> {
-    const output = await this.#query(['tasklist.exe', '/FO', 'CSV', '/NH']);
+    const output = await this.#query([systemTools.tasklist, '/FO', 'CSV', '/NH']);
     return [...output.matchAll(/^"([^"]+)","(\d+)"/gm)].map(([, executable = '', pid]) => [
       Number(pid),
       { parentPid: 0, startTime: '', executable, argv: [], hasExactArguments: true, workingDirectory: null },
