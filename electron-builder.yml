@@ -90,6 +90,9 @@ mac:
   # Since macOS 15, an app without this text may be denied the local network without a prompt.
   extendInfo:
     NSLocalNetworkUsageDescription: Highwater connects to the Kafka clusters that you add on your local network.
+    NSDocumentsFolderUsageDescription: Highwater checks the files of the programs that connect to it, to show them by name.
+    NSDesktopFolderUsageDescription: Highwater checks the files of the programs that connect to it, to show them by name.
+    NSDownloadsFolderUsageDescription: Highwater checks the files of the programs that connect to it, to show them by name.
   # The Finder offers the app for drill files, without replacing the user's default app for YAML.
   fileAssociations:
     - { ext: [yaml, yml], name: Drill, role: Editor, rank: Alternate }

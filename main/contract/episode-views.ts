@@ -325,6 +325,8 @@ export type UserImpact = {
   readonly lost: Interval;
   /** The user's topics, with the greatest loss first. */
   readonly topics: readonly { readonly topic: string; readonly lost: Interval }[];
-  /** The clients that its failures affected, with the worst effect first. */
+  /** The client ids and groups that its failures affected, with the worst effect first. */
   readonly clients: readonly ClientResult[];
+  /** The same effects under the names of the services. Absent in the runs of earlier versions. */
+  readonly services?: readonly ClientResult[];
 };

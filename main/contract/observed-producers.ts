@@ -45,6 +45,8 @@ export type SeenProducer = CheckedProducer & {
   readonly software: string | null;
   readonly timeoutMs: number;
   readonly isConnected: boolean;
+  /** Set if the process that wrote last has exited. */
+  readonly hasExited?: true;
   /** The wall-clock time of the first request with these settings. */
   readonly firstSeenMs: number;
   /** The number of short processes that ran one after another with these settings, or 1 if it is unknown. */

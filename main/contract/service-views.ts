@@ -46,3 +46,17 @@ export function listServiceWrites<Row extends WriterName>(facts: {
 }): readonly Row[] {
   return facts.serviceWrites ?? facts.producers ?? [];
 }
+
+/** A script that runs every few seconds must not disappear between its runs. */
+const commandShownMs = 10_000;
+
+/** Whether a one-off command has been finished for long enough to be left out, unless a failure harmed it. */
+export const isCommandOver = (service: ServiceView | undefined, nowMs: number): boolean =>
+  service?.isFinishedCommand === true && nowMs - (service.exitedMs ?? nowMs) >= commandShownMs;
+
+/** Returns the services that read with a group. Those that have exited count only if none is running. */
+export function listGroupServices(groupId: string, services: readonly ServiceView[] = []): readonly ServiceView[] {
+  const all = services.filter(({ groupIds }) => groupIds.includes(groupId));
+  const running = all.filter(({ exitedMs }) => exitedMs === null);
+  return running.length > 0 ? running : all;
+}

@@ -1,4 +1,4 @@
-// Lists the producers that the brokers have seen, weakest first, with their verdicts and assumed settings.
+// Lists the producers that the brokers have seen, the running and the weakest first, with their verdicts and assumed settings.
 
 import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { readSettings } from '../cluster/inventory/read-topics.ts';
@@ -81,6 +81,8 @@ function describeProducer(seen: SeenProducer, topic: TopicDurability): ObservedP
 function weakestFirst(one: ObservedProducer, other: ObservedProducer): number {
   const compare = (rank: (producer: ObservedProducer) => number | boolean) => Number(rank(one)) - Number(rank(other));
   return (
+    // A script that runs repeatedly keeps its place between its runs.
+    compare(({ hasExited = false, runCount }) => hasExited && runCount === 1) ||
     compare(({ verdict }) => producerOutcomes.indexOf(verdict.outcome)) ||
     compare(({ acks }) => [0, 1, -1].indexOf(acks)) ||
     compare(({ isIdempotent }) => isIdempotent) ||

@@ -9,7 +9,7 @@ import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { escapeToOneLine } from '../output/terminal.ts';
 import { didYouMean } from '../usage.ts';
-import { addFirstFetches, chooseStatus, findDiagnosis } from './group-statuses.ts';
+import { addFirstFetches, chooseStatus, findDiagnosis, findMemberService } from './group-statuses.ts';
 
 export type GroupDescription = Awaited<ReturnType<typeof describeGroup>>;
 
@@ -55,8 +55,9 @@ export async function describeGroup(request: EngineTransport['request'], view: C
     throw new ClusterError('GROUP_ID_NOT_FOUND', `there is no group ${groupId}${didYouMean(groupId, names)}`);
   }
   const lag = polled === undefined ? unknownLag : await measureLag(request, polled, view);
+  const members = detail.members.map((member) => ({ ...member, ...findMemberService(polled, member.memberId) }));
   // The time of a trouble has a meaning only inside the engine.
-  return { ...polled, ...detail, ...lag, trouble: undefined };
+  return { ...polled, ...detail, ...lag, members, trouble: undefined };
 }
 
 const unknownLag = {
@@ -92,7 +93,11 @@ export async function measureLag(request: EngineTransport['request'], polled: Gr
   return {
     ...judged,
     diagnosis: findsTransactions && group.diagnosis?.cause === 'transaction' ? group.diagnosis : polled.diagnosis,
-    statusReason: explainGroupStatus({ ...group, ...judged }),
+    statusReason: explainGroupStatus({
+      ...group,
+      ...judged,
+      members: group.members.map((each) => ({ ...each, ...findMemberService(polled, each.memberId) })),
+    }),
     totalLag: group.totalLag,
     timeBehindMs: times?.timeBehindMs ?? null,
     isTimeBehindPartial: times?.isPartial ?? true,

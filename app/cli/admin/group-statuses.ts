@@ -6,6 +6,7 @@ import {
   explainLastFetch,
   listDiagnosedGroups,
 } from '../../../main/cluster/common/group-status-words.ts';
+import { nameGroupServices } from '../../../main/cluster/common/group-services.ts';
 import { describeGroupTrouble, lateCommitSentences } from '../../../main/cluster/common/group-trouble-words.ts';
 import { listReadGroups } from '../../../main/cluster/common/reader-words.ts';
 import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
@@ -52,12 +53,13 @@ const crashes: ReadonlySet<string> = new Set(['exited', 'disconnected', 'timedOu
 /** Returns the reason that replaces the judge's possible causes, if the `running` cluster saw the consumer go away. */
 export function explainCrash(
   groupId: string,
-  running: Pick<ClusterView, 'groups' | 'monotonicMs'> | undefined,
+  running: Pick<ClusterView, 'groups' | 'monotonicMs' | 'services'> | undefined,
 ): string | undefined {
   const { trouble, status, judgment } = running?.groups.find((each) => each.groupId === groupId) ?? {};
   const isExplained = status === 'stopped' || judgment?.cause === 'disconnected';
   if (running === undefined || trouble === undefined || !crashes.has(trouble.kind) || isExplained) return undefined;
-  return `Its consumer ${describeGroupTrouble(trouble, running.monotonicMs).clause}.${judgment ? explainLastFetch(judgment) : ''}`;
+  const [service, other] = nameGroupServices(groupId, running.services);
+  return `${service !== undefined && other === undefined ? service : 'Its consumer'} ${describeGroupTrouble(trouble, running.monotonicMs).clause}.${judgment ? explainLastFetch(judgment) : ''}`;
 }
 
 /** Returns the partitions of `newer`, with the offsets at which members without a commit were observed to start. */
@@ -98,6 +100,12 @@ export function listObservedClients(running: ClusterView) {
   return { readGroups: listReadGroups(running), diagnosedGroups: listDiagnosedGroups(groups), stuckClients };
 }
 
+/** Returns the field that names the service of a member, if the running cluster has `observed` one. */
+export function findMemberService(observed: GroupView | undefined, memberId: string): { service?: string } {
+  const service = observed?.members.find((each) => each.memberId === memberId)?.service;
+  return service === undefined ? {} : { service };
+}
+
 /** Adds the statuses, diagnoses and readers that the `running` cluster has observed to a view that was just polled. */
 export function addObservedStatuses(polled: ClusterView, running: ClusterView): ClusterView {
   const observedGroups = new Map(running.groups.map((group) => [group.groupId, group]));
@@ -107,6 +115,7 @@ export function addObservedStatuses(polled: ClusterView, running: ClusterView): 
     return {
       ...group,
       ...chooseStatus(observed, group),
+      members: group.members.map((member) => ({ ...member, ...findMemberService(observed, member.memberId) })),
       partitions: addFirstFetches(group, observed),
       diagnosis,
       ...(lastIncident && { lastIncident }),

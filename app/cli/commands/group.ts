@@ -1,5 +1,6 @@
 // `highwater group`: lists, describes, waits for, resets and deletes groups.
 
+import { findGroupExitMs, nameGroupServices } from '../../../main/cluster/common/group-services.ts';
 import { describeFirstRead } from '../../../main/cluster/common/reset-words.ts';
 import {
   coverageOf,
@@ -66,6 +67,8 @@ async function fetchViewWithStatuses({ client, target }: CliClusterConnection): 
 
 function formatStatus(group: Pick<GroupView, 'groupId' | 'status' | 'judgment'>, { running }: Views): string {
   const { status, judgment } = group;
+  const observed = running?.groups.find(({ groupId }) => groupId === group.groupId);
+  if (observed !== undefined && findGroupExitMs(observed, running?.services) !== null) return 'exited';
   const qualified = qualifyCaughtUp(group, running);
   if (qualified !== undefined) return escapeToOneLine(qualified.status);
   return judgment?.cause === 'caught-up-where-visible' ? 'caught-up (visible topics)' : formatCell(status);
@@ -131,14 +134,18 @@ async function list(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>, 
       warnings: listLagWarnings({ ...group, partitions }),
       members: group.areMembersHidden === true ? null : members.length,
       topics: listGroupTopics({ ...group, partitions }),
+      ...(views.running && { services: nameGroupServices(group.groupId, views.running.services) }),
     }))
     .sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
+  const hasServices = groups.some(({ services = [] }) => services.length > 0);
   const rows = groups.map((each) =>
-    [each.groupId, each.state, each.members, formatLag(each), each.topics.join(','), formatStatus(each, views)].map(
-      formatCell,
-    ),
+    [
+      ...[each.groupId, each.state, each.members, formatLag(each), each.topics.join(','), formatStatus(each, views)],
+      ...(hasServices ? [each.services?.join(', ') || null] : []),
+    ].map(formatCell),
   );
-  printResult(io, parsed, groups, formatTable(['group', 'state', 'members', 'lag', 'topics', 'status'], rows));
+  const heads = ['group', 'state', 'members', 'lag', 'topics', 'status', ...(hasServices ? ['service'] : [])];
+  printResult(io, parsed, groups, formatTable(heads, rows));
   if (coverageOf(view, 'groups') === 'partial' || groups.some(({ judgment }) => judgment?.coverage === 'partial'))
     io.note('highwater: this list covers the groups and topics that this login can see');
   if (view.external?.omitsStoppedGroups === true)
@@ -203,7 +210,7 @@ function groupText(group: GroupDescription, views: Views): string {
   const { lastIncident } = group;
   const bound = group.isTimeBehindPartial && timeBehindMs !== null ? 'at least ' : '';
   const progress = `status ${formatStatus(group, views)}, time behind ${bound}${formatDurationCell(timeBehindMs)}`;
-  const clientOf = new Map(members.map(({ memberId, clientId }) => [memberId, clientId]));
+  const clientOf = new Map(members.map(({ memberId, clientId, service }) => [memberId, service ?? clientId]));
   const offsets = (partitions ?? []).map((each) =>
     [
       each.topic,
@@ -216,9 +223,9 @@ function groupText(group: GroupDescription, views: Views): string {
       formatExpiryCell(each),
     ].map(formatCell),
   );
-  const memberRows = members.map(({ memberId, clientId, host, assignment }) => [
+  const memberRows = members.map(({ memberId, clientId, service, host, assignment }) => [
     memberId,
-    clientId,
+    service === undefined ? clientId : `${service} (${clientId})`,
     host,
     assignment.map((each) => `${each.topic}:${each.partitions.join(',')}`).join(' '),
   ]);

@@ -113,6 +113,18 @@ function describeServiceTroubles(view: ClusterView): string[] {
     .map(({ sentence }) => escapeToOneLine(sentence));
 }
 
+const listedServicesMax = 10;
+
+function describeServices({ services = [] }: ClusterView): string[] {
+  const names = services.flatMap(({ name, exitedMs, isFinishedCommand }) =>
+    isFinishedCommand ? [] : `${name}${exitedMs === null ? '' : ' (exited)'}`,
+  );
+  const rest = names.length > listedServicesMax ? ` and ${names.length - listedServicesMax} more: see --json` : '';
+  return names.length === 0
+    ? []
+    : [escapeToOneLine(`services: ${names.slice(0, listedServicesMax).join(', ')}${rest}`)];
+}
+
 function describeLatestResult(view: ClusterView): string[] {
   const result = listResults(view).at(-1);
   if (result === undefined) return [];
@@ -140,6 +152,7 @@ export function statusText(view: ClusterView): string {
     `${state}  ${status.bootstrap}  profile ${status.profile ?? '–'}${status.quickRejoin ? '  quick rejoin' : ''}  cluster ${status.clusterId}${status.engine === null ? '' : `  ${formatBrokerEngine(status.engine)}`}`,
     ...(status.notes.length === 0 ? [] : [status.notes.join('; ')]),
     ...(view.stuckClients ?? []).map(({ sentence }) => escapeToOneLine(sentence)),
+    ...describeServices(view),
     ...describeServiceTroubles(view),
     ...describeLatestResult(view),
     ...formatSecuredListenerLines(view.secured),

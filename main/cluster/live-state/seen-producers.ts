@@ -96,6 +96,8 @@ export class SeenProducers {
           firstSeenMs: entry.firstSeenMs,
           runCount,
           ...(softwareVersion !== undefined && { softwareVersion }),
+          ...(entry.brokerIds.size === 0 &&
+            (entry.client?.process.exitedMs ?? null) !== null && { hasExited: true as const }),
           ...(isSuperseded && { isSuperseded }),
           ...(nowMs - discarded.atMs < disconnectedProducerListedMs && { discardedRecords: discarded.records }),
         };

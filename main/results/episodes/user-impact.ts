@@ -17,6 +17,7 @@ import {
 import { isExperimentTopic } from '../../contract/ownership.ts';
 import { formatLoss } from '../claims/claim-words.ts';
 import { hasLostStorage } from '../claims/loss-cause.ts';
+import { nameService } from '../history/service-trouble.ts';
 import { compareHarm } from './client-results.ts';
 import { userTopicsOf, type ClusterState } from './episode-journal.ts';
 
@@ -26,6 +27,7 @@ export class UserImpactObserver {
   readonly fromMs: number;
   readonly #before: ClusterState;
   readonly #rows: ClientResult[] = [];
+  readonly #serviceRows: ClientResult[] = [];
   /** The topics that had a producer with acks=0. The brokers cannot count the records that never reached them. */
   readonly #unverifiable = new Set<string>();
   #hasFailure = false;
@@ -50,6 +52,7 @@ export class UserImpactObserver {
     if (result === null || (result.episode.endMs ?? Infinity) < this.fromMs) return;
     const { uncleanElections } = result.episode;
     this.#rows.push(...(result.byClientId ?? result).clients);
+    this.#serviceRows.push(...result.clients);
     this.#hasFailure = true;
     this.#mayLoseCommitted ||= uncleanElections !== 0 || hasLostStorage(result.episode);
   }
@@ -72,10 +75,14 @@ export class UserImpactObserver {
     });
     topics.sort((one, other) => other.lost.least - one.lost.least);
     const lost = sumIntervals(topics.map((each) => each.lost));
-    const clients = [...groupBy(this.#rows, ({ role, name }) => `${role} ${name}`).values()].map((each) =>
-      each.reduce(addRows),
-    );
-    return { summary: summarize(topics, lost), lost, topics, clients: clients.sort(compareHarm) };
+    const services = this.#serviceRows.map((row) => ({ ...row, name: nameService(row, after.facts.services) }));
+    return {
+      summary: summarize(topics, lost),
+      lost,
+      topics,
+      clients: sumByName(this.#rows),
+      services: sumByName(services),
+    };
   }
 
   /** Counts the records that retention deleted under a wrong clock. They may also have been due, so it is a bound. */
@@ -88,6 +95,11 @@ export class UserImpactObserver {
     return sumIntervals(counts);
   }
 }
+
+const sumByName = (rows: readonly ClientResult[]): ClientResult[] =>
+  [...groupBy(rows, ({ role, name }) => `${role} ${name}`).values()]
+    .map((each) => each.reduce(addRows))
+    .sort(compareHarm);
 
 /** Combines a client's rows from two episodes: its longest pause, and the sums of its counts. */
 function addRows(one: ClientResult, other: ClientResult): ClientResult {

@@ -90,7 +90,7 @@ export function buildDrillCard(verdict: DrillVerdict, { lead = null, before }: C
 
   // The figures of a disturbed run do not count.
   const tables = verdict.disturbance === undefined ? buildDrillTables(verdict, before) : [];
-  const ofUser = buildFailureTables(verdict.userImpact?.clients ?? []);
+  const ofUser = buildFailureTables(verdict.userImpact?.services ?? verdict.userImpact?.clients ?? []);
   return {
     ...head,
     tables: [...tables, ...ofUser.map((table) => ({ ...table, title: `Your ${table.title.toLowerCase()}` }))],

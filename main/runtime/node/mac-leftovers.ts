@@ -2,6 +2,7 @@
 // system programs such as /bin/sh and /bin/sleep, so the marker variable alone would miss them.
 
 import { readCommandOutputSync } from './spawn-command.ts';
+import { locateSystemTool } from './system-tools.ts';
 
 /** `line` has the command, followed by the environment if that is visible. */
 export type ListedProcess = {
@@ -12,7 +13,9 @@ export type ListedProcess = {
 };
 
 export function listProcessesWithPs(): readonly ListedProcess[] {
-  const listed = readCommandOutputSync(['ps', '-axEww', '-o', 'pid=,ppid=,pgid=,command='], { maxBuffer: 2 ** 26 });
+  const listed = readCommandOutputSync([locateSystemTool('ps'), '-axEww', '-o', 'pid=,ppid=,pgid=,command='], {
+    maxBuffer: 2 ** 26,
+  });
   return [...(listed ?? '').matchAll(/^ *(\d+) +(\d+) +(\d+) .*/gm)].map(([line, pid, parent, group]) => ({
     pid: Number(pid),
     parent: Number(parent),

@@ -9,6 +9,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { supportsSigstop } from './cooperative-freeze.ts';
 import { isProcessGroupRunning, ProgramWatchdog, type ProgramProcessTree } from './program-guardian.ts';
 import { readCommandOutput, spawnCommand } from './spawn-command.ts';
+import { locateSystemTool } from './system-tools.ts';
 import type { RunningProgram, ProgramCommand, ProgramExit, ProgramLauncher } from '../programs.ts';
 
 const isWindows = process.platform === 'win32';
@@ -140,7 +141,9 @@ function signalGroup(child: ChildProcess, name: NodeJS.Signals): boolean {
     if (!supportsSigstop && (name === 'SIGSTOP' || name === 'SIGCONT')) return false;
     // Windows has no process groups, so use taskkill to end the whole process tree. If taskkill is missing or fails,
     // end the program itself, because callers wait for its exit. The watchdog then ends its descendants.
-    readCommandOutput(['taskkill', '/pid', String(child.pid), '/T', '/F'], {}).catch(() => child.kill('SIGKILL'));
+    readCommandOutput([locateSystemTool('taskkill.exe'), '/pid', String(child.pid), '/T', '/F'], {}).catch(() =>
+      child.kill('SIGKILL'),
+    );
     return true;
   } catch {
     return false;

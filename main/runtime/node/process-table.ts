@@ -6,7 +6,7 @@ import type { SchedulerReading } from '../processes.ts';
 import { systemErrorCode } from './disk-errors.ts';
 import { PsSchedulingReader, toSchedulerState } from './ps-scheduling.ts';
 import { readCommandOutputSync } from './spawn-command.ts';
-import { systemTools } from './system-tools.ts';
+import { locateSystemTool } from './system-tools.ts';
 
 export type ProcessEntry = {
   readonly parent: number;
@@ -131,7 +131,7 @@ export function cachedProcessStartMs(pid: number): number | null {
 
 function startedMsByPowerShell(pid: number): number | null {
   const script = `(Get-Process -Id ${pid}).StartTime.ToUniversalTime().ToString('o')`;
-  const command = [systemTools.powershell, '-NoProfile', '-NonInteractive', '-Command', script];
+  const command = [locateSystemTool('powershell.exe'), '-NoProfile', '-NonInteractive', '-Command', script];
   const startMs = Date.parse(readCommandOutputSync(command, { timeout: 10_000 }) ?? '');
   return Number.isNaN(startMs) ? null : startMs;
 }
@@ -145,7 +145,7 @@ export function readProcessStartTimeWithPs(pid: number): number | null {
 function ps(pid: number, columns: string): string | null {
   if (process.platform === 'win32') return null;
   // `ps` exits with code 1 if the process does not exist.
-  return readCommandOutputSync([systemTools.ps, '-ww', '-o', columns, '-p', String(pid)], {
+  return readCommandOutputSync([locateSystemTool('ps'), '-ww', '-o', columns, '-p', String(pid)], {
     env: { ...process.env, LC_ALL: 'C' },
   });
 }

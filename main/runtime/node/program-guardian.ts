@@ -12,6 +12,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { listProcessesWithPs, selectLeftovers } from './mac-leftovers.ts';
 import { spawnCommand } from './spawn-command.ts';
+import { locateSystemTool } from './system-tools.ts';
 
 /**
  * Shell script for the POSIX watchdog, which kills the user's programs if Highwater dies.
@@ -138,7 +139,16 @@ export class ProgramWatchdog {
     // it needs a console.
     const script = Buffer.from(windowsGuardian, 'utf16le').toString('base64');
     const command = isWindows
-      ? ['cmd.exe', '/d', '/c', 'powershell.exe', '-NoProfile', '-NonInteractive', '-EncodedCommand', script]
+      ? [
+          locateSystemTool('cmd.exe'),
+          '/d',
+          '/c',
+          locateSystemTool('powershell.exe'),
+          '-NoProfile',
+          '-NonInteractive',
+          '-EncodedCommand',
+          script,
+        ]
       : ['/bin/sh', '-c', posixGuardian, 'highwater-guardian', this.#variable];
     const child = spawnCommand(command, { stdio: ['pipe', 'ignore', 'ignore'], detached: !isWindows });
     child.on('error', (error) => process.emitWarning(`programs may outlive a killed Highwater: ${error.message}`));

@@ -3,6 +3,7 @@
 
 import type { SchedulerReading } from '../processes.ts';
 import { readCommandOutput } from './spawn-command.ts';
+import { locateSystemTool } from './system-tools.ts';
 
 /** An older result belongs to an earlier series of readings. */
 const resultAgeMsMax = 2000;
@@ -57,7 +58,7 @@ export function toSchedulerState(letter: string): SchedulerReading['state'] {
 
 async function runSystemPs(pids: readonly number[]): Promise<string> {
   // Another `ps` on the PATH, such as that of Nix, may refuse the `time` column.
-  const program = process.platform === 'darwin' ? '/bin/ps' : 'ps';
+  const program = locateSystemTool('ps');
   const options = { env: { ...process.env, LC_ALL: 'C' }, timeout: psTimeoutMs };
   return (await readCommandOutput([program, '-o', 'pid=,state=,time=', '-p', pids.join(',')], options)).stdout;
 }

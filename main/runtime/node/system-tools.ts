@@ -1,11 +1,10 @@
-// The absolute paths of the system's tools. Windows searches the current folder for a bare name first, so a file in a
+// Finds the system's tools by absolute path. Windows searches the current folder for a bare name first, so a file in a
 // cloned project could otherwise run in a tool's place.
 
 import { existsSync } from 'node:fs';
-import { win32 } from 'node:path';
+import { isAbsolute, win32 } from 'node:path';
 
-const inSystem32 = (file: string): string => win32.join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', file);
-
+/** The last folder is that of NixOS. */
 const posixFolders = [
   '/bin',
   '/usr/bin',
@@ -15,17 +14,11 @@ const posixFolders = [
   '/run/current-system/sw/bin',
 ];
 
-const inPosixFolder = (name: string): string =>
-  posixFolders.map((folder) => `${folder}/${name}`).find((path) => existsSync(path)) ?? `/usr/bin/${name}`;
-
-export const systemTools = {
-  netstat: inSystem32('netstat.exe'),
-  tasklist: inSystem32('tasklist.exe'),
-  powershell: inSystem32('WindowsPowerShell\\v1.0\\powershell.exe'),
-  get ps(): string {
-    return inPosixFolder('ps');
-  },
-  get lsof(): string {
-    return inPosixFolder('lsof');
-  },
-};
+/** Takes a name such as `ps` or `netstat.exe`. The path does not exist if the tool is not installed. */
+export function locateSystemTool(name: string): string {
+  if (isAbsolute(name)) return name;
+  if (!name.endsWith('.exe'))
+    return posixFolders.map((folder) => `${folder}/${name}`).find((path) => existsSync(path)) ?? `/usr/bin/${name}`;
+  const folder = name === 'powershell.exe' ? 'WindowsPowerShell\\v1.0' : '';
+  return win32.join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', folder, name);
+}

@@ -25,7 +25,7 @@
   import GroupMemberChanges from './GroupMemberChanges.svelte';
   import GroupMembers from './GroupMembers.svelte';
   import GroupRebalances from './GroupRebalances.svelte';
-  import { formatTimeToDrain, groupTypeBadge, groupStatusStyle, lagText } from './group-rows.ts';
+  import { findExitStyle, formatTimeToDrain, groupTypeBadge, groupStatusStyle, lagText } from './group-rows.ts';
   import { buildGroupHistory } from '../../../main/results/timeline/rebalances.ts';
   import ResetOffsetsDialog from './ResetOffsetsDialog.svelte';
   import GroupReaders from './GroupReaders.svelte';
@@ -38,7 +38,7 @@
   const { actions, cluster, router } = getPage();
   const model = getModel();
   const statusStyle = $derived(groupStatusStyle(group, model.current.brokers));
-  const lagStyle = $derived(chooseGroupStyle(group));
+  const lagStyle = $derived(findExitStyle(group, model.current.facts.services) ?? chooseGroupStyle(group));
   const typeBadge = $derived(groupTypeBadge(group.protocolType));
   const isShareGroup = $derived(group.protocolType === 'share');
   const isPolled = $derived(model.current.facts.external !== null);

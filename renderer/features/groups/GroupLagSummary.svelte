@@ -1,14 +1,16 @@
 <!-- A group's headline, its diagnosis and its main lag figures, with warnings if the lag may be misleading. -->
 <script lang="ts">
+  import { nameGroupServices } from '../../../main/cluster/common/group-services.ts';
+  import { getModel } from '../../state/context.ts';
   import { isLagIncomplete, listLagWarnings, type GroupLagTimes } from '../../../main/contract/lag-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import Figure from '../../ui/Figure.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import type { MetricTile } from '../../ui/Tiles.svelte';
-  import { buildHeadline, chooseGroupStyle } from './group-headline.ts';
+  import { buildHeadline, describeExit, chooseGroupStyle } from './group-headline.ts';
   import type { GroupRates } from './lag-explanation.ts';
   import LagExplanation from './LagExplanation.svelte';
-  import { lagText } from './group-rows.ts';
+  import { findExitStyle, lagText } from './group-rows.ts';
   import {
     formatTimeUntilRecordDeletion,
     mayExpireSoon,
@@ -27,7 +29,10 @@
   };
   const { group, rates, times: measured, failure }: Props = $props();
   const times = $derived(group.judgment?.cause === 'old-offsets' ? undefined : measured);
-  const style = $derived(chooseGroupStyle(group));
+  const model = getModel();
+  const services = $derived(model.current.facts.services);
+  const exit = $derived(findExitStyle(group, services));
+  const style = $derived(exit ?? chooseGroupStyle(group));
   const scope = $derived(group.judgment?.coverage === 'partial' ? 'visible topics only' : undefined);
   const expiry: MetricTile = $derived({
     label: 'Expires in',
@@ -61,7 +66,7 @@
       <span data-tip={style?.meaning ?? unknownLagStatusTooltip}>
         <StateGlyph shape={style?.shape ?? 'clock'} tone={style?.tone ?? 'muted'} size={12} />
       </span>
-      {buildHeadline(group)}
+      {exit === null ? buildHeadline(group) : describeExit(nameGroupServices(group.groupId, services))}
     </h2>
     <LagExplanation {group} {rates} {times} />
   </div>

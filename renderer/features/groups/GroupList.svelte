@@ -9,6 +9,7 @@
     listLagWarnings,
     sumKnownLag,
   } from '../../../main/contract/lag-views.ts';
+  import { nameGroupServices } from '../../../main/cluster/common/group-services.ts';
   import { findReader } from '../../../main/cluster/common/reader-words.ts';
   import type { GroupMetricsSample } from '../../../main/contract/sample-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
@@ -37,7 +38,7 @@
   import StuckClients from './StuckClients.svelte';
   import GroupReaders from './GroupReaders.svelte';
   import { createGroupRanker } from './group-ranking.ts';
-  import { formatTimeToDrain, groupTypeBadge, groupStatusStyle, lagText } from './group-rows.ts';
+  import { findExitStyle, formatTimeToDrain, groupTypeBadge, groupStatusStyle, lagText } from './group-rows.ts';
   import { lagStatusSortRank, formatTimeBehind, timeLagTooltip, unknownLagStatusTooltip } from './lag-text.ts';
   import { TimeLagPoller } from './lag-times.svelte.ts';
   import { reconcileLagTimes } from './reconcile-lag-times.ts';
@@ -50,10 +51,15 @@
 
   const text = $derived(router.query('q').toLowerCase());
   measureUnattendedLag();
+  const services = $derived(model.current.facts.services);
+  const servicesOf = ({ groupId }: GroupView): string => nameGroupServices(groupId, services).join(', ');
+  const hasServices = $derived(services?.some(({ groupIds }) => groupIds.length > 0) === true);
   const rankRows = createGroupRanker();
   const ranked = $derived(
     rankRows(
-      (text === '' ? model.listed : model.current).groups.filter((group) => group.groupId.toLowerCase().includes(text)),
+      (text === '' ? model.listed : model.current).groups.filter(
+        (group) => text === '' || [group.groupId, servicesOf(group)].some((name) => name.toLowerCase().includes(text)),
+      ),
       model.current,
     ),
   );
@@ -112,6 +118,14 @@
     return cluster.connected ? feed.follow(cluster.bridge, measuredIds, lagTimesIntervalMs) : undefined;
   });
 
+  const serviceColumn: Column<GroupView> = {
+    id: 'service',
+    label: 'Service',
+    width: 140,
+    text: (group) => servicesOf(group) || unknownValueText,
+    sortBy: servicesOf,
+  };
+
   function timeBehindText(group: GroupView): string {
     const { totalLag, judgment } = group;
     if (judgment?.cause === 'old-offsets') return unknownValueText;
@@ -123,7 +137,10 @@
   <RowCheckbox name={group.groupId} checked={marked.has(group.groupId)} onchange={() => toggleMark(group)} />
 {/snippet}
 {#snippet statusCell(group: GroupView)}
-  {#if group.status}
+  {const exit = $derived(findExitStyle(group, services))}
+  {#if exit}
+    <StateGlyph shape={exit.shape} tone={exit.tone} size={10} /><span data-tip={exit.meaning}>{exit.word}</span>
+  {:else if group.status}
     {const style = $derived(lagStatusStyles[group.status])}
     <StateGlyph shape={style.shape} tone={style.tone} size={10} /><span
       data-tip={explainGroupStatus(group) ?? style.meaning}
@@ -246,6 +263,7 @@
         tip: 'x selects the group, so that several can be deleted together',
       },
       { id: 'name', label: 'Group', width: nameWidth, grow: true, cell: nameCell, sortBy: (group) => group.groupId },
+      ...(hasServices ? [serviceColumn] : []),
       {
         id: 'topics',
         hideable: true,

@@ -41,6 +41,15 @@
   const assignmentText = (member: GroupMemberDetail): string =>
     member.assignment.map((each) => `${each.topic}: ${formatPartitionRanges(each.partitions)}`).join(' · ') ||
     'nothing';
+  const serviceColumn: Column<GroupMemberDetail> = {
+    id: 'service',
+    label: 'Service',
+    width: 200,
+    text: ({ memberId, clientId }) => {
+      const { service = clientId, exitedMs } = group.members.find((each) => each.memberId === memberId) ?? {};
+      return exitedMs === undefined ? service : `${service} (exited)`;
+    },
+  };
   const countOf = (member: GroupMemberDetail): number =>
     member.assignment.reduce((sum, each) => sum + each.partitions.length, 0);
 </script>
@@ -57,6 +66,7 @@
   rows={detail.value?.members ?? []}
   keyOf={(member) => member.memberId}
   columns={[
+    ...(group.members.some(({ service, exitedMs }) => service ?? exitedMs) ? [serviceColumn] : []),
     { id: 'client', label: 'Client', width: 160, text: (member) => member.clientId },
     { id: 'member', label: 'Member', width: 320, mono: true, quiet: true, text: (member) => member.memberId },
     { id: 'instance', label: 'Static id', width: 110, text: (member) => member.instanceId ?? unknownValueText },

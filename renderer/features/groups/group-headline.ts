@@ -57,6 +57,10 @@ export function chooseGroupStyle(group: GroupView): StatusStyle | null {
   return status ? lagStatusStyles[status] : null;
 }
 
+/** Takes the names of the services of a group whose processes have all exited. */
+export const describeExit = (names: readonly string[]): string =>
+  `${formatList(names) || 'Its consumer'} ${names.length > 1 ? 'have' : 'has'} exited.`;
+
 export function buildHeadline(group: GroupView): string {
   const { status, judgment } = group;
   const diagnosed = findDiagnosisHeadline(group);

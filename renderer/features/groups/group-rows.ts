@@ -1,5 +1,7 @@
 // Labels, lag values and partition rows for the consumer group screens.
 
+import { findGroupExitMs } from '../../../main/cluster/common/group-services.ts';
+import type { ServiceView } from '../../../main/contract/service-views.ts';
 import { getDisplayedLogEnd, isLagIncomplete, sumKnownLag } from '../../../main/contract/lag-views.ts';
 import type { GroupMetricsSample } from '../../../main/contract/sample-views.ts';
 import type { BrokerView, GroupPartitionView, GroupView } from '../../../main/contract/views.ts';
@@ -14,11 +16,20 @@ const offlineCoordinatorStyle: StatusStyle = {
   meaning: 'The coordinator is offline, and only it knows the group’s state.',
 };
 
+const exitedStyle: StatusStyle = {
+  word: 'Exited',
+  shape: 'cross',
+  tone: 'degraded',
+  meaning: 'The processes of its consumers have exited.',
+};
+
 /** Returns the style of a group's state. The last reported state is outdated while the coordinator is offline. */
 export function groupStatusStyle(
-  { state, coordinator }: Pick<GroupView, 'state' | 'coordinator'>,
+  { state, coordinator, members = [] }: Pick<GroupView, 'state' | 'coordinator'> & Partial<Pick<GroupView, 'members'>>,
   brokers: readonly Pick<BrokerView, 'id' | 'process'>[],
 ): StatusStyle {
+  if (members.length > 0 && members.every(({ exitedMs }) => exitedMs !== undefined))
+    return { ...exitedStyle, meaning: `${exitedStyle.meaning} Kafka reports ${state} until their sessions expire.` };
   const isOffline = ({ process }: Pick<BrokerView, 'process'>) => process !== 'running' && process !== 'stopping';
   if (brokers.some((broker) => broker.id === coordinator && isOffline(broker))) return offlineCoordinatorStyle;
   const known: Readonly<Record<string, StatusStyle>> = {
@@ -48,6 +59,13 @@ export function groupStatusStyle(
   return (
     known[state.toLowerCase().replaceAll(/[^a-z]/g, '')] ?? { word: state, shape: 'ring', tone: 'muted', meaning: '' }
   );
+}
+
+/** Returns the state of a group whose consumers have exited, which replaces any status that its commits suggest. */
+export function findExitStyle(group: GroupView, services: readonly ServiceView[] | undefined): StatusStyle | null {
+  if (findGroupExitMs(group, services) === null) return null;
+  const hasCrashed = group.members.length > 0 || group.trouble?.kind === 'exited';
+  return hasCrashed ? exitedStyle : { ...exitedStyle, shape: 'ring', tone: 'muted' };
 }
 
 /** Returns the badge for a group's protocol type, or null for a plain consumer group. */

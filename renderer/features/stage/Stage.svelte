@@ -208,7 +208,7 @@
             {#each cards as { card, box } (card.name)}
               <StageClient
                 {card}
-                names={cards.map((each) => each.card.name)}
+                names={cards.map((each) => each.card.title)}
                 {box}
                 isFramed={card.topics.includes(stage.topic)}
                 href={props.hrefOf?.(card)}

@@ -8,7 +8,7 @@
   import { formatCount, unknownValueText } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
-  import { groupStatusStyle, lagText } from '../groups/group-rows.ts';
+  import { findExitStyle, groupStatusStyle, lagText } from '../groups/group-rows.ts';
   import { lagStatusSortRank } from '../groups/lag-text.ts';
 
   const { topic, groups }: { topic: string; groups: readonly GroupView[] } = $props();
@@ -39,7 +39,9 @@
       id: 'status',
       label: 'Progress',
       width: 128,
-      text: ({ status }) => (status ? lagStatusStyles[status].word : unknownValueText),
+      text: (group) =>
+        findExitStyle(group, model.current.facts.services)?.word ??
+        (group.status ? lagStatusStyles[group.status].word : unknownValueText),
       sortBy: ({ status }) => lagStatusSortRank(status),
     },
     {

@@ -2,7 +2,6 @@
 
 import { hash } from 'node:crypto';
 import type { ClientSocket } from '../../socket-owners.ts';
-import { systemTools } from '../system-tools.ts';
 import { clientSocketKey, connectionKey, parseEndpoint } from './connection-key.ts';
 import { queryCommand, type QueryCommand } from './query-command.ts';
 import type { ProcessDescription, SocketHolder, SystemReader } from './system-reader.ts';
@@ -19,7 +18,7 @@ type OpenFile = {
  * These options avoid the calls that an unresponsive mount blocks, turn off warnings and the resolution of host and port
  * names, and select the fields of `OpenFile`.
  */
-const lsof = [systemTools.lsof, ...(process.platform === 'linux' ? [] : ['-b']), '-w', '-n', '-P', '-FpRufn'];
+const lsof = ['lsof', ...(process.platform === 'linux' ? [] : ['-b']), '-w', '-n', '-P', '-FpRufn'];
 
 export class LsofReader implements SystemReader {
   readonly #query: QueryCommand;
@@ -59,7 +58,7 @@ export class LsofReader implements SystemReader {
   }
 
   #listProcesses(pids: readonly number[]): Promise<string> {
-    return this.#query([systemTools.ps, '-ww', '-o', 'pid=,ppid=,lstart=,command=', '-p', pids.join(',')]);
+    return this.#query(['ps', '-ww', '-o', 'pid=,ppid=,lstart=,command=', '-p', pids.join(',')]);
   }
 
   async describe(pids: readonly number[]): Promise<ReadonlyMap<number, ProcessDescription>> {

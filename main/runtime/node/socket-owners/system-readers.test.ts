@@ -1,5 +1,5 @@
 import { endianness } from 'node:os';
-import { win32 } from 'node:path';
+import { locateSystemTool } from '../system-tools.ts';
 import { describe, expect, it } from 'vitest';
 import type { ClientSocket } from '../../socket-owners.ts';
 import { seededRandom } from '../../simulated/seeded-random.ts';
@@ -58,13 +58,11 @@ const powerShell = JSON.stringify([
 type Corrupt = (text: string) => string;
 const macReader = (corrupt: Corrupt = String, uid = 501): LsofReader =>
   new LsofReader(
-    async (command) => corrupt(command[0]?.endsWith('/ps') ? ps : command.includes('-p') ? lsofFiles : lsofSockets),
+    async (command) => corrupt(command[0] === 'ps' ? ps : command.includes('-p') ? lsofFiles : lsofSockets),
     uid,
   );
 const windowsReader = (outputs: Record<string, string>): WindowsReader =>
-  new WindowsReader(
-    async ([program = '']) => outputs[win32.basename(program)] ?? Promise.reject(new Error('not installed')),
-  );
+  new WindowsReader(async ([program = '']) => outputs[program] ?? Promise.reject(new Error('not installed')));
 
 it.runIf(endianness() === 'LE')('/proc lists the open loopback sockets of both address families', () => {
   expect(Object.fromEntries(parseProcNetTcp(procNetTcp, clientPorts))).toEqual({
@@ -97,7 +95,7 @@ describe('macOS', () => {
 it('the spaces in the path of a project do not separate the words of a command line on macOS', async () => {
   const row = '7 1 Mon Jan  4 09:05:01 2027 /My Work/shop/.venv/bin/python /My Work/shop/.venv/bin/celery worker\n';
   const files = 'p7\nfcwd\nn/My Work/shop/src\nftxt\nn/usr/bin/python3\n';
-  const reader = new LsofReader(async ([tool]) => (tool?.endsWith('/ps') ? row : files));
+  const reader = new LsofReader(async ([tool]) => (tool === 'ps' ? row : files));
   const { argv } = (await reader.describe([7])).get(7) ?? {};
   expect(argv).toEqual(['/My Work/shop/.venv/bin/python', '/My Work/shop/.venv/bin/celery', 'worker']);
 });
@@ -162,6 +160,11 @@ it('corrupted output never throws, and never yields an invalid pid or inode', as
       for (const pid of (await reader.describe([411, 412])).keys()) expect(pid).toBeGreaterThanOrEqual(0);
     }
   }
+});
+
+it('the tools of the system are started by absolute path', () => {
+  expect(locateSystemTool('ps')).toMatch(/^\/.*bin\/ps$/);
+  expect(locateSystemTool('powershell.exe')).toMatch(/^\w:\\.*\\System32\\WindowsPowerShell\\v1\.0\\powershell\.exe$/);
 });
 
 it('a failed command does not repeat its output', async () => {

@@ -1,7 +1,6 @@
 // Finds the processes behind sockets on Windows, with `netstat` and PowerShell. Windows reports no working directory.
 
 import type { ClientSocket } from '../../socket-owners.ts';
-import { systemTools } from '../system-tools.ts';
 import { clientSocketKey, connectionKey, parseEndpoint } from './connection-key.ts';
 import { queryCommand, type QueryCommand } from './query-command.ts';
 import type { ProcessDescription, SocketHolder, SystemReader } from './system-reader.ts';
@@ -17,7 +16,7 @@ export class WindowsReader implements SystemReader {
   }
 
   async findHolders(sockets: readonly ClientSocket[]): Promise<readonly SocketHolder[]> {
-    const output = await this.#query([systemTools.netstat, '-ano']);
+    const output = await this.#query(['netstat.exe', '-ano']);
     const rows = [...output.matchAll(netstatRowPattern)];
     // The brokers' listeners are always in the table, so an empty one is a failure.
     if (rows.length === 0) throw new Error('netstat listed no TCP socket with a process id');
@@ -47,7 +46,7 @@ export class WindowsReader implements SystemReader {
       'Select-Object ProcessId, ParentProcessId, ExecutablePath, CommandLine,',
       "@{ Name = 'Started'; Expression = { [string]$_.CreationDate.ToFileTimeUtc() } })",
     ].join(' ');
-    const output = await this.#query([systemTools.powershell, '-NoProfile', '-NonInteractive', '-Command', script]);
+    const output = await this.#query(['powershell.exe', '-NoProfile', '-NonInteractive', '-Command', script]);
     const rows = JSON.parse(output.trim()) as Record<string, unknown>[];
     return rows.flatMap(({ ProcessId, ParentProcessId, ExecutablePath, CommandLine, Started }) => {
       // Both are null for a process of another account.
@@ -66,7 +65,7 @@ export class WindowsReader implements SystemReader {
 
   /** The fallback for a machine on which a policy blocks PowerShell. It can name only native executables. */
   async #readExecutableNames(): Promise<[number, ProcessDescription][]> {
-    const output = await this.#query([systemTools.tasklist, '/FO', 'CSV', '/NH']);
+    const output = await this.#query(['tasklist.exe', '/FO', 'CSV', '/NH']);
     return [...output.matchAll(/^"([^"]+)","(\d+)"/gm)].map(([, executable = '', pid]) => [
       Number(pid),
       { parentPid: 0, startTime: '', executable, argv: [], hasExactArguments: true, workingDirectory: null },

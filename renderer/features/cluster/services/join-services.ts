@@ -1,6 +1,6 @@
 // Joins the writes and the groups of each program whose process is known into one card.
 
-import type { ServiceView } from '../../../../main/contract/service-views.ts';
+import { isCommandOver, type ServiceView } from '../../../../main/contract/service-views.ts';
 import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
 import { plural } from '../../../text/format.ts';
@@ -72,6 +72,7 @@ function buildService(view: ServiceView, parts: readonly MapClient[], cluster: C
     id,
     name,
     service: view,
+    isIncidental: isCommandOver(view, cluster.facts.monotonicMs),
     detail: [processIds.length > 1 && plural(processIds.length, 'instance'), program].filter(Boolean).join(' · '),
     clientIds: view.clients.map(({ clientId }) => clientId),
     links: [...otherReads, ...links],

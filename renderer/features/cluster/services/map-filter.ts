@@ -60,7 +60,12 @@ export function selectShown(graph: ServiceGraph, filter: MapFilter, preferred: R
   );
   const isShownAlone = (client: MapClient): boolean =>
     client.links.length === 0 && filter.topic === '' && matches(client);
-  let clients = [...restrict(graph.clients, topics), ...graph.clients.filter(isShownAlone)];
+  const isWanted = (client: MapClient): boolean =>
+    client.isIncidental !== true ||
+    isAffected(client) ||
+    filter.showsInternal ||
+    (filter.text !== '' && matches(client));
+  let clients = [...restrict(graph.clients, topics), ...graph.clients.filter(isShownAlone)].filter(isWanted);
   const affected = rank(clients.filter(isAffected), findClientStanding, { busyTopics: [...preferred] });
   if (filter.isAffectedOnly) {
     const used = topicsOf(affected);
@@ -107,12 +112,16 @@ export function selectShown(graph: ServiceGraph, filter: MapFilter, preferred: R
     const column = candidates
       .filter((client) => isOnlyWriter(client) === isProducer)
       .sort((one, other) => Number(matches(other)) - Number(matches(one)));
-    const kept = prioritize(column, findClientStanding, (client) =>
+    const byStanding = prioritize(column, findClientStanding, (client) =>
       client.links.length === 0 && client.clientIds.length > 0 ? readerAgeMs : Math.min(...client.links.map(ageOf)),
-    )
+    );
+    const kept = activeFirst(byStanding, isCurrent)
       .slice(0, clientsShownMax / 2)
       .filter((client) => (links += client.links.length) <= linksShownMax / 2);
-    return column.filter((client) => kept.includes(client));
+    return activeFirst(
+      column.filter((client) => kept.includes(client)),
+      isCurrent,
+    );
   });
   return {
     topics: shownTopics,
@@ -121,6 +130,9 @@ export function selectShown(graph: ServiceGraph, filter: MapFilter, preferred: R
     matching,
   };
 }
+
+/** Running services precede those that have exited without harm. */
+const isCurrent = (client: MapClient): boolean => (client.service?.exitedMs ?? null) === null || isAffected(client);
 
 const isOnlyWriter = ({ links }: MapClient): boolean => links.length > 0 && links.every(({ isWrite }) => isWrite);
 

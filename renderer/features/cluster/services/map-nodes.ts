@@ -46,6 +46,8 @@ export type MapClient = MapNode & {
   readonly writers: readonly string[];
   /** Absent if its process is unknown. */
   readonly service?: ServiceView;
+  /** Set for Highwater's own tools and for finished commands, which appear only if they were harmed or are searched for. */
+  readonly isIncidental?: boolean;
   readonly links: readonly MapLink[];
 };
 

@@ -388,3 +388,11 @@ test('a script that exited before its process was found stays listed while the l
   expect(namesOf(attributeWrites(history, facts))).toEqual(['checkout']);
   expect(namesOf(attributeWrites(history, { ...facts, results }))).toEqual(['checkout', 'rdkafka']);
 });
+
+test('a finished command appears only if it is searched for, and an exited service follows the running ones', () => {
+  const exited = { processIds: [], exitedMs: 1000, writtenTopics: ['orders'] };
+  const services = [program('checkout', exited), program('backoffice', { ...exited, isFinishedCommand: true })];
+  const graph = shopOf({ services: [...services, program('inventory', { writtenTopics: ['stock'] })], groups: [] });
+  expect(namesOf(select(graph, {}).clients)).toEqual(['inventory', 'checkout']);
+  expect(namesOf(select(graph, { text: 'backoffice' }).clients)).toContain('backoffice');
+});

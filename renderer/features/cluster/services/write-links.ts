@@ -1,7 +1,7 @@
 // Builds the links of the writes of each service, and of each client without a process.
 
 import { isDemoProducer, isExperimentTopic } from '../../../../main/contract/ownership.ts';
-import { isHighwaterClientId, isSchemaRegistryWriter } from '../../../../main/core/clients/own-clients.ts';
+import { isOwnToolClientId, isSchemaRegistryWriter } from '../../../../main/core/clients/own-clients.ts';
 import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import { findRecentEffects, type RecentEffects } from '../../../../main/results/words/recent-effects.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
@@ -42,7 +42,7 @@ function buildProducer(
     .toSorted((one, other) => compareNames(one.topic, other.topic))
     .map((each) => buildLink(id, each, outage, recent));
   const acks = [...new Set(writes.flatMap((each) => (each.acks === null ? [] : formatAcks(each.acks))))].sort();
-  const isOfApp = writes.every((each) => isHighwaterClientId(each.clientId) || isSchemaRegistryWriter(each));
+  const isOfApp = writes.every((each) => isOwnToolClientId(each.clientId) || isSchemaRegistryWriter(each));
   const silentMs = Math.min(...writes.map((each) => each.silentMs ?? Infinity));
   const idleText = silentMs === Infinity ? 'Not writing' : `Last wrote ${formatAge(silentMs)}`;
   return {
@@ -51,6 +51,7 @@ function buildProducer(
     name: isDemo ? 'Demo' : name || 'No client id',
     state: toPlainState(silentMs < idleMsMin ? 'Writing' : idleText),
     detail: isOfApp ? 'this app' : acks.map((each) => `acks=${each}`).join(', '),
+    isIncidental: writes.every(({ clientId }) => isOwnToolClientId(clientId)),
     problem: findMostSerious(links.map(({ problem }) => problem)),
     wasAffected: (recent?.wait ?? recent?.loss) !== undefined,
     clientIds: isOfUser ? [...new Set(writes.map(({ clientId }) => clientId))] : [],

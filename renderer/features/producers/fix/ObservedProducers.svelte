@@ -38,7 +38,7 @@
               <span>
                 {formatWriter(row.producer)}
                 {#if runCount > 1}<small>{runCount} short runs</small>{:else if !isConnected}<small>
-                    disconnected
+                    {row.producer.hasExited ? 'exited' : 'disconnected'}
                   </small>{/if}
               </span>
             </label>

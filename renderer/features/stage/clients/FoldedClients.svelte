@@ -15,7 +15,7 @@
   const items = $derived(
     cards.slice(0, listedMax).map((card): MenuItem => ({
       kind: 'action',
-      label: card.name,
+      label: card.title,
       hint: card.state.text,
       blocked: card.target === null ? card.state.text : null,
       run: () => card.target && onchoose(card.target, card),

@@ -24,7 +24,7 @@
   const stateCharacterWidth = 6.1;
   /** In a narrow card, a long state takes the line of the detail. */
   const wrapsState = $derived(controls === undefined && card.state.text.length * stateCharacterWidth > box.width - 18);
-  const { name, detail, state, target } = $derived(card);
+  const { title: name, detail, state, target } = $derived(card);
   /** The button's accessible name must contain its visible text. The tooltip has the whole detail. */
   const shownDetail = $derived(fitDetail(card, box.width));
   const lines = $derived(splitName(name, box.width, isLow ? 1 : 2, names));
@@ -49,7 +49,7 @@
   <button
     type="button"
     aria-label="Show the partition of {name}: {[shownDetail, state.text].filter(Boolean).join(', ')}"
-    data-tip={[detail, state.text, state.tip]
+    data-tip={[card.name !== name && `group ${card.name}`, detail, state.text, state.tip]
       .filter((line, index, all) => line && all.indexOf(line) === index)
       .join('\n')}
     disabled={target === null}

@@ -4,6 +4,10 @@ import { type Concern, findWorstConcern, foldsIdleGroups } from '../../../../mai
 import type { ClientHistory, HistoryPeriod } from '../../../../main/contract/client-history.ts';
 import { type ClientKey, findStateAt, selectHistory } from '../../../../main/results/history/client-history.ts';
 import type { ClientResult, StoredResult } from '../../../../main/contract/episode-views.ts';
+import { isCommandOver, type ServiceView } from '../../../../main/contract/service-views.ts';
+import { isOwnToolClientId } from '../../../../main/core/clients/own-clients.ts';
+import { findExit } from '../../../../main/results/history/observe-services.ts';
+import { nameService } from '../../../../main/results/history/service-trouble.ts';
 import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import { plural } from '../../../text/format.ts';
 import { compareNames } from '../../../text/name-order.ts';
@@ -25,6 +29,7 @@ import type {
 
 type Facts = Pick<StageInput, 'histories' | 'hasResult' | 'nowMs'> & {
   readonly result?: Pick<StoredResult, 'clients'> | undefined;
+  readonly services?: readonly ServiceView[] | undefined;
 };
 type OnTopic<Entry> = Entry & { readonly topic: string };
 type ColumnsByTopic = ReadonlyMap<string, readonly StageColumn[]>;
@@ -37,7 +42,7 @@ export function buildStageCards(
 ): Pick<StageState, 'cards' | 'idleCards'> {
   const columns = new Map(topics.map((each) => [each.topic, each.columns]));
   const byName = (one: StageCard, other: StageCard): number =>
-    Number(other.isDemo) - Number(one.isDemo) || compareNames(one.name, other.name);
+    Number(other.isDemo) - Number(one.isDemo) || compareNames(one.title, other.title);
   const { cards, idleCards } = buildGroupCards(clients, columns, facts);
   return {
     cards: [...buildProducerCards(clients, columns, facts).sort(byName), ...cards.sort(byName)],
@@ -67,7 +72,8 @@ function buildProducerCards(clients: readonly TopicClients[], columns: ColumnsBy
   const shown = all.filter((each) => !each.isAggregate || each.topic === clients[0]?.topic || each.perSecond);
   const entriesByName = groupBy(shown, ({ name }) => name);
   const troubled = new Map(listTroubled(facts, 'producer').map((name) => [nameProducer(name), name]));
-  return [...new Set([...entriesByName.keys(), ...troubled.keys()])].map((name) => {
+  const services = new Map(facts.services?.map((each) => [each.name, each]));
+  return [...new Set([...entriesByName.keys(), ...troubled.keys()])].flatMap((name): StageCard | [] => {
     const entries = entriesByName.get(name) ?? [];
     const client: ClientKey = entries[0]
       ? toProducerKey(entries[0])
@@ -86,9 +92,14 @@ function buildProducerCards(clients: readonly TopicClients[], columns: ColumnsBy
     const settings = [...new Set(entries.map(({ detail }) => detail))];
     const topics = entries.length > 0 ? entries.map(({ topic }) => topic) : listTopicsOf(result);
     const state = describeProducer(moment, entries, used.some(hasLeader));
+    const service = entries.every((each) => each.observed !== undefined) ? services.get(client.name) : undefined;
+    const isIncidental = isOwnToolClientId(client.name) || isCommandOver(service, nowMs);
+    if (isIncidental && state.tone === 'plain' && !troubled.has(name)) return [];
     return {
       role: 'producer',
       name,
+      title: name,
+      hasExited: (service?.exitedMs ?? null) !== null,
       client,
       id: entries[0]?.observed?.clientId ?? result?.name ?? null,
       isDemo: entries.some(({ isDemo }) => isDemo),
@@ -138,24 +149,35 @@ function buildGroupCards(clients: readonly TopicClients[], columns: ColumnsByTop
         toMs: null,
         words: { text: 'Rebalancing' },
       });
+    const exit = findExit([{ exitedMs: first?.observed?.exitedMs ?? null }], nowMs);
+    if (exit !== null) observed.push(exit);
     const client: ClientKey = first ? toGroupKey(first) : { role: 'group', name };
+    const title = first === undefined || first.observed ? nameGroup(name, facts) : name;
+    // The cards of a service with several groups differ in their details.
+    const hasSibling = title !== name && names.some((other) => other !== name && nameGroup(other, facts) === title);
+    const setting = first?.observed ? describeMembers(first.observed) : first?.detail;
     const state = describeGroup(findMoment(facts, client, observed), entries);
     const concern = first?.observed?.concern ?? 'active';
     return {
       role: 'group',
       name,
+      title,
+      hasExited: exit !== null,
       client,
       id: first?.groupId ?? name,
       isDemo: false,
       topics,
-      detail: joinDetails('reads', topics, first?.observed ? describeMembers(first.observed) : first?.detail),
+      detail: joinDetails('reads', topics, hasSibling ? `group ${name}` : setting),
       state,
       concern: findWorstConcern([toneConcerns[state.tone] ?? 'idle', concern]),
       target: findTarget(used, topics),
     };
   });
-  return { cards, idleCards: [...folded].map(([name, entries]) => buildIdleCard(name, entries)) };
+  return { cards, idleCards: [...folded].map(([name, entries]) => buildIdleCard(name, entries, facts)) };
 }
+
+const nameGroup = (groupId: string, { services }: Facts): string =>
+  nameService({ role: 'group', name: groupId }, services);
 
 /** A group that cannot join or has no topic does not appear among the clients of any topic. */
 const listRefusedGroups = ({ histories }: Facts): string[] =>
@@ -165,12 +187,13 @@ const listRefusedGroups = ({ histories }: Facts): string[] =>
 
 const idleState = { tone: 'plain', word: 'idle', text: 'Idle' } as const;
 
-function buildIdleCard(name: string, entries: readonly OnTopic<StageConsumerGroup>[]): StageCard {
+function buildIdleCard(name: string, entries: readonly OnTopic<StageConsumerGroup>[], facts: Facts): StageCard {
   const topics = entries.map(({ topic }) => topic);
   const target = topics[0] === undefined ? null : { topic: topics[0], partition: null };
   return {
     role: 'group',
     name,
+    title: nameGroup(name, facts),
     client: { role: 'group', name },
     id: name,
     isDemo: false,

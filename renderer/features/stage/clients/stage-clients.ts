@@ -2,6 +2,7 @@
 // state or from a drill's client metrics. A drill is a scripted failure scenario.
 
 import { listServiceWrites, nameWriter } from '../../../../main/contract/service-views.ts';
+import { findGroupExitMs } from '../../../../main/cluster/common/group-services.ts';
 import { describeMemberCount, explainGroupStatus } from '../../../../main/cluster/common/group-status-words.ts';
 import type { ClientTimelineEvent, DrillSample, ProducerVerdict } from '../../../../main/contract/drill-views.ts';
 import type { GroupView, ProducerView } from '../../../../main/contract/views.ts';
@@ -284,6 +285,7 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
         isCoordinatorOffline: isCoordinatorOffline(group, cluster),
         isLagIncomplete: (group.uncommittedPartitions ?? 0) > 0,
         memberCount: describeMemberCount(group),
+        exitedMs: findGroupExitMs(group, cluster.facts.services),
         concern: findGroupConcern(group),
       },
       lag: lags.includes(null) ? null : lags.reduce<number>((sum, lag) => sum + (lag ?? 0), 0),
@@ -340,8 +342,8 @@ function listMembers(group: GroupView, cluster: ClusterModel, topic: string): re
   const numbers = (cluster.partitions.get(topic) ?? []).map(({ partition }) => partition);
   const owned = groupBy(numbers, (partition) => owners.get(partition) ?? null);
   const members = group.members
-    .map(({ memberId, clientId }) => ({
-      name: clientId || memberId,
+    .map(({ memberId, clientId, service }) => ({
+      name: service ?? (clientId || memberId),
       partitions: owned.get(memberId) ?? [],
       ...(isDemoMember(cluster.facts, group.groupId, clientId) && { isDemo: true as const }),
     }))

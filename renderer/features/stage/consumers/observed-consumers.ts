@@ -3,6 +3,7 @@
 
 import { getDisplayedLogEnd, getGroupPosition } from '../../../../main/contract/lag-views.ts';
 import type { GroupPartitionView, GroupView } from '../../../../main/contract/views.ts';
+import { nameService } from '../../../../main/results/history/service-trouble.ts';
 import { buildMemberDisplayNames } from '../../../../main/core/clients/member-name.ts';
 import { rankGroups } from '../../../state/activity.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
@@ -17,7 +18,9 @@ import {
   findLargest,
 } from './consumer-picture.ts';
 
-type Cluster = Pick<ClusterModel, 'partitions'> & { readonly facts: Pick<ClusterModel['facts'], 'monotonicMs'> };
+type Cluster = Pick<ClusterModel, 'partitions'> & {
+  readonly facts: Pick<ClusterModel['facts'], 'monotonicMs' | 'services'>;
+};
 
 /** Clients commit every 5 s by default. With room for several such intervals, a healthy row stays short. */
 const extentSeconds = 20;
@@ -65,17 +68,26 @@ export function drawObservedGroup(group: GroupView, topic: string, cluster: Clus
       const gone = partitions.find(({ lastOwner }) => lastOwner?.memberId === id)?.lastOwner;
       const disconnectedMs = consumers.get(id)?.disconnectedMs ?? gone?.disconnectedMs;
       const name = names.get(id) ?? id;
-      if (disconnectedMs === undefined) return { name, isAbsent: false, status: describeMember(group, id, owned) };
-      const seconds = Math.max(1, Math.round((cluster.facts.monotonicMs - disconnectedMs) / 1000));
+      const exitedMs = consumers.get(id)?.exitedMs;
+      const goneMs = exitedMs ?? disconnectedMs;
+      if (goneMs === undefined) return { name, isAbsent: false, status: describeMember(group, id, owned) };
+      const seconds = Math.max(1, Math.round((cluster.facts.monotonicMs - goneMs) / 1000));
+      const verb = exitedMs === undefined ? 'disconnected' : 'exited';
       return {
         name,
         isAbsent: true,
-        status: { text: `disconnected ${formatPeriod(seconds * 1000)} ago`, tone: 'lost' },
+        status: { text: `${verb} ${formatPeriod(seconds * 1000)} ago`, tone: 'lost' },
       };
     },
   );
   const meanRate = rows.reduce((sum, row) => sum + (row.arrivingPerSecond ?? 0), 0) / findLargest([1, rows.length]);
-  return { name: group.groupId, topic, members, extent: meanRate * extentSeconds };
+  const name = nameService({ role: 'group', name: group.groupId }, cluster.facts.services);
+  return {
+    name: name === group.groupId ? name : `${name} (group ${group.groupId})`,
+    topic,
+    members,
+    extent: meanRate * extentSeconds,
+  };
 }
 
 /** A consumer that assigns its own partitions is no member, so a partition without a member may still be read. */

@@ -1,7 +1,7 @@
 // The labels of the cluster diagram, and its text version for screen readers.
 
 import { formatInterval } from '../../../../main/core/interval.ts';
-import { capitalize, formatCount, formatRate, plural } from '../../../text/format.ts';
+import { formatCount, formatRate, plural } from '../../../text/format.ts';
 import {
   showsLossCount,
   type StageBrokerState,
@@ -187,6 +187,10 @@ export function describeStageAsText(stage: StageState): readonly string[] {
       topics.some((topic) => topic !== stage.topic) ||
       !(role === 'producer' ? producers : groups).some((each) => each.name === name),
   );
+  const nameGroup = (name: string): string => {
+    const title = stage.cards.find((card) => card.role === 'group' && card.name === name)?.title ?? name;
+    return title === name ? `Group ${name}` : `Consumer ${title} (group ${name})`;
+  };
   const scopeOf = (role: StageCard['role'], name: string): string =>
     otherCards.some((card) => card.role === role && card.name === name) ? `counting only ${stage.topic}` : '';
   return [
@@ -234,7 +238,7 @@ export function describeStageAsText(stage: StageState): readonly string[] {
     }),
     ...links.filter(({ label }) => label !== null).map((link) => sentence(linkName(link), [linkLabel(link)])),
     ...groups.map((group) =>
-      sentence(`Group ${group.name}`, [
+      sentence(nameGroup(group.name), [
         scopeOf('group', group.name),
         group.detail,
         `${formatRate(group.perSecond)} records per second`,
@@ -252,7 +256,9 @@ export function describeStageAsText(stage: StageState): readonly string[] {
           ),
         ]
       : []),
-    ...otherCards.map(({ role, name, detail, state }) => sentence(`${capitalize(role)} ${name}`, [detail, state.text])),
+    ...otherCards.map(({ role, name, detail, state }) =>
+      sentence(role === 'group' ? nameGroup(name) : `Producer ${name}`, [detail, state.text]),
+    ),
     ...stage.topics
       .filter(({ topic }) => topic !== stage.topic)
       .slice(0, describedTopicsMax)

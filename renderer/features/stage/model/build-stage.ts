@@ -67,7 +67,11 @@ export function buildStageState(source: StageInput): StageState {
   };
   const allClients = [{ topic, ...clients }, ...otherClients];
   const topics = buildStageTopics(input, facts, allClients);
-  const { cards, idleCards } = buildStageCards(allClients, topics, { ...input, result: cluster.facts.results?.at(-1) });
+  const { cards, idleCards } = buildStageCards(allClients, topics, {
+    ...input,
+    result: cluster.facts.results?.at(-1),
+    services: cluster.facts.services,
+  });
   return {
     ...scene,
     ...clients,

@@ -10,10 +10,11 @@ type Traffic = Pick<StageState, 'topic' | 'busyTopics'>;
 export const compareLosses = (one: StageCard, other: StageCard): number =>
   (other.state.lostCount ?? 0) - (one.state.lostCount ?? 0);
 
-/** The framed topic counts as the busiest, so that its clients are drawn with it. A loss precedes other failures. */
+/** The framed topic counts as the busiest, so that its clients are drawn with it. A loss comes first, and then the running services. */
 export function rankCards(cards: readonly StageCard[], { topic, busyTopics = [] }: Traffic): readonly StageCard[] {
   const ranked = rank(cards, (card) => card, { busyTopics: [topic, ...busyTopics.filter((each) => each !== topic)] });
-  return ranked.sort(compareLosses);
+  const rankExit = ({ hasExited = false }: StageCard): number => Number(hasExited);
+  return ranked.sort((one, other) => compareLosses(one, other) || rankExit(one) - rankExit(other));
 }
 
 /** The framed topic is first. */

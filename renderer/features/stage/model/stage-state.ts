@@ -150,6 +150,8 @@ export type StageConsumerGroup = ClientWaits & {
     /** Whether the lag leaves out partitions in which the group has no offset. */
     readonly isLagIncomplete: boolean;
     readonly memberCount: string;
+    /** The monotonic time at which its last process was found to be gone, if all are. */
+    readonly exitedMs?: number | null;
     readonly concern: Concern;
   };
   readonly lag: number | null;
@@ -199,7 +201,12 @@ export type StageTopic = { readonly topic: string; readonly columns: readonly St
 /** A producer or a group with one state, over all of its topics. */
 export type StageCard = {
   readonly role: 'producer' | 'group';
+  /** Unique within its role. A group's is its id. */
   readonly name: string;
+  /** The name that the card shows, which is that of its service. */
+  readonly title: string;
+  /** Whether its service's processes have all exited. */
+  readonly hasExited?: boolean;
   /** Identifies its history. */
   readonly client: ClientKey;
   /** The client id or group id that has a page in the app, or null if there is none. */

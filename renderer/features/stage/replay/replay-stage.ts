@@ -1,7 +1,7 @@
 // Computes the state of the cluster diagram at any point in time of a saved drill run.
 
 import type { DrillReplayData, ProducerVerdict } from '../../../../main/contract/drill-views.ts';
-import type { GroupPartitionView, GroupView, JournalEvent } from '../../../../main/contract/views.ts';
+import type { GroupPartitionView, JournalEvent } from '../../../../main/contract/views.ts';
 import { findLossMs, sampleAgeMsMax } from '../../../../main/results/timeline/loss-time.ts';
 import { applyDelta, buildClusterModel, type ClusterModel } from '../../../state/cluster-model.ts';
 import { buildStageState } from '../model/build-stage.ts';
@@ -260,16 +260,22 @@ function toRunTime(
   const services = cluster.facts.services?.map((each) =>
     each.exitedMs === null ? each : { ...each, exitedMs: each.exitedMs - originMs },
   );
-  const shiftMember = (member: GroupView['members'][number]) =>
-    member.disconnectedMs === undefined ? member : { ...member, disconnectedMs: member.disconnectedMs - originMs };
+  const shiftMember = <Member extends { readonly disconnectedMs?: number; readonly exitedMs?: number }>(
+    member: Member,
+  ): Member => ({
+    ...member,
+    ...(member.disconnectedMs !== undefined && { disconnectedMs: member.disconnectedMs - originMs }),
+    ...(member.exitedMs !== undefined && { exitedMs: member.exitedMs - originMs }),
+  });
   const shift = ({ lastOwner, ...partition }: GroupPartitionView): GroupPartitionView => ({
     ...partition,
-    ...(lastOwner && { lastOwner: { ...lastOwner, disconnectedMs: lastOwner.disconnectedMs - originMs } }),
+    ...(lastOwner && { lastOwner: shiftMember(lastOwner) }),
   });
   return {
     ...cluster,
     groups: cluster.groups.map((group) =>
-      group.partitions.some(({ lastOwner }) => lastOwner) || group.members.some((each) => 'disconnectedMs' in each)
+      group.partitions.some(({ lastOwner }) => lastOwner) ||
+      group.members.some((each) => 'disconnectedMs' in each || 'exitedMs' in each)
         ? { ...group, members: group.members.map(shiftMember), partitions: group.partitions.map(shift) }
         : group,
     ),
