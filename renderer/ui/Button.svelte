@@ -1,18 +1,24 @@
-<!-- The standard text button. Use `primary` at most once per region. -->
+<!-- The standard text button. Use `primary` at most once per region. A double click acts once. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { HTMLButtonAttributes } from 'svelte/elements';
+  import { actOnce } from './act-once.ts';
 
   type Props = {
     children: Snippet;
     look?: 'plain' | 'primary' | 'quiet' | 'link' | 'danger';
     size?: 'normal' | 'small';
     tip?: string | undefined;
+    /** Acts on every click of a rapid series, as a button that steps or zooms should. */
+    repeats?: boolean;
   } & HTMLButtonAttributes;
-  const { children, look = 'plain', size = 'normal', tip, ...rest }: Props = $props();
+  const { children, look = 'plain', size = 'normal', tip, repeats = false, onclick, ...rest }: Props = $props();
+  const clickOnce = actOnce(() => onclick);
 </script>
 
-<button type="button" {...rest} class="button {look} {size}" data-tip={tip}>{@render children()}</button>
+<button type="button" {...rest} class="button {look} {size}" data-tip={tip} onclick={repeats ? onclick : clickOnce}>
+  {@render children()}
+</button>
 
 <style>
   .button {

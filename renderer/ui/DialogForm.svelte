@@ -11,6 +11,7 @@
   import { onDestroy, tick, type Snippet } from 'svelte';
   import type { ErrorResponse } from '../../main/contract/contract.ts';
   import { toDisplayableError } from '../engine/engine-link.ts';
+  import { actOnce } from './act-once.ts';
   import Button from './Button.svelte';
   import { getDialogDismissal } from './dialog-dismissal.ts';
   import { getFallbackErrorReporter } from './late-refusal.ts';
@@ -103,7 +104,7 @@
 
 <!-- The form only listens for the submit shortcut that is pressed in its fields. -->
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
-<form class={{ two: columns === 2 }} onsubmit={send} onkeydowncapture={submitOnShortcut} novalidate>
+<form class={{ two: columns === 2 }} onsubmit={actOnce(() => send)} onkeydowncapture={submitOnShortcut} novalidate>
   {@render children()}
   {#if refusal && !shownByFields.includes(refusal.code)}<RefusalBox {refusal} />{/if}
   <div class="last">

@@ -1,10 +1,19 @@
-<!-- An icon-only button. `label` is its accessible name and its default tooltip. -->
+<!-- An icon-only button. `label` is its accessible name and its default tooltip. A double click acts once. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { HTMLButtonAttributes } from 'svelte/elements';
+  import { actOnce } from './act-once.ts';
 
-  type Props = { children: Snippet; label: string; tip?: string; size?: 24 | 28 } & HTMLButtonAttributes;
-  const { children, label, tip, size = 24, ...rest }: Props = $props();
+  type Props = {
+    children: Snippet;
+    label: string;
+    tip?: string;
+    size?: 24 | 28;
+    /** Acts on every click of a rapid series, as a button that steps or zooms should. */
+    repeats?: boolean;
+  } & HTMLButtonAttributes;
+  const { children, label, tip, size = 24, repeats = false, onclick, ...rest }: Props = $props();
+  const clickOnce = actOnce(() => onclick);
 </script>
 
 <button
@@ -13,6 +22,7 @@
   class={['icon-button', { large: size === 28 }]}
   aria-label={label}
   data-tip={tip ?? label}
+  onclick={repeats ? onclick : clickOnce}
 >
   {@render children()}
 </button>

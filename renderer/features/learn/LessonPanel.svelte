@@ -60,8 +60,8 @@
     {/if}
   </div>
   <footer>
-    <Button look="quiet" onclick={() => move(-1)}>Back</Button>
-    <Button look={isDone ? 'primary' : 'plain'} onclick={() => move(1)}>
+    <Button look="quiet" repeats onclick={() => move(-1)}>Back</Button>
+    <Button look={isDone ? 'primary' : 'plain'} repeats onclick={() => move(1)}>
       {index === courseSteps.length - 1 ? 'Finish' : 'Next'}
     </Button>
   </footer>

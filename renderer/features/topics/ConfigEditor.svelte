@@ -12,6 +12,7 @@
   import { promptForMinInSyncChange, promptForSettingChange } from '../../state/data-loss-prompts.ts';
   import { sendDebouncedRequest } from '../../state/debounced-request.ts';
   import { type ConfigEdit, readableConfigValue, topicConfigHints, toRawConfigValue } from './topic-configs.ts';
+  import { actOnce } from '../../ui/act-once.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -136,7 +137,7 @@
     <CloseButton label="Close" onclick={onclose} />
   </header>
   <p>{topicSettingDescriptions[config.name] ?? config.documentation ?? 'No description is available.'}</p>
-  <form onsubmit={save} novalidate>
+  <form onsubmit={actOnce(() => save)} novalidate>
     <Field
       label="Value"
       hint={checking ? 'Checking…' : (readable ?? `${config.kind}`)}

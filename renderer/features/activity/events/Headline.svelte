@@ -91,7 +91,7 @@
   {#if step?.action}
     {const { label, request } = $derived(step.action)}
     <!-- The second click of a double click would take the next step. -->
-    <Button look="primary" onclick={({ detail }) => detail <= 1 && tour?.send(request)}>{label}</Button>
+    <Button look="primary" onclick={() => tour?.send(request)}>{label}</Button>
   {/if}
   {#if result}
     {#if result.isFaded}<time>{formatTime(result.startWallMs)}</time>{/if}

@@ -231,7 +231,7 @@
     <Button size="small" look="quiet" disabled={changedLinks.length === 0} onclick={() => (draft = new Map())}>
       Discard
     </Button>
-    <Button size="small" look="primary" disabled={changedLinks.length === 0} onclick={() => void apply()}>Apply</Button>
+    <Button size="small" look="primary" disabled={changedLinks.length === 0} onclick={apply}>Apply</Button>
   </div>
 </section>
 

@@ -28,8 +28,8 @@
 <IconButton label={rewind.isPlaying ? 'Pause' : 'Play'} onclick={() => (rewind.isPlaying = !rewind.isPlaying)}>
   {#if rewind.isPlaying}<Pause size={14} />{:else}<Play size={14} />{/if}
 </IconButton>
-<IconButton label="Previous event" onclick={() => rewind.step(-1)}><ChevronLeft size={16} /></IconButton>
-<IconButton label="Next event" onclick={() => rewind.step(1)}><ChevronRight size={16} /></IconButton>
+<IconButton repeats label="Previous event" onclick={() => rewind.step(-1)}><ChevronLeft size={16} /></IconButton>
+<IconButton repeats label="Next event" onclick={() => rewind.step(1)}><ChevronRight size={16} /></IconButton>
 <span class="past"><History size={12} />Past: {time}{rewind.isPlaying && rewind.speed < 1 ? ' · ¼ speed' : ''}</span>
 
 <style>

@@ -306,7 +306,14 @@
         <div>
           <header>
             <h2>Setup</h2>
-            <Button id="undo-edit" size="small" look="quiet" disabled={history.at(-1)?.after !== source} onclick={undo}>
+            <Button
+              repeats
+              id="undo-edit"
+              size="small"
+              look="quiet"
+              disabled={history.at(-1)?.after !== source}
+              onclick={undo}
+            >
               Undo
             </Button>
             <Button size="small" onclick={() => editEntry('topics', null)}>Add topic</Button>

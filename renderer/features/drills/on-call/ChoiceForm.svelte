@@ -5,6 +5,7 @@
 <script lang="ts" generics="Kind extends string">
   import type { IncidentTargetKind, IncidentTargets } from '../../../../main/contract/incident-views.ts';
   import { formatIncidentTarget } from './incident-words.ts';
+  import { actOnce } from '../../../ui/act-once.ts';
   import Button from '../../../ui/Button.svelte';
   import Field from '../../../ui/Field.svelte';
 
@@ -32,7 +33,7 @@
   }
 </script>
 
-<form onsubmit={(event) => void choose(event)}>
+<form onsubmit={actOnce(() => choose)}>
   <Field label={what}>
     {#snippet control(props)}<select {...props} {disabled} bind:value={kind}>
         <option value="">Choose …</option>

@@ -13,6 +13,7 @@
   import { getPage } from '../../../state/context.ts';
   import { rememberForm } from '../../../state/form-memory.svelte.ts';
   import { guaranteeLabels, parseEnvironmentVariables } from './probe-words.ts';
+  import { actOnce } from '../../../ui/act-once.ts';
   import Button from '../../../ui/Button.svelte';
   import ChoiceField from '../../../ui/ChoiceField.svelte';
   import Field from '../../../ui/Field.svelte';
@@ -177,7 +178,7 @@
   </Field>
 {/snippet}
 
-<form onsubmit={start} novalidate aria-label="Probe a program">
+<form onsubmit={actOnce(() => start)} novalidate aria-label="Probe a program">
   {@render textField(
     'command',
     'Command',

@@ -132,7 +132,7 @@
           {skipped} of {plural(sampled, 'sampled record')} would be skipped.
         </span>{/if}
     </span>
-    {#if records.length > 1}<Button size="small" onclick={() => (index += 1)}>Next record</Button>{/if}
+    {#if records.length > 1}<Button size="small" repeats onclick={() => (index += 1)}>Next record</Button>{/if}
   </div>
 {/if}
 

@@ -39,7 +39,7 @@
   <Button
     size="small"
     look={workload.running ? 'quiet' : 'link'}
-    onclick={({ detail }) => detail <= 1 && void (workload.running ? actions.stopDemo() : actions.startDemo(perSecond))}
+    onclick={() => void (workload.running ? actions.stopDemo() : actions.startDemo(perSecond))}
   >
     {workload.running ? 'Stop' : 'Start the demo'}
   </Button>

@@ -271,10 +271,12 @@
         {speed}× <ChevronDown size={12} />
       </Button>{/snippet}
   </Menu>
-  <IconButton label="Previous event" tip="Previous event (←)" onclick={() => step(-1)}>
+  <IconButton repeats label="Previous event" tip="Previous event (←)" onclick={() => step(-1)}>
     <ChevronLeft size={16} />
   </IconButton>
-  <IconButton label="Next event" tip="Next event (→)" onclick={() => step(1)}><ChevronRight size={16} /></IconButton>
+  <IconButton repeats label="Next event" tip="Next event (→)" onclick={() => step(1)}>
+    <ChevronRight size={16} />
+  </IconButton>
   <span class="time">
     <output aria-live="off">{(nowMs / 1000).toFixed(2)} s</output> of {(lengthMs / 1000).toFixed(2)} s
   </span>

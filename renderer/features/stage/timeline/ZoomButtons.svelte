@@ -13,6 +13,10 @@
   <IconButton label="Zoom to fit" tip="Zoom to fit (0)" onclick={() => zoom.scale(Infinity, atMs)}>
     <Maximize size={14} />
   </IconButton>
-  <IconButton label="Zoom out" tip="Zoom out (-)" onclick={() => zoom.scale(2, atMs)}><ZoomOut size={16} /></IconButton>
+  <IconButton repeats label="Zoom out" tip="Zoom out (-)" onclick={() => zoom.scale(2, atMs)}>
+    <ZoomOut size={16} />
+  </IconButton>
 {/if}
-<IconButton label="Zoom in" tip="Zoom in (+)" onclick={() => zoom.scale(0.5, atMs)}><ZoomIn size={16} /></IconButton>
+<IconButton repeats label="Zoom in" tip="Zoom in (+)" onclick={() => zoom.scale(0.5, atMs)}>
+  <ZoomIn size={16} />
+</IconButton>
