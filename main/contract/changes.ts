@@ -157,6 +157,7 @@ const effects = {
   'producers.observedConfig': 'none',
   'producers.savePreset': 'none',
   'producers.deletePreset': 'none',
+  'producers.restorePreset': 'none',
   // The remaining endpoints exist only on local clusters. Users break local clusters on purpose, so none of these
   // endpoints is classified as destructive (`loss`).
   'broker.logTail': 'none',

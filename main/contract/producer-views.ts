@@ -230,6 +230,8 @@ export type ProducerPresetView = {
   readonly summary: string;
   readonly settings: readonly ProducerPresetSettingView[];
   readonly origin: 'built-in' | 'project' | 'saved';
+  /** The library that a saved preset came from, and that its verdict is for. Without one, the verdict is for Java. */
+  readonly library?: string;
   /** The preset's entry under `presets` in a drill file or a project file. Null for a built-in preset. */
   readonly definition: Readonly<Record<string, unknown>> | null;
 };

@@ -72,3 +72,37 @@ test('a project’s preset hides a saved one of the same name without deleting i
   await remove('shop');
   expect(() => catalog.find('shop')).toThrow('there is no preset shop');
 });
+
+const librdkafka = {
+  text: 'from confluent_kafka import Producer\nProducer({"acks": "all", "enable.idempotence": True, "message.timeout.ms": 10000})',
+};
+
+test('a saved preset keeps its library and its verdict, also in a copy of its cluster', async () => {
+  const { catalog } = openCatalog();
+  const { verdict, summary } = await catalog.handlers()['producers.checkConfig'](librdkafka);
+  expect(verdict).toBe('unsafe');
+  await catalog.handlers()['producers.savePreset']({ name: 'shop', config: librdkafka, replace: false });
+  const copy = openCatalog().catalog;
+  const { presets, presetVerdicts } = catalog.export();
+  copy.import(presets, presetVerdicts);
+  for (const each of [catalog, copy])
+    expect(each.find('shop')).toMatchObject({ isSafe: false, library: 'librdkafka', summary });
+});
+
+test('a deleted preset is restored with its verdict, but never over a newer one', async () => {
+  const { catalog, save } = openCatalog();
+  const handlers = catalog.handlers();
+  await handlers['producers.savePreset']({ name: 'shop', config: librdkafka, replace: false });
+  const before = catalog.find('shop');
+  const deleted = await handlers['producers.deletePreset']({ name: 'shop' });
+  await handlers['producers.restorePreset'](deleted);
+  expect(catalog.find('shop')).toEqual(before);
+  await save('shop', 'acks=all', true);
+  expect(() => handlers['producers.restorePreset'](deleted)).toThrow('a preset named shop exists');
+});
+
+test('a preset that was saved without a verdict is judged as Java', () => {
+  const { catalog, file } = openCatalog();
+  file.text = JSON.stringify({ project: {}, saved: { shop: { acks: 1 } } });
+  expect(catalog.find('shop')).toMatchObject({ origin: 'saved', isSafe: false });
+});

@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import type { OutputOf } from '../contract/contract.ts';
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { ProducerConfigInput } from '../contract/producer-config-views.ts';
 import { savedPresetsMax, type ProducerPresetView } from '../contract/producer-views.ts';
@@ -10,9 +11,11 @@ import { suggestName } from '../core/text/closest-name.ts';
 import {
   presetDefinitionsSchema,
   presetNameSchema,
+  presetVerdictsSchema,
   resolvePresetDefinition,
   toPresetDefinition,
   type PresetDefinitions,
+  type PresetVerdicts,
 } from '../drills/clients/preset-definition.ts';
 import {
   explainSetting,
@@ -28,11 +31,20 @@ import {
   formatProducerSettings,
 } from './producer-config/producer-config.ts';
 
-export type CatalogPreset = ProducerPreset & Pick<ProducerPresetView, 'origin'>;
+export type CatalogPreset = ProducerPreset & Pick<ProducerPresetView, 'origin' | 'library'>;
 type PresetStorage = Pick<ClusterDirectory, 'readDocument' | 'writeDocument'>;
-type CatalogEndpoint = `producers.${'presets' | 'checkConfig' | 'observedConfig' | 'savePreset' | 'deletePreset'}`;
+type CatalogEndpoint =
+  `producers.${'presets' | 'checkConfig' | 'observedConfig' | `${'save' | 'delete' | 'restore'}Preset`}`;
+type SavedPreset = OutputOf<'producers.deletePreset'>;
 
-const fileSchema = v.object({ project: presetDefinitionsSchema, saved: presetDefinitionsSchema });
+const fileSchema = v.object({
+  project: presetDefinitionsSchema,
+  saved: presetDefinitionsSchema,
+  verdicts: v.optional(presetVerdictsSchema, {}),
+});
+
+const omit = <Value>(all: Readonly<Record<string, Value>>, names: readonly string[]): Record<string, Value> =>
+  Object.fromEntries(Object.entries(all).filter(([name]) => !names.includes(name)));
 
 export class PresetCatalog {
   readonly #storage: PresetStorage | null;
@@ -53,6 +65,7 @@ export class PresetCatalog {
         formatObservedSettings({ acks: [acks], delivery }) + (timeoutMs ? `request.timeout.ms=${timeoutMs}\n` : ''),
       'producers.savePreset': ({ name, config, replace }) => this.#save(name, config, replace),
       'producers.deletePreset': ({ name }) => this.#delete(name),
+      'producers.restorePreset': (preset) => this.#add(preset, false),
     };
   }
 
@@ -63,9 +76,9 @@ export class PresetCatalog {
     // A project file can gain a preset with a saved one's name. The saved one is then hidden, but not deleted.
     const own = Object.entries({ ...file.saved, ...fromProject }).map(([name, definition]): CatalogPreset => {
       const settings = resolvePresetDefinition(definition);
-      const { verdict, summary } = checkProducerConfig({ text: formatProducerSettings(settings), library: 'java' });
       const origin = Object.hasOwn(fromProject, name) ? 'project' : 'saved';
-      return { name, title: name, isSafe: verdict === 'safe', summary, settings, origin };
+      const stored = origin === 'saved' ? file.verdicts[name] : undefined;
+      return { name, title: name, ...(stored ?? judgeAsJava(settings)), settings, origin };
     });
     return [...presets.map((preset): CatalogPreset => ({ ...preset, origin: 'built-in' })), ...own];
   }
@@ -80,14 +93,14 @@ export class PresetCatalog {
   }
 
   /** Returns the presets that are not built in. */
-  export(): PresetDefinitions {
-    const { saved, project } = this.#read();
-    return { ...saved, ...project };
+  export(): { readonly presets: PresetDefinitions; readonly presetVerdicts: PresetVerdicts } {
+    const { saved, project, verdicts } = this.#read();
+    return { presets: { ...saved, ...project }, presetVerdicts: omit(verdicts, Object.keys(project)) };
   }
 
   /** Gives a new cluster the exported presets of another. */
-  import(saved: PresetDefinitions): void {
-    if (Object.keys(saved).length > 0) this.#write({ project: {}, saved });
+  import(saved: PresetDefinitions, verdicts: PresetVerdicts): void {
+    if (Object.keys(saved).length > 0) this.#write({ project: {}, saved, verdicts });
   }
 
   setProjectPresets(project: PresetDefinitions): void {
@@ -96,6 +109,13 @@ export class PresetCatalog {
   }
 
   #save(name: string, config: ProducerConfigInput, replace: boolean): null {
+    // A preset is not tied to a topic, so a topic's risks are no part of its verdict.
+    const { given, library, verdict, summary } = requireRunnable({ ...config, topic: undefined });
+    const judged = library === null ? undefined : { library: library.title, isSafe: verdict === 'safe', summary };
+    return this.#add({ name, definition: toPresetDefinition(given), verdict: judged }, replace);
+  }
+
+  #add({ name, definition, verdict }: SavedPreset, replace: boolean): null {
     const [issue] = v.safeParse(presetNameSchema, name).issues ?? [];
     if (issue !== undefined) throw new ClusterError('INVALID_PRESET_NAME', issue.message, 'choose another name');
     const file = this.#read();
@@ -105,24 +125,27 @@ export class PresetCatalog {
     if (Object.hasOwn(file.saved, name) && !replace) {
       throw new ClusterError('PRESET_EXISTS', `a preset named ${name} exists`, 'replace it, or choose another name');
     }
-    const saved = { ...file.saved, [name]: toPresetDefinition(requireRunnable(config).given) };
+    const parsed = v.safeParse(presetDefinitionsSchema, { [name]: definition });
+    if (!parsed.success) throw new ClusterError('INVALID_PRODUCER_CONFIG', parsed.issues[0].message);
+    const saved = { ...file.saved, ...parsed.output };
     if (Object.keys(saved).length > savedPresetsMax) {
       throw new ClusterError('TOO_MANY_PRESETS', `at most ${savedPresetsMax} presets can be saved`, 'delete one');
     }
-    return this.#write({ ...file, saved });
+    const verdicts = { ...omit(file.verdicts, [name]), ...(verdict && { [name]: verdict }) };
+    return this.#write({ ...file, saved, verdicts });
   }
 
-  #delete(name: string): null {
+  #delete(name: string): SavedPreset {
     if (this.find(name).origin !== 'saved') {
       throw new ClusterError('PRESET_NOT_SAVED', `${name} is built in or comes from the project file`);
     }
     const file = this.#read();
-    const saved = Object.fromEntries(Object.entries(file.saved).filter(([each]) => each !== name));
-    return this.#write({ ...file, saved });
+    this.#write({ ...file, saved: omit(file.saved, [name]), verdicts: omit(file.verdicts, [name]) });
+    return { name, definition: file.saved[name] ?? {}, verdict: file.verdicts[name] };
   }
 
   #read(): v.InferOutput<typeof fileSchema> {
-    return this.#storage?.readDocument('presets.json', fileSchema) ?? { project: {}, saved: {} };
+    return this.#storage?.readDocument('presets.json', fileSchema) ?? { project: {}, saved: {}, verdicts: {} };
   }
 
   #write(file: v.InferOutput<typeof fileSchema>): null {
@@ -131,6 +154,11 @@ export class PresetCatalog {
     this.#storage.writeDocument('presets.json', v.parse(fileSchema, file));
     return null;
   }
+}
+
+function judgeAsJava(settings: ProducerSettings): Pick<ProducerPreset, 'isSafe' | 'summary'> {
+  const { verdict, summary } = checkProducerConfig({ text: formatProducerSettings(settings), library: 'java' });
+  return { isSafe: verdict === 'safe', summary };
 }
 
 /** Checks a configuration. Throws ClusterError if the library rejects it, or if its settings are unknown. */

@@ -47,6 +47,6 @@
     <PageHead title="Producer traffic" {crumbs} />
     <PageBody><StuckClients /><ActiveProducers isMeasuring={speed.isRunning} /></PageBody>
   {:else}
-    <Presets {presets} observed={canObserve ? observed : null} {speed} ondeleted={loadPresets} />
+    <Presets {presets} observed={canObserve ? observed : null} {speed} onchanged={loadPresets} />
   {/if}
 </main>

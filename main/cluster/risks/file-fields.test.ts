@@ -84,7 +84,8 @@ type HarmlessExportField =
   | In<'settings', 'user'>
   | In<'tls', 'authority certificate clientAuth'>
   | In<'token', 'extensions scope'>
-  | In<'top', 'cluster connect name omitted presets secrets settings'>;
+  | In<'presetVerdicts', 'isSafe library summary'>
+  | In<'top', 'cluster connect name omitted presets presetVerdicts secrets settings'>;
 
 const riskyExportFields: Record<Exclude<Fields<WorkspaceFile>, HarmlessExportField>, object> = {
   'settings.engine': { kind: 'local', engine },

@@ -23,6 +23,14 @@ const config = v.object({
   topic: v.optional(v.object({ replicas: count, minInSyncReplicas: count })),
 });
 
+/** The verdict that a preset had in its own client library when it was saved. */
+export const presetVerdictSchema = v.object({ library: name, isSafe: v.boolean(), summary: v.string() });
+const deletedPreset = v.object({
+  name,
+  definition: v.record(name, v.unknown()),
+  verdict: v.optional(presetVerdictSchema),
+});
+
 export const producerEndpointInputs = {
   /** Returns the clients that have written since a local cluster was started. */
   'producers.history': v.object({}),
@@ -63,6 +71,8 @@ export const producerEndpointInputs = {
   }),
   'producers.savePreset': v.object({ name, config, replace: v.boolean() }),
   'producers.deletePreset': v.object({ name }),
+  /** Undoes a deletion, given its response. It never replaces a preset. */
+  'producers.restorePreset': deletedPreset,
   /** Starts a proof, which is a drill on a temporary cluster. `drill.abort` stops it. */
   'producers.prove': config,
   'producers.proof': v.object({}),
@@ -83,7 +93,8 @@ export type ProducerEndpointOutputs = {
   'producers.checkConfig': ProducerConfigCheckView & { readonly canRun: boolean };
   'producers.observedConfig': string;
   'producers.savePreset': null;
-  'producers.deletePreset': null;
+  'producers.deletePreset': v.InferOutput<typeof deletedPreset>;
+  'producers.restorePreset': null;
   'producers.prove': ProducerProofView;
   /** The latest proof, or null if there has been none. */
   'producers.proof': ProducerProofView | null;

@@ -2,6 +2,7 @@
 // no place for free text, so it can never hold an address or a secret.
 
 import * as v from 'valibot';
+import { presetVerdictSchema } from '../../contract/endpoints/producers.ts';
 import {
   findProducerPreset,
   kafkaDefaults,
@@ -51,6 +52,10 @@ const definitionSchema = v.pipe(
 export const presetDefinitionsSchema = v.record(presetNameSchema, definitionSchema);
 export type PresetDefinition = v.InferOutput<typeof definitionSchema>;
 export type PresetDefinitions = Readonly<Record<string, PresetDefinition>>;
+
+/** Java's settings cannot express every risk of another library, so the verdict of each saved preset is stored too. */
+export const presetVerdictsSchema = v.record(presetNameSchema, presetVerdictSchema);
+export type PresetVerdicts = v.InferOutput<typeof presetVerdictsSchema>;
 
 /** Fills in the Java producer's defaults. As in Java, idempotence is off unless acks and retries allow it. */
 export function resolvePresetDefinition(given: PresetDefinition): ProducerSettings {

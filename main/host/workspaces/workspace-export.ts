@@ -41,7 +41,7 @@ export function exportWorkspace({ store, connect }: Stores, id: string, withSecr
     secrets: withSecrets && settings.kind === 'external' ? store.secretsOf(id) : undefined,
     connect: connect.export(id, withSecrets),
     cluster: topology === null ? undefined : exportDefinition(definitionOf(topology)),
-    presets: new PresetCatalog(directory).export(),
+    ...new PresetCatalog(directory).export(),
     omitted,
   });
   return { fileName: `${id}.highwater.json`, text, omitted };
@@ -80,7 +80,7 @@ export async function importWorkspace(stores: Stores, file: WorkspaceFile): Prom
   return createWorkspace(stores, file, (directory) => {
     markAsImported(directory, file.settings);
     if (file.connect !== undefined) stores.connect.write(directory.path, file.connect);
-    new PresetCatalog(directory).import(file.presets ?? {});
+    new PresetCatalog(directory).import(file.presets ?? {}, file.presetVerdicts ?? {});
   });
 }
 

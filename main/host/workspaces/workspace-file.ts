@@ -13,7 +13,12 @@ import type { WorkspaceSettings } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { localHosts } from '../../cluster/supervisor/cluster-definition.ts';
 import { nodeIdSchema, topologySchema } from '../../cluster/supervisor/topology-schema.ts';
-import { presetDefinitionsSchema, type PresetDefinitions } from '../../drills/clients/preset-definition.ts';
+import {
+  presetDefinitionsSchema,
+  presetVerdictsSchema,
+  type PresetDefinitions,
+  type PresetVerdicts,
+} from '../../drills/clients/preset-definition.ts';
 
 const format = 'highwater-workspace';
 const version = 1;
@@ -41,6 +46,7 @@ export type WorkspaceFile = {
   /** This field and the following ones are present only in exports. */
   readonly cluster?: v.InferOutput<typeof clusterSchema> | undefined;
   readonly presets?: PresetDefinitions | undefined;
+  readonly presetVerdicts?: PresetVerdicts | undefined;
   /** Describes what the export left out. */
   readonly omitted?: readonly string[] | undefined;
 };
@@ -53,6 +59,7 @@ const bodySchema = v.object({
   connect: v.optional(connectSettingsWithSecretsSchema),
   cluster: v.optional(clusterSchema),
   presets: v.optional(presetDefinitionsSchema),
+  presetVerdicts: v.optional(presetVerdictsSchema),
   omitted: v.optional(v.array(v.string())),
 });
 

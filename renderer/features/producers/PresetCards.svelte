@@ -42,7 +42,9 @@
         {preset.title}
         <Chip tone={preset.isSafe ? 'ok' : 'lost'}>{preset.isSafe ? 'Safe' : 'Unsafe'}</Chip>
       </span>
-      <span>{purposes[preset.name] ?? origins[preset.origin]}</span>
+      <span>
+        {preset.library ? `Saved from ${preset.library}.` : (purposes[preset.name] ?? origins[preset.origin])}
+      </span>
       <span class="mono caption">{describeBatching(preset)}</span>
     </button>
   {/each}

@@ -19,9 +19,9 @@
     presets: readonly ProducerPresetView[];
     producers: readonly ObservedProducer[];
     speed: SpeedMeasurement;
-    ondeleted: () => void;
+    onchanged: () => void;
   };
-  const { presets, producers, speed, ondeleted }: Props = $props();
+  const { presets, producers, speed, onchanged }: Props = $props();
   const { clusterPreferences, router } = getPage();
 
   const menuProducersMax = 10;
@@ -79,7 +79,7 @@
 {#if selected}<PresetCards {presets} {selected} onselect={(preset) => router.setQuery({ preset })} />{/if}
 {#if sides}
   <div class="panels">
-    <PresetCode {sides} {producer} {ondeleted} />
+    <PresetCode {sides} {producer} {onchanged} />
     <PresetComparison {sides} {alternatives} {presets} {speed} />
   </div>
   <PresetBatches {sides} isHeld={speed.isRunning} />

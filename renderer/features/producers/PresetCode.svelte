@@ -4,8 +4,8 @@
   import type { ObservedProducer } from '../../../main/contract/observed-producers.ts';
   import { formatYamlValue } from '../../../main/serde/yaml/edit-yaml.ts';
   import { defaultClientSecurity } from '../../../main/cluster/common/client-security.ts';
-  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
+  import { withErrorNotices } from '../../state/notices.svelte.ts';
   import { searchTabId } from '../../state/topic-search.svelte.ts';
   import { formatList } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -21,8 +21,8 @@
   import type { Sides } from './compared-sides.ts';
   import { describeSideEffects, findLanguage, markCode } from './marked-code.ts';
 
-  type Props = { sides: Sides; producer: ObservedProducer | undefined; ondeleted: () => void };
-  const { sides, producer, ondeleted }: Props = $props();
+  type Props = { sides: Sides; producer: ObservedProducer | undefined; onchanged: () => void };
+  const { sides, producer, onchanged }: Props = $props();
   const { appPreferences, cluster, notices, router } = getPage();
   const model = getModel();
   const [preset, other] = $derived(sides);
@@ -59,10 +59,19 @@
     appPreferences.set('presetLanguage', id);
   }
 
-  function deletePreset(): void {
-    cluster.bridge
-      .request('producers.deletePreset', { name: preset.name })
-      .then(ondeleted, (error: unknown) => notices.refused('The preset was not deleted', toDisplayableError(error)));
+  const request = withErrorNotices(cluster.bridge, notices);
+  async function deletePreset(): Promise<void> {
+    // The props must not be read after this component is gone, and the notice can outlive it.
+    const reload = onchanged;
+    const deleted = await request('producers.deletePreset', { name: preset.name }, 'The preset was not deleted');
+    if (deleted === undefined) return;
+    reload();
+    const restore = async (): Promise<void> => {
+      if ((await request('producers.restorePreset', deleted, 'The preset was not restored')) === undefined) return;
+      reload();
+      router.go('producers', [], { preset: deleted.name });
+    };
+    notices.done(`The preset ${deleted.name} was deleted.`, { label: 'Undo', run: () => void restore() });
   }
 </script>
 
@@ -82,6 +91,9 @@
     <span class="caption">{client?.library}</span>
   </div>
   {#if !preset.isSafe}<p class="warning">{preset.summary}</p>{/if}
+  {#if preset.library !== undefined && preset.library !== 'Java'}
+    <p>The verdict is for {preset.library}. Drills and simulations run these settings as Java’s producer would.</p>
+  {/if}
   {#if producer?.verdict.needsTopicFix}
     <p class="warning">
       The topic {producer.topic} can lose records with any preset.

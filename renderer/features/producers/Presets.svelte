@@ -22,9 +22,9 @@
     /** Null if the brokers do not report their producers. */
     observed: PolledRequestState<readonly ObservedProducer[]> | null;
     speed: SpeedMeasurement;
-    ondeleted: () => void;
+    onchanged: () => void;
   };
-  const { presets, observed, speed, ondeleted }: Props = $props();
+  const { presets, observed, speed, onchanged }: Props = $props();
   const { cluster, clusterPreferences, router } = getPage();
   const model = getModel();
   const id = $props.id();
@@ -99,7 +99,7 @@
       </Card>
     {/if}
   {:else}
-    <PresetCatalog presets={presets.value ?? []} producers={observed?.value ?? []} {speed} {ondeleted} />
+    <PresetCatalog presets={presets.value ?? []} producers={observed?.value ?? []} {speed} {onchanged} />
   {/if}
 </div>
 

@@ -33,7 +33,8 @@
     </Field>
     {#if replace}<FormConsent warning="A preset named {name} exists." label="Replace its settings" />{/if}
     <p class="note">
-      Only the settings for delivery and batching are saved with this cluster, under the Java producer’s names.
+      Only the settings for delivery and batching are saved with this cluster, under the Java producer’s names. The
+      preset keeps its library’s verdict.
     </p>
   </DialogForm>
 </Dialog>
