@@ -1,4 +1,4 @@
-// Follows the tour for new users, and sends its requests. The engine keeps a tour only while a page follows it.
+// Follows the tour for new users, and sends its requests. The engine ends a tour soon after no page follows it.
 
 import type { TourView } from '../../main/contract/tour.ts';
 import { toDisplayableError, type EngineLink } from '../engine/engine-link.ts';
@@ -22,7 +22,7 @@ export class TourFeed {
     this.#notices = notices;
   }
 
-  /** Returns a function that unsubscribes, which ends the tour unless another window follows it. */
+  /** Returns a function that unsubscribes, which ends the tour unless a page follows it again soon. */
   follow(): () => void {
     return this.#bridge.subscribe('tour.changed', (tour) => (this.current = tour));
   }

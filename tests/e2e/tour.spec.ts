@@ -61,7 +61,7 @@ test('the tour leads from a failover to a loss, its fix and the proof', async ({
   }
 });
 
-test('closing the page during the tour starts the broker that it killed', async ({ page, context }) => {
+test('the tour survives a reload, and closing its page starts the broker that it killed', async ({ page, context }) => {
   const app = await TestCluster.app();
   try {
     await page.goto(app.uiUrl);
@@ -69,7 +69,11 @@ test('closing the page during the tour starts the broker that it killed', async 
     await expect(cluster.headline()).toContainText('New here?', eventually);
     await cluster.stage().getByRole('button', { name: 'Kill broker 2' }).click();
     await expect(cluster.headline()).toContainText('then start broker 2 again', eventually);
+    await page.reload();
+    await expect(cluster.headline().getByRole('button', { name: 'Leave the tour' })).toBeVisible(eventually);
     await page.close();
+    const listStates = async () => (await app.status()).brokers.map(({ process }) => process);
+    await expect.poll(listStates, eventually).toEqual(['running', 'running', 'running']);
     const next = new ClusterPage(await context.newPage());
     await next.page.goto(app.uiUrl);
     await expect(next.headline()).toContainText('All 3 brokers are up', eventually);

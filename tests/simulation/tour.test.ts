@@ -65,7 +65,15 @@ async function launch(seed: number, topicNames = ['orders']) {
     async crashPage() {
       unsubscribe();
       hosted.onAudienceChanged();
-      await world.runFor(5000);
+      await world.runFor(15_000);
+    },
+    async reloadPage() {
+      unsubscribe();
+      hosted.onAudienceChanged();
+      await world.runFor(3000);
+      pushes.subscribe('tour.changed', (changed) => (tour = changed));
+      hosted.onAudienceChanged();
+      await world.runFor(15_000);
     },
   };
 }
@@ -127,4 +135,13 @@ test('the tour is neither offered nor begun during a fault', async () => {
   await cluster.settle(cluster.supervisor.addFault(menuFaults['slow-down'](2)));
   expect(read()).toBeNull();
   await expect(begin()).rejects.toThrow('not healthy');
+});
+
+test('the tour continues after a reload of its page', async () => {
+  const { begin, waitFor, reloadPage, read, states } = await launch(1);
+  await begin();
+  await waitFor(/start broker 1 again/);
+  await reloadPage();
+  expect(states()[0]).toBe('killed');
+  expect(JSON.stringify(read())).toContain('start broker 1 again');
 });

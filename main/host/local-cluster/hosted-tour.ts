@@ -14,7 +14,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { isInternalOrSchemasTopic } from '../../core/partitions/internal-topics.ts';
 import { menuFaults } from '../../core/faults/menu-faults.ts';
 import { TourProducer } from '../../drills/clients/tour-producer.ts';
-import type { Runtime } from '../../runtime/runtime.ts';
+import type { Runtime, Timer } from '../../runtime/runtime.ts';
 
 type HostedTourOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
@@ -24,6 +24,9 @@ type HostedTourOptions = {
   readonly startBroker: (brokerId: number) => Promise<void>;
 };
 
+/** The tour outlives its last page by this time, so that it continues after a reload. */
+const reloadGraceMs = 10_000;
+
 export class HostedTour {
   readonly #options: HostedTourOptions;
   #tour: TourView | null = null;
@@ -31,6 +34,7 @@ export class HostedTour {
   /** The process that the tour killed. A broker with another process has been started since, and is left alone. */
   #killed: { readonly id: number; readonly pid: number } | undefined;
   #faultId: string | undefined;
+  #endTimer: Timer | undefined;
   /** Changes run one at a time, so that the end of the tour sees every fault that was requested before it. */
   #lastChange: Promise<unknown> = Promise.resolve();
 
@@ -49,12 +53,21 @@ export class HostedTour {
 
   /** Call this when a subscription to `tour.changed` begins or ends. */
   onAudienceChanged(): void {
-    if (this.#options.pushes.hasReceivers('tour.changed')) return this.#publish(this.#tour);
-    this.#end().catch((error: unknown) => console.error(`highwater: the tour’s fault remains: ${errorMessage(error)}`));
+    const { pushes, runtime } = this.#options;
+    this.#endTimer?.cancel();
+    if (pushes.hasReceivers('tour.changed')) return this.#publish(this.#tour);
+    const end = (): void =>
+      void this.#end().catch((error: unknown) =>
+        console.error(`highwater: the tour’s fault remains: ${errorMessage(error)}`),
+      );
+    // Without a published tour, only a first step that is still in flight remains to be undone.
+    if (this.#tour === null) end();
+    else this.#endTimer = runtime.clock.at(runtime.clock.monotonicMs() + reloadGraceMs, end);
   }
 
   /** Ends the tour because the cluster stops, which also ends its faults. */
   close(): void {
+    this.#endTimer?.cancel();
     [this.#killed, this.#faultId] = [undefined, undefined];
     this.#stopProducer();
     this.#publish(null);
