@@ -1,7 +1,10 @@
-// Warns about ACL changes that affect users whom the entries do not name. With `allow.everyone.if.no.acl.found=true`, a
+// Warns about ACLs that cannot match, and about ACL changes that affect users whom the entries do not name.
+//
+// With `allow.everyone.if.no.acl.found=true`, a
 // resource is open to all users exactly as long as no ACL matches it. Kafka does not report the value of that setting
 // to clients, so the warnings state it as a condition.
 
+import * as v from 'valibot';
 import { capitalize, formatList } from '../core/text/format.ts';
 import type { AclView } from './endpoints/access.ts';
 
@@ -49,6 +52,31 @@ export function warnAboutFirstAcls(added: readonly AclView[], existing: readonly
 export function warnAboutAnonymousAcls(added: readonly AclView[]): string | null {
   if (!added.some(({ principal }) => principal === 'User:*' || principal === 'User:ANONYMOUS')) return null;
   return 'ACLs do not restrict clients without a login, because User:ANONYMOUS is a super user of a local cluster unless you set super.users';
+}
+
+const addressSchema = v.pipe(v.string(), v.ip());
+
+/** Returns a sentence for each name and host that Kafka accepts, but that does not match what it appears to match. */
+export function warnAboutUnmatchedAcls(added: readonly AclView[]): string[] {
+  const warnings = added.flatMap((acl) => [warnAboutAsterisk(acl), warnAboutHost(acl.host)]);
+  return [...new Set(warnings.filter((warning) => warning !== null))];
+}
+
+function warnAboutAsterisk(acl: AclView): string | null {
+  const { resourceType, resourceName, patternType } = acl;
+  if (isWildcard(acl) || !resourceName.includes('*')) return null;
+  return patternType === 'prefixed'
+    ? `Kafka takes the * in the prefix ${resourceName} literally. Leave it out.`
+    : `${resourceName} matches no prefix, but only a ${resourceType} with exactly that name. For a prefix, leave out the * and add a prefixed entry.`;
+}
+
+function warnAboutHost(host: string): string | null {
+  if (host === '*' || host.includes('/')) return null;
+  if (!v.is(addressSchema, host))
+    return `Kafka compares the host with a client’s IP address, so ${host} matches no client. Enter an address, such as 127.0.0.1.`;
+  return host.includes('::')
+    ? `Kafka compares IPv6 addresses as text with all eight groups, such as 0:0:0:0:0:0:0:1, so ${host} matches no client.`
+    : null;
 }
 
 const isSameAcl = (one: AclView, other: AclView): boolean =>

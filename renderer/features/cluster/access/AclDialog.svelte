@@ -10,8 +10,9 @@
   import Dialog from '../../../ui/Dialog.svelte';
   import DialogForm from '../../../ui/DialogForm.svelte';
   import Field from '../../../ui/Field.svelte';
+  import FormWarning from '../../../ui/FormWarning.svelte';
   import type { AclView } from '../../../../main/contract/endpoints/access.ts';
-  import { warnAboutAnonymousAcls } from '../../../../main/contract/acl-warnings.ts';
+  import { warnAboutAnonymousAcls, warnAboutUnmatchedAcls } from '../../../../main/contract/acl-warnings.ts';
   import { buildAclEntries, type AclPurpose, operationsByResource } from '../../../../main/contract/acl-purposes.ts';
 
   let { open = $bindable(), onsaved }: { open: boolean; onsaved: () => Promise<void> } = $props();
@@ -153,7 +154,7 @@
     <Field label="User" hint="* for all users">
       {#snippet control(props)}<input {...props} type="text" spellcheck="false" bind:value={principal} />{/snippet}
     </Field>
-    <Field label="Host" hint="empty: any host">
+    <Field label="Host" hint="an IP address; empty: any">
       {#snippet control(props)}
         <input {...props} type="text" spellcheck="false" placeholder="192.0.2.7" bind:value={host} />
       {/snippet}
@@ -187,6 +188,7 @@
         {/each}
       </ul>
     {/if}
+    {#each warnAboutUnmatchedAcls(acls) as warning (warning)}<FormWarning>{warning}</FormWarning>{/each}
     {#if exemption !== null}<p class="note">{exemption}.</p>{/if}
   </DialogForm>
 </Dialog>

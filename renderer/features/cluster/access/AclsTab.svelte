@@ -59,6 +59,11 @@
   let sort = $state<TableSortOrder | null>({ column: 'principal', descending: false });
   let open = $state(false);
 
+  function describePattern({ patternType, resourceName }: AclView): string {
+    if (patternType === 'prefixed') return 'prefix';
+    return resourceName === '*' ? 'any name' : 'exact name';
+  }
+
   async function restoreAcl(acl: AclView): Promise<void> {
     try {
       await cluster.bridge.request('access.createAcls', { acls: [acl] });
@@ -173,12 +178,12 @@
       {
         id: 'name',
         label: 'Name',
-        tip: 'A trailing * indicates a prefix',
         width: 180,
         grow: true,
-        text: (acl) => (acl.patternType === 'prefixed' ? `${acl.resourceName}*` : acl.resourceName),
+        text: (acl) => acl.resourceName,
         sortBy: (acl) => acl.resourceName,
       },
+      { id: 'pattern', label: 'Matches', width: 110, text: describePattern, sortBy: describePattern },
       { id: 'delete', label: 'Actions', hidesLabel: true, width: 48, cell: deleteCell },
     ] satisfies Column<AclView>[]}
   >

@@ -10,16 +10,19 @@
   import Dialog from '../../../ui/Dialog.svelte';
   import DialogForm from '../../../ui/DialogForm.svelte';
   import Field from '../../../ui/Field.svelte';
+  import FormWarning from '../../../ui/FormWarning.svelte';
   import NumberField from '../../../ui/NumberField.svelte';
-  import { quotaEntityText, quotaKeysForEntity, quotaLabels } from './quota-text.ts';
+  import { formatQuotaValue, quotaEntityText, quotaKeysForEntity, quotaLabels } from './quota-text.ts';
 
   type Props = {
     open: boolean;
     /** The quota to edit, or null to create one. */
     quota: QuotaView | null;
+    /** The cluster's quotas, or null if they could not be read. */
+    quotas: readonly QuotaView[] | null;
     onsaved: () => Promise<void>;
   };
-  let { open = $bindable(), quota, onsaved }: Props = $props();
+  let { open = $bindable(), quota, quotas, onsaved }: Props = $props();
   const { cluster, notices, clusterPreferences } = getPage();
 
   type EntityKind = 'client' | 'user' | 'both' | 'address';
@@ -69,6 +72,17 @@
 
   const changedKeys = $derived(keys.filter((key) => (values[key] ?? null) !== (quota?.values[key] ?? null)));
 
+  /** The limits that the entity of a new quota already has. */
+  const existing = $derived.by(() => {
+    const isSame = (other: QuotaEntityView): boolean =>
+      other.user === entity.user && other.clientId === entity.clientId && other.ip === entity.ip;
+    const known = quota === null ? quotas?.find((each) => isSame(each.entity))?.values : undefined;
+    return keys.flatMap((key) => {
+      const [before, after] = [known?.[key], values[key] ?? known?.[key]];
+      return before === undefined ? [] : { key, before, after };
+    });
+  });
+
   async function save(): Promise<void> {
     await cluster.bridge.request('access.setQuota', {
       entity: { ...entity },
@@ -93,7 +107,7 @@
     columns={2}
     onsubmit={save}
     onclose={close}
-    submit="Save"
+    submit={existing.some(({ before, after }) => before !== after) ? 'Replace' : 'Save'}
     submitting="Saving…"
     disabled={changedKeys.length === 0}
   >
@@ -139,5 +153,22 @@
         bind:value={values[key]}
       />
     {/each}
+    {#if existing.length > 0}
+      <FormWarning>
+        <p>A quota for {quotaEntityText(entity)} exists.</p>
+        <ul>
+          {#each existing as { key, before, after } (key)}
+            {const old = $derived(formatQuotaValue(key, before))}
+            <li>
+              {quotaLabels[key].label}: {after === before
+                ? `${old} stays`
+                : `${formatQuotaValue(key, after)} replaces ${old}`}
+            </li>
+          {/each}
+        </ul>
+      </FormWarning>
+    {:else if quota === null && quotas === null}
+      <FormWarning>The existing quotas have not been read, so this may replace a limit.</FormWarning>
+    {/if}
   </DialogForm>
 </Dialog>

@@ -75,7 +75,7 @@
     {/if}
   {/snippet}
 </DataTable>
-<QuotaDialog bind:open quota={edited} onsaved={reload} />
+<QuotaDialog bind:open quota={edited} quotas={quotas.value} onsaved={reload} />
 
 <style>
   .words {
