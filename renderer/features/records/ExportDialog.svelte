@@ -18,6 +18,7 @@
   import JobStatus from './jobs/JobStatus.svelte';
   import { DialogJob } from './jobs/dialog-job.svelte.ts';
   import type { PlanOf } from '../../../main/contract/record-job-views.ts';
+  import { describeExportScope, type ExportScope } from './export-words.ts';
   import { requireLoadable } from './full-records.ts';
   import { toSelection } from '../../../main/records/common/selection.ts';
   import { mergeRecordsInLogOrder } from '../../../main/records/common/log-order.ts';
@@ -33,7 +34,6 @@
   const job = new DialogJob(getPage());
   const model = getModel();
 
-  type ExportScope = 'chosen' | 'shown' | 'all' | 'range';
   let selectedScope = $state<ExportScope | null>(null);
   /** Only the list holds the latest value of each key, so that view exports its rows. */
   const unselectedScope = $derived(feed.query?.from.kind === 'latest' ? 'shown' : 'all');
@@ -89,15 +89,7 @@
         { value: 'all', label: searching ? 'All that match' : 'All' },
         { value: 'range', label: 'A range of offsets' },
       ]}
-      meaning={{
-        chosen: 'The rows that you selected.',
-        shown: 'The rows that the list has loaded.',
-        all:
-          query?.from.kind === 'latest'
-            ? 'This includes the older values of each key.'
-            : 'From the first offset to the last.',
-        range: 'The filters do not apply.',
-      }[scope]}
+      meaning={query === null ? '' : describeExportScope(scope, query)}
     />
     {#if scope === 'range'}
       <div class="line">

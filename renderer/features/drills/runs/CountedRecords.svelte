@@ -117,8 +117,10 @@
   <PanelHead title={words?.title ?? 'Records'} edge={false}>
     {#snippet actions()}
       {#if rows.length > 0}
-        <Menu items={exports}>
-          {#snippet trigger({ props })}<Button {...props} size="small">Export records</Button>{/snippet}
+        <Menu items={exports} heading={topics.length > 1 ? `Only the records of ${topic}` : `The records of ${topic}`}>
+          {#snippet trigger({ props })}<Button {...props} size="small">
+              {topics.length > 1 ? 'Export this topic' : 'Export records'}
+            </Button>{/snippet}
         </Menu>
       {/if}
       <CloseButton label="Close the list of records" onclick={onclose} />
