@@ -134,7 +134,7 @@ function describeFastestTopics(
 ): string {
   const phrases = topics.flatMap((topic) => {
     const [growth, retention] = [figures.get(topic.name)?.growth ?? null, retentionOf(topic)];
-    if (growth === null || growth.bytes === 0) return [];
+    if (growth === null || bytesPerDay(growth) === 0) return [];
     const keeps = retention === null ? '' : `, retention: ${formatKeptRecords(retention)}`;
     return `${topic.name} (${formatGrowth(growth)} in the last ${formatGrowthPeriod(growth.periodMs)}${keeps})`;
   });

@@ -16,7 +16,12 @@ export type LastWrite =
   { readonly kind: 'observed' | 'timestamp'; readonly wallMs: number } | { readonly kind: 'empty' } | UnknownFigure;
 
 /** The bytes that were added to the leaders' logs. Removed records are not subtracted. */
-export type TopicGrowth = { readonly bytes: number; readonly periodMs: number };
+export type TopicGrowth = {
+  readonly bytes: number;
+  readonly periodMs: number;
+  /** Set if all bytes arrived at one time, which gives no rate. */
+  readonly isSingleBurst?: true;
+};
 
 export type KeptRecords = Pick<RetentionConfigs, 'deletes' | 'compacts' | 'retentionMs' | 'retentionBytes'>;
 
@@ -29,10 +34,13 @@ export type TopicActivity = {
   readonly keeps?: ({ readonly kind: 'known' } & KeptRecords) | UnknownFigure;
 };
 
-export const bytesPerDay = ({ bytes, periodMs }: TopicGrowth): number => (bytes / periodMs) * dayMs;
+/** A single burst is not extrapolated. */
+export const bytesPerDay = ({ bytes, periodMs, isSingleBurst }: TopicGrowth): number =>
+  isSingleBurst ? 0 : (bytes / periodMs) * dayMs;
 
 export function formatGrowth(growth: TopicGrowth | null): string {
   if (growth === null) return 'unknown';
+  if (growth.isSingleBurst) return `${formatBytes(growth.bytes)} once`;
   return growth.bytes === 0 ? 'none' : `${formatBytes(bytesPerDay(growth))} per day`;
 }
 
@@ -44,6 +52,7 @@ export function formatGrowthPeriod(periodMs: number): string {
 /** Returns a phrase that follows the name of a topic. */
 export function describeGrowth(growth: TopicGrowth): string {
   const period = formatGrowthPeriod(growth.periodMs);
+  if (growth.isSingleBurst) return `grew by ${formatGrowth(growth)} in the last ${period}, so its rate is unknown`;
   return growth.bytes === 0
     ? `did not grow in the last ${period}`
     : `grows by ${formatGrowth(growth)} in each copy, at the rate of the last ${period}`;

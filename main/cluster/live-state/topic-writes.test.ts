@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { formatGrowth } from '../../contract/topic-activity.ts';
 import type { ObservedReplica } from './cluster-report.ts';
 import { TopicWrites } from './topic-writes.ts';
 
@@ -62,4 +63,14 @@ test('a recreated topic starts again', () => {
   report(20_000, 2, 20);
   report(22_000, 7, 70, 'second');
   expect([writes.lastWriteWallMs('orders'), writes.growth('orders')]).toEqual([null, null]);
+});
+
+test('one write is not extrapolated to a day, but repeated writes are', () => {
+  const { writes, report } = createReporter();
+  report(0, 0, 0);
+  report(10_000, 1, 80);
+  report(20_000, 1, 80);
+  expect(formatGrowth(writes.growth('orders'))).toBe('80 B once');
+  report(30_000, 2, 160);
+  expect(formatGrowth(writes.growth('orders'))).toContain('per day');
 });

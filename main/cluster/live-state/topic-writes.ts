@@ -10,19 +10,32 @@ import type { KnownBroker } from './known-broker.ts';
 /** A rate from a shorter period would be mostly noise. */
 const growthPeriodMsMin = 15_000;
 const growthPeriodMsMax = 15 * 60_000;
+/** Growth within this time counts as one burst, because the leaders of one write report it at different times. */
+const burstMs = 5000;
 const markIntervalMs = 60_000;
 /** A write that is noticed after a longer pause between two reports has no known time. */
 const reportPauseMsMax = 2 * 60_000;
 
-type Mark = { readonly wallMs: number; readonly addedBytes: number };
+type Mark = { readonly wallMs: number; readonly addedBytes: number; readonly burstCount: number };
 type Topic = {
   readonly topicId: string;
   readonly logEnds: Map<number, number>;
   writtenWallMs: number | null;
   addedBytes: number;
+  burstCount: number;
+  burstStartWallMs: number;
   /** Earlier values of `addedBytes`, the oldest first. Every size has been known since the first. */
   marks: Mark[];
 };
+
+const markOf = ({ addedBytes, burstCount }: Topic, wallMs: number): Mark => ({ wallMs, addedBytes, burstCount });
+
+function addGrowth(topic: Topic, bytes: number, wallMs: number): void {
+  topic.addedBytes += bytes;
+  if (Math.abs(wallMs - topic.burstStartWallMs) < burstMs) return;
+  topic.burstCount++;
+  topic.burstStartWallMs = wallMs;
+}
 
 /** Whether every partition has a working leader that reports its size. */
 export function areSizesKnown(topic: TopicReport | undefined, brokers: ReadonlyMap<number, KnownBroker>): boolean {
@@ -66,8 +79,8 @@ export class TopicWrites {
       }
       // Replicas differ in size, so a new leader is compared with its own size as a follower.
       const previousBytes = previous?.sizeBytes ?? null;
-      if (sizeBytes === null || previousBytes === null) topic.marks = [{ wallMs, addedBytes: topic.addedBytes }];
-      else topic.addedBytes += Math.max(0, sizeBytes - previousBytes);
+      if (sizeBytes === null || previousBytes === null) topic.marks = [markOf(topic, wallMs)];
+      else if (sizeBytes > previousBytes) addGrowth(topic, sizeBytes - previousBytes, wallMs);
     }
   }
 
@@ -78,7 +91,7 @@ export class TopicWrites {
     this.#markedWallMs = wallMs;
     for (const topic of this.#topics.values()) {
       const recent = topic.marks.filter((mark) => mark.wallMs <= wallMs && wallMs - mark.wallMs <= growthPeriodMsMax);
-      topic.marks = [...recent, { wallMs, addedBytes: topic.addedBytes }];
+      topic.marks = [...recent, markOf(topic, wallMs)];
     }
   }
 
@@ -96,7 +109,10 @@ export class TopicWrites {
     const first = topic?.marks[0];
     if (topic === undefined || first === undefined || !this.#isMeasurable(name)) return null;
     const periodMs = this.#sizesReadWallMs - first.wallMs;
-    return periodMs < growthPeriodMsMin ? null : { bytes: topic.addedBytes - first.addedBytes, periodMs };
+    if (periodMs < growthPeriodMsMin) return null;
+    const bytes = topic.addedBytes - first.addedBytes;
+    const isSingleBurst = bytes > 0 && topic.burstCount - first.burstCount < 2;
+    return { bytes, periodMs, ...(isSingleBurst && { isSingleBurst }) };
   }
 
   /** Returns the growth of the topics for which it is known. */
@@ -112,7 +128,15 @@ export class TopicWrites {
   #topicOf({ topic: name, topicId }: ObservedReplica): Topic {
     const known = this.#topics.get(name);
     if (known?.topicId === topicId) return known;
-    const topic: Topic = { topicId, logEnds: new Map(), writtenWallMs: null, addedBytes: 0, marks: [] };
+    const topic: Topic = {
+      topicId,
+      logEnds: new Map(),
+      writtenWallMs: null,
+      addedBytes: 0,
+      burstCount: 0,
+      burstStartWallMs: -Infinity,
+      marks: [],
+    };
     this.#topics.set(name, topic);
     return topic;
   }
