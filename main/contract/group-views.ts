@@ -37,7 +37,7 @@ export type OffsetResetRow = {
   readonly after: number;
   readonly logStartOffset: number;
   readonly logEndOffset: number;
-  /** The number of offsets that the reset skips. */
+  /** The number of offsets that the reset skips. Without a committed offset, they are counted from the log start. */
   readonly skipped: number;
   /** The number of offsets that will be consumed again. */
   readonly readAgain: number;

@@ -16,6 +16,7 @@ import { describeGroup } from './group-description.ts';
 import { requireOffsetsTopic } from './read-coordinator-topics.ts';
 import { planOffsetReset, type PartitionOffsetsForReset, planPreviewedReset } from './offset-reset.ts';
 import { OffsetUndoHistory, type OffsetChangeStore } from './offset-undo-history.ts';
+import { OwnCommits } from './own-commits.ts';
 import { listOffsets, type TopicPartition } from '../client/partition-leaders.ts';
 import type { Previewed } from '../../contract/previewed.ts';
 
@@ -32,6 +33,7 @@ type GroupHandlers = Pick<
 >;
 
 export class GroupAdmin {
+  readonly ownCommits = new OwnCommits();
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #coordinator: GroupCoordinatorClient;
@@ -49,6 +51,7 @@ export class GroupAdmin {
       clock,
       store,
       coordinator: this.#coordinator,
+      ownCommits: this.ownCommits,
       countMembers: async (groupId) => {
         const { members, state, areMembersHidden } = await this.#describe(groupId);
         return areMembersHidden === true && state !== 'Empty' ? null : members.length;
@@ -95,12 +98,11 @@ export class GroupAdmin {
         : planPreviewedReset(partitions, previewed);
     if (rows.length === 0) throw new ClusterError('NOTHING_TO_RESET', 'no partition matches the selection');
     const change = this.#undo.recordChange(groupId, 'reset', committed, rows);
-    const errors = await this.#coordinator.commit(
-      groupId,
-      rows.map(({ topic, partition, after }) => {
-        return { topic, partition, committedOffset: after, committedLeaderEpoch: -1, metadata: '' };
-      }),
-    );
+    const offsets = rows.map(({ topic, partition, after }) => {
+      return { topic, partition, committedOffset: after, committedLeaderEpoch: -1, metadata: '' };
+    });
+    this.ownCommits.record(groupId, offsets);
+    const errors = await this.#coordinator.commit(groupId, offsets);
     this.#undo.removeRejectedOffsets(change, errors);
     const nameOf = (errorCode = -1): string | null => (errorCode === ErrorCode.NONE ? null : errorName(errorCode));
     return { rows: rows.map((row, index) => ({ ...row, error: nameOf(errors[index]) })) };

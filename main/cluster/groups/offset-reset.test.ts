@@ -33,8 +33,9 @@ it('a reset plan excludes deleted records from its counts of skipped and reconsu
   expect(plan({ to: 'earliest' }, { committed: 4 })).toEqual([10, 0, 0]);
 });
 
-it('a reset plan reports zero skipped and zero reconsumed records for a partition without a committed offset', () => {
-  expect(plan({ to: 'latest' }, { committed: null })).toEqual([80, 0, 0]);
+it('a reset plan counts the skipped records of a partition without a committed offset from the log start', () => {
+  expect(plan({ to: 'latest' }, { committed: null })).toEqual([80, 70, 0]);
+  expect(plan({ to: 'earliest' }, { committed: null })).toEqual([10, 0, 0]);
 });
 
 it('a reset plan does not count offsets beyond the log end as reconsumed', () => {

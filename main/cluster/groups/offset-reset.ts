@@ -62,8 +62,8 @@ function planRow(offsets: PartitionOffsetsForReset, target: OffsetResetTarget): 
   const after = Math.min(Math.max(targetOffset(offsets, target), logStartOffset), logEndOffset);
   // The offset from which skipped and reconsumed records are counted. Clamp it to the log's offset range, because no
   // records exist outside that range. A committed offset can exceed the log end offset, for example after an unclean
-  // leader election truncated the log.
-  const from = Math.min(Math.max(committed ?? after, logStartOffset), logEndOffset);
+  // leader election truncated the log. A group without a committed offset has processed none of the log's records.
+  const from = Math.min(Math.max(committed ?? logStartOffset, logStartOffset), logEndOffset);
   return {
     topic,
     partition,

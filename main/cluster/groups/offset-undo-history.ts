@@ -10,6 +10,7 @@ import type { TopicPartition } from '../client/partition-leaders.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { CommittedOffsets, GroupCoordinatorClient } from './group-coordinator.ts';
 import { planOffsetUndo, appendOffsetChange, type ChangedOffset, type OffsetChange } from './offset-changes.ts';
+import type { OwnCommits } from './own-commits.ts';
 
 /** Persists the history of offset changes across restarts. */
 export type OffsetChangeStore = {
@@ -22,6 +23,7 @@ type OffsetUndoHistoryOptions = {
   readonly clock: Clock;
   readonly coordinator: GroupCoordinatorClient;
   readonly store: OffsetChangeStore;
+  readonly ownCommits?: OwnCommits;
   countMembers(groupId: string): Promise<number | null>;
 };
 
@@ -146,6 +148,7 @@ export class OffsetUndoHistory {
     const toCommit = offsets.flatMap(({ topic, partition, before }) =>
       before ? [{ topic, partition, ...before }] : [],
     );
+    this.#options.ownCommits?.record(groupId, toCommit);
     const errors = toCommit.length === 0 ? [] : await coordinator.commit(groupId, toCommit);
     // If some offsets were rejected, this throws and the change stays saved, so the user can repeat the undo to restore
     // the rest.

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { GroupStatus, GroupView } from '../../contract/views.ts';
+import { OwnCommits } from '../groups/own-commits.ts';
 import { MonitoredGroups } from './monitored-groups.ts';
 
 type Offsets = readonly [committed: number, end: number, start?: number];
@@ -7,6 +8,7 @@ type Options = {
   readonly hasMembers?: boolean;
   readonly hasUnreadRecord?: boolean | null;
   readonly isRead?: boolean;
+  readonly ownCommits?: OwnCommits;
   readonly ownerAt?: (second: number, partition: number) => string;
   /** Returns null while no coordinator lists the group. */
   readonly coordinatorAt?: (second: number) => number | null;
@@ -38,7 +40,8 @@ function observe(seconds: number, offsetsAt: (second: number) => readonly Offset
     };
     groups.update(group.coordinator < 0 ? [] : [group], second * 1000);
     const progress = groups.get('billing')?.progress;
-    return progress?.observe(group, second * 1000, { lookUp, isRead: options.isRead }).status ?? null;
+    const isOwnCommit = options.ownCommits?.take(group);
+    return progress?.observe(group, second * 1000, { lookUp, isRead: options.isRead, isOwnCommit }).status ?? null;
   });
 }
 
@@ -110,6 +113,18 @@ test('a group without members is reported as stopped unless offsets are still be
   expect(observe(20, () => [[5, 10]], options).indexOf('stopped')).toBe(10);
   expect(observe(20, (second) => [[second < 15 ? 5 : 8, 10]], options).at(-1)).toBe('stopped');
   expect(observe(20, (second) => [[lastCommit(second) * 10, 1000]], options).at(-1)).toBe('catching-up');
+});
+
+test('two resets in a row are not taken for a consumer that then stops committing', () => {
+  const ownCommits = new OwnCommits();
+  const offsetsAt = (second: number): Offsets[] => {
+    const committedOffset = second < 15 ? 5 : second < 20 ? 8 : 9;
+    if (second === 15 || second === 20)
+      ownCommits.record('billing', [{ topic: 'orders', partition: 0, committedOffset }]);
+    return [[committedOffset, 10 + second]];
+  };
+  expect(observe(120, offsetsAt, { hasMembers: false, ownCommits }).slice(10)).toEqual(Array(111).fill('stopped'));
+  expect(observe(120, offsetsAt, { hasMembers: false })).toContain('falling-behind');
 });
 
 test('a group has the status "rewound" for a minute after a committed offset decreases', () => {

@@ -22,6 +22,8 @@ export type GroupSurroundings = {
   readonly isRead?: boolean | undefined;
   /** True if a client that has committed without membership is still connected. */
   readonly hasConnectedCommitter?: boolean | undefined;
+  /** True if the offsets that are new in this observation come from a reset that Highwater has made. */
+  readonly isOwnCommit?: boolean | undefined;
   /** Absent if the brokers have observed nothing that belongs to the group. */
   readonly activity?: GroupActivity | undefined;
   /** True if the brokers report no fetches at all, so the offsets are the only evidence. */
@@ -210,7 +212,7 @@ export class GroupStatusTracker {
       isTopicVisible !== undefined && (subscribed.size === 0 || ![...subscribed].every(isTopicVisible));
     // Kafka does not describe the subscriptions of a classic group during a rebalance.
     const isSubscriptionUnknown = group.members.length > 0 && group.state !== 'Stable' && subscribed.size === 0;
-    const abandonedMs = this.#trackAbandonment(isEmpty, nowMs);
+    const abandonedMs = this.#trackAbandonment(isEmpty, nowMs, surroundings.isOwnCommit === true);
     this.#steadyUntilMs =
       abandonedMs === undefined || isRead || observed?.isActive === true
         ? -Infinity
@@ -357,13 +359,13 @@ export class GroupStatusTracker {
   }
 
   /** Returns how long the group has had no members, or undefined if a consumer is active. */
-  #trackAbandonment(isEmpty: boolean, nowMs: number): number | undefined {
+  #trackAbandonment(isEmpty: boolean, nowMs: number, isReset: boolean): number | undefined {
     if (!isEmpty) {
       this.#emptySinceMs = null;
       this.#memberlessCommitsMs = [];
       return undefined;
     }
-    const hasCommitted = (this.#members.get(null)?.endedWaitMs ?? Infinity) !== Infinity;
+    const hasCommitted = !isReset && (this.#members.get(null)?.endedWaitMs ?? Infinity) !== Infinity;
     if (this.#emptySinceMs === null) this.#emptySinceMs = nowMs;
     else if (hasCommitted) this.#memberlessCommitsMs = [...this.#memberlessCommitsMs, nowMs].slice(-2);
     // A group without members may still be consuming, through manually assigned partitions. Require two commits as

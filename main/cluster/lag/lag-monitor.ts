@@ -52,6 +52,8 @@ export type LagMonitorOptions = {
   consumerSignals?(): readonly ConsumerSignal[] | null;
   /** Whether a page shows the cluster. Without one, only watched groups cost requests about transactions. */
   hasPage?(): boolean;
+  /** Whether Highwater itself has just committed the group's current offsets. */
+  isOwnCommit?(group: GroupView): boolean;
 };
 
 const saveIntervalMs = 5 * 60_000;
@@ -240,6 +242,7 @@ export class LagMonitor {
               view.clients.services.haveMembersExited(group.groupId, clientId) === true ||
               hasClientExited(this.#options.consumerSignals?.() ?? [], group.groupId, clientId, sinceMs),
             activity: view.consumers.find(group.groupId),
+            isOwnCommit: this.#options.isOwnCommit?.(group),
             hasConnectedCommitter: this.#groupsWithCommitter.has(group.groupId),
           });
       state.dueMs = isOld ? Infinity : state.progress.steadyUntilMs;

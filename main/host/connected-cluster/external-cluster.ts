@@ -213,6 +213,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
       files: historyDirectory === null ? null : { disk: runtime.disk, pathOf: (name) => historyDirectory.file(name) },
       onViewChange: () => this.#flushDelta(),
       hasPage: () => this.#pushes.hasReceivers('cluster.delta'),
+      isOwnCommit: (group) => this.#groups.ownCommits.take(group),
       onAlert: (alert) => this.#pushes.push('groups.alert', alert),
     });
     const addClient: typeof clientOf = (clientId, overrides) => {

@@ -124,6 +124,7 @@ export class LocalClusterHandlers {
       files: { disk: runtime.disk, pathOf: (name) => directory.file(name) },
       onViewChange: options.onViewChange,
       onAlert: options.onGroupAlert,
+      isOwnCommit: (group) => this.#groups.ownCommits.take(group),
       consumerSignals: () =>
         supervisor.view.facts.engine?.name === 'apache-kafka' ? null : [...supervisor.consumerSignals.values()].flat(),
     });

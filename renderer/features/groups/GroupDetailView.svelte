@@ -21,6 +21,7 @@
   import GroupDiagnosis from './GroupDiagnosis.svelte';
   import { chooseGroupStyle } from './group-headline.ts';
   import GroupIncident from './GroupIncident.svelte';
+  import GroupReset from './GroupReset.svelte';
   import GroupLag from './GroupLag.svelte';
   import GroupMemberChanges from './GroupMemberChanges.svelte';
   import GroupMembers from './GroupMembers.svelte';
@@ -217,6 +218,7 @@
   <GroupReaders {groupId} />
   {#if group.diagnosis}<GroupDiagnosis diagnosis={group.diagnosis} awaitedMembers={group.awaitedMembers} />{/if}
   {#if group.lastIncident}<GroupIncident incident={group.lastIncident} />{/if}
+  <GroupReset {groupId} version={offsetsVersion} />
   <TabPanel id={uid} current={tab}>
     {#if tab === 'members'}<GroupMembers {group} />
     {:else if tab === 'rebalances' && isPolled}<GroupMemberChanges {events} />

@@ -3,20 +3,10 @@
   import { describeIncident } from '../../../main/cluster/common/group-status-words.ts';
   import type { GroupIncident } from '../../../main/contract/views.ts';
   import { getModel } from '../../state/context.ts';
+  import GroupNote from './GroupNote.svelte';
 
   const { incident }: { incident: GroupIncident } = $props();
   const model = getModel();
 </script>
 
-<p role="note">{describeIncident(incident, model.current.facts.wallMs)}</p>
-
-<style>
-  p {
-    flex: none;
-    padding: 6px 16px;
-    border-bottom: 1px solid var(--line);
-    color: var(--text-2);
-    font-size: var(--size-table);
-    overflow-wrap: anywhere;
-  }
-</style>
+<GroupNote>{describeIncident(incident, model.current.facts.wallMs)}</GroupNote>

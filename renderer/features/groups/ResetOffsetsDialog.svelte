@@ -233,7 +233,14 @@
           { id: 'before', label: 'Committed', width: 110, align: 'end', text: (row) => formatCount(row.before) },
           { id: 'after', label: 'New offset', width: 110, align: 'end', text: (row) => formatCount(row.after) },
           { id: 'again', label: 'Read again', width: 100, align: 'end', text: (row) => formatCount(row.readAgain) },
-          { id: 'skipped', label: 'Skipped', width: 100, align: 'end', text: (row) => formatCount(row.skipped) },
+          {
+            id: 'skipped',
+            label: 'Skipped',
+            tip: 'Counted from the start of the log if there is no committed offset',
+            width: 100,
+            align: 'end',
+            text: (row) => formatCount(row.skipped),
+          },
         ] satisfies Column<OffsetResetRow>[]}
       >
         {#snippet empty()}<p class="none">
