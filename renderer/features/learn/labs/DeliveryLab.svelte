@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
+  import { untrack } from 'svelte';
   import {
     deliveryLabConsumers,
     generateDeliverySemanticsDrill,
@@ -16,18 +17,20 @@
   import type { DrillRunSummary, LedgerCounts } from '../../../../main/contract/drill-views.ts';
   import { getPage } from '../../../state/context.ts';
   import { RequestState } from '../../../state/loaded.svelte.ts';
-  import { runStateLabels } from '../../drills/drill-words.ts';
+  import { findShownRunState, runStateLabels } from '../../drills/drill-words.ts';
   import { formatDeliveryOutcomes, deliveryOutcomeSummary } from './ledger-sentences.ts';
   import Button from '../../../ui/Button.svelte';
+  import EmptyState from '../../../ui/EmptyState.svelte';
   import RefusalBox from '../../../ui/RefusalBox.svelte';
   import SplitPane from '../../../ui/SplitPane.svelte';
+  import { findLabResult, rememberLabResult, type LabResult } from './lab-results.ts';
   import LabFrame from './LabFrame.svelte';
   import LedgerBar from './LedgerBar.svelte';
   import LedgerView from './LedgerView.svelte';
   import type { Placement } from '../../../../main/contract/placement.ts';
   import RunButton from '../../experiments/RunButton.svelte';
 
-  const { cluster, drills: feed, router } = getPage();
+  const { cluster, clusterPreferences, drills: feed, router } = getPage();
   const runs = new RequestState<readonly DrillRunSummary[]>();
 
   const activeRun = $derived(feed.isRunning ? feed.run : null);
@@ -38,15 +41,37 @@
 
   const latestRuns = $derived(
     new Map(
-      deliveryFaults.map(({ name }) => [name, runs.value?.find(({ drill }) => drill === deliveryDrillName(name))]),
+      deliveryFaults.map(({ name }) => [
+        name,
+        findLabResult(clusterPreferences, runs.value ?? [], deliveryDrillName(name)),
+      ]),
     ),
   );
-  const ledgerOf = ({ name }: DeliveryLabFault, { client }: DeliveryLabClient): LedgerCounts | undefined =>
-    latestRuns.get(name)?.ledgers.find((each) => each.client === client);
+  /** The figures of a run that ended early are partial, and would be taken for the fault's result. */
+  const findResult = ({ name }: DeliveryLabFault): LabResult | null => {
+    const run = latestRuns.get(name);
+    return run?.state === 'aborted' || run?.isDisturbed ? null : (run ?? null);
+  };
+  const ledgerOf = (fault: DeliveryLabFault, { client }: DeliveryLabClient): LedgerCounts | undefined =>
+    findResult(fault)?.ledgers.find((each) => each.client === client);
   const isRunning = ({ name }: DeliveryLabFault): boolean => activeRun?.drill === deliveryDrillName(name);
+  /** The lab stops only its own runs, and never another drill or an on-call exercise. */
+  const isLabRunning = $derived(activeRun === null ? busy : deliveryFaults.some(isRunning));
+
+  function describeMissingResult(fault: DeliveryLabFault): string {
+    if (isRunning(fault)) return 'running';
+    const run = latestRuns.get(fault.name);
+    return run ? runStateLabels[findShownRunState(run)].toLowerCase() : 'not run yet';
+  }
 
   $effect(() => {
     if (activeRun === null) void runs.load(cluster.bridge.request('drill.runs', {}).then((response) => response.runs));
+  });
+  $effect(() => {
+    const kept = runs.value;
+    if (kept === null || !clusterPreferences.isLoaded) return;
+    for (const { name } of deliveryFaults)
+      untrack(() => rememberLabResult(clusterPreferences, kept, deliveryDrillName(name)));
   });
 
   function start(faults: readonly DeliveryLabFault[], placement: Placement): Promise<void> {
@@ -67,7 +92,7 @@
   const chosenClientConfig = $derived(
     [...deliveryLabProducers, ...deliveryLabConsumers].find(({ client }) => client === cellParts[1]),
   );
-  const chosenRun = $derived(chosenFault ? latestRuns.get(chosenFault.name) : undefined);
+  const chosenRun = $derived(chosenFault && findResult(chosenFault));
 
   function runButtonText(fault: DeliveryLabFault): string {
     if (isRunning(fault)) return 'Running';
@@ -77,11 +102,12 @@
 </script>
 
 {#snippet actions()}
-  {#if busy}
+  {#if isLabRunning}
     <Button onclick={stop}>Stop and heal</Button>
   {:else}
     <RunButton
       source={deliveryFaults[0] && generateDeliverySemanticsDrill(deliveryFaults[0])}
+      disabled={busy}
       onrun={(placement) => start(deliveryFaults, placement)}
     >
       <Play size={14} /> Run all five faults
@@ -114,7 +140,7 @@
                 </strong>
                 <LedgerBar {ledger} />
               </button>
-            {:else}<span class="none">{isRunning(fault) ? 'running' : 'not run yet'}</span>{/if}
+            {:else}<span class="none">{describeMissingResult(fault)}</span>{/if}
           </td>
         {/each}
       </tr>
@@ -154,7 +180,9 @@
   </div>
 {/snippet}
 {#snippet details()}
-  {#if chosenRun && chosenClientConfig && chosenFault}
+  {#if runs.value?.every(({ runId }) => runId !== chosenRun?.runId)}
+    <EmptyState title="This run is no longer kept">Run the fault again to see its records.</EmptyState>
+  {:else if chosenRun && chosenClientConfig && chosenFault}
     {#key chosenRun.runId}<LedgerView
         runId={chosenRun.runId}
         client={chosenClientConfig.client}

@@ -39,6 +39,8 @@
 
   const event = $derived(rebalanceEvents.find(({ name }) => name === router.query('event')) ?? rebalanceEvents[0]);
   const activeRun = $derived(feed.isRunning ? feed.run : null);
+  /** The lab stops only its own runs, and never another drill or an on-call exercise. */
+  const isLabRunning = $derived(rebalanceEvents.some(({ name }) => activeRun?.drill === rebalanceDrillName(name)));
 
   $effect(() => {
     // Load the latest results for the selected scenario, such as a member joining. This effect runs again when a run
@@ -57,7 +59,8 @@
   const liveRun = $derived(event && activeRun?.drill === rebalanceDrillName(event.name) ? activeRun : null);
   const pictures = $derived.by(() => {
     const shown = liveRun ?? lastRun.value;
-    if (!shown) return [];
+    // The pauses of a run that was stopped are incomplete.
+    if (!shown || (shown !== liveRun && shown.state === 'aborted')) return [];
     // After its last step, the drill stops the groups.
     const atMs = shown.state === 'running' ? Infinity : (shown.steps.at(-1)?.endMs ?? Infinity);
     return new RecordedConsumers(shown.samples).at(atMs, shown.topics[0] ?? '');
@@ -94,10 +97,10 @@
     >
       Replay
     </Button>{/if}
-  {#if activeRun}
+  {#if isLabRunning}
     <Button onclick={() => void cluster.bridge.request('drill.abort', {})}>Stop</Button>
   {:else}
-    <RunButton source={event && generateRebalanceComparisonDrill(event)} onrun={run}>
+    <RunButton source={event && generateRebalanceComparisonDrill(event)} disabled={activeRun !== null} onrun={run}>
       <Play size={14} /> Run it
     </RunButton>
   {/if}
@@ -133,6 +136,8 @@
       </p>
       {#if timeouts !== null}<p class="note">{timeouts}</p>{/if}
     {:else if liveRun}<EmptyState title="Starting the groups" />
+    {:else if lastRun.value?.state === 'aborted'}
+      <EmptyState title="The last run was stopped">Run it to the end to compare the protocols.</EmptyState>
     {:else if lastRun.value}<EmptyState title="The last run did not record its partitions">
         Run it again to compare the three protocols.
       </EmptyState>
