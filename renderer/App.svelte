@@ -6,15 +6,18 @@
   import { onMount, untrack } from 'svelte';
   import type { AppState } from './state/context.ts';
   import { rememberRoute } from './state/reopen-route.svelte.ts';
+  import { followRenamedDrill } from './features/drills/drafts/open-drill.ts';
   import WorkspaceShell from './WorkspaceShell.svelte';
   import ErrorBoundary from './ui/ErrorBoundary.svelte';
   import { IncidentCluster } from './state/incident-cluster.svelte.ts';
 
   const { owners }: { owners: AppState } = $props();
-  const { appPreferences, kept, preferences, router, workspaces } = untrack(() => owners);
+  const { appPreferences, kept, preferences, router, userDrills, workspaces } = untrack(() => owners);
   preferences.apply();
   kept.remember(appPreferences);
   rememberRoute(router, appPreferences, workspaces);
+  userDrills.onRenamed = (from, to) => followRenamedDrill({ appPreferences, router }, from, to);
+  onMount(() => userDrills.follow());
   onMount(() => router.follow());
   onMount(() => workspaces.follow());
   const workspace = $derived(router.route.workspace);
@@ -35,6 +38,8 @@
     }
   });
 </script>
+
+<svelte:window onfocus={() => void userDrills.reload()} onpagehide={() => userDrills.saveBeforeClosing()} />
 
 {#key `${workspace ?? ''} ${workspaces.restartsOf(workspace)} ${incident ?? ''}`}
   <ErrorBoundary resetKey={router.route}><WorkspaceShell {owners} {workspace} {incident} /></ErrorBoundary>

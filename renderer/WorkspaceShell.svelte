@@ -101,7 +101,7 @@
         ownScreen.confirmDataLoss(ownCluster.model && promptForDiskLoss(loss, ids, ownCluster.model, hidden)),
       () => ownCluster.model?.topics ?? [],
     );
-    const drills = new DrillProgressTracker(link, owners.kept);
+    const drills = new DrillProgressTracker(link, owners.userDrills);
     const probes = new ProbeProgressTracker(link);
     const thisWorkspace = {
       cluster: ownCluster,
@@ -151,13 +151,6 @@
   /** Whether the screen that lists all clusters is shown. That screen does not need a running cluster. */
   const showsClusterList = $derived(router.route.screen === 'workspaces');
   const isLocal = $derived(thisWorkspace?.settings.kind === 'local' || cluster.model?.facts.external === null);
-  const showsDrills = $derived(router.route.screen === 'drills' && isLocal);
-  $effect(() => {
-    if (!showsDrills || !page.appPreferences.isLoaded) return;
-    // Validate the drill drafts that were restored from an earlier session. Ignore a failed request, because each draft
-    // is validated again before it runs.
-    untrack(() => void page.drills.drafts.checkRestored().catch(() => undefined));
-  });
   const isStopped = $derived(thisWorkspace !== null && thisWorkspace.figures === null);
   const hasCluster = $derived(cluster.model !== null && !isStopped);
   const showsStoppedDrills = $derived(isStopped && isLocal && opensWhileStopped(router.route));

@@ -13,6 +13,7 @@ import { PreferenceStore } from './state/preference-store.svelte.ts';
 import { Preferences } from './state/preferences.svelte.ts';
 import { Router } from './state/router.svelte.ts';
 import { SavedSchemas } from './state/schemas.svelte.ts';
+import { UserDrills } from './state/user-drills.svelte.ts';
 import { WorkspaceActions } from './state/workspace-actions.svelte.ts';
 import { WorkspacesState } from './state/workspaces.svelte.ts';
 import { announceStart } from './state/start-notice.ts';
@@ -55,6 +56,7 @@ mount(App, {
     owners: {
       link,
       kept: new UnsavedInput(),
+      userDrills: new UserDrills(link, notices),
       notices,
       appPreferences: preferenceStore,
       preferences: new Preferences(preferenceStore),

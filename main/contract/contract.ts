@@ -40,6 +40,7 @@ import { segmentEndpointInputs, type SegmentEndpointOutputs } from './endpoints/
 import { topicEndpointInputs, type TopicEndpointOutputs } from './endpoints/topics.ts';
 import { tourEndpointInputs, type TourEndpointOutputs } from './endpoints/tour.ts';
 import { transactionEndpointInputs, type TransactionEndpointOutputs } from './endpoints/transactions.ts';
+import { userDrillEndpointInputs, type UserDrillEndpointOutputs } from './endpoints/user-drills.ts';
 import { watchEndpointInputs, type LiveWatch, type WatchEndpointOutputs } from './endpoints/watch.ts';
 import { workspaceEndpointInputs, type WorkspaceEndpointOutputs } from './endpoints/workspaces.ts';
 import type { DrillProgress } from './drill-views.ts';
@@ -88,6 +89,7 @@ export const endpointInputSchemas = {
   ...topicEndpointInputs,
   ...tourEndpointInputs,
   ...transactionEndpointInputs,
+  ...userDrillEndpointInputs,
   ...watchEndpointInputs,
   ...workspaceEndpointInputs,
 } as const;
@@ -123,6 +125,7 @@ export type EndpointOutputs = AccessEndpointOutputs &
   TopicEndpointOutputs &
   TourEndpointOutputs &
   TransactionEndpointOutputs &
+  UserDrillEndpointOutputs &
   WatchEndpointOutputs &
   WorkspaceEndpointOutputs;
 
@@ -131,6 +134,7 @@ export type Endpoint = keyof typeof endpointInputSchemas & keyof EndpointOutputs
 export type AppEndpoint =
   | keyof WorkspaceEndpointOutputs
   | keyof PreferenceEndpointOutputs
+  | keyof UserDrillEndpointOutputs
   | keyof CloneEndpointOutputs
   | keyof RecordJobEndpointOutputs;
 /** Endpoints that address one cluster. */

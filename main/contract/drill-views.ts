@@ -569,6 +569,8 @@ export type DrillRunSummary = {
   readonly isDisturbed?: true;
   /** This field and the following ones are set only in the response to `drill.runs`. */
   readonly place?: 'cluster' | 'temporary' | 'simulation';
+  /** A hash of the drill's text, which distinguishes the runs of drills with the same name. */
+  readonly sourceHash?: number;
   /** The headline of the run's page, and its tone. */
   readonly headline?: string;
   readonly tone?: RunTone;

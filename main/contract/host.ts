@@ -23,6 +23,7 @@ import {
 } from './contract.ts';
 import { cloneEndpointInputs } from './endpoints/clone.ts';
 import { preferenceEndpointInputs } from './endpoints/preferences.ts';
+import { userDrillEndpointInputs } from './endpoints/user-drills.ts';
 import { recordJobEndpointInputs } from './endpoints/record-jobs.ts';
 import type { JobKeeper } from './job-views.ts';
 import { workspaceEndpointInputs } from './endpoints/workspaces.ts';
@@ -249,9 +250,13 @@ function refuseInput(endpoint: string, problem: string): { type: 'refusal'; refu
 }
 
 function isAppEndpoint(name: Endpoint): name is AppEndpoint {
-  return [workspaceEndpointInputs, preferenceEndpointInputs, cloneEndpointInputs, recordJobEndpointInputs].some(
-    (inputs) => Object.hasOwn(inputs, name),
-  );
+  return [
+    workspaceEndpointInputs,
+    preferenceEndpointInputs,
+    userDrillEndpointInputs,
+    cloneEndpointInputs,
+    recordJobEndpointInputs,
+  ].some((inputs) => Object.hasOwn(inputs, name));
 }
 
 function isEndpoint(name: string): name is Endpoint {

@@ -268,3 +268,6 @@ export function describeIncidentOutcome(report: IncidentReport): string {
   if (report.onCall === null) return resolution === 'fixed' ? 'Fixed by the drill’s scripted steps' : 'Not fixed';
   return outcomeLabels[resolution][report.onCall.diagnosedAtMs === null ? 'missed' : 'found'];
 }
+
+/** The id of an exercise's run begins with this instead of the drill's name, which would reveal the cause. */
+export const incidentRunIdPrefix = 'incident-';

@@ -1,6 +1,7 @@
 // Implements the endpoints for drills that need no running cluster: the library, and the saved runs and their reports.
 
 import type { DrillRunRecord, DrillRunSummary, DrillSummary } from '../contract/drill-views.ts';
+import { hashDrillSource } from '../contract/drill-source.ts';
 import type { OutputOf } from '../contract/contract.ts';
 import type { EndpointHandlers } from '../contract/host.ts';
 import { errorMessage } from '../core/error-message.ts';
@@ -44,7 +45,8 @@ export class DrillArchive {
       summarize: (run, runId) => {
         // Run files are only partly validated when they are read, so `topics` may be missing.
         for (const topic of (run as Partial<DrillRunRecord>).topics ?? []) this.usedTopics.add(topic);
-        return { ...drillRunFormat.summarize(run, runId), ...outlineDrillRun(run), place: this.#findPlace(run) };
+        const origin = { place: this.#findPlace(run), sourceHash: hashDrillSource(run.source) };
+        return { ...drillRunFormat.summarize(run, runId), ...outlineDrillRun(run), ...origin };
       },
     });
   }

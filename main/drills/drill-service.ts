@@ -4,6 +4,7 @@
 import { describeDrillRisks, findDrillEngineProblem, requireSupportedDrill } from './planning/drill-engine.ts';
 import { onAbort, type JobRunner } from '../cluster/operations/job-runner.ts';
 import type { DrillProgress, DrillRunRecord } from '../contract/drill-views.ts';
+import { incidentRunIdPrefix } from '../contract/incident-views.ts';
 import type { ClusterApi, EndpointHandlers } from '../contract/host.ts';
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { brokerEngineNameOf } from '../core/settings/broker-engine.ts';
@@ -262,12 +263,6 @@ type RunOptions = Pick<DrillRunOptions, 'predictions' | 'isOnCall' | 'skipsSettl
   readonly afterRun?: (run: DrillRunRecord, world: DrillEnvironment, signal: AbortSignal) => Promise<void>;
 };
 type StartResult = { readonly started: Promise<{ readonly runId: string }>; readonly done: Promise<DrillRunRecord> };
-
-/**
- * The run id prefix for an exercise in which the user must find a hidden fault. Other run ids start with the drill's
- * name, which would reveal the fault.
- */
-const incidentRunIdPrefix = 'incident-';
 
 /** Throws if the drill file would do anything outside its cluster, which needs the user's permission. */
 function requireNoRisks(plan: DrillPlan): void {

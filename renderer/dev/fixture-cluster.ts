@@ -87,6 +87,7 @@ export class FixtureCluster {
     }
     if (endpoint === 'failure.list') return this.#failures.list();
     if (endpoint === 'failure.get') return this.#failures.read(String(input['runId']));
+    if (endpoint === 'userDrills.list') return { drills: [], problems: [], directory: null };
     if (endpoint === 'drill.runs') return { current: null, runs: [] };
     if (endpoint === 'workspaces.list') return buildFixtureWorkspaceList(this.#views.snapshot().view);
     if (endpoint === 'workspaces.diskUse') return { totalBytes: 48_000_000, checkpointBytes: 0 };

@@ -17,6 +17,7 @@ import type { Router } from './router.svelte.ts';
 import type { SavedSchemas } from './schemas.svelte.ts';
 import type { ClusterUiState } from './screen.svelte.ts';
 import type { TourFeed } from './tour-feed.svelte.ts';
+import type { UserDrills } from './user-drills.svelte.ts';
 import type { WorkspaceActions } from './workspace-actions.svelte.ts';
 import type { WorkspacesState } from './workspaces.svelte.ts';
 import type { BrokerReplicaCounts, HiddenResources } from './hidden-topics.ts';
@@ -25,6 +26,7 @@ import type { BrokerReplicaCounts, HiddenResources } from './hidden-topics.ts';
 export type AppState = {
   readonly link: EngineLink;
   readonly kept: UnsavedInput;
+  readonly userDrills: UserDrills;
   readonly appPreferences: PreferenceStore;
   readonly preferences: Preferences;
   readonly notices: Notices;

@@ -4,9 +4,9 @@
 import { mergeClientTimelineEvents } from '../../main/results/timeline/drill-marks.ts';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { EngineLink } from '../engine/engine-link.ts';
-import { DrillDrafts } from './drill-drafts.svelte.ts';
+import { DrillDrafts } from './drill-drafts.ts';
 import { DrillQueue } from './drill-queue.svelte.ts';
-import type { UnsavedInput } from './unsaved-input.svelte.ts';
+import type { UserDrills } from './user-drills.svelte.ts';
 
 /**
  * Limits on the chart samples and timeline entries kept for a simulated on-call incident. An incident can run for a
@@ -22,9 +22,9 @@ export class DrillProgressTracker {
   readonly queue = new DrillQueue((request) => this.#link.bridge.request('drill.run', request));
   readonly #link: EngineLink;
 
-  constructor(link: EngineLink, kept: UnsavedInput) {
+  constructor(link: EngineLink, userDrills: UserDrills) {
     this.#link = link;
-    this.drafts = new DrillDrafts((source) => link.bridge.request('drill.check', { source }), kept);
+    this.drafts = new DrillDrafts((source) => link.bridge.request('drill.check', { source }), userDrills);
   }
 
   get isRunning(): boolean {

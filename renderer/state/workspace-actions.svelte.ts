@@ -20,7 +20,7 @@ export type WorkspaceDialog =
   | { readonly kind: 'restarting'; readonly title: string }
   /** A null name undoes the last restore. */
   | { readonly kind: 'restore'; readonly workspace: WorkspaceView; readonly name: string | null }
-  | { readonly kind: 'checkpoints' | 'interrupt' | 'allow-changes'; readonly workspace: WorkspaceView }
+  | { readonly kind: 'checkpoints' | 'interrupt' | 'end-exercise' | 'allow-changes'; readonly workspace: WorkspaceView }
   | { readonly kind: 'create' | 'connect' | 'import' }
   | {
       readonly kind: 'edit' | 'duplicate' | 'stop' | 'reset' | 'delete' | 'kafka-connect' | 'clone' | 'compare';
@@ -102,11 +102,17 @@ export class WorkspaceActions {
     await this.#requestOrNotify('workspaces.start', { id, confirmed }, `No connection to ${name}`);
   }
 
-  /**
-   * Stops a local cluster or disconnects from an external one. If the cluster is ephemeral and stopping would delete
-   * its data, or if a job is running, opens a confirmation dialog instead.
-   */
+  /** Stops a local cluster or disconnects from an external one. Asks first if that would end an on-call exercise. */
   async stop(workspace: WorkspaceView): Promise<void> {
+    // A cluster that refuses the request is not running a drill.
+    const runs =
+      workspace.settings.kind === 'local' ? await this.request('drill.runs', {}, workspace.id).catch(() => null) : null;
+    if (runs?.current?.onCall?.isClosed === false) this.open({ kind: 'end-exercise', workspace });
+    else await this.stopUnlessDataIsAtRisk(workspace);
+  }
+
+  /** Opens a confirmation dialog if the cluster is ephemeral and stopping would delete its data, or if a job is running. */
+  async stopUnlessDataIsAtRisk(workspace: WorkspaceView): Promise<void> {
     if (losesDataOnStop(workspace)) return this.open({ kind: 'stop', workspace });
     if (workspace.openJobs?.some(({ isRunning }) => isRunning)) return this.open({ kind: 'interrupt', workspace });
     await this.stopNow(workspace);

@@ -24,6 +24,7 @@ import { Router } from '../state/router.svelte.ts';
 import { SavedSchemas } from '../state/schemas.svelte.ts';
 import { ClusterUiState } from '../state/screen.svelte.ts';
 import { UnsavedInput } from '../state/unsaved-input.svelte.ts';
+import { UserDrills } from '../state/user-drills.svelte.ts';
 import { WorkspaceActions } from '../state/workspace-actions.svelte.ts';
 import { WorkspacesState } from '../state/workspaces.svelte.ts';
 import { FakeEngine, type FakeHandlers } from './fake-engine.ts';
@@ -61,11 +62,12 @@ function createPageState(link: EngineLink, view: ClusterView) {
   const cluster = new ClusterState(link);
   cluster.connection = { phase: 'connected' };
   cluster.model = buildClusterModel(view);
-  const kept = new UnsavedInput();
+  const userDrills = new UserDrills(link, notices);
   const router = new Router();
   return {
     link,
-    kept,
+    kept: new UnsavedInput(),
+    userDrills,
     notices,
     router,
     cluster,
@@ -75,7 +77,7 @@ function createPageState(link: EngineLink, view: ClusterView) {
     schemas: new SavedSchemas(appPreferences),
     workspaces: new WorkspacesState(link, () => undefined),
     workspaceActions: new WorkspaceActions(link.bridge, notices),
-    drills: new DrillProgressTracker(link, kept),
+    drills: new DrillProgressTracker(link, userDrills),
     jobs: new JobTracker(link, notices),
     probes: new ProbeProgressTracker(link),
     tour: new TourFeed(link, notices),

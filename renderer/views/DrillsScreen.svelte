@@ -15,6 +15,7 @@
   import ProbeReportPage from '../features/drills/probe/ProbeReportPage.svelte';
   import ProbeTab from '../features/drills/probe/ProbeTab.svelte';
   import OnCallStart from '../features/drills/on-call/OnCallStart.svelte';
+  import { recordExerciseOutcomes } from '../features/drills/on-call/exercise-progress.ts';
   import OnCallRun from '../features/drills/runs/OnCallRun.svelte';
   import { getPage } from '../state/context.ts';
   import { isDrillFile } from '../../main/contract/drill-source.ts';
@@ -31,7 +32,7 @@
   import LibraryActions from '../features/drills/library/LibraryActions.svelte';
 
   const page = getPage();
-  const { cluster, drills: feed, router, appPreferences } = page;
+  const { cluster, drills: feed, router, appPreferences, userDrills } = page;
   const library = new RequestState(cluster.responses.last('drill.list', {}));
   const runs = new RequestState(cluster.responses.last('drill.runs', {})?.runs);
 
@@ -44,6 +45,12 @@
 
   onMount(() => {
     void library.load(cluster.responses.request('drill.list', {}));
+    void userDrills.reload();
+  });
+  $effect(() => {
+    void userDrills.loadCount;
+    // Ignore a failed request, because each drill is validated again before it runs.
+    untrack(() => void feed.drafts.checkRemaining().catch(() => undefined));
   });
   // The page cannot open a file by its path, so the desktop shell passes an opened file's content in the URL.
   $effect(() => {
@@ -53,8 +60,7 @@
       const file = router.query('file');
       // Accept only a YAML file name as the draft's name. The name comes from the untrusted URL, and a draft named
       // after a built-in drill would override that drill.
-      const name = isDrillFile(file) ? file : 'drill.yaml';
-      void feed.drafts.write(name, source);
+      const name = feed.drafts.add(isDrillFile(file) ? file : 'drill.yaml', source);
       setDraftFolder(appPreferences, name, router.query('folder'));
       router.replace('drills', [name]);
       router.setQuery({ source: null, file: null, folder: null, edit: 'yes' });
@@ -69,6 +75,11 @@
     void running;
     void runs.load(cluster.responses.request('drill.runs', {}).then((response) => response.runs));
   });
+  // Every exercise ends on this screen, which shows its report.
+  $effect(() => {
+    const finished = runs.value ?? [];
+    if (appPreferences.isLoaded) untrack(() => recordExerciseOutcomes(appPreferences, finished));
+  });
 </script>
 
 <main>
@@ -76,8 +87,8 @@
     {#if feed.run.onCall}<OnCallRun run={feed.run} onCall={feed.run.onCall} />{:else}<LiveRun run={feed.run} />{/if}
   {:else if firstSegment === 'on-call'}
     <ScreenHead title="Learn" />
-    <OnCallStart busy={running} runs={runs.value ?? []} />
-  {:else if bundled || feed.drafts.all.has(firstSegment)}
+    <OnCallStart busy={running} />
+  {:else if bundled || userDrills.all.has(firstSegment)}
     {#key firstSegment}<DrillPage name={firstSegment} original={bundled} runs={runs.value ?? []} />{/key}
   {:else if firstSegment === 'what-if'}
     <WhatIfScreen hasCluster={findStoppedWorkspace(page) === null} />

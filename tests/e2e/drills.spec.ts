@@ -197,6 +197,33 @@ test('the drill editor reports mistakes, keeps edits across screens, and opens a
   await expect(page.getByRole('alert')).toContainText('steps is missing');
 });
 
+test('a drill of the user survives a reload, a file with its name and a deletion', async ({
+  oneBrokerApp: app,
+  page,
+}) => {
+  const editor = page.getByRole('textbox', { name: 'Drill file' });
+  const openFile = async () => {
+    await openScreen(page, 'Drills');
+    const buffer = Buffer.from('topics:\n  payment-authorization:\n');
+    await page.locator('input[type=file]').setInputFiles({ name: 'cards.yaml', mimeType: 'text/yaml', buffer });
+    await expect(editor).toContainText('payment-authorization');
+  };
+  await page.goto(app.uiUrl);
+  await openFile();
+  await editor.press('ControlOrMeta+End');
+  await page.keyboard.insertText('# edited');
+  await page.reload();
+  await expect(editor).toContainText('# edited');
+  await page.getByRole('button', { name: 'Delete drill' }).click();
+  await expect(page.getByRole('heading', { name: 'Your files' })).toBeHidden();
+  await page.getByRole('button', { name: 'Undo', exact: true }).click();
+  await expect(editor).toContainText('# edited');
+  await openFile();
+  await expect(page.getByRole('heading', { name: 'cards-2.yaml' })).toBeVisible();
+  await navigateToHash(page, '#/drills/cards.yaml');
+  await expect(editor).toContainText('# edited');
+});
+
 test('a new drill runs its program in the chosen folder, and can be edited and run again', async ({
   app,
   page,

@@ -40,6 +40,8 @@ async function deleteTopicsAndPreferences(cluster: TestCluster): Promise<void> {
     const topics = await listTopics();
     if (topics.length > 0) await client.request('topics.delete', { topics });
     await expect.poll(listTopics).toEqual([]);
+    for (const { name, source } of (await client.request('userDrills.list', {})).drills)
+      await client.request('userDrills.write', { name, source: null, previous: source });
     for (const scope of ['app', { workspace: null }] as const) {
       const { entries } = await client.request('preferences.read', { scope });
       for (const [name] of entries) await client.request('preferences.write', { scope, name, value: null });

@@ -4,6 +4,7 @@ import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts'
 import { listFormattedDirectories } from '../../cluster/supervisor/folder-shape.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { preferencesFileName } from './preference-files.ts';
+import { userDrillsFolderName } from './user-drill-files.ts';
 import { deriveUniqueWorkspaceId } from './workspace-file.ts';
 
 const validId = /^[\w.-]{1,64}$/;
@@ -55,7 +56,7 @@ export class WorkspaceFolders {
 
   #listNames(): string[] {
     const names = this.#disk.exists(this.#root) ? this.#disk.list(this.#root) : [];
-    return names.filter((name) => name !== preferencesFileName);
+    return names.filter((name) => name !== preferencesFileName && name !== userDrillsFolderName);
   }
 }
 

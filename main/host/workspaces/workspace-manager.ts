@@ -33,6 +33,7 @@ import { WorkspaceLifecycle } from './workspace-lifecycle.ts';
 import { ignorePreferenceErrors, PreferenceFiles, type PreferenceLocation } from './preference-files.ts';
 import { SharedSchemaRegistrySettings } from './shared-schema-registry-settings.ts';
 import { saveStop, StopMarks } from './stop-marks.ts';
+import { createUserDataHandlers } from './user-data-handlers.ts';
 import { StoppedRuns } from './stopped-runs.ts';
 import { parseWorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore, type FillWorkspace, type StoredWorkspace } from './workspace-store.ts';
@@ -427,11 +428,7 @@ export class WorkspaceManager implements AppApi {
       'workspaces.testProgress': ({ testId, seen }) => this.#tests.progress(testId, seen),
       'workspaces.findLocal': () => findLocalKafka(this.#options.runtime, usualKafkaPorts),
       'workspaces.checkConfigs': ({ configs }) => ({ problems: this.#options.checkConfigs(configs) }),
-      'preferences.read': ({ scope }) => this.#preferences.read(this.#preferenceLocation(scope)),
-      'preferences.write': ({ scope, name, value }) => {
-        this.#preferences.write(this.#preferenceLocation(scope), name, value);
-        return null;
-      },
+      ...createUserDataHandlers(this.#options.runtime.disk, this.#preferences, (of) => this.#preferenceLocation(of)),
     };
   }
 

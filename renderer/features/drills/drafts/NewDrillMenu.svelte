@@ -5,7 +5,7 @@
   import { findStoppedWorkspace } from '../../../state/stopped-workspace.ts';
   import Button from '../../../ui/Button.svelte';
   import Menu, { type MenuItem } from '../../../ui/Menu.svelte';
-  import { findFreeDraftName, openYamlFile } from './open-drill.ts';
+  import { createDrill } from './open-drill.ts';
 
   const page = getPage();
   function readLayout() {
@@ -22,10 +22,7 @@
     kind: 'action',
     label: scenario.title,
     hint: scenario.hint,
-    run() {
-      const file = findFreeDraftName(page.drills.drafts.all, 'my-drill');
-      openYamlFile(page, file, buildScenarioDrill(file.replace('.yaml', ''), scenario, readLayout()));
-    },
+    run: () => void createDrill(page, 'my-drill', (name) => buildScenarioDrill(name, scenario, readLayout())),
   }));
 </script>
 

@@ -2,11 +2,12 @@
 // project file (a cluster definition) opens the dialog for creating a cluster.
 
 import type { DrillRunRecord, DrillSummary } from '../../../../main/contract/drill-views.ts';
+import { findFreeDrillFileName } from '../../../../main/contract/drill-source.ts';
 import { isProjectFile } from '../../../../main/contract/project-source.ts';
 import type { WhatIfChange } from '../../../../main/drills/common/what-if/what-ifs.ts';
 import type { ClusterPageState } from '../../../state/context.ts';
 import type { Router } from '../../../state/router.svelte.ts';
-import { setDraftFolder } from './draft-folders.ts';
+import { getDraftFolder, setDraftFolder } from './draft-folders.ts';
 
 /**
  * Opens a YAML file as a drill or a project. `others` lists the other files that were dragged in at the same time. A
@@ -17,33 +18,63 @@ export function openYamlFile(page: ClusterPageState, name: string, source: strin
   if (isProjectFile(name, source)) {
     return workspaceActions.open({ kind: 'project', project: { fileName: name, text: source, others } });
   }
-  setDraftFolder(page.appPreferences, name, '');
-  void drills.drafts.write(name, source);
-  router.go('drills', [name], { edit: 'yes' });
+  const isNew = page.userDrills.all.get(name)?.source !== source;
+  const added = drills.drafts.add(name, source);
+  if (isNew) setDraftFolder(page.appPreferences, added, '');
+  router.go('drills', [added], { edit: 'yes' });
 }
 
-/** Returns `STEM.yaml`, or `STEM-2.yaml` and so on if a draft has that name. */
-export function findFreeDraftName(drafts: ReadonlyMap<string, unknown>, stem: string): string {
-  let name = `${stem}.yaml`;
-  for (let number = 2; drafts.has(name); number++) name = `${stem}-${number}.yaml`;
-  return name;
+/** Adds and opens a new drill. `write` gets a name that none of the user's drills has, and returns the drill's text. */
+export async function createDrill(
+  page: ClusterPageState,
+  stem: string,
+  write: (name: string) => string | Promise<string>,
+): Promise<void> {
+  // Another window may have taken the name since the files were last read.
+  await page.userDrills.reload();
+  const file = findFreeDrillFileName(stem, (name) => page.userDrills.all.has(name));
+  openYamlFile(page, file, await write(file.replace('.yaml', '')));
+}
+
+/** Gives the folder of a drill's programs to its new name, and keeps the drill on the screen. */
+export function followRenamedDrill(
+  { appPreferences, router }: Pick<ClusterPageState, 'appPreferences' | 'router'>,
+  from: string,
+  to: string,
+): void {
+  setDraftFolder(appPreferences, to, getDraftFolder(appPreferences, from));
+  if (router.route.screen === 'drills' && router.route.path[0] === from) router.replace('drills', [to]);
+}
+
+/** Deletes a drill of the user, or the changes to a bundled one, and offers to undo that. */
+export function deleteDrill(page: ClusterPageState, name: string, message: string): void {
+  const { appPreferences, drills, notices, router, userDrills } = page;
+  const source = userDrills.all.get(name)?.source;
+  if (source === undefined) return;
+  const folder = getDraftFolder(appPreferences, name);
+  setDraftFolder(appPreferences, name, '');
+  userDrills.delete(name);
+  const undo = (): void => {
+    const restored = userDrills.all.has(name) ? userDrills.add(name, source) : name;
+    userDrills.edit(restored, source);
+    drills.drafts.check(restored, source).catch(() => undefined);
+    setDraftFolder(appPreferences, restored, folder);
+    router.go('drills', [restored], { edit: 'yes' });
+  };
+  notices.done(message, { label: 'Undo', run: undo });
 }
 
 /** Opens the draft or library drill that has the run's text. A draft that has changed since is left as it is. */
 export function editDrillOfRun(
-  { drills, router, appPreferences }: ClusterPageState,
+  { drills, router, appPreferences, userDrills }: ClusterPageState,
   run: DrillRunRecord,
   library: readonly DrillSummary[] = [],
 ): void {
   const { source, drill, directory } = run;
-  const drafts = drills.drafts.all;
-  let name =
-    [...drafts].find(([, draft]) => draft.source === source)?.[0] ??
-    library.find((each) => each.source === source && !drafts.has(each.name))?.name;
-  if (name === undefined) {
-    name = findFreeDraftName(drafts, drill);
-    void drills.drafts.write(name, source);
-  }
+  const name =
+    [...userDrills.all].find(([, draft]) => draft.source === source)?.[0] ??
+    library.find((each) => each.source === source && !userDrills.all.has(each.name))?.name ??
+    drills.drafts.add(`${drill}.yaml`, source);
   if (directory !== undefined) setDraftFolder(appPreferences, name, directory);
   router.go('drills', [name], { edit: 'yes' });
 }

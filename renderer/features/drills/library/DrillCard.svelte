@@ -10,7 +10,7 @@
   import { formatFileProblem } from '../../../../main/core/text/file-problems.ts';
   import { openSimulation } from '../drafts/open-drill.ts';
   import DrillPicture from './DrillPicture.svelte';
-  import { describeLastRun } from './last-run.ts';
+  import { describeLastRun, findLastRun } from './last-run.ts';
   import type { DrillStarter } from './drill-starter.svelte.ts';
 
   type Props = {
@@ -23,11 +23,11 @@
   };
   const { name, original, runs, starter }: Props = $props();
   const page = getPage();
-  const { router, drills: feed } = page;
-  const draft = $derived(feed.drafts.all.get(name));
+  const { router, userDrills } = page;
+  const draft = $derived(userDrills.all.get(name));
   const drill = $derived(draft?.summary ?? original);
   const hasProblems = $derived((draft?.problems.length ?? 0) > 0);
-  const lastRun = $derived(runs.find((run) => run.drill === drill?.name));
+  const lastRun = $derived(findLastRun(runs, drill));
 </script>
 
 <li class="panel-surface">
@@ -35,7 +35,8 @@
   <h3><a href={router.href('drills', [name])}>{drill?.title ?? name}</a></h3>
   <p>{drill?.question ?? draft?.problems.map(formatFileProblem)[0]}</p>
   <div class="foot">
-    {#if hasProblems}<Chip tone="lost">Not a valid drill</Chip>
+    {#if userDrills.failures.has(name)}<Chip tone="lost">Not saved</Chip>
+    {:else if hasProblems}<Chip tone="lost">Not a valid drill</Chip>
     {:else if draft && original}<Chip tone="accent">Changed</Chip>
     {:else if lastRun}
       <a class="last" href={router.href('drills', ['runs', lastRun.runId])} data-tip={lastRun.summary}>

@@ -3,16 +3,18 @@
   import type { DrillRunSummary, DrillSummary } from '../../../../main/contract/drill-views.ts';
   import { getPage } from '../../../state/context.ts';
   import { groupDrills, groupDrillsBySubject, leadWithExactMatch } from '../../../state/drill-groups.ts';
+  import { compareNames } from '../../../text/name-order.ts';
   import { containsEveryWord } from '../../../text/word-search.ts';
   import Button from '../../../ui/Button.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
+  import RefusalBox from '../../../ui/RefusalBox.svelte';
   import Segmented from '../../../ui/Segmented.svelte';
   import { drillMatchesSearch } from './drill-search.ts';
   import { DrillStarter } from './drill-starter.svelte.ts';
   import DrillCard from './DrillCard.svelte';
 
   const { drills, runs }: { drills: readonly DrillSummary[]; runs: readonly DrillRunSummary[] } = $props();
-  const { drills: feed, router } = getPage();
+  const { drills: feed, router, userDrills } = getPage();
   const starter = new DrillStarter();
 
   const search = $derived(router.query('q'));
@@ -26,12 +28,13 @@
     ),
   );
   const files = $derived(
-    [...feed.drafts.all]
+    [...userDrills.all]
       .filter(([file]) => subject === '' && !drills.some(({ name }) => name === file))
       .filter(
         ([file, { summary }]) => containsEveryWord(file, search) || (summary && drillMatchesSearch(summary, search)),
       )
-      .map(([file]) => file),
+      .map(([file]) => file)
+      .toSorted(compareNames),
   );
 
   // The groups below the fold follow one per frame, so that they do not delay the first picture.
@@ -58,6 +61,11 @@
       </span>{/if}
   </p>
 </div>
+{#each userDrills.problems as message (message)}
+  <RefusalBox
+    refusal={{ code: 'REQUEST_FAILED', message: `Some of your drills are not shown: ${message}`, advice: null }}
+  />
+{/each}
 <nav aria-label="Drills">
   {#if files.length > 0}
     <h2>Your files</h2>

@@ -1,8 +1,17 @@
-// The few words about a drill's last run that fit on its card.
+// Finds a drill's last run, and describes it in the few words that fit on its card.
 
-import type { DrillRunSummary } from '../../../../main/contract/drill-views.ts';
+import { hashDrillSource } from '../../../../main/contract/drill-source.ts';
+import type { DrillRunSummary, DrillSummary } from '../../../../main/contract/drill-views.ts';
 import { formatCount } from '../../../text/format.ts';
 import { findShownRunState, runStateLabels } from '../drill-words.ts';
+
+/** Only a run of the same text counts, because any drill can take the name of another. `runs` is newest first. */
+export function findLastRun<Run extends Pick<DrillRunSummary, 'drill' | 'sourceHash'>>(
+  runs: readonly Run[],
+  drill: Pick<DrillSummary, 'name' | 'source'> | undefined,
+): Run | undefined {
+  return runs.find((run) => run.drill === drill?.name && run.sourceHash === hashDrillSource(drill.source));
+}
 
 /** The text never claims that nothing was lost, because the ledgers do not count the records that a consumer skipped. */
 export function describeLastRun(

@@ -3,16 +3,16 @@
   import CircleX from '@lucide/svelte/icons/circle-x';
   import Timer from '@lucide/svelte/icons/timer';
   import TrendingUp from '@lucide/svelte/icons/trending-up';
-  import type { DrillRunSummary } from '../../../../main/contract/drill-views.ts';
   import type { OnCallExercise } from '../../../../main/drills/common/on-call/exercises.ts';
 
   type Props = {
     exercise: OnCallExercise;
-    lastRun: DrillRunSummary | undefined;
+    /** Null if the learner has never finished the exercise. */
+    outcome: string | null;
     disabled: boolean;
     onstart: () => void;
   };
-  const { exercise, lastRun, disabled, onstart }: Props = $props();
+  const { exercise, outcome, disabled, onstart }: Props = $props();
   const symptoms = {
     errors: { label: 'Failed writes', icon: CircleX },
     lag: { label: 'Consumer lag', icon: TrendingUp },
@@ -25,7 +25,7 @@
   <span class="symptom"><symptom.icon size={14} />{symptom.label}</span>
   <b>{exercise.alert}</b>
   <span class="foot">
-    <span>{lastRun?.status ?? ''}</span><span class="verb">{lastRun ? 'Try again' : 'Take the call'}</span>
+    <span>{outcome ?? ''}</span><span class="verb">{outcome === null ? 'Take the call' : 'Try again'}</span>
   </span>
 </button>
 

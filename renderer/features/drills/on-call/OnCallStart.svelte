@@ -8,17 +8,17 @@
   import { toDisplayableError } from '../../../engine/engine-link.ts';
   import { getPage } from '../../../state/context.ts';
   import { difficultyLabels } from './incident-words.ts';
-  import type { DrillRunSummary } from '../../../../main/contract/drill-views.ts';
   import { onCallExercises } from '../../../../main/drills/common/on-call/exercises.ts';
   import ExerciseCard from './ExerciseCard.svelte';
+  import { readExerciseOutcome } from './exercise-progress.ts';
   import Field from '../../../ui/Field.svelte';
   import RefusalBox from '../../../ui/RefusalBox.svelte';
   import Segmented from '../../../ui/Segmented.svelte';
   import { incidentLimits, type Placement } from '../../../../main/contract/placement.ts';
   import RunButton from '../../experiments/RunButton.svelte';
 
-  const { busy, runs }: { busy: boolean; runs: readonly DrillRunSummary[] } = $props();
-  const { cluster, router } = getPage();
+  const { busy }: { busy: boolean } = $props();
+  const { appPreferences, cluster, router } = getPage();
 
   type Level = 'any' | keyof typeof difficultyLabels;
   let level = $state<Level>('any');
@@ -83,7 +83,7 @@
       {#each onCallExercises.filter((each) => each.level === shown) as exercise (exercise.name)}
         <ExerciseCard
           {exercise}
-          lastRun={runs.find(({ drill }) => drill === exercise.name)}
+          outcome={readExerciseOutcome(appPreferences, exercise.name)}
           disabled={isBlocked}
           onstart={() => void start({ onTemporaryCluster: true, name: exercise.name })}
         />

@@ -19,7 +19,8 @@
   import { getDraftFolder, setDraftFolder } from '../drafts/draft-folders.ts';
   import { drillLevelLabels } from '../drill-words.ts';
   import DrillPreview from './DrillPreview.svelte';
-  import { openSimulation } from '../drafts/open-drill.ts';
+  import { deleteDrill, openSimulation } from '../drafts/open-drill.ts';
+  import { findLastRun } from '../library/last-run.ts';
   import RunButton from '../../experiments/RunButton.svelte';
   import { describeFileProblem } from '../../../../main/core/text/file-problems.ts';
 
@@ -31,11 +32,12 @@
     runs: readonly DrillRunSummary[];
   };
   const { name, original, runs }: Props = $props();
-  const { cluster, drills: feed, router, appPreferences } = getPage();
+  const page = getPage();
+  const { cluster, drills: feed, router, appPreferences, userDrills } = page;
 
-  const draft = $derived(feed.drafts.all.get(name));
+  const draft = $derived(userDrills.all.get(name));
   const drill = $derived(draft?.summary ?? original);
-  const lastRun = $derived(runs.find((run) => run.drill === drill?.name));
+  const lastRun = $derived(findLastRun(runs, drill));
   const source = $derived(draft?.source ?? original?.source ?? '');
   const problems = $derived(draft?.problems ?? []);
   const isEditing = $derived(router.query('edit') !== '');
@@ -44,6 +46,9 @@
   let startProgress = $state<string | null>(null);
   let isConfirmingRun = $state(false);
   let placement: Placement = { onTemporaryCluster: true };
+  /** The drill as it was when its run was requested. Another window can change its programs during the confirmation. */
+  let requested = $state.raw<{ readonly source: string; readonly programs: readonly string[] } | null>(null);
+  const saveFailure = $derived(userDrills.failures.get(name));
 
   /** Opens or closes the builder. This replaces the focused button, so the focus must be restored. */
   async function setEditing(isWanted: boolean): Promise<void> {
@@ -54,15 +59,15 @@
 
   function updateDraft(edited: string): void {
     const text = keepLineEndings(source, edited);
-    if (text === original?.source) feed.drafts.forget(name);
-    else feed.drafts.note(name, text);
+    if (text === original?.source) userDrills.delete(name);
+    else userDrills.edit(name, text);
   }
 
   /** Validates the source and maps each problem to its line. Problems without a line number map to line 1. */
   async function validateSource(edited: string): Promise<readonly EditorDiagnostic[]> {
     const text = keepLineEndings(source, edited);
     if (text === original?.source) return [];
-    const checked = await feed.drafts.write(name, text);
+    const checked = await feed.drafts.check(name, text);
     const lines = text.split(/\r?\n/);
     return checked.problems.map((problem) => {
       const { line = 1 } = problem;
@@ -75,15 +80,14 @@
 
   function discard(): void {
     const isBundled = original !== undefined;
-    setDraftFolder(appPreferences, name, '');
-    feed.drafts.forget(name);
+    deleteDrill(page, name, isBundled ? 'Your changes were discarded.' : `${name} was deleted.`);
     if (isBundled) router.setQuery({ edit: null });
     else router.go('drills');
   }
 
   /** Validates the latest edits, which `drill` may not reflect yet. If they have problems, the builder shows them. */
   async function checkDraft(): Promise<boolean> {
-    const isValid = draft === undefined || (await feed.drafts.write(name, source)).problems.length === 0;
+    const isValid = draft === undefined || (await feed.drafts.check(name, source)).problems.length === 0;
     if (!isValid) router.setQuery({ edit: 'yes' });
     return isValid;
   }
@@ -96,18 +100,20 @@
   async function confirmOrRun(chosen: Placement): Promise<void> {
     placement = chosen;
     if (!(await checkDraft())) return;
-    if (drill && drill.programs.length > 0) isConfirmingRun = true;
+    requested = { source, programs: drill?.programs ?? [] };
+    if (requested.programs.length > 0) isConfirmingRun = true;
     else await run();
   }
 
   async function run(): Promise<void> {
-    const mayRunPrograms = isConfirmingRun;
+    if (requested === null) return;
+    const request = { source: requested.source, mayRunPrograms: isConfirmingRun, directory: folder, ...placement };
     isConfirmingRun = false;
     refusal = null;
     startProgress = 'Starting…';
     const endProgress = cluster.bridge.subscribe('engine.progress', ({ text }) => (startProgress = text));
     try {
-      await cluster.bridge.request('drill.run', { source, mayRunPrograms, directory: folder, ...placement });
+      await cluster.bridge.request('drill.run', request);
       router.go('drills', ['run']);
     } catch (error) {
       refusal = toDisplayableError(error);
@@ -152,6 +158,15 @@
 {#each (problems.length === 0 && drill?.warnings) || [] as warning (warning)}
   <p role="status"><StateGlyph shape="triangle" tone="degraded" />{warning}</p>
 {/each}
+{#if saveFailure}
+  <p role="status">
+    <StateGlyph shape="triangle" tone="lost" />Your changes are not saved yet: {saveFailure.message}
+  </p>
+{:else if draft && isEditing && userDrills.directory === null}
+  <p>
+    This drill is deleted when Highwater quits, because it was started with --ephemeral. Save it as a file to keep it.
+  </p>
+{/if}
 {#if refusal}<RefusalBox {refusal} />{/if}
 {#if feed.isRunning && startProgress === null}
   <p>
@@ -166,11 +181,15 @@
   {#await import('../builder/DrillEditor.svelte') then { default: DrillEditor }}
     <DrillEditor {source} summary={drill} {problems} check={validateSource} onchange={updateDraft}>
       {#snippet actions()}
-        <Button size="small" onclick={() => saveFile(`${drill?.name ?? 'drill'}.yaml`, 'text/yaml', source)}>
+        <Button
+          size="small"
+          tip={userDrills.directory ? `Your edits are saved automatically in ${userDrills.directory}` : undefined}
+          onclick={() => saveFile(`${drill?.name ?? 'drill'}.yaml`, 'text/yaml', source)}
+        >
           Save as a file
         </Button>
         {#if draft}<Button size="small" onclick={discard}>
-            {original ? 'Undo all changes' : 'Close the file'}
+            {original ? 'Undo all changes' : 'Delete drill'}
           </Button>{/if}
       {/snippet}
     </DrillEditor>
@@ -181,7 +200,7 @@
 <ConfirmRisks
   bind:open={isConfirmingRun}
   bind:folder={() => folder, (text) => setDraftFolder(appPreferences, name, text)}
-  risks={drill?.programs ?? []}
+  risks={requested?.programs ?? []}
   onconfirm={run}
 />
 

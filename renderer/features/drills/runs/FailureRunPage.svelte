@@ -17,11 +17,11 @@
   import RepeatRunDialog from '../../experiments/RepeatRunDialog.svelte';
   import ExportMenu from '../export/ExportMenu.svelte';
   import FailureView from './FailureView.svelte';
-  import { findFreeDraftName, openSimulation, openYamlFile } from '../drafts/open-drill.ts';
+  import { createDrill, openSimulation } from '../drafts/open-drill.ts';
 
   const { runId }: { runId: string } = $props();
   const page = getPage();
-  const { cluster, drills, notices, router, workspaces } = page;
+  const { cluster, notices, router, workspaces } = page;
 
   const refreshIntervalMs = 2000;
   const request = new RequestState<FailureRun>();
@@ -61,8 +61,7 @@
   }
 
   async function saveAsDrill(shown: FailureRun): Promise<void> {
-    const file = findFreeDraftName(drills.drafts.all, 'my-failure');
-    openYamlFile(page, file, await writeDrill(shown, file.replace('.yaml', '')));
+    await createDrill(page, 'my-failure', (name) => writeDrill(shown, name));
   }
 </script>
 

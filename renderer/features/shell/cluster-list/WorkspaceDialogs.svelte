@@ -10,6 +10,7 @@
   import ConnectionForm from './ConnectionForm.svelte';
   import DuplicateDialog from './DuplicateDialog.svelte';
   import ImportDialog from './ImportDialog.svelte';
+  import EndExerciseDialog from './EndExerciseDialog.svelte';
   import InterruptDialog from './InterruptDialog.svelte';
   import KafkaConnectDialog from './KafkaConnectDialog.svelte';
   import LossDialog from './LossDialog.svelte';
@@ -57,6 +58,8 @@
   <Dialog bind:open={() => true, () => workspaceActions.close()} title="{dialog.title}…" width={420}>
     <p role="status">The brokers are restarting at the same addresses.</p>
   </Dialog>
+{:else if dialog?.kind === 'end-exercise'}
+  <EndExerciseDialog workspace={dialog.workspace} />
 {:else if dialog?.kind === 'interrupt'}
   <InterruptDialog workspace={dialog.workspace} />
 {:else if dialog?.kind === 'duplicate'}
