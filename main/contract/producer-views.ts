@@ -20,6 +20,8 @@ export type ProducerTotals = {
   /** The part of `rejectedRecords` that may have been accepted in a retry that was not recognized. */
   readonly unconfirmedRecords?: number;
   readonly lastSentMs: number;
+  /** True if every connection closed before its process was found, as that of a short command does. */
+  readonly isUnidentified?: boolean | undefined;
   /** Kafka's name for the latest error, and when it was reported. */
   readonly lastError: { readonly name: string; readonly atMs: number } | null;
 };

@@ -48,7 +48,7 @@ export function listServiceWrites<Row extends WriterName>(facts: {
 }
 
 /** A script that runs every few seconds must not disappear between its runs. */
-const commandShownMs = 10_000;
+export const commandShownMs = 10_000;
 
 /** Whether a one-off command has been finished for long enough to be left out, unless a failure harmed it. */
 export const isCommandOver = (service: ServiceView | undefined, nowMs: number): boolean =>

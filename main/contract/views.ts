@@ -350,6 +350,8 @@ export type ProducerView = {
   readonly topic: string;
   /** The `acks` of the latest request. −1 means all. */
   readonly acks: number;
+  /** Set if every connection closed before its process was found, and the last one did so a while ago. */
+  readonly isFinishedCommand?: true;
   /** Set if processes with this client id write with different `acks`. */
   readonly hasMixedAcks?: true;
   /** The timeout in the latest request, which most clients set to their `request.timeout.ms`. */

@@ -1,6 +1,7 @@
 // The state that the account keeps for one producer, and the view that it publishes of it.
 
 import type { ProducerReport } from '../../broker/contract.ts';
+import { commandShownMs } from '../../contract/service-views.ts';
 import type { ProducerView } from '../../contract/views.ts';
 import { pauseMsMin, recentMs } from '../../core/clients/pauses.ts';
 import { isExact, type Interval } from '../../core/interval.ts';
@@ -13,6 +14,8 @@ import type { UnresolvedWrites } from './unresolved-writes.ts';
 /** The writes of one process with one client id to one topic. The connections without a known process share an entry. */
 export type KnownProducer = {
   readonly client: ProcessClient | null;
+  /** Whether every one of its connections closed before its process was found. */
+  isUnidentified: boolean;
   /** The time up to which its reports are complete. It does not advance while some of them are delayed. */
   nowMs: number;
   /** The longest block of its partitions at that time. */
@@ -60,6 +63,7 @@ export function buildProducerView(producer: KnownProducer, unresolved: Unresolve
   return {
     clientId: latest.clientId,
     ...serviceField(client),
+    ...(producer.isUnidentified && nowMs - producer.seenMs >= commandShownMs && { isFinishedCommand: true }),
     topic: latest.topic,
     acks: latest.acks,
     ...(producer.instances.hasMixedAcks && { hasMixedAcks: true }),

@@ -5,29 +5,33 @@ import { measurePause } from '../../contract/write-gaps.ts';
 import { atLeast, between, unknown, upTo } from '../../core/interval.ts';
 import { maxObservedProducers } from '../../core/clients/own-clients.ts';
 import { ownedByDemo } from '../../contract/ownership.test-kit.ts';
+import { ServiceDirectory } from '../services/service-directory.ts';
 import { KnownProducers } from './known-producers.ts';
 
 type Sent = Partial<WriteOutcome>;
 type Changes = Partial<ProducerReport> & { readonly sent?: readonly Sent[] };
 
 /** Partition 0 of `orders` is led by broker 1, and partition 1 by broker 2. */
-function setUp({ isFrozen = false } = {}) {
+function setUp({ isFrozen = false, directory = new ServiceDirectory() } = {}) {
   const leaders = [1, 2];
   const down = new Set<number>();
-  const producers = new KnownProducers({
-    assignmentOf: (_, partition) => {
-      const leader = leaders[partition];
-      return leader === undefined ? undefined : { leader, leaderEpoch: 0, replicas: [1, 2, 3] };
+  const producers = new KnownProducers(
+    {
+      assignmentOf: (_, partition) => {
+        const leader = leaders[partition];
+        return leader === undefined ? undefined : { leader, leaderEpoch: 0, replicas: [1, 2, 3] };
+      },
+      ownership: () => ({ owned: ownedByDemo() }),
+      replicaOf: () => undefined,
+      readBatches: () => null,
+      isReachable: (brokerId) => brokerId >= 0 && !down.has(brokerId),
+      isAlive: (brokerId) => isFrozen || !down.has(brokerId),
+      isHealthy: (brokerId) => !down.has(brokerId),
+      isRefusing: () => !isFrozen,
+      hasClientFault: () => false,
     },
-    ownership: () => ({ owned: ownedByDemo() }),
-    replicaOf: () => undefined,
-    readBatches: () => null,
-    isReachable: (brokerId) => brokerId >= 0 && !down.has(brokerId),
-    isAlive: (brokerId) => isFrozen || !down.has(brokerId),
-    isHealthy: (brokerId) => !down.has(brokerId),
-    isRefusing: () => !isFrozen,
-    hasClientFault: () => false,
-  });
+    directory,
+  );
   let connectedMs: number | undefined;
   const at = (nowMs: number) => producers.update(nowMs)[0];
   const apply = (monotonicMs: number, brokerId: number, changes: Partial<Parameters<KnownProducers['apply']>[1]>) =>
@@ -410,4 +414,28 @@ test('producers that have exited make room for a new one', () => {
   send(200, 1, { sent: [{}] });
   expect(producers.update(200).map(({ clientId }) => clientId)).toContain('checkout');
   expect(costs().isComplete).toBe(true);
+});
+
+test('a connection that closed before its lookup is a finished command, unless its producer id is known', () => {
+  const directory = new ServiceDirectory();
+  const { producers, send, at } = setUp({ directory });
+  const program = { name: 'shop', file: 'shop.py', identity: 'shop' };
+  for (const [id, producerId] of [5, 5, null].entries()) {
+    const [socketId, times] = [String(id), { connectedMs: 100, lastRequestMs: 100, timeoutMs: 30_000 }];
+    const connection = directory.open(1, socketId, 'rdkafka', 100);
+    connection.writtenTopics.add('orders');
+    const connections = [{ id, socketId, acks: -1, producerId, isConnected: id === 0, ...times }];
+    send(100, 1, { clientId: 'rdkafka', connections, sent: [{ connectionId: id }] });
+    directory.setOwner(
+      connection,
+      id === 0 ? { kind: 'process', pid: 7, startTime: '', program } : { kind: 'missing' },
+      100,
+    );
+  }
+  at(20_000);
+  expect(producers.listServiceWrites().map((each) => [each.service, each.isFinishedCommand])).toEqual([
+    [undefined, true],
+    ['shop', undefined],
+  ]);
+  expect(directory.findSender(1, '1', 'rdkafka').origin).toMatchObject({ service: 'shop' });
 });

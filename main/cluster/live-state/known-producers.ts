@@ -20,7 +20,14 @@ import { pauseMsMin, recentMs } from '../../core/clients/pauses.ts';
 import { coordinatorPartition } from '../../core/partitions/partitioning.ts';
 import { setBounded } from '../../core/collections/set-bounded.ts';
 import { HeldReports } from '../services/held-reports.ts';
-import { findProcessClient, isInDoubt, serviceField, type ProcessClient, type Sender } from '../services/senders.ts';
+import {
+  findProcessClient,
+  hasClosedUnidentified,
+  isInDoubt,
+  serviceField,
+  type ProcessClient,
+  type Sender,
+} from '../services/senders.ts';
 import { ServiceDirectory } from '../services/service-directory.ts';
 import { WriteLedger } from '../losses/write-ledger.ts';
 import { isDemoProducer, isExperimentTopic, ownerOf } from '../../contract/ownership.ts';
@@ -357,11 +364,15 @@ export class KnownProducers implements ProducerAccount {
     const { client, report } = part;
     const ownership = this.#surroundings.ownership();
     const isOwn = isDemoProducer(ownership, report) || ownerOf(ownership, 'client', report.clientId) === 'tour';
-    if (!isOwn && !isExperimentTopic(ownership, report.topic)) this.seen.add(brokerId, report, client);
+    const isUnidentified = report.connections.every(({ id }) => hasClosedUnidentified(senderOf(id)));
+    if (report.outcomes.length > 0) this.history.noteOrigin(report, isUnidentified);
+    if (!isOwn && !isExperimentTopic(ownership, report.topic)) this.seen.add(brokerId, report, client, isUnidentified);
     const producer = isHighwaterClientId(report.clientId) ? null : this.#producerOf(part, nowMs);
     if (producer !== null) this.#addWrites(brokerId, producer, report, nowMs);
     this.#instances.get(toKey(part))?.updateConnections(brokerId, report.connections, nowMs);
-    if (producer !== null && client === null) this.#unresolved.add(report, senderOf);
+    if (producer === null || client !== null) return;
+    this.#unresolved.add(report, senderOf);
+    producer.isUnidentified &&= isUnidentified;
   }
 
   #addWrites(brokerId: number, producer: KnownProducer, report: ProducerReport, nowMs: number): void {
@@ -507,6 +518,7 @@ export class KnownProducers implements ProducerAccount {
     const producer: KnownProducer = {
       client,
       nowMs: Math.min(this.#nowMs, nowMs),
+      isUnidentified: client === null,
       block: null,
       partitions: new Map(),
       brokerIds: new Set(),

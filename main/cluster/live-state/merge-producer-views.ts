@@ -25,7 +25,7 @@ function merge(processes: readonly ProcessWrites[]): ProducerView | [] {
   const views = newestFirst.map(({ view }) => view);
   const [latest] = views;
   if (latest === undefined || views.length === 1) return latest ?? [];
-  const { averagePerSecond: _average, isBlockAssumed: _isAssumed, ...rest } = latest;
+  const { averagePerSecond: _average, isBlockAssumed: _isAssumed, isFinishedCommand: _isFinished, ...rest } = latest;
   const sum = (select: (view: ProducerView) => number | null | undefined): number =>
     views.reduce((total, view) => total + (select(view) ?? 0), 0);
   const connected = newestFirst.filter(({ isConnected }) => isConnected).map(({ view }) => view);

@@ -39,12 +39,20 @@ export class ProducerHistory {
       ...(unconfirmedRecords > 0 && { unconfirmedRecords }),
       failedRequests: (known?.failedRequests ?? 0) + report.failedRequests,
       lastSentMs: Math.max(nowMs, known?.lastSentMs ?? nowMs),
+      isUnidentified: known?.isUnidentified,
       lastError: error === null ? (known?.lastError ?? null) : { name: error, atMs },
     });
     if (this.#totals.size <= maxRememberedProducers) return;
     const [oldest = key] = this.#totals.keys();
     this.#totals.delete(oldest);
     this.#isTruncated = true;
+  }
+
+  /** Takes the result of the lookups for a report that has been added. */
+  noteOrigin({ clientId, topic }: ProducerReport, isUnidentified: boolean): void {
+    const key = `${topic} ${clientId}`;
+    const known = this.#totals.get(key);
+    if (known !== undefined && known.isUnidentified !== false) this.#totals.set(key, { ...known, isUnidentified });
   }
 
   /** Adjusts the rejected records by those that got a retriable error and have not been accepted since. */

@@ -18,6 +18,8 @@ type VersionPeriod = { readonly firstRequestMs: number; readonly lastRequestMs: 
 type Entry = Pick<SeenProducer, 'clientId' | 'topic' | 'acks' | 'isIdempotent'> & {
   /** The client of the process that wrote last, or null if the process is unknown. */
   client: ProcessClient | null;
+  /** Whether its latest connection closed before its process was found. */
+  isUnidentified?: boolean;
   readonly software: string | undefined;
   /** The period in which each version of the library has written. */
   readonly versions: Map<string | undefined, VersionPeriod>;
@@ -49,12 +51,20 @@ export class SeenProducers {
   /** The library of each client id whose other connections do not report it. */
   readonly #softwareByClientId = new Map<string, string>();
 
-  add(brokerId: number, { clientId, topic, connections }: ProducerReport, client: ProcessClient | null = null): void {
+  add(
+    brokerId: number,
+    { clientId, topic, connections }: ProducerReport,
+    client: ProcessClient | null = null,
+    isUnidentified = false,
+  ): void {
     if (isOwnToolClientId(clientId) || isInternalTopic(topic)) return;
     // A producer is connected if any of its connections is open, so the open ones are applied last.
     const closedFirst = connections.toSorted((one, other) => Number(one.isConnected) - Number(other.isConnected));
-    for (const connection of closedFirst)
-      update(this.#entryOf(clientId, topic, connection, client), brokerId, connection);
+    for (const connection of closedFirst) {
+      const entry = this.#entryOf(clientId, topic, connection, client);
+      entry.isUnidentified = isUnidentified;
+      update(entry, brokerId, connection);
+    }
   }
 
   /** A killed broker never reports the end of its connections. */
@@ -96,8 +106,7 @@ export class SeenProducers {
           firstSeenMs: entry.firstSeenMs,
           runCount,
           ...(softwareVersion !== undefined && { softwareVersion }),
-          ...(entry.brokerIds.size === 0 &&
-            (entry.client?.process.exitedMs ?? null) !== null && { hasExited: true as const }),
+          ...(hasProcessExited(entry) && { hasExited: true as const }),
           ...(isSuperseded && { isSuperseded }),
           ...(nowMs - discarded.atMs < disconnectedProducerListedMs && { discardedRecords: discarded.records }),
         };
@@ -155,6 +164,9 @@ export class SeenProducers {
 /** The processes of one program share an entry, so that it survives a restart. Without a program, the service decides. */
 const toProgramKey = (client: ProcessClient | null): string =>
   client === null ? '' : (client.process.program?.identity ?? client.service);
+
+const hasProcessExited = ({ brokerIds, client, isUnidentified = false }: Entry): boolean =>
+  brokerIds.size === 0 && (client === null ? isUnidentified : client.process.exitedMs !== null);
 
 const toClientName = ({ client, topic, clientId, software }: Entry): string =>
   `${toProgramKey(client)} ${topic} ${software} ${clientId}`;

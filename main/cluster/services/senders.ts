@@ -44,11 +44,14 @@ export type ProcessClient = Usage & {
 export type Sender = {
   readonly clientId: string;
   readonly origin: ProcessClient | 'pending' | 'unresolved' | 'hidden';
+  /** Set if the system no longer listed the connection at its lookup. */
+  readonly wasMissing?: boolean;
 };
 
 export type KnownConnection = Usage & {
   readonly clientId: string;
   origin: Sender['origin'];
+  wasMissing?: boolean;
   software: ServiceClient['software'];
   isOpen: boolean;
 };
@@ -57,6 +60,10 @@ export const findProcessClient = ({ origin }: Sender): ProcessClient | null =>
   typeof origin === 'string' ? null : origin;
 
 export const isInDoubt = ({ origin }: Sender): boolean => origin === 'pending' || origin === 'unresolved';
+
+/** A command such as `kcat -P` can write and exit within milliseconds. */
+export const hasClosedUnidentified = ({ origin, wasMissing }: Sender): boolean =>
+  origin === 'unresolved' && wasMissing === true;
 
 /** Returns the field that names a client's service, which is left out if the client id already is that name. */
 export function serviceField(client: ProcessClient | null | undefined): Pick<WriterName, 'service'> {

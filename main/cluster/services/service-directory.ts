@@ -128,7 +128,8 @@ export class ServiceDirectory {
     if (owner?.kind === 'process')
       return this.#attach(connection, this.#clientOf(this.#processOf(owner, nowMs), connection.clientId));
     connection.origin = owner?.kind === 'hidden' ? 'hidden' : 'unresolved';
-    if (owner?.kind === 'missing' && connection.isOpen) this.#missing.set(connection, nowMs);
+    connection.wasMissing = owner?.kind === 'missing';
+    if (connection.wasMissing && connection.isOpen) this.#missing.set(connection, nowMs);
     this.#passOnUsage(connection);
   }
 

@@ -45,7 +45,7 @@ export function withServices(scenario: Scenario, seed: number): Scenario {
   return { ...scenario, writers, readers, lookups, acts };
 }
 
-/** A prompt lookup misses only a script that exits first, and a connection that times out before a frozen broker sees it. */
+/** A lookup that responds misses only a script that exits first, and a connection that times out before a frozen broker sees it. */
 export function listUnresolvedIds({ writers, lookups, acts }: Scenario): readonly string[] {
   if (lookups === undefined) return [];
   const hiddenIds = new Set(writers.flatMap(({ program, clientId }) => (program === undefined ? clientId : [])));
@@ -53,7 +53,7 @@ export function listUnresolvedIds({ writers, lookups, acts }: Scenario): readonl
   const mayCloseUnseen = ({ script, requestTimeoutMs }: WriterPlan): boolean =>
     script !== undefined || freezes.some(({ forMs }) => (forMs ?? Infinity) > requestTimeoutMs);
   return writers
-    .filter((plan) => (lookups !== 'prompt' || mayCloseUnseen(plan)) && !hiddenIds.has(plan.clientId))
+    .filter((plan) => (lookups === 'failing' || mayCloseUnseen(plan)) && !hiddenIds.has(plan.clientId))
     .map(({ clientId }) => clientId);
 }
 

@@ -51,7 +51,7 @@ function buildProducer(
     name: isDemo ? 'Demo' : name || 'No client id',
     state: toPlainState(silentMs < idleMsMin ? 'Writing' : idleText),
     detail: isOfApp ? 'this app' : acks.map((each) => `acks=${each}`).join(', '),
-    isIncidental: writes.every(({ clientId }) => isOwnToolClientId(clientId)),
+    isIncidental: writes.every((each) => isOwnToolClientId(each.clientId) || isFinishedCommand(each)),
     problem: findMostSerious(links.map(({ problem }) => problem)),
     wasAffected: (recent?.wait ?? recent?.loss) !== undefined,
     clientIds: isOfUser ? [...new Set(writes.map(({ clientId }) => clientId))] : [],
@@ -60,6 +60,9 @@ function buildProducer(
     links,
   };
 }
+
+const isFinishedCommand = ({ live, isUnidentified }: ServiceWrites): boolean =>
+  (live === undefined ? isUnidentified : live.isFinishedCommand) === true;
 
 function buildLink(id: string, writes: ServiceWrites, outage: Outage, recent: RecentEffects | null): MapLink {
   const { topic, acks, perSecond, silentMs, wait, live } = writes;

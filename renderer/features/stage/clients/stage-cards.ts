@@ -93,7 +93,8 @@ function buildProducerCards(clients: readonly TopicClients[], columns: ColumnsBy
     const topics = entries.length > 0 ? entries.map(({ topic }) => topic) : listTopicsOf(result);
     const state = describeProducer(moment, entries, used.some(hasLeader));
     const service = entries.every((each) => each.observed !== undefined) ? services.get(client.name) : undefined;
-    const isIncidental = isOwnToolClientId(client.name) || isCommandOver(service, nowMs);
+    const isUnnamedCommand = entries.length > 0 && entries.every((each) => each.observed?.isFinishedCommand);
+    const isIncidental = isOwnToolClientId(client.name) || isUnnamedCommand || isCommandOver(service, nowMs);
     if (isIncidental && state.tone === 'plain' && !troubled.has(name)) return [];
     return {
       role: 'producer',

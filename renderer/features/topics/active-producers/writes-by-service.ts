@@ -10,7 +10,7 @@ import { isDemoProducer } from '../../../../main/contract/ownership.ts';
 import { findPresentWait, observeWrites, type WriteFacts } from '../../../../main/results/history/observe-writes.ts';
 
 /** The writes of one service, or of a client without a process, to one topic. A figure is null if it is unknown. */
-export type ServiceWrites = Pick<ProducerWrites, 'clientId' | 'topic' | 'perSecond' | 'live'> & {
+export type ServiceWrites = Pick<ProducerWrites, 'clientId' | 'topic' | 'perSecond' | 'live' | 'isUnidentified'> & {
   readonly name: string;
   /** The present wait on the topic. Absent if there is none. */
   readonly wait?: HistoryPeriod | undefined;
@@ -53,7 +53,15 @@ export function attributeWrites(history: readonly ProducerWrites[], facts: Facts
     const role = isDemoProducer(facts, latest) ? 'workload' : 'producer';
     const wait = findPresentWait(waits, { role, name }, latest.topic) ?? undefined;
     const current = view && { live: view, perSecond: view.recordsPerSecond };
-    return { name, clientId: latest.clientId, topic: latest.topic, ...figures, ...current, wait };
+    return {
+      name,
+      clientId: latest.clientId,
+      topic: latest.topic,
+      isUnidentified: latest.isUnidentified,
+      ...figures,
+      ...current,
+      wait,
+    };
   });
 }
 
