@@ -54,7 +54,7 @@ export const commandShownMs = 10_000;
 export const isCommandOver = (service: ServiceView | undefined, nowMs: number): boolean =>
   service?.isFinishedCommand === true && nowMs - (service.exitedMs ?? nowMs) >= commandShownMs;
 
-/** Returns the services that read with a group. Those that have exited count only if none is running. */
+/** Returns the services that read with a group. An exited service counts only if none is running. */
 export function listGroupServices(groupId: string, services: readonly ServiceView[] = []): readonly ServiceView[] {
   const all = services.filter(({ groupIds }) => groupIds.includes(groupId));
   const running = all.filter(({ exitedMs }) => exitedMs === null);

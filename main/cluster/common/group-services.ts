@@ -7,6 +7,20 @@ import type { GroupView } from '../../contract/views.ts';
 export const nameGroupServices = (groupId: string, services: readonly ServiceView[] | undefined): string[] =>
   listGroupServices(groupId, services).map(({ name }) => name);
 
+/** A member that has left is known only by its client id, which names a service if only one used it in the group. */
+export function findServiceOfMember(
+  { groupId, members }: Pick<GroupView, 'groupId' | 'members'>,
+  { memberId, clientId }: Readonly<Record<'memberId' | 'clientId', string>>,
+  services: readonly ServiceView[] = [],
+): string | undefined {
+  const present = members.find((each) => each.memberId === memberId);
+  if (present !== undefined) return present.service;
+  const [only, other] = services.filter(
+    ({ groupIds, clients }) => groupIds.includes(groupId) && clients.some((each) => each.clientId === clientId),
+  );
+  return other === undefined ? only?.name : undefined;
+}
+
 /** Returns when the last process of a group's consumers was found to be gone, or null while one may be running. */
 export function findGroupExitMs(group: GroupView, services: readonly ServiceView[] | undefined): number | null {
   const { members, trouble, groupId } = group;

@@ -97,6 +97,8 @@ export function movedPartitionCount({ moves }: Pick<Rebalance, 'moves'>): number
 /** The wall-clock time at which each member crashed, by client id. The coordinator does not know these times. */
 export type MemberCrashTimes = ReadonlyMap<string, number>;
 
+type FindService = (member: Readonly<Record<'memberId' | 'clientId', string>>) => string | undefined;
+
 /**
  * Builds a group's rebalance history from cluster events. `protocolType` is the group's protocol type, such as
  * `consumer`, `share` or `streams`.
@@ -106,12 +108,13 @@ export function buildGroupHistory(
   protocolType: string,
   events: readonly JournalEvent[],
   crashTimes: MemberCrashTimes = new Map(),
+  findService: FindService = () => undefined,
 ): GroupHistory {
   const fold = new GroupHistoryBuilder(protocolType, crashTimes);
   for (const event of events) {
     if ('groupId' in event.entry && event.entry.groupId === groupId) fold.add(event);
   }
-  return fold.end();
+  return fold.end(findService);
 }
 
 type Writable<T> = { -readonly [Key in keyof T]: T[Key] };
@@ -179,12 +182,12 @@ class GroupHistoryBuilder {
     }
   }
 
-  end(): GroupHistory {
+  end(findService: FindService): GroupHistory {
     for (const [partition, { from, atMs, during }] of this.#lost) {
       during.moves.push({ partition, from, to: null, lostMs: atMs, gainedMs: null });
     }
     const opened = [...this.#lanes.values()];
-    const names = buildMemberDisplayNames(opened);
+    const names = buildMemberDisplayNames(opened.map((lane) => ({ ...lane, service: findService(lane) })));
     const lanes = opened
       .map(({ clientId, ...lane }) => ({ ...lane, name: names.get(lane.memberId) ?? clientId }))
       .sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));

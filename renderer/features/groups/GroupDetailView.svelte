@@ -1,5 +1,7 @@
 <!-- The page of one group: lag, members, rebalances, and actions on its offsets. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import { findServiceOfMember } from '../../../main/cluster/common/group-services.ts';
   import { warnAboutUnseenOffsets } from '../../../main/contract/coverage.ts';
   import { findReader, warnAboutReaders } from '../../../main/cluster/common/reader-words.ts';
   import type { GroupMetricsSample } from '../../../main/contract/sample-views.ts';
@@ -89,7 +91,17 @@
     if (group.judgment?.coverage === 'old') return unknownValueText;
     return formatTimeToDrain(sample, group.members.length, 'time to drain ');
   });
-  const history = $derived(buildGroupHistory(groupId, group.protocolType, events));
+  const services = $derived(model.current.facts.services);
+  const protocolType = $derived(group.protocolType);
+  /** The history is not rebuilt for a commit, which replaces `group` but leaves this string as it is. */
+  const memberServices = $derived(JSON.stringify(group.members.map(({ memberId, service }) => [memberId, service])));
+  const history = $derived.by(() => {
+    void memberServices;
+    const present = untrack(() => group);
+    return buildGroupHistory(groupId, protocolType, events, undefined, (member) =>
+      findServiceOfMember(present, member, services),
+    );
+  });
 
   // The dialog's state is in the URL, so that the command palette can open it.
   const resetOpen = $derived(router.query('reset') === 'open');

@@ -20,7 +20,7 @@ const serverPort: number = (server.address() as AddressInfo).port;
 const source = `process.stdin.on('data', (bytes) => bytes.forEach(() => require('net').connect(${serverPort}, '127.0.0.1'))).on('end', process.exit)`;
 const clients = Array.from({ length: 10 }, () => spawn(process.execPath, ['-e', source]));
 const owners = nodeSocketOwners(() => false);
-await owners.find([]);
+await Promise.all(await owners.find([]));
 
 async function resolvePending(): Promise<{ latencyMs: number; cpuMs: number }> {
   const [startMs, startCpu] = [performance.now(), process.cpuUsage()];

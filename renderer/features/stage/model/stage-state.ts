@@ -124,6 +124,7 @@ export type StageProducer = ClientWaits & {
     | 'failedRequests'
     | 'rejectedRecords'
     | 'unconfirmedRecords'
+    | 'isFinishedCommand'
     | 'lastError'
     | 'partitions'
   >;
