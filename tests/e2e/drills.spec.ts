@@ -204,7 +204,7 @@ test('a drill of the user survives a reload, a file with its name and a deletion
   const editor = page.getByRole('textbox', { name: 'Drill file' });
   const openFile = async () => {
     await openScreen(page, 'Drills');
-    const buffer = Buffer.from('topics:\n  payment-authorization:\n');
+    const buffer = Buffer.from('steps: []\ntopics:\n  payment-authorization:\n');
     await page.locator('input[type=file]').setInputFiles({ name: 'cards.yaml', mimeType: 'text/yaml', buffer });
     await expect(editor).toContainText('payment-authorization');
   };
