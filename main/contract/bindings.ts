@@ -87,6 +87,8 @@ export const bindings = {
   'tour.end': [],
   'drill.run': [],
   'drill.abort': [],
+  'drill.deleteRun': [],
+  'failure.delete': [],
   'incident.start': [],
   'incident.notice': [],
   'incident.diagnose': [],

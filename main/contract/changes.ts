@@ -224,6 +224,8 @@ const effects = {
   'tour.end': 'change',
   'drill.run': 'change',
   'drill.abort': 'change',
+  'drill.deleteRun': 'change',
+  'failure.delete': 'change',
   'incident.start': 'change',
   'incident.notice': 'change',
   'incident.diagnose': 'change',

@@ -58,6 +58,10 @@ export class DrillArchive {
       'drill.grammar': buildDrillGrammar,
       'drill.runs': () => ({ current: null, runs: this.runs.list() }),
       'drill.get': ({ runId }) => this.#read(runId),
+      'drill.deleteRun': ({ runId }) => {
+        this.runs.delete(runId);
+        return null;
+      },
       'drill.report': ({ runId, form }) => exportRun(this.#read(runId), form, this.#options),
     } satisfies Partial<EndpointHandlers>;
   }

@@ -9,6 +9,8 @@ const whatIfsMax = 40;
 export const readWhatIf = (store: PreferenceStore, id: string) =>
   store.get<SavedWhatIf | null>(prefix + id, savedWhatIfSchema, null);
 
+export const deleteWhatIf = (store: PreferenceStore, id: string): void => store.set(prefix + id, null);
+
 /** Returns the what-ifs, newest first. */
 export function listWhatIfs(store: PreferenceStore) {
   return store

@@ -59,6 +59,9 @@ test('a broker that was killed under "highwater up" can be replayed in the app a
   expect(countDiscarded()).toBe(0);
   addDiscarded();
   expect(await api.request('failure.list', {}, 'shop')).toEqual(failures);
+  await api.request('failure.delete', { runId }, 'shop');
+  expect(await api.request('failure.list', {}, 'shop')).toEqual([]);
+  expect(countDiscarded()).toBe(0);
   await api.request('workspaces.delete', { id: 'shop' });
   expect(existsSync(dataDir)).toBe(false);
 });

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import type { CountedMeasure } from '../../main/contract/counted-records.ts';
 import { assertDefined } from '../../main/core/assert.ts';
+import { ResultStore } from '../../main/host/failure-runs/result-store.ts';
 import { CountedRecordReader } from '../../main/host/failure-runs/counted-record-reader.ts';
 import { openFailureRunStore, recordFailures } from '../../main/host/failure-runs/failure-runs.ts';
 import { SimulatedCluster } from '../../main/host/simulation/simulated-cluster.ts';
@@ -30,9 +31,7 @@ async function start(seed: number, placement: readonly number[] = [1, 2, 3]) {
   const runs = recordFailures(cluster.publisher, openFailureRunStore(runtime.disk, cluster.directory), () => null);
   const { folder } = new CountedRecordReader(runtime, cluster.directory);
   let keepsRuns = true;
-  const keeper = cluster.publisher.keepCountedRecords(folder, () =>
-    keepsRuns ? runs.list().map(({ runId }) => runId) : [],
-  );
+  const keeper = cluster.publisher.keepCountedRecords(folder, () => (keepsRuns ? runs.listIdsWithRecords() : []));
   const common = { topic: 'orders', partition: null, intervalMs: 150, hasEqualRecords: false, role: 'writer' } as const;
   const timeouts = { requestTimeoutMs: 30_000, deliveryTimeoutMs: 120_000 };
   const writers = plans.map(
@@ -56,7 +55,7 @@ async function start(seed: number, placement: readonly number[] = [1, 2, 3]) {
     return { ...page, ...describeCountedRecords(count, page), ids, bounds: count.bounds };
   };
   const client = new ClusterClient({ runtime, bootstrap: cluster.bootstrap, clientId: 'admin' });
-  return { cluster, runtime, folder, writers, client, finish, list, dropRuns: () => (keepsRuns = false) };
+  return { cluster, runtime, folder, writers, client, finish, list, runs, dropRuns: () => (keepsRuns = false) };
 }
 
 async function cutFor(cluster: SimulatedCluster, brokerId: number, forMs: number) {
@@ -168,6 +167,37 @@ test('the list awaits a broker, and the copy is deleted with its run', async () 
   expect(folder.listBatchFiles()).toEqual([]);
 }, 120_000);
 
+test('a finished run can be deleted, with its result and its copy', async () => {
+  const { cluster, folder, finish, runs } = await start(5);
+  const repair = await cutFor(cluster, 1, 5000);
+  const { runId } = assertDefined(runs.list()[0], 'the run');
+  expect(() => runs.delete(runId)).toThrow('still in progress');
+  await cluster.settle(repair());
+  await finish();
+  await cluster.world.runFor(3000);
+  expect(folder.listBatchFiles()).not.toEqual([]);
+  runs.delete(runId);
+  expect([runs.list(), folder.listBatchFiles(), cluster.publisher.view().results]).toEqual([[], [], []]);
+  expect(new ResultStore(cluster.directory).earlier).toEqual([]);
+}, 120_000);
+
+test('after a kill of Highwater, the copied records beyond the last saved ones are listed as possibly lost', async () => {
+  const { cluster, folder, finish, list, runs } = await start(6);
+  await failures.cut(cluster);
+  await finish();
+  const whole = await list('till');
+  const { runId } = assertDefined(runs.list()[0], 'the run');
+  const places = assertDefined(folder.readPlaces(runId), 'the places');
+  const lists = places.lists.map((each) => ({
+    ...each,
+    records: [0, 1].flatMap((partition) => each.records.find((record) => record.partition === partition) ?? []),
+  }));
+  folder.savePlaces(runId, { ...places, lists, isPartial: true });
+  const { ids, records } = await list('till');
+  expect(ids).toEqual(expect.arrayContaining(whole.ids));
+  expect(records.filter(({ isCertain }) => isCertain)).toHaveLength(2);
+}, 120_000);
+
 function deleteBefore(client: ClusterClient, partitionIndex: number, offset: number) {
   const topics = [{ name: 'orders', partitions: [{ partitionIndex, offset }] }];
   return client.send(client.leaderOf('orders', partitionIndex), deleteRecordsApi, { topics, timeoutMs: 5000 });
@@ -205,7 +235,9 @@ test.each(['records', 'topic', 'checkpoint'] as const)(
     );
     await cluster.world.runFor(3000);
     expect(folder.listBatchFiles()).toEqual([]);
-    expect((await list('till')).notes).toEqual(['The records of orders have been deleted, also from this list.']);
+    expect((await list('till')).notes).toEqual([
+      'The records of orders have been deleted or have expired, also from this list.',
+    ]);
   },
   120_000,
 );
@@ -228,7 +260,9 @@ test('DeleteRecords removes only the copied records before its offset', async ()
   // A later request with a lower offset brings nothing back.
   await cluster.settle(deleteBefore(client, 0, 1));
   expect(await readPlaces()).toEqual(places.filter((each) => !own.slice(0, 3).includes(each)));
-  expect((await list('till')).notes[0]).toBe('Some records of orders have been deleted, also from this list.');
+  expect((await list('till')).notes[0]).toBe(
+    'Some records of orders have been deleted or have expired, also from this list.',
+  );
 }, 120_000);
 
 test('a copy that cannot be written costs only the list', async () => {

@@ -21,7 +21,7 @@ function open(directory = 'orders-0') {
   const copy = new DiscardedCopy(runtime, '/discarded', 1);
   copy.findTopicId = () => 'id';
   const list = () => parseDiscardedFiles(disk.exists('/discarded') ? disk.list('/discarded') : []);
-  return { world, disk, list, keep: () => copy.keep(path, 0) };
+  return { world, disk, list, copy, keep: () => copy.keep(path, 0) };
 }
 
 test('keeps the newest whole batches of a part that is too large', () => {
@@ -55,4 +55,18 @@ test.each(['__consumer_offsets-0', `orders-0.${'a'.repeat(32)}-delete`])('keeps 
   const { list, keep } = open(directory);
   keep();
   expect(list()).toEqual([]);
+});
+
+test.each([
+  ['its timestamps are past the retention', 1000, true, 0, 0],
+  ['the log starts after it', -1, false, 10, 0],
+  ['the retention is unlimited', -1, true, 9, 1],
+  ['the retention has not passed', Number.MAX_SAFE_INTEGER, true, 0, 1],
+  ['the topic only compacts', 1000, false, 0, 1],
+])('applies retention to a file if %s', async (_, retentionMs, hasDeletePolicy, logStartOffset, filesLeft) => {
+  const { world, list, copy, keep } = open();
+  keep();
+  await world.runFor(2000);
+  copy.expire([{ topicId: 'id', partition: 0, log: { logStartOffset, config: { retentionMs, hasDeletePolicy } } }]);
+  expect(list()).toHaveLength(filesLeft);
 });

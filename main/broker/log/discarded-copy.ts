@@ -1,8 +1,9 @@
 // Keeps a copy of the batches that a truncation or a power loss discards, so that the run of a failure can list them.
 //
 // The copy must never change what the broker does. It therefore uses the disk and the clock without injected faults,
-// opens the segments itself, syncs nothing, sets no timer and ignores every disk error. The broker never reads it.
+// opens the segments itself, syncs nothing, sets no timer and ignores every disk error. The broker never serves it.
 
+import { groupBy } from '../../core/collections/group-by.ts';
 import { int32At } from '../../core/encoding/big-endian.ts';
 import {
   discardedMax,
@@ -15,9 +16,19 @@ import { isInternalTopic } from '../../core/partitions/internal-topics.ts';
 import { DiskError, type File, type OpenMode, type Runtime } from '../../runtime/runtime.ts';
 import { logOverheadBytes, RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import { parsePartitionDirectory } from './directory-names.ts';
+import type { LogConfig } from './log-config.ts';
 
 /** Receives a file whose bytes from `position` on are about to be discarded. */
 export type DiscardListener = (path: string, position: number) => void;
+
+export type RetainedPartition = {
+  readonly topicId: string;
+  readonly partition: number;
+  readonly log: {
+    readonly logStartOffset: number;
+    readonly config: Pick<LogConfig, 'hasDeletePolicy' | 'retentionMs'>;
+  };
+};
 
 /** The copy is not written if it would leave less than this to the logs. */
 const reserveBytes = 64 * 1024 * 1024;
@@ -35,6 +46,9 @@ export class DiscardedCopy {
   /** This broker's files, oldest first. */
   #files: ReturnType<typeof parseDiscardedFiles> = [];
   #listedMs = -Infinity;
+  #expiredMs = -Infinity;
+  /** The largest timestamp of each file that `expire` has had to read, by its name. */
+  readonly #timestamps = new Map<string, number>();
 
   constructor(runtime: Pick<Runtime, 'disk' | 'clock'>, folder: string, brokerId: number) {
     [this.#runtime, this.#folder, this.#brokerId] = [runtime, folder, brokerId];
@@ -73,6 +87,49 @@ export class DiscardedCopy {
       disk.setModifiedMs(mark, clock.wallMs());
       remove(parsePurgeMarks(names, topicId).filter((each) => each.offset < offset));
     });
+  }
+
+  /** Applies the partitions' retention to the copies of all brokers. Like segments, files expire whole and in order. */
+  expire(partitions: Iterable<RetainedPartition>): void {
+    const { clock } = this.#runtime;
+    if (clock.monotonicMs() < this.#expiredMs + listingMs) return;
+    this.#expiredMs = clock.monotonicMs();
+    ignoreDiskError(() => {
+      const names = this.#list();
+      for (const name of this.#timestamps.keys()) if (!names.includes(name)) this.#timestamps.delete(name);
+      const files = parseDiscardedFiles(names).sort((one, other) => one.to - other.to);
+      const filesByPartition = groupBy(files, ({ topicId, partition }) => `${topicId} ${partition}`);
+      for (const { topicId, partition, log } of files.length === 0 ? [] : partitions) {
+        const { hasDeletePolicy, retentionMs } = log.config;
+        let endOffset = 0;
+        for (const file of filesByPartition.get(`${topicId} ${partition}`) ?? []) {
+          const isOld = hasDeletePolicy && retentionMs >= 0 && clock.wallMs() - this.#timestampOf(file) > retentionMs;
+          if (!isOld && file.to > log.logStartOffset) break;
+          endOffset = file.to;
+        }
+        if (endOffset > 0) this.forgetBefore(topicId, partition, endOffset);
+      }
+    });
+  }
+
+  /** As with a segment, the time of the file counts if its records have no timestamps. */
+  #timestampOf({ name, wallMs, bytes: sizeBytes }: ReturnType<typeof parseDiscardedFiles>[number]): number {
+    const known = this.#timestamps.get(name);
+    if (known !== undefined) return known;
+    const bytes = Buffer.from(this.#runtime.disk.readFile(`${this.#folder}/${name}`));
+    // Another broker may still be writing the file, or a crash has cut it short.
+    if (bytes.length < sizeBytes) return wallMs;
+    let largest = -1;
+    for (let position = 0; position + recordBatchOverheadBytes <= bytes.length;) {
+      largest = Math.max(largest, new RecordBatch(bytes, position).maxTimestamp);
+      position += Math.max(
+        recordBatchOverheadBytes,
+        int32At(bytes, position + logOverheadBytes - 4) + logOverheadBytes,
+      );
+    }
+    const timestamp = largest < 0 ? wallMs : largest;
+    this.#timestamps.set(name, timestamp);
+    return timestamp;
   }
 
   #list(): readonly string[] {

@@ -535,6 +535,7 @@ export class ReplicaManager {
   /** Marks the replicas that retention or compaction has changed, so that `takeReports` returns them. */
   onLogsMaintained(): void {
     for (const partition of this.partitions()) this.reports.addIfLogChanged(partition);
+    this.context.discarded?.expire(this.partitions());
   }
 
   /** Returns up to `max` replicas that changed since they were last reported, and the removed ones. */

@@ -48,6 +48,9 @@ export const drillEndpointInputs = {
   'failure.list': emptyInput,
   /** Returns the run of a failure, which may still be in progress. */
   'failure.get': v.object({ runId }),
+  /** Deletes a finished run with its result and its copy of lost records. */
+  'failure.delete': v.object({ runId }),
+  'drill.deleteRun': v.object({ runId }),
   'failure.planRepetition': v.object({ runId }),
   /** Repeats a run's failure, unless it would now affect something that the user has not `confirmed`. */
   'failure.repeat': v.object({
@@ -90,6 +93,8 @@ export type DrillEndpointOutputs = {
   'drill.report': { readonly fileName: string; readonly text: string };
   'failure.list': readonly FailureRunSummary[];
   'failure.get': FailureRun;
+  'failure.delete': null;
+  'drill.deleteRun': null;
   'failure.planRepetition': FailurePlan;
   'failure.repeat': null;
   'failure.repetition': RunRepetition | null;

@@ -52,6 +52,14 @@ export class RunStore<Run, Summary extends { readonly startedWallMs: number }> {
     this.#change(() => this.#disk.remove(this.#path(id)));
   }
 
+  /** Deletes a run at the user's request. Unlike `remove`, it throws for an unknown run and for a disk error. */
+  delete(id: string): void {
+    if (this.#unwritten?.id === id) this.#unwritten = null;
+    else if (this.listIds().includes(id)) this.#disk.remove(this.#path(id));
+    else throw this.#unknown(id);
+    this.#summaries?.delete(id);
+  }
+
   /** Returns the ids of the files in the directory, including those that cannot be read. */
   listIds(): readonly string[] {
     const { extension } = this.#format;

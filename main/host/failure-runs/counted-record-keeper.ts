@@ -35,7 +35,7 @@ export class CountedRecordKeeper {
     const { monotonicMs, wallMs } = state.facts;
     const isDue = isTracking && monotonicMs >= this.#savedMs + saveIntervalMs;
     if (isDue) this.#savedMs = monotonicMs;
-    this.save(({ isFinal }) => isFinal || isDue);
+    this.#save(({ isFinal }) => isFinal || isDue, true);
     if (state.topics !== this.#topics) {
       const present = new Set(state.topics.map(({ topicId }) => topicId));
       for (const { topicId } of this.#topics.filter((each) => !present.has(each.topicId))) {
@@ -45,15 +45,31 @@ export class CountedRecordKeeper {
       this.#topics = state.topics;
     }
     this.#needsSweep ||= isTracking || events.some(({ entry }) => entry.kind === 'replica.truncated');
-    if (this.#needsSweep && !isTracking)
-      this.#needsSweep = this.#folder.sweep(this.#listRunIds, wallMs - reportDelayMsMax);
+    if (this.#needsSweep) this.#sweep();
   }
 
-  save(isIncluded: (result: FailureResultView) => boolean = () => true): void {
+  /** Deletes a run's copy. During a failure, its batches stay until that has ended, because it may count them too. */
+  forget(runId: string): void {
+    this.#folder.deletePlaces(runId);
+    this.#needsSweep = true;
+    this.#sweep();
+  }
+
+  #sweep(): void {
+    const { state, isTracking } = this.#tracker;
+    if (!isTracking) this.#needsSweep = this.#folder.sweep(this.#listRunIds, state.facts.wallMs - reportDelayMsMax);
+  }
+
+  /** Call this when the cluster stops, which ends a failure that is still in progress. */
+  save(): void {
+    this.#save(() => true, false);
+  }
+
+  #save(isIncluded: (result: FailureResultView) => boolean, continues: boolean): void {
     for (const result of this.#tracker.results) {
-      if (this.#saved.has(result) || !isIncluded(result)) continue;
+      if ((this.#saved.has(result) && (result.isFinal || continues)) || !isIncluded(result)) continue;
       this.#saved.add(result);
-      const places = this.#toPlaces(result);
+      const places = { ...this.#toPlaces(result), ...(continues && !result.isFinal && { isPartial: true }) };
       const runId = toFailureRunId(result.startWallMs);
       // An earlier state of the result may have counted records that turned out to be safe.
       if (places.isKafka || places.lists.length > 0 || this.#folder.readPlaces(runId) !== null)

@@ -4,7 +4,12 @@
 import { createWholeBatchReader } from '../../cluster/inspection/stored-batches.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import type { InputOf } from '../../contract/contract.ts';
-import type { CountedRecordPage, CountedRecordView, RecordPlace } from '../../contract/counted-records.ts';
+import {
+  listedRecordsMax,
+  type CountedRecordPage,
+  type CountedRecordView,
+  type RecordPlace,
+} from '../../contract/counted-records.ts';
 import { groupBy } from '../../core/collections/group-by.ts';
 import { RecordDecoder } from '../../records/io/record-decoder.ts';
 import { buildRecordView } from '../../records/io/record-view.ts';
@@ -52,7 +57,8 @@ export class CountedRecordReader {
     let [position, bytes, isFull] = [0, 0, false];
     for (const list of own) {
       const { topic, topicId } = list;
-      const all = list.records.filter((each) => each.measure === measure);
+      const saved = list.records.filter((each) => each.measure === measure);
+      const all = measure === 'lost' && places?.isPartial === true ? this.#addLaterRecords(topicId, saved) : saved;
       const counted = this.folder.listUndeleted({ ...list, records: all }, places?.startWallMs ?? 0);
       if (counted.length < all.length) deletedTopics.push(topic);
       counted.sort((one, other) => one.offset - other.offset);
@@ -91,6 +97,33 @@ export class CountedRecordReader {
       awaitedBrokerIds: [...awaited],
       deletedTopics,
     };
+  }
+
+  /**
+   * Adds the copied records that follow the last saved one of each partition in its leader epoch. A kill of Highwater has
+   * kept them from being counted, so it is unknown whether they were acknowledged, and to which client.
+   */
+  #addLaterRecords(topicId: string, saved: RunPlaces['lists'][number]['records']) {
+    const all = [...saved];
+    const files = this.folder.listBatchFiles().filter((each) => each.topicId === topicId);
+    for (const [partition, places] of groupBy(saved, (each) => each.partition)) {
+      const last = places.reduce((one, other) => (other.offset > one.offset ? other : one));
+      let next = last.offset + 1;
+      for (const file of files
+        .filter((each) => each.partition === partition)
+        .sort((one, other) => one.from - other.from)) {
+        for (const batch of file.to > next ? parseBatches(this.folder.read(file.name)) : []) {
+          if (batch.isControl || !holds(batch, { ...last, offset: batch.baseOffset })) continue;
+          for (
+            next = Math.max(next, batch.baseOffset);
+            next < batch.nextOffset && all.length < listedRecordsMax;
+            next++
+          )
+            all.push({ ...last, offset: next, isCertain: false, receivedBy: null });
+        }
+      }
+    }
+    return all;
   }
 
   /** Both functions must be called with ascending offsets. They read a file only when they need it. */

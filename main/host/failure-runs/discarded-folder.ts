@@ -11,6 +11,8 @@ import { DiskError, type Disk } from '../../runtime/runtime.ts';
 export type RunPlaces = {
   readonly startWallMs: number;
   readonly isKafka: boolean;
+  /** True if the failure went on after this was saved. After a kill, the copy can then hold further lost records. */
+  readonly isPartial?: boolean | undefined;
   readonly lists: readonly (CountedList & { readonly topicId: string })[];
 };
 
@@ -26,6 +28,7 @@ const recordSchema = v.object({
 const placesSchema = v.object({
   startWallMs: v.number(),
   isKafka: v.boolean(),
+  isPartial: v.optional(v.boolean()),
   lists: v.array(
     v.object({
       client: v.nullable(v.string()),
@@ -57,6 +60,12 @@ export class DiscardedFolder {
   readPlaces(runId: string): RunPlaces | null {
     const stored = attempt((): unknown => JSON.parse(this.read(runId + placesSuffix).toString()));
     return v.is(placesSchema, stored) ? stored : null;
+  }
+
+  /** Throws DiskError, because the user must know if the run's records are still listed. */
+  deletePlaces(runId: string): void {
+    const name = runId + placesSuffix;
+    if (this.#list().includes(name)) this.#disk.remove(`${this.#path}/${name}`);
   }
 
   listBatchFiles() {
@@ -95,7 +104,11 @@ export class DiscardedFolder {
     const needed = new Set<string>();
     const files = parseDiscardedFiles(names);
     for (const runId of runIds) {
-      const { lists = [], startWallMs = 0 } = (names.includes(runId + placesSuffix) && this.readPlaces(runId)) || {};
+      const {
+        lists = [],
+        startWallMs = 0,
+        isPartial = false,
+      } = (names.includes(runId + placesSuffix) && this.readPlaces(runId)) || {};
       needed.add(runId + placesSuffix);
       for (const list of lists) {
         const { topicId } = list;
@@ -103,7 +116,11 @@ export class DiscardedFolder {
         for (const { name } of parsePurgeMarks(names, topicId)) needed.add(name);
         const records = this.listUndeleted(list, startWallMs, names);
         for (const { name, partition, from, to } of files.filter((each) => each.topicId === topicId))
-          if (records.some((each) => each.partition === partition && each.offset >= from && each.offset < to))
+          if (
+            records.some(
+              (each) => each.partition === partition && (isPartial || each.offset >= from) && each.offset < to,
+            )
+          )
             needed.add(name);
       }
     }

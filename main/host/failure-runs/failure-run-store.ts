@@ -83,6 +83,13 @@ export class FailureRunStore {
     }
   }
 
+  /** Throws DiskError. */
+  delete(runId: string): void {
+    if (this.#unwritten?.runId === runId) this.#unwritten = null;
+    for (const name of this.#listNames().filter((each) => each.startsWith(`${runId}.`)))
+      this.#disk.remove(`${this.#directory}/${name}`);
+  }
+
   /** Returns the runs whose files the last `list` could not read. */
   listUnreadable(): { readonly runId: string; readonly wallMs: number; readonly path: string }[] {
     return this.#listFiles().flatMap(({ name, runId, wallMs }) =>

@@ -23,6 +23,8 @@ import { listResults } from '../../contract/stored-results.ts';
 type Sources = {
   readonly store: FailureRunStore;
   readonly listResults: () => readonly StoredResult[];
+  /** Deletes a run's result and its copy of lost records. */
+  readonly deleteResult?: (runId: string) => void;
   /** Absent while the cluster is stopped. */
   readonly recorder?: FailureRecorder;
   /** Returns the results of this launch with their episodes. */
@@ -42,6 +44,7 @@ export class FailureRuns {
     return {
       'failure.list': () => this.list(),
       'failure.get': ({ runId }) => this.read(runId),
+      'failure.delete': ({ runId }) => this.delete(runId),
       'drill.report': ({ runId, form }) => {
         if (!isFailureRunId(runId)) return reportDrill({ runId, form });
         if (form !== 'junit') return exportFailureRun(this.read(runId), form, source);
@@ -65,6 +68,26 @@ export class FailureRuns {
     );
   }
 
+  /** Returns the runs that need their copy of lost records. A result of an earlier launch whose file is gone does not. */
+  listIdsWithRecords(): string[] {
+    const { store, listLiveResults } = this.#sources;
+    const live = (listLiveResults?.() ?? []).map(({ startWallMs }) => toFailureRunId(startWallMs));
+    return [...[...store.list(), ...store.listUnreadable()].map(({ runId }) => runId), ...live];
+  }
+
+  delete(runId: string): null {
+    if (!this.list().some((each) => each.runId === runId)) throw unknownFailure(runId);
+    if (this.#listUnfinished(false).some((each) => each.runId === runId))
+      throw new ClusterError(
+        'BUSY',
+        'this failure is still in progress',
+        'delete its run after the cluster has recovered',
+      );
+    this.#sources.store.delete(runId);
+    this.#sources.deleteResult?.(runId);
+    return null;
+  }
+
   read(runId: string): FailureRun {
     const { store, listResults: listStored } = this.#sources;
     const isWanted = (run: FailureRun): boolean => run.runId === runId;
@@ -75,11 +98,7 @@ export class FailureRuns {
     if (run !== undefined) return run;
     const listed = this.list().find((each) => each.runId === runId);
     if (listed === undefined) throw unknownFailure(runId);
-    throw new ClusterError(
-      'UNREADABLE_FILE',
-      listed.summary.slice(0, -1),
-      'delete that file to remove the run from the list',
-    );
+    throw new ClusterError('UNREADABLE_FILE', listed.summary.slice(0, -1), 'delete the run in the list of runs');
   }
 
   /** Saves the failures that are in progress, which no later launch can complete. */
@@ -111,7 +130,13 @@ export function recordFailures(
     onFinished: (run) => store.save(run),
     onProgress: (runs) => store.saveUnfinished(runs.map((run) => toInterruptedRun(run, listLiveResults()))),
   });
-  return new FailureRuns({ store, recorder, listLiveResults, listResults: () => listResults(publisher.allResults) });
+  return new FailureRuns({
+    store,
+    recorder,
+    listLiveResults,
+    listResults: () => listResults(publisher.allResults),
+    deleteResult: (runId) => publisher.deleteResult(runId),
+  });
 }
 
 function toInterruptedRun(run: FailureRun, results: readonly FailureResultView[]): FailureRun {

@@ -5,6 +5,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { claimSchema, intervalSchema as interval } from '../../contract/claim-schema.ts';
 import type { ClientResult, FailureResultView, StoredResult } from '../../contract/episode-views.ts';
+import { toFailureRunId } from '../../contract/failure-runs.ts';
 import { listResults, resultsMax, toPublicRow } from '../../contract/stored-results.ts';
 import { unknown, type Interval } from '../../core/interval.ts';
 import { interrupt } from '../../results/episodes/interrupted-result.ts';
@@ -116,7 +117,9 @@ const toDocument = ({ byClientId, ...result }: StoredResult) => ({
 
 export class ResultStore {
   /** The results of the earlier launches, oldest first. */
-  readonly earlier: readonly StoredResult[];
+  earlier: readonly StoredResult[];
+  /** The ids of the deleted runs. The tracker of this launch still has their results. */
+  readonly #deleted = new Set<string>();
   readonly #directory: Pick<ClusterDirectory, 'readDocument' | 'writeDocument'>;
   #results: readonly FailureResultView[] = [];
   #savedFinal: FailureResultView | undefined;
@@ -141,12 +144,25 @@ export class ResultStore {
     this.#savedFinal = final;
   }
 
+  delete(runId: string): void {
+    this.#deleted.add(runId);
+    this.earlier = this.omitDeleted(this.earlier);
+    this.#hasSaved = true;
+    this.save();
+  }
+
+  /** Returns the same array if none of the results was deleted. */
+  omitDeleted<Result extends StoredResult>(results: readonly Result[]): readonly Result[] {
+    const kept = results.filter(({ startWallMs }) => !this.#deleted.has(toFailureRunId(startWallMs)));
+    return kept.length === results.length ? results : kept;
+  }
+
   /** Saves the results. One that is not final is stored with a caveat, because no later launch can complete it. */
   save(): void {
     // A result that was saved while it was in progress may have been withdrawn since.
     if (this.#results.length === 0 && !this.#hasSaved) return;
     this.#hasSaved = true;
-    const completed = this.#results.map((result) =>
+    const completed = this.omitDeleted(this.#results).map((result) =>
       result.isFinal ? result : { ...interrupt(result, result.episode), episode: result.episode },
     );
     const results = listResults({ earlierResults: this.earlier, results: completed });

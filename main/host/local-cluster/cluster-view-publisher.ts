@@ -76,7 +76,16 @@ export class ClusterViewPublisher {
   }
 
   get allResults(): Pick<ClusterView, 'results' | 'earlierResults'> {
-    return { results: this.#results.results, earlierResults: this.#store.earlier };
+    return { results: this.#store.omitDeleted(this.#results.results), earlierResults: this.#store.earlier };
+  }
+
+  /** Deletes the result of a run and its copy of lost records. */
+  deleteResult(runId: string): void {
+    this.#store.delete(runId);
+    this.#keeper?.forget(runId);
+    // No delta changes the earlier results, so the gap makes each page fetch a snapshot.
+    this.#supervisor.view.skipSequenceNumber();
+    this.scheduleDelta();
   }
 
   /** Passes every later delta to a new recorder. The recorder never causes a delta while the cluster is healthy. */
@@ -276,6 +285,7 @@ export class ClusterViewPublisher {
     // The result is stored first, so that a nearly full disk costs the recording instead.
     if (isRunning) this.#failureRecorder?.observe(tracked.events);
     if (isRunning) this.#keeper?.observe(tracked);
-    this.#pushes.push('cluster.delta', tracked);
+    const results = tracked.cluster?.results && this.#store.omitDeleted(tracked.cluster.results);
+    this.#pushes.push('cluster.delta', results ? { ...tracked, cluster: { ...tracked.cluster, results } } : tracked);
   }
 }

@@ -163,7 +163,7 @@ export class Engine implements LocalOrExternalCluster {
     const failureStore = openFailureRunStore(runtime.disk, directory);
     this.#failures = recordFailures(this.#publisher, failureStore, () => this.#losses.findRepeatedRun());
     this.#countedRecords = new CountedRecordReader(runtime, directory, () => this.#registry.handlers);
-    const listRunIds = () => this.#failures.list().map(({ runId }) => runId);
+    const listRunIds = () => this.#failures.listIdsWithRecords();
     this.#keeper = this.#publisher.keepCountedRecords(this.#countedRecords.folder, listRunIds);
     this.#experiments = createExperiments({
       runtime,

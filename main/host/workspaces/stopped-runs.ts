@@ -9,16 +9,20 @@ import { nextDrillAfter } from '../../learn/common/course/course.ts';
 import { PresetCatalog } from '../../producers/preset-catalog.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { CountedRecordReader } from '../failure-runs/counted-record-reader.ts';
+import { DiscardedFolder } from '../failure-runs/discarded-folder.ts';
 import { FailureRuns, openFailureRunStore } from '../failure-runs/failure-runs.ts';
 import { ResultStore } from '../failure-runs/result-store.ts';
 import { catalogDirectoryOf } from '../local-cluster/temporary-cluster.ts';
 
 type RunHandlers = Pick<
   EndpointHandlers,
-  `drill.${'list' | 'check' | 'grammar' | 'runs' | 'get' | 'report'}` | `failure.${'list' | 'get'}`
+  | `drill.${'list' | 'check' | 'grammar' | 'runs' | 'get' | 'report' | 'deleteRun'}`
+  | `failure.${'list' | 'get' | 'delete'}`
 >;
 
 const clustersMax = 100;
+/** A failure in progress saves its places more often than this. */
+const recentMs = 10_000;
 
 export class StoppedRuns {
   readonly #runtime: Runtime;
@@ -51,6 +55,8 @@ export class StoppedRuns {
       // The drill editor and the what-ifs offer the presets. They are read each time, because a run of the cluster can change them.
       'producers.presets': (input) =>
         new PresetCatalog(new ClusterDirectory(findPath(), this.#runtime.disk)).handlers()['producers.presets'](input),
+      'drill.deleteRun': (input) => opened()['drill.deleteRun'](input),
+      'failure.delete': (input) => opened()['failure.delete'](input),
       'failure.list': (input) => opened()['failure.list'](input),
       'failure.get': (input) => opened()['failure.get'](input),
       'failure.records': (input) =>
@@ -65,7 +71,15 @@ export class StoppedRuns {
     const folders = { runsDirectory: directory.file('drills'), probesDirectory: directory.file('probes') };
     const drills = new DrillArchive({ ...source, ...folders }, this.#library).handlers();
     const store = openFailureRunStore(runtime.disk, directory);
-    const failures = new FailureRuns({ store, listResults: () => new ResultStore(directory).earlier });
+    const deleteResult = (runId: string): void => {
+      new ResultStore(directory).delete(runId);
+      const folder = new DiscardedFolder(runtime.disk, directory);
+      folder.deletePlaces(runId);
+      // Another process may be running the cluster, and a failure there needs its newest batches.
+      const keptFromWallMs = directory.readRunningFile() === null ? Infinity : runtime.clock.wallMs() - recentMs;
+      folder.sweep(() => failures.list().map((each) => each.runId), keptFromWallMs);
+    };
+    const failures = new FailureRuns({ store, listResults: () => new ResultStore(directory).earlier, deleteResult });
     return { ...drills, ...failures.handlers(drills['drill.report'], source) };
   }
 }

@@ -45,7 +45,7 @@ export function describeCountedRecords(
     awaitedBrokerIds.length > 0 &&
       `The list awaits the return of broker${awaitedBrokerIds.length > 1 ? 's' : ''} ${formatList(awaitedBrokerIds)}.`,
     deletedTopics.length > 0 &&
-      `${records.length > 0 ? 'Some' : 'The'} records of ${formatList(deletedTopics)} have been deleted, also from this list.`,
+      `${records.length > 0 ? 'Some' : 'The'} records of ${formatList(deletedTopics)} have been deleted or have expired, also from this list.`,
     !isWhole && !hasReason && explainMissing(measure, total),
     bounds.most === null && `More records may have been ${measure} than could be counted.`,
     possible > 0 &&
@@ -60,7 +60,7 @@ export function describeCountedRecords(
 function explainMissing(measure: CountedMeasure, total: number): string {
   if (total > listedRecordsMax) return `A run lists at most ${formatCount(listedRecordsMax)} records of a topic.`;
   return measure === 'lost'
-    ? 'No broker has a copy of the missing ones. The copy has a size limit, and does not cover a wiped disk or a removed replica.'
+    ? 'No broker has a copy of the missing ones. The copy has a size limit, is not written if the disk has less than 64 MB of free space, and does not cover a wiped disk or a removed replica.'
     : 'The missing ones were not found in the logs.';
 }
 

@@ -1,17 +1,22 @@
 <!-- Lists the manual failures, the drills and the simulated changes of all local clusters, newest first. -->
 <script lang="ts">
+  import Trash from '@lucide/svelte/icons/trash';
   import { untrack } from 'svelte';
   import type { ErrorResponse } from '../../../../main/contract/contract.ts';
+  import { isFailureRunId } from '../../../../main/contract/failure-runs.ts';
   import { toDisplayableError } from '../../../engine/engine-link.ts';
   import { getPage } from '../../../state/context.ts';
   import { RequestState } from '../../../state/loaded.svelte.ts';
   import { formatRouteHash } from '../../../state/route.ts';
-  import { listWhatIfs } from '../../../state/saved-what-ifs.ts';
+  import { deleteWhatIf, listWhatIfs } from '../../../state/saved-what-ifs.ts';
   import { formatTime } from '../../../text/date-time.ts';
   import Button from '../../../ui/Button.svelte';
   import Chip from '../../../ui/Chip.svelte';
   import DataTable, { type Column } from '../../../ui/DataTable.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import DialogForm from '../../../ui/DialogForm.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
+  import IconButton from '../../../ui/IconButton.svelte';
   import RefusalBox from '../../../ui/RefusalBox.svelte';
   import StateGlyph from '../../../ui/StateGlyph.svelte';
   import { toDrillRow, toFailureRow, toWhatIfRow, withLiveResult, type RunRow } from './run-rows.ts';
@@ -65,6 +70,14 @@
     else location.hash = formatRouteHash({ workspace, screen: 'drills', path: ['runs', runId], query: {} });
   }
 
+  let runToDelete = $state.raw<RunRow | null>(null);
+  async function deleteRun({ workspace, runId }: RunRow): Promise<void> {
+    if (workspace === null) deleteWhatIf(appPreferences, runId);
+    else await link.bridge.request(isFailureRunId(runId) ? 'failure.delete' : 'drill.deleteRun', { runId }, workspace);
+    if (clusters) await saved.load(loadRows(clusters));
+    runToDelete = null;
+  }
+
   const glyphShapes = { ok: 'disc', degraded: 'triangle', lost: 'cross', muted: 'ring' } as const;
   const columns: Column<RunRow>[] = [
     {
@@ -87,6 +100,7 @@
       text: (run) => formatTime(run.startedWallMs),
       sortBy: (run) => run.startedWallMs,
     },
+    { id: 'delete', label: 'Delete', hidesLabel: true, width: 44, cell: deleteButton },
   ];
 </script>
 
@@ -108,6 +122,9 @@
     {/each}
   </span>
 {/snippet}
+{#snippet deleteButton(run: RunRow)}
+  <IconButton label="Delete this run…" onclick={() => (runToDelete = run)}><Trash size={14} /></IconButton>
+{/snippet}
 {#snippet empty()}
   <EmptyState title="No runs yet">
     Make a broker fail, or run a drill. Its result and replay are kept here.
@@ -124,10 +141,23 @@
     label="Runs"
     rowHeight={42}
     onopen={open}
+    menu={(run) => [{ kind: 'action', label: 'Delete…', run: () => (runToDelete = run) }]}
     {empty}
   />
 {:else}
   <EmptyState title="Loading the runs…" />
+{/if}
+
+{#if runToDelete !== null}
+  {const run = $derived(runToDelete)}
+  <Dialog bind:open={() => true, () => (runToDelete = null)} title="Delete this run?">
+    <DialogForm onsubmit={() => deleteRun(run)} onclose={() => (runToDelete = null)} submit="Delete" danger>
+      <p>
+        “{run.title}” of {formatTime(run.startedWallMs)} is deleted permanently, with its result and its replay.
+        {#if isFailureRunId(run.runId)}So is the copy of its lost records.{/if}
+      </p>
+    </DialogForm>
+  </Dialog>
 {/if}
 
 <style>

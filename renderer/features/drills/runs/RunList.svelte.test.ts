@@ -1,5 +1,5 @@
-import { screen } from '@testing-library/svelte';
-import { expect, test } from 'vitest';
+import { screen, waitFor } from '@testing-library/svelte';
+import { expect, test, vi } from 'vitest';
 import type { DrillRunSummary } from '../../../../main/contract/drill-views.ts';
 import type { FailureRunSummary } from '../../../../main/contract/failure-runs.ts';
 import { buildTestWorkspaceList } from '../../../state/fixtures.test-data.ts';
@@ -31,6 +31,8 @@ const drill: DrillRunSummary = {
 };
 const session = { title: 'What if checkout used acks=1?', source: '', seed: 1, changes: [] };
 
+const deleteFailure = vi.fn(() => null);
+
 /** The open cluster has a drill, and the stopped cluster `shop` a failure. The list requests them in that order. */
 function renderList(listShopFailures: () => readonly FailureRunSummary[]) {
   const [drills, failures] = [
@@ -43,6 +45,7 @@ function renderList(listShopFailures: () => readonly FailureRunSummary[]) {
     {
       handlers: {
         'drill.runs': () => ({ current: null, runs: drills.shift() ?? [] }),
+        'failure.delete': deleteFailure,
         'failure.list': () => failures.shift()?.() ?? [],
       },
       prepare: ({ workspaces, appPreferences }) => {
@@ -84,4 +87,16 @@ test('a cluster whose runs cannot be read is named, and the other runs are still
   renderList(() => refuse('DIRECTORY_DAMAGED', 'the directory is damaged'));
   await screen.findByText(drill.title);
   expect(screen.getByRole('alert').textContent).toMatch(/runs of shop could not be read/);
+});
+
+test('a run is deleted after a confirmation that names its copy of lost records', async () => {
+  const { user } = renderList(() => [failure]);
+  await screen.findByText(failure.title);
+  await user.click(screen.getAllByRole('button', { name: 'Delete this run…' })[0] ?? document.body);
+  expect((await screen.findByRole('dialog')).textContent).toMatch(/Broker 1 was killed.*copy of its lost records/s);
+  expect(deleteFailure).not.toHaveBeenCalled();
+  await user.click(screen.getByRole('button', { name: 'Delete' }));
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
+  expect(deleteFailure.mock.calls).toMatchObject([{ 0: { runId: failure.runId } }]);
+  expect(screen.queryByText(failure.title)).toBeNull();
 });
