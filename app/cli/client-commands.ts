@@ -3,7 +3,13 @@
 import { topicsOption } from './clone-command.ts';
 import { defineCommandWithSubcommands, type CommandDefinition } from './command-definition.ts';
 import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
-import { confirmationOptions, jsonOption, registryOption, clusterSelectionOptions } from './shared-options.ts';
+import {
+  confirmationOptions,
+  jsonOption,
+  partitionerOption,
+  registryOption,
+  clusterSelectionOptions,
+} from './shared-options.ts';
 
 const confirmationOptionNames = Object.keys(confirmationOptions);
 const positionForms =
@@ -163,9 +169,9 @@ export const clientCommands = {
       tombstone: flagOption('writes one record with a null value'),
       key: valueOption('TEXT', 'the key of every record'),
       header: repeatableOption('NAME=VALUE', 'a header to add to every record; without =VALUE, its value is null'),
-      partition: valueOption('N', "the partition of every record (default: by the key's murmur2 hash, as in Java)"),
+      partition: valueOption('N', "the partition of every record (default: by the key's hash)"),
       'keep-partitions': flagOption('uses the partition that the input gives for each record'),
-      partitioner: valueOption('murmur2|crc32|fnv1a', 'hashes keys as Java (the default), librdkafka or Sarama does'),
+      partitioner: partitionerOption,
       uncommitted: flagOption('also writes the records that an export marks as aborted or uncommitted'),
       'delivery-timeout': valueOption('SECONDS', 'how long to retry a batch (default: 120, or 10 for a single record)'),
       resume: valueOption(
@@ -173,6 +179,7 @@ export const clientCommands = {
         'writes only the rest of the same input, from the file that a stopped run saved; an empty FILE saves the progress from the start, even if the run is killed',
       ),
       'new-timestamps': flagOption('uses the current time instead of the timestamps in the input'),
+      'keep-timestamps': flagOption("writes a file's timestamps even if the topic's retention has passed them"),
       format: valueOption('json|table|keyed|lines', 'the format of the input (default: detected)'),
       encoding: valueOption('NAME', 'the encoding of the input, such as windows-1251 or shift_jis (default: detected)'),
       'key-separator': valueOption('TEXT', 'reads each line as a key, this text and a value, like kcat -K'),
@@ -252,6 +259,12 @@ export const clientCommands = {
     summary: 'list or compare clusters',
     subcommands: {
       list: { description: 'Lists the clusters and connections that are saved in the app.' },
+      accept: {
+        description:
+          'Accepts the settings of an imported connection, and the cluster that now responds at a saved address. ' +
+          'Until then, that connection is not opened, or that cluster is not changed.',
+        options: ['yes', ...Object.keys(clusterSelectionOptions)],
+      },
       compare: {
         operands: 'CLUSTER [CLUSTER]',
         description:
@@ -266,6 +279,7 @@ export const clientCommands = {
       registry: valueOption('URL', "address of the first cluster's schema registry"),
       'second-registry': valueOption('URL', "address of the second cluster's schema registry"),
       ...clusterSelectionOptions,
+      yes: confirmationOptions.yes,
       json: jsonOption,
     },
   }),

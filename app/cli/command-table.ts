@@ -12,6 +12,7 @@ import {
   dataDirOption,
   jsonOption,
   localClusterOptions,
+  partitionerOption,
   registryOption,
   clusterSelectionOptions,
 } from './shared-options.ts';
@@ -33,7 +34,7 @@ const controllersOption = valueOption(
 const upOptions = {
   file: valueOption('FILE', 'a project file (highwater.yaml) with settings, topics, schemas, seeds, users and ACLs'),
   yes: flagOption(
-    "lets the project file reach outside its cluster, or take over another project's cluster, and lets the app shorten a retention",
+    "lets the project file reach outside its cluster, shorten the retention of records, or take over another project's cluster",
   ),
   brokers: valueOption('N', 'number of brokers (default 3)'),
   controllers: controllersOption,
@@ -67,13 +68,14 @@ const upOptions = {
   plaintext: valueOption(
     'open|closed',
     'closed: only Highwater can use the plaintext port. Open (the default): every user account on this machine has full ' +
-      'access there.',
+      'access there, but on Linux a cluster with logins admits only your account and root.',
   ),
   host: valueOption('127.0.0.1|localhost', 'the name that the brokers advertise on this machine (default 127.0.0.1)'),
   advertise: valueOption(
     'HOST',
     'adds a listener for containers and other machines, which reach this one as HOST (for example ' +
-      'host.docker.internal). Protect it with --user and --tls.',
+      'host.docker.internal, which admits only this machine and its containers). An address of this machine opens only that address, and ' +
+      'another name opens all. Protect it with --user and --tls.',
   ),
   'start-timeout': valueOption(
     'SECONDS',
@@ -348,6 +350,7 @@ export const commands = {
         'even|some|one',
         'all keys are equally frequent (the default), or 5 keys, or one, get 80 % of the messages',
       ),
+      partitioner: partitionerOption,
       seed: valueOption('TEXT', 'the same seed generates the same messages (default 1)'),
       'allow-internal': flagOption('required to write to an internal topic, such as _schemas'),
       ...clusterSelectionOptions,
@@ -386,7 +389,7 @@ export const commands = {
         'explore: saves the reported sequences and the fix as drills, in a new or empty directory',
       ),
       level: valueOption('first|basic|advanced', 'incident: picks an incident of this level'),
-      yes: flagOption('does not ask before a drill file runs programs or uses paths outside its cluster'),
+      yes: flagOption('lets a drill file reach outside its cluster without a question'),
       incidents: flagOption('list: lists the incidents instead, including the answers'),
       details: flagOption(
         'run, incident: also prints every figure, election and note, and the ids of affected records',

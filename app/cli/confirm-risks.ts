@@ -1,4 +1,4 @@
-// Asks on the terminal before a file does anything outside its cluster. Without a terminal, it warns and continues.
+// Asks on the terminal before a file does anything outside its cluster, or deletes records.
 
 import type { CommandConsole } from './console.ts';
 import { UsageError } from './usage.ts';
@@ -31,11 +31,12 @@ export function confirmOnTerminal(
   };
 }
 
-/** Returns whether the user accepted the risks. If no user can be asked, they are printed as warnings. */
-export async function askOrWarn(risks: readonly string[], confirm: ConfirmStart): Promise<boolean> {
-  if (risks.length > 0 && (await confirm(risks))) return true;
-  for (const risk of risks) warnOnce(risk);
-  return false;
+/** Asks whether a start may apply settings that delete records. Without a yes, the cluster starts without them. */
+export function confirmCutsOnTerminal(io: Pick<CommandConsole, 'ask'>): (cuts: string) => Promise<boolean> {
+  return async (cuts) => {
+    const answer = await io.ask(`The project file can delete records:\n${cuts}\nApply these settings? [y/N] `);
+    return /^y(?:es)?$/i.test(answer?.trim() ?? '');
+  };
 }
 
 const printedWarnings = new Set<string>();

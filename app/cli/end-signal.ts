@@ -1,7 +1,13 @@
 // A request to shut down, raised by SIGINT, SIGTERM, SIGHUP or a call to `request`. A later signal forces the process
 // to exit.
 
-export type ShutdownSignal = { readonly whenRequested: Promise<void>; request(): void; release(): void };
+export type ShutdownSignal = {
+  readonly whenRequested: Promise<void>;
+  request(): void;
+  /** Calls `intercept` for Ctrl-C until it returns true. That one Ctrl-C is then ignored, and the next one counts. */
+  interceptInterrupt(intercept: () => boolean): void;
+  release(): void;
+};
 
 type Environment = {
   readonly process: Pick<NodeJS.Process, 'on' | 'off'> & { exit(code: number): void };
@@ -24,7 +30,13 @@ export function listenForShutdownSignals({ process, nowMs }: Environment = thisP
     requestedMs ??= nowMs();
     resolveRequested();
   };
-  const receive = (): void => {
+  let intercept: (() => boolean) | null = null;
+  let interceptedMs = -Infinity;
+  const receive = (signal: NodeJS.Signals): void => {
+    if (signal === 'SIGINT' && requestedMs === null) {
+      if (intercept?.() === true) [intercept, interceptedMs] = [null, nowMs()];
+      if (nowMs() - interceptedMs <= duplicateSignalWindowMs) return;
+    }
     // Force the exit without stopping the brokers. They exit on their own when their IPC channel closes.
     if (requestedMs !== null && nowMs() - requestedMs > duplicateSignalWindowMs) process.exit(130);
     request();
@@ -34,6 +46,7 @@ export function listenForShutdownSignals({ process, nowMs }: Environment = thisP
   return {
     whenRequested,
     request,
+    interceptInterrupt: (given) => (intercept = given),
     release: () => {
       for (const signal of signals) process.off(signal, receive);
     },

@@ -11,7 +11,7 @@ import { resolveDataDir } from './options.ts';
 import { parseArguments } from './parse-options.ts';
 import { confirmReview } from './review-risks.ts';
 import { listSavedClusters } from './target/saved-clusters.ts';
-import { listRisks } from '../../main/cluster/risks/list-risks.ts';
+import { listRisks, type RiskSources } from '../../main/cluster/risks/list-risks.ts';
 import { reviewOnce } from '../../main/project/risk-review.ts';
 
 let root = '';
@@ -58,6 +58,11 @@ describe('paths', () => {
     await expect(start(file, '')).rejects.toThrow('the cluster was not started');
     expect((await start(file, '', '--yes', '--ephemeral')).question).toBeNull();
     expect((await start(file, 'y')).question).toContain(text);
+  });
+
+  test('a script needs --yes to publish an outside file on a cluster that other machines can reach', async () => {
+    const file = write('shop/highwater.yaml', seeded('../outside/private.txt'));
+    await expect(start(file, null, '--advertise', 'laptop.example')).rejects.toThrow('your secrets');
   });
 
   test('a path that was confirmed in version 0.9 is not asked for again', async () => {
@@ -109,12 +114,23 @@ describe('paths', () => {
 describe('programs and providers', () => {
   const withEngine = () => write('shop/highwater.yaml', 'name: backend\ncluster: { engine: apache-kafka@./kafka }');
 
-  test('a script is warned of an engine path before the start, and a terminal is still asked afterwards', async () => {
-    const stderr = vi.spyOn(console, 'error').mockImplementation(() => undefined);
-    await start(withEngine(), null);
-    expect(stderr.mock.lastCall?.[0]).toContain(`the Java code in ${join(root, 'shop', 'kafka')}`);
-    stderr.mockRestore();
+  test('a script needs --yes for an engine path, and a terminal is still asked afterwards', async () => {
+    await expect(start(withEngine(), null)).rejects.toMatchObject({
+      message: expect.stringContaining(`the Java code in ${join(root, 'shop', 'kafka')}`),
+      advice: expect.stringContaining('--yes'),
+    });
     await expect(start(withEngine(), 'n')).rejects.toThrow('the cluster was not started');
+    expect((await start(withEngine(), null, '--yes')).engine).toContain('kafka');
+  });
+
+  test('a script runs the programs of a drill, but not its config providers', async () => {
+    const review = (sources: RiskSources) =>
+      confirmReview(
+        () => reviewOnce(listRisks(sources), 'apache-kafka'),
+        () => Promise.resolve(false),
+      );
+    await review({ engine: `apache-kafka@${write('kafka.jar', 'one')}` });
+    await expect(review({ configs: { 'config.providers.file.class': 'a.Provider' } })).rejects.toThrow('your secrets');
   });
 
   test('an acceptance ends when a jar changes, but not when a log is added', async () => {
@@ -140,7 +156,7 @@ describe('programs and providers', () => {
       return question;
     };
     write('shop/kafka/libs/kafka.jar', 'one');
-    await ask(withEngine(), null);
+    await expect(ask(withEngine(), null)).rejects.toThrow('your secrets');
     expect(await ask(withEngine(), 'y')).toContain('Java code');
     expect(await ask(withEngine(), 'n')).toBeNull();
     expect(readdirSync(join(root, 'shop')).sort()).toEqual(['highwater.yaml', 'kafka']);
@@ -184,7 +200,7 @@ describe('two projects with the same name', () => {
   const second = 'name: backend\ncluster: { configs: { log.retention.hours: 1, num.partitions: 2 } }';
   beforeEach(async () => saveCluster((await start(write('one/highwater.yaml', first), null)).claim?.owner));
 
-  test('the owner can shorten the retention without a question', async () => {
+  test('the owner can shorten the retention without a question while no topic has records', async () => {
     const started = await start(write('one/highwater.yaml', second), '');
     expect(started).toMatchObject({ question: null, warnings: [], configs: { 'log.retention.hours': '1' } });
   });

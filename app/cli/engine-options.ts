@@ -8,6 +8,9 @@ import type { UnexpectedBrokerExit } from '../../main/cluster/supervisor/supervi
 import type { FirstTopic } from '../../main/cluster/topics/first-topic.ts';
 import { maxRackNameLength } from '../../main/contract/workspace-views.ts';
 import type { EngineOptions } from '../../main/host/local-cluster/engine-options.ts';
+import { holdRetentionCuts } from '../../main/host/start/project-retention.ts';
+import type { Project } from '../../main/project/project.ts';
+import { rejectLeaks } from '../../main/project/risk-review.ts';
 import { mergeProjectOptions } from '../../main/project/project-launch.ts';
 import { listProjectConcerns } from '../../main/project/project-ownership.ts';
 import { readProject } from '../../main/project/read-project.ts';
@@ -31,7 +34,7 @@ import {
 import type { ArgumentsOf } from './command-table.ts';
 import { warnOnce, type ConfirmStart } from './confirm-risks.ts';
 import { UsageError } from './usage.ts';
-import { requireSameRisks, reviewCluster } from './review-risks.ts';
+import { consentAdvice, requireSameRisks, reviewCluster } from './review-risks.ts';
 
 /**
  * Builds the options for starting a local cluster. They come from the command line and from the project file (--file).
@@ -42,11 +45,14 @@ import { requireSameRisks, reviewCluster } from './review-risks.ts';
  * - `persistentDir`.
  *
  * The project's directory is in $HIGHWATER_HOME if that is set, and otherwise next to `persistentDir`.
+ *
+ * `confirmCuts` asks before the project file shortens a retention. The app omits it, because its page asks.
  */
 export async function parseEngineOptions(
   parsed: ArgumentsOf<'up'>,
   persistentDir: string,
   confirm: ConfirmStart,
+  confirmCuts?: (cuts: string) => Promise<boolean>,
 ): Promise<Omit<EngineOptions, 'brokerScript'>> {
   const ephemeral = parsed.values.ephemeral === true;
   const brokers = integerOption(parsed, 'brokers');
@@ -96,22 +102,28 @@ export async function parseEngineOptions(
   // The project file is compared with the stored settings, which a recovery can change.
   if (project !== null && !isTemporary)
     await recoverIfInterrupted({ runtime: nodeRuntime(), processes: nodeProcesses() }, ownDir);
-  const reviewRisks = () => reviewCluster(isTemporary ? null : ownDir, project, engine);
+  const reviewRisks = () => reviewCluster(isTemporary ? null : ownDir, project, engine, advertise !== undefined);
   const review = await reviewRisks();
   const takeover = project === null ? [] : listProjectConcerns(disk, isTemporary ? null : ownDir, project);
   const concerns = [...takeover, ...review.risks];
   const confirmation =
     parsed.values.yes === true ? 'all' : concerns.length > 0 && (await confirm(concerns)) ? 'asked' : undefined;
+  if (confirmation === undefined) rejectLeaks(review, consentAdvice);
   if (confirmation !== 'asked') for (const risk of review.risks) warnOnce(risk);
   else requireSameRisks(review, await reviewRisks());
   // Create the temporary directory last, so that an invalid option leaves none behind.
   const dataDir = isTemporary ? makeTemporaryDirectory('highwater-') : ownDir;
   const given = { dataDir, ...options };
-  const merged =
-    project === null ? given : mergeProjectOptions(disk, given, project, { confirmation, isDirectoryNamed });
+  const merge = (applied: Project) => mergeProjectOptions(disk, given, applied, { confirmation, isDirectoryNamed });
+  const merged = project && merge(project);
+  // A program that reads --json cannot answer, in a terminal or on the page.
+  const ask = parsed.values.json === true ? () => Promise.resolve(false) : confirmCuts;
+  const hold =
+    merged && ask && confirmation !== 'all' ? holdRetentionCuts(disk, merged, 'start once with --yes') : null;
+  const isHeld = hold !== null && (await ask?.(hold.question)) !== true;
   if (isTemporary) review.save(confirmation === 'asked');
   else if (!ephemeral) review.save(confirmation !== undefined);
-  return merged;
+  return isHeld ? merge(hold.project) : (merged ?? given);
 }
 
 function reportBrokerExit({ brokerId, message, advice, isFinal }: UnexpectedBrokerExit): void {

@@ -1,7 +1,7 @@
 // Connects to the cluster that the command line selects. The connection offers the endpoints that the app uses for an
 // external cluster, even if the cluster is local.
 
-import { ClusterError } from '../../main/cluster/cluster-error.ts';
+import { ClusterError, DifferentClusterError } from '../../main/cluster/cluster-error.ts';
 import type { EngineTransport } from '../../main/contract/contract.ts';
 import { schemaEndpointInputs } from '../../main/contract/endpoints/schemas.ts';
 import { ExternalCluster } from '../../main/host/connected-cluster/external-cluster.ts';
@@ -10,7 +10,12 @@ import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import type { SocketRoute } from '../../main/runtime/node/socket-route.ts';
 import { connectInProcess } from './in-process.ts';
 import { sendRequestToRunningCluster } from './running.ts';
-import { resolveTargetConnection, type ClusterTarget, guardSavedConnection } from './target/select-target.ts';
+import {
+  resolveTargetConnection,
+  type ClusterTarget,
+  formatAcceptCommand,
+  guardSavedConnection,
+} from './target/select-target.ts';
 import { escapeToOneLine } from './output/terminal.ts';
 
 export type CliClusterConnection = {
@@ -34,8 +39,8 @@ type OpenOptions = {
   readonly needsView?: boolean;
   /** The target's route, if the caller keeps it open for several connections. */
   readonly route?: SocketRoute | undefined;
-  /** For a server, which must not change a cluster that has replaced the one it knows. A command only warns. */
-  readonly writableClusterId?: () => string | null;
+  /** The id that a server saw first at an address that is not saved. Another cluster there cannot be changed. */
+  readonly firstClusterId?: string | null;
 };
 
 /**
@@ -53,6 +58,9 @@ export async function withCluster<Result>(
   }
   const opened = await connectToCluster(target, options);
   try {
+    const { clusterId } = opened.cluster;
+    // Refuse before the command shows a preview or asks a question about the wrong cluster.
+    if (!options.readOnly && clusterId !== null) requireAcceptedCluster(target, clusterId, null);
     return await use(opened);
   } finally {
     await opened.cluster.stop();
@@ -62,7 +70,7 @@ export async function withCluster<Result>(
 /** Connects to a cluster. The caller must close the connection with `cluster.stop()`. */
 export async function connectToCluster(
   target: ClusterTarget,
-  { readOnly, needsView, route, writableClusterId }: OpenOptions,
+  { readOnly, needsView, route, firstClusterId = null }: OpenOptions,
 ): Promise<CliClusterConnection> {
   const { settings, secrets, privateSockets } = await resolveTargetConnection(target);
   // If a local cluster's plaintext port is closed to outside clients (`--plaintext closed`), its schema registry
@@ -70,10 +78,9 @@ export async function connectToCluster(
   // already has access.
   const isClosed = privateSockets !== undefined && settings.registry !== undefined && target.registryUrl === undefined;
   const saved = guardSavedConnection(target);
-  const knownId = saved?.readClusterId() ?? null;
   const cluster = await ExternalCluster.open({
     saved,
-    writableClusterId,
+    requireAcceptedCluster: (clusterId) => requireAcceptedCluster(target, clusterId, firstClusterId),
     onWatchRevoked: () =>
       console.error(`highwater: the watch ends early, because ${target.name} was edited or deleted`),
     needsView,
@@ -87,12 +94,23 @@ export async function connectToCluster(
   }).catch((error: unknown) => {
     throw withCliAdvice(error, target);
   });
+  const knownId = saved?.readClusterId() ?? null;
   if (knownId !== null && cluster.clusterId !== null && knownId !== cluster.clusterId) {
     const warning = `${target.name} now leads to a different cluster (id ${cluster.clusterId} instead of ${knownId})`;
-    console.error(`highwater: warning: ${escapeToOneLine(warning)}; connect to it in the app to accept it`);
+    console.error(`highwater: warning: ${escapeToOneLine(warning)}, which can only be read until you accept it`);
   }
   const client = connectInProcess(cluster.api());
   return { cluster, client, target, bootstrap: settings.bootstrap, registryUrl: settings.registry?.url ?? null };
+}
+
+/** A local cluster is identified by its directory, so it stays writable after a reset. */
+function requireAcceptedCluster(target: ClusterTarget, clusterId: string, firstClusterId: string | null): void {
+  const saved = guardSavedConnection(target);
+  const knownId = saved?.readClusterId() ?? firstClusterId;
+  if (target.kind === 'local' || knownId === null || knownId === clusterId) return;
+  const nextStep =
+    saved === undefined ? 'restart this server' : `connect to it in the app, or run "${formatAcceptCommand(target)}"`;
+  throw new DifferentClusterError(knownId, clusterId, `nothing was changed; to allow changes, ${nextStep}`);
 }
 
 function schemasOfRunningCluster(dataDir: string): SchemaHandlers {

@@ -60,7 +60,7 @@ it('treats an empty $HIGHWATER_DATA or $HIGHWATER_HOME as unset, and rejects an 
   expect(resolveDataDir(emptyArguments)).toBe(resolve('kafka-data'));
 });
 
-it('puts the first cluster in $HIGHWATER_HOME, unless one already exists in the usual directory', () => {
+it('puts the first cluster in $HIGHWATER_HOME, even if one already exists in the usual directory', () => {
   const usual = join(folder, 'usual', 'default');
   const firstCluster = () => resolveDataDir(parseArguments([], commands.up), usual);
   vi.stubEnv('HIGHWATER_DATA', '');
@@ -68,7 +68,7 @@ it('puts the first cluster in $HIGHWATER_HOME, unless one already exists in the 
   expect(firstCluster()).toBe(join(folder, 'home', 'default'));
   mkdirSync(join(usual, 'highwater'), { recursive: true });
   writeFileSync(join(usual, 'highwater', 'cluster.json'), '{}');
-  expect(firstCluster()).toBe(usual);
+  expect(firstCluster()).toBe(join(folder, 'home', 'default'));
 });
 
 it('warns about likely mistakes in a users file without printing passwords', () => {

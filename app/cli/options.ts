@@ -1,6 +1,6 @@
 // Reads and checks the values of options that several commands share, and locates the files that ship with Highwater.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { homedir, hostname } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -82,13 +82,10 @@ export function resolveDataDir(
   return resolve(given ?? readEnvironmentVariable('HIGHWATER_DATA') ?? firstClusterDir(otherwise));
 }
 
-/**
- * Returns the first cluster's directory, which follows $HIGHWATER_HOME. Earlier Highwater versions ignored the variable
- * for this cluster, so one that already exists at `usual` stays there.
- */
+/** The variable wins over an existing cluster at `usual`, so that an isolated test cannot reach the user's own. */
 function firstClusterDir(usual: string): string {
   const home = readEnvironmentVariable('HIGHWATER_HOME');
-  return home === undefined || existsSync(join(usual, 'highwater', 'cluster.json')) ? usual : join(home, 'default');
+  return home === undefined ? usual : join(home, 'default');
 }
 
 /** Returns the directory that holds the app's saved clusters: $HIGHWATER_HOME, or else the default. */

@@ -4,9 +4,13 @@ import { flagOption, repeatableOption, valueOption, type OptionValues, type Pars
 
 export const dataDirOption = valueOption(
   'DIR',
-  'data directory of the cluster (default: $HIGHWATER_DATA or ~/.highwater/default)',
+  'data directory of the cluster (default: $HIGHWATER_DATA, or "default" in $HIGHWATER_HOME or ~/.highwater)',
 );
 export const jsonOption = flagOption('prints the result as JSON');
+export const partitionerOption = valueOption(
+  'murmur2|crc32|fnv1a',
+  "hashes keys as Java, librdkafka or Sarama does (default: the one that the topic's keys fit, or murmur2)",
+);
 export const registryOption = valueOption('URL', 'address of the schema registry (default: that of the cluster)');
 
 /**
@@ -55,7 +59,11 @@ export type PrivateKeyOption = 'key' | 'cert-key';
 
 /** A parsed command line that may select a cluster. */
 export type ClusterSelectionArguments = ParsedArguments<
-  OptionValues<typeof clusterSelectionOptions> & { readonly registry?: string; readonly 'cert-key'?: string }
+  OptionValues<typeof clusterSelectionOptions> & {
+    readonly registry?: string;
+    readonly 'cert-key'?: string;
+    readonly yes?: true;
+  }
 >;
 
 /** The options of a command that may ask for confirmation. `confirmChange` reads them. */

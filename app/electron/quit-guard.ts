@@ -15,6 +15,10 @@ export type QuitGuardOptions = {
   brokersUp(): number;
   /** Describes each running job. The app always asks before it interrupts one. */
   describeJobs(): readonly string[];
+  /** Describes the throttles on connected clusters, which only a running app can remove. */
+  describeThrottles(): readonly string[];
+  /** Called when the app stays in the tray unasked, because it has a throttle to remove. */
+  onWaitingForMove(): void;
   /** Shuts down the local clusters that this app runs, and closes its connections to external ones. Returns warnings. */
   stop(): Promise<readonly string[]>;
   /** Called when the user chooses to keep the app running in the tray. */
@@ -29,6 +33,8 @@ export class QuitGuard {
   #phase: 'running' | 'asking' | 'stopping' | 'stopped' = 'running';
   /** True while the windows close after "Keep running", so that closing the last one does not prompt again. */
   #isClosingToTray = false;
+  /** True if only a throttled move has kept the app from quitting when its last window closed. */
+  #isWaitingForMove = false;
 
   constructor(options: QuitGuardOptions) {
     this.#options = options;
@@ -43,7 +49,21 @@ export class QuitGuard {
   onAllWindowsClosed(): void {
     if (process.platform === 'darwin' || this.#phase === 'stopping') return;
     if (this.#isClosingToTray) this.#isClosingToTray = false;
-    else if (this.#options.settings.quit !== 'keep') app.quit();
+    else if (this.#options.settings.quit === 'keep') return;
+    else if (this.#options.describeThrottles().length === 0) app.quit();
+    else {
+      this.#isWaitingForMove = true;
+      this.#options.onWaitingForMove();
+    }
+  }
+
+  /** Quits once the awaited move has ended. If that would need a question, the app stays in the tray. */
+  onClustersChanged(): void {
+    if (BrowserWindow.getAllWindows().length > 0) this.#isWaitingForMove = false;
+    const { settings, brokersUp, describeJobs, describeThrottles } = this.#options;
+    if (!this.#isWaitingForMove || describeThrottles().length + describeJobs().length > 0) return;
+    this.#isWaitingForMove = false;
+    if (settings.quit === 'stop' || brokersUp() === 0) app.quit();
   }
 
   /** Quits without prompting. Used for signals and the end of the login session, when the user cannot respond. */
@@ -53,10 +73,11 @@ export class QuitGuard {
 
   async #decide(): Promise<void> {
     const { settings, brokersUp } = this.#options;
-    const jobs = this.#options.describeJobs();
-    if (jobs.length === 0 && (settings.quit === 'stop' || brokersUp() === 0)) return this.#stop();
+    const [jobs, throttles] = [this.#options.describeJobs(), this.#options.describeThrottles()];
+    const isIdle = jobs.length + throttles.length === 0;
+    if (isIdle && (settings.quit === 'stop' || brokersUp() === 0)) return this.#stop();
     this.#phase = 'asking';
-    const box = jobs.length === 0 ? buildQuitDialog(brokersUp()) : buildJobsDialog(jobs);
+    const box = isIdle ? buildQuitDialog(brokersUp()) : buildJobsDialog(jobs, throttles);
     const { response, checkboxChecked } = await showMessage(box);
     // A signal may have started the shutdown while the dialog was open.
     if (this.#phase !== 'asking') return;
@@ -77,6 +98,7 @@ export class QuitGuard {
 
   async #stop({ isAttended } = { isAttended: true }): Promise<void> {
     this.#phase = 'stopping';
+    if (!isAttended) for (const text of this.#options.describeThrottles()) console.error(`highwater: ${text}`);
     const warnings = await this.#options.stop();
     if (isAttended && warnings.length > 0) {
       await dialog.showMessageBox({ type: 'warning', message: 'Records are at risk', detail: warnings.join('\n\n') });
@@ -106,13 +128,18 @@ function buildQuitDialog(brokersUp: number): MessageBoxOptions {
   };
 }
 
-function buildJobsDialog(jobs: readonly string[]): MessageBoxOptions {
+function buildJobsDialog(jobs: readonly string[], throttles: readonly string[]): MessageBoxOptions {
+  const running = `${jobs.length === 1 ? 'A job is' : `${jobs.length} jobs are`} still running`;
   return {
     type: 'warning',
-    message: `${jobs.length === 1 ? 'A job is' : `${jobs.length} jobs are`} still running`,
-    detail: [...jobs, 'If you quit, local brokers shut down, and the next launch shows what is left.'].join('\n\n'),
+    message: throttles.length > 0 ? 'A throttle would remain on a connected cluster' : running,
+    detail: [
+      ...throttles,
+      ...jobs,
+      'If you quit, local brokers shut down, and the next launch shows what is left.',
+    ].join('\n\n'),
     buttons: ['Interrupt and quit', ...choices.slice(1)],
-    defaultId: 2,
+    defaultId: throttles.length > 0 ? 1 : 2,
     cancelId: 2,
     noLink: true,
   };

@@ -30,6 +30,7 @@ import { installCommand, updateCommand, type CommandInstallation } from './insta
 import { setStartsAtLogin, startsAtLogin } from './login-item.ts';
 import { restrictWebContents } from './lockdown.ts';
 import { buildAppMenuTemplate, type MenuActions } from './menu.ts';
+import { describeRemainingThrottles } from '../remaining-throttles.ts';
 import { QuitGuard } from './quit-guard.ts';
 import { DesktopSettings } from './shell-settings.ts';
 import { showMessage } from './show-message.ts';
@@ -103,6 +104,15 @@ export class DesktopIntegration {
           .workspaces.flatMap(({ name, openJobs = [] }) =>
             openJobs.filter(({ isRunning }) => isRunning).map(({ text }) => `${name}: ${text}`),
           ),
+      describeThrottles: () => describeRemainingThrottles(workspaces),
+      onWaitingForMove: () =>
+        this.#notify(
+          {
+            title: 'Highwater stays in the tray',
+            body: 'It must remove a throttle when a move of replicas has ended.',
+          },
+          () => actions.showWindow(),
+        ),
       stop: () => workspaces.close(),
       onKeepRunning: () => this.#windows.closeAll(),
       onCancelled: () => this.#windows.showCurrent(),
@@ -198,6 +208,7 @@ export class DesktopIntegration {
     this.#workspaces.subscribe('cluster.delta', null, () => this.#showStatus());
     this.#workspaces.subscribe('workspaces.changed', null, ({ workspaces }) => {
       this.#setMenus(actions, workspaces);
+      this.#guard.onClustersChanged();
       this.#showStatus();
     });
   }

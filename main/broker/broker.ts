@@ -57,7 +57,7 @@ import { reportFirstClient } from './reporting/first-client.ts';
 import { ProducerTraffic } from './reporting/producer-traffic.ts';
 import { TelemetryReporter } from './reporting/telemetry.ts';
 import { TopicLogConfigs } from './topic-log-configs.ts';
-import type { MissingNativeLibrary } from '../wire/records/native-library.ts';
+import type { JournalEntry } from '../core/journal.ts';
 
 const directoryReportTimeoutMs = 2000;
 
@@ -86,8 +86,8 @@ export type RunningBroker = {
   sendLastReport(): void;
   reportNow(): void;
   setQuickRejoin(state: QuickRejoinState): void;
-  /** Adds a journal event stating that a native library could not be loaded. */
-  noteMissingLibrary(missing: MissingNativeLibrary): void;
+  /** Adds a journal event that the broker's process has observed, such as a missing native library. */
+  record(entry: JournalEntry): void;
 };
 
 export type ProcessLogWriter = (text: string) => void;
@@ -379,8 +379,8 @@ class BrokerNode implements RunningBroker {
     if (!this.#isStopping) this.#services.setQuickRejoin(state);
   }
 
-  noteMissingLibrary(missing: MissingNativeLibrary): void {
-    this.#journal.record({ kind: 'library.missing', ...missing });
+  record(entry: JournalEntry): void {
+    this.#journal.record(entry);
   }
 
   #createServices(given: Pick<BrokerServicesOptions, 'topicConfigs' | 'errorFaults' | 'discarded'>): BrokerServices {

@@ -2,6 +2,7 @@
 // to the broker and reports from it. All messages are plain, JSON-safe data. This is the only file of the broker that
 // the supervisor and the built-in clients may import.
 
+import type { AdmissionRules } from '../runtime/admission.ts';
 import type { ConsumerActivity } from '../core/clients/consumer-activity.ts';
 import type { ConsumerSignal } from '../core/clients/consumer-signals.ts';
 import type { Delivery } from '../core/clients/deliveries.ts';
@@ -46,6 +47,8 @@ export type BrokerProcessConfig = {
    * the current OS account can reach them. If absent, every listener uses TCP.
    */
   readonly privateSockets?: { readonly directory: string; readonly ports: readonly number[] };
+  /** Limits the peers that can connect to some of the ports. */
+  readonly admissionRules?: AdmissionRules;
   /** The ports of the other brokers, which network faults use to identify the peer of a connection. */
   readonly neighbours?: PeerBrokerPorts;
   /** Injected faults that are already active when the process starts. */

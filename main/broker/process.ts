@@ -11,6 +11,7 @@ import { observeSyncProgress } from '../runtime/node/sync-progress.ts';
 import { onLibraryMissing } from '../wire/records/native-library.ts';
 import { isFreezeCommand, freezeUntilResumed } from '../runtime/node/cooperative-freeze.ts';
 import type { BrokerCommand, BrokerProcessConfig, BrokerReport, ControlChannel } from './contract.ts';
+import type { RunningBroker } from './broker.ts';
 import { HostedBroker, logFailure, type BrokerHost } from './hosted-broker.ts';
 
 const configFile = process.argv[2];
@@ -65,8 +66,19 @@ process.on('unhandledRejection', fail);
 
 const config = JSON.parse(readFileSync(configFile, 'utf8')) as BrokerProcessConfig;
 const { starvation } = config;
+let running: RunningBroker | null = null;
 const host: BrokerHost = {
-  runtime: nodeRuntime({ privateSockets: config.privateSockets, onFatal: reportFailure }),
+  runtime: nodeRuntime({
+    privateSockets: config.privateSockets,
+    onFatal: reportFailure,
+    admission: {
+      rules: config.admissionRules,
+      onRefused({ port, reason }) {
+        log(`refused a connection to port ${port}: ${reason}`);
+        running?.record({ kind: 'connection.refused', port, reason });
+      },
+    },
+  }),
   channel,
   log,
   starvation: starvation && {
@@ -83,9 +95,10 @@ const hosted = new HostedBroker(config, host, fail);
 process.on('SIGTERM', () => hosted.shutdown());
 
 hosted.start((broker) => {
+  running = broker;
   releaseMemoryWhenIdle();
   onLibraryMissing((missing) => {
     log(`${missing.library} has no native code that loads here, so this broker is slower: ${missing.problem}`);
-    broker.noteMissingLibrary(missing);
+    broker.record({ kind: 'library.missing', ...missing });
   });
 });

@@ -10,6 +10,7 @@ export const generationEntries = {
   options: v.object({
     topic: v.string(),
     plan: recordEndpointInputs['messages.generate'].entries.plan,
+    partitioner: recordEndpointInputs['messages.generate'].entries.partitioner,
     previewed: previewedSchema,
     perSecond: v.pipe(v.number(), v.gtValue(0)),
     /** Null if the job runs until it is stopped. */

@@ -134,6 +134,8 @@ export type WorkspaceMetrics = {
   readonly bootstrap: string;
   /** Bootstrap servers for containers and other machines. Absent if the cluster accepts only local connections. */
   readonly externalBootstrap?: string;
+  /** The topics of a connected cluster whose throttle would stay if it were disconnected now. Absent if there is none. */
+  readonly throttledTopics?: readonly string[];
   readonly status: ClusterStatus;
   /** The reasons for the status of a local cluster. */
   readonly reasons?: readonly ClusterReason[];

@@ -181,6 +181,8 @@ export type JournalEntry =
       readonly peer: number | null;
       readonly reason: string;
     }
+  /** A peer that the port does not admit, because of its account or its address. */
+  | { readonly kind: 'connection.refused'; readonly port: number; readonly reason: string }
   // Events of group coordinators.
   | {
       readonly kind: 'group.rebalancing';

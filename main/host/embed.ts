@@ -19,14 +19,16 @@ import { Engine } from './local-cluster/engine.ts';
 import type { EngineOptions } from './local-cluster/engine-options.ts';
 import { mergeProjectOptions } from '../project/project-launch.ts';
 import type { ProjectReport } from '../project/project-report.ts';
-import { describeDrillRisks } from '../drills/planning/drill-engine.ts';
+import { listDrillRisks } from '../drills/planning/drill-engine.ts';
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
-import { reviewStart } from '../project/risk-review.ts';
+import { rejectLeaks, reviewOnce, reviewStart } from '../project/risk-review.ts';
 import { describeProjectRisks, readProject, resolvePath } from '../project/read-project.ts';
 import { createProgramPlan, findPlanProblems } from '../drills/program-under-test/program-plan.ts';
+import type { DrillPlan } from '../drills/planning/drill-plan.ts';
+import { holdRetentionCuts } from './start/project-retention.ts';
 import { runDrillOnFreshCluster } from './run-drill.ts';
 import { simulateWithScript } from './simulator-script.ts';
-import { simulationEngine } from '../core/settings/broker-engine.ts';
+import { brokerEngineNameOf, simulationEngine } from '../core/settings/broker-engine.ts';
 import { choosePartitionCount, runProbeOnFreshCluster, runProbeOnExistingCluster } from './run-probe.ts';
 import type { ClusterRestarter } from './workspaces/hosted-cluster.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
@@ -40,6 +42,11 @@ export type StartClusterOptions = {
    * file's ports are ignored, so that test suites can run in parallel. Use the `port` option to choose a port.
    */
   readonly file?: string;
+  /**
+   * Like --yes, lets the project file run Java code, read secrets, and shorten the retention of existing records. Without
+   * it, the first two reject the start, and the retention stays as it is.
+   */
+  readonly yes?: boolean;
   /** Number of brokers. Defaults to 3 for a new cluster. */
   readonly brokers?: number;
   /** Number of dedicated controllers, with ids from 101. By default, the brokers are also the controllers. */
@@ -197,6 +204,8 @@ export type RunDrillOptions = {
    * 1.
    */
   readonly seed?: number;
+  /** Like --yes, lets the drill file read secrets through Kafka's config providers. */
+  readonly yes?: boolean;
 };
 
 /** Selects the engine of a temporary cluster, with the same values as the `engine` option of `startCluster`. */
@@ -206,12 +215,15 @@ export type EngineOption = { readonly engine?: string };
  * Runs a drill (a scripted failure scenario) on a temporary cluster. Pass the name of a built-in drill or the path of a
  * drill file. With `engine: 'simulation'`, the drill runs on a virtual clock, and a seed repeats exactly.
  */
-export function runDrill(nameOrFile: string, options: RunDrillOptions & EngineOption = {}): Promise<DrillRunRecord> {
+export async function runDrill(
+  nameOrFile: string,
+  options: RunDrillOptions & EngineOption = {},
+): Promise<DrillRunRecord> {
   const found = findDrill(nameOrFile);
   const plan = { ...found, engine: options.engine ?? found.engine };
   const { seed = 1 } = options;
   if (plan.engine === simulationEngine) return simulateWithScript({ plan, seed }, join(distDirectory(), 'drills'));
-  warnOfRisks(describeDrillRisks({ ...plan, engine: options.engine === undefined ? plan.engine : undefined }));
+  await reviewDrill({ ...plan, engine: options.engine === undefined ? plan.engine : undefined }, plan.engine, options);
   const dataDir = makeTemporaryDirectory('highwater-drill-');
   return runDrillOnFreshCluster({ plan, seed, dataDir, brokerScript: brokerScript() });
 }
@@ -359,10 +371,21 @@ function warnOfRisks(risks: readonly string[]): void {
   for (const risk of risks) process.emitWarning(risk, 'HighwaterWarning');
 }
 
+const consentAdvice = 'pass the option "yes: true" to allow that';
+
+async function reviewDrill(plan: DrillPlan, engine: string | undefined, { yes }: RunDrillOptions): Promise<void> {
+  const risks = listDrillRisks(plan);
+  if (yes !== true) rejectLeaks(await reviewOnce(risks, engine), consentAdvice);
+  warnOfRisks(risks.map(({ text }) => text));
+}
+
 /** Starts a cluster of real broker processes, and resolves when every broker lists all brokers in its metadata. */
 export async function startCluster(options: StartClusterOptions = {}): Promise<RunningCluster> {
   const { disk } = nodeRuntime();
   const project = options.file === undefined ? null : readProject(disk, options.file);
+  const directory = options.dataDir === undefined ? null : new ClusterDirectory(options.dataDir, disk);
+  const review = await reviewStart(directory, project, options.engine, options.advertise !== undefined);
+  if (options.yes !== true) rejectLeaks(review, consentAdvice);
   const given: EngineOptions = {
     dataDir: options.dataDir ?? makeTemporaryDirectory('highwater-'),
     ephemeral: options.dataDir === undefined,
@@ -388,15 +411,12 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
       offsetsTopic: options.offsetsTopic === true,
     },
   };
-  const merged = project === null ? given : mergeProjectOptions(disk, given, project);
-  const review = await reviewStart(
-    given.ephemeral ? null : new ClusterDirectory(given.dataDir, disk),
-    project,
-    options.engine,
-  );
+  const consent = { confirmation: options.yes === true ? 'all' : undefined } as const;
+  const merged = project && mergeProjectOptions(disk, given, project, consent);
+  const hold = merged && options.yes !== true ? holdRetentionCuts(disk, merged, 'pass the option "yes: true"') : null;
   warnOfRisks(review.risks);
   review.save(false);
-  let engine = await Engine.prepare(merged);
+  let engine = await Engine.prepare(hold ? mergeProjectOptions(disk, given, hold.project) : (merged ?? given));
   let readyMs: number;
   try {
     ({ readyMs } = await engine.start());
@@ -439,9 +459,12 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     dropMessage: (faultId) => engine.supervisor.dropMessage(faultId),
     clearFaults: () => engine.supervisor.clearFaults(),
     powerLoss: (brokerId, powerLossOptions) => engine.supervisor.powerLoss(brokerId, powerLossOptions),
-    runDrill: async (nameOrFile, { seed = 1 } = {}) => {
-      warnOfRisks(describeDrillRisks(findDrill(nameOrFile)));
-      return engine.runDrill(nameOrFile, seed);
+    runDrill: async (nameOrFile, requested = {}) => {
+      const plan = findDrill(nameOrFile);
+      const ownEngine = engine.supervisor.topology.engine;
+      // The drill runs on this cluster's engine, or on a temporary cluster with the one that it names.
+      await reviewDrill(plan, brokerEngineNameOf(ownEngine) === 'highwater' ? plan.engine : ownEngine, requested);
+      return engine.runDrill(nameOrFile, requested.seed ?? 1);
     },
     probe: async (requested) => runProbeOnExistingCluster(engine.drillEnvironment(''), probeSettings(requested)),
     saveCheckpoint: (name, { replace = false } = {}) => request('checkpoints.save', { name, replace }),

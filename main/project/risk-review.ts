@@ -26,11 +26,13 @@ const recordSchema = v.object({ accepted: v.array(v.string()) });
 const earlierKeysMax = 1000;
 
 export type RiskReview = RiskQuestion & {
+  /** The risks that can send the user's secrets to another machine. A warning is not enough for these. */
+  readonly leaks: readonly string[];
   /** Must be called before the start. Without an acceptance, the next review lists the same risks again. */
   save(isAccepted: boolean): void;
 };
 
-const noRisks: RiskReview = { risks: [], token: '', save: () => undefined };
+const noRisks: RiskReview = { risks: [], leaks: [], token: '', save: () => undefined };
 
 export const riskSourcesOf = (settings: WorkspaceSettings): RiskSources =>
   settings.kind === 'external' ? { connection: settings } : settings;
@@ -43,7 +45,8 @@ export function markAsImported(directory: ClusterDirectory, settings: WorkspaceS
 export function reviewConnection(directory: ClusterDirectory, connection: ExternalSettings): RiskReview {
   const accepted = readAccepted(directory);
   if (accepted === null) return noRisks;
-  const risks = listRisks({ connection }).map((risk) => ({ message: risk.text, key: keyOf(risk, '') }));
+  // A route receives the connection's logins, so it counts as much as a login that is read from the user's files.
+  const risks = listRisks({ connection }).map((risk) => ({ message: risk.text, key: keyOf(risk, ''), canLeak: true }));
   return buildReview(directory, accepted, risks);
 }
 
@@ -55,12 +58,13 @@ const existsOn =
 
 /**
  * Reviews a local cluster's saved settings and its project file. If `directory` is null, no acceptance is remembered.
- * `engine` is the choice that overrides both.
+ * `engine` is the choice that overrides both, and `isAdvertised` is true if an option opens the cluster to the network.
  */
 export async function reviewStart(
   directory: ClusterDirectory | null,
   project: Project | null,
   engine?: string,
+  isAdvertised = false,
 ): Promise<RiskReview> {
   const accepted = directory && readAccepted(directory);
   const ofProject = project?.origin?.risks ?? [];
@@ -72,7 +76,7 @@ export async function reviewStart(
     key === 'engine' ? project?.cluster.engine !== undefined : project?.cluster.configs[name] !== undefined;
   const kept = saved.filter((risk) => !isReplaced(risk)).map((risk) => ({ ...risk, message: describeRisk(risk) }));
   const possible = [...ofProject, ...kept].filter(existsOn(engine ?? project?.cluster.engine ?? topology?.engine));
-  const risks = await Promise.all(possible.map(addKey));
+  const risks = markPublishedFiles(await Promise.all(possible.map(addKey)), isAdvertised);
   if (directory === null || accepted !== null) return buildReview(directory, accepted ?? [], risks);
   const confirmedPaths = readConfirmedPaths(directory, project?.origin?.file);
   const existing = [...(await Promise.all(saved.map(addKey))), ...risks.filter(({ text }) => confirmedPaths.has(text))];
@@ -92,25 +96,47 @@ export async function reviewTemporaryStart(
   record: ClusterDirectory,
   project: Project | null,
   engine?: string,
+  isAdvertised = false,
 ): Promise<RiskReview> {
   if (!project?.origin) return noRisks;
   const { file, risks: all } = project.origin;
   const risks = await Promise.all(all.filter(existsOn(engine ?? project.cluster.engine)).map(addKey));
   if (risks.length === 0) return noRisks;
-  const ofFile = risks.map(({ message, key }) => ({ message, key: key && digest([file, key]) }));
+  const ofFile = markPublishedFiles(risks, isAdvertised).map((risk) => ({
+    ...risk,
+    key: risk.key && digest([file, risk.key]),
+  }));
   const review = buildReview(record, readAccepted(record) ?? [], ofFile);
   // If the home directory cannot be written, the next start only asks again.
   return { ...review, save: (isAccepted) => readOr(undefined, () => review.save(isAccepted)) };
 }
 
-/** Reviews risks whose acceptance is never remembered, such as those of a drill. */
+/** Reviews a drill, whose acceptance is never remembered. The user who names a drill file means to run its programs. */
 export async function reviewOnce(risks: readonly Risk[], engine: string | undefined): Promise<RiskReview> {
   const possible = risks.filter(existsOn(engine)).map((risk) => ({ ...risk, message: describeRisk(risk) }));
-  return buildReview(null, [], await Promise.all(possible.map(addKey)));
+  const keyed = await Promise.all(possible.map(addKey));
+  return buildReview(
+    null,
+    [],
+    keyed.map((risk) => ({ ...risk, canLeak: risk.kind === 'secret' })),
+  );
+}
+
+/** Throws ClusterError if the review has a risk that needs the user's consent. `advice` names the way to give it. */
+export function rejectLeaks({ leaks }: Pick<RiskReview, 'leaks'>, advice: string): void {
+  if (leaks.length === 0) return;
+  const message = `a file that you have not accepted could send your secrets to another machine: ${leaks.join('; ')}`;
+  throw new ClusterError('RISKS_NOT_ACCEPTED', message, advice);
 }
 
 /** A null key belongs to a program whose content is unknown. It needs an acceptance at every start. */
-type KeyedRisk = { readonly message: string; readonly key: string | null };
+type KeyedRisk = { readonly message: string; readonly key: string | null; readonly canLeak: boolean };
+
+/** A path outside the repository can lead to a secret, which a cluster that uses the network can pass on. */
+function markPublishedFiles<Given extends Risk & KeyedRisk>(risks: readonly Given[], isAdvertised: boolean): Given[] {
+  const usesNetwork = isAdvertised || risks.some(({ kind }) => kind === 'network');
+  return risks.map((risk) => (usesNetwork && risk.kind === 'path' ? { ...risk, canLeak: true } : risk));
+}
 
 function buildReview(
   directory: ClusterDirectory | null,
@@ -121,6 +147,7 @@ function buildReview(
   const pending = risks.filter(({ key }) => key === null || !accepted.includes(key));
   return {
     risks: pending.map(({ message }) => message),
+    leaks: pending.filter(({ canLeak }) => canLeak).map(({ message }) => message),
     token: digest(pending.map(({ key, message }) => key ?? message)),
     save(isAccepted) {
       const added = isAccepted ? pending.flatMap(({ key }) => key ?? []) : [];
@@ -150,9 +177,10 @@ function readOr<Value>(fallback: Value, read: () => Value): Value {
   }
 }
 
-async function addKey<Given extends Risk>(risk: Given): Promise<Given & Pick<KeyedRisk, 'key'>> {
+async function addKey<Given extends Risk>(risk: Given): Promise<Given & Pick<KeyedRisk, 'key' | 'canLeak'>> {
   const content = risk.kind === 'program' && risk.path !== undefined ? await digestProgram(risk.path) : '';
-  return { ...risk, key: content === null ? null : keyOf(risk, content) };
+  const canLeak = risk.kind === 'secret' || risk.kind === 'program';
+  return { ...risk, canLeak, key: content === null ? null : keyOf(risk, content) };
 }
 
 const keyOf = ({ text, hiddenValue = '' }: Risk, content: string): string => digest([text, hiddenValue, content]);

@@ -111,10 +111,12 @@ export class WorkspaceActions {
     else await this.stopUnlessDataIsAtRisk(workspace);
   }
 
-  /** Opens a confirmation dialog if the cluster is ephemeral and stopping would delete its data, or if a job is running. */
+  /** Opens a confirmation dialog if the cluster is ephemeral and stopping would delete its data, or if a job or a move is running. */
   async stopUnlessDataIsAtRisk(workspace: WorkspaceView): Promise<void> {
     if (losesDataOnStop(workspace)) return this.open({ kind: 'stop', workspace });
-    if (workspace.openJobs?.some(({ isRunning }) => isRunning)) return this.open({ kind: 'interrupt', workspace });
+    const isBusy =
+      workspace.figures?.throttledTopics !== undefined || workspace.openJobs?.some(({ isRunning }) => isRunning);
+    if (isBusy) return this.open({ kind: 'interrupt', workspace });
     await this.stopNow(workspace);
   }
 
@@ -130,7 +132,10 @@ export class WorkspaceActions {
     if (stopped === undefined) return;
     const retry = () => void this.start(workspace);
     if (workspace.settings.kind === 'external') {
-      const effect = workspace.openJobs ? 'its jobs stay unfinished' : 'the cluster itself is not affected';
+      const remains = workspace.figures?.throttledTopics
+        ? 'its throttle remains'
+        : 'the cluster itself is not affected';
+      const effect = workspace.openJobs ? 'its jobs stay unfinished' : remains;
       this.#notices.done(`Disconnected from ${name}; ${effect}.`, {
         label: 'Reconnect',
         run: retry,

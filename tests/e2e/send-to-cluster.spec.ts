@@ -146,6 +146,25 @@ test('Send to proposes fields to keep, and dialogs warn about the partition of a
       await dialog.getByRole('button', { name: 'Use crc32' }).click();
       await dialog.locator('[type=submit]').click();
       await expect(dialog).toContainText(`Partition ${crc32('a') % 3}, offset`);
+
+      // With twenty keys or more, the dialog follows them without being asked.
+      const more = [...'ijklmnopqrstuvwxyz'].map((key) => ({
+        partition: crc32(key) % 3,
+        key: btoa(key),
+        value: '',
+        headers: [],
+        timestamp: null,
+      }));
+      await client.request('messages.produceMany', { topic: 'by-crc', compression: 'none', acks: -1, records: more });
+      await page.reload();
+      await page
+        .getByRole('button', { name: /^Produce/ })
+        .first()
+        .click();
+      await dialog.getByLabel('Key', { exact: true }).fill('a');
+      await expect(dialog).toContainText('Keys are hashed with crc32 (librdkafka, kcat), like those');
+      await dialog.locator('[type=submit]').click();
+      await expect(dialog).toContainText(`Partition ${crc32('a') % 3}, offset`);
     });
   } finally {
     client.close();

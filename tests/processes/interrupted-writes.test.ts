@@ -413,14 +413,18 @@ test('copies leave out aborted records, exports mark them, and imports honor the
   );
 });
 
-test('produce warns if the keys of the source or the target match another partitioner', async () => {
+test('produce follows the partitioner of the target, and warns if the source or the chosen one differs', async () => {
   await Promise.all(['by-crc', 'split'].map((topic) => createTopic(kafka, topic, 3, 1)));
   const stdin = Array.from({ length: 30 }, (_, id) => `{"id":${id}}\n`).join('');
   await command('produce by-crc --partitioner crc32', { stdin });
   const copied = await command('produce split', { stdin: (await command('consume by-crc --json')).stdout });
   expect(copied.stderr).toMatch(/of the source.*--partitioner crc32/);
   expect((await command('produce by-crc --key 1 --value v --partitioner crc32')).stderr).toBe('');
-  expect((await command('produce by-crc --key 1 --value v')).stderr).toMatch(/of by-crc.*--partitioner crc32/);
+  expect((await command('produce by-crc', { stdin })).stderr).toContain('keys are hashed with crc32');
+  expect((await command('generate by-crc --count 100 --rate 1000')).stderr).toContain('keys are hashed with crc32');
+  expect((await command('produce by-crc --key 1 --value v --partitioner crc32')).stderr).toBe('');
+  const forced = await command('produce by-crc --key 1 --value v --partitioner murmur2');
+  expect(forced.stderr).toMatch(/of by-crc.*--partitioner crc32/);
 });
 
 test('produce reports a late row without its key in a file that it parses only once', async () => {

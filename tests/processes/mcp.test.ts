@@ -146,7 +146,10 @@ test('send_message takes a partition and headers, and warns if it moves a key to
   await client.connect(new StdioClientTransport({ command: process.execPath, args, stderr: 'ignore' }));
   const send = (more: object) => call('send_message', { topic: 'users', key: 'user-2', value: 'new', ...more });
   expect(await send({ partitioner: 'crc32' })).toMatchObject({ partition: crc32('user-2') % 6, warnings: [] });
-  expect(await send({})).toMatchObject({ warnings: [expect.stringContaining('the argument partitioner crc32')] });
+  const detected = { partition: crc32('user-2') % 6, warnings: [expect.stringContaining('hashed with crc32')] };
+  expect(await send({})).toMatchObject(detected);
+  const moved = { warnings: [expect.stringContaining('the argument partitioner crc32')] };
+  expect(await send({ partitioner: 'murmur2' })).toMatchObject(moved);
   expect(await send({ partition: 5, headers: { tenant: 'north' } })).toMatchObject({ partition: 5, warnings: [] });
   expect(JSON.stringify(await call('read_messages', { topic: 'users' }))).toContain('north');
   await expect(send({ partition: 6 })).rejects.toThrow('was not written');

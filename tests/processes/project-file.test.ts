@@ -112,3 +112,28 @@ test("another project's retention is not applied to a cluster, whether or not th
   expect(existsSync(join(data, 'highwater', 'origin.json'))).toBe(false);
   expect((await start('two', shortLived, '--yes'))?.changes).toEqual(['set retention.ms=1000 on orders']);
 });
+
+test("a project's own shorter retention waits for --yes if the topic has records, and the rest is applied", async () => {
+  const start = async (text: string, ...options: string[]) => {
+    write('own.yaml', text);
+    const paths = ['--file', join(directory.path, 'own.yaml'), '--data', join(directory.path, 'own')];
+    cluster = await TestCluster.up(...paths, ...options);
+    const ready: ClusterReadyJson & { report?: ProjectReport } = cluster.ready;
+    await cluster.down();
+    return ready.report;
+  };
+  await start('cluster: { brokers: 1 }\ntopics: { orders: { generate: { count: 3 } }, empty: {} }');
+  const pulled = `cluster: { brokers: 1, configs: { log.retention.hours: 1 } }
+topics:
+  orders: { configs: { retention.ms: 60000, cleanup.policy: compact, max.message.bytes: 2000 } }
+  empty: { configs: { retention.ms: 60000 } }`;
+  expect(await start(pulled)).toEqual({
+    changes: ['set max.message.bytes=2000 on orders', 'set retention.ms=60000 on empty'],
+    warnings: ['log.retention.hours=1', 'retention.ms=60000', 'cleanup.policy=compact'].map((setting) =>
+      expect.stringMatching(`${setting} is not applied.*--yes`),
+    ),
+  });
+  const confirmed = await start(pulled, '--yes');
+  expect(confirmed?.changes).toContain('set retention.ms=60000, cleanup.policy=compact on orders');
+  expect(confirmed?.warnings).toEqual([]);
+});

@@ -84,9 +84,7 @@ export async function alterTopic(
       ...lines,
       ...dangers.map((danger) => `Warning: ${danger}`),
     ].join('\n');
-    const continuesInScripts = partitions === null && losses.every((loss) => loss === 'tiering-off');
-    if (!(await confirmChange(io, parsed, target, { text, json, question: `Change ${topic}?`, continuesInScripts })))
-      return 0;
+    if (!(await confirmChange(io, parsed, target, { text, json, question: `Change ${topic}?` }))) return 0;
     const oldValues = changes.map(({ name, before }) => ({ topic, name, value: before }));
     previewed = bindToPrompt(parsed, { topics: identifyTopics(view, [topic]), configs: oldValues });
   }

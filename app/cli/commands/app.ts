@@ -22,6 +22,7 @@ import {
   createShutdownSignal,
   withJsonErrorReporting,
 } from './up.ts';
+import { guardThrottles } from '../throttle-guard.ts';
 import { printLaterStartReports } from '../output/start-reports.ts';
 
 export function run(args: string[]): Promise<number> {
@@ -39,8 +40,9 @@ async function runApp(parsed: ArgumentsOf<'app'>): Promise<number> {
   const onlyExternal = parsed.values['no-cluster'] === true;
   // A program that waits for the cluster's addresses relies on the exit code.
   const prepare = asJson && !onlyExternal ? prepareApp : openApp;
-  const { engine, workspaces, failure } = await prepareClusters<OpenedApp>(prepare, given, '--cluster-port', {
-    prefersQuickRejoin: true,
+  const { engine, workspaces, failure } = await prepareClusters<OpenedApp>(prepare, given, {
+    portOption: '--cluster-port',
+    defaults: { prefersQuickRejoin: true },
   });
   const ui = await startUiServer(workspaces, { port, rendererDir }).catch(async (error: unknown) => {
     await workspaces.close();
@@ -52,6 +54,7 @@ async function runApp(parsed: ArgumentsOf<'app'>): Promise<number> {
       error,
     );
   });
+  guardThrottles(end, workspaces);
   const open = (route = ''): (() => void) =>
     parsed.values['no-open'] === true ? () => undefined : openInBrowser(`${ui.oneTimeUrl()}${route}`);
   let removeRedirectFile: () => void = () => undefined;

@@ -1,4 +1,4 @@
-// `highwater cluster`: lists the clusters and connections that `--cluster` can name, or compares two clusters.
+// `highwater cluster`: lists the clusters and connections that `--cluster` can name, accepts one, or compares two.
 
 import { formatCell } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
@@ -10,6 +10,7 @@ import { summarizeSavedCluster, listSavedClusters } from '../target/saved-cluste
 export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('cluster', commands.cluster, args);
   if (subcommand === 'compare') return (await import('../admin/compare-clusters.ts')).runCompareCommand(parsed, io);
+  if (subcommand === 'accept') return (await import('../admin/accept-cluster.ts')).runAcceptCommand(parsed, io);
   const { clusters, damaged } = listSavedClusters();
   const summaries = clusters.map(summarizeSavedCluster);
   const rows = summaries.map(({ name, kind, state, environment, readOnly, bootstrap, dataDir, obstacle }) =>

@@ -147,7 +147,8 @@ async function confirmDrill(plan: DrillPlan, { values }: ArgumentsOf<'drill'>): 
     programs,
     engine: values.engine === undefined ? plan.engine : undefined,
   });
-  await confirmReview(() => reviewOnce(risks, plan.engine), confirmOnTerminal(createStdioConsole(), 'drill', values));
+  const confirm = confirmOnTerminal(createStdioConsole(), 'drill', values);
+  await confirmReview(() => reviewOnce(risks, plan.engine), confirm, values.yes === true);
 }
 
 async function runSingleDrill(subject: string, parsed: ArgumentsOf<'drill'>): Promise<number> {

@@ -22,6 +22,8 @@ import { printResult, createStdioConsole, type CommandConsole } from '../console
 import { choiceOption, positiveIntegerOption, rejectCombinedOptions } from '../options.ts';
 import { parseArguments, type ValueOptionName } from '../parse-options.ts';
 import { listSubjects } from '../../../main/records/common/record-schema-id-validator.ts';
+import { partitioners } from '../../../main/serde/records/key-placement.ts';
+import { PartitionerCheck } from '../records/partitioner-check.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { UsageError } from '../usage.ts';
 import { endsJob } from '../../../main/contract/previewed.ts';
@@ -44,12 +46,17 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     total: positiveIntegerOption(parsed, 'count') ?? null,
   };
   const rest = parseKeyPlan(parsed);
+  const given = choiceOption(parsed, 'partitioner', partitioners);
   const fromFile = valuePlanFromFile(parsed);
   const end = listenForShutdownSignals();
   return withCluster(selectTarget(parsed), { readOnly: false, needsView: false }, async (opened) => {
     const value = fromFile ?? (await planFromRegistry(parsed, topic, 'value', opened)) ?? exampleValues;
     const key = (await keyPlanFromRegistry(parsed, topic, opened, io)) ?? rest.key;
-    const result = await write(opened.client, { topic, plan: { ...rest, key, value } }, pace, end.whenRequested, io);
+    const chosen =
+      given === undefined ? await new PartitionerCheck(opened.client.request, topic).chooseDefault() : null;
+    if (chosen?.note) io.note(`highwater: ${chosen.note}`);
+    const generation = { topic, plan: { ...rest, key, value }, partitioner: given ?? chosen?.partitioner };
+    const result = await write(opened.client, generation, pace, end.whenRequested, io);
     printResult(io, parsed, { topic, ...result }, formatResult(topic, result));
     return result.failed > 0 ? 1 : 0;
   }).finally(end.release);
@@ -156,7 +163,7 @@ async function keyPlanFromRegistry(
 
 async function write(
   client: EngineTransport,
-  generation: Pick<InputOf<'messages.generate'>, 'topic' | 'plan'>,
+  generation: Pick<InputOf<'messages.generate'>, 'topic' | 'plan' | 'partitioner'>,
   pace: { readonly perSecond: number; readonly total: number | null },
   whenEnded: Promise<unknown>,
   io: CommandConsole,

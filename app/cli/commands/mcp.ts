@@ -63,9 +63,7 @@ function createOpener(select: () => ClusterTarget, readOnly: boolean): () => Pro
   return async () => {
     const target = select();
     const saved = guardSavedConnection(target);
-    // A local cluster is identified by its directory, so it stays writable after a reset.
-    const writableClusterId = () => (target.kind === 'local' ? null : (saved?.readClusterId() ?? firstClusterId));
-    const { cluster, client, bootstrap } = await connectToCluster(target, { readOnly, writableClusterId });
+    const { cluster, client, bootstrap } = await connectToCluster(target, { readOnly, firstClusterId });
     firstClusterId ??= cluster.clusterId;
     return {
       bootstrap,

@@ -42,7 +42,8 @@ export async function run(args: string[]): Promise<number> {
   const confirm = confirmOnTerminal(createStdioConsole(), 'cluster', parsed.values);
   const engine = engineOption(parsed);
   const project = plan.file === null ? null : readProject(nodeRuntime().disk, plan.file);
-  await confirmReview(() => reviewCluster(null, project, engine), confirm);
+  // A probe uses only the file's topics, schemas and seeds, so its broker settings cannot leak anything.
+  await confirmReview(() => reviewCluster(null, project, engine), confirm, true);
   const controllers = integerOption(parsed, 'controllers');
   const end = listenForShutdownSignals();
   const printer = isJson ? null : new ProbePrinter(console.log, { foldsRows: parsed.values.only === undefined });

@@ -27,7 +27,7 @@ import { parseArguments } from '../parse-options.ts';
 import { readValueFile, withInputRows, type InputRowsToProduce } from '../records/input-rows.ts';
 import { requireStartInRange } from '../../../main/records/io/read-range.ts';
 import { RecordWriter, singleRecordTimeoutMs, type RecordWriteResult } from '../records/record-writer.ts';
-import { checkForExpiredTimestamps } from '../records/retention-check.ts';
+import { checkForExpiredTimestamps, choosesNewTimestamps } from '../records/retention-check.ts';
 import { TombstoneCheck } from '../records/tombstone-check.ts';
 import { avroJsonAdvice, TopicSchemas } from '../records/topic-schemas.ts';
 import { selectTarget } from '../target/select-target.ts';
@@ -36,7 +36,7 @@ import { defaultDeliveryTimeoutMs } from '../../../main/records/common/bulk-writ
 import { emptyAccount } from '../../../main/contract/write-account.ts';
 import { readSourcePlacement } from '../../../main/serde/import/exported-rows.ts';
 import { partitioners, type PlacedKey } from '../../../main/serde/records/key-placement.ts';
-import { findPartitionerWarning } from '../records/partitioner-check.ts';
+import { PartitionerCheck } from '../records/partitioner-check.ts';
 import { readResumeFile } from '../records/resume-file.ts';
 
 /** Returns a promise only if the caller must wait. Awaiting one for every record would slow a large input down. */
@@ -86,6 +86,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   rejectCombinedOptions(parsed, 'encoding', 'value', 'value-file');
   rejectCombinedOptions(parsed, 'partition', 'keep-partitions', 'partitioner');
   rejectCombinedOptions(parsed, 'resume', 'value', 'value-file', 'tombstone');
+  rejectCombinedOptions(parsed, 'new-timestamps', 'keep-timestamps');
   rejectCombinedOptions(parsed, 'no-schema', 'reencode');
   rejectCombinedOptions(parsed, 'no-schema', 'subject');
   rejectCombinedOptions(parsed, 'no-schema', 'schema-version');
@@ -97,7 +98,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   const single = await singleRecord(parsed, io);
   const partition = integerOption(parsed, 'partition');
   const compression = choiceOption(parsed, 'compression', compressionCodecs);
-  const partitioner = choiceOption(parsed, 'partitioner', partitioners) ?? 'murmur2';
+  const givenPartitioner = choiceOption(parsed, 'partitioner', partitioners);
   const timeoutSeconds = integerOption(parsed, 'delivery-timeout');
   const usualTimeoutMs = single === null ? defaultDeliveryTimeoutMs : singleRecordTimeoutMs;
   const timeoutMs = timeoutSeconds === undefined ? usualTimeoutMs : timeoutSeconds * 1000;
@@ -110,7 +111,8 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     value: positiveIntegerOption(parsed, 'schema-version'),
   };
   const target = selectTarget(parsed, 'cert-key');
-  return withCluster(target, { readOnly: false, needsView: false }, async ({ client }) => {
+  return withCluster(target, { readOnly: false, needsView: false }, async (opened) => {
+    const { client } = opened;
     // Fail for a missing topic or partition before any input rows are read.
     const destination = {
       topic,
@@ -131,16 +133,26 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     const schemas =
       parsed.values['no-schema'] !== undefined ? null : await TopicSchemas.load(client.request, topic, options);
     const identified = await client.request('messages.checkAccess', { topic, operation: 'write' });
-    const fresh = { target: identified, partitioner, account: emptyAccount, checksum: 0 };
-    const start = resumeFile === undefined ? fresh : readResumeFile(resumeFile, fresh);
+    const keys = new PartitionerCheck(client.request, topic);
+    const hashesKeys = partition === undefined && (single === null || parsed.values.key !== undefined);
+    const detected = hashesKeys && givenPartitioner === undefined ? await keys.chooseDefault() : null;
+    const preferred = givenPartitioner ?? detected?.partitioner ?? 'murmur2';
+    const fresh = { target: identified, partitioner: preferred, account: emptyAccount, checksum: 0 };
+    const start = resumeFile === undefined ? fresh : readResumeFile(resumeFile, fresh, givenPartitioner !== undefined);
+    const { partitioner } = start;
+    let partitionerNote = partitioner === detected?.partitioner ? detected.note : null;
     const writer = new RecordWriter(client, { compression, timeoutMs, start, resumeFile }, warn);
     const checkKeys: CheckKeys = async (records, sourceKeys) => {
       if (!records.map(override).some((each) => each.key !== null && each.partition === null)) return;
-      const warning = await findPartitionerWarning(client, topic, partitioner, sourceKeys);
+      const warning = await keys.findWarning(partitioner, sourceKeys);
       if (warning !== null) warn(warning);
     };
     const tombstones = new TombstoneCheck(partitioner);
     const add = (record: RecordToProduce, line: number | null): ReturnType<Write> => {
+      if (partitionerNote !== null && record.key !== null && record.partition === null) {
+        warn(partitionerNote);
+        partitionerNote = null;
+      }
       tombstones.add(record);
       return writer.add(record, line);
     };
@@ -172,9 +184,16 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     const releaseSignals = runBeforeTermination(() => writer.interrupt().then(summarize));
     try {
       if (single === null) {
-        await withInputRows(parsed.values.file, inputChoices, io, (input) =>
-          writeRows(input, parsed, { write, writer, checkKeys }, io),
-        );
+        await withInputRows(parsed.values.file, inputChoices, io, async (input) => {
+          requireUnambiguous(input.plan);
+          // A resumed write must repeat the choice of its first run, which its checksum verifies.
+          const isDecided = parsed.values['keep-timestamps'] === true || start.account.next > 0;
+          const oldest = isDecided ? null : input.oldestTimestamp;
+          const isRestamped = oldest !== null && (await choosesNewTimestamps({ ...opened, topic }, oldest, io));
+          if (isRestamped) warn('the records get the current time, as with --new-timestamps');
+          const restamp: Write = (record, ...rest) => write({ ...record, timestamp: null }, ...rest);
+          await writeRows(input, parsed, { write: isRestamped ? restamp : write, writer, checkKeys }, io);
+        });
         if (writer.result.stoppedBy === null) writer.requireSameInput();
       } else {
         // A tombstone gets the more exact check below.
@@ -207,7 +226,6 @@ async function writeRows(
   { write, writer, checkKeys }: { readonly write: Write; readonly writer: RecordWriter; readonly checkKeys: CheckKeys },
   io: CommandConsole,
 ): Promise<void> {
-  requireUnambiguous(plan);
   const print = ({ kind, text }: ImportNote): void =>
     io.note(`highwater: ${text}. ${adviceByNote[kind] ?? ''}`.trimEnd());
   // Unless the rows were scanned in full, each note is printed before the first row that it concerns is written.

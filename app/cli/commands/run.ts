@@ -64,7 +64,7 @@ export async function run(args: string[]): Promise<number> {
   return exit.signal === null ? (exit.code ?? 1) : exitCodes.signalBase + constants.signals[exit.signal];
 }
 
-/** The cluster's own process has no terminal, so it can only warn of the risks. */
+/** The cluster's own process has no terminal, so it cannot ask about the risks. */
 async function confirmStart(parsed: ArgumentsOf<'run'>): Promise<void> {
   const { file, data, ephemeral, engine } = parsed.values;
   if ((!file && data === undefined) || !isatty(0)) return;

@@ -19,7 +19,7 @@ import type { EngineOptions } from '../../../main/host/local-cluster/engine-opti
 import { findFreePortRange, listNodePorts } from '../../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { releaseMemoryWhenIdle, supervisorIdleGcThresholdBytes } from '../../../main/runtime/node/idle-memory.ts';
-import { confirmOnTerminal, warnOnce } from '../confirm-risks.ts';
+import { confirmCutsOnTerminal, confirmOnTerminal, warnOnce } from '../confirm-risks.ts';
 import { createStdioConsole } from '../console.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { parseEngineOptions } from '../engine-options.ts';
@@ -40,6 +40,7 @@ import { metricsUrl } from '../output/metrics-url.ts';
 import { formatPlaintextPortNoticeLines, formatSecuredListenerLines } from '../output/secured.ts';
 import { formatExternalListenerLines } from '../output/external.ts';
 import { isClusterError, UsageError } from '../usage.ts';
+import { guardThrottles } from '../throttle-guard.ts';
 import { listPortNotes } from '../port-notes.ts';
 
 export function run(args: string[]): Promise<number> {
@@ -73,7 +74,9 @@ export function createShutdownSignal(parsed: ArgumentsOf<'up'>): ReturnType<type
 async function runCluster(parsed: ArgumentsOf<'up'>): Promise<number> {
   const asJson = parsed.values.json === true;
   const end = createShutdownSignal(parsed);
-  const { engine, workspaces } = await prepareClusters(prepareApp, parsed);
+  const { engine, workspaces } = await prepareClusters(prepareApp, parsed, {
+    confirmCuts: confirmCutsOnTerminal(createStdioConsole()),
+  });
   let ui: UiServer | null = null;
   try {
     releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
@@ -83,6 +86,7 @@ async function runCluster(parsed: ArgumentsOf<'up'>): Promise<number> {
         const { startUiServer } = await import('../../browser/server.ts');
         ui = await startUiServer(workspaces, { port: 0, rendererDir });
         workspaces.setUiUrl(ui.url);
+        guardThrottles(end, workspaces);
       }
       const uiUrl = ui?.url ?? null;
       printStartupWarnings(engine, parsed);
@@ -102,18 +106,23 @@ async function runCluster(parsed: ArgumentsOf<'up'>): Promise<number> {
   }
 }
 
-/**
- * Prepares the cluster that the command line describes, and creates the manager of all the app's clusters. `portOption`
- * is the option that error messages suggest for choosing another broker port. `defaults` apply to a new cluster.
- */
+type PrepareOptions = {
+  /** The option that error messages suggest for choosing another broker port. */
+  readonly portOption?: string;
+  /** The defaults of a new cluster. */
+  readonly defaults?: Pick<EngineOptions, 'prefersQuickRejoin'>;
+  readonly confirmCuts?: (cuts: string) => Promise<boolean>;
+};
+
+/** Prepares the cluster that the command line describes, and creates the manager of all the app's clusters. */
 export async function prepareClusters<App extends OpenedApp>(
   open: (options: AppOptions) => Promise<App>,
   parsed: ArgumentsOf<'up'>,
-  portOption = '--port',
-  defaults: Pick<EngineOptions, 'prefersQuickRejoin'> = {},
+  { portOption = '--port', defaults, confirmCuts }: PrepareOptions,
 ): Promise<App> {
   const confirm = confirmOnTerminal(createStdioConsole(), 'cluster', parsed.values);
-  const engine = { ...(await parseEngineOptions(parsed, resolveDataDir(parsed), confirm)), ...defaults, brokerScript };
+  const given = await parseEngineOptions(parsed, resolveDataDir(parsed), confirm, confirmCuts);
+  const engine = { ...given, ...defaults, brokerScript };
   const isRootEphemeral = engine.ephemeral === true;
   // With --ephemeral, clusters that the user adds in the app are saved in a temporary directory. It is not created
   // until the first one is added, so that a killed process does not leave an empty directory behind.

@@ -448,7 +448,10 @@ function addWriteTools(server: McpServer, options: McpServerOptions): void {
           .max(2 ** 31 - 1)
           .optional()
           .describe('by default, the key decides'),
-        partitioner: z.enum(partitioners).default('murmur2').describe('Java uses murmur2, and librdkafka crc32'),
+        partitioner: z
+          .enum(partitioners)
+          .optional()
+          .describe('Java uses murmur2, and librdkafka crc32; default: the one that the topic’s keys fit, or murmur2'),
         subject: z.string().optional().describe('the subject of the value’s schema, if it is not TOPIC-value'),
         message: z.string().nullable().default(null).describe('the Protobuf message type, if it is not the first'),
         withoutSchema: z.boolean().default(false).describe('sends plain text even if the topic has a schema'),

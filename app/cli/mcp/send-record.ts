@@ -3,12 +3,12 @@
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import { emptyAccount } from '../../../main/contract/write-account.ts';
 import type { Partitioner } from '../../../main/serde/records/key-placement.ts';
-import { findPartitionerWarning } from '../records/partitioner-check.ts';
+import { PartitionerCheck } from '../records/partitioner-check.ts';
 import { RecordWriter, singleRecordTimeoutMs } from '../records/record-writer.ts';
 import { encodeRecord, type TextRecord } from './encode-record.ts';
 
 /** Throws unless the write was confirmed. */
-export async function sendRecord(request: EngineTransport['request'], input: TextRecord, partitioner: Partitioner) {
+export async function sendRecord(request: EngineTransport['request'], input: TextRecord, given?: Partitioner) {
   const { topic } = input;
   const warnings: string[] = [];
   // The warnings name options of `produce`, and the tool has arguments with the same names.
@@ -16,8 +16,12 @@ export async function sendRecord(request: EngineTransport['request'], input: Tex
     void warnings.push(text.replaceAll(/ --(partitioner|partition|subject)\b/g, ' the argument $1'));
   const target = await request('messages.checkAccess', { topic, operation: 'write' });
   const { record, subjects } = await encodeRecord(request, input, warn);
+  let partitioner = given ?? 'murmur2';
   if (record.key !== null && record.partition === null) {
-    const warning = await findPartitionerWarning({ request }, topic, partitioner, []);
+    const check = new PartitionerCheck(request, topic);
+    const chosen = given === undefined ? await check.chooseDefault() : null;
+    partitioner = chosen?.partitioner ?? partitioner;
+    const warning = chosen?.note ?? (await check.findWarning(partitioner, []));
     if (warning !== null) warn(warning);
   }
   const start = { target, partitioner, account: emptyAccount, checksum: 0 };

@@ -1,15 +1,18 @@
 // Formats the startup output that describes the external listener, through which containers and other machines connect.
 
+import { requiresLogin } from '../../../main/cluster/security/secured-access.ts';
 import { externalBootstrapServers, type Topology } from '../../../main/cluster/supervisor/topology.ts';
+import { isContainerHostName } from '../../../main/runtime/admission.ts';
 
 export function formatExternalListenerLines(topology: Topology): string[] {
   const bootstrap = externalBootstrapServers(topology);
   if (bootstrap === null) return [];
-  const isOpen = topology.secured?.users === undefined && topology.secured?.tls?.clientAuth !== 'required';
+  const { advertise = '', ownAddress, secured } = topology;
+  const peers = isContainerHostName(advertise)
+    ? 'this machine and its containers'
+    : `every machine that can reach ${advertise === ownAddress ? 'that address' : 'this one'}`;
   return [
     `  external   ${bootstrap}`,
-    ...(isOpen
-      ? ['             open to every machine that can reach this one; --user NAME:PASSWORD requires a login']
-      : []),
+    ...(requiresLogin(secured) ? [] : [`             open to ${peers}; --user NAME:PASSWORD requires a login`]),
   ];
 }

@@ -7,11 +7,13 @@ const dayMs = 86_400_000;
 const soonDays = 30;
 
 /**
- * Returns a warning that the plaintext port gives every local account full access, or a note that the port is closed.
+ * Returns a warning that the plaintext port gives every local account full access, or a note that the port is restricted.
  */
 export function formatPlaintextPortNoticeLines(secured: SecuredListenerView | null): string[] {
-  return secured?.isOnlyWay === true
-    ? ['  plaintext  closed: only Highwater itself can use that port']
+  if (secured?.isOnlyWay === true) return ['  plaintext  closed: only Highwater itself can use that port'];
+  const hasLogins = secured !== null && (secured.protocol !== 'SSL' || secured.tls?.clientAuth === 'required');
+  return hasLogins && process.platform === 'linux'
+    ? ['  plaintext  only your account and root can connect without a login']
     : [
         '  note       every user account on this machine has full access to this cluster over the plaintext port;',
         '             "--sasl --user NAME:PASSWORD --plaintext closed" requires a login',

@@ -35,6 +35,8 @@ export type InputRowsToProduce = {
   readonly reread: (() => AsyncIterable<RowBatch>) | null;
   /** The size of the input, or null if it is processed as it arrives. */
   readonly sizeBytes: number | null;
+  /** The oldest timestamp of a named file. Null if it has none, and for a pipe. */
+  readonly oldestTimestamp: number | null;
 };
 type RowsCallback = (input: InputRowsToProduce) => Promise<void>;
 
@@ -105,10 +107,12 @@ async function withFileRows(
   if (sizeBytes === 0) return;
   // Scan the whole file first, to determine its encoding and to detect a corrupted archive before any record is
   // written.
-  for await (const { view, notes, readBytes, isComplete } of checkFile(source, choices)) {
+  for await (const { view, notes, readBytes, isComplete, ...found } of checkFile(source, choices)) {
     io.progress(`Checking the input: ${formatPercent(readBytes / sizeBytes)}`);
     if (!isComplete) continue;
-    await use({ plan: view, notes, chunks: readRows(source, view), reread: () => readRows(source, view), sizeBytes });
+    const reread = () => readRows(source, view);
+    const oldestTimestamp = source.fileName === null ? null : found.oldestTimestamp;
+    await use({ plan: view, notes, chunks: reread(), reread, sizeBytes, oldestTimestamp });
   }
 }
 
@@ -131,7 +135,7 @@ async function withStreamRows(
   const stream = (analysis: FileAnalysis, bytes: AsyncIterable<Uint8Array>): Promise<void> => {
     const decoder = new PipeDecoder(choices.encoding === undefined, (note) => io.note(`highwater: ${note}`));
     const chunks = splitRows(decoder.decodeAll(bytes), analysis, () => decoder.isDamaged);
-    return use({ plan: analysis, notes: null, chunks, reread: null, sizeBytes: null });
+    return use({ plan: analysis, notes: null, chunks, reread: null, sizeBytes: null, oldestTimestamp: null });
   };
   if (plan !== null && (io.isInputTerminal || plan.questions.length > 0 || !new ColumnTypes(plan).mayChange))
     return stream(plan, all);

@@ -21,9 +21,10 @@ export type ProduceProgress = v.InferOutput<typeof progressSchema>;
 
 /**
  * Throws UsageError unless the file belongs to a write like the one that `fresh` describes. An empty file starts a
- * new write. A missing one does not, because a misspelled path would then write every record again.
+ * new write. A missing one does not, because a misspelled path would then write every record again. The saved
+ * partitioner is kept unless the user has named one, because the keys that the topic has by now may prove another.
  */
-export function readResumeFile(path: string, fresh: ProduceProgress): ProduceProgress {
+export function readResumeFile(path: string, fresh: ProduceProgress, namesPartitioner = true): ProduceProgress {
   let saved: ProduceProgress;
   try {
     const text = readFileSync(path, 'utf8');
@@ -33,7 +34,7 @@ export function readResumeFile(path: string, fresh: ProduceProgress): ProducePro
   }
   if (saved.target.topic !== fresh.target.topic || saved.target.topicId !== fresh.target.topicId)
     throw new UsageError(`--resume: the file belongs to another topic, or ${saved.target.topic} was created again`);
-  if (saved.partitioner !== fresh.partitioner)
+  if (namesPartitioner && saved.partitioner !== fresh.partitioner)
     throw new UsageError(`--resume: the earlier records were written with --partitioner ${saved.partitioner}`);
   return saved;
 }

@@ -201,3 +201,14 @@ test.each([
     stderr: expect.stringContaining(note),
   });
 });
+
+test("a script cannot use an imported connection's route or the user's secrets until they are accepted", async () => {
+  save('shop', 'shop', { loginFrom: { from: 'environment', variable: 'API_KEY' } });
+  writeFileSync(join(home, 'shop', 'highwater', 'accepted-risks.json'), '{"accepted":[]}');
+  await expect(resolveTargetConnection(select('--cluster', 'shop'))).rejects.toMatchObject({
+    code: 'RISKS_NOT_ACCEPTED',
+    advice: expect.stringContaining('highwater cluster accept --cluster shop --yes'),
+  });
+  const confirmed = selectTarget(parseArguments(['--cluster', 'shop', '--yes'], commands.clone));
+  expect((await resolveTargetConnection(confirmed)).settings.bootstrap).toBe('kafka.test:9092');
+});

@@ -13,8 +13,8 @@ import { splitUrlCredentials } from '../../../main/serde/client-config/read-regi
 import { readEnvironmentVariable, rejectCombinedOptions, resolveDataDir } from '../options.ts';
 import { loginOptions, type ClusterSelectionArguments, type PrivateKeyOption } from '../shared-options.ts';
 import { fetchRunningClusterView } from '../running.ts';
-import { reviewConnection, type RiskReview } from '../../../main/project/risk-review.ts';
-import { askOrWarn, confirmOnTerminal } from '../confirm-risks.ts';
+import { rejectLeaks, reviewConnection, type RiskReview } from '../../../main/project/risk-review.ts';
+import { confirmOnTerminal, warnOnce } from '../confirm-risks.ts';
 import { createStdioConsole } from '../console.ts';
 import { UsageError } from '../usage.ts';
 import { readConfigFile } from './config-file.ts';
@@ -30,6 +30,8 @@ export type ClusterTarget = {
   readonly selector: string;
   /** True for a saved connection whose environment is `production`. */
   readonly isProduction?: boolean;
+  /** True if the command has --yes, which allows an imported connection's settings for that command. */
+  readonly isConfirmed?: boolean;
   /** The value of `--registry`, which replaces the cluster's own registry. */
   readonly registryUrl?: string | undefined;
   /** Names of the settings in `--config-file` that have no effect. */
@@ -58,7 +60,8 @@ export function hasClusterSelection(parsed: ClusterSelectionArguments): boolean 
  * Returns the cluster that the command line selects. Throws UsageError or ClusterError.
  */
 export function selectTarget(parsed: ClusterSelectionArguments, keyOption: PrivateKeyOption = 'key'): ClusterTarget {
-  const target = { ...selectCluster(parsed, keyOption), registryUrl: parsed.values.registry };
+  const { registry: registryUrl, yes } = parsed.values;
+  const target = { ...selectCluster(parsed, keyOption), registryUrl, ...(yes && { isConfirmed: true }) };
   const route = parseRouteOptions(parsed, target.kind === 'local' || usesTls(target.connection.settings.protocol));
   if (route === undefined) return target;
   if (target.kind === 'local') {
@@ -151,10 +154,15 @@ export function reviewTarget(target: ClusterTarget): RiskReview | null {
   return reviewConnection(new ClusterDirectory(target.dataDir, nodeRuntime().disk), target.connection.settings);
 }
 
-/** Asks before an imported connection first uses the user's secrets or opens a route. */
+export const formatAcceptCommand = ({ selector }: ClusterTarget): string => `highwater cluster accept ${selector}`;
+
+/** Asks before an imported connection first uses the user's secrets or opens a route. A script gets a ClusterError. */
 export async function confirmTarget(target: ClusterTarget): Promise<void> {
   const review = reviewTarget(target);
-  review?.save(await askOrWarn(review.risks, confirmOnTerminal(createStdioConsole(), 'connection')));
+  if (review === null || review.risks.length === 0) return;
+  if (target.isConfirmed === true) return review.risks.forEach(warnOnce);
+  if (await confirmOnTerminal(createStdioConsole(), 'connection')(review.risks)) return review.save(true);
+  rejectLeaks(review, `to allow that, connect to it in the app, or run "${formatAcceptCommand(target)} --yes"`);
 }
 
 function targetOf(saved: SavedCluster, selector: string): ClusterTarget {

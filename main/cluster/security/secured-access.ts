@@ -38,6 +38,10 @@ export function securityProtocolOf({ users, tls }: SecuredAccess): SecuredListen
   return users === undefined ? 'SSL' : 'SASL_SSL';
 }
 
+/** Whether clients of the secured listener must authenticate. TLS alone still admits anonymous clients. */
+export const requiresLogin = (secured: SecuredAccess | undefined): boolean =>
+  secured?.users !== undefined || secured?.tls?.clientAuth === 'required';
+
 /** Merges requested options into the stored ones. New users are added, and other options persist unless overridden. */
 export function mergeSecuredListenerSettings(
   known: SecuredAccess | undefined,

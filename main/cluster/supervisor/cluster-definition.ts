@@ -34,7 +34,13 @@ export type ClusterDefinition = {
 /** The identity, quorum roles and addresses that a definition is given on this machine. */
 export type ClusterPlacement = Pick<
   Topology,
-  'clusterId' | 'brokers' | 'controllers' | 'advertise' | 'schemaRegistryPort' | 'securedSchemaRegistryPort'
+  | 'clusterId'
+  | 'brokers'
+  | 'controllers'
+  | 'advertise'
+  | 'ownAddress'
+  | 'schemaRegistryPort'
+  | 'securedSchemaRegistryPort'
 >;
 
 export const defaultDefinition: ClusterDefinition = {
@@ -83,6 +89,7 @@ export function buildTopology(definition: ClusterDefinition, placement: ClusterP
     logDirs: definition.logDirs === 1 ? undefined : definition.logDirs,
     configs: definition.configs,
     advertise,
+    ownAddress: placement.ownAddress,
     savedAddress: advertise === undefined ? undefined : (definition.savedAddress ?? null),
     secured: definition.secured,
     schemaRegistryPort: definition.schemaRegistry ? placement.schemaRegistryPort : undefined,

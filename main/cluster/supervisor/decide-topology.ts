@@ -5,7 +5,8 @@ import { randomUuid } from '../../wire/protocol/uuid.ts';
 import type { Random, Runtime } from '../../runtime/runtime.ts';
 import type { ClusterDirectory } from './cluster-directory.ts';
 import { ClusterError } from '../cluster-error.ts';
-import type { SecuredAccess } from '../security/secured-access.ts';
+import { isOwnAddress } from '../../runtime/admission.ts';
+import { requiresLogin, type SecuredAccess } from '../security/secured-access.ts';
 import type { FreePortAllocator } from './free-ports.ts';
 import {
   assignBrokerPorts,
@@ -16,7 +17,7 @@ import {
   hasPickedPorts,
   reservePickedPorts,
 } from './port-assignment.ts';
-import { logDirsMax, type Topology } from './topology.ts';
+import { externalBindAddress, logDirsMax, type Topology } from './topology.ts';
 import type { LaunchOptions } from './launch-options.ts';
 import { buildTopology, type ClusterDefinition } from './cluster-definition.ts';
 import { resolveSettings } from './resolve-settings.ts';
@@ -55,17 +56,35 @@ export async function decideTopology(
   });
   const definition: ClusterDefinition = { ...resolved, controllers: controllerIds.length, secured };
   const advertise = options.advertise ?? definition.savedAddress;
+  const ownAddress = decideOwnAddress(runtime, advertise, stored);
   const picksFree = options.port === 0 || keepsPickedPorts;
   const localBrokers =
     secured === undefined ? plainBrokers : await assignSecuredPorts(portSources, plainBrokers, picksFree);
   const brokers =
-    advertise === undefined ? localBrokers : await assignExternalPorts(portSources, localBrokers, advertise, picksFree);
+    advertise === undefined
+      ? localBrokers
+      : await assignExternalPorts(portSources, localBrokers, externalBindAddress(advertise, ownAddress), picksFree);
   const controllers = await assignControllerPorts(portSources, controllerIds, givenPorts, { brokers, stored });
   const registry = definition.schemaRegistry
     ? await assignRegistryPorts(portSources, options, stored, { brokers, secured, configs: definition.configs })
     : {};
   const clusterId = stored?.clusterId ?? directory.existingClusterId(ids[0] ?? 1) ?? randomUuid(runtime.random);
-  return buildTopology(definition, { clusterId, brokers, controllers, advertise, ...registry });
+  return buildTopology(definition, { clusterId, brokers, controllers, advertise, ownAddress, ...registry });
+}
+
+/**
+ * Returns the topology's `ownAddress`. Throws if the machine has lost the advertised address, as a laptop does in another
+ * network. The address would otherwise pass for a forwarded one, and open the port to that whole network.
+ */
+function decideOwnAddress({ network }: Runtime, advertise: string | undefined, stored: Topology | null) {
+  if (advertise === undefined) return stored?.ownAddress;
+  if (isOwnAddress(advertise, network.listInterfaceAddresses?.() ?? [])) return advertise;
+  if (advertise !== stored?.ownAddress) return undefined;
+  throw new ClusterError(
+    'ADDRESS_GONE',
+    `the advertised address ${advertise} is no longer an address of this machine`,
+    'give its current address with --advertise, or change "Address for other machines" in the cluster’s settings',
+  );
 }
 
 export function decideAccess(random: Random, secured: SecuredAccess | undefined): SecuredAccess | undefined {
@@ -88,8 +107,8 @@ export function decideAccess(random: Random, secured: SecuredAccess | undefined)
  * Throws unless the secured listener requires SASL or client certificates. TLS alone still admits anonymous clients, so
  * closing the plaintext port would gain nothing.
  */
-function requireAuthenticatedListener({ users, tls }: SecuredAccess): void {
-  if (users !== undefined || tls?.clientAuth === 'required') return;
+function requireAuthenticatedListener(secured: SecuredAccess): void {
+  if (requiresLogin(secured)) return;
   throw new ClusterError(
     'BAD_OPTION',
     '--plaintext closed needs another listener on which clients authenticate',

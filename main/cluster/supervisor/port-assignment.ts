@@ -14,7 +14,6 @@ import {
   defaultPort,
   portsOf,
   type TopologyController,
-  externalBindAddress,
   externalPortOffset,
   metricsPortOffset,
   schemaRegistryPortOffset,
@@ -304,14 +303,11 @@ export async function assignRegistryPorts(
   return { schemaRegistryPort, securedSchemaRegistryPort };
 }
 
-/**
- * Assigns each broker a port for the listener that containers and other machines connect to. `advertise` is the host
- * name or address that those clients use.
- */
+/** Assigns each broker a port for the listener that containers and other machines connect to. */
 export async function assignExternalPorts(
   { network, free }: PortAssignmentContext,
   assignedBrokers: TopologyBroker[],
-  advertise: string,
+  bindAddress: string,
   picksFree: boolean,
 ): Promise<TopologyBroker[]> {
   const missingCount = assignedBrokers.filter(({ externalPort }) => externalPort === undefined).length;
@@ -322,7 +318,7 @@ export async function assignExternalPorts(
     externalPort: broker.externalPort ?? allocatedPorts.shift() ?? claim(broker.port + externalPortOffset),
   }));
   for (const { id, externalPort } of external) {
-    await requireFree(network, externalPort, `port of broker ${id} for other machines`, externalBindAddress(advertise));
+    await requireFree(network, externalPort, `port of broker ${id} for other machines`, bindAddress);
   }
   return external;
 }

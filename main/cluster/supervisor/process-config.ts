@@ -2,12 +2,15 @@
 
 import type { BrokerProcessConfig } from '../../broker/contract.ts';
 import { defaultBrokerTimeoutsMs } from '../../core/settings/broker-timeouts.ts';
+import { isContainerHostName, type AdmissionRule, type AdmissionRules } from '../../runtime/admission.ts';
+import { requiresLogin } from '../security/secured-access.ts';
 import { readIssuedIds } from './issued-ids-file.ts';
 import type { ClusterDirectory } from './cluster-directory.ts';
 import {
   buildBrokerProperties,
   otherBrokerPorts,
   isBrokerNode,
+  type Topology,
   type TopologyNode,
   hasControllerListener,
 } from './topology.ts';
@@ -18,6 +21,19 @@ const sessionSetting = 'broker.session.timeout.ms';
 
 export const logFileOf = (directory: ClusterDirectory, { id }: TopologyNode): string =>
   directory.file(`logs/broker-${id}.log`);
+
+function decideAdmission(
+  { secured, advertise = '' }: Topology,
+  node: TopologyNode,
+  plaintextPorts: readonly number[],
+): AdmissionRules {
+  const rules: Record<number, AdmissionRule> = {};
+  // A closed port is a socket file, which only the owner can reach anyway.
+  if (requiresLogin(secured) && secured?.isOnlyWay !== true) for (const port of plaintextPorts) rules[port] = 'owner';
+  if (isBrokerNode(node) && node.externalPort !== undefined && isContainerHostName(advertise))
+    rules[node.externalPort] = 'containers';
+  return rules;
+}
 
 export function buildProcessConfig(
   { directory, socketDirectory, topology }: SupervisorOptions,
@@ -47,6 +63,7 @@ export function buildProcessConfig(
     ...(topology.secured?.isOnlyWay === true
       ? { privateSockets: { directory: socketDirectory, ports: plaintextPorts } }
       : {}),
+    admissionRules: decideAdmission(topology, node, plaintextPorts),
     neighbours: otherBrokerPorts(topology, node.id),
     controllerAddresses: topology.brokers
       .filter((broker) => hasControllerListener(topology, broker))

@@ -47,6 +47,7 @@ export const topologySchema = v.object({
   configs: v.record(v.string(), v.string()),
   schemaRegistryPort: v.optional(port),
   advertise: v.optional(v.string()),
+  ownAddress: v.optional(v.string()),
   savedAddress: v.nullish(v.string()),
   securedSchemaRegistryPort: v.optional(port),
   secured: v.optional(

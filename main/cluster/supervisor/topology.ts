@@ -72,6 +72,8 @@ export type Topology = {
   readonly schemaRegistryPort?: number | undefined;
   /** The host name or address that remote clients use. If absent, only local clients can connect. */
   readonly advertise?: string | undefined;
+  /** The value of `advertise` at the last start that found it among this machine's addresses. */
+  readonly ownAddress?: string | undefined;
   /** The value of `advertise` for a start that names none. Null or absent if no address is saved. */
   readonly savedAddress?: string | null | undefined;
   /** The schema registry's port for clients that use authentication or TLS. */
@@ -270,22 +272,25 @@ export function securedBootstrapServers(topology: Topology): string | null {
  * `listener.security.protocol.map`. Returns null if there is no such listener.
  */
 function externalListener(
-  { advertise, secured }: Topology,
+  { advertise, ownAddress, secured }: Topology,
   { externalPort }: TopologyBroker,
 ): Readonly<Record<'name' | 'listener' | 'advertised' | 'protocol', string>> | null {
   if (advertise === undefined || externalPort === undefined) return null;
   const name = 'EXTERNAL';
   return {
     name,
-    listener: `,${name}://${hostText(externalBindAddress(advertise))}:${externalPort}`,
+    listener: `,${name}://${hostText(externalBindAddress(advertise, ownAddress))}:${externalPort}`,
     advertised: `,${name}://${hostText(advertise)}:${externalPort}`,
     // If the cluster has a secured listener, the listener for remote clients uses the same security protocol.
     protocol: `,${name}:${secured === undefined ? 'PLAINTEXT' : securityProtocolOf(secured)}`,
   };
 }
 
-/** Returns the bind address of the remote clients' listener, which covers all network interfaces. */
-export const externalBindAddress = (advertise: string): string => (advertise.includes(':') ? '::' : '0.0.0.0');
+/** Returns the bind address of the remote clients' listener. A name or a forwarded address can lead to any interface. */
+export function externalBindAddress(advertise: string, ownAddress: string | undefined): string {
+  if (advertise === ownAddress) return advertise;
+  return advertise.includes(':') ? '::' : '0.0.0.0';
+}
 
 const hostText = (host: string): string => (host.includes(':') ? `[${host}]` : host);
 

@@ -31,6 +31,10 @@ export class ReassignmentHandlers {
     });
   }
 
+  get throttledTopics(): readonly string[] {
+    return this.#throttle.topics;
+  }
+
   reloadThrottles(): void {
     this.#throttle.reload();
     this.#throttleRemover.adopt(this.#throttle.topics);

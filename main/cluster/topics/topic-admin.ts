@@ -65,6 +65,11 @@ export class TopicAdmin {
     this.#reassignment = new ReassignmentHandlers(client, clock, throttles);
   }
 
+  /** The topics whose throttle Highwater has set, and has yet to remove. */
+  get throttledTopics(): readonly string[] {
+    return this.#reassignment.throttledTopics;
+  }
+
   /** Reads the saved throttles again. Call it when a read-only connection, which ignores them, becomes writable. */
   reloadThrottles(): void {
     this.#reassignment.reloadThrottles();

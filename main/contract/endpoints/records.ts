@@ -9,7 +9,8 @@ import { keyDistributions } from '../../serde/generator/key-skews.ts';
 import { schemaFileBytesMax, schemaFileLimitMessage } from '../../serde/schemas/schema-files.ts';
 import { type Timestamp, parseRecordTimestamp } from '../../core/time/timestamp.ts';
 import type { DecodeFailureCount, LineDecodeCounts } from '../undecoded.ts';
-import { type KeyPlacement, partitioners } from '../../serde/records/key-placement.ts';
+import { type Partitioner, partitioners, type TopicKeyPlacement } from '../../serde/records/key-placement.ts';
+import { type PlannedReturn, sendBackRisks } from '../planned-return.ts';
 import { deliveryIdSchema, deliverySchema } from '../delivery.ts';
 
 export const compressionCodecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
@@ -114,12 +115,6 @@ export const previewBytesForWholeRecord = 0x7fff_ffff;
 export const bytesPerReadResponseMax = 8 * 1024 * 1024;
 
 const previewedLettersMax = 100_000;
-/**
- * The reasons to hold a dead letter back. `sent`: its record was sent back before. `newer-value`: its key has changed
- * on a compacted topic. `unchecked`: that could not be ruled out. `base64`: it holds its bytes as Base64 text.
- */
-export const sendBackRisks = ['sent', 'newer-value', 'unchecked', 'base64'] as const;
-export type SendBackRisk = (typeof sendBackRisks)[number];
 
 export type DeliveryResult = RecordEndpointOutputs['messages.import' | 'messages.copy' | 'messages.sendBack'];
 
@@ -223,7 +218,7 @@ export const recordEndpointInputs = {
     topic,
     /** If null, the partition is chosen by key, or at random if there is no key. */
     partition: v.nullable(partition),
-    /** Defaults to murmur2, as in Java. */
+    /** Defaults to the one that the topic's keys prove, and otherwise to murmur2, as in Java. */
     partitioner: v.optional(v.picklist(partitioners)),
     /** Key and value are Base64 or null. A null value is a tombstone. */
     key: v.nullable(v.string()),
@@ -274,6 +269,8 @@ export const recordEndpointInputs = {
   'messages.generate': v.object({
     topic,
     plan: recordPlan,
+    /** Defaults to murmur2, as in Java. */
+    partitioner: v.optional(v.picklist(partitioners)),
     from: v.pipe(v.number(), v.integer(), v.minValue(0)),
     count: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(batchSizeMax)),
     /**
@@ -469,26 +466,10 @@ export type ProduceResultWithIndex = {
   readonly result: PerRecordProduceResult;
 };
 
-/** One record to send back. `partition` and `offset` locate the dead letter that is copied. */
-export type PlannedReturn = PartitionOffset & {
-  readonly sizeBytes: number;
-  readonly target: string;
-  /** Null if the original partition is unknown or no longer exists. The key then chooses the partition. */
-  readonly targetPartition: number | null;
-  readonly originalOffset: number | null;
-  /** The number of selected dead letters that stem from this record. */
-  readonly letterCount: number;
-  /** The groups that failed on the record, as far as the headers name them. */
-  readonly groups: readonly string[];
-  readonly error: string | null;
-  readonly risks: readonly SendBackRisk[];
-  readonly sentAtMs: number | null;
-};
-
 export type RecordEndpointOutputs = {
   /** Engines up to 0.9.0 do not report `partitionCount`. */
   'messages.checkAccess': { readonly topic: string; readonly topicId: string; readonly partitionCount?: number };
-  'messages.keyPlacement': KeyPlacement & { readonly topic: string; readonly partitionCount: number };
+  'messages.keyPlacement': TopicKeyPlacement;
   'messages.awaitWrite': DeliveryResult;
   'messages.positions': {
     readonly positions: readonly PartitionOffset[];
@@ -556,7 +537,13 @@ export type RecordEndpointOutputs = {
   };
   'messages.one': RecordView;
   'messages.checkExpression': { readonly problem: string | null };
-  'messages.produce': { readonly partition: number; readonly baseOffset: number | null; readonly tookMs: number };
+  'messages.produce': {
+    readonly partition: number;
+    readonly baseOffset: number | null;
+    readonly tookMs: number;
+    /** Set if the request named no partitioner, and the topic's keys proved one. */
+    readonly detected?: Partitioner;
+  };
   /** Results are in the order of the input records. */
   'messages.produceMany': { readonly results: readonly PerRecordProduceResult[] };
   'messages.import': {

@@ -365,7 +365,9 @@ export class ExternalCluster implements LocalOrExternalCluster {
     const { brokers } = reading;
     const { status } = judgeCluster(reading);
     const users = view.userTopicMetrics();
+    const { throttledTopics } = this.#topics;
     return {
+      ...(throttledTopics.length > 0 && { throttledTopics }),
       clusterId: view.facts.clusterId,
       bootstrap: this.#settings.bootstrap,
       status,

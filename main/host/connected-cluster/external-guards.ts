@@ -2,7 +2,7 @@
 
 import { requirePreviewedFacts, type BoundInput } from '../../cluster/admin/previewed-facts.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import { ClusterError, DifferentClusterError } from '../../cluster/cluster-error.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
 import { adviseOnRoute } from '../../cluster/external/routes.ts';
 import { classifyImpactOnCluster } from '../../contract/changes.ts';
 import type { ExternalSettings } from '../../contract/connection-views.ts';
@@ -15,8 +15,8 @@ export type ConnectionPermissions = {
   readonly settings: ExternalSettings;
   /** The saved connection, which is consulted for every change. Absent if the connection is not saved. */
   readonly saved?: SavedConnectionGuard | undefined;
-  /** Returns the id of the only cluster that may be changed, or null for any. Another cluster can still be read. */
-  readonly writableClusterId?: (() => string | null) | undefined;
+  /** Throws ClusterError unless the cluster with this id may be changed. Another cluster can still be read. */
+  readonly requireAcceptedCluster?: ((clusterId: string) => void) | undefined;
 };
 
 type GuardOptions = ConnectionPermissions & {
@@ -106,14 +106,7 @@ function requirePermission(endpoint: string, { previewed }: BoundInput, options:
   }
   if ((previewed?.schemas ?? []).length > 0) saved?.requireSameRegistry();
   client.requireSameCluster();
-  const writableId = options.writableClusterId?.() ?? null;
-  if (writableId === null || client.clusterId === null || writableId === client.clusterId) return;
-  const nextStep = saved === undefined ? 'restart this server' : 'connect to it in the app';
-  throw new DifferentClusterError(
-    writableId,
-    client.clusterId,
-    `nothing was changed; the user can ${nextStep} to allow changes`,
-  );
+  if (client.clusterId !== null) options.requireAcceptedCluster?.(client.clusterId);
 }
 
 /** Returns null if the connection has no route or its route works. */

@@ -1,6 +1,7 @@
 // Builds the options of a cluster's schema registry: its address, brokers, authentication and certificates.
 
 import type { SchemaRegistryOptions, SecuredRegistryListener } from '../../cluster/registry/server/schema-registry.ts';
+import { requiresLogin } from '../../cluster/security/secured-access.ts';
 import { defaultClientCertificateName, type TlsDirectory } from '../../cluster/security/tls-material.ts';
 import type { Topology } from '../../cluster/supervisor/topology.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
@@ -16,6 +17,7 @@ export function buildSchemaRegistryOptions(
     host,
     advertisedHost: topology.advertise,
     port: secured?.isOnlyWay === true ? null : port,
+    isOwnerOnly: requiresLogin(secured),
     secured: securedAddress(runtime, topology, files),
   };
 }

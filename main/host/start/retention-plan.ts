@@ -22,7 +22,8 @@ export type RetentionPlanInput = {
   readonly metadata: () => StoredMetadata;
 };
 
-const isRetentionSetting = (name: string): boolean => /^(?:log\.)?(?:retention\.\w+|cleanup\.policy)$/.test(name);
+export const isRetentionSetting = (name: string): boolean =>
+  /^(?:log\.)?(?:retention\.\w+|cleanup\.policy)$/.test(name);
 
 export function listRetentionCuts(input: RetentionPlanInput): RetentionCut[] {
   const { before, after, topics } = input;

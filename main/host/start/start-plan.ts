@@ -55,7 +55,7 @@ export function planStart(disk: Disk, prepared: PreparedCluster, options: Engine
   };
 }
 
-function hasRecords(disk: Disk, directory: ClusterDirectory, topic: string): boolean {
+export function hasRecords(disk: Disk, directory: ClusterDirectory, topic: string): boolean {
   const replicas = listReplicaDirectories(disk, directory.path, topic);
   return replicas.some((replica) => listReplicaFiles(disk, replica).some((path) => directorySizeBytes(disk, path) > 0));
 }

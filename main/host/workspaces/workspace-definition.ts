@@ -110,6 +110,7 @@ export async function placeCluster(
     clusterId: known?.clusterId ?? randomUuid(runtime.random),
     schemaRegistryPort: registryPort ?? first + schemaRegistryPortOffset,
     securedSchemaRegistryPort: securedRegistryPort,
+    ownAddress: known?.ownAddress,
     ...buildTopologyNodes(first, definition, known),
   });
 }

@@ -8,7 +8,7 @@ import { mergeRecordsByTimestamp } from '../../core/collections/merge-by-time.ts
 import { encodeBase64 } from '../../core/encoding/bytes.ts';
 import { groupBy } from '../../core/collections/group-by.ts';
 import { isInternalOrSchemasTopic } from '../../core/partitions/internal-topics.ts';
-import { partitionOfKey } from '../../core/partitions/partitioning.ts';
+import { choosePartitionByKey, type Partitioner } from '../../serde/records/key-placement.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { RecordReader } from './record-reader.ts';
@@ -21,6 +21,8 @@ export type DeadLetter = PartitionOffset & {
   readonly origin: DeadLetterOrigin;
   /** Null if the original partition is unknown or no longer exists. */
   readonly targetPartition: number | null;
+  /** The partitioner that the target's keys prove. Set only if the key must choose the partition. */
+  readonly detected?: Partitioner | undefined;
   /** The hash of the key, and the partition that the copy is written to. Null if the letter has no key. */
   readonly key: { readonly hash: string; readonly partition: number } | null;
   readonly valueHash: string;
@@ -35,10 +37,15 @@ export type MergedLetters = { readonly letter: DeadLetter; readonly all: readonl
 export const hashBytes = (bytes: Uint8Array | string): string =>
   createHash('sha256').update(bytes).digest('base64').slice(0, 22);
 
+type Sources = {
+  readonly client: ClusterClient;
+  readonly reader: RecordReader;
+  readonly detectPartitioner: (topic: string) => Promise<Partitioner | undefined>;
+};
+
 /** Throws ClusterError if a partition of the dead-letter topic cannot be read. */
 export async function readDeadLetters(
-  client: ClusterClient,
-  reader: RecordReader,
+  { client, reader, detectPartitioner }: Sources,
   topic: string,
   places: readonly PartitionOffset[],
 ): Promise<{ readonly letters: readonly DeadLetter[]; readonly skipped: readonly SkippedLetter[] }> {
@@ -46,6 +53,7 @@ export async function readDeadLetters(
   const skipped: SkippedLetter[] = [];
   const lookup = reader.lookup(topic, places);
   const refreshed = new Set([topic]);
+  const detectedByTopic = new Map<string, Partitioner | undefined>();
   await client.refresh([topic]);
   for (const { partition, offset } of places.toSorted((a, b) => a.partition - b.partition || a.offset - b.offset)) {
     const found = await lookup.find({ partition, offset });
@@ -58,7 +66,12 @@ export async function readDeadLetters(
       refreshed.add(origin.topic);
       await client.refresh([origin.topic]);
     }
-    const letter = toDeadLetter(client, { topic, partition, offset }, found, origin);
+    const count = origin && client.topic(origin.topic)?.partitions.length;
+    const isPlacedByKey = origin !== null && typeof count === 'number' && (origin.partition ?? count) >= count;
+    if (isPlacedByKey && !detectedByTopic.has(origin.topic))
+      detectedByTopic.set(origin.topic, await detectPartitioner(origin.topic));
+    const detected = isPlacedByKey ? detectedByTopic.get(origin.topic) : undefined;
+    const letter = toDeadLetter(client, { topic, partition, offset }, found, origin, detected);
     if (typeof letter === 'string') skipped.push({ partition, offset, reason: letter });
     else letters.push(letter);
   }
@@ -71,6 +84,7 @@ function toDeadLetter(
   { topic, partition, offset }: PartitionOffset & { readonly topic: string },
   found: FoundRecord | null,
   origin: DeadLetterOrigin | null,
+  detected: Partitioner | undefined,
 ): DeadLetter | string {
   if (found === null) return 'the record no longer exists';
   if (origin === null) return 'no header names an original topic';
@@ -85,7 +99,10 @@ function toDeadLetter(
   if (value === null) return 'the dead letter has no value, so its copy would be a tombstone';
   const count = target.partitions.length;
   const targetPartition = origin.partition !== null && origin.partition < count ? origin.partition : null;
-  const placedKey = key && { hash: hashBytes(key), partition: targetPartition ?? partitionOfKey(key, count) };
+  const placedKey = key && {
+    hash: hashBytes(key),
+    partition: targetPartition ?? choosePartitionByKey(detected ?? 'murmur2', key, count),
+  };
   // The key distinguishes records that had the same offset before and after their topic was created again.
   const identity =
     origin.partition === null || origin.offset === null
@@ -97,6 +114,7 @@ function toDeadLetter(
     id: hashBytes(JSON.stringify(identity)),
     origin,
     targetPartition,
+    detected,
     key: placedKey,
     valueHash: hashBytes(value),
     isBase64: isBase64Wrapped(found.record, 'value') || isBase64Wrapped(found.record, 'key'),

@@ -35,7 +35,7 @@ export class GeneratedRecordProducer {
     input: GenerateInput,
     partitions: readonly number[],
   ): Promise<RecordEndpointOutputs['messages.generate']> {
-    const { topic, from, count, atLeastMs } = input;
+    const { topic, partitioner, from, count, atLeastMs } = input;
     const startedMs = this.#clock.monotonicMs();
     const make = this.#generator(input);
     let [written, failed, bytes] = [0, 0, 0];
@@ -60,7 +60,8 @@ export class GeneratedRecordProducer {
         key: key && Buffer.from(key),
         value: Buffer.from(value),
       }));
-      const results = await this.#producer.produceMany({ topic, acks: -1, compression: 'auto' }, records, partitions);
+      const options = { topic, partitioner, acks: -1, compression: 'auto' } as const;
+      const results = await this.#producer.produceMany(options, records, partitions);
       for (const [index, result] of results.entries()) {
         if ('offset' in result) {
           written += 1;

@@ -1,6 +1,6 @@
 // Finds the dead letters whose copy would replace a newer value of its key on a compacted topic.
 
-import type { SendBackRisk } from '../../contract/endpoints/records.ts';
+import type { SendBackRisk } from '../../contract/planned-return.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';

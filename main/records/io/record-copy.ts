@@ -11,6 +11,7 @@ import type { Timestamp } from '../../core/time/timestamp.ts';
 import type { RecordHeader } from '../../wire/records/record.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { RecordProducer, OutgoingRecord } from './record-producer.ts';
+import type { Partitioner } from '../../serde/records/key-placement.ts';
 import type { RecordReader } from './record-reader.ts';
 import type { FoundRecord, RecordLookup } from './record-lookup.ts';
 import type { Delivery } from './deliveries.ts';
@@ -19,6 +20,8 @@ import { describeUncommitted } from '../../cluster/client/transactions.ts';
 type CopyInput = InputOf<'messages.copy'> & {
   /** Writes every record to this partition, regardless of `samePartition`. */
   readonly targetPartition?: number | null;
+  /** Replaces the partitioner of the delivery. */
+  readonly partitioner?: Partitioner | undefined;
   /** Headers whose names start with one of these prefixes are not copied. */
   readonly omittedHeaderPrefixes?: readonly string[];
 };
@@ -39,7 +42,8 @@ export async function copyRecordsToTopic(
   const write = async (): Promise<void> => {
     const chunk = waiting;
     [waiting, bytes] = [[], 0];
-    const produceOptions = { topic: input.target, acks: -1, compression: 'auto', delivery } as const;
+    const { target: topic, partitioner } = input;
+    const produceOptions = { topic, partitioner, acks: -1, compression: 'auto', delivery } as const;
     const records = chunk.map(({ record }) => record);
     const written = chunk.length === 0 ? [] : await producer.produceMany(produceOptions, records, partitions);
     for (const [at, result] of written.entries()) results[chunk[at]?.index ?? -1] = result;

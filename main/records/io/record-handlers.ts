@@ -28,6 +28,7 @@ import type { SchemaRegistryProvider } from './schema-cache.ts';
 import { DeadLetterSender } from './send-back.ts';
 import { SentLetters, type SentLetterStore } from '../../cluster/client/sent-letters.ts';
 import { Deliveries } from './deliveries.ts';
+import { fetchDetectedPartitioner } from '../common/detected-partitioner.ts';
 import { checkTopicAccess, sampleKeyPlacement } from './write-checks.ts';
 
 export class RecordEndpointHandlers {
@@ -58,6 +59,7 @@ export class RecordEndpointHandlers {
       reader: this.reader,
       producer: this.#producer,
       sent: new SentLetters(sentLetters),
+      detectPartitioner: (topic) => this.#detectPartitioner(topic),
     });
   }
 
@@ -70,8 +72,13 @@ export class RecordEndpointHandlers {
       'messages.epochEnds': (input) => fetchEpochEnds(this.#client, input),
       'messages.one': (input) => this.#readOne(input),
       'messages.checkExpression': ({ expression }) => ({ problem: findExpressionProblem(expression) }),
-      'messages.produce': async (input) =>
-        this.#producer.produceOne(input, await fetchPartitionNumbers(this.#client, input.topic)),
+      'messages.produce': async (input) => {
+        const partitions = await fetchPartitionNumbers(this.#client, input.topic);
+        const isOpen = input.partitioner === undefined && input.partition === null && input.key !== null;
+        const detected = isOpen ? await this.#detectPartitioner(input.topic) : undefined;
+        if (detected === undefined) return this.#producer.produceOne(input, partitions);
+        return { ...(await this.#producer.produceOne({ ...input, partitioner: detected }, partitions)), detected };
+      },
       'messages.produceMany': async (input) => ({
         results: await this.#producer.produceMany(
           input,
@@ -101,11 +108,17 @@ export class RecordEndpointHandlers {
         this.#deliveries.start(input.delivery, (delivery) => this.#deadLetters.send(input, delivery)),
       'messages.awaitWrite': ({ id, stops }) => this.#deliveries.poll(id, stops),
       'messages.checkAccess': (input) => checkTopicAccess(this.#client, input),
-      'messages.keyPlacement': async ({ topic }) => {
-        const ends = { topic, partitions: null, from: { kind: 'newest' }, isolation: 'read_uncommitted' } as const;
-        return sampleKeyPlacement(this.reader, topic, await this.#resolvePositions(ends));
-      },
+      'messages.keyPlacement': ({ topic }) => this.#sampleKeys(topic),
     };
+  }
+
+  async #sampleKeys(topic: string): Promise<RecordEndpointOutputs['messages.keyPlacement']> {
+    const ends = { topic, partitions: null, from: { kind: 'newest' }, isolation: 'read_uncommitted' } as const;
+    return sampleKeyPlacement(this.reader, topic, await this.#resolvePositions(ends));
+  }
+
+  #detectPartitioner(topic: string) {
+    return fetchDetectedPartitioner(() => this.#sampleKeys(topic), topic);
   }
 
   /** Returns the producer of test messages. Its module is rarely needed, so it is imported lazily. */

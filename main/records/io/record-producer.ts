@@ -56,7 +56,7 @@ const recordOverheadBytes = 20;
 const producerExpirationMs = 23 * 3_600_000;
 
 type ProduceInput = InputOf<'messages.produce'>;
-type ProduceOptions = Pick<ProduceInput, 'topic' | 'acks'> & {
+type ProduceOptions = Pick<ProduceInput, 'topic' | 'acks' | 'partitioner'> & {
   /** `auto` lets `writeWithReadableCodec` choose. */
   readonly compression: ProduceInput['compression'] | 'auto';
   /** Without a delivery, the write retries only as much as fits into one request. */
@@ -142,7 +142,7 @@ export class RecordProducer {
     // Allocate the full length, because filling a short array out of order turns it into a slow dictionary.
     const results: PerRecordProduceResult[] = [];
     results.length = records.length;
-    const partitioner = produceOptions.delivery?.options.partitioner ?? 'murmur2';
+    const partitioner = produceOptions.partitioner ?? produceOptions.delivery?.options.partitioner ?? 'murmur2';
     const known = new Set(partitions);
     const byPartition = new Map<number, PlannedBatch[]>();
     for (let index = 0; index < records.length; index++) {

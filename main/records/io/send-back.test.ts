@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import type { InputOf } from '../../contract/contract.ts';
-import type { SendBackRisk } from '../../contract/endpoints/records.ts';
+import type { SendBackRisk } from '../../contract/planned-return.ts';
 import { encodeBase64 } from '../../core/encoding/bytes.ts';
 import { importedRecords, pastedSource } from '../../serde/import/import.test-kit.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';

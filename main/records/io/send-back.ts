@@ -7,8 +7,6 @@ import {
   type RecordEndpointOutputs,
   type PartitionOffset,
   type PerRecordProduceResult,
-  type PlannedReturn,
-  type SendBackRisk,
   unknownOutcomeCodes,
 } from '../../contract/endpoints/records.ts';
 import { groupBy } from '../../core/collections/group-by.ts';
@@ -17,10 +15,12 @@ import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { type DeadLetter, mergeDeadLetters, type MergedLetters, readDeadLetters } from './dead-letters.ts';
 import { copyRecordsToTopic } from './record-copy.ts';
 import type { RecordProducer } from './record-producer.ts';
+import type { PlannedReturn, SendBackRisk } from '../../contract/planned-return.ts';
 import type { RecordReader } from './record-reader.ts';
 import { findNewerValues } from './newer-values.ts';
 import type { SentLetters } from '../../cluster/client/sent-letters.ts';
 import type { Delivery } from './deliveries.ts';
+import type { Partitioner } from '../../serde/records/key-placement.ts';
 import { assertDefined } from '../../core/assert.ts';
 
 type Dependencies = {
@@ -29,6 +29,7 @@ type Dependencies = {
   readonly reader: RecordReader;
   readonly producer: RecordProducer;
   readonly sent: SentLetters;
+  readonly detectPartitioner: (topic: string) => Promise<Partitioner | undefined>;
 };
 type PlannedLetter = MergedLetters & { readonly risks: readonly SendBackRisk[]; readonly sentAtMs: number | null };
 type SendInput = InputOf<'messages.sendBack'>;
@@ -102,6 +103,7 @@ export class DeadLetterSender {
       places: planned.map(({ letter: { partition, offset } }) => ({ partition, offset })),
       target: first.origin.topic,
       targetPartition: first.targetPartition,
+      partitioner: first.detected,
       omittedHeaderPrefixes: removesHeaders ? deadLetterHeaderPrefixes : [],
       samePartition: false,
       sameTimestamp: false,
@@ -122,8 +124,8 @@ export class DeadLetterSender {
   }
 
   async #plan(topic: string, places: readonly PartitionOffset[]) {
-    const { client, clock, reader, sent } = this.#dependencies;
-    const { letters, skipped } = await readDeadLetters(client, reader, topic, places);
+    const { clock, sent } = this.#dependencies;
+    const { letters, skipped } = await readDeadLetters(this.#dependencies, topic, places);
     const deadlineMs = clock.monotonicMs() + newerValuesTimeoutMs;
     const compactionRisks = new Map<DeadLetter, SendBackRisk>();
     for (const [target, each] of groupBy(letters, ({ origin }) => origin.topic)) {
@@ -151,6 +153,7 @@ function toPlannedReturn({ letter, all, risks, sentAtMs }: PlannedLetter): Plann
     sizeBytes,
     target: origin.topic,
     targetPartition,
+    ...(letter.detected && { detected: letter.detected }),
     originalOffset: origin.offset,
     letterCount: all.length,
     groups: [...new Set(all.flatMap((each) => each.origin.group ?? []))],

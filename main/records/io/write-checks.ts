@@ -2,7 +2,7 @@
 
 import type { InputOf, OutputOf } from '../../contract/contract.ts';
 import { decodeBase64 } from '../../core/encoding/bytes.ts';
-import { measureKeyPlacement } from '../../serde/records/key-placement.ts';
+import { detectPartitioner, measureKeyPlacement } from '../../serde/records/key-placement.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -71,5 +71,6 @@ export async function sampleKeyPlacement(
       'READ_FAILED',
       problems[0]?.message ?? `the leader of ${topic}-${unanswered[0]} did not respond`,
     );
-  return { topic, partitionCount, ...measureKeyPlacement(keys, partitionCount) };
+  const detected = detectPartitioner(keys, partitionCount);
+  return { topic, partitionCount, ...measureKeyPlacement(keys, partitionCount), ...(detected && { detected }) };
 }

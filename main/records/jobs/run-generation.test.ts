@@ -17,7 +17,7 @@ const plan = {
   skew: 'even',
   seed: '1',
 } as const;
-const options = { topic: 'orders', plan, previewed: {}, perSecond: 100, forMs: null };
+const options = { topic: 'orders', plan, partitioner: 'murmur2', previewed: {}, perSecond: 100, forMs: null } as const;
 const clock: Clock = {
   wallMs: () => Date.now(),
   monotonicMs: () => Date.now(),
@@ -61,6 +61,22 @@ test('a generator writes at the requested rate for the requested duration, and n
   await vi.advanceTimersByTimeAsync(1000);
   expect(cluster.jobs.list()).toMatchObject([{ state: 'done', written: 200 }]);
   expect(cluster.starts).toEqual([0, 1, 51, 101, 151]);
+});
+
+test("a generator without a partitioner keeps the one that the topic's keys prove", async () => {
+  const cluster = createCluster();
+  const request = vi.fn((name: string, input: InputOf<'messages.generate'>) =>
+    name === 'messages.keyPlacement'
+      ? Promise.resolve({ detected: 'crc32' })
+      : cluster.request('messages.generate', input),
+  );
+  await startGeneration(
+    { ...cluster, request: request as Request },
+    { ...options, partitioner: undefined, forMs: 500 },
+  );
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(new Set(request.mock.calls.slice(1).map(([, input]) => input.partitioner))).toEqual(new Set(['crc32']));
+  expect(cluster.jobs.list()).toMatchObject([{ state: 'done', options: { partitioner: 'crc32' } }]);
 });
 
 test('a generator does not start if its first request is rejected', async () => {

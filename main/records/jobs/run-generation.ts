@@ -5,6 +5,7 @@ import type { JobDetails, JobKeeper, RunningJob } from '../../contract/job-views
 import { endsJob } from '../../contract/previewed.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { type GeneratedRecordBatch, runRecordGenerator } from '../../serde/generator/generation-run.ts';
+import { fetchDetectedPartitioner } from '../common/detected-partitioner.ts';
 import { pauseJob, type Request, RequestCutoff } from './record-job.ts';
 
 type Generation = JobDetails<'generation'>;
@@ -13,9 +14,12 @@ type Cluster = { readonly jobs: JobKeeper; readonly request: Request; readonly c
 const rateWindowMs = 5000;
 
 /** Writes the first record before the job starts, so that the dialog can show why nothing can be written. */
-export async function startGeneration(cluster: Cluster, options: Generation['options']): Promise<null> {
-  const { topic, plan, previewed } = options;
-  const first = { topic, plan, previewed, from: 0, count: 1, atLeastMs: 0 };
+export async function startGeneration(cluster: Cluster, given: Generation['options']): Promise<null> {
+  const { topic, plan, previewed } = given;
+  // The dialog names no partitioner if it was submitted before its own sample arrived.
+  const partitioner = given.partitioner ?? (await fetchDetectedPartitioner(cluster.request, topic));
+  const options = { ...given, partitioner };
+  const first = { topic, plan, partitioner, previewed, from: 0, count: 1, atLeastMs: 0 };
   const { written, failed, problem: failure } = await cluster.request('messages.generate', first);
   return runGeneration(cluster, { options, requested: 1, written, failed, failure, measuredPerSecond: null });
 }
@@ -35,14 +39,14 @@ export async function runGeneration(
 }
 
 async function generate(job: RunningJob<'generation'>, request: Request, clock: Clock): Promise<void> {
-  const { topic, plan, previewed, perSecond, forMs } = job.record.options;
+  const { topic, plan, partitioner, previewed, perSecond, forMs } = job.record.options;
   let samples = [{ atMs: clock.monotonicMs(), written: job.record.written }];
   let lastError: unknown = null;
   const produceBatch = async (batch: GeneratedRecordBatch): Promise<void> => {
     job.save({ requested: batch.from + batch.count });
     // While a request hangs, the last measured rate is no longer true.
     const expiry = clock.at(clock.monotonicMs() + rateWindowMs, () => job.report({ measuredPerSecond: null }));
-    const input = { topic, plan, previewed, ...batch };
+    const input = { topic, plan, partitioner, previewed, ...batch };
     const { written, failed, problem } = await request('messages.generate', input).finally(() => expiry.cancel());
     lastError = null;
     job.report({

@@ -94,6 +94,7 @@ const eventStyles: Readonly<Record<JournalKind, EventStyle>> = {
   'log.stray': { family: 'data', label: 'Stray logs kept', tone: 'warn', weight: 2 },
   'library.missing': { family: 'broker', label: 'Slower than usual', tone: 'warn', weight: 1 },
   'log.directoryFailed': { family: 'data', label: 'Log directory failed', tone: 'bad', weight: 2 },
+  'connection.refused': { family: 'broker', label: 'Connection refused', tone: 'warn', weight: 1 },
   'node.refused': { family: 'broker', label: 'Node rejected', tone: 'bad', weight: 2 },
   'group.rebalancing': { family: 'group', label: 'Rebalancing', tone: 'warn', weight: 1 },
   'group.stable': { family: 'group', label: 'Group stable', tone: 'good', weight: 1 },
@@ -260,6 +261,8 @@ function otherSentence(entry: JournalEntry, nameNodes: NodeNamer): string {
       return `Slower than usual: the native code of ${entry.library} can't be loaded on this machine.`;
     case 'log.directoryFailed':
       return `Log directory ${entry.directory} failed: ${entry.reason}.`;
+    case 'connection.refused':
+      return `Refused a connection to port ${entry.port}: ${entry.reason}.`;
     case 'node.refused':
       return entry.peer === null
         ? `Rejected a node on listener ${entry.listener}: ${entry.reason}.`

@@ -4,8 +4,10 @@ import type { OnReadOpts, Server } from 'node:net';
 import { createServer, Socket } from 'node:net';
 import type { Connection, SocketConnectOptions, Listener, ListenOptions, Network } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
+import type { AdmissionRules } from '../admission.ts';
 import type { TlsContext } from '../tls.ts';
 import { buildPerAddressTimeoutOptions } from './address-attempts.ts';
+import { checkAdmission, listInterfaceAddresses } from './connection-gate.ts';
 import { systemErrorCode } from './disk-errors.ts';
 import { NodeConnection, writeBufferBytesMax } from './node-connection.ts';
 import { TlsAcceptor } from './node-tls.ts';
@@ -60,7 +62,35 @@ function createOnReadOption(
   };
 }
 
+export type AdmissionOptions = {
+  readonly rules: AdmissionRules | undefined;
+  /** Called at most once per minute for each port and reason, because a refused client retries at once. */
+  readonly onRefused: (refusal: { readonly port: number; readonly reason: string }) => void;
+};
+
+const refusalIntervalMs = 60_000;
+/** A scan of the network must not flood the journal. */
+const refusalsPerIntervalMax = 10;
+
+/** Returns a handler that passes only the admitted sockets on to `onSocket`. */
+function admitting(port: number, admission: AdmissionOptions | undefined, onSocket: (socket: Socket) => void) {
+  const rule = admission?.rules?.[port];
+  if (admission === undefined || rule === undefined) return onSocket;
+  const reported = new Set<string>();
+  return (socket: Socket, server: Server): void =>
+    void checkAdmission(rule, socket).then((refusal) => {
+      if (refusal === null && server.listening) return onSocket(socket);
+      socket.destroy();
+      const reason = refusal?.reason ?? null;
+      if (reason === null || reported.has(reason) || reported.size >= refusalsPerIntervalMax) return;
+      reported.add(reason);
+      setTimeout(() => reported.delete(reason), refusalIntervalMs).unref();
+      admission.onRefused({ port, reason });
+    });
+}
+
 export type NodeNetworkOptions = {
+  readonly admission?: AdmissionOptions | undefined;
   /**
    * How accepted plaintext sockets are read. `stream` uses Node's stream API. It is slower than the default,
    * `reused-buffer`, but does not rely on the socket's private `_handle` property.
@@ -75,16 +105,18 @@ export function nodeNetwork(options: NodeNetworkOptions = {}): Network {
   const buffers = bufferSource();
   const onReceive = options.onReceive ?? (() => undefined);
   const accept = options.receive === 'stream' ? fromStream : adopt;
-  const { privateSockets } = options;
+  const { privateSockets, admission } = options;
   return {
     listen: (listenOptions, onConnection) => {
-      const { tls } = listenOptions;
+      const { tls, port } = listenOptions;
       if (tls === undefined) {
-        const path = prepareListenerSocketPath(privateSockets, listenOptions.port);
-        return listen(listenOptions, (socket) => onConnection(accept(socket, buffers, onReceive)), path);
+        const path = prepareListenerSocketPath(privateSockets, port);
+        const onSocket = (socket: Socket) => onConnection(accept(socket, buffers, onReceive));
+        return listen(listenOptions, admitting(port, admission, onSocket), path);
       }
       const acceptor = new TlsAcceptor(requireNodeTlsContext(tls), onReceive);
-      return listen(listenOptions, (socket) => acceptor.accept(socket, onConnection)).then((listener) => ({
+      const onSocket = admitting(port, admission, (socket) => acceptor.accept(socket, onConnection));
+      return listen(listenOptions, onSocket).then((listener) => ({
         ...listener,
         changeTls: (changed) => acceptor.use(requireNodeTlsContext(changed)),
       }));
@@ -101,6 +133,7 @@ export function nodeNetwork(options: NodeNetworkOptions = {}): Network {
       if (!(tls instanceof NodeClientTlsContext)) throw new TypeError('the TLS context belongs to another network');
       return connectOverTls(connectOptions, tls, onReceive);
     },
+    listInterfaceAddresses,
     tlsContext: (tls) => new NodeTlsContext(tls),
     clientTlsContext: (tls) => new NodeClientTlsContext(tls),
   };
@@ -113,12 +146,12 @@ function requireNodeTlsContext(context: TlsContext): NodeTlsContext {
 
 async function listen(
   options: ListenOptions,
-  onSocket: (socket: Socket) => void,
+  onSocket: (socket: Socket, server: Server) => void,
   path: string | null = null,
 ): Promise<Listener> {
   if (path === null) await requireNoPortConflict(options.host, options.port);
   return new Promise((resolve, reject) => {
-    const server = createServer({ pauseOnConnect: true, noDelay: true }, onSocket);
+    const server: Server = createServer({ pauseOnConnect: true, noDelay: true }, (socket) => onSocket(socket, server));
     server.once('error', (error) => reject(listenError(error, options)));
     const bindTarget = path === null ? { host: options.host, port: options.port } : { path };
     server.listen({ ...bindTarget, backlog: backlogMax, exclusive: true }, () => {

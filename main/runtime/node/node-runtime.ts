@@ -5,7 +5,7 @@ import { getHeapStatistics } from 'node:v8';
 import type { Runtime } from '../runtime.ts';
 import { nodeClock } from './node-clock.ts';
 import { nodeDisk } from './node-disk.ts';
-import { nodeNetwork } from './node-network.ts';
+import { nodeNetwork, type AdmissionOptions } from './node-network.ts';
 import { nodeRandom } from './node-random.ts';
 import type { UnixSocketListenerConfig } from './private-sockets.ts';
 import { EventLoopMonitor } from './event-loop-monitor.ts';
@@ -21,6 +21,7 @@ export type NodeRuntimeOptions = {
   readonly onFatal?: (error: unknown) => void;
   /** The Unix domain sockets to use instead of TCP, both for listening and for connecting (see private-sockets.ts). */
   readonly privateSockets?: UnixSocketListenerConfig | undefined;
+  readonly admission?: AdmissionOptions;
 };
 
 export function nodeRuntime(options: NodeRuntimeOptions = {}): Runtime {
@@ -30,6 +31,7 @@ export function nodeRuntime(options: NodeRuntimeOptions = {}): Runtime {
     random: nodeRandom(),
     disk: nodeDisk(),
     network: nodeNetwork({
+      admission: options.admission,
       onReceive: () => eventLoopMonitor.begin(),
       ...(options.privateSockets === undefined ? {} : { privateSockets: options.privateSockets }),
     }),

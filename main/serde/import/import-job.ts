@@ -77,7 +77,7 @@ export function scanFile(source: ImportSource, choices: FileImportChoices): Asyn
   return scanWithLikelyEncoding(source, choices, scanRows);
 }
 
-type FileCheck = Pick<ImportScanResult, 'view' | 'readBytes' | 'isComplete'> & {
+type FileCheck = Pick<ImportScanResult, 'view' | 'readBytes' | 'isComplete' | 'oldestTimestamp'> & {
   /** Null if the caller has to collect the notes while it writes the rows. */
   readonly notes: ImportScanResult['notes'] | null;
 };
@@ -93,9 +93,9 @@ export function checkFile(source: ImportSource, choices: FileImportChoices): Asy
 async function* checkRows(source: ImportSource, view: InspectedFile): AsyncGenerator<FileCheck> {
   const { notes, needsRows, isValuePerLine } = new ImportNoteCollector(view, 'scan');
   const defersNotes = isValuePerLine && source.blob.size > twiceParsedBytesMax;
-  if (needsRows && !defersNotes) return yield* scanRows(source, view);
+  if ((needsRows && !defersNotes) || view.mapping.timestamp !== null) return yield* scanRows(source, view);
   for await (const { readBytes, isLast } of limitLineLength(decodeFile(source.blob, view.encoding), view))
-    yield { view, notes: needsRows ? null : notes, readBytes, isComplete: isLast };
+    yield { view, notes: needsRows ? null : notes, readBytes, isComplete: isLast, oldestTimestamp: null };
 }
 
 async function* scanWithLikelyEncoding<Result>(
@@ -157,7 +157,9 @@ async function* scanRows(source: ImportSource, inspected: InspectedFile): AsyncG
       unframed.key ||= isUnframed(record, 'key');
       unframed.value ||= isUnframed(record, 'value');
       const { timestamp } = record;
-      if (typeof timestamp === 'number') oldestTimestamp = Math.min(oldestTimestamp ?? timestamp, timestamp);
+      // A negative timestamp means that the record has none, and must not hide one that retention has passed.
+      if (typeof timestamp === 'number' && timestamp >= 0)
+        oldestTimestamp = Math.min(oldestTimestamp ?? timestamp, timestamp);
     }
     if (newPreviewRecords.length > 0) {
       shown = [...shown, ...newPreviewRecords];

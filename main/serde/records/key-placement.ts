@@ -2,6 +2,7 @@
 // written with two different partitioners ends up in two partitions, which breaks its order and its compaction.
 
 import { crc32 } from '../../core/encoding/crc32.ts';
+import { encodeBase64 } from '../../core/encoding/bytes.ts';
 import { formatCount, plural } from '../../core/text/format.ts';
 import { murmur2 } from '../../core/partitions/partitioning.ts';
 
@@ -17,6 +18,12 @@ export const partitionerLabels: Readonly<Record<Partitioner, string>> = {
 export type PlacedKey = { readonly key: Uint8Array; readonly partition: number };
 /** The number of sampled records with a key, and how many of them each partitioner would have put elsewhere. */
 export type KeyPlacement = { readonly sampled: number; readonly misplaced: Readonly<Record<Partitioner, number>> };
+export type TopicKeyPlacement = KeyPlacement & {
+  readonly topic: string;
+  readonly partitionCount: number;
+  /** The result of `detectPartitioner`. Absent if the keys prove none. */
+  readonly detected?: Partitioner | undefined;
+};
 export type PartitionerConflict = {
   /** A sentence without its full stop. */
   readonly text: string;
@@ -25,6 +32,8 @@ export type PartitionerConflict = {
 
 /** A wrong partitioner misplaces about half of all keys or more, so a few stray records are not a contradiction. */
 const strayShareMax = 0.1;
+/** Fewer keys can fit the wrong partitioner by chance. */
+const provingKeysMin = 20;
 /** The number of partition counts that are tried for a source whose count is unknown. */
 const triedCountsMax = 64;
 
@@ -59,10 +68,29 @@ export function measureKeyPlacement(records: readonly PlacedKey[], partitionCoun
   };
 }
 
+/** Returns the only partitioner that enough distinct keys in several partitions fit. Every writer then defaults to it. */
+export function detectPartitioner(records: readonly PlacedKey[], partitionCount: number): Partitioner | undefined {
+  const keyed = records.filter(({ key }) => key.length > 0);
+  const distinct = [...new Map(keyed.map((each) => [`${each.partition} ${encodeBase64(each.key)}`, each])).values()];
+  const listFitting = (partitioner: Partitioner) =>
+    distinct.filter(({ key, partition }) => choosePartitionByKey(partitioner, key, partitionCount) === partition);
+  const [only, another] = partitioners.filter(
+    (each) => distinct.length - listFitting(each).length <= distinct.length * strayShareMax,
+  );
+  if (only === undefined || another !== undefined) return undefined;
+  const fitting = listFitting(only);
+  const isSpread = new Set(fitting.map(({ partition }) => partition)).size > 1;
+  return fitting.length >= provingKeysMin && isSpread ? only : undefined;
+}
+
+/** Returns a sentence without its capital letter and full stop. */
+export const describeDetectedPartitioner = (topic: string, partitioner: Partitioner): string =>
+  `keys are hashed with ${partitionerLabels[partitioner]}, like those that ${topic} already has`;
+
 /** Compares the chosen partitioner with the target's keys or, if the target has none, with those of the source. */
 export function findPartitionerConflict(
   chosen: Partitioner,
-  target: KeyPlacement & { readonly topic: string; readonly partitionCount: number },
+  target: TopicKeyPlacement,
   source: KeyPlacement | null,
 ): PartitionerConflict | null {
   const evidence = target.sampled > 0 ? target : source;

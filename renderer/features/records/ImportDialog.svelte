@@ -71,6 +71,8 @@
   /** Records per second, or null for no limit. */
   let rate = $state<number | null>(null);
   let isCheckingSchema = $state(false);
+  let isCheckingKeys = $state(false);
+  let needsTimestampChoice = $state(false);
   let picker = $state<HTMLInputElement | null>(null);
 
   const { found } = $derived(job);
@@ -173,7 +175,12 @@
     onclose={() => (open = false)}
     submit={submitLabel}
     close="Close"
-    disabled={!canImport || job.isRunning || isCheckingSchema || schemas.loaded.loading}
+    disabled={!canImport ||
+      job.isRunning ||
+      isCheckingSchema ||
+      isCheckingKeys ||
+      needsTimestampChoice ||
+      schemas.loaded.loading}
   >
     <InternalTopicConsent {topic} />
     <div
@@ -245,7 +252,7 @@
         />
       {/if}
       {#if job.record === null && found.view.mapping.partition === null && found.shown.some(({ key }) => key !== null)}
-        <PartitionerWarning {topic} source={found.sourceKeys} bind:partitioner />
+        <PartitionerWarning {topic} source={found.sourceKeys} bind:partitioner bind:isChecking={isCheckingKeys} />
       {/if}
     {/if}
     {#if schemas.loaded.refusal !== null}
@@ -271,7 +278,13 @@
         advice="If the file has the partitions, choose their column."
       />
     {/if}
-    <RetentionWarning {topic} oldestTimestamp={found?.oldestTimestamp ?? null} />
+    <RetentionWarning
+      {topic}
+      oldestTimestamp={found?.oldestTimestamp ?? null}
+      isStarted={job.record !== null || job.isRunning}
+      onreplace={() => job.choose({ mapping: { ...job.choices.mapping, timestamp: null } })}
+      bind:needsChoice={needsTimestampChoice}
+    />
     <div class="preview">
       <DataTable {rows} {columns} rowHeight={26} keyOf={(row) => row.index} label="Lines to import">
         {#snippet empty()}

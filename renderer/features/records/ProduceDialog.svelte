@@ -252,6 +252,7 @@
   const valueProblem = $derived(problemOf(form.value));
   const headerProblem = $derived(form.headers.map((header) => problemOf(header.value)).find((one) => one !== null));
   let partitioner = $state<Partitioner>('murmur2');
+  let isCheckingKeys = $state(false);
   /** The partition that the key hashes to. Null if the key is null or cannot be encoded. */
   const keyPartition = $derived.by((): number | null => {
     if (form.key.isNull || keyProblem !== null || isMissingJson(form.key)) return null;
@@ -311,7 +312,8 @@
     const previewed = { topics: previewedTopics.topics, schemas: [form.key, form.value].flatMap(identifySchema) };
     const request = cluster.bridge.request('messages.produce', {
       ...encodeForm(),
-      partitioner,
+      // Without a partitioner, the engine samples the topic's keys itself.
+      partitioner: isCheckingKeys ? undefined : partitioner,
       compression,
       acks,
       count,
@@ -407,7 +409,11 @@
         {/snippet}
       </Field>
     </div>
-    {#if !form.key.isNull && form.partition === null}<PartitionerWarning {topic} bind:partitioner />{/if}
+    {#if !form.key.isNull && form.partition === null}<PartitionerWarning
+        {topic}
+        bind:partitioner
+        bind:isChecking={isCheckingKeys}
+      />{/if}
     {#if form.value.isNull && !form.key.isNull && form.partition === null && partitioner === 'murmur2'}
       <TombstoneWarning {partitionCount} advice="To be sure, choose the partition of the stored record." />
     {/if}

@@ -86,6 +86,8 @@
   });
   let samePartition = $state(false);
   let keepTime = $state(true);
+  let isCheckingKeys = $state(false);
+  let needsTimestampChoice = $state(false);
   let addsOriginHeaders = $state(true);
   let includesUncommitted = $state(false);
   let partitioner = $state<Partitioner>('murmur2');
@@ -204,7 +206,13 @@
     onclose={() => (open = false)}
     submit={stopped === null ? 'Send' : 'Continue'}
     close="Close"
-    disabled={isSending || sendable.length === 0 || target === '' || isCheckingSchema || !isMaskingValid}
+    disabled={isSending ||
+      sendable.length === 0 ||
+      target === '' ||
+      isCheckingSchema ||
+      isCheckingKeys ||
+      needsTimestampChoice ||
+      !isMaskingValid}
   >
     <fieldset class={{ two: masking !== null }} disabled={isLocked}>
       {#if hasClusterChoice}
@@ -262,7 +270,13 @@
       />
     </fieldset>
     {#if !samePartition && !isLocked && target !== '' && sourceKeys.sampled > 0}
-      <PartitionerWarning topic={target} source={sourceKeys} other={otherCluster} bind:partitioner />
+      <PartitionerWarning
+        topic={target}
+        source={sourceKeys}
+        other={otherCluster}
+        bind:partitioner
+        bind:isChecking={isCheckingKeys}
+      />
     {/if}
     {#if !samePartition && partitioner === 'murmur2' && sendable.some(({ key, value }) => key !== null && value === null)}
       <TombstoneWarning
@@ -290,7 +304,16 @@
         other={otherCluster}
         bind:isChecking={isCheckingSchema}
       />{/if}
-    {#if keepTime && target !== ''}<RetentionWarning topic={target} {oldestTimestamp} other={otherCluster} />{/if}
+    {#if keepTime && target !== ''}
+      <RetentionWarning
+        topic={target}
+        {oldestTimestamp}
+        other={otherCluster}
+        isStarted={isLocked}
+        onreplace={() => (keepTime = false)}
+        bind:needsChoice={needsTimestampChoice}
+      />
+    {/if}
     {#if messages.length > dataRecords.length}
       <p class="note">
         Control records are transaction markers and are not sent: {messages.length - dataRecords.length} skipped.

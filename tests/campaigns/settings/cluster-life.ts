@@ -270,7 +270,7 @@ class ClusterLife {
   }
 
   #toArguments(flags: Flags, withFile: boolean): string[] {
-    return [...toArguments(flags), ...(withFile ? ['--file', join(this.#root, 'highwater.yaml')] : [])];
+    return [...toArguments(flags), ...(withFile ? ['--file', join(this.#root, 'highwater.yaml'), '--yes'] : [])];
   }
 
   async #spawnUp(flags: Flags, withFile: boolean): Promise<ReturnType<typeof spawnCommand>> {

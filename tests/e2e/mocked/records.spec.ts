@@ -21,7 +21,7 @@ const test = base.extend<{ server: FixtureServer }>({
 
 const messages = (page: Page) => page.getByRole('grid', { name: /Records of/ });
 
-test('an import warns about old timestamps, skips an invalid line, and shows the offset of each written record', async ({
+test('an import asks about old timestamps, skips an invalid line, and shows the offset of each written record', async ({
   page,
   server,
 }) => {
@@ -31,7 +31,15 @@ test('an import warns about old timestamps, skips an invalid line, and shows the
   await dialog.getByLabel('Records', { exact: true }).fill('{"key":"a","value":"b","timestamp":1600000000000}');
   const warning = dialog.getByText('older than the topic’s retention');
   await expect(warning).toBeVisible();
+  await expect(dialog.getByRole('button', { name: 'Import 1' })).toBeDisabled();
+  await dialog.getByRole('button', { name: 'Keep the old timestamps' }).click();
   await expect(dialog.getByRole('button', { name: 'Import 1' })).toBeEnabled();
+  await dialog.getByLabel('Records', { exact: true }).fill('{"key":"a","value":"b","timestamp":1500000000000}');
+  await dialog.getByRole('button', { name: 'Use the current time' }).click();
+  await expect(warning).toBeHidden();
+  await expect(dialog.getByRole('button', { name: 'Import 1' })).toBeEnabled();
+  await dialog.getByLabel('Records', { exact: true }).fill('{"key":"a","value":"b","timestamp":1600000000000}');
+  await expect(warning).toBeVisible();
   await dialog
     .getByLabel('Records', { exact: true })
     .fill('{"key":"imported-1","value":{"total":1}}\n{"key":\n{"key":"imported-2","value":null}');

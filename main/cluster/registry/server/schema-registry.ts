@@ -21,6 +21,8 @@ export type SchemaRegistryOptions = {
   readonly advertisedHost?: string | undefined;
   /** The plain HTTP port. 0 selects a free port. If null, only the `secured` listener is opened. */
   readonly port: number | null;
+  /** If true, the plain port refuses other accounts. */
+  readonly isOwnerOnly?: boolean;
   /** The client id used to read and write the `_schemas` topic. Defaults to `schema-registry`. */
   readonly clientId?: string | undefined;
   /** The highest id of each context that was issued before a restore. The `_schemas` topic may no longer show it. */
@@ -59,9 +61,10 @@ export class SchemaRegistry {
       (decide) => this.#logBackedRegistry.write(decide),
       () => this.#client.clusterId ?? '',
     );
-    const { runtime, host, advertisedHost, port, secured = null } = this.#options;
+    const { runtime, host, advertisedHost, port, isOwnerOnly, secured = null } = this.#options;
     const handleRequest = (request: RegistryRequest): Promise<RouteResponse> => dispatchRequest(routes, request);
-    if (port !== null) this.#servers.push(await startHttpServer({ host, advertisedHost, port }, handleRequest));
+    if (port !== null)
+      this.#servers.push(await startHttpServer({ host, advertisedHost, port, isOwnerOnly }, handleRequest));
     if (secured === null) return;
     const logins = secured.logins && new BrokerBackedAuthenticator({ runtime, ...secured.logins });
     const requireLogin = logins && ((header: string | undefined) => logins.authenticate(header));

@@ -31,7 +31,13 @@ const [configFile = '', java = '', libs = '', version = ''] = process.argv.slice
 const config = JSON.parse(readFileSync(configFile, 'utf8')) as BrokerProcessConfig;
 const role = config.properties['process.roles'] === 'controller' ? 'controller' : 'broker';
 const nodeName = `Apache Kafka ${version} (${role} ${config.properties['node.id']})`;
-const runtime = nodeRuntime();
+let record: NodeTelemetry['record'] | null = null;
+const runtime = nodeRuntime({
+  admission: {
+    rules: config.admissionRules,
+    onRefused: (refusal) => record?.({ kind: 'connection.refused', ...refusal }),
+  },
+});
 const { clock } = runtime;
 
 let jvm: KafkaJvm | null = null;
@@ -162,6 +168,7 @@ async function runNode(earlyCommands: BrokerCommand[]): Promise<void> {
     },
     send,
   });
+  record = telemetry.record;
   const { nodeId, listeners, properties } = layout;
   const topicName = (topicId: string) => telemetry.topicName(topicId);
   const neighbours = config.neighbours ?? [];

@@ -17,6 +17,7 @@ const alwaysShown: ReadonlySet<JournalKind> = new Set([
   'config.changed',
   'assistant.called',
   'library.missing',
+  'connection.refused',
   'quorum.votersChanged',
   'replica.truncated',
 ]);

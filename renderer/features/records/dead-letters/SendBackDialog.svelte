@@ -6,9 +6,8 @@
     type RecordEndpointOutputs,
     type RecordView,
     type PartitionOffset,
-    type SendBackRisk,
-    sendBackRisks,
   } from '../../../../main/contract/endpoints/records.ts';
+  import { type SendBackRisk, sendBackRisks } from '../../../../main/contract/planned-return.ts';
   import { groupBy } from '../../../../main/core/collections/group-by.ts';
   import { toDisplayableError } from '../../../engine/engine-link.ts';
   import { getModel, getPage } from '../../../state/context.ts';

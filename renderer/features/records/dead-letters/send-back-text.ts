@@ -1,6 +1,6 @@
 // The texts of the preview of Send back.
 
-import type { PlannedReturn, SendBackRisk } from '../../../../main/contract/endpoints/records.ts';
+import type { PlannedReturn, SendBackRisk } from '../../../../main/contract/planned-return.ts';
 import { formatDateTimeWithoutMillis, formatTime, isToday } from '../../../text/date-time.ts';
 import { formatCount, plural } from '../../../text/format.ts';
 
@@ -36,8 +36,8 @@ export function describeRisk(risk: SendBackRisk, count: number): { warning: stri
   return { warning: `${plural(count, 'record')} ${verb[count === 1 ? 0 : 1]} ${warning}`, consent };
 }
 
-export function describeDestination({ target, targetPartition, originalOffset }: PlannedReturn): string {
-  if (targetPartition === null) return `${target}, default partitioning`;
+export function describeDestination({ target, targetPartition, detected, originalOffset }: PlannedReturn): string {
+  if (targetPartition === null) return `${target}, ${detected ?? 'default'} partitioning`;
   return `${target}, partition ${targetPartition}${originalOffset === null ? '' : ` @ ${formatCount(originalOffset)}`}`;
 }
 

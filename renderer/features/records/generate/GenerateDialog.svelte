@@ -17,6 +17,8 @@
   import RefusalBox from '../../../ui/RefusalBox.svelte';
   import InternalTopicConsent from '../InternalTopicConsent.svelte';
   import { keySkewChoices, keySkewDescriptions } from './generate-words.ts';
+  import PartitionerWarning from '../PartitionerWarning.svelte';
+  import type { Partitioner } from '../../../../main/serde/records/key-placement.ts';
   import { RecordGeneratorForm } from './record-generator-form.svelte.ts';
   import { identifyTopics } from '../../../../main/contract/previewed.ts';
 
@@ -56,6 +58,9 @@
 
   const close = (): void => void (screen.generateInto = null);
 
+  let partitioner = $state<Partitioner>('murmur2');
+  let isCheckingKeys = $state(false);
+
   async function start(): Promise<void> {
     const parts = form.plan;
     if (parts === null || perSecond === null) return;
@@ -66,7 +71,9 @@
       schemas: [],
     };
     const options = { topic, plan, previewed, perSecond, forMs: seconds === null ? null : seconds * 1000 };
-    await cluster.bridge.request('recordJobs.generate', { options });
+    await cluster.bridge.request('recordJobs.generate', {
+      options: isCheckingKeys ? options : { ...options, partitioner },
+    });
     close();
   }
 </script>
@@ -90,6 +97,7 @@
       </FormWarning>
     {/if}
     <InternalTopicConsent {topic} />
+    <PartitionerWarning {topic} bind:partitioner bind:isChecking={isCheckingKeys} />
     <Field label="Values from">
       {#snippet control(props)}
         <select

@@ -65,6 +65,8 @@ export async function sendSavedRecord(page: ClusterPageState, { name, content }:
   const sent = await withErrorNotices(bridge, page.notices)('messages.produce', input, notSent);
   if (sent === undefined || sent.baseOffset === null) return;
   const { partition, baseOffset: offset } = sent;
-  page.notices.done(`Sent “${name}” to ${topic}-${partition} at offset ${formatCount(offset)}`);
+  const hashing =
+    (sent.detected ?? 'murmur2') === 'murmur2' ? '' : `, hashed with ${sent.detected} like its other keys`;
+  page.notices.done(`Sent “${name}” to ${topic}-${partition} at offset ${formatCount(offset)}${hashing}`);
   await showRelatedRecords(page, { topic, partition, offset }, 'following-if-possible');
 }

@@ -1,4 +1,4 @@
-<!-- Asks before a stop or a disconnection interrupts the cluster's running jobs. -->
+<!-- Asks before a stop or a disconnection interrupts the cluster's running jobs, or leaves a throttle. -->
 <script lang="ts">
   import type { WorkspaceView } from '../../../../main/contract/workspace-views.ts';
   import { getPage } from '../../../state/context.ts';
@@ -21,7 +21,11 @@
   >
     <ul class="consequences">
       {#each current.openJobs ?? [] as { text }, index (index)}<li>{text}</li>{/each}
-      <li>{current.openJobs ? 'You can continue when you open the cluster again.' : 'The jobs have now ended.'}</li>
+      {#if current.figures?.throttledTopics}
+        <li>Kafka finishes the move, but its throttle remains until you connect again with changes allowed.</li>
+      {:else}
+        <li>{current.openJobs ? 'You can continue when you open the cluster again.' : 'The jobs have now ended.'}</li>
+      {/if}
     </ul>
   </DialogForm>
 </Dialog>

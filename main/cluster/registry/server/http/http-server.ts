@@ -3,7 +3,8 @@
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { ServerOptions } from 'node:https';
-import { isIP } from 'node:net';
+import { isIP, type Socket } from 'node:net';
+import { checkAdmission, type Refusal } from '../../../../runtime/node/connection-gate.ts';
 import { errorMessage } from '../../../../core/error-message.ts';
 import { printJson } from '../../../../serde/json/json-tree.ts';
 import { registryErrorCodes, RegistryError, toRegistryError } from '../../registry-error.ts';
@@ -20,6 +21,8 @@ export type HttpServerOptions = {
   readonly advertisedHost?: string | undefined;
   /** If set, the server uses HTTPS. */
   readonly tls?: ServerOptions | null;
+  /** If true, other accounts than the process's own and root are refused, where a connection's account is known. */
+  readonly isOwnerOnly?: boolean | undefined;
   /** If set, authenticates a request by its Authorization header. It rejects the request by throwing. */
   readonly requireLogin?: ((header: string | undefined) => Promise<void>) | null;
 };
@@ -42,15 +45,20 @@ const bodyBytesMax = 4 * 1024 * 1024;
 const localNames = /^(?:[^.]+|.+\.(?:internal|local|localhost|test))$/;
 
 export async function startHttpServer(
-  { host, port, advertisedHost, tls = null, requireLogin = null }: HttpServerOptions,
+  { host, port, advertisedHost, tls = null, requireLogin = null, isOwnerOnly }: HttpServerOptions,
   handleRequest: (request: RegistryRequest) => Promise<RouteResponse>,
 ): Promise<HttpServer> {
+  const refusals = new WeakMap<Socket, Promise<Refusal | null>>();
   const listener = (request: IncomingMessage, response: ServerResponse): void =>
     void respond(request, response, advertisedHost, async (registryRequest) => {
+      const refusal = await refusals.get(request.socket);
+      if (refusal) throw new RegistryError('forbidden', refusal.reason ?? 'the connection is closed');
       await requireLogin?.(request.headers.authorization);
       return handleRequest(registryRequest);
     });
   const server = tls === null ? createServer(listener) : (await import('node:https')).createServer(tls, listener);
+  if (isOwnerOnly === true)
+    server.on('connection', (socket: Socket) => refusals.set(socket, checkAdmission('owner', socket)));
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject);
     server.listen(port, host, resolve);
