@@ -17,7 +17,7 @@ import {
 import { isExperimentTopic } from '../../contract/ownership.ts';
 import { formatLoss } from '../claims/claim-words.ts';
 import { hasLostStorage } from '../claims/loss-cause.ts';
-import { nameService } from '../history/service-trouble.ts';
+import { nameGroupServices } from '../../cluster/common/group-services.ts';
 import { compareHarm } from './client-results.ts';
 import { userTopicsOf, type ClusterState } from './episode-journal.ts';
 
@@ -75,7 +75,10 @@ export class UserImpactObserver {
     });
     topics.sort((one, other) => other.lost.least - one.lost.least);
     const lost = sumIntervals(topics.map((each) => each.lost));
-    const services = this.#serviceRows.map((row) => ({ ...row, name: nameService(row, after.facts.services) }));
+    const services = this.#serviceRows.map((row) => {
+      const [name = row.name, other] = row.role === 'group' ? nameGroupServices(row.name, after.facts.services) : [];
+      return other === undefined ? { ...row, name } : row;
+    });
     return {
       summary: summarize(topics, lost),
       lost,

@@ -5,7 +5,7 @@
 
   const { impact }: { impact: UserImpact } = $props();
   const pauses = $derived(
-    impact.clients
+    (impact.services ?? impact.clients)
       .filter(({ pauseMs }) => pauseMs.least > 0)
       .map(({ name, pauseMs }) => `“${name}” paused for ${formatPause(pauseMs)}.`),
   );
