@@ -75,6 +75,7 @@ test('a file with an ambiguous format cannot be imported until the user resolves
   await dialog.getByRole('button', { name: 'The day' }).click();
   await expect(preview.getByRole('row', { name: /2026-01-01 00:00:00/ })).toBeVisible();
   await expect(preview.getByRole('row', { name: /4.*skipped: "order-5" is not a time/ })).toBeVisible();
+  await dialog.getByRole('button', { name: 'Keep the old timestamps' }).click();
   await dialog.getByRole('button', { name: 'Import 2' }).click();
   await expect(dialog.getByText('2 records written')).toBeVisible();
 
