@@ -166,6 +166,24 @@ module.exports = {
       { path: '^(main|app)/', pathNot: commonCode },
     ),
     rule(
+      'witnesses-do-not-import-what-they-check',
+      'A witness that computes a figure with the product’s own code accepts every error in that code. Derive it from the events.',
+      {
+        path: '^tests/simulat(ion|ed-drills)/(.*/)?(check-[^/]+|[^/]*witness|journal-facts)\\.ts$',
+        // This file compares the claims from two sets of evidence with each other, and not with the truth.
+        pathNot: [tests, '^tests/simulation/statements/check-claims\\.ts$'],
+      },
+      {
+        path: mainPathPattern(
+          'results/(claims|episodes|history)',
+          'cluster/(lag|live-state|losses|services)',
+          'drills/verdict',
+        ),
+        pathNot: '^main/results/episodes/periods\\.ts$',
+        dependencyTypesNot: ['type-only'],
+      },
+    ),
+    rule(
       'electron-in-its-shell',
       'The engine runs on plain Node.',
       { pathNot: '^(app/electron|tests)/' },

@@ -26,6 +26,8 @@ const stages = {
         'main',
         'app',
         'renderer',
+        'tests/simulation',
+        'tests/simulated-drills',
       ],
       inBackground,
     ),

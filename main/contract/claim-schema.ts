@@ -4,7 +4,11 @@ import * as v from 'valibot';
 import { blindSpots, liveMeasures, plainCauseKinds, type Claim, type ClaimMeasure } from './claims.ts';
 import { clientKinds, measureTable } from './measures.ts';
 
-export const intervalSchema = v.object({ least: v.number(), most: v.nullable(v.number()) });
+export const intervalSchema = v.object({
+  least: v.number(),
+  most: v.nullable(v.number()),
+  estimate: v.optional(v.number()),
+});
 
 const causeSchema = v.variant('kind', [
   v.object({ kind: v.literal('error'), error: v.string() }),
@@ -13,7 +17,11 @@ const causeSchema = v.variant('kind', [
 
 export const claimSchema: v.GenericSchema<Claim> = v.object({
   subject: v.variant('kind', [
-    v.object({ kind: v.picklist([...clientKinds, 'demo']), name: v.string() }),
+    v.object({
+      kind: v.picklist([...clientKinds, 'demo', 'service']),
+      name: v.string(),
+      service: v.optional(v.string()),
+    }),
     v.object({ kind: v.literal('producers') }),
     v.object({ kind: v.literal('quorum') }),
     v.object({

@@ -1,11 +1,16 @@
 // The claims that results consist of. Live results and drills store them, and every sentence about a client's losses or
 // pauses is derived from one. `results/claims` makes them and words them.
 
-import type { Interval } from '../core/interval.ts';
 import type { clientKinds, MeasureName } from './measures.ts';
+import type { Wait } from './waits.ts';
 
-/** A live producer is named by its client id, and its claims cover all processes with that id. */
-export type ClientSubject = { readonly kind: (typeof clientKinds)[number] | 'demo'; readonly name: string };
+/** A live producer is named by its service or else its client id, and a group by its id. */
+export type ClientSubject = {
+  readonly kind: (typeof clientKinds)[number] | 'demo' | 'service';
+  readonly name: string;
+  /** The service of a group, if it has exactly one. */
+  readonly service?: string | undefined;
+};
 
 export type ClaimSubject =
   | ClientSubject
@@ -28,6 +33,7 @@ export type ClaimSubject =
  * - `inProgress`: it has not ended yet
  * - `interrupted`: it had not ended when the cluster was stopped
  * - `notResumed`: the client has not written again, so the end of its pause is unknown
+ * - `notRecovered`: the service was still waiting or gone when the result stopped following it
  * - `endedByCleanUp`: only the end of the drill ended it
  * - `unresolvedConnection`: a connection with the service's client id and topic could not be attributed to a process
  * - `sharedIdentity`: several processes use the client id, and their connections cannot be distinguished
@@ -46,6 +52,7 @@ export const blindSpots = [
   'inProgress',
   'interrupted',
   'notResumed',
+  'notRecovered',
   'endedByCleanUp',
   'sharedIdentity',
   'startedDuringFailure',
@@ -90,6 +97,7 @@ export type ClaimCause =
  * - `writesWaitedMs`: the longest time in which records of a producer waited for a partition that acknowledged none
  * - `readsWaitedMs`: the longest time in which records were readable, and a group received none
  * - `fetchedAgain`: the records that a group fetched more than once, which it need not have processed twice
+ * - `exits`: the processes of a service that ended. The coverage is complete if the service is running again
  */
 export const liveMeasures = [
   'rejected',
@@ -97,6 +105,7 @@ export const liveMeasures = [
   'writesWaitedMs',
   'readsWaitedMs',
   'fetchedAgain',
+  'exits',
 ] as const;
 
 export type ClaimMeasure = MeasureName | (typeof liveMeasures)[number];
@@ -105,7 +114,7 @@ export type Claim = {
   readonly subject: ClaimSubject;
   readonly measure: ClaimMeasure;
   /** Invariant: there is an upper bound if, and only if, the coverage is complete. */
-  readonly bounds: Interval;
+  readonly bounds: Wait;
   readonly coverage: 'complete' | BlindSpot;
   /** Null if nothing happened, or if the cause is unknown. */
   readonly cause: ClaimCause | null;

@@ -5,6 +5,7 @@ import type { Fault } from '../core/faults/faults.ts';
 import type { Interval } from '../core/interval.ts';
 import type { CpuStarvation } from '../core/journal.ts';
 import type { Claim } from './claims.ts';
+import type { Wait } from './waits.ts';
 
 /** A period of time. `toMs` is null if the period had not ended when the observation did. */
 export type Period = { readonly fromMs: number; readonly toMs: number | null };
@@ -225,13 +226,12 @@ export type ClientResult = {
   /** The demo workload, a producer's service or client id, or a group id. */
   readonly name: string;
   readonly role: 'workload' | 'producer' | 'group';
-  readonly pauseMs: Interval;
-  /** The longest time in which a producer's records waited. Absent for a group, and in results of earlier versions. */
-  readonly writesWaitedMs?: Interval | undefined;
-  /** The evidence for the lower bound of `writesWaitedMs`. Absent if that bound is 0. */
+  /** The service of a group, if it has exactly one. */
+  readonly service?: string | undefined;
+  /** The longest time in which a producer's records waited, or in which readable records waited for a group. */
+  readonly pauseMs: Wait;
+  /** The evidence for a producer's wait. Absent if it is neither known nor estimated to have waited. */
   readonly waitBasis?: 'timestamps' | 'rhythm' | 'requests' | undefined;
-  /** The longest time in which readable records waited for a group. Absent for a producer, and in earlier results. */
-  readonly readsWaitedMs?: Interval | undefined;
   /** The records that a group fetched more than once. Absent for a producer, and in results of earlier versions. */
   readonly fetchedAgain?: Interval | undefined;
   /**
@@ -268,6 +268,11 @@ export type PublicClientResult = Omit<ClientResult, IntervalName | 'lostByTopic'
   Readonly<Record<IntervalName, number | null>> &
   Readonly<Record<'isPauseMinimum' | `is${'Pause' | 'Rejected' | 'Lost' | 'Duplicated'}Maximum`, boolean>> & {
     readonly intervals: Pick<ClientResult, IntervalName>;
+    /** The wait of a producer, and of a group. Each equals `intervals.pauseMs`. */
+    readonly writesWaitedMs?: Wait;
+    readonly readsWaitedMs?: Wait;
+    /** The id of a group that has the name of its service. */
+    readonly groupId?: string;
   };
 
 export type EpisodeResult = {
@@ -307,6 +312,8 @@ export type FailureResultView = EpisodeResult & {
   readonly byClientId?: { readonly clients: readonly ClientResult[]; readonly claims: readonly Claim[] } | undefined;
   /** These totals include the records of unknown clients. Absent in recordings of earlier versions. */
   readonly totals?: { readonly lost: Interval; readonly duplicated: Interval };
+  /** Set if a result that is not final has all its counts of records, and only follows a service that is not back. */
+  readonly isCounted?: true | undefined;
   /** True once the cluster and its clients have recovered. A final result never changes. */
   readonly isFinal: boolean;
 };

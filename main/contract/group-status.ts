@@ -84,6 +84,8 @@ export type GroupJudgment = {
   readonly lastFetch?: { readonly partition: string; readonly offset: number; readonly codec: string };
   /** True if the cause is `no-commit`, and an open transaction explains it. */
   readonly isHeldBack?: boolean;
+  /** With the cause `no-commit`, an observed state of the group that explains it. */
+  readonly knownState?: 'exited' | 'lostCoordinator' | 'rebalancing';
   /** True if `isHeldBack` assumes that the consumer reads only committed records. */
   readonly isIsolationUnknown?: boolean;
   /**

@@ -2,8 +2,6 @@
 
 /** The causes that need no further data. */
 export type PlainTroubleKind =
-  /** The processes of its members are gone, and did not leave the group. */
-  | 'exited'
   /** A member has closed its connections without leaving. Its process is unknown or still running. */
   | 'disconnected'
   /** Its last member was removed for missing heartbeats, and is not known to have exited. */
@@ -23,6 +21,7 @@ export type PlainTroubleKind =
   | 'noCoordinator'
   | 'heldByTransaction'
   | 'awaitsMember'
+  | 'awaitsAssignment'
   | 'keepsRebalancing'
   | 'rebalancing';
 
@@ -30,6 +29,8 @@ export type GroupRates = { readonly readPerSecond: number; readonly writtenPerSe
 
 export type GroupTroubleCause =
   | { readonly kind: PlainTroubleKind }
+  /** The processes of its members are gone, and did not leave the group. `count` is present after repeated exits. */
+  | { readonly kind: 'exited'; readonly count?: number }
   /**
    * Records have waited without a commit. `lateCommit` is longer than the group's usual waits, but not overdue yet.
    * `partition` is present if the group still commits in other partitions, and `rates` if it was slow until its last commit.

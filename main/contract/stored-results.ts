@@ -21,7 +21,9 @@ export const toPublicResult = ({ byClientId, ...result }: StoredResult): PublicR
   ...result,
   ...byClientId,
   clients: (byClientId ?? result).clients.map(toPublicRow),
-  services: result.clients.map(toPublicRow),
+  services: result.clients.map(({ service, ...row }) =>
+    service === undefined ? toPublicRow(row) : { ...toPublicRow(row), name: service, groupId: row.name },
+  ),
 });
 
 export function toPublicRow({
@@ -36,6 +38,7 @@ export function toPublicRow({
   return {
     ...row,
     ...toPublicPause(pauseMs),
+    ...(row.role === 'group' ? { readsWaitedMs: pauseMs } : { writesWaitedMs: pauseMs }),
     rejected: rejected?.most ?? null,
     isRejectedMaximum: isMaximum(rejected),
     lost: lost?.most ?? null,

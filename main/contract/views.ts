@@ -285,6 +285,7 @@ export type GroupDiagnosis = {
     | 'topic'
     | 'deadMember'
     | 'silentMember'
+    | 'assignment'
     | 'rebalances'
     | 'transaction'
     | 'latest'

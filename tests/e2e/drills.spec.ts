@@ -132,7 +132,7 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await page.getByRole('button', { name: /was not killed$/ }).click();
   await expect(steps.getByRole('deletion')).toHaveText([killed, killed.replace('Kill', 'Start')], { timeout: 60_000 });
   await expect(timeline.getByRole('row', { name: /^quick/ }).locator('td:nth-of-type(2)')).toHaveText([
-    /^\s*[1-9][\d,]* →\s*0\s*$/,
+    /^\s*0, was [1-9][\d,]*\s*$/,
   ]);
   await expect(verdict).toContainText('A simulation has its own timing');
   await steps.getByRole('button', { name: /^Restore/ }).click();

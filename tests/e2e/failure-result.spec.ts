@@ -28,10 +28,7 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
     eventually,
   );
   // The brokers state the outage until they know the demo's rhythm. A timing test checks the demo's pause.
-  await expect(headline).toContainText(
-    /(The demo (paused|had no usable leader)|of orders were offline) for [^?]*\d m?s/,
-    eventually,
-  );
+  await expect(headline).toContainText(/(The demo paused|of orders were offline) for [^?]*\d m?s/, eventually);
   await expect(
     page.getByText('Broker 1 was killed.', { exact: true }).and(page.locator('[aria-label="Notices"] *')),
   ).toHaveCount(0);

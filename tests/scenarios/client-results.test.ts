@@ -3,7 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
-import { ConsumerTraffic } from '../../main/broker/reporting/consumer-traffic.ts';
+import { ReadLog } from '../../main/cluster/services/read-log.ts';
+import type { ServiceView } from '../../main/contract/service-views.ts';
 import type { Gap, WriteRejection } from '../../main/contract/producer-views.ts';
 import type {
   ClusterResizeProgress,
@@ -13,8 +14,7 @@ import type {
   ProducerView,
 } from '../../main/contract/views.ts';
 import type { Fault } from '../../main/core/faults/faults.ts';
-import { atLeast, between, exactly, none, unknown, upTo } from '../../main/core/interval.ts';
-import { fetchesByClientId, LatestDeliveries } from '../../main/core/clients/deliveries.ts';
+import { atLeast, exactly, none, unknown, upTo } from '../../main/core/interval.ts';
 import { parseSavedRun } from '../../main/drills/saved-runs/run-file.ts';
 import { FailureResultTracker } from '../../main/results/episodes/result-tracker.ts';
 import { ownedByDemo, ownedByDrill } from '../../main/contract/ownership.test-kit.ts';
@@ -59,12 +59,17 @@ function gapOf(fromMs: number, toMs: number, changes: Partial<Gap> = {}): Gap {
   };
 }
 
+const estimated = (durationMs: number) => ({ least: 0, most: durationMs, estimate: durationMs });
+
 /** A cluster in which broker 3 leads the only partition. */
 class Script {
   nowMs = 1000;
   producers = [producer('web-shop', { acks: 1 })];
   brokers = snapshot.brokers;
   groups = [audit];
+  services: ServiceView[] = [];
+  /** Whether the high watermark grows with every sample. */
+  isWriting = false;
   workload = snapshot.workload;
   fleet: ClusterResizeProgress | null = null;
   pauses: { clientId: string; topic?: string; gap: Gap }[] = [];
@@ -87,11 +92,8 @@ class Script {
     logEndOffset: 100,
     messagesInPerSecond: 40,
   };
-  readonly #traffic = new ConsumerTraffic(
-    () => this.nowMs,
-    () => 'pay',
-  );
-  readonly #deliveries = new LatestDeliveries();
+  readonly #reads = new ReadLog();
+  #position = 99;
   readonly #tracker = new FailureResultTracker(
     {
       ...snapshot,
@@ -101,7 +103,7 @@ class Script {
       groups: [audit],
       producers: this.producers,
     },
-    fetchesByClientId(this.#deliveries),
+    { reads: this.#reads, lacksProcess: () => true },
     {
       isBehind: () => this.isBehind,
       findCosts: (fromMs, toMs) => ({
@@ -151,6 +153,7 @@ class Script {
         owned: [...ownedByDemo('pay', 'audit'), ownedByDrill('topic', 'orders')],
         monotonicMs: this.nowMs,
         producers: this.producers,
+        services: this.services,
         fleet: this.fleet,
         workload: this.workload,
       },
@@ -162,7 +165,11 @@ class Script {
   }
 
   wait(durationMs: number): void {
-    for (const endMs = this.nowMs + durationMs; this.nowMs < endMs; this.nowMs += 100) this.record();
+    for (const endMs = this.nowMs + durationMs; this.nowMs < endMs; this.nowMs += 100) {
+      if (this.isWriting)
+        this.#partition = { ...this.#partition, highWatermark: (this.#partition.highWatermark ?? 0) + 1 };
+      this.record();
+    }
   }
 
   cut(kind: 'fault.added' | 'fault.cleared', peer: 'clients' | 'brokers'): void {
@@ -202,17 +209,20 @@ class Script {
     this.record({ kind: 'partition.isrExpanded', ...pay, changed: [3], inSyncReplicas, leaderEpoch: 1 }, 1);
   }
 
-  /** Lets the consumer receive records throughout the second before the script starts. */
-  fetchContinuously(): void {
-    for (this.nowMs = 0; this.nowMs < 1000; this.nowMs += 100) this.respond();
-    this.respond();
+  /** Sends the consumer all the records that it has not received. */
+  respond(clientId = 'reader'): void {
+    const { leader: brokerId, highWatermark } = this.#partition;
+    const range = { fromOffset: this.#position, toOffset: highWatermark ?? 0, firstMs: this.nowMs, lastMs: this.nowMs };
+    this.#reads.add(clientId, { ...range, brokerId, clientId, partition: 'pay-0', groupIds: 'hidden' }, range.toOffset);
+    this.#position = range.toOffset;
   }
 
-  /** Sends the consumer a Fetch response. */
-  respond(records = [Buffer.from('batch')], clientId = 'reader'): void {
-    const partitions = [{ partitionIndex: 0, highWatermark: 100, records }];
-    this.#traffic.recordResponse({ clientId, connectionId: '' }, { responses: [{ topicId: 'a', partitions }] });
-    for (const delivery of this.#traffic.takeReports()) this.#deliveries.add(delivery);
+  /** Sets the processes of the service that reads in the group. */
+  runShipping(...processIds: number[]): void {
+    const work = { clients: [], groupIds: ['audit'], writtenTopics: [], readTopics: ['pay'] };
+    const exitedMs = processIds.length === 0 ? this.nowMs : null;
+    this.services = [{ name: 'shipping', program: 'shipping.py', processIds, exitedMs, ...work }];
+    this.record();
   }
 }
 
@@ -265,14 +275,14 @@ test('a fencing that the user did not cause gets no result if nothing is truncat
 test('the rows include a stalled group, omit an exited producer, and are ordered by harm', () => {
   const script = new Script();
   const others = [producer('exited', { recordsPerSecond: 0 }), producer('web-shop', { acks: 1 })];
-  script.fetchContinuously();
+  script.respond();
   script.producers = [...others, producer('safe', { blockedMs: 300, staleLeaders: [{ partition: 0, brokerId: 3 }] })];
   script.cut('fault.added', 'brokers');
   script.wait(1200);
   script.fence();
-  script.wait(10_000);
-  script.respond([]);
-  script.wait(10_000);
+  script.isWriting = true;
+  script.wait(20_000);
+  script.isWriting = false;
   script.cut('fault.cleared', 'brokers');
   script.wait(600);
   script.truncate(796);
@@ -283,8 +293,8 @@ test('the rows include a stalled group, omit an exited producer, and are ordered
   script.wait(7000);
   expect(script.results[0]?.clients).toMatchObject([
     { name: 'web-shop', lost: exactly(796) },
-    { name: 'safe', pauseMs: exactly(22_000), pauseStartMs: 0 },
-    { name: 'audit', pauseMs: exactly(21_800), pauseStartMs: 0 },
+    { name: 'safe', pauseMs: estimated(22_000), pauseStartMs: 0 },
+    { name: 'audit', pauseMs: exactly(20_600), pauseStartMs: 1200 },
   ]);
 });
 
@@ -300,7 +310,7 @@ test('a producer is not charged with the pause of a drill’s producer that has 
     { clientId: 'safe', topic: 'drill-orders', gap: gapOf(1000, 4300) },
   ];
   script.wait(7000);
-  expect(script.results[0]?.clients[0]).toMatchObject({ name: 'safe', pauseMs: exactly(2200) });
+  expect(script.results[0]?.clients[0]).toMatchObject({ name: 'safe', pauseMs: estimated(2200) });
 });
 
 test('the pause of a demo that is stopped while its request waits is a lower bound', () => {
@@ -321,8 +331,9 @@ test('the pause of the demo’s group ends when the demo stops, even if its memb
   const clientId = 'highwater-demo';
   script.groups = [{ ...audit, members: audit.members.map((member) => ({ ...member, clientId })) }];
   script.workload = { ...script.workload, running: true };
-  script.respond(undefined, clientId);
-  script.cut('fault.added', 'clients');
+  script.respond(clientId);
+  script.isWriting = true;
+  script.cut('fault.added', 'brokers');
   script.wait(4100);
   script.workload = { ...script.workload, running: false };
   script.wait(10_000);
@@ -379,7 +390,7 @@ test.each([
 });
 
 test.each([
-  [-1, '“web-shop” paused for 1.2 s after broker 2 was killed.'],
+  [-1, '“web-shop” paused for ≈ 1.2 s after broker 2 was killed.'],
   [1, 'No acknowledged record has been lost since broker 2 was killed.'],
 ])('with acks=%i, a pause during a follower’s failure is reported as "%s"', (acks, sentence) => {
   const script = new Script();
@@ -419,7 +430,10 @@ test('the pause of a producer that ignored acknowledgements has no upper bound',
   script.record({ kind: 'process.killed', brokerId: 3, pid: 1 });
   script.pauses = [{ clientId: 'web-shop', gap: gapOf(1000, 1700) }];
   script.wait(1000);
-  expect(script.results[0]?.clients.find(({ name }) => name === 'web-shop')?.pauseMs).toEqual(atLeast(700));
+  expect(script.results[0]?.clients.find(({ name }) => name === 'web-shop')?.pauseMs).toEqual({
+    ...unknown,
+    estimate: 700,
+  });
 });
 
 test('a full disk is one failure, although the broker loses a log directory and exits', () => {
@@ -498,7 +512,7 @@ test('a producer that dies of an error has not written since, and its pause has 
   expect(result?.sentences).toContain(
     '“web-shop” has not written to pay-0 since the failure; its last error was OUT_OF_ORDER_SEQUENCE_NUMBER.',
   );
-  expect(result?.clients[0]).toMatchObject({ name: 'web-shop', pauseMs: unknown });
+  expect(result?.clients.find(({ name }) => name === 'web-shop')?.pauseMs).toEqual(unknown);
 });
 
 test.each([
@@ -507,11 +521,12 @@ test.each([
 ])('a group whose last member leaves after %i ms is not paused beyond that', (stayMs, rows) => {
   const script = new Script();
   script.respond();
-  script.cut('fault.added', 'clients');
+  script.isWriting = stayMs > 0;
+  script.cut('fault.added', 'brokers');
   script.wait(stayMs);
   script.groups = [{ ...audit, state: 'Empty', members: [] }];
   script.wait(21_000);
-  script.cut('fault.cleared', 'clients');
+  script.cut('fault.cleared', 'brokers');
   script.wait(7000);
   expect(script.results[0]?.clients).toMatchObject(rows);
 });
@@ -537,9 +552,9 @@ test('the removal of a broker has one result, which includes a pause that began 
   script.wait(7000);
   expect(script.results).toMatchObject([
     {
-      summary: '“web-shop” paused for 1.4 s after a reassignment removed a leader.',
+      summary: '“web-shop” paused for ≈ 1.4 s after a reassignment removed a leader.',
       lossNote: 'No acknowledged record was lost.',
-      clients: [{ name: 'web-shop', pauseMs: exactly(1400) }],
+      clients: [{ name: 'web-shop', pauseMs: estimated(1400) }],
     },
   ]);
 });
@@ -603,17 +618,6 @@ test('a result is not final while a rejected record may still be retried', () =>
   expect(script.results).toMatchObject([{ isFinal: true }]);
 });
 
-test('the stall of a group ends with the first response in a late report', () => {
-  const script = new Script();
-  script.fetchContinuously();
-  script.cut('fault.added', 'clients');
-  script.wait(1000);
-  script.cut('fault.cleared', 'clients');
-  for (; script.nowMs < 4000; script.nowMs += 100) script.respond();
-  script.wait(7000);
-  expect(script.results[0]?.clients).toMatchObject([{ name: 'audit', pauseMs: exactly(1000) }]);
-});
-
 test('late records do not prove that a producer with acks=0 has waited', () => {
   const script = new Script();
   script.producers = [producer('web-shop', { acks: 0 })];
@@ -639,26 +643,116 @@ test.each([0, 28_800_000])('a suspension in which the clock advances by %i ms en
   );
   script.wait(3000);
   expect(script.results[0]?.clients.slice(0, 2)).toMatchObject([
-    { name: 'stuck', pauseMs: atLeast(3000) },
-    { name: 'web-shop', pauseMs: atLeast(1400) },
+    { name: 'stuck', pauseMs: { ...unknown, estimate: 3000 } },
+    { name: 'web-shop', pauseMs: { ...unknown, estimate: 1400 } },
   ]);
   expect(script.results[0]?.caveat).toContain('The computer slept');
 });
 
-test('a group that was not fetching is certainly unable to fetch only while its partition is offline', () => {
+test('an outage with nothing to read is no wait of a group', () => {
   const script = new Script();
   script.respond();
-  script.producers = [producer('web-shop', { staleLeaders: [{ partition: 0, brokerId: 3 }] })];
   script.cut('fault.added', 'clients');
   script.wait(2100);
   script.cut('fault.cleared', 'clients');
-  script.wait(3000);
-  script.respond();
-  script.wait(100);
-  expect(script.results[0]?.clients.at(-1)?.pauseMs).toEqual(between(2000, 5100));
-  // The responses of this script have no offsets, so nothing shows whether records waited.
-  expect(script.results[0]?.clients.at(-1)?.readsWaitedMs).toEqual(between(0, null));
+  script.wait(7000);
+  expect(script.results[0]?.clients.find(({ role }) => role === 'group')?.pauseMs).toEqual(none);
   expect(script.results[0]?.sentences.join(' ')).not.toContain('“audit”');
+});
+
+/** The service `shipping` reads until the leader is cut off for ten seconds, and its records keep arriving. */
+function stallShipping(during: (script: Script) => void = () => undefined): Script {
+  const script = new Script();
+  script.runShipping(41);
+  script.wait(4000);
+  script.respond();
+  script.isWriting = true;
+  script.cut('fault.added', 'brokers');
+  script.wait(5000);
+  during(script);
+  script.wait(5000);
+  script.cut('fault.cleared', 'brokers');
+  return script;
+}
+
+test('a wait is measured to its end, even if the consumer has left its group meanwhile', () => {
+  const script = stallShipping((each) => (each.groups = [{ ...audit, state: 'Empty', members: [] }]));
+  script.wait(50_000);
+  expect(script.results).toMatchObject([{ isFinal: false, isCounted: true }]);
+  expect(script.results[0]?.headline).toBe(
+    'No acknowledged record was lost. shipping has left records unread for ≥ 59.0 s.',
+  );
+  script.isWriting = false;
+  script.groups = [audit];
+  script.respond();
+  script.wait(200);
+  expect(script.results).toMatchObject([{ isFinal: true, clients: [{ name: 'audit', pauseMs: exactly(60_000) }] }]);
+});
+
+test('a service that has not resumed after two minutes follows the loss in the headline', () => {
+  const script = stallShipping((each) => each.truncate(3));
+  script.wait(119_000);
+  expect(script.results).toMatchObject([{ isFinal: false }]);
+  script.wait(2000);
+  const headline =
+    'web-shop lost 3 acknowledged records. shipping did not resume reading within two minutes of the repair.';
+  expect(script.results).toMatchObject([{ isFinal: true, headline }]);
+});
+
+test('the next failure ends a wait, which is then only a lower bound', () => {
+  const script = stallShipping();
+  script.wait(20_000);
+  script.cut('fault.added', 'clients');
+  script.wait(500);
+  const [first] = script.results;
+  expect(first).toMatchObject({ isFinal: true, clients: [{ name: 'audit', pauseMs: atLeast(29_500) }] });
+});
+
+test('a service that exits is in the headline until it returns, and its crashes are counted', () => {
+  const script = stallShipping((each) => {
+    each.groups = [{ ...audit, state: 'Empty', members: [] }];
+    each.runShipping();
+    each.wait(200);
+    expect(each.results[0]?.headline).toContain('shipping exited and has not returned.');
+  });
+  for (const processIds of [[42], []]) {
+    script.wait(10_000);
+    script.runShipping(...processIds);
+  }
+  script.wait(200);
+  expect(script.results[0]?.headline).toBe(
+    'No acknowledged record was lost. shipping exited 2 times and has not returned.',
+  );
+  script.runShipping(43);
+  script.groups = [audit];
+  script.isWriting = false;
+  script.respond();
+  script.wait(6000);
+  expect(script.results[0]).toMatchObject({
+    isFinal: true,
+    headline: expect.not.stringContaining('exited') as unknown,
+  });
+  expect(script.results[0]?.cause).toContain('shipping exited 2 times and is running again.');
+});
+
+test('a command that started during the failure and ended is not reported as a service that exited', () => {
+  const script = new Script();
+  script.cut('fault.added', 'brokers');
+  script.runShipping(41);
+  script.wait(5000);
+  script.runShipping();
+  script.cut('fault.cleared', 'brokers');
+  script.wait(6000);
+  expect(script.results).toMatchObject([{ isFinal: true, headline: 'No acknowledged record was lost.' }]);
+});
+
+test('a producer without a rhythm is neither paused nor warned of failed sends by a long gap', () => {
+  const script = new Script();
+  script.record({ kind: 'process.killed', brokerId: 3, pid: 1 });
+  script.pauses = [{ clientId: 'web-shop', gap: gapOf(1000, 15_000, { restMsMax: null }) }];
+  script.wait(15_000);
+  expect(script.results[0]?.clients[0]).toMatchObject({ name: 'web-shop', pauseMs: upTo(14_000) });
+  expect(`${script.results[0]?.headline} ${script.results[0]?.cause}`).not.toMatch(/paused|given up/);
 });
 
 test('the result never claims that a producer with acks=0 lost nothing', () => {
@@ -690,7 +784,7 @@ test('a result with thousands of gaps is not rebuilt for every sample', () => {
   const readPauses = vi.spyOn(script, 'pauses', 'get').mockReturnValue(pauses);
   script.wait(10_000);
   expect(readPauses.mock.calls.length).toBeLessThan(10);
-  expect(script.results[0]?.clients[0]?.pauseMs.least).toBe(400);
+  expect(script.results[0]?.clients[0]?.pauseMs.estimate).toBe(400);
 });
 
 test('a long pause gets a sentence of its own if the headline counts records', () => {
@@ -702,6 +796,6 @@ test('a long pause gets a sentence of its own if the headline counts records', (
   script.wait(200);
   expect(script.results[0]?.summary).toContain('lost 5');
   expect(script.results[0]?.pauseNote).toBe(
-    'A producer paused for 32.0 s. “web-shop” may have given up on some sends while it waited.',
+    'A producer paused for ≈ 32.0 s. “web-shop” may have given up on some sends while it waited.',
   );
 });

@@ -10,7 +10,7 @@ import { SimulatedCluster } from '../../main/host/simulation/simulated-cluster.t
 import { hasWaitForOldLeader, listPauseFixes } from '../../main/producers/common/pause-fixes.ts';
 import { buildFailurePage } from '../../main/results/runs/failure-page.ts';
 import { isRecorded } from '../../main/results/runs/run-differences.ts';
-import { buildRepeatedPage } from '../../main/results/runs/repeated-run.ts';
+import { buildRunPage } from '../../main/results/runs/repeated-run.ts';
 import { LogWitness } from './statements/log-witness.ts';
 import { Reader } from './statements/readers.ts';
 import { toProgram } from './statements/with-services.ts';
@@ -83,7 +83,7 @@ async function launch() {
         isFailing: false,
         problem: null,
       });
-      return { run, page: buildRepeatedPage(run, runs.read(runId)) };
+      return { run, page: buildRunPage(run, runs.read(runId)) };
     },
   };
 }
@@ -109,7 +109,7 @@ test('a loss opens on its frame with its mechanism, and a repetition with acks=a
   expect(page.card.headline).toBe(`checkout lost no acknowledged record, instead of ${lost}.`);
   const [row] = page.card.tables[0]?.rows ?? [];
   expect(row?.detail).toBe('acks 1 → all · idempotence off → on');
-  expect(row?.figures[0]).toMatchObject({ before: String(lost), text: '0', tone: 'ok' });
+  expect(row?.figures[0]).toMatchObject({ before: String(lost), text: 'Nothing lost', tone: 'ok' });
   expect(page.card.remarks?.[0]?.sentence).toContain('led 2 partitions instead of 1');
   expect(page.replay?.timeline.clientLanes.map((lane) => lane.run)).toEqual(['before', 'now']);
 });
@@ -145,7 +145,7 @@ test('a shorter wait in a shorter failure is put down to its duration, and not t
   const app = await launch();
   await app.write(-1);
   const first = await app.freezeLeader(12_000);
-  const { card } = buildRepeatedPage(await app.freezeLeader(4000), first);
+  const { card } = buildRunPage(await app.freezeLeader(4000), first);
   expect(card.cause).toMatch(/^The failure was shorter this time, so this proves no fix\./);
 });
 
@@ -160,7 +160,7 @@ test('a comparison names the group of a service that has another name', async ()
   );
   await app.write(-1);
   const first = await app.freezeLeader(3000);
-  const { card } = buildRepeatedPage(await app.freezeLeader(3000), first);
+  const { card } = buildRunPage(await app.freezeLeader(3000), first);
   expect(reader.reads).not.toEqual([]);
   expect(card.tables[0]?.rows.find(({ client }) => client === 'invoices')?.detail).toMatch(/^group billing/);
 });

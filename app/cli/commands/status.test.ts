@@ -44,16 +44,21 @@ test('the text has the headline of the latest result, even if that is from an ea
   );
 });
 
-test('the JSON has the waits and the repeated fetches in its rows, beside a pause that does not depend on them', () => {
-  const row = { pauseMs: exactly(3000), failed: null, rejected: null, retried: null, lost: null, duplicated: null };
-  const producer = { name: 'pay', role: 'producer', writesWaitedMs: exactly(1200) } as const;
-  const group = { name: 'ledger', role: 'group', readsWaitedMs: exactly(700), fetchedAgain: exactly(4) } as const;
-  const clients = [producer, group].map((each) => ({ ...row, ...each }));
+test('the JSON derives each field of a wait from the one duration, and names a group after its service', () => {
+  const row = { failed: null, rejected: null, retried: null, lost: null, duplicated: null };
+  const clients = [
+    { ...row, name: 'pay', role: 'producer', pauseMs: { least: 0, most: 1300, estimate: 1200 } },
+    { ...row, name: 'ledger', service: 'books', role: 'group', pauseMs: exactly(700), fetchedAgain: exactly(4) },
+  ] as const;
   const words = { summary: '', sentences: [], caveat: '' };
   const earlierResults = [{ ...words, startWallMs: 0, hasLoss: false, mayHaveLoss: false, isFinal: true, clients }];
   const [result] = clusterStatusJson({ ...buildTestClusterView({}), earlierResults }).results;
-  const expected = [producer, group].map((each) => ({ ...each, pauseMs: 3000 }));
-  expect(result).toMatchObject({ clients: expected, services: expected });
+  const producer = { name: 'pay', pauseMs: 1200, writesWaitedMs: clients[0].pauseMs };
+  const group = { pauseMs: 700, readsWaitedMs: exactly(700), fetchedAgain: exactly(4) };
+  expect(result).toMatchObject({
+    clients: [producer, { ...group, name: 'ledger' }],
+    services: [producer, { ...group, name: 'books', groupId: 'ledger' }],
+  });
 });
 
 test('the text names a group whose consumer has crashed', () => {

@@ -19,9 +19,17 @@ type JudgedGroup = Pick<GroupView, 'judgment' | 'members' | 'partitions'>;
 
 const namedTopicsMax = 3;
 
+const knownStateTexts: Readonly<Record<NonNullable<GroupJudgment['knownState']>, string>> = {
+  exited: 'Its process has exited.',
+  lostCoordinator:
+    'It has not committed since its coordinator failed or moved, so it may still be rejoining its group.',
+  rebalancing: 'The group is rebalancing, so its members have no partitions to read.',
+};
+
 /** Returns the known or the possible reasons for the cause `no-commit`, with a leading space. */
 export function explainMissingCommits(judgment: GroupJudgment): string {
-  const { isHeldBack, isIsolationUnknown, observedCommits, subject } = judgment;
+  const { isHeldBack, isIsolationUnknown, observedCommits, subject, knownState } = judgment;
+  if (knownState !== undefined) return ` ${knownStateTexts[knownState]}`;
   if (isIsolationUnknown === true)
     return ' It has stopped at an open transaction, which holds back a consumer that reads only committed records.';
   if (isHeldBack === true) return ' An open transaction has held it back, so it has had nothing to commit.';
@@ -183,6 +191,7 @@ const checkedCauses: Readonly<Record<GroupDiagnosis['cause'], DiagnosedGroup['ca
   topic: 'other',
   deadMember: 'other',
   silentMember: 'other',
+  assignment: 'other',
   denied: undefined,
   refused: undefined,
   coordinator: undefined,
@@ -207,7 +216,8 @@ function explainStatusToCheck(group: GroupView): DiagnosedGroup | undefined {
   const { cause, isHeldBack = false } = judgment;
   const isStalled = group.status === 'stalled';
   const reason = explainGroupStatus(group) ?? '';
-  const isObserved = cause !== 'fetching' && describeObservation(judgment) !== null;
+  const isObserved =
+    judgment.knownState !== undefined || (cause !== 'fetching' && describeObservation(judgment) !== null);
   if (isObserved && (cause !== 'last-record' || isStalled))
     return { groupId, isStalled, reason, ...(cause === 'started-at-end' && { cause }) };
   // A member can also hang before it reaches the transaction, and the check of the offsets must still report that.

@@ -21,6 +21,11 @@ export function describeGroupTrouble(trouble: GroupTrouble, nowMs: number): Grou
   const duration = ago.replace(/ ago$/, '');
   switch (trouble.kind) {
     case 'exited':
+      if (trouble.count !== undefined)
+        return words(
+          `Exited ${trouble.count} times, last ${ago}`,
+          `exited ${trouble.count} times since its last commit, most recently ${ago}`,
+        );
       return words(`Exited ${ago}`, `exited ${ago} without leaving its group`);
     case 'disconnected':
       return words(`Disconnected ${ago}`, `disconnected ${ago} without leaving its group`);
@@ -50,6 +55,11 @@ export function describeGroupTrouble(trouble: GroupTrouble, nowMs: number): Grou
       return words('Held by a transaction', 'is held back by an open transaction');
     case 'awaitsMember':
       return words('Waits for a member', 'waits for a member that has not rejoined');
+    case 'awaitsAssignment':
+      return words(
+        'Waits for its assignment',
+        'has no partitions, because its group’s leader has not sent an assignment',
+      );
     case 'keepsRebalancing':
       return words('Keeps rebalancing', 'keeps rebalancing');
     case 'rebalancing':

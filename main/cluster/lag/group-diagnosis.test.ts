@@ -112,6 +112,15 @@ it('reports a rebalance that waits for a member, but not one that has just start
   expect(diagnose(57_000)).toBeUndefined();
 });
 
+it('reports a leader that does not send its assignment, but not one whose members have just joined', () => {
+  const diagnose = (monotonicMs: number) => {
+    const events = [{ monotonicMs, entry: { kind: 'group.memberJoined' } } as JournalEvent];
+    return diagnoseGroup({ ...groupOf(), state: 'CompletingRebalance' }, evidenceOf([], { events }))?.cause;
+  };
+  expect(diagnose(50_000)).toBe('assignment');
+  expect(diagnose(57_000)).toBeUndefined();
+});
+
 it('matches a missing topic by its connection when groups share a client id, and drops those of earlier runs', () => {
   const missing = signal(
     { kind: 'topicMissing', topic: 'ordrs' },

@@ -96,6 +96,7 @@ export function diagnoseGroup(group: GroupView, evidence: DiagnosisEvidence): Gr
     explainMissingTopic([...subscribed, ...listMissingTopics(own)], evidence) ??
     explainDeadMember(group) ??
     explainLongRebalance(group, evidence) ??
+    explainMissingAssignment(group, evidence) ??
     // The status already names the cause of the rebalances of a consumer that keeps restarting or rejoining.
     (group.judgment?.observation?.offset === undefined ? explainRebalances(evidence) : undefined) ??
     explainMemberChanges(evidence) ??
@@ -203,6 +204,18 @@ function explainLongRebalance({ state }: GroupView, evidence: DiagnosisEvidence)
   if (evidence.monotonicMs - started.monotonicMs < longRebalanceMs) return undefined;
   const sentence = 'A rebalance waits for a member that has not rejoined, because it is paused, busy or was killed.';
   return { cause: 'silentMember', sentence };
+}
+
+/** All members have joined, and the coordinator only passes on what the assignor in one of them computes. */
+function explainMissingAssignment(
+  { state }: GroupView,
+  { events, monotonicMs }: DiagnosisEvidence,
+): GroupDiagnosis | undefined {
+  const changedMs = events.at(-1)?.monotonicMs ?? -Infinity;
+  if (state !== 'CompletingRebalance' || monotonicMs - changedMs < longRebalanceMs) return undefined;
+  const sentence =
+    'The group’s leader has not sent an assignment, so no member has a partition. Its assignor may be stuck.';
+  return { cause: 'assignment', sentence };
 }
 
 function explainRebalances({ events, monotonicMs }: DiagnosisEvidence): GroupDiagnosis | undefined {

@@ -5,7 +5,17 @@ import { GroupStatusTracker } from './group-progress.ts';
 import { GroupTroubles } from './group-trouble.ts';
 
 const faultMs = 30_000;
-type Fault = 'none' | 'hang' | 'slow' | 'long poll' | 'crash' | 'unnoticed crash' | 'disconnect' | 'leave';
+type Fault =
+  | 'none'
+  | 'hang'
+  | 'slow'
+  | 'long poll'
+  | 'crash'
+  | 'unnoticed crash'
+  | 'repeated crash'
+  | 'expired crash'
+  | 'disconnect'
+  | 'leave';
 
 /** Writes 20 records per second to a group that commits every 5 s, and returns its card `afterMs` after the fault. */
 function showCard(fault: Fault, afterMs: number, rewoundCount = 0): string {
@@ -20,8 +30,9 @@ function showCard(fault: Fault, afterMs: number, rewoundCount = 0): string {
     const readSince = current === 'slow' || current === 'long poll' ? (lastCommitMs - faultMs) / 250 : 0;
     const committedOffset = current === 'none' ? commitMs / 50 : faultMs / 50 - rewoundCount + readSince;
     const lag = nowMs / 50 - committedOffset;
-    const isGone = current === 'crash' || current === 'disconnect';
-    const hasLeft = current === 'leave';
+    const isGone = current === 'crash' || current === 'repeated crash' || current === 'disconnect';
+    const hasExpired = current === 'expired crash' && nowMs >= faultMs + 70_000;
+    const hasLeft = current === 'leave' || hasExpired;
     const member = { memberId: 'one', clientId: 'app', host: '', partitionCount: 1 };
     const offsets = { committedOffset, logEndOffset: nowMs / 50, lag };
     const group: GroupView = {
@@ -38,11 +49,15 @@ function showCard(fault: Fault, afterMs: number, rewoundCount = 0): string {
     const { status, judgment } = tracker.observe(group, nowMs, {
       lookUp: () => ({ kind: 'record', offset: committedOffset, timestamp: 0, batchMaxTimestamp: 0 }),
     });
-    const events: JournalEvent[] = hasLeft ? [{ ...origin, monotonicMs: faultMs, entry: removal }] : [];
-    const findExitMs = () => (current.endsWith('crash') ? faultMs : null);
+    const expiry = { monotonicMs: faultMs + 70_000, entry: { ...removal, expiredSessionMs: 10_000 } };
+    const events: JournalEvent[] = hasLeft
+      ? [{ ...origin, monotonicMs: faultMs, entry: removal, ...(hasExpired && expiry) }]
+      : [];
+    const crashesMs = current === 'repeated crash' ? [faultMs, faultMs + 8000, faultMs + 16_000] : [faultMs];
+    const listExitsMs = () => (current.endsWith('crash') ? crashesMs.filter((atMs) => atMs <= nowMs) : []);
     const trouble = troubles.observe(
       { ...group, status, judgment },
-      { nowMs, wait: tracker.longestWait, events, findExitMs },
+      { nowMs, wait: tracker.longestWait, events, listExitsMs },
     );
     card = trouble === undefined ? `${status}` : describeGroupTrouble(trouble, nowMs).text;
   }
@@ -57,6 +72,8 @@ test.each([
   ['long poll', 50_000, 'Slow, last commit 20 s ago'],
   ['crash', 31_000, 'Exited 31 s ago'],
   ['unnoticed crash', 12_000, 'Exited 12 s ago'],
+  ['repeated crash', 31_000, 'Exited 3 times, last 15 s ago'],
+  ['expired crash', 85_000, 'Exited 1 m ago'],
   ['disconnect', 31_000, 'Disconnected 31 s ago'],
   ['leave', 31_000, 'Left 31 s ago'],
 ] as const)('after the fault "%s" and %i ms, the card says "%s"', (fault, afterMs, card) => {

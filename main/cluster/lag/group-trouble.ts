@@ -13,8 +13,8 @@ export type TroubleEvidence = {
   readonly wait: CommitWait | undefined;
   /** The group's events, oldest first. */
   readonly events: readonly JournalEvent[];
-  /** Returns when the last process of the group's members was found to be gone, or null unless all of them are. */
-  findExitMs(): number | null;
+  /** Returns when the processes of the group's members were found to be gone, or nothing unless all of them are. */
+  listExitsMs(): readonly number[];
 };
 
 /** `gone` represents the causes that depend on how the consumer went away. */
@@ -55,6 +55,7 @@ const kindsByDiagnosis: Readonly<Record<Exclude<GroupDiagnosis['cause'], 'topic'
   coordinator: 'noCoordinator',
   deadMember: 'awaitsMember',
   silentMember: 'awaitsMember',
+  assignment: 'awaitsAssignment',
   rebalances: 'keepsRebalancing',
   transaction: 'heldByTransaction',
   latest: null,
@@ -144,8 +145,8 @@ export class GroupTroubles {
     const gone = isGone ? this.#explainAbsence(group, evidence) : undefined;
     if (gone !== undefined) return gone;
     const isOverdue = members.length > 0 && (kind === 'noCommit' || evidence.wait?.isUnusual === true);
-    const exitMs = isOverdue ? this.#findUnnoticedExitMs(evidence) : null;
-    if (exitMs !== null) return { kind: 'exited', sinceMs: Math.round(exitMs) };
+    const exit = isOverdue ? this.#findExit(evidence, Infinity) : undefined;
+    if (exit !== undefined) return exit;
     if (kind !== null && kind !== 'gone' && kind !== 'noCommit' && kind !== 'slow') return { kind };
     if (judgment?.isHeldBack === true && judgment.isIsolationUnknown !== true) return { kind: 'heldByTransaction' };
     // A member can also hang before it reaches an open transaction.
@@ -161,15 +162,19 @@ export class GroupTroubles {
   }
 
   /**
-   * A coordinator that has loaded a member from its log does not know its connection, and so sees no disconnect. A later
-   * join or commit shows that the group has another consumer, whose process is not visible.
+   * An exit before `certainFromMs` may be that of an earlier member. A later join or commit then shows that the group has
+   * another consumer, whose process is not visible.
    */
-  #findUnnoticedExitMs(evidence: TroubleEvidence): number | null {
-    const exitMs = evidence.findExitMs();
-    if (exitMs === null) return null;
+  #findExit(evidence: TroubleEvidence, certainFromMs: number): GroupTrouble | undefined {
+    const exitsMs = evidence.listExitsMs();
+    if (exitsMs.length === 0) return undefined;
+    const exitMs = Math.max(...exitsMs);
+    const { committedMs } = this.#rates;
     const joinedMs = evidence.events.findLast(({ entry }) => entry.kind === 'group.memberJoined')?.monotonicMs;
-    const hasSuccessor = (joinedMs ?? -Infinity) > exitMs || this.#rates.committedMs > exitMs + commitSeenMsMax;
-    return hasSuccessor ? null : exitMs;
+    const hasSuccessor = (joinedMs ?? -Infinity) > exitMs || committedMs > exitMs + commitSeenMsMax;
+    if (hasSuccessor && exitMs < certainFromMs) return undefined;
+    const count = exitsMs.filter((atMs) => atMs + commitSeenMsMax >= committedMs).length;
+    return { kind: 'exited', sinceMs: Math.round(exitMs), ...(count > 1 && { count }) };
   }
 
   #explainAbsence(group: GroupView, evidence: TroubleEvidence): GroupTroubleCause | GroupTrouble | undefined {
@@ -179,11 +184,7 @@ export class GroupTroubles {
     const sinceMs = Math.round(departure.sinceMs);
     if (departure.kind === 'left') return isGrowing ? { kind: 'left', sinceMs } : undefined;
     if (group.members.length === 0 && !isGrowing && evidence.nowMs >= this.untilMs) return undefined;
-    const exitMs = evidence.findExitMs();
-    // An exit long before the disconnect is that of an earlier member, whose successor had no visible process.
-    return exitMs === null || exitMs < sinceMs - exitLeadMsMax
-      ? { kind: departure.kind, sinceMs }
-      : { kind: 'exited', sinceMs: Math.round(exitMs) };
+    return this.#findExit(evidence, sinceMs - exitLeadMsMax) ?? { kind: departure.kind, sinceMs };
   }
 
   #explainWait(kind: 'noCommit' | 'lateCommit', { wait, nowMs }: TroubleEvidence): GroupTrouble | undefined {

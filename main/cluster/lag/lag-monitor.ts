@@ -252,7 +252,17 @@ export class LagMonitor {
         ? listGroupTopics({ partitions: group.partitions }).filter((topic) => !isTopicVisible(topic))
         : [];
       const events = this.#diagnoser.eventsOf(group.groupId);
-      const explained = addExpiredSession(state.hold.explain(judgment, hold, readMs), events);
+      const listExitsMs = () => view.clients.services.listGroupExitsMs(group.groupId);
+      const isCoordinatorCut = view.facts.faults.some(
+        ({ fault }) => fault.kind === 'cut' && fault.brokerId === group.coordinator,
+      );
+      const isCoordinatorFailing = isCoordinatorCut || !running.has(group.coordinator);
+      const withState = state.knownStates.explain(judgment, group, {
+        nowMs: readMs,
+        isCoordinatorFailing,
+        listExitsMs,
+      });
+      const explained = addExpiredSession(state.hold.explain(withState, hold, readMs), events);
       const judged = {
         status,
         judgment: {
@@ -272,7 +282,7 @@ export class LagMonitor {
           nowMs: readMs,
           wait: state.progress.longestWait,
           events,
-          findExitMs: () => view.clients.services.findGroupExitMs(group.groupId),
+          listExitsMs,
         },
       );
       if (trouble !== undefined && state.troubles.untilMs > readMs)

@@ -6,6 +6,7 @@ import { isSameReading } from '../live-state/known-groups.ts';
 import { GroupIncidents } from './group-incidents.ts';
 import { GroupTroubles } from './group-trouble.ts';
 import { LagGrowth } from './lag-growth.ts';
+import { KnownStates } from './known-states.ts';
 import { TransactionHold } from './transaction-hold.ts';
 import { GroupStatusTracker } from './group-progress.ts';
 
@@ -14,6 +15,7 @@ export type MonitoredGroup = {
   lastStatus: GroupStatus | null;
   readonly incidents: GroupIncidents;
   readonly hold: TransactionHold;
+  readonly knownStates: KnownStates;
   readonly growth: LagGrowth;
   readonly troubles: GroupTroubles;
   /** Before this time, the group's assessment can change only if its view or the state of the cluster does. */
@@ -54,6 +56,7 @@ export class MonitoredGroups {
             progress: new GroupStatusTracker(),
             incidents: new GroupIncidents(),
             hold: new TransactionHold(),
+            knownStates: new KnownStates(),
             growth: new LagGrowth(),
             troubles: new GroupTroubles(),
             lastStatus: null,

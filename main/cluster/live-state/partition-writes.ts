@@ -37,6 +37,8 @@ export class PartitionWrites {
   #isSteady = false;
   #settledMs = -Infinity;
   #block: Block | null = null;
+  /** When a broker received the first request that has failed or waited since the latest final response. */
+  #firstRequestMs = Infinity;
   /** The time covered by the blocks since the latest final response. A producer can return after a deadline. */
   #unsettled: { readonly fromMs: number; readonly toMs: number } | null = null;
 
@@ -55,6 +57,7 @@ export class PartitionWrites {
     this.#settledMs = Math.max(this.#settledMs, outcome.atMs);
     this.#block = null;
     this.#unsettled = null;
+    this.#firstRequestMs = Infinity;
   }
 
   /** Takes a retriable error, an overdue request, or a request that the client has abandoned. */
@@ -63,6 +66,7 @@ export class PartitionWrites {
     // A former leader can report after its successor.
     if (atMs < this.#settledMs) return;
     this.#block ??= { fromMs: Math.max(receivedMs, this.#settledMs), deadlineMs: atMs, requestMs: -Infinity };
+    this.#firstRequestMs = Math.min(this.#firstRequestMs, receivedMs);
     if (provesPresence(outcome)) this.#block.requestMs = Math.max(this.#block.requestMs, atMs);
     this.#block.deadlineMs = Math.max(this.#block.deadlineMs, atMs + errorRetryMs);
   }
@@ -87,9 +91,13 @@ export class PartitionWrites {
     const isContinued = block.fromMs - (this.#unsettled?.toMs ?? -Infinity) <= returnMsMax.unresponsive;
     const earliestMs = (isContinued ? this.#unsettled?.fromMs : undefined) ?? block.fromMs;
     this.#unsettled = { fromMs: earliestMs, toMs: nowMs };
-    const onsetMs = Math.min(block.fromMs, ...listGaps().map(findOnsetMs));
-    const durationMs = Math.max(0, Math.round(nowMs - Math.max(earliestMs, onsetMs)));
+    const gaps = listGaps();
     const isSeenWaiting = nowMs - block.requestMs <= errorRetryMs;
+    // A producer without a rhythm may have been idle from the loss of its leader until its first request.
+    const wasSteady = gaps.some(({ restMsMax, obstacle }) => restMsMax !== null && obstacle?.wasWriting === true);
+    const idleUntilMs = isSeenWaiting && !wasSteady ? this.#firstRequestMs : -Infinity;
+    const onsetMs = Math.max(earliestMs, idleUntilMs, Math.min(block.fromMs, ...gaps.map(findOnsetMs)));
+    const durationMs = Math.max(0, Math.round(nowMs - onsetMs));
     return isSeenWaiting ? exactly(durationMs) : upTo(durationMs);
   }
 

@@ -13,6 +13,8 @@ type MutableRecord = { -readonly [Name in keyof OldestRecord]: OldestRecord[Name
 const aheadMsMax = 50;
 /** A busy machine delays a batch now and then, so only most of the latest samples must be fresh. */
 const samples = { min: 2, max: 8, freshShareMin: 0.65 };
+/** The retries of the requests that were in flight arrive within this time of the first acknowledgement after a gap. */
+const retryMsMax = 1000;
 const unconfirmedMax = 1000;
 
 export class RecordTimestamps {
@@ -40,7 +42,8 @@ export class RecordTimestamps {
     const latest = this.#latest.get(partition);
     if (latest !== undefined) {
       // With several requests in flight, a retry can follow younger records.
-      if (!latest.isConfirmed) latest.createdMs = Math.min(latest.createdMs, createdMs);
+      if (!latest.isConfirmed || atMs - latest.acknowledgedMs < retryMsMax)
+        latest.createdMs = Math.min(latest.createdMs, createdMs);
       latest.usualGapMsMax = Math.max(latest.usualGapMsMax, intervalMs ?? 0);
     }
     const ageMs = receivedMs - createdMs;

@@ -14,8 +14,6 @@ export class GroupFetches implements GroupFetchSource {
   /** The deliveries to all processes with a client id. */
   readonly byClientId = new LatestDeliveries();
   readonly reads = new ReadLog();
-  readonly #byProcess = new LatestDeliveries();
-  readonly #unresolved = new LatestDeliveries();
   readonly #directory: ServiceDirectory;
   readonly #held = new HeldReports();
 
@@ -27,12 +25,7 @@ export class GroupFetches implements GroupFetchSource {
     const { clientId, partition, socketId } = delivery;
     const sender = this.#directory.findSender(brokerId, socketId, clientId);
     if (hasRecords(delivery)) this.byClientId.add(delivery);
-    const apply = (): void => {
-      this.#addReads(brokerId, delivery, sender);
-      if (!hasRecords(delivery)) return;
-      if (isInDoubt(sender)) this.#unresolved.add(delivery);
-      else if (findProcessClient(sender) !== null) this.#byProcess.add({ ...delivery, clientId: toFetcher(sender) });
-    };
+    const apply = (): void => this.#addReads(brokerId, delivery, sender);
     const key = `${partition} ${clientId}`;
     if (this.#held.mustHold(key, [sender])) this.#held.hold(key, { senders: [sender], atMs: nowMs, apply });
     else apply();
@@ -51,20 +44,9 @@ export class GroupFetches implements GroupFetchSource {
     this.#held.release();
   }
 
-  listFetchers(groupId: string, clientId: string): readonly string[] {
+  lacksProcess(groupId: string, clientId: string): boolean {
     const members = this.#directory.listMembers(groupId, clientId);
-    return members.length === 0 ? [clientId] : members.map(toFetcher);
-  }
-
-  find(fetcher: string, partition: string): Delivery | undefined {
-    const end = fetcher.lastIndexOf(separator);
-    if (end < 0) return this.byClientId.find(fetcher, partition);
-    const clientId = fetcher.slice(0, end);
-    const own = this.#byProcess.find(fetcher, partition);
-    // A response that may have gone to this process ends its stall, so that no stall is stated that did not happen.
-    const possible = this.#unresolved.find(clientId, partition);
-    if (possible === undefined || possible.atMs <= (own?.atMs ?? -Infinity)) return own;
-    return { ...possible, clientId: fetcher, isUnresolved: true };
+    return members.length === 0 || members.some((member) => findProcessClient(member) === null);
   }
 }
 

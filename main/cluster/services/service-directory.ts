@@ -175,15 +175,14 @@ export class ServiceDirectory {
     return hadMember && !this.#hiddenClientIds.has(clientId) ? true : null;
   }
 
-  /** Returns when the last process that joined a group was found to be gone, or null while a member may be running. */
-  findGroupExitMs(groupId: string): number | null {
-    if ((this.#members ??= this.#indexMembers()).has(groupId)) return null;
-    const exitsMs = [...this.#processes].flatMap(({ clients, exitedMs }) =>
+  /** Returns when each process that joined a group was found to be gone, or nothing while a member may be running. */
+  listGroupExitsMs(groupId: string): readonly number[] {
+    if ((this.#members ??= this.#indexMembers()).has(groupId)) return [];
+    return [...this.#processes].flatMap(({ clients, exitedMs }) =>
       [...clients.values()].some((each) => each.groupIds.has(groupId) && !this.#hiddenClientIds.has(each.clientId))
         ? (exitedMs ?? [])
         : [],
     );
-    return exitsMs.length === 0 ? null : Math.max(...exitsMs);
   }
 
   /** Returns a function that reports whether a client's process also consumes. It takes null for an unknown process. */

@@ -16,21 +16,15 @@ export type Delivery = {
   readonly atMs: number;
   /** The time since which responses have followed each other without a stall. Defaults to `atMs`. */
   readonly sinceMs?: number;
-  /** Set if the response went to a connection whose process is unknown, and may therefore belong to another client. */
-  readonly isUnresolved?: true;
   /** The offsets of the responses since the previous report. It is set only in a broker's report. */
   readonly served?: readonly ServedRange[];
 };
 
-/**
- * Finds the responses to a group's members. A fetcher is a key for the connections with one client id in one process. If a
- * member's process is unknown, its fetcher is its client id, which covers all connections with that id.
- */
+/** The responses to consumers, with the processes by which they are attributed to groups. */
 export type GroupFetchSource = {
-  /** Absent if the offsets of the responses are unknown. */
-  readonly reads?: ReadSource;
-  listFetchers(groupId: string, clientId: string): readonly string[];
-  find(fetcher: string, partition: string): Delivery | undefined;
+  readonly reads: ReadSource;
+  /** Whether a member of the group with this client id may have no known process. */
+  lacksProcess(groupId: string, clientId: string): boolean;
 };
 
 /** Beyond this number, the least recent deliveries are dropped. */
@@ -71,9 +65,3 @@ export class LatestDeliveries {
     return deliveries;
   }
 }
-
-/** Attributes responses to groups without knowing any process. */
-export const fetchesByClientId = (deliveries: LatestDeliveries): GroupFetchSource => ({
-  listFetchers: (_groupId, clientId) => [clientId],
-  find: (clientId, partition) => deliveries.find(clientId, partition),
-});

@@ -20,17 +20,14 @@ export const unexplainedPauseMsMin = 10_000;
 
 /**
  * A consumer is paused once it has waited this long without progress on a partition. A drill's clients measure their own
- * waits (`PauseMeter`). The waits of other groups come from the brokers' Fetch responses (`GroupStalls`).
+ * waits (`PauseMeter`). The waits of other groups come from the brokers' Fetch responses (`GroupReads`).
  *
  * The watch applies this threshold to its canary's writes as well. A healthy but distant cluster can take longer than
  * `pauseMsMin` for every write, and would then never be seen to recover.
  */
 export const stallMsMin = 500;
 
-/**
- * A period in which records waited for a group and it made no progress on their partitions. A local cluster sees the
- * progress in Fetch responses (`stallMsMin`), and a watch only in commits (`CommitRhythm`).
- */
+/** A period in which records waited for a group, and a watch saw no commit on their partitions (`CommitRhythm`). */
 export type GroupStall = {
   readonly groupId: string;
   readonly fromMs: number;
@@ -47,6 +44,12 @@ export const stallDurationMs = ({ fromMs, untilMs }: GroupStall): number => unti
  * after it was resumed, and a client notices a new leader only with its next request.
  */
 export const aftermathMs = 5000;
+
+/** With its default retries, KafkaJS can wait this long before it sends a record again. A result then has its counts. */
+export const backoffMsMax = 12_000;
+
+/** A result follows a service that still waits or has exited for this long after the recovery. */
+export const resumeMsMax = 120_000;
 
 /**
  * A group's commits are all that an outside observer sees of its progress. The group is stalled once records have waited

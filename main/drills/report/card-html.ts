@@ -75,5 +75,6 @@ function renderBar({ total, parts }: CardBar): string {
 
 function renderFigure(figure: CardFigure): string {
   const bound = figure.bound === undefined ? '' : `<small>${text(figure.bound)}</small> `;
-  return `<td class="figure is-${figure.tone}" title="${text(figure.cause ?? '')}">${bound}${text(figure.text)}</td>`;
+  const before = figure.before === undefined ? '' : `<small>, was ${text(figure.before)}</small>`;
+  return `<td class="figure is-${figure.tone}" title="${text(figure.cause ?? '')}">${bound}${text(figure.text)}${before}</td>`;
 }

@@ -25,8 +25,13 @@ export function exportRun(run: DrillRunRecord, form: Form, { runtime, catalogDir
   return { fileName: `${run.runId}.html`, text: renderHtmlReport(run, player, findNextDrill) };
 }
 
-export function exportFailureRun(run: FailureRun, form: 'html' | 'json', { runtime, catalogDirectory }: ReportSource) {
+export function exportFailureRun(
+  run: FailureRun,
+  earlier: FailureRun | null,
+  form: 'html' | 'json',
+  { runtime, catalogDirectory }: ReportSource,
+) {
   if (form === 'json') return { fileName: `${run.runId}.json`, text: `${JSON.stringify(run, null, 1)}\n` };
   const player = catalogDirectory === null ? null : loadReportAnimationScript(runtime.disk, catalogDirectory);
-  return { fileName: `${run.runId}.html`, text: renderFailureReport(run, player) };
+  return { fileName: `${run.runId}.html`, text: renderFailureReport(run, earlier, player) };
 }

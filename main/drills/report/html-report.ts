@@ -24,7 +24,8 @@ import { outageRehearsalCss, renderOutageRehearsalHtml } from './rehearsal-repor
 import { renderDrillReplayHtml, renderReplayHtml, type ReportAnimationScript } from './replay.ts';
 import { verdictDetailsHtml, renderNextDrillHtml, verdictCss, type NextDrillFinder } from './verdict-html.ts';
 import type { FailureRun } from '../../contract/failure-runs.ts';
-import { buildFailurePage, buildFailureRunCard } from '../../results/runs/failure-page.ts';
+import { buildFailureRunCard } from '../../results/runs/failure-page.ts';
+import { buildRunPage } from '../../results/runs/repeated-run.ts';
 import { formatDrillRunLog } from './verdict-text.ts';
 import { renderWatchHtml, watchCss } from './watch-report.ts';
 import { formatCheckedValue } from '../../results/words/claim-figures.ts';
@@ -91,9 +92,15 @@ ${verdict?.rehearsal ? '' : repeatHtml(run, findNextDrill)}`;
   return renderReportPage({ title: run.title, kind: 'drill report', style, body, scriptSha256: player?.sha256 });
 }
 
-export function renderFailureReport(run: FailureRun, player: ReportAnimationScript | null): string {
-  const { card, replay } = buildFailurePage(run);
-  const cardHtml = renderCardHtml(buildFailureRunCard(run));
+/** `earlier` is the run that this one repeats, if it is still kept. */
+export function renderFailureReport(
+  run: FailureRun,
+  earlier: FailureRun | null,
+  player: ReportAnimationScript | null,
+): string {
+  const { card, replay } = buildRunPage(run, earlier);
+  // Without its script, the report has no timeline, so the card must have the figures.
+  const cardHtml = renderCardHtml(card.tables.length > 0 ? card : { ...card, tables: buildFailureRunCard(run).tables });
   const timeouts = replay?.recording.snapshot.profile === 'laptop' ? ' · timeouts shorter than Kafka’s' : '';
   const body = `<p class="soft">${formatReportTime(run.startedWallMs)}${timeouts} · recorded by Highwater</p>
 ${replay === null ? cardHtml : renderReplayHtml({ card, run: replay.recording, opening: replay.opening, timeline: replay.timeline }, cardHtml, player)}`;

@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { FailureRecording, FailureRun } from '../../contract/failure-runs.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
+import { upgradeResult } from './upgrade-result.ts';
 
 export type FailureRunHead = Omit<FailureRun, 'recording'>;
 
@@ -194,8 +195,9 @@ export function fitToFile(run: FailureRun): FailureRun {
 function parseHead(line: string): FailureRunHead | null {
   const parsed = v.safeParse(headSchema, parseJson(line));
   if (!parsed.success) return null;
-  const { format: _, ...head } = parsed.output;
-  return head as unknown as FailureRunHead;
+  const { format: _, ...stored } = parsed.output;
+  const head = stored as unknown as FailureRunHead;
+  return { ...head, result: head.result && upgradeResult(head.result) };
 }
 
 function parseJson(line: string): unknown {

@@ -47,10 +47,17 @@ export class FailureRuns {
       'failure.delete': ({ runId }) => this.delete(runId),
       'drill.report': ({ runId, form }) => {
         if (!isFailureRunId(runId)) return reportDrill({ runId, form });
-        if (form !== 'junit') return exportFailureRun(this.read(runId), form, source);
+        if (form !== 'junit') return this.#export(runId, form, source);
         throw new ClusterError('BAD_OPTION', 'a failure has no expectations to report as JUnit', 'choose HTML or JSON');
       },
     } satisfies Partial<EndpointHandlers>;
+  }
+
+  /** The report of a repeated failure compares it with the earlier run, unless that has been deleted. */
+  #export(runId: string, form: 'html' | 'json', source: ReportSource) {
+    const run = this.read(runId);
+    const earlier = run.repeats === undefined ? null : this.#sources.store.read(run.repeats.runId);
+    return exportFailureRun(run, earlier, form, source);
   }
 
   /** Newest first. */

@@ -10,6 +10,7 @@ import { listResults, resultsMax, toPublicRow } from '../../contract/stored-resu
 import { unknown, type Interval } from '../../core/interval.ts';
 import { interrupt } from '../../results/episodes/interrupted-result.ts';
 import { DiskError } from '../../runtime/runtime.ts';
+import { upgradeResult, type StoredRow } from './upgrade-result.ts';
 
 const figure = v.nullable(v.number());
 const count = v.nullable(interval);
@@ -27,6 +28,7 @@ const periodKinds = [
 const rowSchema = v.object({
   name: v.string(),
   role: v.picklist(['workload', 'producer', 'group']),
+  service: v.optional(v.string()),
   pauseMs: figure,
   writesWaitedMs: v.optional(interval),
   waitBasis: v.optional(v.picklist(['timestamps', 'rhythm', 'requests'])),
@@ -35,7 +37,13 @@ const rowSchema = v.object({
   pauseStartMs: v.optional(v.number()),
   periods: v.optional(
     v.array(
-      v.object({ kind: v.picklist(periodKinds), fromMs: v.number(), toMs: figure, brokerId: v.optional(v.number()) }),
+      v.object({
+        kind: v.picklist(periodKinds),
+        fromMs: v.number(),
+        toMs: figure,
+        brokerId: v.optional(v.number()),
+        mayBeIdle: v.optional(v.literal(true)),
+      }),
     ),
   ),
   gap: v.optional(v.object({ ...gapStart, durationMs: v.number() })),
@@ -56,7 +64,7 @@ const rowSchema = v.object({
 });
 
 /** Earlier versions stored one value for each figure, and counted no duplicates. */
-function toRow(row: v.InferOutput<typeof rowSchema>): ClientResult {
+function toRow(row: v.InferOutput<typeof rowSchema>): StoredRow {
   const { name, role, pauseStartMs, periods, gap, silence, slowestRequestMs, lostByTopic, failed, retried } = row;
   const toInterval = (value: number | null, isMaximum: boolean, isMinimum = false): Interval =>
     value === null ? unknown : { least: isMaximum ? 0 : value, most: isMinimum ? null : value };
@@ -68,6 +76,7 @@ function toRow(row: v.InferOutput<typeof rowSchema>): ClientResult {
   };
   const { writesWaitedMs, waitBasis, readsWaitedMs, fetchedAgain } = row;
   const observations = {
+    ...(row.service !== undefined && { service: row.service }),
     ...(writesWaitedMs && { writesWaitedMs }),
     ...(waitBasis && { waitBasis }),
     ...(readsWaitedMs && { readsWaitedMs }),
@@ -128,7 +137,7 @@ export class ResultStore {
   constructor(directory: Pick<ClusterDirectory, 'readDocument' | 'writeDocument'>) {
     this.#directory = directory;
     try {
-      this.earlier = directory.readDocument('results.json', resultsSchema) ?? [];
+      this.earlier = (directory.readDocument('results.json', resultsSchema) ?? []).map(upgradeResult);
     } catch (error) {
       // A damaged list of past results must not prevent the cluster from starting.
       if (!(error instanceof ClusterError && error.code === 'DIRECTORY_DAMAGED')) throw error;

@@ -4,7 +4,8 @@ import type { ClientResult, Episode, StoredResult } from '../../contract/episode
 import type { FailureRun } from '../../contract/failure-runs.ts';
 import { listServiceWrites, nameWriter } from '../../contract/service-views.ts';
 import type { Interval } from '../../core/interval.ts';
-import { longPauseMsMin, selectStatedWait } from '../../results/claims/stated-wait.ts';
+import { findLikelyMs } from '../../contract/waits.ts';
+import { longPauseMsMin } from '../../results/claims/stated-wait.ts';
 import { durationOf } from '../../results/episodes/periods.ts';
 import { isRecorded, nameRowService, type RecordedRun } from '../../results/runs/run-differences.ts';
 import { advisePause, type PauseAdvice, type PauseConditions } from './pause-advice.ts';
@@ -63,14 +64,9 @@ function readConditions(row: ClientResult, service: string, { recording: { snaps
 }
 
 /** Whether a result has a wait that `listPauseFixes` may explain. It needs no recording. */
-export const hasWaitForOldLeader = (
-  { clients, claims }: Pick<StoredResult, 'clients' | 'claims'>,
-  episode: Episode,
-): boolean =>
+export const hasWaitForOldLeader = ({ clients }: Pick<StoredResult, 'clients'>, episode: Episode): boolean =>
   findSilentLeader(episode) !== null &&
-  clients.some(
-    (row) => row.role !== 'workload' && waitedAfterFailover(row, selectStatedWait(row, claims).bounds.least),
-  );
+  clients.some((row) => row.role !== 'workload' && waitedAfterFailover(row, findLikelyMs(row.pauseMs)));
 
 /** The longest wait comes first. */
 export function listPauseFixes(run: FailureRun): readonly PauseFix[] {
@@ -79,8 +75,8 @@ export function listPauseFixes(run: FailureRun): readonly PauseFix[] {
   const fixes = run.result.clients
     .filter((row) => row.role !== 'workload')
     .flatMap((row): PauseFix[] => {
-      const waitedMs = selectStatedWait(row, run.result.claims).bounds;
-      if (!waitedAfterFailover(row, waitedMs.least)) return [];
+      const waitedMs = row.pauseMs;
+      if (!waitedAfterFailover(row, findLikelyMs(waitedMs))) return [];
       const service = nameRowService(run, row);
       const activity = row.role === 'group' ? 'reads' : 'writes';
       const { leaderIds, ...conditions } = readConditions(row, service, run);
@@ -89,5 +85,5 @@ export function listPauseFixes(run: FailureRun): readonly PauseFix[] {
       const advice = advisePause({ activity, ...conditions, ...circumstances });
       return [{ service, client: row.name, activity, waitedMs, oldLeaderId: oldLeader.id, advice }];
     });
-  return fixes.sort((one, other) => other.waitedMs.least - one.waitedMs.least);
+  return fixes.sort((one, other) => findLikelyMs(other.waitedMs) - findLikelyMs(one.waitedMs));
 }

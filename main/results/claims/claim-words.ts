@@ -2,7 +2,7 @@
 // acknowledged records, and brokers see only whether a group could fetch.
 
 import type { BlindSpot, Claim, ClaimMeasure, ClaimSubject } from '../../contract/claims.ts';
-import { toPublicPause } from '../../contract/waits.ts';
+import { findLikelyMs, toPublicPause, type Wait } from '../../contract/waits.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../core/text/format.ts';
 import { formatInterval, isUnknown, type Interval } from '../../core/interval.ts';
 
@@ -15,6 +15,7 @@ export const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
   inProgress: 'This has not ended yet.',
   interrupted: 'This had not ended when the cluster was stopped.',
   notResumed: 'The producer has not written there again, so it may have exited or may still be waiting.',
+  notRecovered: 'This had not ended two minutes after the repair.',
   endedByCleanUp: 'Only the end of the drill ended this.',
   sharedIdentity:
     'Several producers share a client id, and the brokers cannot distinguish their pauses. Give each its own client id.',
@@ -47,6 +48,8 @@ export function formatSubject(subject: ClaimSubject): string {
       topicCount > topics.length ? plural(topicCount, areUsed ? 'active topic' : 'idle topic') : formatList(topics);
     return `${plural(count, 'partition')} of ${place}`;
   }
+  const service = subject.kind === 'service' ? subject.name : subject.service;
+  if (service !== undefined) return `“${service}”`;
   if (subject.kind !== 'producer') return `${subject.kind} “${subject.name}”`;
   return subject.name === '' ? 'a producer without a client id' : `“${subject.name}”`;
 }
@@ -58,14 +61,18 @@ function areClose(least: number, most: number): boolean {
 }
 
 /** Returns the one figure with which a duration is stated. It has no sign if it is exact to within the sampling. */
-export function toStatedDuration(bounds: Interval): { readonly sign?: '≈' | '≥' | '≤'; readonly valueMs: number } {
-  const { least, most } = bounds;
+export function toStatedDuration(bounds: Wait): { readonly sign?: '≈' | '≥' | '≤'; readonly valueMs: number } {
+  const { least, most, estimate } = bounds;
+  if (estimate !== undefined) {
+    const { sign, valueMs } = toStatedDuration({ least: estimate, most });
+    return { sign: sign === '≤' ? sign : '≈', valueMs };
+  }
   if (most === null) return { sign: '≥', valueMs: least };
   if (!toPublicPause(bounds).isPauseMaximum) return { valueMs: least };
   return areClose(least, most) ? { sign: '≈', valueMs: Math.round((least + most) / 2) } : { sign: '≤', valueMs: most };
 }
 
-export function formatPause(bounds: Interval): string {
+export function formatPause(bounds: Wait): string {
   const { sign, valueMs } = toStatedDuration(bounds);
   return sign === undefined ? formatDuration(valueMs) : `${sign} ${formatDuration(valueMs)}`;
 }
@@ -96,7 +103,8 @@ function describeLoss({ subject, bounds, coverage }: Claim): string {
 
 function describeWritePause({ subject, bounds, coverage }: Claim): string {
   const name = formatSubject(subject);
-  if (coverage === 'notResumed' && isUnknown(bounds)) return `some writes from ${name} have not resumed`;
+  if (coverage === 'notRecovered') return `${name} did not resume writing within two minutes of the repair`;
+  if (coverage === 'notResumed' && findLikelyMs(bounds) === 0) return `some writes from ${name} have not resumed`;
   if (coverage === 'inProgress')
     return `${name} ${bounds.least > 0 ? 'is still paused' : 'has not resumed all its writes'}`;
   if (coverage === 'interrupted')
@@ -105,12 +113,16 @@ function describeWritePause({ subject, bounds, coverage }: Claim): string {
   return `${producer} paused for ${formatPause(bounds)}`;
 }
 
-function describeUnusableLeader({ subject, bounds, coverage }: Claim): string {
+function describeReadPause({ subject, bounds, coverage }: Claim): string {
   const name = formatSubject(subject);
-  if (coverage === 'interrupted') return `${name} had not reached a new leader at the stop`;
-  return coverage === 'inProgress'
-    ? `${name} has not reached a new leader yet`
-    : `${name} had no usable leader for ${formatPause(bounds)}`;
+  if (coverage === 'notRecovered') return `${name} did not resume reading within two minutes of the repair`;
+  return `${name} ${coverage === 'inProgress' ? 'has left' : 'left'} records unread for ${formatPause(bounds)}`;
+}
+
+function describeExits({ subject, bounds, coverage }: Claim): string {
+  const exited = `${formatSubject(subject)} exited${bounds.least > 1 ? ` ${formatCount(bounds.least)} times` : ''}`;
+  if (coverage === 'complete') return `${exited} and is running again`;
+  return `${exited} and ${coverage === 'inProgress' ? 'has not returned' : 'did not return'}`;
 }
 
 function describeOutage({ subject, bounds, coverage, cause }: Claim): string {
@@ -138,16 +150,14 @@ const clauses = {
   rejected: ({ subject, bounds }) =>
     `${formatAmount(bounds, 'write')} from ${formatSubject(subject)} ${chooseVerb(bounds)} rejected`,
   failedButWritten: ({ bounds }) => `${formatAmount(bounds, 'write')} ${chooseVerb(bounds)} stored despite an error`,
-  writesUnavailableMs: describeWritePause,
   writesWaitedMs: describeWritePause,
-  leaderUnusableMs: describeUnusableLeader,
+  leaderUnusableMs: ({ subject, bounds }) =>
+    `${formatSubject(subject)} had no usable leader for ${formatPause(bounds)}`,
   failed: ({ subject }) => `the failed sends of ${formatSubject(subject)} are unknown`,
-  readsUnavailableMs: ({ subject, bounds, coverage }) =>
-    `${formatSubject(subject)} ${coverage === 'inProgress' ? 'has been unable to' : 'could not'} fetch for ${formatPause(bounds)}`,
-  readsWaitedMs: ({ subject, bounds, coverage }) =>
-    `${formatSubject(subject)} ${coverage === 'inProgress' ? 'has left' : 'left'} records unread for ${formatPause(bounds)}`,
+  readsWaitedMs: describeReadPause,
   fetchedAgain: ({ subject, bounds }) =>
     `${formatSubject(subject)} ${bounds.least > 0 ? 'fetched' : 'may have fetched'} ${formatAmount(bounds, 'record')} again`,
+  exits: describeExits,
   offlineMs: describeOutage,
 } satisfies Partial<Record<ClaimMeasure, (claim: Claim) => string>>;
 

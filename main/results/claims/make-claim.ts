@@ -5,10 +5,11 @@
 
 import type { BlindSpot, Claim, ClaimCause, ClaimMeasure, ClaimSubject } from '../../contract/claims.ts';
 import { isDurationKey } from '../../contract/measures.ts';
-import { atLeast, between, largestInterval, sumIntervals, type Interval } from '../../core/interval.ts';
+import { findLikelyMs, withEstimate, type Wait } from '../../contract/waits.ts';
+import { atLeast, largestInterval, sumIntervals } from '../../core/interval.ts';
 
 /** One observed pause, or one part of a count. */
-export type Reading = { readonly bounds: Interval; readonly cause: ClaimCause | null };
+export type Reading = { readonly bounds: Wait; readonly cause: ClaimCause | null };
 
 export type Evidence = {
   /** An empty list means that an observer was watching and saw nothing. Null means that none was watching. */
@@ -31,11 +32,12 @@ export function makeClaim<Measure extends ClaimMeasure>(
   const coverage = blindSpot ?? (isObserved ? 'complete' : 'notObserved');
   const [largest] = readings
     .filter(({ bounds, cause }) => bounds.most !== 0 && cause !== null)
-    .sort((one, other) => other.bounds.least - one.bounds.least);
-  const bounds = coverage === 'complete' ? seen : atLeast(seen.least);
+    .sort((one, other) => findLikelyMs(other.bounds) - findLikelyMs(one.bounds));
+  const proven = coverage === 'complete' ? seen : atLeast(seen.least);
+  const bounds = withEstimate(proven, largest?.bounds.estimate ?? 0);
   return { subject, measure, bounds, coverage, cause: largest?.cause ?? null };
 }
 
 function requireObstacle({ bounds, cause }: Reading): Reading {
-  return { bounds: cause === null ? between(0, bounds.most) : bounds, cause };
+  return { bounds: cause === null ? { least: 0, most: bounds.most } : bounds, cause };
 }

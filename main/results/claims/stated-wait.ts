@@ -1,42 +1,23 @@
-// Chooses the one duration that a result states for a client, so that its headline, table, cards and events agree.
+// Finds the claims behind the row of a client.
 
 import type { Claim, ClaimMeasure } from '../../contract/claims.ts';
 import type { ClientResult } from '../../contract/episode-views.ts';
-import { isUnknown, type Interval } from '../../core/interval.ts';
-import { announcedPauseMsMin } from '../../core/clients/pauses.ts';
-import { toStatedDuration } from './claim-words.ts';
+import { findLikelyMs } from '../../contract/waits.ts';
 
 /** From this length on, a pause needs attention. KafkaJS can give up on a send soon afterwards. */
 export const longPauseMsMin = 5000;
-const muchLongerFactor = 1.5;
 
-const replacedMeasures: Partial<Record<ClaimMeasure, ClaimMeasure>> = {
-  writesUnavailableMs: 'writesWaitedMs',
-  readsUnavailableMs: 'readsWaitedMs',
-};
+export const isWait = ({ measure }: Pick<Claim, 'measure'>): boolean =>
+  measure === 'writesWaitedMs' || measure === 'readsWaitedMs';
 
-/** Removes the pauses for which there is a wait. They remain for the JSON, and in the results of earlier versions. */
-export function dropReplacedPauses<Each extends Claim>(claims: readonly Each[]): readonly Each[] {
-  const keyOf = ({ subject }: Claim, measure: ClaimMeasure | undefined): string =>
-    `${measure} ${subject.kind} ${'name' in subject ? subject.name : ''}`;
-  const present = new Set(claims.map((each) => keyOf(each, each.measure)));
-  return claims.filter((each) => !present.has(keyOf(each, replacedMeasures[each.measure])));
-}
-
-export const isWritePause = ({ measure }: Pick<Claim, 'measure'>): boolean =>
-  measure === 'writesWaitedMs' || measure === 'writesUnavailableMs';
-
-export const isReadPause = ({ measure }: Pick<Claim, 'measure'>): boolean =>
-  measure === 'readsWaitedMs' || measure === 'readsUnavailableMs';
-
-/** Whether the period without a usable leader describes a producer better than its pause does. */
-export function outweighsPause({ bounds }: Pick<Claim, 'bounds'>, { bounds: pause }: Pick<Claim, 'bounds'>): boolean {
-  if (isUnknown(pause)) return bounds.least > 0;
-  // An upper bound of the period adds nothing to a pause that has one of its own.
-  const periodMs = pause.most === null ? toStatedDuration(bounds).valueMs : bounds.least;
-  // A producer whose records are known to have waited for less was idle for the rest of the period.
-  if (pause.most !== null && pause.most + announcedPauseMsMin <= periodMs) return false;
-  return periodMs >= muchLongerFactor * pause.least + announcedPauseMsMin;
+/**
+ * Whether a request of a producer was waiting at a silent leader, for a time that no broker could measure. The time in
+ * which it had no usable leader is then the only figure that shows how serious the failure was.
+ */
+export function isUnmeasuredStay({ subject, measure, bounds, cause }: Claim, claims: readonly Claim[]): boolean {
+  if (measure !== 'leaderUnusableMs' || cause?.kind !== 'heldRequest' || subject.kind !== 'producer') return false;
+  const wait = selectClientClaim({ role: subject.kind, name: subject.name }, claims, 'writesWaitedMs')?.bounds;
+  return wait !== undefined && 2 * findLikelyMs(wait) < bounds.least && 2 * (wait.most ?? Infinity) > bounds.least;
 }
 
 export function selectClientClaim(
@@ -58,24 +39,13 @@ export const warnsOfFailedSends = (claim: Claim | undefined): boolean => claim?.
 export const mayHaveFailedSends = (claim: Claim): boolean =>
   warnsOfFailedSends(claim) || claim.coverage === 'unseenTimeout';
 
-/** The results of earlier versions have only the pause. */
-export const selectWait = ({ writesWaitedMs, readsWaitedMs, pauseMs }: ClientResult): Interval =>
-  writesWaitedMs ?? readsWaitedMs ?? pauseMs;
-
-/** The results of earlier versions and the effects of drills have no claims, so their rows supply the pause. */
-export function selectStatedWait(
+/** The effects of a drill on the user's clients have no claims, so their rows supply the wait. */
+export function selectWait(
   client: ClientResult,
   claims: readonly Claim[] = [],
 ): Pick<Claim, 'measure' | 'bounds' | 'coverage'> {
-  const isGroup = client.role === 'group';
-  const waited = isGroup ? client.readsWaitedMs : client.writesWaitedMs;
-  const bounds = waited ?? client.pauseMs;
-  const measures = isGroup
-    ? (['readsWaitedMs', 'readsUnavailableMs'] as const)
-    : (['writesWaitedMs', 'writesUnavailableMs'] as const);
-  const measure = measures[waited === undefined ? 1 : 0];
+  const measure = client.role === 'group' ? 'readsWaitedMs' : 'writesWaitedMs';
+  const bounds = client.pauseMs;
   const coverage = bounds.most === null ? 'notObserved' : 'complete';
-  const pause = selectClientClaim(client, claims, measure) ?? ({ measure, bounds, coverage } as const);
-  const unusable = selectClientClaim(client, claims, 'leaderUnusableMs');
-  return unusable !== undefined && outweighsPause(unusable, pause) ? unusable : pause;
+  return selectClientClaim(client, claims, measure) ?? { measure, bounds, coverage };
 }

@@ -5,12 +5,15 @@ import { isExperimentTopic } from '../../contract/ownership.ts';
 import type { HarmCounts } from '../../contract/producer-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
 import { hasLostStorage } from '../claims/loss-cause.ts';
+import { findLikelyMs } from '../../contract/waits.ts';
+import { backoffMsMax } from '../../core/clients/pauses.ts';
 import { arrangeClaims } from './client-results.ts';
 import { makeEpisodeClaims } from './episode-claims.ts';
 import { gatherEvidence, type EpisodeEvidence } from './episode-evidence.ts';
 import { nodesOf, userTopicsOf, type ClusterState } from './episode-journal.ts';
 import { describeEpisodeResult, selectTotal } from './episode-result.ts';
 import { findEpisodeScope, type EpisodeScope, type ResultSources } from './episode-scope.ts';
+import { listBlockedWriters } from './open-blocks.ts';
 import { isRepeatable } from './repeatable-failures.ts';
 
 export type BuiltResult = { readonly result: FailureResultView; readonly evidence: EpisodeEvidence };
@@ -32,15 +35,21 @@ export function buildFailureResult(
 ): BuiltResult | null {
   const scope = findEpisodeScope(episode, sources);
   if (scope === null) return null;
-  const harm = compareWithLogs(scope, sources, isFinal);
+  const isCounted =
+    !isFinal &&
+    sources.nowMs > scope.toMs + backoffMsMax &&
+    listBlockedWriters(episode, sources.state.facts).length === 0;
+  const harm = compareWithLogs(scope, sources, isFinal || isCounted);
   const isAlwaysReported = isRequested || isCausedByUser(episode, sources) || areRecordsAtRisk(episode, harm, sources);
   const isReassignment = isCausedByReassignment(episode, sources);
   if (!isAlwaysReported && !isReassignment && !hasHungBroker(scope, sources)) return null;
 
-  const evidence = gatherEvidence(scope, sources, harm);
+  const evidence = gatherEvidence(scope, sources, harm, isFinal);
   const { clients, claims } = arrangeClaims(evidence, makeEpisodeClaims(evidence));
   const pauseMsMin = isReassignment ? 0 : unaskedPauseMsMin;
-  const hasHeldUpProducer = clients.some(({ role, pauseMs }) => role !== 'group' && pauseMs.least >= pauseMsMin);
+  const hasHeldUpProducer = clients.some(
+    ({ role, pauseMs }) => role !== 'group' && findLikelyMs(pauseMs) >= pauseMsMin,
+  );
   if (!isAlwaysReported && !hasHeldUpProducer) return null;
 
   const description = describeEpisodeResult(evidence, claims, clients, isReassignment);
@@ -57,6 +66,7 @@ export function buildFailureResult(
       clients,
       ...(byClientId && { byClientId }),
       totals,
+      ...(isCounted && { isCounted }),
       isFinal,
     },
     evidence,

@@ -2,6 +2,7 @@
 
 import type { ClientPeriod, Episode, Period } from '../../contract/episode-views.ts';
 import type { Gap, WriteVisit } from '../../contract/producer-views.ts';
+import { findLikelyMs } from '../../contract/waits.ts';
 import { findOnsetMs, lengthOf } from '../../contract/write-gaps.ts';
 import { groupBy } from '../../core/collections/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -10,7 +11,7 @@ import type { EpisodeEvidence, ReaderEvidence, WriterEvidence } from './episode-
 import { groupByPartition } from './leader-waits.ts';
 import { clipPeriods, durationOf, endOf, mergePeriods, periodBetween, subtractPeriods } from './periods.ts';
 import { findEarliestStartMs } from './producer-pauses.ts';
-import { listProvenWaits, mayReuseOffsets } from './read-claims.ts';
+import { listProvenWaits } from './read-claims.ts';
 import { measureWriteWaits } from './write-waits.ts';
 import { waitCauses } from '../../contract/client-history.ts';
 
@@ -102,13 +103,13 @@ export function listWriterPeriods(
   const earliestMs = findEarliestStartMs(episode);
   const waits = measureWriteWaits(writer, { episode, unmeasured });
   const ofGaps = waits
-    .filter(({ bounds, cause }) => cause !== null && bounds.least > 0)
+    .filter(({ bounds, cause }) => cause !== null && findLikelyMs(bounds) > 0)
     .flatMap(({ gap, bounds, topic, partition, stampedFromMs }) => {
       const { certain, requests, hasEnded, presentMs } = gap;
       const seenUntilMs = hasEnded ? certain.toMs : Math.min(presentMs, certain.toMs);
       // Without a rhythm, the producer may have been idle until its oldest record, even after the obstacle.
       const isStamped = stampedFromMs !== undefined && !exceedsRest(gap);
-      const onsetMs = Math.min(isStamped ? stampedFromMs : findOnsetMs(gap), seenUntilMs - bounds.least);
+      const onsetMs = Math.min(isStamped ? stampedFromMs : findOnsetMs(gap), seenUntilMs - findLikelyMs(bounds));
       const fromMs = Math.max(certain.fromMs, earliestMs, onsetMs);
       const pause = { fromMs, toMs: !hasEnded && writer.isBlocked ? null : seenUntilMs };
       const isWhole = isStamped || pause.toMs === null || requests === null || exceedsRest(gap);
@@ -131,7 +132,7 @@ export function listWriterPeriods(
 }
 
 /**
- * A group's periods are the waits behind its `readsWaitedMs`, and the outages of its partitions. An outage alone is no
+ * A group's periods are the waits behind its figure, and the outages of its partitions. An outage alone is no
  * wait, because a partition without a leader has nothing new to read.
  */
 export function listReaderPeriods(
@@ -147,20 +148,12 @@ export function listReaderPeriods(
     const hasMoved = own.some((each) => each.fromMs < toMs);
     return [
       ...label('noLeader', mergePeriods(own), pause),
-      ...label('rebalance', reader.rebalances, pause),
+      ...label('rebalance', reader.reads?.rebalances ?? [], pause),
       ...label(hasMoved ? 'notBack' : 'noRecords', [pause], pause),
     ];
   });
-  // Below the group's position, the high watermark does not show whether records wait, so a silence is no wait.
-  const silences = mayReuseOffsets(episode) ? reader.silences : [];
-  const silent = silences.map((period): ClientPeriod => ({ kind: 'noRecords', ...period }));
   const offline = reader.outages.map(({ fromMs, toMs }): ClientPeriod => ({ kind: 'noLeader', fromMs, toMs }));
-  // A leader that is only cut off from its clients is not down, so only the group's stall shows that it was affected.
-  const unreachable = reader.waits.flatMap(({ partition, obstacle, fromMs, untilMs, isOpen }) => {
-    const own = obstacle === null ? [] : mergePeriods(failovers.get(partition) ?? []);
-    return label('noLeader', own, periodBetween(fromMs, isOpen ? Infinity : untilMs));
-  });
-  const periods = resolveOverlaps([...parts, ...silent, ...offline, ...unreachable], unmeasured);
+  const periods = resolveOverlaps([...parts, ...offline], unmeasured);
   return toLane(markIdle(periods, parts), episode);
 }
 

@@ -2,12 +2,15 @@
 
 import type { ClientSubject } from '../../contract/claims.ts';
 import type { ClientResult } from '../../contract/episode-views.ts';
+import { findLikelyMs } from '../../contract/waits.ts';
+import { lengthOf } from '../../contract/write-gaps.ts';
 import { groupBy } from '../../core/collections/group-by.ts';
 import { mayBePositive, none, unknown, type Interval } from '../../core/interval.ts';
 import type { LiveClaim } from '../claims/claim-words.ts';
 import { findFailovers, listReaderPeriods, listWriterPeriods } from './client-periods.ts';
 import type { EpisodeEvidence, ReaderEvidence, WriterEvidence } from './episode-evidence.ts';
 import { findEarliestStartMs, locateGaps } from './producer-pauses.ts';
+import { listProvenWaits } from './read-claims.ts';
 import { findWaitBasis } from './write-waits.ts';
 
 export const subjectOf = ({ name, role }: ClientResult): ClientSubject => ({
@@ -57,8 +60,7 @@ function buildWriterRow(writer: WriterEvidence, evidence: EpisodeEvidence, claim
   return {
     name: isDemo ? 'Workload' : subject.name,
     role: isDemo ? 'workload' : 'producer',
-    pauseMs: selectBounds(claims, 'writesUnavailableMs'),
-    writesWaitedMs: selectBounds(claims, 'writesWaitedMs'),
+    pauseMs: selectBounds(claims, 'writesWaitedMs'),
     ...findWaitBasis(writer, evidence),
     ...locateGaps(writer, evidence.episode.startMs, evidence.unmeasured, findEarliestStartMs(evidence.episode)),
     failed: isDemo ? evidence.demoFailedRecords : count(rejections.reduce((sum, { requests }) => sum + requests, 0)),
@@ -70,18 +72,16 @@ function buildWriterRow(writer: WriterEvidence, evidence: EpisodeEvidence, claim
   };
 }
 
-function buildGroupRow(
-  { subject, stall }: ReaderEvidence,
-  { episode }: EpisodeEvidence,
-  claims: readonly LiveClaim[],
-): ClientResult {
+function buildGroupRow(reader: ReaderEvidence, evidence: EpisodeEvidence, claims: readonly LiveClaim[]): ClientResult {
+  const { subject } = reader;
+  const [longest] = listProvenWaits(reader, evidence).toSorted((one, other) => lengthOf(other) - lengthOf(one));
   return {
     name: subject.name,
     role: 'group',
-    pauseMs: selectBounds(claims, 'readsUnavailableMs'),
-    readsWaitedMs: selectBounds(claims, 'readsWaitedMs'),
+    ...(subject.service !== undefined && { service: subject.service }),
+    pauseMs: selectBounds(claims, 'readsWaitedMs'),
     fetchedAgain: selectBounds(claims, 'fetchedAgain'),
-    ...(stall?.obstacle && { pauseStartMs: Math.round(stall.fromMs - episode.startMs) || 0 }),
+    ...(longest && { pauseStartMs: Math.round(longest.fromMs - evidence.episode.startMs) || 0 }),
     failed: null,
     rejected: null,
     retried: null,
@@ -92,13 +92,12 @@ function buildGroupRow(
 
 /** The card has room for only the first rows: losses, duplicates, rejections, possible losses, pauses, then failures. */
 export function compareHarm(one: ClientResult, other: ClientResult): number {
-  const rank = ({ role, lost, duplicated, rejected, pauseMs, failed }: ClientResult): readonly number[] => [
+  const rank = ({ lost, duplicated, rejected, pauseMs, failed }: ClientResult): readonly number[] => [
     lost?.least ?? 0,
     duplicated?.least ?? 0,
     rejected?.most ?? 0,
     Number(mayBePositive(lost ?? none)),
-    // Every group of an offline partition has the same lower bound, so such rows must not displace a measured pause.
-    role === 'group' && pauseMs.most === null ? -1 : pauseMs.least,
+    findLikelyMs(pauseMs),
     pauseMs.most ?? pauseMs.least,
     failed ?? 0,
   ];

@@ -5,16 +5,16 @@ import type { Episode, PartitionOutage } from '../../contract/episode-views.ts';
 import type { ProducerInstance } from '../../contract/producer-views.ts';
 import { partitionName } from '../../core/ids.ts';
 import { listShared } from '../../contract/write-gaps.ts';
-import { atLeast, between, exactly, upTo, type Interval } from '../../core/interval.ts';
-import { recentMs, stallDurationMs } from '../../core/clients/pauses.ts';
+import { between, exactly, type Interval } from '../../core/interval.ts';
+import { recentMs } from '../../core/clients/pauses.ts';
 import type { LiveClaim } from '../claims/claim-words.ts';
 import { findLossCause } from '../claims/loss-cause.ts';
 import { makeClaim, type Reading } from '../claims/make-claim.ts';
 import { topicOf, toPartitionSubject } from '../claims/partition-subject.ts';
-import type { EpisodeEvidence, ReaderEvidence, WriterEvidence } from './episode-evidence.ts';
+import type { EpisodeEvidence, WriterEvidence } from './episode-evidence.ts';
 import type { LeaderWait } from './leader-waits.ts';
 import { durationOf, endOf } from './periods.ts';
-import { findEarliestStartMs, measureGaps, showsDelay, type MeasuredGap } from './producer-pauses.ts';
+import { showsDelay, type MeasuredGap } from './producer-pauses.ts';
 import { claimReads } from './read-claims.ts';
 import { overlapsAny } from './suspensions.ts';
 import { findExpiry, measureWriteWaits } from './write-waits.ts';
@@ -30,17 +30,21 @@ export function makeEpisodeClaims(evidence: EpisodeEvidence): readonly LiveClaim
     ...claimQuorumLoss(evidence.episode),
     ...[true, false].flatMap((areUsed) => claimOutage(evidence, areUsed)),
     ...evidence.writers.flatMap((writer) => claimWrites(writer, evidence)),
-    ...evidence.readers.flatMap((reader) => [claimFetchPause(reader, evidence), ...claimReads(reader, evidence)]),
+    ...evidence.readers.flatMap((reader) => claimReads(reader, evidence)),
+    ...evidence.exits.map(({ service, count, isGone }) =>
+      makeClaim({ kind: 'service', name: service }, 'exits', {
+        readings: [{ bounds: exactly(count), cause: null }],
+        blindSpots: [isGone && evidence.openCoverage],
+      }),
+    ),
   ];
 }
 
 function claimWrites(writer: WriterEvidence, evidence: EpisodeEvidence): LiveClaim[] {
-  const gaps = measureGaps(writer, findEarliestStartMs(evidence.episode), evidence.unmeasured);
   const waits = measureWriteWaits(writer, evidence);
-  const waited = claimWritePause('writesWaitedMs', waits, writer, evidence);
+  const waited = claimWait(waits, writer, evidence);
   return [
     ...claimRecords(writer, evidence, findExpiry(writer, waits, waited.coverage === 'complete')),
-    claimWritePause('writesUnavailableMs', gaps, writer, evidence),
     waited,
     claimUnusableLeader(writer, evidence),
   ];
@@ -159,13 +163,7 @@ function countRejected({ rejections, harms }: WriterEvidence): Interval {
   return between(Math.max(0, final - stored), Math.max(0, final + unconfirmed - stored));
 }
 
-/** Both measures come from the same gaps, so they have the same blind spots. */
-function claimWritePause(
-  measure: 'writesUnavailableMs' | 'writesWaitedMs',
-  gaps: readonly MeasuredGap[],
-  writer: WriterEvidence,
-  evidence: EpisodeEvidence,
-): LiveClaim {
+function claimWait(gaps: readonly MeasuredGap[], writer: WriterEvidence, evidence: EpisodeEvidence): LiveClaim {
   const { episode, unmeasured, areAllProducersObserved } = evidence;
   const { subject, instances, harms, leaderWaits } = writer;
   const startedDuringFailure = instances.some(({ firstSeenMs }) => firstSeenMs > episode.startMs);
@@ -177,11 +175,12 @@ function claimWritePause(
     bounds,
     cause: cause?.kind === 'unusableLeader' && queued.has(partitionName(topic, partition)) ? heldRequest : cause,
   }));
-  return makeClaim(subject, measure, {
+  return makeClaim(subject, 'writesWaitedMs', {
     readings: writer.isHidden && !gaps.some(showsDelay) ? null : readings,
     blindSpots: [
       findUnresolved(writer),
-      (writer.isBlocked || leaderWaits.some(({ toMs }) => toMs === null)) && 'inProgress',
+      writer.isBlocked && evidence.openCoverage,
+      leaderWaits.some(({ toMs }) => toMs === null) && 'inProgress',
       listShared(instances, episode.startMs).length > 0 && 'sharedIdentity',
       ...gaps.map(({ blindSpot }) => blindSpot),
       unmeasured.length > 0 && instances.length > 0 && 'suspended',
@@ -238,34 +237,3 @@ function mayHaveGivenUp(
         !resumed.some((each) => partitionName(topic, each.partition) === partition && each.gap.toMs > fromMs),
     );
 }
-
-function claimFetchPause(reader: ReaderEvidence, { episode, unmeasured }: EpisodeEvidence): LiveClaim {
-  const { subject, stall, waits, outages, isAttributable, hasFetchedAgain, isBlocked } = reader;
-  const ended = waits.filter(({ isOpen }) => !isOpen);
-  // The group may have been busy for a part of a wait, so only its stall is a lower bound.
-  const readings: Reading[] = ended.map((each) => ({
-    bounds: upTo(Math.round(each.untilMs - each.fromMs)),
-    cause: null,
-  }));
-  if (stall !== undefined) {
-    const durationMs = Math.round(stallDurationMs(stall));
-    const isGrowing = !stall.hasResumed && !(isAttributable && ended.length === waits.length);
-    readings.push({ bounds: isGrowing ? toOpenBounds(durationMs) : exactly(durationMs), cause: stall.obstacle });
-  }
-  for (const outage of outages.filter((each) => !overlapsAny(each, unmeasured)))
-    readings.push({ bounds: exactly(durationOf(outage, 0)), cause: unusableLeader });
-  const isWaiting = isBlocked || ended.length < waits.length;
-  return makeClaim(subject, 'readsUnavailableMs', {
-    readings,
-    blindSpots: [
-      isWaiting && (episode.endMs === null ? 'inProgress' : 'notObserved'),
-      !isAttributable && 'anonymousFetch',
-      unmeasured.length > 0 && 'suspended',
-      !hasFetchedAgain && 'notObserved',
-    ],
-  });
-}
-
-/** A stall that has not ended is rounded down, so that the result is not published again for every sample. */
-const toOpenBounds = (durationMs: number): Interval =>
-  atLeast(durationMs < 1000 ? durationMs : durationMs - (durationMs % 1000));

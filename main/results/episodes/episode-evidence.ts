@@ -12,16 +12,17 @@ import type {
   WriteRejection,
   WriteVisit,
 } from '../../contract/producer-views.ts';
-import { nameWriter, type WriterName } from '../../contract/service-views.ts';
+import { listGroupServices, nameWriter, type WriterName } from '../../contract/service-views.ts';
 import { groupBy } from '../../core/collections/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
+import { between, sumIntervals, type Interval } from '../../core/interval.ts';
 import { isHighwaterClientId } from '../../core/clients/own-clients.ts';
-import { aftermathMs, recentMs, stallMsMin } from '../../core/clients/pauses.ts';
+import { aftermathMs, recentMs, resumeMsMax, stallMsMin } from '../../core/clients/pauses.ts';
 import type { EpisodeScope, ResultSources } from './episode-scope.ts';
 import type { ReadEvidence } from './group-reads.ts';
-import type { FetchStall, GroupReading } from './group-stalls.ts';
 import { findLeaderWaits, type LeaderWait } from './leader-waits.ts';
 import { listBlockedWriters } from './open-blocks.ts';
+import type { ServiceExit } from './service-exits.ts';
 
 /** The writes of one service or client id, on the paths that the episode touched. */
 export type WriterEvidence = {
@@ -35,20 +36,21 @@ export type WriterEvidence = {
   leaderWaits: readonly LeaderWait[];
   rejections: WriteRejection[];
   harms: HarmCounts['clients'][number][];
+  /** The periods in which the groups of its service were receiving records. */
+  inputs: readonly Period[];
   isBlocked: boolean;
   /** Whether it writes to an offline partition or over a slow link, where no broker sees a write wait. */
   isHidden: boolean;
 };
 
 /** A group that stalled, or whose partitions failed so that a stall may have gone unobserved. */
-export type ReaderEvidence = GroupReading & {
+export type ReaderEvidence = {
   readonly subject: ClientSubject;
-  readonly stall: FetchStall | undefined;
   /** The offsets that it received and its waits for them. Null if its fetches cannot be identified. */
   readonly reads: ReadEvidence | null;
   /** Whether a fault may have kept a response from it after a broker had sent it. */
   readonly mayMissResponses: boolean;
-  /** The ended outages of its partitions whose leaders were down. Empty unless its fetches can be attributed. */
+  /** The outages of its partitions, without the parts in which it still received records. */
   readonly outages: readonly PartitionOutage[];
   /** Whether one of its partitions is still offline. */
   readonly isBlocked: boolean;
@@ -60,6 +62,9 @@ export type EpisodeEvidence = {
   /** The same writes by client id. Absent if every writer's name is its client id. */
   readonly writersByClientId?: readonly Readonly<WriterEvidence>[];
   readonly readers: readonly ReaderEvidence[];
+  readonly exits: readonly ServiceExit[];
+  /** The coverage of a wait or an absence that has not ended. */
+  readonly openCoverage: 'inProgress' | 'notRecovered' | 'notObserved';
   /** These totals include the records of unknown clients. */
   readonly totals: Pick<HarmCounts, 'lost' | 'duplicated' | 'limits'>;
   readonly usedTopics: ReadonlySet<string>;
@@ -70,7 +75,12 @@ export type EpisodeEvidence = {
   readonly demoFailedRecords: number | null;
 };
 
-export function gatherEvidence(scope: EpisodeScope, sources: ResultSources, harm: HarmCounts): EpisodeEvidence {
+export function gatherEvidence(
+  scope: EpisodeScope,
+  sources: ResultSources,
+  harm: HarmCounts,
+  isFinal: boolean,
+): EpisodeEvidence {
   const { episode, unmeasured, before } = scope;
   // A client learns of a change only with its next request, so errors can follow the recovery.
   const untilMs = Math.min(scope.toMs + aftermathMs, scope.nextMs);
@@ -89,12 +99,15 @@ export function gatherEvidence(scope: EpisodeScope, sources: ResultSources, harm
       ),
     }));
   const hasServices = harm.services !== undefined || costs.instances.some(({ service }) => service !== undefined);
+  const hasTimedOut = Math.min(sources.nowMs, scope.nextMs) > (episode.endMs ?? Infinity) + resumeMsMax;
   return {
     episode,
     writers: gatherBy(nameWriter, harm.services ?? harm.clients),
     ...(hasServices && { writersByClientId: gatherBy(({ clientId }) => clientId, harm.clients) }),
     readers: gatherReaders(scope, sources),
-    totals: harm,
+    exits: sources.exits.find(scope.fromMs, scope.nextMs, scope.after.facts.services),
+    openCoverage: isFinal ? (hasTimedOut ? 'notRecovered' : 'notObserved') : 'inProgress',
+    totals: { limits: harm.limits, lost: narrowTotal(harm, 'lost'), duplicated: narrowTotal(harm, 'duplicated') },
     usedTopics: new Set([...costs.instances, ...read].map(({ topic }) => topic)),
     unmeasured,
     areAllProducersObserved: costs.isComplete,
@@ -102,9 +115,26 @@ export function gatherEvidence(scope: EpisodeScope, sources: ResultSources, harm
   };
 }
 
+/**
+ * The total is counted by client id, which cannot distinguish the equal records of two services. Their own counts can, so
+ * they narrow it. The total also has the records of unknown clients, which belong to no service.
+ */
+function narrowTotal(harm: HarmCounts, measure: 'lost' | 'duplicated'): Interval {
+  const total = harm[measure];
+  if (harm.services === undefined) return total;
+  const ofServices = sumIntervals(harm.services.map((each) => each[measure]));
+  const ofClients = sumIntervals(harm.clients.map((each) => each[measure]));
+  const least = Math.max(total.least, ofServices.least);
+  if (total.most === null || ofServices.most === null || ofClients.most === null) return atLeastOf(least, total.most);
+  return atLeastOf(least, Math.min(total.most, ofServices.most + Math.max(0, total.most - ofClients.most)));
+}
+
+const atLeastOf = (least: number, most: number | null): Interval =>
+  between(least, most === null ? null : Math.max(least, most));
+
 function gatherWriters(
   scope: EpisodeScope,
-  { state }: ResultSources,
+  { state, reads }: ResultSources,
   costs: ProducerCosts,
   harms: HarmCounts['clients'],
   nameOf: (writer: WriterName) => string,
@@ -137,7 +167,12 @@ function gatherWriters(
   for (const each of selectGaps(scope, costs.gaps)) writerOf(each)?.gaps.push(each);
   const { visits = [] } = costs;
   for (const each of visits) if (paths.hasMoved(each)) writerOf(each)?.visits.push(each);
-  for (const writer of writers.values()) writer.leaderWaits = findLeaderWaits(writer, episode, visits);
+  for (const writer of writers.values()) {
+    writer.leaderWaits = findLeaderWaits(writer, episode, visits);
+    const names = new Set(writer.instances.map(nameWriter));
+    const groupIds = (state.facts.services ?? []).flatMap((each) => (names.has(each.name) ? each.groupIds : []));
+    writer.inputs = groupIds.flatMap((groupId) => reads.listServed(groupId));
+  }
   for (const each of costs.rejections) if (paths.affectsWrites(each)) writerOf(each)?.rejections.push(each);
   for (const each of harms) writerOf(each)?.harms.push(each);
   for (const { subject, clientId } of listBlockedWriters(episode, state.facts)) {
@@ -149,7 +184,7 @@ function gatherWriters(
 
 function createWriter(subject: ClientSubject): WriterEvidence {
   const observations = { instances: [], acks: [], gaps: [], visits: [], leaderWaits: [], rejections: [], harms: [] };
-  return { subject, ...observations, isBlocked: false, isHidden: false };
+  return { subject, ...observations, inputs: [], isBlocked: false, isHidden: false };
 }
 
 /** A gap that begins after the episode still belongs to it if the producer had to find a new leader. */
@@ -163,59 +198,38 @@ function selectGaps({ episode, paths, toMs, nextMs }: EpisodeScope, gaps: readon
   });
 }
 
-/** A quiet cluster is sampled rarely, so the samples can miss much of an outage in which a group certainly could not fetch. */
-function findDownLeaders({ outages, failures }: Episode): readonly PartitionOutage[] {
-  return outages.filter(
-    ({ fromMs, toMs, previousLeader }) =>
-      (toMs ?? fromMs) - fromMs >= stallMsMin &&
-      failures.some(
-        ({ kind, brokerId, atMs }) =>
-          brokerId === previousLeader &&
-          atMs === fromMs &&
-          (kind === 'killed' || kind === 'powerLost' || kind === 'frozen'),
-      ),
-  );
-}
-
-function gatherReaders(scope: EpisodeScope, { stalls, reads: allReads }: ResultSources): ReaderEvidence[] {
+function gatherReaders(scope: EpisodeScope, { reads: allReads }: ResultSources): ReaderEvidence[] {
   const { episode, before, after, paths } = scope;
-  const longestStalls = stalls.findLongest(scope.fromMs, scope.toMs, scope.unmeasured);
   const activeIds = new Set(after.groups.filter(({ members }) => members.length > 0).map(({ groupId }) => groupId));
   const isPlanned = episode.failures.every(({ kind }) => kind === 'stopped');
   const failed = new Set([
     ...episode.outages.map(({ partition }) => partition),
     ...(isPlanned ? [] : episode.elections.map(({ of }) => of)),
   ]);
-  const offline = new Set(episode.outages.flatMap(({ partition, toMs }) => (toMs === null ? partition : [])));
-  const outages = groupBy(findDownLeaders(episode), ({ partition }) => partition);
+  const outagesByPartition = groupBy(episode.outages, ({ partition }) => partition);
+  const untilMs = Math.min(scope.toMs + aftermathMs, scope.nextMs);
   return before.groups.flatMap((group) => {
     const { groupId, members, partitions } = group;
     if (members.length === 0 || isExperimentGroup(before.facts, groupId) || !paths.affectsGroup(group)) return [];
-    const stall = longestStalls.get(groupId);
-    const mayHaveStalled = partitions.some(
-      (each) => failed.has(partitionName(each.topic, each.partition)) || paths.hasSlowLink(each),
-    );
-    const untilMs = Math.min(scope.toMs + aftermathMs, scope.nextMs);
+    // A failed follower holds back the high watermark until it has left the ISR.
+    const mayHaveWaited =
+      (!isPlanned && episode.isrShrinks > 0) ||
+      partitions.some((each) => failed.has(partitionName(each.topic, each.partition)) || paths.hasSlowLink(each));
     const reads = allReads.find(groupId, scope.fromMs, untilMs, scope.nextMs);
     const wasHarmed =
       reads !== null && (reads.repeats.length > 0 || reads.waits.some((each) => each.toMs - each.fromMs >= stallMsMin));
-    // A group whose members have left is affected only if it was seen to stall before that.
-    if (stall === undefined && !wasHarmed && !(mayHaveStalled && activeIds.has(groupId))) return [];
-    const reading = stalls.findReading(groupId, scope.fromMs, untilMs);
-    const isAttributable = reading.isAttributable && !paths.mayWithholdResponses();
+    // A group whose members have left is affected only if it was seen to wait before that.
+    if (!wasHarmed && !(mayHaveWaited && activeIds.has(groupId))) return [];
+    const outages = partitions.flatMap(
+      (each) => outagesByPartition.get(partitionName(each.topic, each.partition)) ?? [],
+    );
+    const [owner, other] = listGroupServices(groupId, after.facts.services);
     return {
-      ...reading,
-      outages: isAttributable
-        ? partitions
-            .flatMap((each) => outages.get(partitionName(each.topic, each.partition)) ?? [])
-            .flatMap((outage) => allReads.excludeReads(groupId, outage) ?? [])
-        : [],
-      subject: { kind: 'group', name: groupId },
-      stall,
+      subject: { kind: 'group', name: groupId, ...(owner && !other && { service: owner.name }) },
       reads,
+      outages: reads === null ? [] : outages.flatMap((outage) => allReads.excludeReads(groupId, outage) ?? []),
       mayMissResponses: paths.mayWithholdRecords(group),
-      isAttributable,
-      isBlocked: partitions.some((each) => offline.has(partitionName(each.topic, each.partition))),
+      isBlocked: outages.some(({ toMs }) => toMs === null),
     };
   });
 }

@@ -9,7 +9,6 @@ import { capitalize, formatCount, formatList, plural } from '../../core/text/for
 import { createNodeNamer } from '../../core/nodes.ts';
 import { maxObservedProducers } from '../../core/clients/own-clients.ts';
 import { blindSpotTexts, describeClaim, type LiveClaim } from '../claims/claim-words.ts';
-import { dropReplacedPauses } from '../claims/stated-wait.ts';
 import type { EpisodeEvidence } from './episode-evidence.ts';
 import { findTakeovers, formatBrokers, findUncleanReturns, isFirstTerm, isReturn } from './episode-words.ts';
 import { joinCauses, listCauses } from './failure-causes.ts';
@@ -91,11 +90,10 @@ function listFailureClauses(episode: Episode, isReassignment: boolean): readonly
 /** Returns every text of a result that states a claim. Its `sentences` are the last ones of the result. */
 export function describeClaims(
   episode: Episode,
-  all: readonly LiveClaim[],
+  claims: readonly LiveClaim[],
   clients: readonly ClientResult[],
   isReassignment = false,
 ): Omit<EpisodeResult, 'caveat' | 'hasLoss' | 'mayHaveLoss'> {
-  const claims = dropReplacedPauses(all);
   const lost = selectTotal(claims, 'lost');
   const ranked = rankClaims(claims, episode);
   const outages = ranked.slice(1).filter(({ subject }) => subject.kind === 'partitions');
@@ -120,7 +118,7 @@ export function describeClaims(
 
 function listCaveats(evidence: EpisodeEvidence, claims: readonly LiveClaim[]): readonly string[] {
   const { least, most } = selectTotal(claims, 'lost').bounds;
-  const hasWritePause = claims.some(({ measure, bounds }) => measure === 'writesUnavailableMs' && bounds.most !== 0);
+  const hasWritePause = claims.some(({ measure, bounds }) => measure === 'writesWaitedMs' && bounds.most !== 0);
   return [
     evidence.unmeasured.length > 0 && blindSpotTexts.suspended,
     most !== null && most > least && 'Some acknowledgements may not have reached their clients.',
@@ -130,7 +128,7 @@ function listCaveats(evidence: EpisodeEvidence, claims: readonly LiveClaim[]): r
       'A producer’s wait is a gap between its acknowledgements, narrowed by the timestamps of its records where those can be trusted. Inside the client, a record may have waited longer or expired.',
     claims.some(({ measure }) => measure === 'leaderUnusableMs') &&
       'A producer may have been idle while it had no usable leader.',
-    claims.some(({ measure }) => measure === 'readsUnavailableMs') &&
+    claims.some(({ measure }) => measure === 'readsWaitedMs') &&
       'The brokers see only fetches. A group can keep processing records that it had already fetched.',
     ...caveatBlindSpots.map((each) => claims.some(({ coverage }) => coverage === each) && blindSpotTexts[each]),
   ].filter((text) => text !== false);

@@ -6,14 +6,14 @@ import type { JournalEvent } from '../../contract/views.ts';
 import { ClientPaths } from './client-paths.ts';
 import type { ClusterState, EpisodeJournal } from './episode-journal.ts';
 import type { GroupReads } from './group-reads.ts';
-import type { GroupStalls } from './group-stalls.ts';
+import type { ServiceExits } from './service-exits.ts';
 import type { Suspensions } from './suspensions.ts';
 
 export type ResultSources = {
   readonly journal: EpisodeJournal;
   readonly account: ProducerAccount;
-  readonly stalls: GroupStalls;
   readonly reads: GroupReads;
+  readonly exits: ServiceExits;
   readonly suspensions: Suspensions;
   readonly drillSteps: readonly JournalEvent[];
   readonly state: ClusterState;

@@ -1,14 +1,15 @@
 // Attributes the brokers' responses to groups during a failure, and gathers how long readable records waited for each
 // group and which it was sent again. `partition-reads.ts` measures one partition. No clock is read.
 
-import type { PartitionOutage } from '../../contract/episode-views.ts';
-import { isDemoMember, isExperimentGroup } from '../../contract/ownership.ts';
-import type { GroupView } from '../../contract/views.ts';
+import type { PartitionOutage, Period } from '../../contract/episode-views.ts';
+import { isRebalancing } from '../../contract/group-status.ts';
+import { isDemoMember, isExperimentGroup, type Ownership } from '../../contract/ownership.ts';
+import type { ServiceView } from '../../contract/service-views.ts';
+import type { GroupView, PartitionView } from '../../contract/views.ts';
 import type { GroupFetchSource } from '../../core/clients/deliveries.ts';
 import { stallMsMin } from '../../core/clients/pauses.ts';
 import type { LatestRead, Read } from '../../core/clients/reads.ts';
 import { partitionName } from '../../core/ids.ts';
-import type { ReadingSample } from './group-stalls.ts';
 import { PartitionReads, type ReadWait, type ReceivedOffset, type Repeat } from './partition-reads.ts';
 import { durationOf, subtractPeriods } from './periods.ts';
 
@@ -22,9 +23,18 @@ export type ReadEvidence = {
   readonly repeats: readonly Repeat[];
   /** How far it had received each partition, under each of its leaders. */
   readonly received: readonly ReceivedOffset[];
+  readonly rebalances: readonly Period[];
 };
 
-type Sample = ReadingSample & {
+type Sample = {
+  readonly nowMs: number;
+  readonly groups: Iterable<GroupView>;
+  readonly services: readonly ServiceView[];
+  readonly ownership: Ownership;
+  readonly isDemoRunning: boolean;
+  readonly partitions: ReadonlyMap<string, PartitionView>;
+  /** The names of the partitions that are offline. */
+  readonly offline: ReadonlySet<string>;
   /** The brokers whose responses may not reach their clients. */
   readonly unreliableIds: readonly number[];
 };
@@ -38,11 +48,12 @@ type Reader = {
   readonly earlierWaitsMs: number[][];
   /** For how long records had waited when the first failure began. */
   unreadForMs: number;
-  /** The latest sample at which it had members. */
+  /** The latest sample at which it had members, or a running process that may join again. */
   presentMs: number;
   hasRead: boolean;
   ambiguousMs: number;
   rebalancedMs: number;
+  readonly rebalances: { readonly fromMs: number; toMs: number | null }[];
 };
 
 /** A process's fetch can be reported before its coordinator reports that it has joined a group. */
@@ -53,9 +64,10 @@ const unreliableForMs = 500;
 const habitMs = 60_000;
 /** A wait counts as usual up to this multiple of the longest earlier one. */
 const usualFactor = 1.5;
-/** The result waits for a group without members for this long, because a client such as KafkaJS restarts by itself. */
+/** Without a known process, a group that has lost its members is awaited for this long. KafkaJS restarts by itself. */
 const restartMsMax = 10_000;
 const measurementsKept = 20;
+const rebalancesMax = 100;
 
 export class GroupReads {
   readonly #fetches: GroupFetchSource;
@@ -76,7 +88,6 @@ export class GroupReads {
   observe(sample: Sample, failureMs: number): void {
     const { nowMs, partitions, offline } = sample;
     const source = this.#fetches.reads;
-    if (source === undefined) return;
     if (!this.#isMeasuring) this.#measured = [...this.#measured, { fromMs: failureMs, toMs: nowMs }];
     this.#isMeasuring = true;
     this.#sampledMs = nowMs;
@@ -102,11 +113,14 @@ export class GroupReads {
   }
 
   /** Returns whether the group is measured. */
-  #addGroup({ groupId, members, partitions, state }: GroupView, { ownership, isDemoRunning, nowMs }: Sample): boolean {
+  #addGroup({ groupId, members, partitions, state }: GroupView, sample: Sample): boolean {
+    const { ownership, isDemoRunning, services, nowMs } = sample;
     // A demo that is stopped while its coordinator is down remains a member until its session expires.
     const active = members.filter(({ clientId }) => isDemoRunning || !isDemoMember(ownership, groupId, clientId));
     const known = this.#readers.get(groupId);
-    if (known !== undefined && state !== 'Stable') known.rebalancedMs = nowMs;
+    if (known !== undefined) trackRebalances(known, state, nowMs);
+    const isRunning = services.some(({ groupIds, exitedMs }) => exitedMs === null && groupIds.includes(groupId));
+    if (known !== undefined && isRunning) known.presentMs = nowMs;
     if (active.length === 0 || isExperimentGroup(ownership, groupId)) return known !== undefined;
     const reader: Reader = known ?? {
       groupId,
@@ -118,6 +132,7 @@ export class GroupReads {
       hasRead: false,
       ambiguousMs: -Infinity,
       rebalancedMs: -Infinity,
+      rebalances: [],
     };
     this.#readers.set(groupId, reader);
     reader.presentMs = nowMs;
@@ -137,8 +152,7 @@ export class GroupReads {
     if (typeof groupIds !== 'string' && groupIds.size > 0)
       return { owners: readers.filter(({ groupId }) => groupIds.has(groupId)), isCertain: true };
     const named = readers.filter(({ clientIds }) => clientIds.has(clientId));
-    const lacksProcess = ({ groupId }: Reader): boolean =>
-      this.#fetches.listFetchers(groupId, clientId).includes(clientId);
+    const lacksProcess = ({ groupId }: Reader): boolean => this.#fetches.lacksProcess(groupId, clientId);
     if (groupIds === 'unresolved') return { owners: named, isCertain: named.every(lacksProcess) };
     return { owners: named.filter(lacksProcess), isCertain: groupIds === 'hidden' };
   }
@@ -167,7 +181,8 @@ export class GroupReads {
     failureMs: number,
   ): PartitionReads | null {
     const view = partitions.get(name);
-    const possible = (this.#fetches.reads?.listLatest(name) ?? [])
+    const possible = this.#fetches.reads
+      .listLatest(name)
       .map((latest) => ({ latest, ...this.#findOwners(latest.read) }))
       .filter(({ owners }) => owners.includes(reader))
       .sort((one, other) => other.latest.read.lastMs - one.latest.read.lastMs);
@@ -212,12 +227,12 @@ export class GroupReads {
   }
 
   /** Whether a group that was reading before the failure has yet to receive records that were readable before a time. */
-  isWaitingSince(atMs: number): boolean {
-    return [...this.#readers.values()].some((reader) => {
-      if (this.#sampledMs - reader.presentMs > restartMsMax || reader.ambiguousMs > -Infinity) return false;
-      const { waits, wasStalled } = this.#listWaits(reader);
-      return !wasStalled && waits.some(({ end, proven }) => end !== 'read' && proven !== null && proven.fromMs < atMs);
-    });
+  isWaitingSince(groupId: string, atMs: number): boolean {
+    const reader = this.#readers.get(groupId);
+    if (reader === undefined || reader.ambiguousMs > -Infinity) return false;
+    if (this.#sampledMs - reader.presentMs > restartMsMax) return false;
+    const { waits, wasStalled } = this.#listWaits(reader);
+    return !wasStalled && waits.some(({ end, proven }) => end !== 'read' && proven !== null && proven.fromMs < atMs);
   }
 
   /**
@@ -242,14 +257,21 @@ export class GroupReads {
         .filter((each) => each.toMs > fromMs && each.fromMs <= untilMs)
         .map((each) => {
           const proven = each.proven && clip(each.proven);
-          const end = each.toMs > nextMs ? 'read' : each.end;
+          const end = each.toMs > nextMs ? 'cut' : each.end;
           return { ...clip(each), end, proven: proven !== null && proven.toMs > proven.fromMs ? proven : null };
         }),
       repeats: partitions
         .flatMap(({ repeats, unreported }) => (hasRejoined ? [...repeats, ...unreported] : repeats))
         .filter(({ atMs }) => atMs >= fromMs && atMs <= nextMs),
       received: partitions.flatMap(({ received }) => received),
+      rebalances: reader.rebalances.map((each) => ({ ...each })),
     };
+  }
+
+  /** Returns the periods in which the group was receiving records from any partition. */
+  listServed(groupId: string): readonly Period[] {
+    const partitions = [...(this.#readers.get(groupId)?.partitions.values() ?? [])];
+    return partitions.flatMap((each) => each?.served ?? []).map((each) => ({ ...each }));
   }
 
   /** Returns the longest part of an outage in which the group received nothing from its partition. */
@@ -257,8 +279,8 @@ export class GroupReads {
     const served = this.#readers.get(groupId)?.partitions.get(outage.partition)?.served ?? [];
     const reads = served.map(({ fromMs, toMs }) => ({ fromMs, toMs: Math.max(toMs, fromMs + 1) }));
     return subtractPeriods(outage, reads)
-      .filter((part) => durationOf(part, part.fromMs) >= stallMsMin)
-      .sort((one, other) => durationOf(other, 0) - durationOf(one, 0))[0];
+      .filter((part) => durationOf(part, this.#sampledMs) >= stallMsMin)
+      .sort((one, other) => durationOf(other, this.#sampledMs) - durationOf(one, this.#sampledMs))[0];
   }
 
   /** Infinity ends the measurement. */
@@ -271,6 +293,14 @@ export class GroupReads {
     this.#unmatched = [];
     this.#readers.clear();
     this.#readersByPartition.clear();
-    this.#fetches.reads?.stopCollecting();
+    this.#fetches.reads.stopCollecting();
   }
+}
+
+function trackRebalances(reader: Reader, state: GroupView['state'], nowMs: number): void {
+  if (state !== 'Stable') reader.rebalancedMs = nowMs;
+  const latest = reader.rebalances.at(-1);
+  if (latest?.toMs === null && !isRebalancing(state)) latest.toMs = nowMs;
+  else if (latest?.toMs !== null && isRebalancing(state)) reader.rebalances.push({ fromMs: nowMs, toMs: null });
+  if (reader.rebalances.length > rebalancesMax) reader.rebalances.shift();
 }

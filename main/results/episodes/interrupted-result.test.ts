@@ -38,11 +38,11 @@ test.each<[string, LiveClaim[]]>([
   ['Losses are unknown.', [total('lost', upTo(5))]],
   ['Producers lost at least 48 acknowledged records.', [total('lost', exactly(48))]],
   ['Producers wrote at least 2 duplicates.', [total('lost', none), total('duplicated', exactly(2))]],
-  ['pay was still paused at the stop.', ongoing(pay, 'writesUnavailableMs', atLeast(2000))],
-  ['pay had not reached a new leader at the stop.', ongoing(pay, 'leaderUnusableMs', unknown)],
+  ['pay was still paused at the stop.', ongoing(pay, 'writesWaitedMs', atLeast(2000))],
+  ['pay exited and did not return.', ongoing({ kind: 'service', name: 'pay' }, 'exits', atLeast(1))],
   [
-    'Group “audit” could not fetch for ≥ 2.0 s.',
-    ongoing({ kind: 'group', name: 'audit' }, 'readsUnavailableMs', atLeast(2000)),
+    'Group “audit” left records unread for ≥ 2.0 s.',
+    ongoing({ kind: 'group', name: 'audit' }, 'readsWaitedMs', atLeast(2000)),
   ],
   ['2 partitions of orders were offline at the stop.', ongoing(partitions, 'offlineMs', unknown)],
   ['The quorum was still lost at the stop.', ongoing({ kind: 'quorum' }, 'offlineMs', unknown)],
@@ -68,4 +68,14 @@ test('the next launch mentions a recent result that was interrupted, and no othe
   );
   expect(describeInterruptedResult({ earlierResults, wallMs: 3_600_000 })).toBe('');
   expect(describeInterruptedResult({ earlierResults: [final], wallMs: 60_000 })).toBe('');
+});
+
+test('a result that only followed a service keeps its exact counts at a stop', () => {
+  const claims = [
+    total('lost', exactly(48)),
+    ...ongoing({ kind: 'service', name: 'pay' }, 'exits', atLeast(1)).slice(1),
+  ];
+  const facts = { startWallMs: 1, claims, clients: [], caveat: '', hasLoss: true, mayHaveLoss: false, isFinal: false };
+  const { headline } = interrupt({ ...describeClaims(episode, claims, []), ...facts, isCounted: true }, episode);
+  expect(headline).toBe('Producers lost 48 acknowledged records. pay exited and did not return.');
 });

@@ -22,16 +22,19 @@ export function describeInterruptedResult({
   return `The previous launch ended during a failure. ${result.summary}`;
 }
 
-/** The last writes before the stop were not compared with the logs, so their counts become lower bounds. */
-function interruptClaim(claim: LiveClaim): LiveClaim {
+/** Unless the result already had its counts, the last writes were not compared with the logs, so those become lower bounds. */
+function interruptClaim(claim: LiveClaim, hasCounts: boolean): LiveClaim {
   const { measure, bounds, coverage }: Claim = claim;
   if (coverage === 'inProgress') return { ...claim, coverage: 'interrupted' };
   const isCounted =
     coverage === 'complete' && (measure === 'lost' || measure === 'duplicated' || measure === 'fetchedAgain');
-  return isCounted ? { ...claim, bounds: atLeast(bounds.least), coverage: 'notObserved' } : claim;
+  return isCounted && !(hasCounts && measure !== 'fetchedAgain')
+    ? { ...claim, bounds: atLeast(bounds.least), coverage: 'notObserved' }
+    : claim;
 }
 
-function interruptRow(row: ClientResult): ClientResult {
+function interruptRow(row: ClientResult, hasCounts: boolean): ClientResult {
+  if (hasCounts && row.role !== 'group') return row;
   const widen = (counted: Interval | null): Interval | null => counted && atLeast(counted.least);
   return {
     ...row,
@@ -44,10 +47,11 @@ function interruptRow(row: ClientResult): ClientResult {
 
 export function interrupt(result: StoredResult, episode: Episode): StoredResult {
   const { startWallMs, sentences, caveat, hasLoss, mayHaveLoss, byClientId } = result;
-  const clients = result.clients.map(interruptRow);
+  const hasCounts = result.isCounted === true;
+  const clients = result.clients.map((row) => interruptRow(row, hasCounts));
   const earlierClaims = result.claims?.filter(isLiveClaim) ?? [];
   const outdated = describeClaims(episode, earlierClaims, result.clients).sentences;
-  const claims = earlierClaims.map(interruptClaim);
+  const claims = earlierClaims.map((claim) => interruptClaim(claim, hasCounts));
   // The stop ends the episode, so no count is stated as one that can still grow.
   const words = describeClaims({ ...episode, endMs: episode.endMs ?? episode.startMs }, claims, clients);
   return {
@@ -61,8 +65,8 @@ export function interrupt(result: StoredResult, episode: Episode): StoredResult 
     clients,
     ...(byClientId && {
       byClientId: {
-        clients: byClientId.clients.map(interruptRow),
-        claims: byClientId.claims.filter(isLiveClaim).map(interruptClaim),
+        clients: byClientId.clients.map((row) => interruptRow(row, hasCounts)),
+        claims: byClientId.claims.filter(isLiveClaim).map((claim) => interruptClaim(claim, hasCounts)),
       },
     }),
     isFinal: true,

@@ -74,3 +74,21 @@ test('a record that is sent again may have waited since its first response, whic
   reads.add(range(100, 101, 2700), 0, false);
   expect(reads.waits).toMatchObject([{ fromMs: 700, toMs: 2700, proven: null }]);
 });
+
+test('a wait lasts until the last response if the group fetches all the earlier ones again', () => {
+  const reads = new PartitionReads('payments-2', { toOffset: 35, lastMs: 0 }, 0);
+  // KafkaJS handles one record of each response while its coordinator is down, and later rejoins at its commit.
+  const responses = [
+    [1440, 35, 40],
+    [1800, 36, 42],
+    [3400, 37, 46],
+    [9000, 40, 65],
+    [31_500, 35, 140],
+  ] as const;
+  for (const [atMs, fromOffset, toOffset] of responses) {
+    reads.observe({ highWatermark: toOffset, leaderEpoch: 0 } as PartitionView, 35, false, atMs - 300);
+    reads.add({ fromOffset, toOffset, firstMs: atMs, lastMs: atMs }, 0, false);
+  }
+  expect(reads.waits.filter(({ isRepeated }) => isRepeated)).toEqual([]);
+  expect(reads.waits.map(({ proven }) => proven)).toContainEqual({ fromMs: 1140, toMs: 31_500 });
+});

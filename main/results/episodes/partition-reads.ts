@@ -4,8 +4,9 @@
 // that has records. A response is doubtful if it may not have reached the group. It ends the proven part of a wait, but
 // not the wait itself, unless the group later continues after it.
 //
-// A client can discard a response, as KafkaJS does while it has no coordinator. If records that waited are sent again, or
-// the group gets only earlier records instead, no broker can tell when their wait began or ended.
+// A client can discard a response, as KafkaJS does while it has no coordinator. A response therefore does not end a wait if
+// the group stalls again and then fetches all of it once more, because it has got no further. If records that waited are
+// sent again in any other way, no broker can tell when their wait began or ended.
 
 import type { PartitionView } from '../../contract/views.ts';
 import { pauseMsMin, stallMsMin } from '../../core/clients/pauses.ts';
@@ -18,8 +19,8 @@ export type ReadWait = {
   readonly toMs: number;
   /** The part in which they certainly did, or null if there is none. */
   readonly proven: { readonly fromMs: number; readonly toMs: number } | null;
-  /** `deserted` means that the group has had no members since `toMs`. */
-  readonly end: 'read' | 'open' | 'deserted';
+  /** `deserted` means that the group has had no consumer since `toMs`, and `cut` that the next failure began then. */
+  readonly end: 'read' | 'open' | 'deserted' | 'cut';
   /** Set if an earlier response seemed to end this wait, but the client may have discarded that response. */
   readonly isRepeated?: true;
 };
@@ -74,6 +75,8 @@ export class PartitionReads {
   /** The samples beyond `#position` at which the high watermark had grown. */
   #steps: Step[] = [];
   #delayed: readonly Delayed[] = [];
+  /** The latest proven wait, with the start and the time of the response that ended it, until the group has read on. */
+  #unsettled: { readonly wait: ReadWait; readonly fromOffset: number; readonly endedMs: number } | null = null;
   /** The doubtful responses since `#readMs`, and the time of the first. */
   #doubtful: readonly { readonly range: ServedRange; readonly leaderEpoch: number }[] = [];
   #doubtfulMs = Infinity;
@@ -84,7 +87,8 @@ export class PartitionReads {
   #confirmedOffset = 0;
   #awaitsCommits: boolean;
   #view: PartitionView | undefined;
-  #isOffline = false;
+  /** The sample since which the partition has been offline, or Infinity. */
+  #offlineMs = Infinity;
 
   /** `last` is the latest response before the measurement began. */
   constructor(partition: string, last: Omit<ServedRange, 'fromOffset' | 'firstMs'>, leaderEpoch: number) {
@@ -139,8 +143,11 @@ export class PartitionReads {
     // The client may have discarded the last response, in which case its records have waited since then.
     const fromMs = isSentAgain ? Math.min(readableMs, this.#readMs) : readableMs;
     if (delayed !== undefined) this.#extendWait(delayed, firstMs);
+    this.#settle(fromOffset, firstMs, lastMs);
     if (firstMs - fromMs >= pauseMsMin) {
-      this.waits = [...this.waits, this.#toWait(fromMs, first?.atMs, firstMs, 'read')].slice(-entriesMax);
+      const wait = this.#toWait(fromMs, first?.atMs, firstMs, 'read');
+      this.waits = [...this.waits, wait].slice(-entriesMax);
+      if (wait.proven !== null) this.#unsettled ??= { wait, fromOffset, endedMs: firstMs };
       const endOffset = toOffset > this.#position ? toOffset : (this.#steps.at(-1)?.highWatermark ?? toOffset);
       const waited = { fromOffset: Math.max(fromOffset, this.#position), toOffset: endOffset, fromMs };
       this.#delayed = [...this.#delayed, waited].slice(-stepsMax);
@@ -150,6 +157,22 @@ export class PartitionReads {
     this.#steps = unread === undefined ? later : [{ ...unread, atMs: lastMs, leaderEpoch }, ...later];
     [this.#position, this.#readMs, this.#readEpoch, this.#doubtfulMs] = [toOffset, lastMs, leaderEpoch, Infinity];
     this.#confirmedOffset = 0;
+  }
+
+  /** Continues the latest wait if a response repeats all that the group has received since, and drops it once it reads on. */
+  #settle(fromOffset: number, firstMs: number, lastMs: number): void {
+    if (this.#unsettled === null) return;
+    const { wait, fromOffset: stalledOffset, endedMs } = this.#unsettled;
+    if (fromOffset >= this.#position) {
+      if (lastMs - endedMs >= stallMsMin) this.#unsettled = null;
+      return;
+    }
+    this.#unsettled = { ...this.#unsettled, endedMs: firstMs };
+    if (fromOffset > stalledOffset) return;
+    const isJoined = (each: ReadWait): boolean => each.isRepeated === true && each.toMs > wait.fromMs;
+    const fromMs = Math.min(wait.fromMs, ...this.waits.filter(isJoined).map((each) => each.fromMs));
+    const whole = this.#toWait(fromMs, wait.proven?.fromMs, firstMs, 'read');
+    this.waits = [...this.waits.filter((each) => !isJoined(each)), whole].slice(-entriesMax);
   }
 
   /** Adds a wait without a proven part for a response with offsets whose wait an earlier response seemed to end. */
@@ -187,7 +210,7 @@ export class PartitionReads {
   }
 
   observe(view: PartitionView | undefined, committed: number | null, isOffline: boolean, nowMs: number): void {
-    [this.#view, this.#isOffline] = [view, isOffline];
+    [this.#view, this.#offlineMs] = [view, isOffline ? Math.min(this.#offlineMs, nowMs) : Infinity];
     if (committed !== null && this.#committed !== null && committed > this.#committed) {
       this.#confirm(committed);
       if (committed < this.#position) this.#busyMs = nowMs;
@@ -210,7 +233,9 @@ export class PartitionReads {
     // A failed leader may have sent its last records without reporting that, so only later records certainly wait.
     const current = unread.filter(({ leaderEpoch }) => leaderEpoch === this.#view?.leaderEpoch);
     const proof = this.#view?.leaderEpoch === this.#readEpoch ? first : current[1];
-    return this.#toWait(first.atMs, this.#isOffline ? undefined : proof?.atMs, Math.max(first.atMs, toMs), end);
+    const untilMs = Math.max(first.atMs, toMs);
+    const { proven } = this.#toWait(first.atMs, proof?.atMs, Math.min(untilMs, this.#offlineMs - stallMsMin), end);
+    return { partition: this.#partition, fromMs: first.atMs, toMs: untilMs, proven, end };
   }
 
   #toWait(fromMs: number, provenMs: number | undefined, toMs: number, end: ReadWait['end']): ReadWait {

@@ -20,7 +20,7 @@ export type ProvenWait = {
 };
 
 /** Whether a log may have lost committed records, so that other records now have their offsets. */
-export const mayReuseOffsets = (episode: Episode): boolean => episode.uncleanElections !== 0 || hasLostStorage(episode);
+const mayReuseOffsets = (episode: Episode): boolean => episode.uncleanElections !== 0 || hasLostStorage(episode);
 
 /**
  * Whether that applies to one of the group's own partitions. A log cannot shrink while its leader keeps running, and a
@@ -65,8 +65,10 @@ export function claimReads(reader: ReaderEvidence, evidence: EpisodeEvidence): L
     return { bounds: between(leastMs, Math.max(provenMs, Math.round(wait.toMs - wait.fromMs))), cause };
   });
   const isWaiting = isBlocked || reads?.waits.some(({ end }) => end !== 'read') === true;
+  const isSeenWaiting = listProvenWaits(reader, evidence).some(({ isOpen }) => isOpen);
   const blindSpots = [
     reads === null && 'anonymousFetch',
+    isSeenWaiting && evidence.openCoverage,
     isWaiting && (episode.endMs === null ? 'inProgress' : 'notObserved'),
   ] as const;
   const isUncertain = mayMissResponses || mayReuseOwnOffsets(reader, episode, failed);

@@ -7,7 +7,7 @@ import { rankClaims } from './result-headline.ts';
 
 const pause = (name: string, bounds: Interval): LiveClaim => ({
   subject: { kind: 'producer', name },
-  measure: 'writesUnavailableMs',
+  measure: 'writesWaitedMs',
   bounds,
   coverage: bounds.most === null ? 'sharedIdentity' : 'complete',
   cause: null,

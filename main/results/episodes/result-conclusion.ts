@@ -1,6 +1,5 @@
 // Writes the conclusion of a live result: a headline about the clients, one sentence of cause, and a warning about failed sends.
 
-import type { Claim } from '../../contract/claims.ts';
 import type {
   ClientPeriod,
   ClientResult,
@@ -14,7 +13,7 @@ import { createNodeNamer } from '../../core/nodes.ts';
 import { announcedPauseMsMin } from '../../core/clients/pauses.ts';
 import { formatSubject, isOngoing, type LiveClaim } from '../claims/claim-words.ts';
 import { explainLoss } from '../claims/loss-cause.ts';
-import { isReadPause, isWritePause, selectClientClaim, warnsOfFailedSends } from '../claims/stated-wait.ts';
+import { isWait, selectClientClaim, warnsOfFailedSends } from '../claims/stated-wait.ts';
 import { findFailovers } from './client-periods.ts';
 import {
   findLongestRepairWait,
@@ -25,7 +24,7 @@ import {
 } from './episode-words.ts';
 import { durationOf, isWithin, mergePeriods } from './periods.ts';
 import { describeLossMechanism } from './loss-mechanism.ts';
-import { describeSoFar, findNotedPause, haveSameFigure, isWriteWait, warnOfLongerWaits } from './result-headline.ts';
+import { describeSoFar, findNotedPause, haveSameFigure, isUnrecovered, warnOfLongerWaits } from './result-headline.ts';
 
 export type ConclusionFacts = {
   readonly episode: Episode;
@@ -38,42 +37,56 @@ export type ConclusionFacts = {
   readonly failure: string;
 };
 
-/** The headline names a producer without quotation marks, and keeps its spelling at the start of a sentence. */
+const unrecoveredNamedMax = 2;
+
+/** The headline names a service without quotation marks, and keeps its spelling at the start of a sentence. */
 function toSentence(clause: string, { subject }: LiveClaim): string {
   const quoted = formatSubject(subject);
-  const isNamed = subject.kind === 'producer' && subject.name !== '';
-  return `${isNamed ? capitalize(clause).replace(quoted, () => subject.name) : capitalize(clause)}.`;
+  const sentence = `${capitalize(clause)}.`;
+  return quoted.startsWith('“') ? sentence.replace(quoted, () => quoted.slice(1, -1)) : sentence;
 }
 
 export function writeConclusion(facts: ConclusionFacts): Pick<EpisodeResult, 'headline' | 'cause'> {
-  const { episode, claims, ranked, lost } = facts;
-  const continuing =
-    claims.find((claim) => isWritePause(claim) && isOngoing(claim)) ??
-    claims.find(
-      ({ measure, bounds, coverage }: Claim) =>
-        measure === 'readsWaitedMs' && bounds.least > 0 && isOngoing({ coverage }),
-    );
+  const { episode, claims, lost } = facts;
+  // A service that is gone or has not resumed gets one sentence, which replaces those about its waits.
+  const byService = groupBy(facts.ranked.filter(isUnrecovered), ({ subject }) => formatSubject(subject));
+  const unrecovered = [...byService.values()].flatMap(([first]) => first ?? []);
+  const isStatable = (claim: LiveClaim): boolean =>
+    !isUnrecovered(claim) && !(isWait(claim) && byService.has(formatSubject(claim.subject)));
+  const ranked = facts.ranked.filter(isStatable);
+  const [continuing] = claims
+    .filter((claim) => isWait(claim) && isOngoing(claim) && isStatable(claim))
+    .filter(({ measure, bounds }) => measure === 'writesWaitedMs' || bounds.least > 0)
+    .sort((one, other) => other.bounds.least - one.bounds.least);
   // A pause that has ended must not be the headline while another one continues.
   const isDisplaced = (claim: LiveClaim): boolean =>
     continuing !== undefined && !isOngoing(claim) && claim.measure.endsWith('Ms');
-  const current = ranked.filter((claim) => !isDisplaced(claim));
-  const worst = current[0] ?? continuing ?? lost;
-  const effects = [worst, ...(worst.measure.endsWith('Ms') ? [] : [continuing ?? findNotedPause(ranked) ?? []].flat())];
+  const worst = ranked.find((claim) => !isDisplaced(claim)) ?? continuing ?? lost;
+  const pause = worst.measure.endsWith('Ms') ? undefined : (continuing ?? findNotedPause(ranked));
   const statesLoss =
     haveSameFigure(worst, lost) || (worst.measure === 'lost' && worst.bounds.least === lost.bounds.least);
-  const stated = statesLoss ? effects : lost.bounds.most === 0 ? [lost, ...effects] : [...effects, lost];
-  const describe = (claim: LiveClaim): string =>
-    `${claim === lost && worst.measure === 'lost' && !statesLoss ? 'in all, ' : ''}${describeSoFar(claim, episode)}`;
-  const sentences = stated.flatMap((claim) => [
-    toSentence(describe(claim), claim),
+  const isSum = worst.measure === 'lost' && !statesLoss;
+  const describe = (claim: LiveClaim): string[] => [
+    toSentence(`${claim === lost && isSum ? 'in all, ' : ''}${describeSoFar(claim, episode)}`, claim),
     ...[warnOfLongerWaits(claim, claims) ?? []].flat(),
-  ]);
+  ];
+  // The losses lead, unless they are only possible and something else is certain.
+  const losses = worst.measure === 'lost' ? [worst, ...(isSum ? [lost] : [])] : lost.bounds.most === 0 ? [lost] : [];
+  const others = [worst, pause ?? [], statesLoss ? [] : lost].flat().filter((claim) => !losses.includes(claim));
+  const unnamedCount = unrecovered.length - unrecoveredNamedMax;
+  const sentences = [
+    ...losses.flatMap(describe),
+    ...unrecovered.slice(0, unrecoveredNamedMax).flatMap(describe),
+    ...(unnamedCount > 0 ? [`${plural(unnamedCount, 'other service is', 'other services are')} not back either.`] : []),
+    ...others.flatMap(describe),
+  ];
+  const restarted = claims.filter((claim) => claim.measure === 'exits' && !isUnrecovered(claim));
   const unanswered = findUnanswered(claims);
-  const warning = unanswered && toSentence(describeUnanswered(unanswered, claims), unanswered);
-  return {
-    headline: sentences.join(' '),
-    cause: [explain(worst, facts), warning ?? []].flat().join(' '),
-  };
+  const notes = [
+    ...restarted.slice(0, unrecoveredNamedMax).flatMap(describe),
+    ...(unanswered ? [toSentence(describeUnanswered(unanswered, claims), unanswered)] : []),
+  ];
+  return { headline: sentences.join(' '), cause: [explain(worst, facts), ...notes].join(' ') };
 }
 
 function explain(worst: LiveClaim, facts: ConclusionFacts): string {
@@ -90,8 +103,10 @@ function explain(worst: LiveClaim, facts: ConclusionFacts): string {
     return toSentence(`${name} sent records again whose first attempt had already been stored`, worst);
   if (worst.measure === 'rejected' && worst.cause?.kind === 'error')
     return `The leader responded with ${worst.cause.error}.`;
-  const isWait = isWriteWait(worst) || isReadPause(worst);
-  const row = isWait ? clients.find((each) => selectClientClaim(each, [worst], worst.measure)) : undefined;
+  const row =
+    isWait(worst) || worst.measure === 'leaderUnusableMs'
+      ? clients.find((each) => selectClientClaim(each, [worst], worst.measure))
+      : undefined;
   const ownPart = row && explainOwnPart(worst, row.periods ?? [], facts);
   if (ownPart) return toSentence(ownPart, worst);
   const isUnmoved = episode.outages.length === 0 && episode.elections.every(({ of }) => of === 'quorum');

@@ -2,6 +2,7 @@
 
 import type { Claim, ClaimMeasure } from '../../contract/claims.ts';
 import type { Episode, EpisodeResult } from '../../contract/episode-views.ts';
+import { findLikelyMs } from '../../contract/waits.ts';
 import { capitalize } from '../../core/text/format.ts';
 import { isUnknown } from '../../core/interval.ts';
 import {
@@ -12,25 +13,16 @@ import {
   toStatedDuration,
   type LiveClaim,
 } from '../claims/claim-words.ts';
-import { isReadPause, isWritePause, longPauseMsMin, outweighsPause } from '../claims/stated-wait.ts';
+import { isUnmeasuredStay, isWait, longPauseMsMin } from '../claims/stated-wait.ts';
 import { findTakeovers } from './episode-words.ts';
 
 type Rank = (claim: LiveClaim, episode: Episode) => boolean;
 
-const durationMeasures: readonly ClaimMeasure[] = [
-  'offlineMs',
-  'readsWaitedMs',
-  'readsUnavailableMs',
-  'writesWaitedMs',
-  'writesUnavailableMs',
-  'leaderUnusableMs',
-];
+const durationMeasures: readonly ClaimMeasure[] = ['offlineMs', 'readsWaitedMs', 'writesWaitedMs', 'leaderUnusableMs'];
 
-export const isWriteWait = (claim: LiveClaim): boolean => isWritePause(claim) || claim.measure === 'leaderUnusableMs';
-
-/** The waits of producers and of groups compete for the headline by their length. */
-const isWait = ({ measure }: Pick<Claim, 'measure'>): boolean =>
-  measure === 'readsWaitedMs' || measure === 'leaderUnusableMs' || isWritePause({ measure });
+/** Whether a service is gone, or had not resumed when the result stopped following it. */
+export const isUnrecovered = (claim: Claim): boolean =>
+  claim.measure === 'exits' ? claim.coverage !== 'complete' : isWait(claim) && claim.coverage === 'notRecovered';
 
 const isCertain = ({ bounds }: LiveClaim): boolean => bounds.least > 0;
 const isPossible = ({ bounds }: LiveClaim): boolean => (bounds.most ?? 0) > 0;
@@ -47,57 +39,40 @@ const hasStopped: Rank = ({ coverage, cause }, { endMs }) =>
  */
 const ranks: readonly (readonly [LiveClaim['measure'] | 'wait', Rank])[] = [
   ['lost', isCertain],
+  ['exits', isUnrecovered],
+  ['wait', isUnrecovered],
   ['offlineMs', (claim) => isOngoing(claim) && claim.subject.kind === 'quorum'],
   ['offlineMs', (claim) => isOngoing(claim) && isUsed(claim)],
   ['duplicated', isCertain],
   ['rejected', isCertain],
   // A change of leaders fails the writes that wait for their followers as a matter of course.
   ['failedButWritten', (claim, episode) => isCertain(claim) && findTakeovers(episode).length === 0],
-  ['wait', (claim, episode) => isWritePause(claim) && hasStopped(claim, episode)],
-  ['leaderUnusableMs', isOngoing],
-  ['wait', (claim) => isCertain(claim) && !isOngoing(claim)],
+  ['wait', hasStopped],
+  ['wait', (claim) => findLikelyMs(claim.bounds) > 0 && !isOngoing(claim)],
   ['offlineMs', isUsed],
   ['lost', isPossible],
   ['duplicated', isPossible],
   ['rejected', isPossible],
-  ['readsUnavailableMs', isCertain],
   ['offlineMs', ({ subject }) => subject.kind === 'partitions'],
   ['offlineMs', isCertain],
 ];
 
-/** Keeps either a producer's pause or its period without a usable leader. */
-function keepStatedWaits(claims: readonly LiveClaim[], episode: Episode): readonly LiveClaim[] {
-  const pauses = new Map(claims.flatMap((each) => (isWritePause(each) ? [[each.subject, each]] : [])));
-  const isOffline = episode.outages.some(({ toMs }) => toMs === null);
-  const dropped = new Set(
-    claims.flatMap((claim) => {
-      const pause = claim.measure === 'leaderUnusableMs' ? pauses.get(claim.subject) : undefined;
-      if (pause === undefined || hasStopped(pause, episode)) return pause ? claim : [];
-      // While a partition is offline, there is no new leader to reach.
-      if (isOngoing(claim)) return isOffline ? claim : [];
-      return outweighsPause(claim, pause) ? pause : claim;
-    }),
-  );
-  return claims.filter((claim) => !dropped.has(claim));
-}
-
-/**
- * A wait counts with the figure that its row shows, unless that is only an upper bound. A producer without a usable
- * leader may have been idle, so that time counts only half unless a request of it waited.
- */
-function weigh({ measure, bounds, cause }: LiveClaim): number {
-  const { sign, valueMs } = toStatedDuration(bounds);
-  if (measure !== 'leaderUnusableMs') return isWait({ measure }) && sign === '≈' ? valueMs : bounds.least;
-  return Math.max(bounds.least / (cause?.kind === 'heldRequest' ? 1 : 2), (bounds.most ?? 0) / 4);
+/** A wait counts with the figure that its row shows, unless that is only an upper bound. */
+function weigh(claim: LiveClaim): number {
+  const { sign, valueMs } = toStatedDuration(claim.bounds);
+  return isWait(claim) && sign === '≈' ? valueMs : findLikelyMs(claim.bounds);
 }
 
 /** Within a rank, a client comes before the total of all producers, and then the larger figure comes first. */
 export function rankClaims(claims: readonly LiveClaim[], episode: Episode): readonly LiveClaim[] {
-  const sorted = keepStatedWaits(claims, episode).toSorted(
+  const sorted = claims.toSorted(
     (one, other) => Number(isTotal(one)) - Number(isTotal(other)) || weigh(other) - weigh(one),
   );
+  const waits = sorted.filter((each) => isWait(each) || isUnmeasuredStay(each, claims));
   const ranked = ranks.flatMap(([measure, applies]) =>
-    sorted.filter((each) => (measure === 'wait' ? isWait(each) : each.measure === measure) && applies(each, episode)),
+    (measure === 'wait' ? waits : sorted.filter((each) => each.measure === measure)).filter((each) =>
+      applies(each, episode),
+    ),
   );
   return [...new Set(ranked)];
 }
@@ -130,33 +105,34 @@ export function writeHeadline(
   if (haveSameFigure(worst, lost)) return { summary };
   const total = describeSoFar(lost, episode);
   const lossNote = worst.measure === 'lost' ? `In all, ${total}.` : `${capitalize(total)}.`;
-  const statesDuration = durationMeasures.includes(worst.measure) && isCertain(worst) && !isOngoing(worst);
+  const statesDuration =
+    durationMeasures.includes(worst.measure) && findLikelyMs(worst.bounds) > 0 && !isOngoing(worst);
   return { summary, lossNote, ...(statesDuration && { statedMs: toStatedDuration(worst.bounds).valueMs }) };
 }
 
 /** Returns the longest pause if it needs attention, and the headline is about something else, which must not hide it. */
 export function findNotedPause(ranked: readonly LiveClaim[]): LiveClaim | undefined {
-  const pause = ranked.find((claim) => isWait(claim) && !isOngoing(claim) && claim.bounds.least >= longPauseMsMin);
+  const pause = ranked.find(
+    (claim) => isWait(claim) && !isOngoing(claim) && findLikelyMs(claim.bounds) >= longPauseMsMin,
+  );
   return pause === ranked[0] ? undefined : pause;
 }
 
 /** One client's upper bound reads like the worst case. Returns a warning if it does not hold for the other clients. */
 export function warnOfLongerWaits(stated: LiveClaim | undefined, claims: readonly LiveClaim[]): string | undefined {
-  if (stated === undefined || !(isWriteWait(stated) || isReadPause(stated))) return undefined;
+  if (stated === undefined || !isWait(stated)) return undefined;
   const { sign, valueMs } = toStatedDuration(stated.bounds);
-  const isComparable = isWriteWait(stated) ? isWritePause : isReadPause;
   const mayBeLonger = (each: LiveClaim): boolean =>
-    isComparable(each) && each.subject !== stated.subject && (each.bounds.most ?? Infinity) > valueMs;
+    each.measure === stated.measure && each.subject !== stated.subject && (each.bounds.most ?? Infinity) > valueMs;
   if (sign !== '≤' || !claims.some(mayBeLonger)) return undefined;
-  return `Other ${isWriteWait(stated) ? 'producers' : 'groups'} may have waited longer.`;
+  return `Other ${stated.measure === 'writesWaitedMs' ? 'producers' : 'groups'} may have waited longer.`;
 }
 
 /** The note names no client, because the summary may be about another process with the same client id. */
 export function writePauseNote(ranked: readonly LiveClaim[]): string | undefined {
   const pause = findNotedPause(ranked);
-  if (pause !== undefined && isReadPause(pause)) return `${capitalize(describeClaim(pause))}.`;
-  const verb = pause?.measure === 'leaderUnusableMs' ? 'had no usable leader' : 'paused';
-  return pause && `A producer ${verb} for ${formatPause(pause.bounds)}.`;
+  if (pause?.measure === 'readsWaitedMs') return `${capitalize(describeClaim(pause))}.`;
+  return pause && `A producer paused for ${formatPause(pause.bounds)}.`;
 }
 
 const sentencesPerMeasureMax = 3;
@@ -174,5 +150,7 @@ export function listOutcomes(
     .flatMap((measure) => claims.filter((each) => each.measure === measure && isTotal(each)))
     .filter(({ measure, bounds }) => measure === 'lost' || bounds.most !== 0)
     .map((total) => ranked.find((each) => isCertain(each) && haveSameFigure(each, total)) ?? total);
-  return [...others, ...totals].map((claim) => `${capitalize(describeSoFar(claim, episode))}.`);
+  return [...claims.filter(({ measure }) => measure === 'exits'), ...others, ...totals].map(
+    (claim) => `${capitalize(describeSoFar(claim, episode))}.`,
+  );
 }

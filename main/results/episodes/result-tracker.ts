@@ -10,26 +10,22 @@ import type { ProducerAccount } from '../../contract/producer-views.ts';
 import { resultsMax } from '../../contract/stored-results.ts';
 import { type ClusterDelta, type ClusterView, type JournalEvent } from '../../contract/views.ts';
 import { assert } from '../../core/assert.ts';
-import { fetchesByClientId, LatestDeliveries } from '../../core/clients/deliveries.ts';
+import type { GroupFetchSource } from '../../core/clients/deliveries.ts';
 import { partitionName } from '../../core/ids.ts';
 import { none, unknown } from '../../core/interval.ts';
-import { aftermathMs } from '../../core/clients/pauses.ts';
+import { aftermathMs, backoffMsMax, resumeMsMax } from '../../core/clients/pauses.ts';
 import { buildFailureResult, awaitsRetry } from './build-result.ts';
 import type { EpisodeEvidence } from './episode-evidence.ts';
 import { isRelevantToEpisodes } from './episode-input.ts';
 import { advanceState, EpisodeJournal, nodesOf, type ClusterState } from './episode-journal.ts';
 import { GroupReads } from './group-reads.ts';
 import { listBlockedWriters } from './open-blocks.ts';
-import { GroupStalls } from './group-stalls.ts';
+import { ServiceExits } from './service-exits.ts';
 import { Suspensions } from './suspensions.ts';
-import type { ResultSources } from './episode-scope.ts';
+import { findEpisodeScope, type ResultSources } from './episode-scope.ts';
 import { UserImpactObserver } from './user-impact.ts';
 
 const drillStepsMax = 500;
-/** With its default retries, KafkaJS can wait this long before it sends a record again. */
-const backoffMsMax = 12_000;
-/** A result waits this long for a group that has yet to read again. */
-const rejoinMsMax = 20_000;
 /** A large cluster is analyzed less often: each millisecond between two analyses pays for this many observations. */
 const observationsPerMs = 10;
 /** A slow link gives every write a gap. A result with many gaps is rebuilt less often, so that reports are still read. */
@@ -44,12 +40,17 @@ const emptyAccount: ProducerAccount = {
   ledger: { findHarm: () => ({ clients: [], lost: unknown, duplicated: none, limits: [] }), release: () => undefined },
 };
 
+const noFetches: GroupFetchSource = {
+  reads: { listLatest: () => [], take: () => [], stopCollecting: () => undefined },
+  lacksProcess: () => true,
+};
+
 export class FailureResultTracker {
   /** The evidence behind each result, from which its claims can be made again. */
   readonly evidence = new WeakMap<FailureResultView, EpisodeEvidence>();
   #state: ClusterState;
   readonly #journal = new EpisodeJournal();
-  readonly #stalls: GroupStalls;
+  readonly #exits = new ServiceExits();
   readonly #reads: GroupReads;
   readonly #suspensions = new Suspensions();
   readonly #account: ProducerAccount;
@@ -69,10 +70,10 @@ export class FailureResultTracker {
   #finished: readonly FailureResultView[] = [];
   #unfinished: readonly FailureResultView[] = [];
 
-  constructor(view: ClusterView, fetches = fetchesByClientId(new LatestDeliveries()), account = emptyAccount) {
+  constructor(view: ClusterView, fetches = noFetches, account = emptyAccount) {
     const { brokers, topics, partitions, groups, events: _events, ...facts } = view;
     this.#state = advanceState({ facts, brokers, topics, groups, partitions: new Map() }, { number: 0, partitions });
-    this.#stalls = new GroupStalls(fetches);
+    this.#exits.observe(view.services ?? [], view.monotonicMs);
     this.#reads = new GroupReads(fetches);
     this.#account = account;
   }
@@ -134,6 +135,7 @@ export class FailureResultTracker {
     if (failure !== undefined && before.facts.state !== 'starting' && before.facts.state !== 'stopping')
       this.#journal.addBaseline(failure.monotonicMs, before);
     this.#state = after;
+    if (delta.cluster?.services) this.#exits.observe(delta.cluster.services, after.facts.monotonicMs);
     if (this.isTracking) {
       if (this.#journal.add(delta, events, before)) this.#isOutdated = true;
       this.#suspensions.observe(this.#nowMs, events);
@@ -178,12 +180,11 @@ export class FailureResultTracker {
       ownership: facts,
       isDemoRunning: facts.workload.running,
       partitions: new Map(partitions.map((each) => [partitionName(each.topic, each.partition), each])),
-      producers: facts.producers ?? [],
+      services: facts.services ?? [],
       offline: new Set(
         this.#episodes.at(-1)?.outages.flatMap(({ partition, toMs }) => (toMs === null ? partition : [])),
       ),
     };
-    this.#stalls.observe(sample);
     this.#reads.observe({ ...sample, unreliableIds: listUnreliableBrokers(this.#state) }, this.trackedFromMs ?? nowMs);
     const isHealthy =
       facts.faults.length === 0 &&
@@ -229,10 +230,17 @@ export class FailureResultTracker {
     if (endMs === null || this.#nowMs <= endMs + aftermathMs) return false;
     if (this.#account.isBehind?.(this.#nowMs, endMs + aftermathMs) === true) return false;
     const hasNextFailure = this.#journal.baselines.some(({ failureMs }) => failureMs > endMs);
-    if (hasNextFailure) return true;
-    if (this.#nowMs <= endMs + rejoinMsMax && this.#reads.isWaitingSince(endMs + aftermathMs)) return false;
-    const isBackingOff = this.#nowMs <= endMs + backoffMsMax && awaitsRetry(episode, this.#sourcesOf(episode));
-    return !isBackingOff && listBlockedWriters(episode, this.#state.facts).length === 0;
+    if (hasNextFailure || this.#nowMs > endMs + resumeMsMax) return true;
+    const sources = this.#sourcesOf(episode);
+    const { facts } = this.#state;
+    const exits = this.#exits.find(episode.startMs, Infinity, facts.services);
+    if (exits.some(({ isGone, lastMs }) => isGone || this.#nowMs <= lastMs + aftermathMs)) return false;
+    const groups = findEpisodeScope(episode, sources)?.before.groups ?? [];
+    const isReadAwaited = groups.some(
+      ({ groupId, members }) => members.length > 0 && this.#reads.isWaitingSince(groupId, endMs + aftermathMs),
+    );
+    const isBackingOff = this.#nowMs <= endMs + backoffMsMax && awaitsRetry(episode, sources);
+    return !isReadAwaited && !isBackingOff && listBlockedWriters(episode, facts).length === 0;
   }
 
   /** Stores the results of the oldest episodes, and drops the observations that only they needed. */
@@ -254,7 +262,6 @@ export class FailureResultTracker {
 
   #startAt(baseline: EpisodeJournal['baselines'][number] | undefined): void {
     const fromMs = this.#journal.startAt(baseline);
-    this.#stalls.startAt(fromMs);
     this.#reads.startAt(fromMs);
     this.#episodes = this.#episodes.filter(({ endMs }) => (endMs ?? Infinity) >= fromMs);
   }
@@ -269,7 +276,7 @@ export class FailureResultTracker {
     return {
       journal: this.#journal,
       account: this.#account,
-      stalls: this.#stalls,
+      exits: this.#exits,
       reads: this.#reads,
       suspensions: this.#suspensions,
       drillSteps: this.#drillSteps,

@@ -3,6 +3,7 @@
 import type { ClientResult, FailureResultView, UserImpact } from '../../contract/episode-views.ts';
 import type { ProducerAccount } from '../../contract/producer-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
+import { withEstimate } from '../../contract/waits.ts';
 import { formatList, plural } from '../../core/text/format.ts';
 import { groupBy } from '../../core/collections/group-by.ts';
 import {
@@ -111,7 +112,11 @@ function addRows(one: ClientResult, other: ClientResult): ClientResult {
   return {
     name: one.name,
     role: one.role,
-    pauseMs: largestInterval([one.pauseMs, other.pauseMs]),
+    ...(one.service !== undefined && { service: one.service }),
+    pauseMs: withEstimate(
+      largestInterval([one.pauseMs, other.pauseMs]),
+      Math.max(one.pauseMs.estimate ?? 0, other.pauseMs.estimate ?? 0),
+    ),
     failed: addCounts(one.failed, other.failed),
     retried: addCounts(one.retried, other.retried),
     rejected: addIntervals(one.rejected, other.rejected),

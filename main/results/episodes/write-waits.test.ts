@@ -5,7 +5,7 @@ import type { WriterEvidence } from './episode-evidence.ts';
 import { measureWriteWaits } from './write-waits.ts';
 
 /** A steady librdkafka producer gets no acknowledgement from the failure at 0 until `toMs`. */
-function measure(toMs: number, usualGapMsMax: number, lost: Interval, survivorMs = 4900) {
+function measure(toMs: number, usualGapMsMax: number, lost: Interval, survivorMs = 4900, acknowledgedMs = toMs) {
   const span = { fromMs: 0, toMs };
   const gap = {
     ...span,
@@ -18,10 +18,11 @@ function measure(toMs: number, usualGapMsMax: number, lost: Interval, survivorMs
     slowestRequestMs: 0,
     usualIntervalMs: 67,
     restMsMax: 80,
-    oldestRecord: { createdMs: toMs - survivorMs, acknowledgedMs: toMs, isConfirmed: true, usualGapMsMax },
+    oldestRecord: { createdMs: toMs - survivorMs, acknowledgedMs, isConfirmed: true, usualGapMsMax },
   };
   const path = { topic: 'clicks', instance: 0 };
   const writer = {
+    subject: { kind: 'producer', name: 'clicks' },
     instances: [{ ...path, software: 'librdkafka', acks: [1], sharedMs: -Infinity }],
     gaps: [{ ...path, partition: 0, scope: 'partition', timeoutMs: 30_000, gap }],
     harms: [{ topic: 'clicks', lost, hasIgnoredAcknowledgements: false }],
@@ -47,4 +48,8 @@ test.each([
   ['a wait beyond the default limits', 61_000, 60_950, 'noResponse'],
 ])('judges the expiry of sends after %s', (_, toMs, survivorMs, expiry) => {
   expect(measure(toMs, 100, none, survivorMs)?.expiry).toBe(expiry);
+});
+
+test('a record proves its wait even if a resumed leader’s late report has ended the gap before its acknowledgement', () => {
+  expect(measure(15_600, 100, none, 15_200, 15_800)?.bounds).toMatchObject({ least: 15_200, most: 15_600 });
 });

@@ -1,16 +1,18 @@
 // Measures how long a producer's records waited, and whether it may have given up on some. Each gap starts with the
-// bounds of its pause, and the timestamp of the record that ended it can only narrow them.
+// bounds that its requests prove, and the timestamp of the record that ended it can only narrow them. The rhythm of a
+// steady producer adds an estimate.
 
 import type { BlindSpot } from '../../contract/claims.ts';
-import type { ClientResult } from '../../contract/episode-views.ts';
+import type { ClientResult, Period } from '../../contract/episode-views.ts';
 import type { Gap, OldestRecord, ProducerInstance, Span } from '../../contract/producer-views.ts';
+import { findLikelyMs, withEstimate, type Wait } from '../../contract/waits.ts';
 import { intersect, lengthOf, measurePause, wasIdle } from '../../contract/write-gaps.ts';
 import { findExpiryMsMin, isPatientByDefault } from '../../core/clients/client-libraries.ts';
-import { pauseMsMin } from '../../core/clients/pauses.ts';
+import { pauseMsMin, stallMsMin } from '../../core/clients/pauses.ts';
 import { between } from '../../core/interval.ts';
 import { longPauseMsMin } from '../claims/stated-wait.ts';
 import type { EpisodeEvidence, WriterEvidence } from './episode-evidence.ts';
-import { durationOf } from './periods.ts';
+import { durationOf, endOf } from './periods.ts';
 import { findEarliestStartMs, measureGaps, type MeasuredGap } from './producer-pauses.ts';
 
 export type WriteWait = MeasuredGap & {
@@ -33,11 +35,22 @@ const dropShort = (durationMs: number): number => (durationMs < pauseMsMin ? 0 :
 
 const defaultPatienceMs = 60_000;
 
-/** A library whose defaults are unknown is assumed to keep trying for as long as KafkaJS does. */
-function judgeExpiry(waitMs: number, software: string | undefined, timeoutMs: number, hasSign = false): Expiry {
-  if (waitMs < findExpiryMsMin(software, timeoutMs)) return false;
+/** A consumer handles a response, and stamps its first result, within this time. */
+const handlingMs = 5;
+
+/**
+ * A warning needs a sign of expired sends, or a wait that reached the library's limit. A gap alone may be idle time. A
+ * library whose defaults are unknown is assumed to keep trying for as long as KafkaJS does.
+ */
+function judgeExpiry(
+  { possibleMs, likelyMs }: { readonly possibleMs: number; readonly likelyMs: number },
+  software: string | undefined,
+  timeoutMs: number,
+  hasSign = false,
+): Expiry {
+  if (possibleMs < findExpiryMsMin(software, timeoutMs)) return false;
   const patienceMs = isPatientByDefault(software) ? defaultPatienceMs : Math.min(timeoutMs, longPauseMsMin);
-  return hasSign || waitMs >= patienceMs ? 'noResponse' : 'unseenTimeout';
+  return hasSign || likelyMs >= patienceMs ? 'noResponse' : 'unseenTimeout';
 }
 
 const findInstance = ({ instances }: WriterEvidence, { topic, instance }: MeasuredGap): ProducerInstance | undefined =>
@@ -59,19 +72,36 @@ export function measureWriteWaits(writer: WriterEvidence, { episode, unmeasured 
     const instance = findInstance(writer, measured);
     // The rhythm of a process that consumes is that of its input, which the failure may have interrupted.
     const gap = instance?.consumption === 'seen' ? { ...measured.gap, restMsMax: null } : measured.gap;
-    const plain = { ...measured, gap, bounds: measurePause(gap) };
+    // The demo is known to send at its rhythm for as long as it runs.
+    const plain = { ...measured, gap, bounds: writer.subject.kind === 'demo' ? measurePause(gap) : estimateWait(gap) };
     const record = gap.oldestRecord;
-    // A late report can have shortened the gap, so that another record ended it.
-    const isUsable = record?.isConfirmed === true && record.acknowledgedMs === gap.toMs && measured.blindSpot === false;
+    const isUsable = record?.isConfirmed === true && record.acknowledgedMs >= gap.toMs && measured.blindSpot === false;
     const responses = inspectResponses(writer, measured.topic);
     if (isUsable && !isSkewed && instance !== undefined && !instance.acks.includes(0))
-      return narrow(plain, record, instance, startMs, responses);
+      return narrow(plain, record, instance, startMs, responses, writer.inputs);
     const hasObstacle = gap.obstacle !== null && (gap.hasEnded || !wasIdle(gap));
     const possibleMs = lengthOf(intersect(gap, { fromMs: startMs, toMs: Infinity }));
-    const expiry = judgeExpiry(possibleMs, instance?.software, measured.timeoutMs ?? Infinity, responses.areMissing);
+    const likelyMs = measured.cause === null ? 0 : findLikelyMs(plain.bounds);
+    const expiry = judgeExpiry(
+      { possibleMs, likelyMs },
+      instance?.software,
+      measured.timeoutMs ?? Infinity,
+      responses.areMissing,
+    );
     return { ...plain, expiry: hasObstacle && expiry };
   });
 }
+
+function estimateWait(gap: Gap): Wait {
+  return withEstimate(measurePause({ ...gap, restMsMax: null }), measurePause(gap).least);
+}
+
+/**
+ * A process that consumes may copy the timestamps of its input. The timestamp of its record is then only an estimate of the
+ * send, and none at all if the failure held back its input at that time.
+ */
+const hadInput = (inputs: readonly Period[], { createdMs }: OldestRecord): boolean =>
+  inputs.some((each) => each.fromMs <= createdMs + stallMsMin && endOf(each) >= createdMs - handlingMs);
 
 function narrow(
   measured: MeasuredGap,
@@ -79,6 +109,7 @@ function narrow(
   instance: ProducerInstance,
   startMs: number,
   { isUnread, areMissing }: ReturnType<typeof inspectResponses>,
+  inputs: readonly Period[],
 ): WriteWait {
   const { gap, scope, cause, timeoutMs = Infinity } = measured;
   // Until the failure, a send would have been acknowledged.
@@ -87,37 +118,44 @@ function narrow(
   // The records of an unread response may have been sent in the hole, however usual its length is.
   const sender = isUnread ? { ...record, usualGapMsMax: 0 } : record;
   const expiryMsMin = findExpiryMsMin(instance.software, timeoutMs);
-  const isIdle = isIdleHole(gap, sender, exposedFromMs, expiryMsMin, timeoutMs);
+  // A late report can have shortened the gap. This record has then waited for all the rest of it, but may not be the oldest.
+  const isOldest = record.acknowledgedMs === gap.toMs;
+  const isIdle = isOldest && isIdleHole(gap, sender, exposedFromMs, expiryMsMin, timeoutMs);
 
   const { obstacle } = gap;
-  const canProve = obstacle !== null && cause !== null && scope === 'partition' && instance.consumption === undefined;
-  const stampedFromMs = canProve ? Math.max(waitedFromMs, gap.certain.fromMs, obstacle.atMs) : Infinity;
+  const isOwnStamp = instance.consumption === undefined;
+  const isStamped =
+    obstacle !== null && cause !== null && scope === 'partition' && (isOwnStamp || hadInput(inputs, record));
+  const stampedFromMs = isStamped ? Math.max(waitedFromMs, gap.certain.fromMs, obstacle.atMs) : Infinity;
   const stampedMs = dropShort(gap.certain.toMs - stampedFromMs);
   // A producer that was idle has left its rhythm, which then proves nothing.
   const known = isIdle ? { ...gap, restMsMax: null } : gap;
   const seen = measurePause(known);
   const mostMs = dropShort(gap.toMs - (isIdle ? waitedFromMs : exposedFromMs));
-  // Within the usual rest, the rhythm still holds for a process whose timestamps cannot prove a wait.
-  const rhythmMs = canProve ? 0 : Math.min(measured.bounds.least, mostMs);
-  const leastMs = Math.max(seen.least, stampedMs, mostMs - rhythmMs <= pauseMsMin ? rhythmMs : 0);
+  // Within the usual rest, the rhythm still holds where the timestamps cannot prove a wait.
+  const rhythmMs = Math.min(findLikelyMs(measured.bounds), mostMs);
+  const likelyMs = Math.max(seen.least, stampedMs, mostMs - rhythmMs <= pauseMsMin ? rhythmMs : 0);
   // The rhythm is only an estimate, so it must not raise the upper bound.
   const troubledMs = measurePause({ ...gap, restMsMax: null }).least;
   const limitMs = Math.max(mostMs, troubledMs);
-  // The rhythm proves no wait beyond the time at which the producer may have given up on a record.
+  const provenMs = Math.min(limitMs, Math.max(troubledMs, isOwnStamp ? stampedMs : 0));
+  // The rhythm suggests no wait beyond the time at which the producer may have given up on a record.
   const survivedMs = Math.max(Math.round(gap.toMs - waitedFromMs), expiryMsMin, troubledMs);
-  const provenMsMax = isIdle ? limitMs : Math.min(limitMs, survivedMs);
-  // Expired sends leave an unusual hole. If the record after it did not wait, the producer may have avoided the partition.
+  const bounds = withEstimate(between(provenMs, limitMs), Math.min(likelyMs, limitMs, isIdle ? Infinity : survivedMs));
+  // Expired sends leave an unusual hole, and the record after it has waited. Without a rhythm, the hole may be a long
+  // rest, unless that record has waited for much of its own lifetime.
   const hasHole =
-    record.createdMs - exposedFromMs > pauseMsMin + 2 * record.usualGapMsMax && gap.toMs - waitedFromMs >= pauseMsMin;
+    isOldest &&
+    obstacle?.wasWriting === true &&
+    record.createdMs - exposedFromMs > pauseMsMin + 2 * record.usualGapMsMax &&
+    gap.toMs - waitedFromMs >= (gap.restMsMax === null ? expiryMsMin / 2 : pauseMsMin);
   const hasSign = !isIdle && (areMissing || hasHole || hasEarlierRequest(gap, record));
-  // The idle part of a long gap does not exhaust a default timeout.
-  const expiry =
-    judgeExpiry(gap.toMs - (isIdle ? waitedFromMs : exposedFromMs), instance.software, timeoutMs, hasSign) ||
-    (gap.toMs - exposedFromMs >= expiryMsMin && 'unseenTimeout');
+  const durations = { possibleMs: gap.toMs - exposedFromMs, likelyMs };
+  const expiry = judgeExpiry(durations, instance.software, timeoutMs, hasSign);
   return {
     ...measured,
-    gap: leastMs > Math.max(seen.least, stampedMs) ? gap : known,
-    bounds: between(Math.min(leastMs, provenMsMax), limitMs),
+    gap: likelyMs > Math.max(seen.least, stampedMs) ? gap : known,
+    bounds,
     ...(stampedMs > 0 && { stampedFromMs }),
     ...(isIdle &&
       scope === 'partition' && { idle: { fromMs: gap.fromMs, toMs: mostMs === 0 ? gap.toMs : waitedFromMs } }),
@@ -138,15 +176,15 @@ function isIdleHole(gap: Gap, record: OldestRecord, fromMs: number, expiryMsMin:
   return holeMs <= record.usualGapMsMax && gap.toMs - fromMs < timeoutMs;
 }
 
-/** Returns the kind of evidence that proves the longest wait. */
+/** Returns the kind of evidence for the longest wait. */
 export function findWaitBasis(writer: WriterEvidence, surroundings: Surroundings): Pick<ClientResult, 'waitBasis'> {
   const [longest] = measureWriteWaits(writer, surroundings)
-    .filter(({ bounds, cause }) => bounds.least > 0 && cause !== null)
-    .sort((one, other) => other.bounds.least - one.bounds.least);
+    .filter(({ bounds, cause }) => findLikelyMs(bounds) > 0 && cause !== null)
+    .sort((one, other) => findLikelyMs(other.bounds) - findLikelyMs(one.bounds));
   if (longest === undefined) return {};
   const { gap, bounds, stampedFromMs = Infinity } = longest;
-  if (gap.certain.toMs - stampedFromMs > bounds.least - pauseMsMin) return { waitBasis: 'timestamps' };
-  return { waitBasis: measurePause({ ...gap, restMsMax: null }).least < bounds.least ? 'rhythm' : 'requests' };
+  if (gap.certain.toMs - stampedFromMs > findLikelyMs(bounds) - pauseMsMin) return { waitBasis: 'timestamps' };
+  return { waitBasis: measurePause({ ...gap, restMsMax: null }).least < findLikelyMs(bounds) ? 'rhythm' : 'requests' };
 }
 
 /** Returns the strongest reason to think that a producer gave up on sends, which no broker can see. */
@@ -156,7 +194,9 @@ export function findExpiry(writer: WriterEvidence, waits: readonly WriteWait[], 
   const unseenMs = isComplete ? 0 : Math.max(0, ...writer.leaderWaits.map((each) => durationOf(each, each.fromMs)));
   const all = [
     ...waits.map(({ expiry }) => expiry),
-    ...writer.instances.map(({ software }) => unseenMs > 0 && judgeExpiry(unseenMs, software, timeoutMs)),
+    ...writer.instances.map(
+      ({ software }) => unseenMs > 0 && judgeExpiry({ possibleMs: unseenMs, likelyMs: 0 }, software, timeoutMs),
+    ),
   ];
   return all.includes('noResponse') ? 'noResponse' : all.includes('unseenTimeout') && 'unseenTimeout';
 }

@@ -66,7 +66,7 @@ export function findWriterCost(
 ): FailureCost {
   const writer = selectProcesses(all, producer);
   const { failures, controllerIds, startMs } = result.episode;
-  const claims = makeEpisodeClaims({ ...evidence, writers: [writer], readers: [] });
+  const claims = makeEpisodeClaims({ ...evidence, writers: [writer], readers: [], exits: [] });
   const select = (measure: Claim['measure']): Claim =>
     assertDefined(
       claims.find((each) => each.subject === writer.subject && each.measure === measure),
@@ -79,7 +79,7 @@ export function findWriterCost(
     durationMs: Number.isFinite(repairMs) ? repairMs - startMs : null,
     lost: select('lost'),
     duplicated: select('duplicated'),
-    pause: select('writesUnavailableMs'),
+    pause: select('writesWaitedMs'),
     isIdShared: writer !== all,
     isFinal: result.isFinal,
   };

@@ -33,6 +33,7 @@ const troubleStates: Readonly<Record<GroupTrouble['kind'], readonly [ClientState
   unassigned: ['stuck', 'a partition has no member'],
   heldByTransaction: ['stuck', 'held by a transaction'],
   awaitsMember: ['stuck', 'waits for a member'],
+  awaitsAssignment: ['stuck', 'waits for its assignment'],
   keepsRebalancing: ['stuck', 'keeps rebalancing'],
   noCommit: ['stuck', 'commits nothing'],
   lateCommit: ['late', 'late commit'],

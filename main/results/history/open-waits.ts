@@ -40,10 +40,9 @@ export function findOpenBlocks(episode: Episode, facts: ClusterState['facts'], a
   );
 }
 
-/** Describes the first block, or returns '' if there is none. */
+/** Describes the first block, or returns '' if no write is known to wait. */
 export function describeOpenBlocks([block]: readonly OpenBlock[]): string {
-  if (block === undefined) return '';
+  if (block === undefined || block.durationMs.least === 0) return '';
   const { subject, durationMs, isPartial } = block;
-  const verb = durationMs.least > 0 ? 'have' : 'may have';
-  return `${isPartial ? 'Some writes' : 'Writes'} from ${formatSubject(subject)} ${verb} been paused for ${formatDuration(durationMs.most ?? durationMs.least)}.`;
+  return `${isPartial ? 'Some writes' : 'Writes'} from ${formatSubject(subject)} have been paused for ${formatDuration(durationMs.least)}.`;
 }

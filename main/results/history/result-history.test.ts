@@ -9,7 +9,6 @@ test('the bar of a group that has not reached a new leader shows that it receive
     name: 'invoices',
     role: 'group',
     pauseMs: exactly(7500),
-    readsWaitedMs: exactly(7500),
     failed: null,
     rejected: null,
     retried: null,

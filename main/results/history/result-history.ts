@@ -3,10 +3,11 @@
 import type { Claim } from '../../contract/claims.ts';
 import type { ClientHistory, HistoryPeriod } from '../../contract/client-history.ts';
 import type { ClientResult, Episode, StoredResult } from '../../contract/episode-views.ts';
-import { aftermathMs } from '../../core/clients/pauses.ts';
+import { findLikelyMs } from '../../contract/waits.ts';
+import { aftermathMs, resumeMsMax } from '../../core/clients/pauses.ts';
 import { formatInterval, isUnknown, mayBePositive } from '../../core/interval.ts';
 import { formatCount } from '../../core/text/format.ts';
-import { selectClientClaim, selectStatedWait, warnsOfFailedSends } from '../claims/stated-wait.ts';
+import { selectClientClaim, warnsOfFailedSends } from '../claims/stated-wait.ts';
 import { isWait, shiftHistories } from './client-history.ts';
 import { shownMs } from '../words/recent-effects.ts';
 
@@ -21,15 +22,15 @@ export function listResultHistories(
   );
   if (!isFinal || endMs === null) return histories;
   // A final result never changes, so a wait that it left open is known only until the result became final.
+  const followedMs = claims.some(({ coverage }) => coverage === 'notRecovered') ? resumeMsMax : aftermathMs;
   const close = (period: HistoryPeriod): HistoryPeriod =>
-    isWait(period) && period.toMs === null ? { ...period, toMs: Math.max(period.fromMs, endMs + aftermathMs) } : period;
+    isWait(period) && period.toMs === null ? { ...period, toMs: Math.max(period.fromMs, endMs + followedMs) } : period;
   return histories.map((history) => ({ ...history, periods: history.periods.map(close) }));
 }
 
 function toHistory(client: ClientResult, claims: readonly Claim[]): ClientHistory {
-  const { role, name, periods = [], pauseMs, writesWaitedMs, readsWaitedMs } = client;
-  // The periods of earlier versions do not state whether the client may have been idle.
-  const hasWaited = [pauseMs, writesWaitedMs, readsWaitedMs].some((bounds) => (bounds?.least ?? 0) > 0);
+  const { role, name, periods = [], pauseMs: waitedMs } = client;
+  const hasWaited = findLikelyMs(waitedMs) > 0;
   const parts = periods.map(({ kind, mayBeIdle, ...period }): HistoryPeriod => {
     if (kind === 'losing') return { ...period, state: 'losing' };
     const state = hasWaited && !mayBeIdle ? 'paused' : 'obstructed';
@@ -37,7 +38,6 @@ function toHistory(client: ClientResult, claims: readonly Claim[]): ClientHistor
     const isUnexplainedRead = role === 'group' && state === 'paused' && kind === 'notBack';
     return { ...period, state, cause: isUnexplainedRead ? 'noRecords' : kind };
   });
-  const waitedMs = selectStatedWait(client, claims).bounds;
   return { role, name, waitedMs, periods: [...parts, ...listLosses(client), ...listFailedSends(client, claims)] };
 }
 

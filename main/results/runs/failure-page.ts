@@ -3,7 +3,7 @@
 import type { FailureRecording, FailureRun } from '../../contract/failure-runs.ts';
 import type { ReplayOpening } from '../timeline/replay-opening.ts';
 import { buildFailureCard } from '../words/failure-card.ts';
-import type { ResultCard } from '../words/result-card.ts';
+import { dropUnknownColumns, type CardTable, type ResultCard } from '../words/result-card.ts';
 import { findFailureOpening } from './failure-opening.ts';
 import { buildFailureTimeline, type RunTimeline } from './run-timeline.ts';
 
@@ -16,6 +16,20 @@ export type FailurePage = {
     readonly timeline: RunTimeline;
   } | null;
 };
+
+/** A column that is unknown for every service is left out of a final result, and a remark gives the reason. */
+export function withoutUnknownColumns({ card, replay }: FailurePage): FailurePage {
+  const reasons = new Set<string>();
+  const narrow = (table: CardTable): CardTable => {
+    const known = dropUnknownColumns(table);
+    for (const reason of known.reasons) reasons.add(reason);
+    return known.table;
+  };
+  const tables = card.tables.map(narrow);
+  const shown = replay && { ...replay, timeline: { ...replay.timeline, tables: replay.timeline.tables.map(narrow) } };
+  const remarks = [...reasons].map((sentence) => ({ sentence, tone: 'muted' }) as const);
+  return { card: { ...card, tables, remarks: [...(card.remarks ?? []), ...remarks] }, replay: shown };
+}
 
 export function buildFailurePage(run: FailureRun): FailurePage {
   const { recording } = run;

@@ -60,7 +60,7 @@ function toOpenWait(history: ClientHistory, nowMs: number): CardFigure | null {
   const bounds = history.waitingSinceMs === undefined ? undefined : findLongestWait(history, nowMs);
   if (bounds === undefined) return null;
   const tone = bounds.least >= longPauseMsMin ? 'degraded' : 'plain';
-  return toFigure({ measure: 'writesUnavailableMs', bounds, coverage: 'inProgress' }, tone);
+  return toFigure({ measure: 'writesWaitedMs', bounds, coverage: 'inProgress' }, tone);
 }
 
 /** Fetching a record again is no harm by itself, so the figure has no color. */

@@ -2,11 +2,25 @@
 
 import type { FailureRun } from '../../contract/failure-runs.ts';
 import type { ScrubberLane } from '../timeline/scrubber-lanes.ts';
-import { formatFigure, type CardFigure, type CardRow, type CardTable, type ResultCard } from '../words/result-card.ts';
+import {
+  formatFigure,
+  spellFigure,
+  type CardFigure,
+  type CardRow,
+  type CardTable,
+  type ResultCard,
+} from '../words/result-card.ts';
 import { compareTimelines } from './compared-timeline.ts';
-import { buildFailurePage, type FailurePage } from './failure-page.ts';
+import { buildFailurePage, withoutUnknownColumns, type FailurePage } from './failure-page.ts';
 import { concludeRepetition } from './repetition-conclusion.ts';
-import { describeChanges, isRecorded, listChanges, wasPresent, type RecordedRun } from './run-differences.ts';
+import {
+  describeChanges,
+  hasMetFailure,
+  isRecorded,
+  listChanges,
+  nameRowService,
+  type RecordedRun,
+} from './run-differences.ts';
 import type { RunTimeline } from './run-timeline.ts';
 import { describeService } from './service-rows.ts';
 
@@ -25,6 +39,18 @@ function shiftLanes(lanes: readonly ScrubberLane[], byMs: number): readonly Scru
 
 /** A column is left out of a run's table only if all its figures are zero. */
 const omittedZero: CardFigure = { text: '0', tone: 'muted' };
+
+const notTested: CardFigure = { text: 'not tested', tone: 'muted' };
+const readColumns = ['Reads waited', 'Fetched again'];
+
+/** A figure can be compared only if the failure reached the service's reads or writes that it is about. */
+const wasTestedIn = (run: RecordedRun, service: string, column: string): boolean =>
+  run.result.clients.some(
+    (row) =>
+      nameRowService(run, row) === service &&
+      (row.role === 'group') === readColumns.includes(column) &&
+      hasMetFailure(run, row),
+  );
 
 function readFigure(table: CardTable | undefined, service: string, label: string): CardFigure | undefined {
   const row = table?.rows.find(({ client }) => client === service);
@@ -46,19 +72,19 @@ function compareTables(
   const allRows = [...(before?.rows ?? []), ...(now?.rows ?? [])];
   const services = [...new Set(allRows.map(({ client }) => client))];
   const rows = services.map((client): CardRow => {
-    // A result lists only the services that its failure may have affected.
-    const [absentBefore = '', absentNow = ''] = runs.map((run) =>
-      wasPresent(run, client) ? 'not involved' : 'not seen',
-    );
     const figures = columns.map(({ label }): CardFigure => {
       const [earlier, later] = [before, now].map((table) => readFigure(table, client, label));
       if ([earlier, later].every((each) => each === undefined || each === omittedZero))
         return { text: '', tone: 'muted' };
-      const figure = later ?? { text: absentNow, tone: 'muted' };
-      const text = earlier === undefined ? absentBefore : formatFigure(earlier);
-      if (text === formatFigure(figure)) return figure;
+      const [wasTested, isTested] = runs.map((run) => wasTestedIn(run, client, label));
+      const figure = spellFigure(later !== undefined && isTested ? later : notTested);
+      const text = formatFigure(spellFigure(earlier !== undefined && wasTested ? earlier : notTested));
+      if (text === formatFigure(figure) || text === notTested.text) return figure;
+      // An earlier figure of zero adds nothing to a service that was not tested.
+      if (figure === notTested && earlier?.tone === 'muted') return figure;
       const isFixed = creditedNames.includes(`${client} ${label}`);
-      return { ...figure, before: text, tone: isFixed ? 'ok' : figure.tone === 'plain' ? 'muted' : figure.tone };
+      const words = label === 'Lost' && figure.text === '0' ? { text: 'Nothing lost' } : {};
+      return { ...figure, ...words, before: text, tone: isFixed ? 'ok' : figure.tone };
     });
     const groupId = allRows.findLast((row) => row.client === client && row.groupId !== undefined)?.groupId;
     return { client, ...describeService(groupId, [describe(client)]), bar: null, figures, isUnaffected: false };
@@ -85,8 +111,13 @@ function joinLanes(before: RunTimeline, now: RunTimeline, table: CardTable): Run
   return { ...joined, clientLanes, tables: [{ ...table, columns: [], rows }] };
 }
 
-/** Returns the ordinary page while the run is in progress, and if either run has no recording. */
-export function buildRepeatedPage(run: FailureRun, earlier: FailureRun | null): FailurePage {
+/** Builds the page of a failure. It compares the run with `earlier` once it is final, if both have a recording. */
+export function buildRunPage(run: FailureRun, earlier: FailureRun | null): FailurePage {
+  const page = compareRuns(run, earlier);
+  return run.result?.isFinal === true ? withoutUnknownColumns(page) : page;
+}
+
+function compareRuns(run: FailureRun, earlier: FailureRun | null): FailurePage {
   const page = buildFailurePage(run);
   if (earlier === null || !isRecorded(run) || !isRecorded(earlier) || !run.result.isFinal) return page;
   const before = buildFailurePage(earlier).replay?.timeline;

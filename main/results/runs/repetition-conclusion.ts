@@ -1,14 +1,16 @@
 // Words the result of a repeated failure. A change gets credit for a difference only if chance does not explain it.
 
 import type { ClientResult } from '../../contract/episode-views.ts';
-import type { Interval } from '../../core/interval.ts';
+import { findLikelyMs, type Wait } from '../../contract/waits.ts';
 import { formatCount, formatList, plural } from '../../core/text/format.ts';
 import { formatPause } from '../claims/claim-words.ts';
-import { longPauseMsMin, selectStatedWait, selectWait } from '../claims/stated-wait.ts';
+import { longPauseMsMin } from '../claims/stated-wait.ts';
+import { isUnrecovered } from '../episodes/result-headline.ts';
 import { buildFailureCard } from '../words/failure-card.ts';
 import type { ResultCard } from '../words/result-card.ts';
 import {
   describeCircumstances,
+  hasMetFailure,
   nameRowService,
   wasShorter,
   type RecordedRun,
@@ -29,17 +31,20 @@ type Improvement = {
 const gainMsMin = 3000;
 const remainingShareMax = 0.7;
 
+/** Pairs the rows of the clients that met the failure again. */
 function pairRows(before: RecordedRun, now: RecordedRun): readonly Pair[] {
   return before.result.clients.flatMap((earlier) => {
     const later = now.result.clients.find(({ role, name }) => role === earlier.role && name === earlier.name);
-    return later === undefined ? [] : { service: nameRowService(now, later), before: earlier, now: later };
+    return later === undefined || !hasMetFailure(now, later)
+      ? []
+      : { service: nameRowService(now, later), before: earlier, now: later };
   });
 }
 
-const isClearlyShorter = (before: Interval, { most }: Interval): boolean =>
-  most !== null && most <= before.least * remainingShareMax && before.least - most >= gainMsMin;
+const isClearlyShorter = (before: Wait, { most }: Wait): boolean =>
+  most !== null && most <= findLikelyMs(before) * remainingShareMax && findLikelyMs(before) - most >= gainMsMin;
 
-const hasShorterWait = ({ before, now }: Pair): boolean => isClearlyShorter(selectWait(before), selectWait(now));
+const hasShorterWait = ({ before, now }: Pair): boolean => isClearlyShorter(before.pauseMs, now.pauseMs);
 
 const hasChanged = (changes: ServiceChanges | undefined): boolean =>
   changes !== undefined && changes.seen.length + changes.stated.length > 0;
@@ -51,9 +56,6 @@ function hasOwnChange({ service, now }: Pair, changes: ReadonlyMap<string, Servi
   return (!isGroup && seen.length > 0) || stated.some(({ activity }) => (activity === 'reads') === isGroup);
 }
 
-/** A client whose partitions kept their leaders proves nothing about its settings. */
-const hasMetFailure = ({ periods = [] }: ClientResult): boolean => periods.length > 0;
-
 function listImprovements(
   before: RecordedRun,
   now: RecordedRun,
@@ -63,9 +65,7 @@ function listImprovements(
   const findDoubt = (pair: Pair, isChanged: boolean): string | null => {
     if (wasShorter(before, now)) return 'The failure was shorter this time, so this proves no fix.';
     if (!isChanged) return `No change that would explain this was seen in ${pair.service}, so it may be chance.`;
-    return hasMetFailure(pair.now)
-      ? null
-      : `The brokers did not see ${pair.service} meet the failure, so this proves no fix.`;
+    return null;
   };
   const ofLosses = pairs
     .filter((pair) => (pair.before.lost?.least ?? 0) > 0 && pair.now.lost?.most === 0)
@@ -84,7 +84,7 @@ function listImprovements(
     return {
       service: pair.service,
       column: pair.now.role === 'group' ? 'Reads waited' : 'Writes waited',
-      sentence: `The ${activity} of ${pair.service} waited ${formatPause(selectWait(pair.now))} instead of ${formatPause(selectWait(pair.before))}.`,
+      sentence: `The ${activity} of ${pair.service} waited ${formatPause(pair.now.pauseMs)} instead of ${formatPause(pair.before.pauseMs)}.`,
       doubt: findDoubt(pair, hasOwnChange(pair, changes)) ?? luck ?? null,
     };
   });
@@ -101,11 +101,22 @@ function describeLosses(before: RecordedRun, now: RecordedRun): string | false {
 }
 
 function describeLongWaits(now: RecordedRun, except: string): string | false {
-  const waiting = now.result.clients.filter(
-    (row) => selectStatedWait(row, now.result.claims).bounds.least >= longPauseMsMin,
-  );
+  const waiting = now.result.clients.filter((row) => findLikelyMs(row.pauseMs) >= longPauseMsMin);
   const names = [...new Set(waiting.map((row) => nameRowService(now, row)))].filter((name) => name !== except);
   return names.length > 0 && `This time, ${formatList(names)} waited for more than ${longPauseMsMin / 1000} s.`;
+}
+
+/** Names the services that the earlier failure harmed, and that did not meet this one. */
+function describeUntested(before: RecordedRun, now: RecordedRun): string | false {
+  const tested = new Set(pairRows(before, now).map((pair) => pair.before));
+  const harmed = before.result.clients.filter(
+    (row) => !tested.has(row) && ((row.lost?.least ?? 0) > 0 || findLikelyMs(row.pauseMs) >= longPauseMsMin),
+  );
+  const names = [...new Set(harmed.map((row) => nameRowService(before, row)))];
+  const [was, it] = names.length === 1 ? ['was', 'it'] : ['were', 'they'];
+  return (
+    names.length > 0 && `${formatList(names)} ${was} not tested, because ${it} did not meet the failure this time.`
+  );
 }
 
 /** `credited` lists the figures that a change improved, as the service's name followed by the column's label. */
@@ -113,7 +124,7 @@ export function concludeRepetition(
   before: RecordedRun,
   now: RecordedRun,
   changes: ReadonlyMap<string, ServiceChanges>,
-): Pick<ResultCard, 'headline' | 'cause' | 'remarks'> & { readonly credited: readonly string[] } {
+): Pick<ResultCard, 'headline' | 'cause' | 'remarks' | 'tone'> & { readonly credited: readonly string[] } {
   const own = buildFailureCard(now.result);
   const improvements = listImprovements(before, now, changes);
   const credited = improvements.flatMap(({ service, column, doubt }) => (doubt === null ? `${service} ${column}` : []));
@@ -124,9 +135,13 @@ export function concludeRepetition(
   ];
   const join = (sentences: readonly (string | false | null | undefined)[]) => sentences.filter(Boolean).join(' ');
   const [best] = improvements;
-  // A loss leads, even if another service has improved.
-  if (best === undefined || now.result.hasLoss || now.result.mayHaveLoss) {
-    const isUnchanged = best === undefined && [...changes.values()].some(hasChanged);
+  const untested = describeUntested(before, now);
+  // A run without the harmed service is no evidence of its fix.
+  const tone = untested && own.tone === 'ok' ? 'muted' : own.tone;
+  const isAlarming = now.result.hasLoss || now.result.mayHaveLoss || now.result.claims?.some(isUnrecovered) === true;
+  // A loss or a service that has not returned leads, even if another service has improved.
+  if (best === undefined || isAlarming) {
+    const isUnchanged = best === undefined && !untested && [...changes.values()].some(hasChanged);
     const losses = now.result.hasLoss && describeLosses(before, now);
     const cause = join([
       own.cause,
@@ -135,12 +150,14 @@ export function concludeRepetition(
       best?.doubt,
       isUnchanged && 'No change made a clear difference.',
     ]);
-    return { headline: own.headline, cause, remarks, credited };
+    const headline = join(isAlarming ? [own.headline, untested] : [untested, own.headline]);
+    return { headline, cause, remarks, tone, credited };
   }
   const cause = join([
     best.doubt,
+    untested,
     describeLosses(before, now),
     describeLongWaits(now, best.column === 'Lost' ? '' : best.service),
   ]);
-  return { headline: best.sentence, cause: cause || null, remarks, credited };
+  return { headline: best.sentence, cause: cause || null, remarks, tone, credited };
 }

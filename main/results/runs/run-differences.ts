@@ -1,10 +1,11 @@
 // Finds what differed between two runs of a failure: each service's settings as the brokers saw them, the roles of the
 // failing broker, and the traffic.
 
-import type { Episode, StoredResult } from '../../contract/episode-views.ts';
+import type { ClientResult, Episode, StoredResult } from '../../contract/episode-views.ts';
 import type { FailureRecording, FailureRun, StatedChange } from '../../contract/failure-runs.ts';
 import { listServiceWrites, nameWriter } from '../../contract/service-views.ts';
 import type { ProducerView } from '../../contract/views.ts';
+import { partitionName } from '../../core/ids.ts';
 import { formatDuration, formatList, formatPeriod, plural } from '../../core/text/format.ts';
 import { nameService } from '../history/service-trouble.ts';
 
@@ -107,13 +108,23 @@ const nameSome = (names: readonly string[]): string =>
     names.length > namesMax ? [...names.slice(0, namesMax - 1), `${names.length - namesMax + 1} others`] : names,
   );
 
-/** Whether the brokers knew a service when a run's failure began. */
-export const wasPresent = (run: RecordedRun, service: string): boolean =>
-  listWrites(run, service).length > 0 ||
-  run.recording.snapshot.groups.some(
-    ({ groupId, members }) =>
-      members.length > 0 && nameService({ role: 'group', name: groupId }, run.recording.snapshot.services) === service,
+/**
+ * Whether a client was harmed, or was at work on a partition that lost its leader or in a group that lost its coordinator.
+ * Any other client proves nothing about its settings.
+ */
+export function hasMetFailure(run: RecordedRun, row: ClientResult): boolean {
+  const { role, name, periods = [], pauseMs, lost, duplicated, rejected, fetchedAgain, retried } = row;
+  const isHarmed = [pauseMs, lost, duplicated, rejected, fetchedAgain].some((each) => (each?.least ?? 0) > 0);
+  if (isHarmed || periods.length > 0 || (retried ?? 0) > 0) return true;
+  if (role !== 'group') return false;
+  const { episode, snapshot } = run.recording;
+  const { partitions = [], coordinator } = snapshot.groups.find(({ groupId }) => groupId === name) ?? {};
+  const moved = new Set(episode.elections.map(({ of }) => of));
+  return (
+    partitions.some(({ topic, partition }) => moved.has(partitionName(topic, partition))) ||
+    episode.failures.some(({ brokerId }) => brokerId === coordinator)
   );
+}
 
 /** Returns a sentence for the roles and one for the traffic, if they differed. */
 export function describeCircumstances(before: RecordedRun, now: RecordedRun, services: readonly string[]): string[] {

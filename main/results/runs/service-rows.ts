@@ -39,7 +39,7 @@ function joinTracks(tracks: readonly ClientTrack[], services: readonly ServiceVi
 
 /** `groupId` is given if the service reads in a group with another name. */
 export const describeService = (groupId: string | undefined, details: readonly (string | undefined)[]) => ({
-  detail: [groupId && `group ${groupId}`, ...details].filter(Boolean).join(', '),
+  detail: [...new Set([groupId && `group ${groupId}`, ...details])].filter(Boolean).join(', '),
   ...(groupId !== undefined && { groupId }),
 });
 

@@ -13,7 +13,7 @@ import { unknownFigure, type CardFigure } from './result-card.ts';
 export function toFigure(claim: Pick<Claim, 'measure' | 'bounds' | 'coverage'>, tone: CardFigure['tone']): CardFigure {
   const { measure, bounds, coverage } = claim;
   const cause = coverage === 'complete' ? undefined : blindSpotTexts[coverage];
-  if (isUnknown(bounds)) return unknownFigure(cause);
+  if (isUnknown(bounds) && bounds.estimate === undefined) return unknownFigure(cause);
   if (isDurationKey(measure)) {
     const { sign, valueMs } = toStatedDuration(bounds);
     const figure = { text: formatDuration(valueMs), tone: bounds.most === 0 ? 'muted' : tone } as const;

@@ -19,6 +19,7 @@ import { listStatedHarms, describeHarmAndCause, type Harm } from './harms.ts';
 import {
   buildCardBar,
   formatFigure,
+  spellFigure,
   unknownFigure,
   type CardFigure,
   type CardRow,
@@ -183,11 +184,11 @@ function compareFigures(measure: MeasureName, client: string, own: Side, other?:
   const key = formatMeasureKey(measure, client);
   const figure = { ...readFigure(measure, client, own), key };
   if (other?.verdict.measures[key] === undefined) return figure;
-  const before = formatFigure(readFigure(measure, client, other));
-  if (before === formatFigure(figure)) return figure;
+  const before = formatFigure(spellFigure(readFigure(measure, client, other)));
+  if (before === formatFigure(spellFigure(figure))) return figure;
   const isComplete = own.verdict.failure === null && own.verdict.disturbance === undefined;
   const isFixed = isComplete && own.verdict.measures[key] === 0 && other.harms.some(({ name }) => name === key);
-  return { ...figure, before, tone: isFixed ? 'ok' : figure.tone };
+  return { ...spellFigure(figure), before, tone: isFixed ? 'ok' : figure.tone };
 }
 
 function readFigure(measure: MeasureName, client: string, { verdict, harms }: Side): CardFigure {

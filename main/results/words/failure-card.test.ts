@@ -70,7 +70,7 @@ test('the explanation of a wait gives no other figure without a reason', () => {
       durationMs,
       usualIntervalMs: null,
     } as NonNullable<ClientResult['gap']>;
-    return rowsOf([client('shop', { writesWaitedMs: exactly(37_400), gap })])[0]?.figures.at(-1)?.cause;
+    return rowsOf([client('shop', { pauseMs: exactly(37_400), gap })])[0]?.figures.at(-1)?.cause;
   };
   expect(explain(1500)).toBe('Some of its records waited this long, while others may have been acknowledged.');
   expect(explain(37_400)).toBe('No write of “shop” to orders was acknowledged for 37.4 s.');

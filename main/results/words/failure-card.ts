@@ -4,13 +4,14 @@
 import type { Claim, ClaimMeasure } from '../../contract/claims.ts';
 import type { CountedMeasure } from '../../contract/counted-records.ts';
 import type { ClientResult, StoredResult } from '../../contract/episode-views.ts';
+import { findLikelyMs } from '../../contract/waits.ts';
 import { formatCount, formatDuration, plural } from '../../core/text/format.ts';
 import { isUnknown, mayBePositive, none, unknown, type Interval } from '../../core/interval.ts';
 import { blindSpotTexts, formatDuplicates, isOngoing, toStatedDuration } from '../claims/claim-words.ts';
 import {
+  isUnmeasuredStay,
   longPauseMsMin,
   selectClientClaim,
-  selectStatedWait,
   selectWait,
   mayHaveFailedSends,
   warnsOfFailedSends,
@@ -67,7 +68,7 @@ export function buildFailureCard(result: StoredResult): ResultCard {
 /** A lower bound can be far below the real wait, so the longest one is stated with its reason. */
 function explainOpenWait({ clients, claims, isFinal }: StoredResult): string[] {
   const [longest] = clients
-    .map((client) => ({ client, ...selectStatedWait(client, claims) }))
+    .map((client) => ({ client, ...selectWait(client, claims) }))
     .sort((one, other) => other.bounds.least - one.bounds.least);
   if (!isFinal || longest === undefined || longest.coverage === 'complete' || longest.bounds.least === 0) return [];
   return [`${nameClient(longest.client)} may have waited much longer. ${blindSpotTexts[longest.coverage]}`];
@@ -95,16 +96,16 @@ function describeTotals({ clients, claims = [] }: StoredResult): string[] {
 export function findFailureTone({ hasLoss, mayHaveLoss, clients, claims = [] }: StoredResult): ResultCard['tone'] {
   if (hasLoss) return 'lost';
   const counts = clients.flatMap(({ lost, rejected, duplicated }) => [lost, rejected, duplicated]);
-  const waits = clients.map((client) => selectStatedWait(client, claims).bounds);
   const needsAttention =
     mayHaveLoss ||
     counts.some((count) => mayBePositive(count ?? none)) ||
     clients.some(({ role, failed }) => role === 'workload' && failed !== 0) ||
-    claims.some((claim) => isOngoing(claim) || warnsOfFailedSends(claim)) ||
-    waits.some((bounds) => toStatedDuration(bounds).valueMs >= longPauseMsMin);
+    claims.some((claim) => isOngoing(claim) || warnsOfFailedSends(claim) || claim.measure === 'exits') ||
+    claims.some((claim) => isUnmeasuredStay(claim, claims) && claim.bounds.least >= longPauseMsMin) ||
+    clients.some(({ pauseMs }) => findLikelyMs(pauseMs) >= longPauseMsMin);
   if (needsAttention) return 'degraded';
   const isCounted = claims.every(({ measure, bounds }) => measure !== 'lost' || bounds.most === 0);
-  return isCounted && clients.every((client) => selectWait(client).most !== null) ? 'ok' : 'muted';
+  return isCounted && clients.every(({ pauseMs }) => (pauseMs.most ?? Infinity) < longPauseMsMin) ? 'ok' : 'muted';
 }
 
 /** `claims` explain the figures without an upper bound. The results of earlier versions have none. */
@@ -146,13 +147,11 @@ function toRow(client: ClientResult, claims: readonly Claim[]): CardRow {
           selectListed('duplicated', 'degraded'),
           failed ? toFigure(failed, 'degraded') : select('rejected', client.rejected, 'degraded'),
         ];
-  const wait = selectStatedWait(client, claims);
-  const leader = wait.measure === 'leaderUnusableMs' ? ['no usable leader'] : [];
   return {
     client: nameClient(client),
-    detail: [...leader, ...listErrors(client), ...listObservations(client)].join(', '),
+    detail: [...listExits(client, claims), ...listErrors(client), ...listObservations(client)].join(', '),
     bar: null,
-    figures: [...counts, toWaitFigure(wait, client)],
+    figures: [...counts, toWaitFigure(selectWait(client, claims), client)],
     isUnaffected: false,
   };
 }
@@ -170,14 +169,17 @@ function describeWait(bounds: Interval, client: ClientResult): readonly string[]
   return ['Some of its records waited this long, while others may have been acknowledged.', ...describeGaps([others])];
 }
 
-function toWaitFigure(wait: ReturnType<typeof selectStatedWait>, client: ClientResult): CardFigure {
+function toWaitFigure(wait: ReturnType<typeof selectWait>, client: ClientResult): CardFigure {
   if (wait.bounds.most === 0) return { text: 'none', tone: 'muted' };
-  const figure = toFigure(wait, toStatedDuration(wait.bounds).valueMs >= longPauseMsMin ? 'degraded' : 'plain');
-  const notes =
-    wait.measure === 'leaderUnusableMs'
-      ? ['The producer had no usable leader for this long. The brokers could not see how much of that time it waited.']
-      : describeWait(wait.bounds, client);
+  const figure = toFigure(wait, findLikelyMs(wait.bounds) >= longPauseMsMin ? 'degraded' : 'plain');
+  const notes = describeWait(wait.bounds, client);
   return { ...figure, cause: [...notes, figure.cause ?? ''].join(' ').trim() || undefined };
+}
+
+function listExits(client: ClientResult, claims: readonly Claim[]): string[] {
+  const exits = claims.find(({ subject }) => subject.kind === 'service' && subject.name === nameClient(client));
+  if (exits === undefined) return [];
+  return [exits.bounds.least === 1 ? 'exited' : `exited ${formatCount(exits.bounds.least)} times`];
 }
 
 function listErrors({ role, failed, rejected, retried }: ClientResult): string[] {

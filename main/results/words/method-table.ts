@@ -6,7 +6,7 @@ import { pauseMsMin } from '../../core/clients/pauses.ts';
 import { formatInterval, isUnknown, type Interval } from '../../core/interval.ts';
 import { formatDuration } from '../../core/text/format.ts';
 import { blindSpotTexts } from '../claims/claim-words.ts';
-import { dropReplacedPauses, selectClientClaim, selectStatedWait, selectWait } from '../claims/stated-wait.ts';
+import { selectClientClaim } from '../claims/stated-wait.ts';
 import { formatTarget } from '../episodes/gap-sentences.ts';
 import type { MethodTable } from './result-card.ts';
 
@@ -16,17 +16,10 @@ const basisTexts = {
   requests: 'Failed or held requests',
 } as const;
 
-const measures = [
-  'writesWaitedMs',
-  'writesUnavailableMs',
-  'readsWaitedMs',
-  'readsUnavailableMs',
-  'lost',
-  'failed',
-] as const;
+const measures = ['writesWaitedMs', 'readsWaitedMs', 'lost', 'failed'] as const;
 
-export const nameClient = ({ role, name }: ClientResult): string =>
-  role === 'workload' ? 'Demo' : name || 'No client id';
+export const nameClient = ({ role, name, service }: ClientResult): string =>
+  role === 'workload' ? 'Demo' : (service ?? name) || 'No client id';
 
 function formatBounds(bounds: Interval | undefined): string {
   if (bounds === undefined) return '';
@@ -35,7 +28,7 @@ function formatBounds(bounds: Interval | undefined): string {
 }
 
 function describeBasis(client: ClientResult): string {
-  if (isUnknown(selectWait(client))) return '';
+  if (isUnknown(client.pauseMs) && client.waitBasis === undefined) return '';
   if (client.role === 'group') return 'Fetch responses';
   return client.waitBasis === undefined ? 'Gaps between acknowledgements' : basisTexts[client.waitBasis];
 }
@@ -44,17 +37,16 @@ function describeGap(client: ClientResult): string {
   const { gap, silence } = client;
   if (silence !== undefined) return `not ended on ${formatTarget(silence)}`;
   // A row has only one gap, and a shorter one than the wait is that of another partition.
-  if (gap === undefined || gap.durationMs + pauseMsMin < selectWait(client).least) return '';
+  if (gap === undefined || gap.durationMs + pauseMsMin < client.pauseMs.least) return '';
   return `${formatDuration(gap.durationMs)} on ${formatTarget(gap)}`;
 }
 
 /** Returns undefined if there is no client. A column is left out if all its cells are empty. */
 export function buildMethodTable(
   clients: readonly ClientResult[],
-  all: readonly Claim[] = [],
+  claims: readonly Claim[] = [],
 ): MethodTable | undefined {
   if (clients.length === 0) return undefined;
-  const claims = dropReplacedPauses(all);
   const listBlindSpots = (client: ClientResult): string[] =>
     measures.flatMap((measure) => {
       const coverage = selectClientClaim(client, claims, measure)?.coverage ?? 'complete';
@@ -62,17 +54,15 @@ export function buildMethodTable(
     });
   const columns = Object.entries<(client: ClientResult) => string>({
     Service: (client) => `${nameClient(client)} (${client.role === 'group' ? 'reads' : 'writes'})`,
-    Waited: (client) => formatBounds(selectWait(client)),
+    Waited: (client) => formatBounds(client.pauseMs),
     Evidence: describeBasis,
     'No acknowledgement': describeGap,
-    'No usable leader': (client) =>
-      formatBounds(selectClientClaim(client, claims, 'leaderUnusableMs')?.bounds) +
-      (selectStatedWait(client, claims).measure === 'leaderUnusableMs' ? ' (shown as its wait)' : ''),
+    'No usable leader': (client) => formatBounds(selectClientClaim(client, claims, 'leaderUnusableMs')?.bounds),
     'Blind spots': (client) => [...new Set(listBlindSpots(client))].join(' '),
   }).filter(([, describe]) => clients.some((client) => describe(client) !== ''));
   // The writes and the reads of one service are adjacent.
-  const names = clients.map(({ name }) => name);
-  const sorted = clients.toSorted((one, other) => names.indexOf(one.name) - names.indexOf(other.name));
+  const names = clients.map(nameClient);
+  const sorted = clients.toSorted((one, other) => names.indexOf(nameClient(one)) - names.indexOf(nameClient(other)));
   return {
     columns: columns.map(([label]) => label),
     rows: sorted.map((client) => columns.map(([, describe]) => describe(client))),

@@ -2,10 +2,11 @@
 
 import type { ClientResult } from '../../contract/episode-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
-import { formatInterval, isUnknown, mayBePositive, type Interval } from '../../core/interval.ts';
+import { findLikelyMs } from '../../contract/waits.ts';
+import { formatInterval, type Interval } from '../../core/interval.ts';
 import { formatCount } from '../../core/text/format.ts';
 import { formatPause } from '../claims/claim-words.ts';
-import { selectClientClaim, selectStatedWait, warnsOfFailedSends } from '../claims/stated-wait.ts';
+import { selectClientClaim, selectWait, warnsOfFailedSends } from '../claims/stated-wait.ts';
 
 export type RecentEffects = {
   /** A phrase such as "paused ≈ 2.2 s". Absent if the client did not wait, or still does. */
@@ -14,17 +15,12 @@ export type RecentEffects = {
   readonly loss?: string | undefined;
   /** The records that got an error and are not in the log. Null for a group. */
   readonly rejected: Interval | null;
-  /** Whether the producer may have given up on sends after an error, or during a long wait. */
+  /** Whether the result warns that the producer may have given up on sends. */
   readonly areFailedSendsUnknown: boolean;
 };
 
 /** A card shows a client's figures for this long after the last of its periods. */
 export const shownMs = 60_000;
-
-const waitVerbs: Readonly<Record<string, string>> = {
-  leaderUnusableMs: 'no leader',
-  readsUnavailableMs: 'no fetch',
-};
 
 /** Returns null if the latest failure did not affect the client, or was long ago. The demo needs no name. */
 export function findRecentEffects(
@@ -37,17 +33,14 @@ export function findRecentEffects(
   if (result === undefined || client === undefined) return null;
   const { periods = [], pauseMs, lost, rejected } = client;
   const { episode, claims = [] } = result;
-  const lastMs = Math.max(pauseMs.least, ...periods.map(({ fromMs, toMs }) => toMs ?? fromMs));
+  const lastMs = Math.max(findLikelyMs(pauseMs), ...periods.map(({ fromMs, toMs }) => toMs ?? fromMs));
   if (monotonicMs > episode.startMs + lastMs + shownMs) return null;
-  const { measure, bounds, coverage } = selectStatedWait(client, claims);
-  const hasWaited = bounds.most !== 0 && !isUnknown(bounds) && coverage !== 'inProgress';
-  // A connection whose process is unknown leaves the count open for every service, which is no sign of a failed send.
-  const isUnattributed = selectClientClaim(client, claims, 'rejected')?.coverage === 'unresolvedConnection';
-  const mayBeRejected = rejected?.least === 0 && mayBePositive(rejected) && !isUnattributed;
+  const { bounds, coverage } = selectWait(client, claims);
+  const hasWaited = findLikelyMs(bounds) > 0 && coverage !== 'inProgress';
   return {
-    wait: hasWaited ? `${waitVerbs[measure] ?? 'paused'} ${formatPause(bounds)}` : undefined,
+    wait: hasWaited ? `paused ${formatPause(bounds)}` : undefined,
     loss: lost !== null && lost.least > 0 ? `${formatInterval(lost, formatCount)} lost` : undefined,
     rejected,
-    areFailedSendsUnknown: warnsOfFailedSends(selectClientClaim(client, claims, 'failed')) || mayBeRejected,
+    areFailedSendsUnknown: warnsOfFailedSends(selectClientClaim(client, claims, 'failed')),
   };
 }

@@ -11,7 +11,7 @@ export type CardFigure = {
   /** Zeros and unknown values are `muted`. A figure is `ok` only if a change brought it down to zero. */
   readonly tone: StatusColor | 'plain';
   readonly cause?: string | undefined;
-  /** The figure of the run that this one is compared with. Absent if it is the same. */
+  /** The figure of the run that this one is compared with, in words. Absent if it is the same. */
   readonly before?: string;
   /** The key in a verdict's `measures`, such as `lost.checkout`. */
   readonly key?: string;
@@ -77,7 +77,9 @@ export type ResultCard = {
   readonly caveats?: readonly { readonly label: string; readonly text: string; readonly isProminent?: true }[];
 };
 
-export const unknownFigure = (cause?: string): CardFigure => ({ text: 'unknown', tone: 'muted', cause });
+const unknownText = 'unknown';
+
+export const unknownFigure = (cause?: string): CardFigure => ({ text: unknownText, tone: 'muted', cause });
 
 export const countFigure = (count: number, tone: CardFigure['tone']): CardFigure => ({
   text: formatCount(count),
@@ -85,6 +87,28 @@ export const countFigure = (count: number, tone: CardFigure['tone']): CardFigure
 });
 
 export const formatFigure = ({ bound, text }: CardFigure): string => (bound === undefined ? text : `${bound} ${text}`);
+
+const boundWords: Readonly<Record<string, string>> = { '≥': 'at least', '≤': 'up to', '≈': 'about' };
+
+/** Replaces the sign of a figure with words, so that two figures can be read as one phrase. */
+export const spellFigure = (figure: CardFigure): CardFigure =>
+  figure.bound === undefined ? figure : { ...figure, bound: boundWords[figure.bound] ?? figure.bound };
+
+/** Returns the table without the columns in which no figure is known, and one sentence about each of them. */
+export function dropUnknownColumns(table: CardTable): { readonly table: CardTable; readonly reasons: string[] } {
+  const reasons = table.columns.map(({ label }, index) => {
+    const figures = table.rows.flatMap((row) => row.figures[index] ?? []).filter(({ text }) => text !== '');
+    const isUnknown = figures.length > 0 && figures.every(({ text, before }) => text === unknownText && !before);
+    const causes = new Set(figures.flatMap(({ cause }) => cause ?? []));
+    return isUnknown ? [`“${label}” is unknown for every service.`, ...causes].join(' ') : null;
+  });
+  const isKept = (_: unknown, index: number): boolean => reasons[index] === null;
+  const rows = table.rows.map((row) => ({ ...row, figures: row.figures.filter(isKept) }));
+  return {
+    table: { ...table, columns: table.columns.filter(isKept), rows },
+    reasons: reasons.filter((each) => each !== null),
+  };
+}
 
 type BarCounts = {
   readonly total: number;

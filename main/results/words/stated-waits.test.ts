@@ -40,8 +40,7 @@ function buildCard(...waits: readonly Wait[]) {
   const clients = waits.map(([role, name, bounds]): ClientResult => ({
     name,
     role,
-    pauseMs: between(0, 12_000),
-    [measureOf(role)]: bounds,
+    pauseMs: bounds,
     ...(role === 'producer' && { waitBasis: 'timestamps' }),
     ...counts,
   }));
@@ -83,11 +82,11 @@ test('the table of methods has the rows of a service together, and no empty colu
   });
 });
 
-test('the table of methods omits a gap that is shorter than the wait, and marks the figure that the timeline shows', () => {
+test('the table of methods omits a gap that is shorter than the wait, and has the time without a leader', () => {
   const gap = { topic: 'payments', partition: 2, durationMs: 2300 };
   const clients = [
-    { role: 'producer', name: 'pay', writesWaitedMs: exactly(8000), waitBasis: 'timestamps', gap },
-    { role: 'producer', name: 'jobs', writesWaitedMs: between(763, 8600), waitBasis: 'requests' },
+    { role: 'producer', name: 'pay', pauseMs: exactly(8000), waitBasis: 'timestamps', gap },
+    { role: 'producer', name: 'jobs', pauseMs: between(763, 8600), waitBasis: 'requests' },
   ] as unknown as ClientResult[];
   const subject = { kind: 'producer', name: 'jobs' } as const;
   const claim: LiveClaim = {
@@ -99,6 +98,6 @@ test('the table of methods omits a gap that is shorter than the wait, and marks 
   };
   expect(buildMethodTable(clients, [claim])?.rows).toEqual([
     ['pay (writes)', '8.0 s', 'Timestamps of its records', ''],
-    ['jobs (writes)', '763 ms to 8.6 s', 'Failed or held requests', '7.9 s (shown as its wait)'],
+    ['jobs (writes)', '763 ms to 8.6 s', 'Failed or held requests', '7.9 s'],
   ]);
 });

@@ -36,6 +36,7 @@ const diagnosisHeadlines: Partial<Record<GroupDiagnosis['cause'], string>> = {
   topic: 'A consumer may subscribe to the wrong topic.',
   deadMember: 'The group waits for a disconnected member.',
   silentMember: 'The group waits for a member to rejoin.',
+  assignment: 'The group waits for its assignment.',
   rebalances: 'The group keeps rebalancing.',
   transaction: 'An open transaction holds the group back.',
   latest: 'The group started at the end of the log.',
@@ -46,7 +47,10 @@ function findDiagnosisHeadline({ status, diagnosis, trouble }: GroupView): strin
   if (status === 'caught-up' && trouble?.kind === 'lateCommit') return lateCommitSentences.headline;
   const isAlarming =
     status === 'stalled' || status === 'falling-behind' || status === 'stopped' || status === 'rewound';
-  return isAlarming || diagnosis === undefined ? undefined : diagnosisHeadlines[diagnosis.cause];
+  // Without an assignment, no member can commit, so the status adds nothing.
+  return (isAlarming && diagnosis?.cause !== 'assignment') || diagnosis === undefined
+    ? undefined
+    : diagnosisHeadlines[diagnosis.cause];
 }
 
 /** Returns the one state that a group's page shows, or null if it is unknown. */
@@ -123,7 +127,7 @@ export function explainLag(group: GroupView, hotKey: HotKey | null, rates?: Grou
 export function findWaitingRecords(group: GroupView): GroupPartitionView | null {
   const { subject, observation, cause } = group.judgment ?? {};
   const name = subject?.partitions[0];
-  if (name === undefined || cause === 'started-at-end') return null;
+  if (name === undefined || cause === 'started-at-end' || group.diagnosis?.cause === 'assignment') return null;
   if (observation?.offset !== undefined)
     return { ...splitName(name), committedOffset: observation.offset, logEndOffset: null, lag: null, memberId: null };
   const first = group.partitions.find(({ topic, partition, lag }) => lag && partitionName(topic, partition) === name);

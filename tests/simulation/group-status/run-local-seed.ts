@@ -119,7 +119,7 @@ export function runLocalSeed(seed: number, onSample?: (sample: LocalSample) => v
         hasIncident: incident !== undefined,
         trouble: group.troubles.observe(
           { ...view, status, judgment },
-          { nowMs, wait: tracker.longestWait, events: [], findExitMs: () => null },
+          { nowMs, wait: tracker.longestWait, events: [], listExitsMs: () => [] },
         ),
         repeatedPartitions: view.partitions.flatMap(({ partition, repeatedFetch }) =>
           (repeatedFetch?.count ?? 0) > 0 ? partition : [],

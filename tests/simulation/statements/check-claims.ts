@@ -36,14 +36,7 @@ const removals: Readonly<Record<string, Removal>> = {
   }),
   'the fetches': (evidence) => ({
     ...evidence,
-    readers: evidence.readers.map((each) => ({
-      ...each,
-      stall: undefined,
-      reads: null,
-      waits: [],
-      outages: [],
-      isAttributable: false,
-    })),
+    readers: evidence.readers.map((each) => ({ ...each, reads: null, outages: [] })),
   }),
   'all but the first second': (evidence) => ({
     ...evidence,
@@ -57,13 +50,12 @@ const contains = ({ bounds: wide }: Claim, { bounds: narrow }: Claim): boolean =
 export const claimRules = {
   'a row equals its claims': forEachResult(({ claims = [], clients }) =>
     claims.map(({ subject, measure, bounds }) => {
-      // These two measures have no field in a row.
-      if (!('name' in subject) || measure === 'leaderUnusableMs' || measure === 'failed') return false;
+      // These measures have no field in a row.
+      if (!('name' in subject) || ['leaderUnusableMs', 'failed', 'exits'].includes(measure)) return false;
       const row = clients.find(({ name, role }) => name === subject.name && role === subject.kind);
       const isCount = measure === 'lost' || measure === 'duplicated' || measure === 'rejected';
-      const isNew = measure === 'writesWaitedMs' || measure === 'readsWaitedMs' || measure === 'fetchedAgain';
       return (
-        !isDeepStrictEqual(row?.[isCount || isNew ? measure : 'pauseMs'], bounds) &&
+        !isDeepStrictEqual(row?.[isCount || measure === 'fetchedAgain' ? measure : 'pauseMs'], bounds) &&
         `${measure} of ${subject.name} differs`
       );
     }),
@@ -71,8 +63,8 @@ export const claimRules = {
   'a pause has an obstacle': forEachResult(({ claims = [] }) =>
     claims.map(
       ({ subject, measure, bounds, cause }) =>
-        (measure === 'writesUnavailableMs' || measure === 'writesWaitedMs' || measure === 'readsUnavailableMs') &&
-        bounds.least > 0 &&
+        (measure === 'writesWaitedMs' || measure === 'readsWaitedMs') &&
+        (bounds.estimate ?? bounds.least) > 0 &&
         cause === null &&
         `${JSON.stringify(subject)} has none`,
     ),

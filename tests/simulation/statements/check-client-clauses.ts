@@ -3,11 +3,9 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { Claim, ClaimMeasure } from '../../../main/contract/claims.ts';
-import type { ClientResult, GapStart, Silence } from '../../../main/contract/episode-views.ts';
-import type { Interval } from '../../../main/core/interval.ts';
+import type { ClientPeriod, ClientResult, GapStart, Silence } from '../../../main/contract/episode-views.ts';
+import type { Wait } from '../../../main/contract/waits.ts';
 import { burstMs, pauseMsMin } from '../../../main/core/clients/pauses.ts';
-import { findFailovers } from '../../../main/results/episodes/client-periods.ts';
-import { isWithin, mergePeriods } from '../../../main/results/episodes/periods.ts';
 import { findLongestGap } from '../../support/longest-gap.ts';
 import { timesOf, type Truth } from './act-record.ts';
 import {
@@ -20,13 +18,16 @@ import {
   type ClauseRule,
   type Parts,
 } from './clauses.ts';
-import { isInPeriodOf, listTakeovers } from './journal-facts.ts';
+import { isInPeriodOf, listFailovers, listTakeovers } from './journal-facts.ts';
 import { sum } from './rules.ts';
 
 /** Bounds that are further apart than this need a sign before their figure. */
 const exactWidthMsMax = 400;
 /** No simulated producer gives up on a send after less than this. */
 const expiryMsMin = 1000;
+
+/** The times of an episode are whole milliseconds, while those of the events are not. */
+const roundingMs = 1;
 
 const listClaims = ({ result }: Clause, measure: ClaimMeasure): Claim[] =>
   (result.claims ?? []).filter((each) => each.measure === measure);
@@ -37,8 +38,12 @@ const findClaim = (clause: Clause, measure: ClaimMeasure, name = 'producers'): C
     'name' in subject ? subject.name === name : subject.kind === name.toLowerCase(),
   );
 
-const findRow = ({ result }: Clause, name?: string, role = 'producer'): ClientResult | undefined =>
-  result.clients.find((each) => each.name === name && each.role === role);
+const findRow = ({ result }: Clause, name?: string): ClientResult | undefined =>
+  result.clients.find((each) => each.name === name && each.role === 'producer');
+
+/** A group appears under the name of its service, if it has one. */
+const findGroupRow = ({ result }: Clause, name?: string): ClientResult | undefined =>
+  result.clients.find((each) => each.role === 'group' && (each.service ?? each.name) === name);
 
 const findLeaderFailure = ({ failures }: Clause['act'], brokerId: number, isFreeze: boolean) =>
   failures.find((each) =>
@@ -51,9 +56,12 @@ const listTruths = ({ act }: Clause, name?: string): Truth[] => act.truths.filte
 
 const listWrites = (truths: readonly Truth[]) => truths.flatMap(({ writes }) => writes);
 
-function statesDuration({ sign, duration }: Parts, bounds: Interval | undefined): boolean {
+function statesDuration({ sign, duration }: Parts, bounds: Wait | undefined): boolean {
   if (bounds === undefined) return false;
-  const { least, most } = bounds;
+  const { least, most, estimate } = bounds;
+  // An estimate always needs its sign.
+  if (estimate !== undefined && sign !== '≤')
+    return sign === '≈' && (isRounded(duration, estimate) || isRounded(duration, (estimate + (most ?? NaN)) / 2));
   if (sign === '≥') return isRounded(duration, least);
   if (most === null) return false;
   if (sign === '≤') return isRounded(duration, most);
@@ -108,9 +116,27 @@ export const clientClauseRules = {
     pattern: matching('CLIENT had no usable leader for DURATION'),
     isTrue: statesWait('leaderUnusableMs'),
   },
+  'a sentence names a service that exited': {
+    pattern: matching('CLIENT exited(?: COUNT times)? and (?:is running again|has not returned|did not return)'),
+    isTrue: ({ client, count = '1' }, clause) =>
+      listTruths(clause, client).filter(
+        ({ exitedMs }) => exitedMs >= clause.result.episode.startMs && exitedMs < Infinity,
+      ).length >= readCount(count).least,
+  },
+  'a sentence names a group that did not resume': {
+    pattern: matching('(?:group )?CLIENT did not resume reading within two minutes of the repair'),
+    isTrue: ({ client }, clause) => {
+      const { endMs } = clause.result.episode;
+      const reader = clause.act.readers.find(({ plan }) => plan.groupId === findGroupRow(clause, client)?.name);
+      const isLate = (atMs: number): boolean => atMs > (endMs ?? NaN) + 5000 && atMs < (endMs ?? NaN) + 120_000;
+      const partitions = [...new Set(reader?.fetches.map(({ partition }) => partition))];
+      const wasFollowed = (clause.act.truths[0]?.untilMs ?? 0) >= (endMs ?? NaN) + 120_000;
+      return wasFollowed && partitions.some((partition) => !timesOf(reader?.fetches ?? [], partition).some(isLate));
+    },
+  },
   'a sentence states a group’s pause': {
-    pattern: matching('group CLIENT (?:has )?left records unread for DURATION'),
-    isTrue: (parts, clause) => statesDuration(parts, findRow(clause, parts.client, 'group')?.readsWaitedMs),
+    pattern: matching('(?:group )?CLIENT (?:has )?left records unread for DURATION'),
+    isTrue: (parts, clause) => statesDuration(parts, findGroupRow(clause, parts.client)?.pauseMs),
   },
   'a sentence states a gap': {
     pattern: matching(`no write of CLIENT to (?<target>.+) was acknowledged for DURATION(?:${rhythm})?`),
@@ -132,7 +158,7 @@ export const clientClauseRules = {
   },
   'a sentence names a producer that has not resumed': {
     pattern: matching('some writes from CLIENT have not resumed'),
-    isTrue: ({ client }, clause) => findClaim(clause, 'writesUnavailableMs', client)?.coverage === 'notResumed',
+    isTrue: ({ client }, clause) => findClaim(clause, 'writesWaitedMs', client)?.coverage === 'notResumed',
   },
   'a sentence states the lost records': {
     pattern: matching('CLIENT (?<may>may have )?lost COUNT (?:acknowledged )?records?(?:, or given up on them)?'),
@@ -210,29 +236,31 @@ export const clientClauseRules = {
       listWrites(listTruths(clause, client)).some(({ sentMs, doneMs }) => doneMs - sentMs >= pauseMsMin),
   },
   'a sentence names the group that rebalanced': {
-    pattern: matching('group CLIENT rebalanced'),
+    pattern: matching('(?:group )?CLIENT rebalanced'),
     isTrue: ({ client }, clause) =>
-      (findRow(clause, client, 'group')?.periods ?? []).some(({ kind }) => kind === 'rebalance'),
+      (findGroupRow(clause, client)?.periods ?? []).some(({ kind }) => kind === 'rebalance'),
   },
   'a sentence states a failover and the wait after it': {
     pattern: matching(
-      'the failover took DURATION, (?:but|and no broker saw why) (?<group>group )?CLIENT (?:kept waiting for BROKERS|returned later|has not yet returned to every partition that moved)',
+      'the failover took DURATION, (?:but|and no broker saw why) (?:group )?CLIENT (?:kept waiting for BROKERS|returned later|has not yet returned to every partition that moved)',
     ),
-    isTrue: ({ duration, group, client, brokers }, clause) => {
-      const periods = findRow(clause, client, group === undefined ? 'producer' : 'group')?.periods ?? [];
-      const { episode } = clause.result;
-      const failovers = [...findFailovers(episode).values()]
-        .flatMap((each) => mergePeriods(each))
-        .filter(({ fromMs, toMs }) => isRounded(duration, (toMs ?? NaN) - fromMs));
-      const index = periods.findIndex(
-        ({ kind, fromMs, toMs }) =>
-          kind === 'noLeader' &&
-          failovers.some((each) => isWithin(episode.startMs + (fromMs + (toMs ?? NaN)) / 2, each)),
+    isTrue: ({ duration, client, brokers }, clause) => {
+      const { startMs } = clause.result.episode;
+      const failovers = listFailovers(clause.act).filter(({ fromMs, toMs }) =>
+        isRounded(duration, toMs - fromMs - roundingMs, toMs - fromMs + roundingMs),
       );
+      const isInFailover = ({ kind, fromMs, toMs }: ClientPeriod): boolean => {
+        const middleMs = startMs + (fromMs + (toMs ?? NaN)) / 2;
+        return kind === 'noLeader' && failovers.some((each) => middleMs >= each.fromMs && middleMs < each.toMs);
+      };
       const [brokerId] = readIds(brokers);
-      return (
-        index >= 0 && periods.slice(index + 1).some((each) => each.kind !== 'noLeader' && each.brokerId === brokerId)
-      );
+      return [findRow(clause, client), findGroupRow(clause, client)].some((row) => {
+        const periods = row?.periods ?? [];
+        const index = periods.findIndex(isInFailover);
+        return (
+          index >= 0 && periods.slice(index + 1).some((each) => each.kind !== 'noLeader' && each.brokerId === brokerId)
+        );
+      });
     },
   },
   'a sentence names the acks of a producer that lost records': {

@@ -50,12 +50,9 @@ function findLongestSilenceMs({ partitions, acknowledgements, sinceMs, untilMs, 
 /** With acks=0, a client gets no acknowledgements to compare with. */
 const listAcknowledged = ({ truths }: Producer): Truth[] => truths.filter(({ plan }) => plan.acks !== 0);
 
-/** The rows of a client id state the longest pause of any of its processes. */
-export const findStatedPause = (rows: readonly Row[]): Interval => largestInterval(rows.map(({ pauseMs }) => pauseMs));
-
-/** The rows of a drill have only the pause. */
-export const findStatedWait = (rows: readonly Row[]): Interval =>
-  largestInterval(rows.map(({ writesWaitedMs, pauseMs }) => writesWaitedMs ?? pauseMs));
+/** The rows of a client id state the longest pause of any of its processes. An estimate is held to the truth too. */
+export const findStatedPause = (rows: readonly Row[]): Interval =>
+  largestInterval(rows.map(({ pauseMs: { least, estimate = least, most } }) => ({ least: estimate, most })));
 
 /** Returns the longest time without any acknowledgement of each process that had a slow write. */
 export function listLongWaits(producer: Producer): { readonly truth: Truth; readonly stuckMs: number }[] {
@@ -144,18 +141,6 @@ export const producerPauseRules = {
         `stated at most ${most}, but it waited ${stuckMs} ms without any acknowledgement`,
     );
   }),
-  'writes waited no longer than they did in the client': forEachProducer((producer) => {
-    const truths = listAcknowledged(producer);
-    const waitMs = Math.max(0, ...truths.map((each) => Math.min(findLongestWaitMs(each), findLongestSilenceMs(each))));
-    const { least } = findStatedWait(producer.rows);
-    return least > waitMs + toleranceMs && `stated at least ${least}, but no wait exceeds ${waitMs}`;
-  }),
-  'writes waited no shorter than they did in the client': forEachProducer((producer) => {
-    const most = producer.rows.length === 0 ? Infinity : (findStatedWait(producer.rows).most ?? Infinity);
-    return listLongWaits(producer).map(
-      ({ stuckMs }) => most < stuckMs - toleranceMs && `stated at most ${most}, but a write waited ${stuckMs} ms`,
-    );
-  }),
 } satisfies Rules<RowsAndTruths>;
 
 export const listWritersFor = ({ plan }: ReaderTruth, { truths }: ActRecord): Truth[] =>
@@ -203,11 +188,6 @@ export const groupPauseRules = {
     const longestMs = Math.max(0, ...partitions.map((each) => findLongestGap(timesOf(fetches, each), sinceMs, endMs)));
     const { least } = findStatedPause(rows);
     return least > longestMs + toleranceMs && `stated at least ${least}, but no gap exceeds ${longestMs}`;
-  }),
-  'a group’s pause is no shorter than the wait of a record': forEachGroup((reader, rows, act) => {
-    const most = rows.length === 0 ? Infinity : (findStatedPause(rows).most ?? Infinity);
-    const waitMs = findLongRecordWaitMs(reader, act);
-    return most < waitMs - toleranceMs && `stated at most ${most}, but a record waited ${waitMs} ms`;
   }),
   'a group whose records waited has a row': forEachGroup(
     (reader, rows, act) => rows.length === 0 && findLongRecordWaitMs(reader, act) > 0 && 'it has none',

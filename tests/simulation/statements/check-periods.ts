@@ -2,7 +2,6 @@
 
 import type { ClientPeriod, ClientResult } from '../../../main/contract/episode-views.ts';
 import { pauseMsMin } from '../../../main/core/clients/pauses.ts';
-import { selectClientClaim } from '../../../main/results/claims/stated-wait.ts';
 import { findLongestGap } from '../../support/longest-gap.ts';
 import { timesOf, type ActRecord, type ReaderTruth, type StatedResult, type Truth } from './act-record.ts';
 import { listWritersFor } from './check-pauses.ts';
@@ -146,16 +145,18 @@ function listFailedBrokers(failure: Failure): readonly number[] {
 }
 
 const findUnusable = ({ row, result }: Client) =>
-  selectClientClaim(row, result.claims ?? [], 'leaderUnusableMs')?.bounds;
+  result.claims?.find(
+    ({ subject, measure }) => measure === 'leaderUnusableMs' && subject.kind === row.role && subject.name === row.name,
+  )?.bounds;
 
 export const periodRules = {
   'a client’s periods do not overlap': forEachClient(({ pauses }) =>
     pauses.map(({ fromMs }, index) => fromMs < (pauses[index - 1]?.toMs ?? -Infinity) && `they overlap at ${fromMs}`),
   ),
   'a client’s periods cover its pause': forEachClient(({ pauses, row }) => {
-    const pauseMs = row.readsWaitedMs ?? row.writesWaitedMs ?? row.pauseMs;
+    const { least, estimate: pauseMs = least } = row.pauseMs;
     const drawnMs = sum(pauses.map(({ fromMs, toMs }) => toMs - fromMs));
-    return drawnMs < pauseMs.least - receiptMs && `they cover ${drawnMs} ms of a pause of ${pauseMs.least}`;
+    return drawnMs < pauseMs - receiptMs && `they cover ${drawnMs} ms of a pause of ${pauseMs}`;
   }),
   'a producer is not served during a period': forEachAcknowledgedProducer(({ pauses, truths, act }) =>
     pauses.map((lane) => {

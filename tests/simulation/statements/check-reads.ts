@@ -11,7 +11,7 @@ const transitMs = 20;
 /** A result covers at least this time after the recovery. */
 const coveredMs = 5000;
 
-const findStatedWait = (rows: readonly Row[]) => largestInterval(rows.map((row) => row.readsWaitedMs ?? unknown));
+const findStatedWait = (rows: readonly Row[]) => largestInterval(rows.map((row) => row.pauseMs));
 const findStatedRepeats = (rows: readonly Row[]) => sumIntervals(rows.map((row) => row.fetchedAgain ?? unknown));
 
 /** Returns the longest time in which the group received nothing, although a record may have been readable. */
@@ -105,8 +105,8 @@ export const readRules = {
   }),
   'a group without a wait has no periods': forEachGroup((_reader, rows) =>
     rows.map(
-      ({ readsWaitedMs, periods = [] }) =>
-        readsWaitedMs?.most === 0 &&
+      ({ pauseMs, periods = [] }) =>
+        pauseMs.most === 0 &&
         periods.some(({ mayBeIdle }) => !mayBeIdle) &&
         'it has periods of waiting, although no read waited',
     ),

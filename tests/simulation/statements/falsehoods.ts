@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { assert } from '../../../main/core/assert.ts';
-import { none } from '../../../main/core/interval.ts';
+import { exactly, none } from '../../../main/core/interval.ts';
 import type { WitnessUnderTest } from '../../support/planted-falsehoods.ts';
 import type { ActRecord } from './act-record.ts';
 import { findObjections, ruleNames, type RuleName } from './check-act.ts';
@@ -34,6 +34,12 @@ const doubleLength = <Period extends { fromMs: number; toMs: number | null }>(pe
   ...period,
   toMs: 2 * (period.toMs ?? NaN) - period.fromMs,
 });
+const startFailoverEarlier: Falsify = (act) => {
+  const moved = changeEpisodes(({ outages }) => ({
+    outages: outages.map((each) => ({ ...each, fromMs: each.fromMs - 2000 })),
+  }));
+  return reword(/(?<=failover took )\d+ ms/, (text) => `${(parseInt(text) / 1000 + 2).toFixed(1)} s`)(moved(act));
+};
 const anotherProducer = reword(/\bpay\b/, 'audit');
 const anotherBroker = reword(/(?<=roker )2/, '1');
 
@@ -72,30 +78,17 @@ const falsehoods: Readonly<Record<RuleName, readonly [Falsehood, ...Falsehood[]]
   'a pause is no longer than the longest gap': [['a doubled pause', 'kill', doublePause('pay')]],
   'a producer that waited has a row': [['a missing row', 'freeze', removeRow('pay')]],
   'a pause is no shorter than the longest wait': [['a halved pause', 'kill', halvePause('pay')]],
-  'writes waited no longer than they did in the client': [
-    ['a doubled wait', 'kill', changeRow('pay', ({ pauseMs }) => ({ writesWaitedMs: double(pauseMs) }))],
-  ],
-  'writes waited no shorter than they did in the client': [
-    ['a halved wait', 'kill', changeRow('pay', ({ pauseMs }) => ({ writesWaitedMs: halve(pauseMs) }))],
-  ],
 
   'a row names a group that has a consumer': [
     ['a group that does not exist', 'group', changeRow('ledger', () => ({ name: 'ghost' }))],
   ],
-  'a group’s pause is no longer than its longest gap': [['a doubled pause', 'group', doublePause('ledger')]],
-  'a group’s pause is no shorter than the wait of a record': [
-    ['a pause of at most a second', 'heldFetch', changeRow('ledger', () => ({ pauseMs: { least: 0, most: 1000 } }))],
-  ],
+  'a group’s pause is no longer than its longest gap': [['a doubled pause', 'rejoin', doublePause('ledger')]],
   'reads waited no longer than a record may have been readable': [
-    ['a doubled wait', 'rejoin', changeRow('ledger', (row) => ({ readsWaitedMs: double(row.readsWaitedMs ?? null) }))],
-    [
-      'an outage with nothing to read',
-      'group',
-      changeRow('ledger', ({ pauseMs }) => ({ readsWaitedMs: double(pauseMs) })),
-    ],
+    ['a doubled wait', 'rejoin', doublePause('ledger')],
+    ['an outage with nothing to read', 'group', changeRow('ledger', () => ({ pauseMs: exactly(8000) }))],
   ],
   'reads waited no shorter than a readable record did': [
-    ['no wait', 'rejoin', changeRow('ledger', () => ({ readsWaitedMs: none }))],
+    ['no wait', 'rejoin', changeRow('ledger', () => ({ pauseMs: none }))],
   ],
   'a group fetched at least the stated records again': [
     ['a doubled count', 'rejoin', changeRow('ledger', (row) => ({ fetchedAgain: double(row.fetchedAgain ?? null) }))],
@@ -103,9 +96,7 @@ const falsehoods: Readonly<Record<RuleName, readonly [Falsehood, ...Falsehood[]]
   'a group fetched at most the stated records again': [
     ['a halved count', 'rejoin', changeRow('ledger', (row) => ({ fetchedAgain: halve(row.fetchedAgain ?? null) }))],
   ],
-  'a group without a wait has no periods': [
-    ['no wait', 'rejoin', changeRow('ledger', () => ({ readsWaitedMs: none }))],
-  ],
+  'a group without a wait has no periods': [['no wait', 'rejoin', changeRow('ledger', () => ({ pauseMs: none }))]],
   'a group whose records waited has a row': [['a missing row', 'heldFetch', removeRow('ledger')]],
 
   'the sentences state the total of lost records': [['a doubled loss', 'loss', doubleAfter(' lost ')]],
@@ -145,7 +136,7 @@ const falsehoods: Readonly<Record<RuleName, readonly [Falsehood, ...Falsehood[]]
     ['a result of a relaunch', 'freeze', (act) => ({ ...act, resultsAfterLaunch: act.results })],
   ],
 
-  'a row equals its claims': [['a doubled claim', 'freeze', changeClaims('writesUnavailableMs', double)]],
+  'a row equals its claims': [['a doubled claim', 'freeze', changeClaims('writesWaitedMs', double)]],
   'a pause has an obstacle': [
     [
       'a pause without one',
@@ -223,6 +214,12 @@ const falsehoods: Readonly<Record<RuleName, readonly [Falsehood, ...Falsehood[]]
     ['a doubled time', 'irregularProducer', doubleAfter('no usable leader for ')],
     ['another producer', 'irregularProducer', anotherProducer],
   ],
+  'a sentence names a service that exited': [
+    ['one that kept running', 'freeze', addSentence('“pay” exited and did not return.')],
+  ],
+  'a sentence names a group that did not resume': [
+    ['one that did', 'rejoin', addSentence('Group “ledger” did not resume reading within two minutes of the repair.')],
+  ],
   'a sentence states a group’s pause': [
     ['a doubled pause', 'rejoin', doubleAfter('left records unread for (?:[≈≥≤] )?')],
     ['another group', 'rejoin', reword(/ledger/, 'ghost')],
@@ -275,6 +272,7 @@ const falsehoods: Readonly<Record<RuleName, readonly [Falsehood, ...Falsehood[]]
   ],
   'a sentence states a failover and the wait after it': [
     ['a doubled failover', 'freeze', doubleAfter('failover took ')],
+    ['a start that is 2 s early in both the episode and the sentence', 'freeze', startFailoverEarlier],
     ['another broker', 'freeze', anotherBroker],
     ['another producer', 'freeze', anotherProducer],
   ],

@@ -2,6 +2,7 @@
 
 import type { ClaimMeasure } from '../../../main/contract/claims.ts';
 import type { ClientPeriod, ClientResult, Episode } from '../../../main/contract/episode-views.ts';
+import type { Wait } from '../../../main/contract/waits.ts';
 import type { Interval } from '../../../main/core/interval.ts';
 import type { ActRecord, StatedResult } from './act-record.ts';
 
@@ -32,8 +33,8 @@ export const changeClaims = (measure: ClaimMeasure, change: (bounds: Interval) =
 
 const scale =
   (factor: number) =>
-  (bounds: Interval | null): Interval => ({
-    least: factor * (bounds?.least ?? 0),
+  (bounds: Wait | null): Interval => ({
+    least: factor * (bounds?.estimate ?? bounds?.least ?? 0),
     most: bounds?.most === null ? null : factor * (bounds?.most ?? 0),
   });
 export const double = scale(2);

@@ -2,7 +2,7 @@
 
 import type { Interval } from '../../../main/core/interval.ts';
 import { sumIntervals, wasHarmed } from './check-counts.ts';
-import { findStatedWait, listLongWaits } from './check-pauses.ts';
+import { findStatedPause, listLongWaits } from './check-pauses.ts';
 import { listProducers, sum, type RowsAndTruths } from './rules.ts';
 
 /** `width` is null if the stated interval has no upper bound. */
@@ -46,7 +46,7 @@ export function measureRows(input: RowsAndTruths, findings: Findings): void {
     for (const { truth, stuckMs } of listLongWaits(producer)) {
       findings.waits += 1;
       const isSteady = truth.plan.application === 'service';
-      findings.pauses.push({ isSteady, truthMs: stuckMs, stated: findStatedWait(rows) });
+      findings.pauses.push({ isSteady, truthMs: stuckMs, stated: findStatedPause(rows) });
     }
   }
 }

@@ -41,3 +41,22 @@ export function listTakeovers(act: ActRecord): Takeover[] {
     return { topic, partition, leader, formerLeader, atMs };
   });
 }
+
+const failureKinds = /^(fault\.added|process\.(killed|paused|exited|powerLost|wiped)|log\.directoryFailed)$/;
+
+/**
+ * Lists the periods from a failure until a broker next began to lead a partition of the user, or until a leader became
+ * usable again. Every failover that a result states must be one of them.
+ */
+export function listFailovers(act: ActRecord): { readonly fromMs: number; readonly toMs: number }[] {
+  const startsMs = [
+    ...act.events.flatMap(({ entry, monotonicMs }) => (failureKinds.test(entry.kind) ? monotonicMs : [])),
+    ...listEntries(act, 'partition.leaderElected').flatMap(({ leader, atMs }) => (leader < 0 ? atMs : [])),
+  ];
+  const endsMs = [
+    ...listEntries(act, 'replica.leading').filter(({ topic }) => !topic.startsWith('__')),
+    ...listEntries(act, 'fault.cleared'),
+    ...listEntries(act, 'process.resumed'),
+  ].map(({ atMs }) => atMs);
+  return startsMs.flatMap((fromMs) => endsMs.flatMap((toMs) => (toMs > fromMs ? { fromMs, toMs } : [])));
+}

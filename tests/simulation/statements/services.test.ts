@@ -81,7 +81,7 @@ test('a service whose new connection cannot be looked up has a pause without an 
   const { problems, results } = await runScenario(1, { ...shop, lookups: 'failing' });
   expect(problems).toEqual([]);
   const pause = results[0]?.claims?.find(
-    ({ subject, measure }) => 'name' in subject && subject.name === 'backoffice' && measure === 'writesUnavailableMs',
+    ({ subject, measure }) => 'name' in subject && subject.name === 'backoffice' && measure === 'writesWaitedMs',
   );
   expect(pause).toMatchObject({ coverage: 'unresolvedConnection', bounds: { most: null } });
 });

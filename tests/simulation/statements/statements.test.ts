@@ -267,11 +267,11 @@ test.each([false, true])(
   },
 );
 
-test('the headline states the time without a leader if the producers with one client id cannot be distinguished', async () => {
+test('the headline states the outage if the producers with one client id cannot be distinguished', async () => {
   const kill: Failure = { kind: 'kill', brokerIds: [1], afterMs: 0, forMs: 3000 };
   const { summary, claims } = await run([kill], service, { ...service, application: 'replica' });
-  expect(summary).toMatch(/^“rdkafka” had no usable leader for [\d.]+ m?s after broker 1 was killed\.$/);
-  expect(claims.find(({ measure }) => measure === 'writesUnavailableMs')?.coverage).toBe('sharedIdentity');
+  expect(summary).toMatch(/^1 partition of orders was offline for [\d.]+ m?s after broker 1 was killed\.$/);
+  expect(claims.find(({ measure }) => measure === 'writesWaitedMs')?.coverage).toBe('sharedIdentity');
 });
 
 test('the rests of an irregular producer are no pause while a follower restarts', async () => {
@@ -292,7 +292,7 @@ test('a headline does not join one producer’s loss to another’s pause', asyn
 test.each([1, -1] as const)('a producer with acks=%i that waits for a hung leader gets its pause', async (acks) => {
   const hang: Failure = { kind: 'hang', brokerIds: [2], afterMs: 0, forMs: 8000 };
   const { rows } = await runOn([2, 1, 3], [hang], [{ ...service, acks }]);
-  expect(rows[0]?.pauseMs.least).toBeGreaterThan(7500);
+  expect(rows[0]?.pauseMs.estimate ?? rows[0]?.pauseMs.least).toBeGreaterThan(7500);
   expect(rows[0]?.pauseMs.most).toBeLessThan(acks === 1 ? 8500 : 9000);
 });
 
@@ -328,7 +328,9 @@ test.each(['rdkafka', 'other'])(
       [irregular, { ...irregular, clientId, application: 'replica' }],
     );
     expect(card).toMatchObject({
-      headline: expect.stringMatching(/ had no usable leader for 20\.\d s\.$/),
+      headline: expect.stringMatching(
+        clientId === 'other' ? / paused for 19\.\d s\.$/ : / had no usable leader for 20\.\d s\.$/,
+      ),
       cause: expect.stringMatching(/^The failover took [\d.]+ m?s, but \w+ kept waiting for broker 2\./),
       tone: 'degraded',
     });

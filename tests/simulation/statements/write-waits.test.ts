@@ -42,8 +42,8 @@ function inspect({ results, truths }: ScenarioOutcome, client: string) {
     client,
   );
   return {
-    waited: assertDefined(row.writesWaitedMs, 'a wait'),
-    pause: row.pauseMs,
+    waited: row.pauseMs,
+    basis: row.waitBasis,
     trueMs: listLongWaits({ plan: truth.plan, truths: [truth], rows: [] })[0]?.stuckMs ?? 0,
     drawnMs: (row.periods ?? []).reduce((sum, { fromMs, toMs }) => sum + (toMs ?? NaN) - fromMs, 0),
     hasGivenUp: truth.writes.some(({ outcome }) => outcome === 'abandoned'),
@@ -86,18 +86,20 @@ describe('while a partition is offline for seven seconds', () => {
   });
 
   test.each(['events', 'behind', 'ahead', 'jumping', 'restamping'])(
-    '%s keeps the bounds of its pause',
+    'the timestamps of %s prove no wait, and its idle time raises no warning',
     async (client) => {
-      const { waited, pause } = inspect(await simulate(), client);
-      expect(waited).toEqual(pause);
+      const { waited, basis, trueMs, isWarned } = inspect(await simulate(), client);
+      expect(basis).not.toBe('timestamps');
+      expect(waited.most).toBeGreaterThanOrEqual(trueMs);
+      expect(isWarned).toBe(false);
     },
   );
 
   test('a hole in the timestamps warns of failed sends, and the expired ones prove no wait', async () => {
-    const { waited, pause, hasGivenUp, isWarned } = inspect(await simulate(), 'impatient');
+    const { waited, trueMs, hasGivenUp, isWarned } = inspect(await simulate(), 'impatient');
     expect({ hasGivenUp, isWarned }).toEqual({ hasGivenUp: true, isWarned: true });
     expect(waited.least).toBeLessThanOrEqual(2000);
-    expect(waited.most).toBeGreaterThanOrEqual(pause.least);
+    expect(waited.most).toBeGreaterThanOrEqual(trueMs);
   });
 
   test('failed sends are 0 only for a producer whose sends cannot have expired', async () => {
@@ -135,6 +137,6 @@ test('neither the timestamps nor the rhythm of a relay count its time without in
   const { waited, trueMs } = inspect(outcome, 'relay');
   expect(trueMs).toBeGreaterThan(1000);
   expect(trueMs).toBeLessThan(6000);
-  expect(waited.least).toBeLessThanOrEqual(trueMs);
+  expect(waited.estimate ?? waited.least).toBeLessThanOrEqual(trueMs);
   expect(waited.most).toBeGreaterThanOrEqual(trueMs);
 });

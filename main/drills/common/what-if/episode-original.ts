@@ -41,16 +41,16 @@ export function buildOriginal(result: FailureResultView, imitated: ImitatedClien
     toHarm('failed', sumIntervals(clients.map(({ rejected }) => rejected ?? none))),
     ...writers.flatMap(({ row, names }) => [
       ...(hasOwnLosses && writers.length > 1 ? [toHarm('lost', row?.lost ?? none, names, row?.name)] : []),
-      toHarm('writesUnavailableMs', row?.writesWaitedMs ?? row?.pauseMs ?? none, names, row?.name),
+      toHarm('writesUnavailableMs', row?.pauseMs ?? none, names, row?.name),
     ]),
     toHarm('offlineMs', episode.offlineMs === null ? unknown : exactly(offlineMs)),
     ...pair(imitated.groups, true).map(({ row, names }) =>
-      toHarm('readsUnavailableMs', row?.readsWaitedMs ?? row?.pauseMs ?? none, names, row?.name),
+      toHarm('readsUnavailableMs', row?.pauseMs ?? none, names, row?.name),
     ),
   ];
   const producers = writers.flatMap(({ row, names: [name, second] }) => {
     if (row === undefined || name === undefined || second !== undefined) return [];
-    const { pauseMs, isPauseMinimum, isPauseMaximum } = toPublicPause(row.writesWaitedMs ?? row.pauseMs);
+    const { pauseMs, isPauseMinimum, isPauseMaximum } = toPublicPause(row.pauseMs);
     const figures = {
       ...(row.lost !== null && isExact(row.lost) && { lost: row.lost.least }),
       ...(pauseMs !== null &&

@@ -1,6 +1,7 @@
 // Decides whether a repeated failure can prove a fix. A count of zero means nothing unless the producer met the failure.
 
 import { findRepairMs, type RepetitionPlan, type RepetitionResult } from '../../../contract/producer-losses.ts';
+import { findLikelyMs } from '../../../contract/waits.ts';
 import type { BuiltResult } from '../../../results/episodes/build-result.ts';
 import {
   findFailureRecipe,
@@ -22,7 +23,7 @@ export function judgeRepetition(built: BuiltResult, plan: RepetitionPlan): Omit<
     return { cost: null, doubt: 'The producer did not write during the failure.' };
   const cost = findWriterCost(built, all, producer);
   const { episode } = built.result;
-  const hasMetFailure = cost.pause.bounds.least > 0 || evidence.rejections.length > 0;
+  const hasMetFailure = findLikelyMs(cost.pause.bounds) > 0 || evidence.rejections.length > 0;
   const hasResumed =
     evidence.gaps.some(({ gap }) => gap.hasEnded) || evidence.rejections.some(({ retried }) => retried > 0);
   const doubts = [

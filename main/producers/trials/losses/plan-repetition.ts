@@ -136,8 +136,10 @@ function requireHealthy(view: ClusterView): void {
       'the cluster is not healthy',
       'heal its faults, start its brokers, and wait until all replicas are in sync',
     );
-  if (view.results?.at(-1)?.isFinal === false)
-    throw refuse('the previous failure is still being counted', 'wait until its clients have recovered');
+  // A result that only follows a waiting service already has its counts, and the next failure ends that wait.
+  const latest = view.results?.at(-1);
+  if (latest?.isFinal === false && latest.isCounted !== true)
+    throw refuse('the previous failure is still being counted', 'wait until its producers have recovered');
 }
 
 function listWrittenPartitions(

@@ -5,7 +5,6 @@ import type { JournalEvent, JournalKind } from '../../../../main/contract/views.
 import { isInternalOrSchemasTopic } from '../../../../main/core/partitions/internal-topics.ts';
 import { isUnknown } from '../../../../main/core/interval.ts';
 import { formatPause } from '../../../../main/results/claims/claim-words.ts';
-import { selectStatedWait } from '../../../../main/results/claims/stated-wait.ts';
 import { eventStyleOf } from '../../../../main/results/timeline/journal-sentences.ts';
 import { findExpiredSessionMs } from '../../../../main/results/recording/consumer-failure.ts';
 import { BrokerFaultTracker, type EventBurst } from '../../../state/bursts.ts';
@@ -102,9 +101,7 @@ function describeRecovery({ entry, monotonicMs }: JournalEvent, results: readonl
   const toMs = monotonicMs - result.episode.startMs;
   const overlaps = row.periods?.some((each) => each.fromMs < toMs && (each.toMs ?? toMs) > toMs - entry.unavailableMs);
   if (overlaps !== true) return null;
-  const { measure, bounds } = selectStatedWait(row, result.claims);
-  const noun = measure === 'leaderUnusableMs' ? 'time without a usable leader' : 'pause';
-  const figure = isUnknown(bounds) ? '' : ` Its longest ${noun} in this failure was ${formatPause(bounds)}.`;
+  const figure = isUnknown(row.pauseMs) ? '' : ` Its longest pause in this failure was ${formatPause(row.pauseMs)}.`;
   return `The demo’s writes resumed.${figure}`;
 }
 

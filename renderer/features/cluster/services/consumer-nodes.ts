@@ -32,6 +32,7 @@ const diagnosisLabels: Readonly<Record<GroupDiagnosis['cause'], string>> = {
   topic: 'Wrong topic?',
   deadMember: 'Waits for a dead member',
   silentMember: 'Waits for a member to rejoin',
+  assignment: 'Waits for its assignment',
   rebalances: 'Rebalances constantly',
   transaction: 'Held back by a transaction',
   latest: 'Started at the end',

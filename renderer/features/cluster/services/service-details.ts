@@ -2,11 +2,9 @@
 
 import { toFailureRunId } from '../../../../main/contract/failure-runs.ts';
 import type { ClientResult } from '../../../../main/contract/episode-views.ts';
-import type { Claim } from '../../../../main/contract/claims.ts';
 import { formatInterval, isUnknown } from '../../../../main/core/interval.ts';
 import { nodeNamerOf } from '../../../../main/core/nodes.ts';
 import { formatPause } from '../../../../main/results/claims/claim-words.ts';
-import { selectStatedWait } from '../../../../main/results/claims/stated-wait.ts';
 import { joinCauses, listCauses } from '../../../../main/results/episodes/failure-causes.ts';
 import { findConsumerFailure, isAfterEpisode } from '../../../../main/results/recording/consumer-failure.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
@@ -40,20 +38,13 @@ export function findLastFailure({ writers, groupIds }: MapClient, cluster: Clust
     return { runId: consumer.runId, title: consumer.title, effects: [] };
   if (result === undefined) return null;
   const cause = joinCauses(listCauses(result.episode.failures, nodeNamerOf(facts))) || 'a leader changed';
-  const effects = result.clients.filter(isOwn).flatMap((row) => listEffects(row, result.claims));
+  const effects = result.clients.filter(isOwn).flatMap(listEffects);
   return { runId: toFailureRunId(result.startWallMs), title: capitalize(cause), effects: [...new Set(effects)] };
 }
 
-const waitPhrases: Readonly<Partial<Record<Claim['measure'], string>>> = {
-  writesWaitedMs: 'writes waited',
-  readsWaitedMs: 'reads waited',
-  readsUnavailableMs: 'could not fetch for',
-  leaderUnusableMs: 'no usable leader for',
-};
-
-function listEffects(row: ClientResult, claims: readonly Claim[] | undefined): string[] {
-  const { measure, bounds } = selectStatedWait(row, claims);
-  const wait = `${waitPhrases[measure] ?? 'writes paused for'} ${formatPause(bounds)}`;
+function listEffects(row: ClientResult): string[] {
+  const bounds = row.pauseMs;
+  const wait = `${row.role === 'group' ? 'reads' : 'writes'} waited ${formatPause(bounds)}`;
   return [
     ...(row.lost !== null && row.lost.least > 0 ? [`${formatInterval(row.lost, formatCount)} lost`] : []),
     ...(bounds.most === 0 || isUnknown(bounds) ? [] : [wait]),

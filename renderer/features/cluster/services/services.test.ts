@@ -375,7 +375,7 @@ test('a producer shows its figure in the latest result, and an error that was re
   expect(graph.clients.map((client) => [client.state.text, isAffected(client)])).toEqual([
     ['5.0 records/s', false],
     ['832 lost', true],
-    ['Sends may have failed', true],
+    ['5.0 records/s', true],
   ]);
 });
 

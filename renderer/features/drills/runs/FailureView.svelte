@@ -3,7 +3,7 @@
   import type { FailureRun } from '../../../../main/contract/failure-runs.ts';
   import { listPauseFixes } from '../../../../main/producers/common/pause-fixes.ts';
   import { findLossFix } from '../../../../main/results/claims/loss-fix.ts';
-  import { buildRepeatedPage } from '../../../../main/results/runs/repeated-run.ts';
+  import { buildRunPage } from '../../../../main/results/runs/repeated-run.ts';
   import { findCount } from '../../../../main/results/words/counted-words.ts';
   import { getPage } from '../../../state/context.ts';
   import Button from '../../../ui/Button.svelte';
@@ -20,7 +20,7 @@
   const { run, earlier = null }: { run: FailureRun; earlier?: FailureRun | null } = $props();
   const { router } = getPage();
 
-  const { card, replay: shown } = $derived(buildRepeatedPage(run, earlier));
+  const { card, replay: shown } = $derived(buildRunPage(run, earlier));
   const lossFix = $derived(run.result && findLossFix(run.result));
   const pauseFixes = $derived(listPauseFixes(run));
   const zoom = $derived(new RunZoom(router, run.recording?.elapsedMs ?? 0));

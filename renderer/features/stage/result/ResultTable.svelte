@@ -16,9 +16,10 @@
 </script>
 
 {#snippet value({ before, bound, text, tone }: CardFigure)}
-  {#if before !== undefined}<small class="before">{before} →</small>{/if}
   {#if bound !== undefined}<small>{bound}</small>{/if}
-  <span class={['value', tone, { wordy: tone === 'muted' && text.length > 1 }]}>{text}</span>
+  <span class={['value', tone, { wordy: tone === 'muted' && text.length > 1 }]}>
+    {text}
+  </span>{#if before !== undefined}<small class="before">, was {before}</small>{/if}
 {/snippet}
 
 <table aria-label="{title} results">
@@ -163,9 +164,7 @@
   }
   /* A change in lost records is the outcome of a comparison, so it outweighs the other changes. */
   .changed-loss .before {
-    font-size: var(--size-figure);
-    line-height: 28px;
-    margin-right: 3px;
+    font-size: var(--size-body);
     color: var(--text-1);
   }
   table:has(.changed-loss) td:not(.changed-loss) .value:not(.wordy, .lost, .degraded) {

@@ -36,9 +36,8 @@
 </script>
 
 {#snippet value({ before, bound, text, tone }: CardFigure)}
-  {#if before !== undefined}<small>{before} →</small>{/if}
   {#if bound !== undefined}<small>{bound}</small>{/if}
-  <span class={['value', tone]}>{text}</span>
+  <span class={['value', tone]}>{text}</span>{#if before !== undefined}<small>, was {before}</small>{/if}
 {/snippet}
 
 <table aria-label={label}>
