@@ -53,7 +53,6 @@
   measureUnattendedLag();
   const services = $derived(model.current.facts.services);
   const servicesOf = ({ groupId }: GroupView): string => nameGroupServices(groupId, services).join(', ');
-  const hasServices = $derived(services?.some(({ groupIds }) => groupIds.length > 0) === true);
   const rankRows = createGroupRanker();
   const ranked = $derived(
     rankRows(
@@ -68,7 +67,7 @@
   const rows = $derived(showsIdle || idleCount === 0 ? ranked.groups : ranked.groups.slice(0, -idleCount));
   const nameWidth = $derived(
     measureNameColumn(
-      rows.map(({ groupId }) => groupId),
+      rows.map((group) => `${group.groupId} ${servicesOf(group)}`.trim()),
       170,
     ),
   );
@@ -118,14 +117,6 @@
     return cluster.connected ? feed.follow(cluster.bridge, measuredIds, lagTimesIntervalMs) : undefined;
   });
 
-  const serviceColumn: Column<GroupView> = {
-    id: 'service',
-    label: 'Service',
-    width: 140,
-    text: (group) => servicesOf(group) || unknownValueText,
-    sortBy: servicesOf,
-  };
-
   function timeBehindText(group: GroupView): string {
     const { totalLag, judgment } = group;
     if (judgment?.cause === 'old-offsets') return unknownValueText;
@@ -173,6 +164,10 @@
 {/snippet}
 {#snippet nameCell(group: GroupView)}
   <a class="truncate keep-end" href={router.href('groups', [group.groupId])}><bdi>{group.groupId}</bdi></a>
+  {const readers = $derived(servicesOf(group))}
+  {#if readers !== '' && readers !== group.groupId}
+    <span class="truncate caption" data-tip="Read by {readers}"><bdi>{readers}</bdi></span>
+  {/if}
   {const kind = $derived(groupTypeBadge(group.protocolType))}
   {#if kind !== null}<Badge tip={kind.meaning}>{kind.word}</Badge>{/if}
   {#if group.isWatched === true}<Badge tip="Raises a notification when it stalls or stops">watched</Badge>{/if}
@@ -263,7 +258,6 @@
         tip: 'x selects the group, so that several can be deleted together',
       },
       { id: 'name', label: 'Group', width: nameWidth, grow: true, cell: nameCell, sortBy: (group) => group.groupId },
-      ...(hasServices ? [serviceColumn] : []),
       {
         id: 'topics',
         hideable: true,
