@@ -18,8 +18,8 @@ import { Writer } from './statements/writers.ts';
 
 const done = (work: Promise<void>) => work.then(() => null);
 
-async function launch() {
-  const topics = [{ name: 'orders', partitions: 3, replicationFactor: 3 }];
+async function launch(topicNames = ['orders']) {
+  const topics = topicNames.map((name) => ({ name, partitions: 3, replicationFactor: 3 }));
   const cluster = new SimulatedCluster({ seed: 1, configs: { 'min.insync.replicas': '2' }, firstTopics: { topics } });
   await cluster.settle(cluster.start());
   const { supervisor, publisher, directory, world } = cluster;
@@ -51,9 +51,10 @@ async function launch() {
   }
   return {
     cluster,
+    listLosses: () => cluster.settle(handlers['producers.losses']()),
     plan: (runId: string) => cluster.settle(handlers['failure.planRepetition']({ runId })),
-    async write(acks: 1 | -1, requestTimeoutMs = 30_000) {
-      const settings = { clientId: 'checkout', topic: 'orders', acks, requestTimeoutMs, isIdempotent: acks === -1 };
+    async write(acks: 1 | -1, requestTimeoutMs = 30_000, topic = 'orders') {
+      const settings = { clientId: 'checkout', topic, acks, requestTimeoutMs, isIdempotent: acks === -1 };
       const fixed = { partition: null, intervalMs: 100, deliveryTimeoutMs: 120_000, hasEqualRecords: false };
       const kind = { library: 'java', compression: 'none', role: 'writer' } as const;
       const application = `checkout ${acks} ${requestTimeoutMs}`;
@@ -112,6 +113,30 @@ test('a loss opens on its frame with its mechanism, and a repetition with acks=a
   expect(row?.figures[0]).toMatchObject({ before: String(lost), text: 'Nothing lost', tone: 'ok' });
   expect(page.card.remarks?.[0]?.sentence).toContain('led 2 partitions instead of 1');
   expect(page.replay?.timeline.clientLanes.map((lane) => lane.run)).toEqual(['before', 'now']);
+  expect(await app.listLosses()).toMatchObject([
+    { repetition: { doubt: null, cost: { lost: { bounds: { most: 0 } } } } },
+  ]);
+});
+
+test('a producer that has exited is not tested by a repetition, and its loss does not fall to zero', async () => {
+  const app = await launch();
+  const unsafe = await app.write(1);
+  const first = await app.freezeLeader(6000);
+  await app.cluster.settle(unsafe.end());
+  const { page } = await app.repeat(first.runId);
+  expect(page.card.headline).toMatch(/^checkout was not tested, because it did not meet the failure this time\./);
+  expect(page.card.tone).not.toBe('ok');
+  expect(page.card.tables[0]?.rows[0]?.figures[0]).toMatchObject({ text: 'not tested', tone: 'muted' });
+});
+
+test('a fix gets the credit although the producer has not written to its second topic again', async () => {
+  const app = await launch(['orders', 'audit']);
+  const unsafe = [await app.write(1), await app.write(1, 30_000, 'audit')];
+  const first = await app.freezeLeader(6000);
+  for (const writer of unsafe) await app.cluster.settle(writer.end());
+  await app.write(-1);
+  const { page } = await app.repeat(first.runId);
+  expect(page.card.tables[0]?.rows[0]?.figures[0]).toMatchObject({ text: 'Nothing lost', tone: 'ok' });
 });
 
 test('a pause can be repeated without a loss, and only a change that shortens it gets the credit', async () => {

@@ -1,6 +1,11 @@
 // `highwater acl`: lists, adds and removes ACLs.
 
-import { warnAboutAnonymousAcls, warnAboutFirstAcls, warnAboutLastAcls } from '../../../main/contract/acl-warnings.ts';
+import {
+  warnAboutAnonymousAcls,
+  warnAboutFirstAcls,
+  warnAboutLastAcls,
+  warnAboutUnmatchedAcls,
+} from '../../../main/contract/acl-warnings.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { AclView } from '../../../main/contract/endpoints/access.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
@@ -64,6 +69,7 @@ async function add(
   if (warning !== null) io.note(`highwater: ${warning}`);
   const exemption = target.kind === 'local' ? warnAboutAnonymousAcls(acls) : null;
   if (exemption !== null) io.note(`highwater: ${exemption}`);
+  for (const unmatched of warnAboutUnmatchedAcls(acls)) io.note(`highwater: ${unmatched}`);
   const existing = await client.request('access.acls', {}).catch(() => null);
   const warnings = existing?.isOff === true ? [] : warnAboutFirstAcls(acls, existing?.acls ?? null);
   const isDenial = parsed.values.deny !== undefined;

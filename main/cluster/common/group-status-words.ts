@@ -86,6 +86,7 @@ export function explainGroupStatus(group: JudgedGroup): string | null {
     memberId === null ? 'The group' : `Member ${buildMemberDisplayNames(group.members).get(memberId) ?? memberId}`;
   const rejection = brokersRejectingLogin === undefined ? '' : `: ${describeRejectedLogin(brokersRejectingLogin)}`;
   const { observation } = group.judgment;
+  const hasExited = group.members.some((each) => each.memberId === memberId && each.exitedMs !== undefined);
   const stalled = `${observation?.clientId ? `Client “${observation.clientId}”` : 'A consumer'} is stalled on ${names}.`;
   const sentences: Readonly<Record<GroupStatusCause, string>> = {
     restarted: `A consumer disconnected with uncommitted records in ${names}, and nothing has been committed there since.`,
@@ -106,7 +107,7 @@ export function explainGroupStatus(group: JudgedGroup): string | null {
     shrinking: `${reader} is working off a backlog in ${names}.`,
     growing: `${reader} is behind in ${names}, and its lag is not shrinking.`,
     'no-commit': `${reader} is not committing in ${names}, where records are waiting.${explainMissingCommits(group.judgment)}`,
-    disconnected: `${reader} has disconnected, but still owns ${names}.`,
+    disconnected: `${reader} has ${hasExited ? 'exited' : 'disconnected'}, but still owns ${names}.`,
     unassigned: `No member reads ${names}${more > 0 ? '' : describeBacklog(group, partitions)}.`,
     rewound: `The committed offset of ${names} moved back in the last minute.`,
     'no-members': `The group has no members, and has lag in ${names}.`,

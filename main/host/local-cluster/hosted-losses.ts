@@ -35,7 +35,11 @@ export function followLosses({ runtime, supervisor, publisher, ...options }: Opt
   const judge = (seen: readonly SeenProducer[]) =>
     listObservedProducers({ client, clock }, seen, supervisor.view.view().partitions);
   const service = new LossService({ ...control, readTopicNames: () => supervisor.topicNames(), listSeen, judge });
-  const repeater = new RunRepeater({ ...control, listProducers: () => judge(listSeen()) });
+  const repeater = new RunRepeater({
+    ...control,
+    listProducers: () => judge(listSeen()),
+    onRepeat: (runId, failures) => service.followRunRepetition(runId, failures),
+  });
   publisher.onResults = (results) => service.observe(results);
   return {
     handlers: { ...service.handlers(), ...repeater.handlers() },

@@ -14,6 +14,7 @@ import type { HostedSchemaRegistry } from './hosted-schema-registry.ts';
 import { createTemporaryFile } from '../../cluster/supervisor/temporary-file.ts';
 import { readProjectUsers } from '../../project/project-ownership.ts';
 import { withAwakeClock } from '../../runtime/awake-clock.ts';
+import { isRetentionSetting } from '../start/retention-plan.ts';
 
 /**
  * The client id of a schema registry that a probe or drill starts for a program under test. It marks the registry's
@@ -70,7 +71,13 @@ export class HostedProject {
 
   programSetup(): ProgramSetup {
     const applyProject = async (project: Project): Promise<void> => {
-      const run = await this.#createProjectRun({ project });
+      // A test of a program must not make an existing topic delete its records.
+      const existing = new Set(this.#options.supervisor.topicNames().values());
+      const topics = project.topics.map((topic) => {
+        const kept = Object.entries(topic.configs).filter(([name]) => !isRetentionSetting(name));
+        return existing.has(topic.name) ? { ...topic, configs: Object.fromEntries(kept) } : topic;
+      });
+      const run = await this.#createProjectRun({ project: { ...project, topics } });
       await run.apply().finally(() => run.stop());
     };
     const enableRegistry = (port: number | null) => this.#options.registry.enable(port, probeRegistryClientId);

@@ -19,7 +19,8 @@ export const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
   endedByCleanUp: 'Only the end of the drill ended this.',
   sharedIdentity:
     'Several producers share a client id, and the brokers cannot distinguish their pauses. Give each its own client id.',
-  startedDuringFailure: 'A producer that started during the failure may have waited before it reached a broker.',
+  startedDuringFailure:
+    'A producer that started during the failure, or first wrote to a topic then, may have waited before it reached a broker.',
   ignoredResponse: 'The producer may have given up on a request before its response arrived.',
   noResponse:
     'A send may have expired while the producer waited. That depends on its delivery timeout, which no broker can see. Check its own errors.',

@@ -3,7 +3,7 @@
 import type { ClientHistory, ClientStateName } from '../../contract/client-history.ts';
 import { isExperimentGroup } from '../../contract/ownership.ts';
 import { rank } from '../../contract/ranking.ts';
-import type { ServiceView } from '../../contract/service-views.ts';
+import { listGroupServices, type ServiceView } from '../../contract/service-views.ts';
 import { groupBy } from '../../core/collections/group-by.ts';
 import { formatList, plural } from '../../core/text/format.ts';
 import { type ClientKey, findStateAt } from './client-history.ts';
@@ -29,7 +29,7 @@ const namesMax = 3;
 /** A group has the name of its service, unless several services share it. */
 export function nameService({ role, name }: ClientKey, services: readonly ServiceView[] = []): string {
   if (role === 'workload') return 'Demo';
-  const [owner, other] = role === 'group' ? services.filter(({ groupIds }) => groupIds.includes(name)) : [];
+  const [owner, other] = role === 'group' ? listGroupServices(name, services) : [];
   return owner !== undefined && other === undefined ? owner.name : name || 'No client id';
 }
 

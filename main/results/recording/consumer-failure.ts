@@ -1,9 +1,10 @@
 // Describes the latest failure of a consumer: a group member that stopped sending heartbeats without leaving its group.
 // Kafka notices this only when the member's session expires, and cannot distinguish a crash from a hang or a network cut.
 
+import { findServiceOfMember } from '../../cluster/common/group-services.ts';
 import { toFailureRunId, type ConsumerFailureAccount } from '../../contract/failure-runs.ts';
 import { isExperimentGroup, type Ownership } from '../../contract/ownership.ts';
-import type { JournalEvent } from '../../contract/views.ts';
+import type { ClusterView, JournalEvent } from '../../contract/views.ts';
 import { capitalize, formatDuration, formatList, plural } from '../../core/text/format.ts';
 import { buildGroupHistory } from '../timeline/rebalances.ts';
 
@@ -33,10 +34,13 @@ const reconnectMs = 5000;
 const namesMax = 3;
 const failures = new WeakMap<readonly JournalEvent[], ConsumerFailure | null>();
 
-export function findConsumerFailure(events: readonly JournalEvent[], facts: Ownership = {}): ConsumerFailure | null {
+export function findConsumerFailure(
+  events: readonly JournalEvent[],
+  facts: Ownership & Pick<ClusterView, 'services'> = {},
+): ConsumerFailure | null {
   if (!failures.has(events)) {
     const latest = events.findLast((event) => isUserExpiry(event, facts));
-    failures.set(events, describeExpiry(latest, events));
+    failures.set(events, describeExpiry(latest, events, facts.services));
   }
   return failures.get(events) ?? null;
 }
@@ -88,6 +92,7 @@ export const isUserExpiry = (event: JournalEvent, facts: Ownership): boolean =>
 export function describeExpiry(
   event: JournalEvent | undefined,
   events: readonly JournalEvent[],
+  services?: ClusterView['services'],
 ): ConsumerFailure | null {
   if (event?.entry.kind !== 'group.memberRemoved') return null;
   const { groupId, memberId } = event.entry;
@@ -105,7 +110,13 @@ export function describeExpiry(
   const isShared = events.some(
     ({ entry }) => entry.kind === 'group.memberJoined' && entry.groupId === groupId && entry.protocol === 'share',
   );
-  const { lanes, rebalances } = buildGroupHistory(groupId, isShared ? 'share' : 'consumer', events);
+  const { lanes, rebalances } = buildGroupHistory(
+    groupId,
+    isShared ? 'share' : 'consumer',
+    events,
+    new Map(),
+    (member) => findServiceOfMember({ groupId, members: [] }, member, services),
+  );
   const nameOf = (id: string): string => `“${lanes.find((lane) => lane.memberId === id)?.name ?? id}”`;
   const moves = rebalances
     .flatMap((rebalance) => rebalance.moves)

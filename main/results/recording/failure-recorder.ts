@@ -193,7 +193,7 @@ export class FailureRecorder {
 
   #describe(removal: JournalEvent): ConsumerFailure | null {
     const events = this.#options.listRecentEvents().toSorted((one, other) => one.wallMs - other.wallMs);
-    return describeExpiry(removal, events);
+    return describeExpiry(removal, events, this.#options.tracker.state.facts.services);
   }
 }
 

@@ -28,8 +28,12 @@ const differentFactor = 1.5;
 export const isRecorded = (run: FailureRun): run is RecordedRun =>
   run.result !== null && Boolean(run.recording?.episode);
 
-const listWrites = ({ recording }: RecordedRun, service: string): readonly ProducerView[] =>
-  listServiceWrites(recording.snapshot).filter((each) => nameWriter(each) === service);
+/** A restarted service keeps the entry of its former process for a topic that it has not written to again. */
+function listWrites({ recording }: RecordedRun, service: string): readonly ProducerView[] {
+  const all = listServiceWrites(recording.snapshot).filter((each) => nameWriter(each) === service);
+  const active = all.filter(({ recordsPerSecond, averagePerSecond }) => (averagePerSecond ?? recordsPerSecond) !== 0);
+  return active.length > 0 ? active : all;
+}
 
 const seenSettings: Readonly<Record<string, (writes: ProducerView) => string | undefined>> = {
   acks: ({ acks }) => (acks === -1 ? 'all' : String(acks)),

@@ -15,7 +15,10 @@ export const interruptedDoubt = 'The repetition was interrupted.';
 /** A failure that is shorter than planned by this much was repaired by someone else. */
 const earlyRepairMs = 1000;
 
-export function judgeRepetition(built: BuiltResult, plan: RepetitionPlan): Omit<RepetitionResult, 'wasSafe'> {
+export function judgeRepetition(
+  built: BuiltResult,
+  plan: Pick<RepetitionPlan, 'producer' | 'failures'>,
+): Omit<RepetitionResult, 'wasSafe'> {
   const { producer } = plan;
   const all = selectWriter(built.evidence, producer);
   const evidence = all && selectProcesses(all, producer);

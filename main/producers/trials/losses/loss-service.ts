@@ -40,7 +40,7 @@ type LossServiceOptions = FailureControl & {
 
 type Repetition = {
   readonly writer: Writer;
-  readonly plan: RepetitionPlan;
+  readonly plan: Pick<RepetitionPlan, 'producer' | 'failures'>;
   readonly startMs: number;
   phase: ProducerLoss['phase'];
   /** Why the failure did not run as planned. */
@@ -74,6 +74,8 @@ export class LossService {
   readonly #recorded = new WeakSet<BuiltResult['result']>();
   /** The repetition whose result is not final yet. */
   #repetition: Repetition | null = null;
+  /** The fixes that the repetition of a whole run tests, until its result is final. */
+  #trials: readonly Pick<Repetition, 'plan' | 'startMs'>[] = [];
 
   constructor(options: LossServiceOptions) {
     this.#options = options;
@@ -104,11 +106,31 @@ export class LossService {
       for (const writer of listPossibleLosers(built))
         if (repeated === null || !isSameWriter(writer, repeated)) this.#recordLoss(built, writer);
       if (!built.result.isFinal) continue;
+      this.#recordTrials(built);
       // A record that seemed lost can still arrive in a retry.
       for (const { producer, cost } of this.#store.all)
         if (!cost.isFinal && cost.startWallMs <= built.result.startWallMs) this.#store.remove(producer);
       this.#store.save();
     }
+  }
+
+  /** Lets the repetition of a run count as the proof of the fixes for that run's losses. */
+  async followRunRepetition(runId: string, failures: RepetitionPlan['failures']): Promise<void> {
+    const losses = (await this.#list()).filter(({ cost }) => toFailureRunId(cost.startWallMs) === runId);
+    const startMs = this.#options.clock.monotonicMs();
+    this.#trials = losses.flatMap(({ fixed }) => (fixed ? { plan: { producer: fixed, failures }, startMs } : []));
+  }
+
+  #recordTrials(built: BuiltResult): void {
+    const trials = this.#trials.filter(({ startMs }) => built.result.episode.startMs >= startMs - roundingMs);
+    for (const { plan } of trials) {
+      const { cost, doubt } = judgeRepetition(built, plan);
+      const wasSafe = plan.producer.verdict.outcome === 'keeps';
+      // A trial with a doubt leaves the proof on offer, and a new loss has replaced the one that was fixed.
+      if (doubt === null && cost?.lost.bounds.most === 0)
+        this.#store.update(plan.producer, { repetition: { cost, doubt, wasSafe } });
+    }
+    if (trials.length > 0) this.#trials = [];
   }
 
   close(): void {

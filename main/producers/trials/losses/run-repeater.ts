@@ -20,6 +20,8 @@ import { planRunRepetition, requireConfirmed } from './plan-repetition.ts';
 type RunRepeaterOptions = FailureControl & {
   readonly jobs: JobRunner;
   readonly readRun: (runId: string) => FailureRun;
+  /** Called just before a run's failure is caused again. */
+  readonly onRepeat: (runId: string, failures: FailurePlan['failures']) => Promise<void>;
   readonly listProducers: () => Promise<readonly ObservedProducer[]>;
 };
 
@@ -72,6 +74,7 @@ export class RunRepeater {
     void jobs.run('repetition', async (signal) => {
       this.#latest = attempt;
       try {
+        await this.#options.onRepeat(runId, plan.failures);
         await applyFailures(this.#options, plan, signal);
       } catch (error) {
         attempt.problem = errorMessage(error);
