@@ -6,7 +6,7 @@
 //
 // A client can discard a response, as KafkaJS does while it has no coordinator. A response therefore does not end a wait if
 // the group stalls again and then fetches all of it once more, because it has got no further. If records that waited are
-// sent again in any other way, no broker can tell when their wait began or ended.
+// sent again in any other way, no broker can see when their wait began or ended.
 
 import type { PartitionView } from '../../contract/views.ts';
 import { pauseMsMin, stallMsMin } from '../../core/clients/pauses.ts';
