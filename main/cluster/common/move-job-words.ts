@@ -18,6 +18,10 @@ const moveSentences: Sentences = {
   left: (partitions) => `The move of ${partitions} was not started.`,
   cancelled: (partitions) => `The move of ${partitions} was cancelled.`,
 };
+const stoppedMoveSentences: Sentences = {
+  ...moveSentences,
+  accepted: (partitions) => `The move of ${partitions} was started, and stopping the job did not cancel it.`,
+};
 const cancellationSentences: Sentences = {
   ...moveSentences,
   accepted: (partitions) => `The move of ${partitions} was cancelled, unless it had just finished.`,
@@ -34,7 +38,7 @@ export function summarizeMoveJob(job: MoveJob): JobSummary {
     account: [
       ...describeSettings(job),
       ...describeMoves(job),
-      ...(job.state === 'stopped' ? ['That was the state when the job stopped.'] : []),
+      ...(job.state === 'stopped' ? ['That was the last known state.'] : []),
     ],
     warning: describeBacklog(job),
     progress: {
@@ -64,6 +68,10 @@ export function describeBacklog(job: MoveJob): string | undefined {
 export const describeKeptThrottles = (limits: MoveJob['limitedBefore']): string[] =>
   limits.map((kept) => `Broker ${kept.brokerId} keeps its own throttle of ${formatByteRate(kept.bytesPerSecond)}.`);
 
+/** Whether Kafka can have completed all remaining steps without the job. */
+const mayHaveEnded = ({ lowered, moves, settings }: MoveJob): boolean =>
+  [...lowered, ...moves, ...settings].every(({ status }) => status !== 'left' && status !== 'cancelled');
+
 function describeState(job: MoveJob): string {
   const names = job.topics.map(({ topic }) => topic);
   const topics = names.length <= 2 ? formatList(names) : plural(names.length, 'topic');
@@ -77,13 +85,15 @@ function describeState(job: MoveJob): string {
   if (job.isFix) {
     return {
       running: `Applying the fix to ${topics}`,
-      stopped: `The fix of ${topics} is not finished`,
+      stopped: mayHaveEnded(job)
+        ? `The job that applies the fix to ${topics} was stopped`
+        : `The fix of ${topics} is not finished`,
       done: `The fix was applied to ${topics}`,
     }[job.state];
   }
   return {
     running: `Moving replicas of ${topics}`,
-    stopped: `The move of ${topics} is not finished`,
+    stopped: mayHaveEnded(job) ? `The job that moves ${topics} was stopped` : `The move of ${topics} is not finished`,
     done: `The move of ${topics} has ended`,
   }[job.state];
 }
@@ -109,13 +119,18 @@ function describeValue(step: SettingStep, steps: readonly SettingStep[]): string
   return before === final ? `is ${before}, as before` : `is ${before}, and has yet to be set to ${final}`;
 }
 
-function describeMoves({ moves, isRestoring, bytesPerSecond, limitedBefore }: MoveJob): string[] {
+function describeMoves({ state, moves, isRestoring, bytesPerSecond, limitedBefore }: MoveJob): string[] {
+  const ownSentences = state === 'running' ? moveSentences : stoppedMoveSentences;
   const sentences = [...groupBy(moves, ({ status }) => status)].map(([status, each]) =>
-    (isRestoring ? cancellationSentences : moveSentences)[status](
+    (isRestoring ? cancellationSentences : ownSentences)[status](
       formatPartitions(each.map(({ topic, partition }) => partitionName(topic, partition))),
     ),
   );
   if (bytesPerSecond !== null && moves.some(({ status }) => status === 'accepted' || status === 'unknown'))
-    sentences.push(`Highwater removes the throttle of ${formatByteRate(bytesPerSecond)} once nothing is moving.`);
-  return [...sentences, ...describeKeptThrottles(limitedBefore)];
+    sentences.push(
+      state === 'running'
+        ? `Highwater removes the throttle of ${formatByteRate(bytesPerSecond)} once nothing is moving.`
+        : `It was throttled to ${formatByteRate(bytesPerSecond)}, and only a Highwater that may change the cluster can remove a throttle.`,
+    );
+  return [...sentences, ...(state === 'running' ? describeKeptThrottles(limitedBefore) : [])];
 }

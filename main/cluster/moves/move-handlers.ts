@@ -21,6 +21,7 @@ import type { SavedJobs } from '../operations/saved-jobs.ts';
 import { findMissingPermissions } from './move-permissions.ts';
 import { completeReading, readMovedTopics } from './move-reading.ts';
 import { applyThrottle, MoveRun } from './move-run.ts';
+import { StoppedMoveReader } from './stopped-moves.ts';
 
 type MoveServices = {
   readonly clock: Clock;
@@ -28,10 +29,16 @@ type MoveServices = {
   /** Creates a client, because a request that waits for a dead controller would block a shared connection. */
   readonly connect: () => ClusterClient;
   readonly handlers: () => EndpointHandlers;
+  readonly isThrottled: (topic: string) => boolean;
 };
 
-export function createMoveHandlers(services: MoveServices): Pick<EndpointHandlers, keyof MoveJobEndpointOutputs> {
-  const { clock, jobs, connect, handlers } = services;
+export type MoveJobs = {
+  readonly handlers: Pick<EndpointHandlers, keyof MoveJobEndpointOutputs>;
+  close(): void;
+};
+
+export function openMoveJobs(services: MoveServices): MoveJobs {
+  const { clock, jobs, connect, handlers, isThrottled } = services;
   const runs = new Map<string, MoveRun>();
   async function withClient<Result>(use: (client: ClusterClient) => Promise<Result>): Promise<Result> {
     const client = connect();
@@ -41,7 +48,14 @@ export function createMoveHandlers(services: MoveServices): Pick<EndpointHandler
       client.close();
     }
   }
-  return {
+  const stopped = new StoppedMoveReader({
+    clock,
+    jobs,
+    isThrottled,
+    readTopics: (job) => withClient(async (client) => (await readMovedTopics(client, job)).topics),
+  });
+  stopped.start();
+  const moveHandlers: MoveJobs['handlers'] = {
     'moves.preview': (input) => withClient(async (client) => (await prepare(client, jobs, input)).preview),
     'moves.setThrottle': ({ jobId, bytesPerSecond }) => {
       const run = runs.get(jobId);
@@ -61,7 +75,10 @@ export function createMoveHandlers(services: MoveServices): Pick<EndpointHandler
           const { id } = job.record;
           const run = new MoveRun({ job, clock, client, handlers: handlers(), confirmed });
           runs.set(id, run);
-          return run.finish().finally(() => runs.delete(id));
+          return run.finish().finally(() => {
+            runs.delete(id);
+            stopped.start();
+          });
         });
       if (input.request.kind === 'new') return { jobId: jobs.start('move', steps, work) };
       const { id, bytesPerSecond } = jobs.requireStopped('move', input.request.jobId);
@@ -70,6 +87,7 @@ export function createMoveHandlers(services: MoveServices): Pick<EndpointHandler
       return { jobId: jobs.start('move', { ...steps, ...limits }, work, id) };
     },
   };
+  return { handlers: moveHandlers, close: () => stopped.close() };
 }
 
 async function prepare(

@@ -36,7 +36,7 @@ export type MoveRunOptions = {
 const phases = ['lowered', 'moves', 'settings'] as const;
 const pausesMs = { first: 250, max: 4000 };
 /** Brokers learn of a change one after another, so a surprising reading counts only after this many in a row. */
-const settlingRounds = 5;
+export const settlingRounds = 5;
 const transientCodes: ReadonlySet<string> = new Set([
   'CLUSTER_UNREACHABLE',
   'CONTROLLER_UNREACHABLE',

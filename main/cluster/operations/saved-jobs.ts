@@ -85,6 +85,13 @@ export class SavedJobs implements JobKeeper {
     return job;
   }
 
+  /** Saves what was read back about a stopped job. Throws ClusterError if another app has changed the job. */
+  updateStopped(job: JobView): void {
+    this.#requireUnchanged(job.id);
+    this.#save(job.id, this.#withChange(job.id, job));
+    this.#markSeen(job.id);
+  }
+
   /** Saves the record and starts the work. `jobId` names a stopped job to continue. Returns the job's id. */
   start<K extends Kind>(kind: K, details: JobDetails<K>, work: JobWork<K>, jobId?: string): string {
     const { runner, runtime, clusterId } = this.#options;
@@ -136,6 +143,10 @@ export class SavedJobs implements JobKeeper {
       // The earlier record stays on a full disk. It is still true, although it calls more of the work unknown.
       this.#show(jobs);
     }
+    this.#markSeen(id);
+  }
+
+  #markSeen(id: string): void {
     this.#seen.set(id, JSON.stringify(this.#readStored().find((job) => job.id === id) ?? null));
   }
 

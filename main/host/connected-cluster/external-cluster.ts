@@ -25,7 +25,7 @@ import { listDiagnosedGroups } from '../../cluster/common/group-status-words.ts'
 import { LagMonitor } from '../../cluster/lag/lag-monitor.ts';
 import { RecordEndpointHandlers } from '../../records/io/record-handlers.ts';
 import type { SentLetterStore } from '../../cluster/client/sent-letters.ts';
-import { createMoveHandlers } from '../../cluster/moves/move-handlers.ts';
+import { openMoveJobs, type MoveJobs } from '../../cluster/moves/move-handlers.ts';
 import { describeQuorum } from '../../cluster/quorum/quorum-admin.ts';
 import { fetchActiveProducers } from '../../cluster/topics/replica-logs.ts';
 import { TopicActivityReader } from '../../cluster/inventory/topic-activity-reader.ts';
@@ -104,6 +104,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
   readonly #samples = new ClusterSampler();
   readonly savedJobs: SavedJobs;
   readonly #topics: TopicAdmin;
+  readonly #moves: MoveJobs;
   readonly #groups: GroupAdmin;
   readonly #sentLetters: SentLetterStore | null;
   readonly #lag: LagMonitor;
@@ -231,10 +232,12 @@ export class ExternalCluster implements LocalOrExternalCluster {
         observedGrowth: this.#watcher.view.writes.growthByTopic(),
       }),
     );
-    const moves = createMoveHandlers({
+    this.#moves = openMoveJobs({
       clock: runtime.clock,
       jobs: this.savedJobs,
       connect: () => addClient('highwater-moves'),
+      // A read-only connection does not know the throttles that an earlier launch left.
+      isThrottled: (topic) => isReadOnly() || this.#topics.throttledTopics.includes(topic),
       handlers: () => this.#handlers,
     });
     this.#rehearsals =
@@ -263,7 +266,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
     const connect = createConnectHandlers(readConnect, { clock: runtime.clock, clusterTls: tls, route });
     const presets = new PresetCatalog(path === null ? null : new ClusterDirectory(path, runtime.disk)).handlers();
     this.#handlers = guardHandlers(
-      { ...this.#ownHandlers(), ...moves, ...connect, ...presets },
+      { ...this.#ownHandlers(), ...this.#moves.handlers, ...connect, ...presets },
       { ...options, isReadOnly, client: this.#client, route, refreshView: () => this.#watcher.pollNow() },
     );
   }
@@ -337,6 +340,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
     this.#lag.stop();
     this.#check.close();
     this.#topics.close();
+    this.#moves.close();
     this.#client.close();
     this.#readingClient.close();
     this.#healthCheckClient.close();

@@ -21,7 +21,7 @@ import { LagMonitor } from '../../cluster/lag/lag-monitor.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { addController, upgradeToDynamicQuorum, removeController } from '../../cluster/quorum/quorum-admin.ts';
 import type { SavedJobs } from '../../cluster/operations/saved-jobs.ts';
-import { createMoveHandlers } from '../../cluster/moves/move-handlers.ts';
+import { openMoveJobs, type MoveJobs } from '../../cluster/moves/move-handlers.ts';
 import { QuorumReader } from '../../cluster/quorum/quorum-reader.ts';
 import { RequestMonitor, type RequestMonitorOptions } from '../../cluster/requests/request-monitor.ts';
 import { SegmentInspector } from '../../cluster/inspection/segment-inspector.ts';
@@ -78,7 +78,7 @@ export class LocalClusterHandlers {
   readonly #transactions: TransactionAdmin;
   readonly #brokers: BrokerInspectionHandlers;
   readonly #check: CheckEndpointHandlers;
-  readonly #moves: ReturnType<typeof createMoveHandlers>;
+  readonly #moves: MoveJobs;
   readonly #requests: RequestMonitor;
   readonly #problems: ClientProblemRecorder;
   #timer: Timer | null = null;
@@ -146,10 +146,11 @@ export class LocalClusterHandlers {
         observedGrowth: supervisor.view.writes.growthByTopic(),
       }),
     );
-    this.#moves = createMoveHandlers({
+    this.#moves = openMoveJobs({
       clock: runtime.clock,
       jobs: options.savedJobs,
       connect: () => new ClusterClient({ runtime, bootstrap, clientId: 'highwater-ui-moves' }),
+      isThrottled: (topic) => this.#topics.throttledTopics.includes(topic),
       handlers: options.handlers,
     });
     this.#requests = new RequestMonitor({
@@ -168,7 +169,7 @@ export class LocalClusterHandlers {
       ...this.#topics.handlers(),
       ...this.#activity.handlers(),
       ...this.#messages.handlers(),
-      ...this.#moves,
+      ...this.#moves.handlers,
       ...this.#copy,
       ...this.#logs.handlers(),
       ...this.#groups.handlers(),
@@ -236,6 +237,7 @@ export class LocalClusterHandlers {
     this.#check.close();
     this.#quorum.close();
     this.#topics.close();
+    this.#moves.close();
     this.#client.close();
     this.#readingClient.close();
   }
