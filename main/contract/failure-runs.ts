@@ -61,6 +61,8 @@ export type FailureRunSummary = Pick<FailureRun, 'runId' | 'title' | 'startedWal
   readonly summary: string;
   readonly tone: RunTone;
   readonly bar: readonly RunBarPart[];
+  /** The id of the run that this one repeats, and is compared with. */
+  readonly repeatedRunId?: string;
 };
 
 export const isFailureRunId = (runId: string): boolean => runId.startsWith('failure.');

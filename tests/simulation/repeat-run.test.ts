@@ -84,6 +84,7 @@ async function launch(topicNames = ['orders']) {
         isFailing: false,
         problem: null,
       });
+      expect(runs.list()[0]?.repeatedRunId).toBe(runId);
       return { run, page: buildRunPage(run, runs.read(runId)) };
     },
   };

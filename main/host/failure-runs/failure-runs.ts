@@ -70,9 +70,11 @@ export class FailureRuns {
       const summary = `${path} is damaged or cannot be read.`;
       return { runId, title: 'An unreadable failure', startedWallMs: wallMs, summary, tone: 'muted', bar: [] };
     });
-    return [...[...byId.values()].map(summarizeFailureRun), ...rows].sort(
-      (one, other) => other.startedWallMs - one.startedWallMs,
-    );
+    const summaries = [...byId.values()].map((run): FailureRunSummary => ({
+      ...summarizeFailureRun(run),
+      ...(run.repeats && { repeatedRunId: run.repeats.runId }),
+    }));
+    return [...summaries, ...rows].sort((one, other) => other.startedWallMs - one.startedWallMs);
   }
 
   /** Returns the runs that need their copy of lost records. A result of an earlier launch whose file is gone does not. */

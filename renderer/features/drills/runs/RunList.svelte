@@ -150,12 +150,24 @@
 
 {#if runToDelete !== null}
   {const run = $derived(runToDelete)}
+  {const repetitions = $derived(
+    rows.filter(({ workspace, repeatedRunId }) => workspace === run.workspace && repeatedRunId === run.runId),
+  )}
   <Dialog bind:open={() => true, () => (runToDelete = null)} title="Delete this run?">
     <DialogForm onsubmit={() => deleteRun(run)} onclose={() => (runToDelete = null)} submit="Delete" danger>
       <p>
         “{run.title}” of {formatTime(run.startedWallMs)} is deleted permanently, with its result and its replay.
         {#if isFailureRunId(run.runId)}So is the copy of its lost records.{/if}
       </p>
+      {#if repetitions.length > 0}
+        <p>
+          {repetitions.length === 1 ? 'This repetition loses its' : 'These repetitions lose their'} comparison with it. To
+          keep a comparison, export the repetition’s report first.
+        </p>
+        <ul class="consequences">
+          {#each repetitions as each (each.runId)}<li>“{each.title}” of {formatTime(each.startedWallMs)}</li>{/each}
+        </ul>
+      {/if}
     </DialogForm>
   </Dialog>
 {/if}

@@ -100,3 +100,14 @@ test('a run is deleted after a confirmation that names its copy of lost records'
   expect(deleteFailure.mock.calls).toMatchObject([{ 0: { runId: failure.runId } }]);
   expect(screen.queryByText(failure.title)).toBeNull();
 });
+
+test('the confirmation names the repetitions that lose their comparison', async () => {
+  const title = 'Broker 2 was killed, repeated';
+  const repetition = { ...failure, runId: 'failure.4000', title, startedWallMs: 4000, repeatedRunId: failure.runId };
+  const { user } = renderList(() => [repetition, failure]);
+  await screen.findByText(failure.title);
+  await user.click(screen.getAllByRole('button', { name: 'Delete this run…' })[1] ?? document.body);
+  expect((await screen.findByRole('dialog')).textContent).toMatch(
+    /loses its\s+comparison.*Broker 2 was killed, repeated/s,
+  );
+});
