@@ -24,8 +24,9 @@ export function describeRemainingThrottles(clusters: Clusters): string[] {
     const topics = figures?.throttledTopics ?? [];
     if (topics.length === 0) return [];
     const subject = topics.length > namedTopicsMax ? plural(topics.length, 'topic') : formatList(topics);
+    const [moves, are] = topics.length === 1 ? ['move', 'is'] : ['moves', 'are'];
     return (
-      `${name}: the move of ${subject} is throttled. If Highwater quits, Kafka finishes the move, but the throttle ` +
+      `${name}: the ${moves} of ${subject} ${are} throttled. If Highwater quits, Kafka finishes the ${moves}, but the throttle ` +
       'remains and slows later replication. Highwater removes it when you next connect with changes allowed.'
     );
   });

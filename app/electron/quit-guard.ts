@@ -138,7 +138,7 @@ function buildJobsDialog(jobs: readonly string[], throttles: readonly string[]):
       ...jobs,
       'If you quit, local brokers shut down, and the next launch shows what is left.',
     ].join('\n\n'),
-    buttons: ['Interrupt and quit', ...choices.slice(1)],
+    buttons: [jobs.length === 0 ? 'Quit anyway' : 'Interrupt and quit', ...choices.slice(1)],
     defaultId: throttles.length > 0 ? 1 : 2,
     cancelId: 2,
     noLink: true,

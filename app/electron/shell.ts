@@ -9,7 +9,7 @@ import { app, BrowserWindow, dialog, Menu, Notification, powerMonitor, powerSave
 import * as v from 'valibot';
 import type { AppApi } from '../../main/contract/host.ts';
 import { errorMessage } from '../../main/core/error-message.ts';
-import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
+import { describeRunningJobs, type WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { decodeTextFile } from '../../main/serde/file-text.ts';
 import { drillFileCharactersMax, isDrillFile } from '../../main/contract/drill-source.ts';
 import { isProjectFile } from '../../main/contract/project-source.ts';
@@ -101,8 +101,8 @@ export class DesktopIntegration {
       describeJobs: () =>
         workspaces
           .list()
-          .workspaces.flatMap(({ name, openJobs = [] }) =>
-            openJobs.filter(({ isRunning }) => isRunning).map(({ text }) => `${name}: ${text}`),
+          .workspaces.flatMap((workspace) =>
+            describeRunningJobs(workspace).map((text) => `${workspace.name}: ${text}`),
           ),
       describeThrottles: () => describeRemainingThrottles(workspaces),
       onWaitingForMove: () =>

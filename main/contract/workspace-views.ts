@@ -52,7 +52,21 @@ export type WorkspaceObstacle = {
 };
 
 /** A job that is running, or that stopped with work left. */
-export type OpenJob = { readonly text: string; readonly isRunning: boolean };
+export type OpenJob = {
+  readonly text: string;
+  readonly isRunning: boolean;
+  /** Set while the job only waits for throttled moves. It describes the job's other steps, and is empty if none is left. */
+  readonly textWithoutMoves?: string;
+};
+
+/** Describes the running jobs, without the moves that the warning about a remaining throttle already describes. */
+export function describeRunningJobs({ openJobs = [], figures }: Pick<WorkspaceView, 'openJobs' | 'figures'>): string[] {
+  const hasThrottle = figures?.throttledTopics !== undefined;
+  return openJobs
+    .filter(({ isRunning }) => isRunning)
+    .map(({ text, textWithoutMoves = text }) => (hasThrottle ? textWithoutMoves : text))
+    .filter((text) => text !== '');
+}
 
 /** The things that a cluster from a file would do outside its directory, and that the user has yet to accept. */
 export type RiskQuestion = {

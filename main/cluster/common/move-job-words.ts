@@ -50,6 +50,12 @@ export function summarizeMoveJob(job: MoveJob): JobSummary {
   };
 }
 
+/** Returns undefined unless the job is waiting for throttled moves, and '' if it has no other step left. */
+export function describeStepsAfterMoves(job: MoveJob): string | undefined {
+  if (job.state !== 'running' || job.bytesPerSecond === null || !isCopying(job)) return undefined;
+  return job.settings.every(isFinishedStep) ? '' : [`${describeState(job)}.`, ...describeSettings(job)].join(' ');
+}
+
 export function describeBacklog(job: MoveJob): string | undefined {
   const { backlogGrowth, bytesPerSecond, limitedBefore, lowered } = job;
   if (backlogGrowth === undefined || job.state !== 'running' || job.problem !== null || !isCopying(job))

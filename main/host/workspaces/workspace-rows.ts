@@ -1,6 +1,7 @@
 // Builds the list of clusters from their directories and from the state of those that this app has started.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
+import { describeStepsAfterMoves } from '../../cluster/common/move-job-words.ts';
 import { readEarlierJobs } from '../../cluster/operations/saved-jobs.ts';
 import type { Machine } from '../../cluster/supervisor/recover-directory.ts';
 import type { OpenJob, WorkspaceList, WorkspaceView } from '../../contract/workspace-views.ts';
@@ -84,9 +85,14 @@ function listOpenJobs({ lifecycles, store, clones }: RowSources, id: string): re
     const jobs = lifecycles.get(id)?.savedJobs?.list() ?? readEarlierJobs(store.directoryOf(id).jobs);
     return jobs.concat(clones.runningJobOf(id) ?? []).flatMap((job) => {
       const { title, account } = summarizeJob(job);
+      const textWithoutMoves = job.kind === 'move' ? describeStepsAfterMoves(job) : undefined;
       return job.state === 'done'
         ? []
-        : { text: [`${title}.`, ...account].join(' '), isRunning: job.state === 'running' };
+        : {
+            text: [`${title}.`, ...account].join(' '),
+            isRunning: job.state === 'running',
+            ...(textWithoutMoves !== undefined && { textWithoutMoves }),
+          };
     });
   } catch (error) {
     if (!(error instanceof ClusterError || error instanceof DiskError)) throw error;

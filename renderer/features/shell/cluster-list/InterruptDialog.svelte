@@ -1,6 +1,6 @@
 <!-- Asks before a stop or a disconnection interrupts the cluster's running jobs, or leaves a throttle. -->
 <script lang="ts">
-  import type { WorkspaceView } from '../../../../main/contract/workspace-views.ts';
+  import { describeRunningJobs, type WorkspaceView } from '../../../../main/contract/workspace-views.ts';
   import { getPage } from '../../../state/context.ts';
   import Dialog from '../../../ui/Dialog.svelte';
   import DialogForm from '../../../ui/DialogForm.svelte';
@@ -8,19 +8,25 @@
   const { workspace }: { workspace: WorkspaceView } = $props();
   const { workspaceActions, workspaces } = getPage();
   const current = $derived(workspaces.find(workspace.id) ?? workspace);
+  const jobs = $derived(describeRunningJobs(current));
+  const isOnlyThrottle = $derived(jobs.length === 0 && current.figures?.throttledTopics !== undefined);
   const close = (): void => workspaceActions.close();
   const verb = $derived(workspace.settings.kind === 'external' ? 'disconnect' : 'stop');
 </script>
 
-<Dialog bind:open={() => true, close} title="Interrupt the jobs of {workspace.name}?" width={480}>
+<Dialog
+  bind:open={() => true, close}
+  title={isOnlyThrottle ? `Leave a throttle on ${workspace.name}?` : `Interrupt the jobs of ${workspace.name}?`}
+  width={480}
+>
   <DialogForm
     onsubmit={() => workspaceActions.stopNow(current).then(close)}
     onclose={close}
-    submit="Interrupt and {verb}"
+    submit={isOnlyThrottle ? 'Disconnect anyway' : `Interrupt and ${verb}`}
     danger
   >
     <ul class="consequences">
-      {#each current.openJobs ?? [] as { text }, index (index)}<li>{text}</li>{/each}
+      {#each jobs as text, index (index)}<li>{text}</li>{/each}
       {#if current.figures?.throttledTopics}
         <li>Kafka finishes the move, but its throttle remains until you connect again with changes allowed.</li>
       {:else}
