@@ -1,8 +1,9 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
+import { DiskError } from '../../runtime/runtime.ts';
 import { PreferenceFiles } from './preference-files.ts';
 import { createUserDataHandlers } from './user-data-handlers.ts';
 
@@ -12,6 +13,7 @@ function openHome() {
   const { disk } = nodeRuntime();
   const handlers = createUserDataHandlers(disk, new PreferenceFiles(disk), () => ({ directory, isEphemeral: false }));
   return {
+    disk,
     handlers,
     folder: join(directory, '_drills'),
     write: async (name: string, source: string | null, previous: string | null = null) =>
@@ -93,4 +95,13 @@ test('the drafts of 0.12.0 are imported once, even if the first attempt fails', 
   ]);
   await write('a.yaml', null, 'text of a.yaml');
   expect(await read()).toEqual({ 'b.yaml': 'text of b.yaml', 'leader-dies': 'text of leader-dies' });
+});
+
+test('a denied save names the folder and the cause instead of the lock file', async () => {
+  const { disk, folder, write } = openHome();
+  vi.spyOn(disk, 'lock').mockImplementationOnce((path) => {
+    throw new DiskError('denied', path, `${path}: access denied: check owner and mode (lock)`);
+  });
+  const message = `the folder ${dirname(folder)}/_drills cannot be changed, because Highwater is not allowed to write there`;
+  await expect(write('a.yaml', 'one')).rejects.toMatchObject({ code: 'REQUEST_FAILED', message });
 });

@@ -5,7 +5,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import { findFreeDrillFileName, isDrillFile } from '../../contract/drill-source.ts';
 import type { UserDrill, UserDrillEndpointOutputs } from '../../contract/endpoints/user-drills.ts';
 import { errorMessage } from '../../core/error-message.ts';
-import { DiskError, type Disk } from '../../runtime/runtime.ts';
+import { DiskError, type Disk, type DiskErrorCode } from '../../runtime/runtime.ts';
 
 /** The folder is beside those of the workspaces, whose derived ids never contain an underscore. */
 export const userDrillsFolderName = '_drills';
@@ -13,6 +13,12 @@ export const userDrillsFolderName = '_drills';
 /** This limit is far above that of a valid drill, so that a drill that has grown too long is still saved. */
 const fileBytesMax = 4 * 1024 * 1024;
 const isBundledName = (name: string): boolean => /^[a-z0-9][a-z0-9-]{0,99}$/.test(name);
+
+const writeObstacles: Partial<Record<DiskErrorCode, readonly [cause: string, advice: string]>> = {
+  denied: ['Highwater is not allowed to write there', 'make the folder and its files writable for your account'],
+  'no-space': ['its disk is full', 'free some space'],
+  busy: ['another program is using it', 'try again in a moment'],
+};
 
 export class UserDrillFiles {
   readonly directory: string;
@@ -75,12 +81,23 @@ export class UserDrillFiles {
   }
 
   #whileLocked<Result>(change: () => Result): Result {
-    this.#disk.makeDirectory(this.directory);
-    const lock = this.#disk.lock(`${this.directory}/.lock`);
     try {
-      return change();
-    } finally {
-      lock.release();
+      this.#disk.makeDirectory(this.directory);
+      const lock = this.#disk.lock(`${this.directory}/.lock`);
+      try {
+        return change();
+      } finally {
+        lock.release();
+      }
+    } catch (error) {
+      const [cause, advice] = (error instanceof DiskError ? writeObstacles[error.code] : undefined) ?? [];
+      if (cause === undefined) throw error;
+      // A notice shows no code for `REQUEST_FAILED`.
+      throw new ClusterError(
+        'REQUEST_FAILED',
+        `the folder ${this.directory} cannot be changed, because ${cause}`,
+        advice,
+      );
     }
   }
 
