@@ -115,7 +115,7 @@ export type FailurePlan = {
   readonly topics: readonly { readonly topic: string; readonly risk: TopicRisk }[];
   /** The producers of those topics. */
   readonly producers: readonly (Writer &
-    Pick<ObservedProducer, 'acks' | 'isIdempotent' | 'libraryTitle'> & {
+    Pick<ObservedProducer, 'acks' | 'isIdempotent' | 'libraryTitle' | 'hasExited'> & {
       readonly risk: 'loss' | 'duplicates' | 'pause';
     })[];
 };

@@ -43,8 +43,8 @@
           producers
             .filter((each) => each.risk === risk)
             .map(
-              ({ clientId, service, topic, libraryTitle, acks, isIdempotent }) =>
-                `${nameWriter({ clientId, service }) || 'a producer without a client id'} (${libraryTitle ?? 'unknown library'}, ${isIdempotent ? 'idempotent' : `acks=${acks === -1 ? 'all' : acks}`}) on ${topic}`,
+              ({ clientId, service, topic, libraryTitle, acks, isIdempotent, hasExited }) =>
+                `${nameWriter({ clientId, service }) || 'a producer without a client id'} (${libraryTitle ?? 'unknown library'}, ${isIdempotent ? 'idempotent' : `acks=${acks === -1 ? 'all' : acks}`}) on ${topic}${hasExited ? ', if it runs again' : ''}`,
             ),
         ),
       ],
@@ -88,7 +88,7 @@
         Without this broker, the controllers have no quorum, which affects every topic.
       </FormWarning>{/if}
     {#if plan.producers.length === 0}<p>
-        The brokers have seen no {'producer' in plan ? 'other producer' : 'producer'} of yours on the affected topics.
+        The brokers see no {'producer' in plan ? 'other running producer' : 'running producer'} of yours on the affected topics.
       </p>{/if}
     {#each groups as { title, isSevere, names } (title)}
       <details open={isSevere || names.length <= unfoldedNamesMax}>

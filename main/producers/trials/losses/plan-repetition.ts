@@ -101,6 +101,8 @@ function planFailure(
     topics,
     producers: observed
       .filter((each) => risks.has(each.topic) && !each.isSuperseded)
+      // A script that runs repeatedly may write again during the failure.
+      .filter((each) => each.hasExited !== true || each.runCount > 1)
       .map((each) => ({
         clientId: each.clientId,
         ...(each.service !== undefined && { service: each.service }),
@@ -108,6 +110,7 @@ function planFailure(
         acks: each.acks,
         isIdempotent: each.isIdempotent,
         libraryTitle: each.libraryTitle,
+        ...(each.hasExited && { hasExited: true }),
         risk: judgeRisk(each, risks.get(each.topic)),
       })),
   };
