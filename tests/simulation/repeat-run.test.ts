@@ -53,16 +53,17 @@ async function launch(topicNames = ['orders']) {
     cluster,
     listLosses: () => cluster.settle(handlers['producers.losses']()),
     plan: (runId: string) => cluster.settle(handlers['failure.planRepetition']({ runId })),
-    async write(acks: 1 | -1, requestTimeoutMs = 30_000, topic = 'orders') {
+    async write(
+      acks: 1 | -1,
+      requestTimeoutMs = 30_000,
+      topic = 'orders',
+      clientRuntime = cluster.createClientRuntime(),
+    ) {
       const settings = { clientId: 'checkout', topic, acks, requestTimeoutMs, isIdempotent: acks === -1 };
       const fixed = { partition: null, intervalMs: 100, deliveryTimeoutMs: 120_000, hasEqualRecords: false };
       const kind = { library: 'java', compression: 'none', role: 'writer' } as const;
       const application = `checkout ${acks} ${requestTimeoutMs}`;
-      const writer = new Writer(
-        { ...settings, ...fixed, ...kind, application },
-        cluster.createClientRuntime(),
-        cluster.bootstrap,
-      );
+      const writer = new Writer({ ...settings, ...fixed, ...kind, application }, clientRuntime, cluster.bootstrap);
       await cluster.settle(writer.start());
       await world.runFor(6000);
       return writer;
@@ -189,4 +190,28 @@ test('a comparison names the group of a service that has another name', async ()
   const { card } = buildRunPage(await app.freezeLeader(3000), first);
   expect(reader.reads).not.toEqual([]);
   expect(card.tables[0]?.rows.find(({ client }) => client === 'invoices')?.detail).toMatch(/^group billing/);
+});
+
+test('a group that has left since the first failure is not tested', async () => {
+  const app = await launch();
+  const { cluster } = app;
+  const plan = { groupId: 'billing', clientId: 'billing', protocol: 'consumer' } as const;
+  const reader = new Reader(plan, cluster.createClientRuntime(), cluster.bootstrap);
+  await app.write(1);
+  const first = await app.freezeLeader(6000);
+  await cluster.settle(reader.end());
+  const { page } = await app.repeat(first.runId);
+  expect(page.card.tables[0]?.rows.find(({ client }) => client === 'billing')?.detail).toBe('not tested');
+});
+
+test('the plan of a repetition leaves out a producer whose process has exited', async () => {
+  const app = await launch();
+  const runtime = app.cluster.createClientRuntime(toProgram('checkout'));
+  const unsafe = await app.write(1, 30_000, 'orders', runtime);
+  const first = await app.freezeLeader(6000);
+  expect((await app.plan(first.runId)).producers).toMatchObject([{ risk: 'loss' }]);
+  await app.cluster.settle(unsafe.end());
+  app.cluster.world.kill(runtime.pid);
+  await app.cluster.world.runFor(5000);
+  expect((await app.plan(first.runId)).producers).toEqual([]);
 });

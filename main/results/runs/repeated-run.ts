@@ -125,10 +125,12 @@ function compareRuns(run: FailureRun, earlier: FailureRun | null): FailurePage {
   const now = page.replay.timeline;
   const changes = listChanges(earlier, run);
   const { credited, ...conclusion } = concludeRepetition(earlier, run, changes);
+  const wasTested = (service: string): boolean =>
+    run.result.clients.some((row) => nameRowService(run, row) === service && hasMetFailure(run, row));
   const table = compareTables(
     [before.tables[0], now.tables[0]],
     [earlier, run],
-    (service) => describeChanges(changes.get(service)),
+    (service) => describeChanges(changes.get(service), wasTested(service)),
     credited,
   );
   const shifted = {

@@ -75,9 +75,10 @@ export function listChanges(before: RecordedRun, now: RecordedRun): ReadonlyMap<
   );
 }
 
-export function describeChanges(changes: ServiceChanges | undefined): string {
+export function describeChanges(changes: ServiceChanges | undefined, wasTested: boolean): string {
   const { seen = [], stated = [], hasRestarted = false } = changes ?? {};
   const all = [...seen, ...new Set(stated.map(({ change }) => `${change}, as you stated`))];
+  if (!wasTested) all.push('not tested');
   return all.join(' · ') || (hasRestarted ? 'restarted, no change seen' : 'no change seen');
 }
 
@@ -122,7 +123,8 @@ export function hasMetFailure(run: RecordedRun, row: ClientResult): boolean {
   if (isHarmed || periods.length > 0 || (retried ?? 0) > 0) return true;
   if (role !== 'group') return false;
   const { episode, snapshot } = run.recording;
-  const { partitions = [], coordinator } = snapshot.groups.find(({ groupId }) => groupId === name) ?? {};
+  const { partitions = [], coordinator, members } = snapshot.groups.find(({ groupId }) => groupId === name) ?? {};
+  if (members?.length === 0) return false;
   const moved = new Set(episode.elections.map(({ of }) => of));
   return (
     partitions.some(({ topic, partition }) => moved.has(partitionName(topic, partition))) ||
