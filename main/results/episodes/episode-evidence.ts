@@ -227,7 +227,8 @@ function gatherReaders(scope: EpisodeScope, { reads: allReads }: ResultSources):
     return {
       subject: { kind: 'group', name: groupId, ...(owner && !other && { service: owner.name }) },
       reads,
-      outages: reads === null ? [] : outages.flatMap((outage) => allReads.excludeReads(groupId, outage) ?? []),
+      outages:
+        reads?.isIncomplete === false ? outages.flatMap((each) => allReads.excludeReads(groupId, each) ?? []) : [],
       mayMissResponses: paths.mayWithholdRecords(group),
       isBlocked: outages.some(({ toMs }) => toMs === null),
     };

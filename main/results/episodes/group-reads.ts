@@ -20,6 +20,8 @@ export type ReadEvidence = {
   readonly usualWaitMs: number;
   /** Whether it had left records unread before the failure for longer than it usually does. */
   readonly wasStalled: boolean;
+  /** Whether some responses may have gone to it or to another reader, so that its figures are only lower bounds. */
+  readonly isIncomplete: boolean;
   readonly repeats: readonly Repeat[];
   /** How far it had received each partition, under each of its leaders. */
   readonly received: readonly ReceivedOffset[];
@@ -51,6 +53,7 @@ type Reader = {
   /** The latest sample at which it had members, or a running process that may join again. */
   presentMs: number;
   hasRead: boolean;
+  /** The latest time at which a response may have been its own, or Infinity if even its position is in doubt. */
   ambiguousMs: number;
   rebalancedMs: number;
   readonly rebalances: { readonly fromMs: number; toMs: number | null }[];
@@ -163,7 +166,10 @@ export class GroupReads {
     const [owner] = owners;
     if (owner === undefined) return false;
     if (owners.length > 1 || !isCertain) {
-      for (const each of owners) each.ambiguousMs = nowMs;
+      for (const each of owners) {
+        each.ambiguousMs = Math.max(each.ambiguousMs, nowMs);
+        each.partitions.get(read.partition)?.addPossible(read.firstMs);
+      }
       return true;
     }
     const view = partitions.get(read.partition);
@@ -229,10 +235,12 @@ export class GroupReads {
   /** Whether a group that was reading before the failure has yet to receive records that were readable before a time. */
   isWaitingSince(groupId: string, atMs: number): boolean {
     const reader = this.#readers.get(groupId);
-    if (reader === undefined || reader.ambiguousMs > -Infinity) return false;
+    if (reader === undefined || !isIdentified(reader)) return false;
     if (this.#sampledMs - reader.presentMs > restartMsMax) return false;
     const { waits, wasStalled } = this.#listWaits(reader);
-    return !wasStalled && waits.some(({ end, proven }) => end !== 'read' && proven !== null && proven.fromMs < atMs);
+    if (wasStalled) return false;
+    if (waits.some(({ end, proven }) => end !== 'read' && proven !== null && proven.fromMs < atMs)) return true;
+    return [...reader.partitions.values()].some((each) => each?.isRelapsing(atMs, this.#sampledMs));
   }
 
   /**
@@ -241,7 +249,7 @@ export class GroupReads {
    */
   find(groupId: string, fromMs: number, untilMs: number, nextMs: number): ReadEvidence | null {
     const reader = this.#readers.get(groupId);
-    if (reader === undefined || !reader.hasRead || reader.ambiguousMs >= fromMs) return null;
+    if (reader === undefined || !isIdentified(reader)) return null;
     const partitions = [...reader.partitions.values()].filter((each) => each !== null);
     const clip = <Period extends { fromMs: number; toMs: number }>(period: Period): Period => ({
       ...period,
@@ -253,6 +261,7 @@ export class GroupReads {
     const hasRejoined = reader.rebalancedMs >= fromMs;
     return {
       ...habits,
+      isIncomplete: reader.ambiguousMs >= fromMs,
       waits: waits
         .filter((each) => each.toMs > fromMs && each.fromMs <= untilMs)
         .map((each) => {
@@ -296,6 +305,8 @@ export class GroupReads {
     this.#fetches.reads.stopCollecting();
   }
 }
+
+const isIdentified = ({ hasRead, ambiguousMs }: Reader): boolean => hasRead && ambiguousMs < Infinity;
 
 function trackRebalances(reader: Reader, state: GroupView['state'], nowMs: number): void {
   if (state !== 'Stable') reader.rebalancedMs = nowMs;

@@ -55,7 +55,11 @@ test('a wait may continue while the group takes one record from each response an
   for (const index of [0, 1, 2]) reads.add(range(100 + index, 131, 4000 + 3000 * index), 0, false);
   expect(reads.waits.at(0)).toMatchObject({ proven: { fromMs: 1000, toMs: 4000 } });
   expect(reads.waits.at(-1)).toMatchObject({ fromMs: 1000, toMs: 10_000, proven: null, isRepeated: true });
-  const reader = { reads, isBlocked: false, mayMissResponses: false } as unknown as ReaderEvidence;
+  const reader = {
+    reads: { ...reads, received: [], isIncomplete: false },
+    isBlocked: false,
+    mayMissResponses: false,
+  } as unknown as ReaderEvidence;
   const episode = { endMs: 10_000, outages: [], elections: [], failures: [], uncleanElections: 0 };
   const [waited] = claimReads(reader, { episode, unmeasured: [] } as unknown as EpisodeEvidence);
   expect(waited).toMatchObject({ bounds: { least: 3000, most: null }, coverage: 'sentAgain' });
@@ -91,4 +95,28 @@ test('a wait lasts until the last response if the group fetches all the earlier 
   }
   expect(reads.waits.filter(({ isRepeated }) => isRepeated)).toEqual([]);
   expect(reads.waits.map(({ proven }) => proven)).toContainEqual({ fromMs: 1140, toMs: 31_500 });
+});
+
+test('a group that fetches waiting records again has not recovered until it reads on', () => {
+  const reads = waitUntil(4000);
+  reads.add(range(100, 131, 4000), 0, false);
+  expect(reads.isRelapsing(2000, 4100)).toBe(false);
+  reads.add(range(101, 131, 7000), 0, false);
+  reads.observe({ highWatermark: 140, leaderEpoch: 0 } as PartitionView, 100, false, 7100);
+  expect(reads.isRelapsing(2000, 20_000)).toBe(true);
+  reads.add(range(100, 140, 31_000), 0, false);
+  reads.add(range(140, 141, 33_000), 0, false);
+  expect(reads.isRelapsing(2000, 33_000)).toBe(false);
+});
+
+test('a response that may have gone to another reader leaves a later wait proven', () => {
+  const reads = waitUntil(4000);
+  reads.addPossible(2000);
+  reads.add(range(100, 131, 4000), 0, false);
+  reads.observe({ highWatermark: 140, leaderEpoch: 0 } as PartitionView, 100, false, 5000);
+  reads.add(range(131, 140, 68_000), 0, false);
+  expect(reads.waits.map(({ proven }) => proven)).toEqual([
+    { fromMs: 1000, toMs: 2000 },
+    { fromMs: 5000, toMs: 68_000 },
+  ]);
 });

@@ -119,6 +119,18 @@ export class PartitionReads {
     this.#advance(range, leaderEpoch);
   }
 
+  /** Takes the time of a response that may have gone to another reader. It only ends the proven part of a wait. */
+  addPossible(atMs: number): void {
+    this.#doubtfulMs = Math.min(this.#doubtfulMs, atMs);
+  }
+
+  /** Whether the group has been sent waiting records again since a wait that began before `atMs`, and has not read on. */
+  isRelapsing(atMs: number, nowMs: number): boolean {
+    if (this.#unsettled === null || this.#unsettled.wait.fromMs >= atMs) return false;
+    const { wait, endedMs } = this.#unsettled;
+    return endedMs > wait.toMs && (this.#steps.length > 0 || nowMs - endedMs < stallMsMin);
+  }
+
   /** A fetch or a commit at an offset shows that the doubtful responses below it did reach the group. */
   #confirm(offset: number): void {
     const confirmed = this.#doubtful.filter(({ range }) => range.toOffset <= offset && range.toOffset > this.#position);

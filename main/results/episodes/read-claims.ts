@@ -67,7 +67,7 @@ export function claimReads(reader: ReaderEvidence, evidence: EpisodeEvidence): L
   const isWaiting = isBlocked || reads?.waits.some(({ end }) => end !== 'read') === true;
   const isSeenWaiting = listProvenWaits(reader, evidence).some(({ isOpen }) => isOpen);
   const blindSpots = [
-    reads === null && 'anonymousFetch',
+    (reads === null || reads.isIncomplete) && 'anonymousFetch',
     isSeenWaiting && evidence.openCoverage,
     isWaiting && (episode.endMs === null ? 'inProgress' : 'notObserved'),
   ] as const;
