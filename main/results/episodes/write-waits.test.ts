@@ -36,6 +36,36 @@ test('a hole of the usual length is idle time only if the producer has read ever
   expect(measure(6200, 1400, between(0, 11))).toMatchObject({ bounds: between(4900, 6200), expiry: 'noResponse' });
 });
 
+/** A KafkaJS producer, whose timestamps prove nothing, gets no acknowledgement from the failure at 0 until `toMs`. */
+function measureUnstamped(kind: string, toMs: number, restMsMax: number) {
+  const span = { fromMs: 0, toMs };
+  const obstacle = { atMs: 0, wasWriting: true };
+  const quiet = { requests: null, lastError: null, slowestRequestMs: 0, usualIntervalMs: restMsMax, restMsMax };
+  const gap = { ...span, ...quiet, certain: span, presentMs: toMs, hasEnded: true, obstacle };
+  const path = { topic: 'stock', instance: 0 };
+  const writer = {
+    subject: { kind: 'producer', name: 'inventory' },
+    instances: [{ ...path, acks: [-1], sharedMs: -Infinity }],
+    gaps: [{ ...path, partition: 0, scope: 'partition', timeoutMs: 30_000, gap }],
+    harms: [],
+  } as unknown as WriterEvidence;
+  const episode = { startMs: 0, failures: [{ kind }] } as unknown as Episode;
+  return measureWriteWaits(writer, { episode, unmeasured: [] })[0];
+}
+
+test.each([
+  ['killed', 13_000, 'noResponse'],
+  ['frozen', 13_000, 'unseenTimeout'],
+  ['frozen', 31_000, 'noResponse'],
+])('judges the expiry of the sends of KafkaJS to a %s broker after %i ms', (kind, toMs, expiry) => {
+  expect(measureUnstamped(kind, toMs, 200)?.expiry).toBe(expiry);
+});
+
+test('a gap of less than two rests gives no estimate', () => {
+  expect(measureUnstamped('killed', 41_500, 30_000)?.bounds).toEqual(between(0, 41_500));
+  expect(measureUnstamped('killed', 13_000, 200)?.bounds).toMatchObject({ estimate: 12_800 });
+});
+
 test('only the oldest survivor proves a wait if earlier sends may have expired', () => {
   expect(measure(8900, 100, none)).toMatchObject({ bounds: between(4900, 8900), expiry: 'noResponse' });
 });

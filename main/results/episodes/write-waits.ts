@@ -40,16 +40,17 @@ const handlingMs = 5;
 
 /**
  * A warning needs a sign of expired sends, or a wait that reached the library's limit. A gap alone may be idle time. A
- * library whose defaults are unknown is assumed to keep trying for as long as KafkaJS does.
+ * library whose defaults are unknown is assumed to behave like KafkaJS, which uses up its retries only if they fail quickly.
  */
 function judgeExpiry(
-  { possibleMs, likelyMs }: { readonly possibleMs: number; readonly likelyMs: number },
+  { possibleMs, likelyMs, hangs }: { readonly possibleMs: number; readonly likelyMs: number; readonly hangs?: boolean },
   software: string | undefined,
   timeoutMs: number,
   hasSign = false,
 ): Expiry {
   if (possibleMs < findExpiryMsMin(software, timeoutMs)) return false;
-  const patienceMs = isPatientByDefault(software) ? defaultPatienceMs : Math.min(timeoutMs, longPauseMsMin);
+  const retriesMs = Math.min(timeoutMs, hangs ? defaultPatienceMs : longPauseMsMin);
+  const patienceMs = isPatientByDefault(software) ? defaultPatienceMs : retriesMs;
   return hasSign || likelyMs >= patienceMs ? 'noResponse' : 'unseenTimeout';
 }
 
@@ -68,7 +69,11 @@ export function measureWriteWaits(writer: WriterEvidence, { episode, unmeasured 
   const startMs = findEarliestStartMs(episode);
   // A broker compares a timestamp with its own clock.
   const isSkewed = episode.failures.some((each) => each.kind === 'fault' && each.fault.kind === 'clock-skew');
+  const isSilent = episode.failures.every(
+    (each) => each.kind === 'frozen' || (each.kind === 'fault' && each.fault.kind === 'cut'),
+  );
   return measureGaps(writer, startMs, unmeasured).map((measured): WriteWait => {
+    const hangs = isSilent && measured.cause?.kind !== 'error';
     const instance = findInstance(writer, measured);
     // The rhythm of a process that consumes is that of its input, which the failure may have interrupted.
     const gap = instance?.consumption === 'seen' ? { ...measured.gap, restMsMax: null } : measured.gap;
@@ -83,7 +88,7 @@ export function measureWriteWaits(writer: WriterEvidence, { episode, unmeasured 
     const possibleMs = lengthOf(intersect(gap, { fromMs: startMs, toMs: Infinity }));
     const likelyMs = measured.cause === null ? 0 : findLikelyMs(plain.bounds);
     const expiry = judgeExpiry(
-      { possibleMs, likelyMs },
+      { possibleMs, likelyMs, hangs },
       instance?.software,
       measured.timeoutMs ?? Infinity,
       responses.areMissing,
@@ -92,8 +97,10 @@ export function measureWriteWaits(writer: WriterEvidence, { episode, unmeasured 
   });
 }
 
+/** A gap that is shorter than two rests may be only an unusually long rest. */
 function estimateWait(gap: Gap): Wait {
-  return withEstimate(measurePause({ ...gap, restMsMax: null }), measurePause(gap).least);
+  const { least } = measurePause(gap);
+  return withEstimate(measurePause({ ...gap, restMsMax: null }), least < (gap.restMsMax ?? 0) ? 0 : least);
 }
 
 /**
