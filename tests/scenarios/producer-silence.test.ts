@@ -37,5 +37,5 @@ test.each([
   expect(describeGaps(clients)).toEqual([
     `“shop” has not written to ${target} since the failure; it usually writes every 200 ms.`,
   ]);
-  expect(buildFailureTables(clients)[0]?.rows[0]?.detail).toBe(`has not resumed on ${target}`);
+  expect(buildFailureTables(clients)[0]?.rows[0]?.detail).toBe(`has not written to ${target} again`);
 });

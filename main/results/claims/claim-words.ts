@@ -14,7 +14,7 @@ export const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
   notObserved: 'No broker could see all of this.',
   inProgress: 'This has not ended yet.',
   interrupted: 'This had not ended when the cluster was stopped.',
-  notResumed: 'The producer has not written there again, so it may have exited or may still be waiting.',
+  notResumed: 'The producer has not written there again, so it may be idle, may have exited or may still be waiting.',
   notRecovered: 'This had not ended two minutes after the repair.',
   endedByCleanUp: 'Only the end of the drill ended this.',
   sharedIdentity:

@@ -107,7 +107,9 @@ function explain(worst: LiveClaim, facts: ConclusionFacts): string {
     isWait(worst) || worst.measure === 'leaderUnusableMs'
       ? clients.find((each) => selectClientClaim(each, [worst], worst.measure))
       : undefined;
-  const ownPart = row && explainOwnPart(worst, row.periods ?? [], facts);
+  // The exit of a service, which has its own sentence, is the likely reason for its wait.
+  const hasExited = facts.claims.some((each) => each.measure === 'exits' && formatSubject(each.subject) === name);
+  const ownPart = row && !hasExited && explainOwnPart(worst, row.periods ?? [], facts);
   if (ownPart) return toSentence(ownPart, worst);
   const isUnmoved = episode.outages.length === 0 && episode.elections.every(({ of }) => of === 'quorum');
   const outages = episode.outages.filter((outage) => row === undefined || canExplainWait(outage, worst, row));

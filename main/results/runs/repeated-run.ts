@@ -84,7 +84,7 @@ function compareTables(
       if (figure === notTested && earlier?.tone === 'muted') return figure;
       const isFixed = creditedNames.includes(`${client} ${label}`);
       const words = label === 'Lost' && figure.text === '0' ? { text: 'Nothing lost' } : {};
-      return { ...figure, ...words, before: text, tone: isFixed ? 'ok' : figure.tone };
+      return { ...figure, ...words, before: text === 'none' ? '0 s' : text, tone: isFixed ? 'ok' : figure.tone };
     });
     const groupId = allRows.findLast((row) => row.client === client && row.groupId !== undefined)?.groupId;
     return { client, ...describeService(groupId, [describe(client)]), bar: null, figures, isUnaffected: false };

@@ -192,6 +192,6 @@ function listErrors({ role, failed, rejected, retried }: ClientResult): string[]
 
 /** A slow request is named only if the pause does not cover it, as when many requests are in flight. */
 function listObservations({ silence, pauseMs, slowestRequestMs = 0 }: ClientResult): string[] {
-  if (silence !== undefined) return [`has not resumed on ${formatTarget(silence)}`];
+  if (silence !== undefined) return [`has not written to ${formatTarget(silence)} again`];
   return slowestRequestMs > (pauseMs.most ?? Infinity) ? [`slowest request ${formatDuration(slowestRequestMs)}`] : [];
 }

@@ -76,7 +76,9 @@ export function followClusterNews(): ClusterNews {
     const [summary = '', cause] = consumer?.sentences ?? [];
     const own = arrangeBand(brokers ?? { summary, cause }, brokers?.ongoing || (status.unfelt ?? ''));
     // A result must not hide the services that are in trouble for other reasons.
-    const others = status.troubles?.filter(({ client }) => client.name !== consumer?.groupId) ?? [];
+    const others = (status.troubles ?? []).filter(
+      ({ name, client }) => client.name !== consumer?.groupId && !` ${own.headline}`.includes(` ${name} `),
+    );
     const band = { ...own, note: `${own.note} ${describeOtherTroubles(others)}`.trim() };
     return {
       runId: brokers ? toFailureRunId(brokers.startWallMs) : (consumer?.runId ?? ''),

@@ -9,6 +9,7 @@ import { isOwnToolClientId } from '../../../../main/core/clients/own-clients.ts'
 import { findExit } from '../../../../main/results/history/observe-services.ts';
 import { nameService } from '../../../../main/results/history/service-trouble.ts';
 import { groupBy } from '../../../../main/core/collections/group-by.ts';
+import { isUnknown } from '../../../../main/core/interval.ts';
 import { plural } from '../../../text/format.ts';
 import { compareNames } from '../../../text/name-order.ts';
 import { describeGroup, describeProducer } from './card-text.ts';
@@ -61,7 +62,9 @@ function findMoment({ histories, nowMs }: Facts, client: ClientKey, observed: re
 /** Returns the clients that need a card although they have no entry, such as one that was refused. */
 function listTroubled({ histories }: Facts, role: ClientHistory['role']): string[] {
   return histories.flatMap(({ name, periods, isSelfMeasured, ...each }) => {
-    const isNotable = each.waitedMs !== undefined || periods.some(({ state }) => state === 'refused');
+    // A one-off command can have a row in a result, of which nothing is known.
+    const isMeasured = each.waitedMs !== undefined && !isUnknown(each.waitedMs);
+    const isNotable = isMeasured || periods.some(({ state }) => ['refused', 'affected', 'lost'].includes(state));
     return each.role === role && isNotable && !isSelfMeasured ? name : [];
   });
 }

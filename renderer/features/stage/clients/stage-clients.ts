@@ -363,6 +363,7 @@ export function describeGroup(members: number, state: string, listed = members):
 }
 
 function describeObservedGroup(group: GroupView, cluster: ClusterModel): string {
+  if (findGroupExitMs(group, cluster.facts.services) !== null) return 'exited';
   if (isCoordinatorOffline(group, cluster)) return 'coordinator offline';
   if (group.status && group.status !== 'caught-up') return group.status.replace('-', ' ');
   if (group.areMembersHidden === true) return describeMemberCount(group);
