@@ -3,6 +3,7 @@
 
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { connectToRunningCluster } from '../../app/cli/running.ts';
 import { alterBrokerConfig } from '../../main/cluster/admin/alter-broker-config.ts';
 import { configResourceType } from '../../main/cluster/admin/config-views.ts';
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
@@ -171,10 +172,11 @@ test('a broker promoted to voter must leave the quorum before it can be removed'
 });
 
 test('exactly one of two concurrent broker additions succeeds', async () => {
-  const codes = (await Promise.all([brokerCommand('add', '--empty'), brokerCommand('add', '--empty')])).map(
-    ({ code }) => code,
-  );
-  expect(codes.sort()).toEqual([0, 1]);
+  // Two commands can start so far apart that their requests do not overlap.
+  const connection = await connectToRunningCluster(directory.path);
+  const add = () => connection.request('broker.add', { takesShare: false, waitsForMoves: true });
+  const outcomes = await Promise.allSettled([add(), add()]).finally(connection.close);
+  expect(outcomes).toMatchObject([{ status: 'fulfilled' }, { reason: { code: 'BROKER_JOINING' } }]);
   expect(idsOf(await cluster.status())).toEqual([1, 2, 3, 5, 6]);
   expect((await brokerCommand('remove', '6')).code).toBe(0);
 });
