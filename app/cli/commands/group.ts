@@ -65,10 +65,19 @@ async function fetchViewWithStatuses({ client, target }: CliClusterConnection): 
   return { view: addObservedStatuses(view, running), running };
 }
 
-function formatStatus(group: Pick<GroupView, 'groupId' | 'status' | 'judgment'>, { running }: Views): string {
+function hasExited(groupId: string, { running }: Views): boolean {
+  const observed = running?.groups.find((each) => each.groupId === groupId);
+  return observed !== undefined && findGroupExitMs(observed, running?.services) !== null;
+}
+
+/** Kafka reports a group as stable until the sessions of its exited members expire. */
+const formatState = ({ groupId, state }: Pick<GroupView, 'groupId' | 'state'>, views: Views): string =>
+  state !== 'Empty' && hasExited(groupId, views) ? 'Exited' : state;
+
+function formatStatus(group: Pick<GroupView, 'groupId' | 'status' | 'judgment'>, views: Views): string {
   const { status, judgment } = group;
-  const observed = running?.groups.find(({ groupId }) => groupId === group.groupId);
-  if (observed !== undefined && findGroupExitMs(observed, running?.services) !== null) return 'exited';
+  const { running } = views;
+  if (hasExited(group.groupId, views)) return 'exited';
   const qualified = qualifyCaughtUp(group, running);
   if (qualified !== undefined) return escapeToOneLine(qualified.status);
   return judgment?.cause === 'caught-up-where-visible' ? 'caught-up (visible topics)' : formatCell(status);
@@ -140,7 +149,8 @@ async function list(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>, 
   const hasServices = groups.some(({ services = [] }) => services.length > 0);
   const rows = groups.map((each) =>
     [
-      ...[each.groupId, each.state, each.members, formatLag(each), each.topics.join(','), formatStatus(each, views)],
+      ...[each.groupId, formatState(each, views), each.members, formatLag(each), each.topics.join(',')],
+      formatStatus(each, views),
       ...(hasServices ? [each.services?.join(', ') || null] : []),
     ].map(formatCell),
   );
@@ -205,7 +215,7 @@ async function describe(
 function groupText(group: GroupDescription, views: Views): string {
   const { view, running } = views;
   const reader = findReader(view, group.groupId);
-  const { groupId, type, state, coordinator, members, partitions, timeBehindMs, warnings } = group;
+  const { groupId, type, coordinator, members, partitions, timeBehindMs, warnings } = group;
   const statusReason = qualifyCaughtUp(group, running)?.reason ?? group.statusReason;
   const { lastIncident } = group;
   const bound = group.isTimeBehindPartial && timeBehindMs !== null ? 'at least ' : '';
@@ -230,7 +240,7 @@ function groupText(group: GroupDescription, views: Views): string {
     assignment.map((each) => `${each.topic}:${each.partitions.join(',')}`).join(' '),
   ]);
   return [
-    `${escapeToOneLine(groupId)}: ${state}, ${type} group, ${describeMemberCount(group)}, coordinator ${coordinator}, lag ${formatLag(group)}, ${progress}`,
+    `${escapeToOneLine(groupId)}: ${formatState(group, views)}, ${type} group, ${describeMemberCount(group)}, coordinator ${coordinator}, lag ${formatLag(group)}, ${progress}`,
     ...(group.diagnosis === undefined ? [] : [escapeToOneLine(group.diagnosis.sentence)]),
     ...(statusReason === null ? [] : [escapeToOneLine(statusReason)]),
     ...(reader === undefined ? [] : [escapeToOneLine(describeReader(reader, view.monotonicMs))]),
