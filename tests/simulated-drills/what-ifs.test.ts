@@ -114,7 +114,7 @@ test('a what-if keeps the brokers of another cluster in their roles, and a skipp
     text: '0',
     tone: 'ok',
   });
-  expect(quick?.figures.at(-1)).toMatchObject({ bound: '≤', text: '250 ms' });
+  expect(quick?.figures.at(-1)).toMatchObject({ bound: 'up to', text: '250 ms' });
 
   const setting = listDrillSettings(source).find(({ kind, of }) => kind === 'preset' && of === 'quick');
   const changed = changeDrillSetting(source, setting ?? expect.fail('no preset'), 'durable', undefined);
