@@ -55,9 +55,13 @@ export function followClusterNews(): ClusterNews {
     if (kept.length < dismissedKeys.length) clusterPreferences.set('dismissedTroubles', kept);
   });
   const dismissedMs = $derived(clusterPreferences.get('dismissedFailure', v.number(), -1));
+  // A drill on a temporary cluster must not hide a failure of this one. During an exercise, the page shows that cluster.
+  const isDrillShown = $derived(
+    drills.isRunning && (drills.run?.isOnOwnCluster !== true || drills.run.onCall !== null),
+  );
 
   const result = $derived.by((): ShownResult | null => {
-    if (drills.isRunning || !clusterPreferences.isLoaded) return null;
+    if (isDrillShown || !clusterPreferences.isLoaded) return null;
     const { events, facts } = model.current;
     const latest = findFailureResult(model.current, ageMs);
     const latestConsumer = findConsumerFailure(events, facts);
