@@ -41,6 +41,8 @@
     const id = earlierId;
     if (id !== undefined) untrack(() => void earlierRequest.load(cluster.bridge.request('failure.get', { runId: id })));
   });
+  // A repetition has another headline without the run that it repeats.
+  const isLoaded = $derived(earlierId === undefined || (earlierRequest.value ?? earlierRequest.refusal) !== null);
 
   const isFailing = $derived(
     isInProgress && run?.repeats !== undefined && run.recording?.episode?.failures.at(-1)?.repairedAtMs === null,
@@ -115,7 +117,7 @@
 </PageHead>
 
 {#if request.refusal}<RefusalBox refusal={request.refusal} onretry={load} />{/if}
-{#if run}<FailureView {run} earlier={earlierRequest.value} />{:else if request.refusal === null}<EmptyState
+{#if run && isLoaded}<FailureView {run} earlier={earlierRequest.value} />{:else if request.refusal === null}<EmptyState
     title="Loading the result…"
   />{/if}
 <RepeatRunDialog {runId} bind:open={isConfirming} />
