@@ -93,7 +93,7 @@ export function canDeleteRecords(name: string, value: string, current: string | 
 
 /** Returns the warning for a setting that was left out because of `ProjectClaim.protectsRecords`. */
 export const describeWithheldSetting = (setting: string): string =>
-  `${setting} is not applied, because it could delete records of another project; to apply it, start once with --yes`;
+  `${setting} is not applied, because it could delete records that this project may not have written; to apply it, start once with --yes`;
 
 /** Returns the users of the cluster's project file. A damaged origin.json must not block a start without that file. */
 export function readProjectUsers(directory: ClusterDirectory): readonly string[] {

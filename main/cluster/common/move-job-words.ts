@@ -99,7 +99,7 @@ function describeState(job: MoveJob): string {
   }
   return {
     running: `Moving replicas of ${topics}`,
-    stopped: mayHaveEnded(job) ? `The job that moves ${topics} was stopped` : `The move of ${topics} is not finished`,
+    stopped: `The job that moves ${topics} ${mayHaveEnded(job) ? 'was stopped' : 'is not finished'}`,
     done: `The move of ${topics} has ended`,
   }[job.state];
 }

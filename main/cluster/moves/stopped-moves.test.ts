@@ -80,6 +80,7 @@ test('a job with a step left stays stopped, and reports the end of its move', as
   const { world, state, describe } = relaunch({ ...interrupted, settings });
   await world.runFor(3000);
   expect(state.stored).toMatchObject([{ state: 'stopped' }]);
+  expect(describe()).toMatch(/^The job that moves m3 is not finished\./);
   expect(describe()).toContain('has yet to be set to 2. The replicas of m3-0 have moved.');
   expect(describe()).not.toContain('throttle');
 });

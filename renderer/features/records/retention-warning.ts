@@ -16,6 +16,6 @@ export function retentionWarningText(
   if (retentionMs === null) return null;
   return (
     `Some timestamps are older than the topic’s retention of ${formatPeriod(retentionMs)}. ` +
-    'The next retention check may delete those records. To keep them, raise retention.ms or write without timestamps.'
+    'The next retention check may delete those records. To keep them, raise retention.ms or use the current time.'
   );
 }
