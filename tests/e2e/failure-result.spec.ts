@@ -7,6 +7,7 @@ import { expectAccessible } from '../support/accessible.ts';
 import { test } from '../support/ui-cluster.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 import { figuresOf } from './pages/drill-page.ts';
+import { enterEndlessDrill } from './pages/endless-drill.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
 
 test.setTimeout(400_000);
@@ -97,4 +98,19 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
 
   await headline.getByRole('button', { name: 'Earlier results' }).click();
   await expect(page.getByRole('row', { name: /^Broker 1 was killed.*Ephemeral cluster/ })).toBeVisible();
+});
+
+test('a drill on a temporary cluster does not hide a failure of this cluster', async ({ cluster, page }) => {
+  await page.goto(cluster.uiUrl);
+  await page.getByRole('link', { name: 'Drills' }).click();
+  await page.getByRole('button', { name: 'New drill' }).click();
+  await page.getByRole('menuitem', { name: /^A leader dies/ }).click();
+  await page.getByRole('button', { name: 'Show YAML' }).click();
+  await enterEndlessDrill(page);
+  await page.getByRole('button', { name: 'Run it' }).click();
+  await expect(page.getByRole('list', { name: 'Course of the run' })).toContainText('Kill broker', eventually);
+
+  await page.getByRole('link', { name: 'Cluster', exact: true }).click();
+  await cluster.broker('kill', 1);
+  await expect(page.getByRole('region', { name: 'Headline' })).toContainText(/broker 1 was killed/i, eventually);
 });
