@@ -56,7 +56,7 @@ export function explainCrash(
   running: Pick<ClusterView, 'groups' | 'monotonicMs' | 'services'> | undefined,
 ): string | undefined {
   const { trouble, status, judgment } = running?.groups.find((each) => each.groupId === groupId) ?? {};
-  const isExplained = status === 'stopped' || judgment?.cause === 'disconnected';
+  const isExplained = status === 'stopped' || (judgment?.cause === 'disconnected' && trouble?.kind !== 'exited');
   if (running === undefined || trouble === undefined || !crashes.has(trouble.kind) || isExplained) return undefined;
   const [service, other] = nameGroupServices(groupId, running.services);
   return `${service !== undefined && other === undefined ? service : 'Its consumer'} ${describeGroupTrouble(trouble, running.monotonicMs).clause}.${judgment ? explainLastFetch(judgment) : ''}`;

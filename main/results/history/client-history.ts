@@ -54,9 +54,11 @@ export function shiftHistories(histories: readonly ClientHistory[], byMs: number
   }));
 }
 
-/** The most serious period comes first. */
+/** The most serious period comes first. A client that has stopped does not wait, whatever the brokers last saw of it. */
 export function listPeriodsAt({ periods }: Pick<ClientHistory, 'periods'>, atMs: number): HistoryPeriod[] {
-  return periods.filter((each) => isWithin(atMs, each)).sort((one, other) => rankPeriod(one) - rankPeriod(other));
+  const current = periods.filter((each) => isWithin(atMs, each));
+  const hasStopped = current.some(({ state }) => state === 'stopped');
+  return current.filter((each) => !hasStopped || !isWait(each)).sort((a, b) => rankPeriod(a) - rankPeriod(b));
 }
 
 /** Returns null if the client was working or idle. `accepts` limits the search to some of the periods. */

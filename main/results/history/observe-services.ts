@@ -1,6 +1,7 @@
 // Reads the present trouble of the services from a cluster's state: the judge's verdict on each group, the brokers'
 // refusals and rejections, and the processes that have exited. `observe-writes.ts` has the waits of producers.
 
+import { findGroupExitMs } from '../../cluster/common/group-services.ts';
 import { describeGroupTrouble } from '../../cluster/common/group-trouble-words.ts';
 import type { ClientHistory, ClientStateName, HistoryPeriod, ObservedWords } from '../../contract/client-history.ts';
 import { isRebalancing } from '../../contract/group-status.ts';
@@ -93,6 +94,10 @@ function toTroublePeriod(trouble: GroupTrouble, nowMs: number, tip: string | und
 function listGroupPeriods(group: GroupView, { facts, brokers }: ObservedState): HistoryPeriod[] {
   const { groupId, trouble, diagnosis, coordinator } = group;
   const { monotonicMs: nowMs, services = [] } = facts;
+  // An exit explains a rebalance or missing commits before the judge does. A crash loop says more than one exit.
+  const isUnexplained = trouble ? !['exited', 'restarting'].includes(trouble.kind) : isRebalancing(group.state);
+  const sinceMs = isUnexplained && group.members.length > 0 ? findGroupExitMs(group, services) : null;
+  if (sinceMs !== null) return [toTroublePeriod({ kind: 'exited', sinceMs }, nowMs, undefined)];
   if (trouble !== undefined) return [toTroublePeriod(trouble, nowMs, diagnosis?.sentence)];
   const isInUse = isGroupInUse(group);
   // A group that is still in use can have a consumer whose process is unknown.

@@ -149,3 +149,12 @@ test('only a trouble that was seen to begin after a failure is newer than its re
   expect(isNewer({ kind: 'slow', sinceMs: 30_000 })).toBe(false);
   expect(isNewer()).toBe(false);
 });
+
+test('a group whose members have all exited is not blamed for its missing commits', () => {
+  const member = { memberId: 'm', clientId: 'rdkafka', host: '127.0.0.1', partitionCount: 1, exitedMs: 0 };
+  const common = { protocolType: 'consumer', state: 'Stable', generation: 1, coordinator: 1, totalLag: 5 };
+  const trouble = { kind: 'noCommit', sinceMs: 0 } as const;
+  const groups = [{ ...common, groupId: 'fraud', members: [member], partitions: [], trouble }];
+  const model = buildClusterModel(buildTestClusterView({ brokers: [broker(1), broker(2), broker(3)], groups }));
+  expect(buildClusterStatusSummary(model, 0).sentence).toMatch(/^fraud exited /);
+});
