@@ -4,7 +4,9 @@ import type { Fault, FaultTarget } from '../../../main/core/faults/faults.ts';
 import type { FirstTopic } from '../../../main/cluster/topics/first-topic.ts';
 import { seededRandom } from '../../../main/runtime/simulated/seeded-random.ts';
 import type { UntidyGroup, UntidyProducer } from '../../support/untidy-world.ts';
-import type { LookupMode } from './with-services.ts';
+
+/** The behavior of the lookups once the programs have started. A `late` one takes seconds, as PowerShell can. */
+export type LookupMode = 'prompt' | 'slow' | 'late' | 'failing';
 
 export type WriterPlan = Partial<Pick<UntidyProducer, 'application' | 'rhythm' | 'script'>> & {
   readonly clientId: string;

@@ -4,10 +4,7 @@ import { seededRandom } from '../../../main/runtime/simulated/seeded-random.ts';
 import type { Program } from '../../../main/runtime/socket-owners.ts';
 import { defaultClientIds } from '../../support/untidy-world.ts';
 import type { ActRecord } from './act-record.ts';
-import { generateScenario, type Scenario, type WriterPlan } from './scenario.ts';
-
-/** The behavior of the lookups once the programs have started. A `late` one takes seconds, as PowerShell can. */
-export type LookupMode = 'prompt' | 'slow' | 'late' | 'failing';
+import { generateScenario, type LookupMode, type Scenario, type WriterPlan } from './scenario.ts';
 
 const lookupModes: readonly LookupMode[] = ['prompt', 'prompt', 'slow', 'late', 'failing'];
 
