@@ -94,7 +94,7 @@ function toTroublePeriod(trouble: GroupTrouble, nowMs: number, tip: string | und
 function listGroupPeriods(group: GroupView, { facts, brokers }: ObservedState): HistoryPeriod[] {
   const { groupId, trouble, diagnosis, coordinator } = group;
   const { monotonicMs: nowMs, services = [] } = facts;
-  // An exit explains a rebalance or missing commits before the judge does. A crash loop says more than one exit.
+  // The judge can report a rebalance or missing commits before it notices an exit. A crash loop keeps its own state.
   const isUnexplained = trouble ? !['exited', 'restarting'].includes(trouble.kind) : isRebalancing(group.state);
   const sinceMs = isUnexplained && group.members.length > 0 ? findGroupExitMs(group, services) : null;
   if (sinceMs !== null) return [toTroublePeriod({ kind: 'exited', sinceMs }, nowMs, undefined)];
