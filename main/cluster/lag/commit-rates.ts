@@ -19,6 +19,9 @@ export class CommitRates {
   #coverage = '';
   /** The latest time at which an offset of the group was seen to change. */
   committedMs = -Infinity;
+  /** The time of the advance before the latest one. A single advance can be a commit that an outage kept from view. */
+  earlierAdvanceMs = -Infinity;
+  #advance = { atMs: -Infinity, position: 0 };
 
   /** Returns undefined until the rates are known. */
   get rates(): { readonly readPerSecond: number; readonly writtenPerSecond: number } | undefined {
@@ -41,6 +44,8 @@ export class CommitRates {
     [this.#position, this.#coverage] = [position, coverage];
     if (before === null || position === before) return;
     this.committedMs = nowMs;
+    if (position > before && position !== this.#advance.position)
+      [this.earlierAdvanceMs, this.#advance] = [this.#advance.atMs, { atMs: nowMs, position }];
     if (ends.length < read.length || nowMs - (this.#samples.at(-1)?.atMs ?? -Infinity) < sampleIntervalMsMin) return;
     this.#samples.push({ atMs: nowMs, position, end });
     while (nowMs - (this.#samples[1]?.atMs ?? nowMs) >= windowMs) this.#samples.shift();

@@ -162,16 +162,16 @@ export class GroupTroubles {
   }
 
   /**
-   * An exit before `certainFromMs` may be that of an earlier member. A later join or commit then shows that the group has
+   * An exit before `certainFromMs` may be that of an earlier member. A later join, or later commits, then show that the group has
    * another consumer, whose process is not visible.
    */
   #findExit(evidence: TroubleEvidence, certainFromMs: number): GroupTrouble | undefined {
     const exitsMs = evidence.listExitsMs();
     if (exitsMs.length === 0) return undefined;
     const exitMs = Math.max(...exitsMs);
-    const { committedMs } = this.#rates;
+    const { committedMs, earlierAdvanceMs } = this.#rates;
     const joinedMs = evidence.events.findLast(({ entry }) => entry.kind === 'group.memberJoined')?.monotonicMs;
-    const hasSuccessor = (joinedMs ?? -Infinity) > exitMs || committedMs > exitMs + commitSeenMsMax;
+    const hasSuccessor = (joinedMs ?? -Infinity) > exitMs || earlierAdvanceMs > exitMs + commitSeenMsMax;
     if (hasSuccessor && exitMs < certainFromMs) return undefined;
     const count = exitsMs.filter((atMs) => atMs + commitSeenMsMax >= committedMs).length;
     return { kind: 'exited', sinceMs: Math.round(exitMs), ...(count > 1 && { count }) };
