@@ -28,7 +28,7 @@ afterEach(() => {
 function saveCluster(name: string, file?: string): void {
   const path = join(root, 'home', name, 'highwater');
   mkdirSync(path, { recursive: true });
-  const brokers = [1, 2, 3].map((id) => ({ id, port: 19091 + id, controllerPort: 19191 + id }));
+  const brokers = [1, 2, 3].map((id) => ({ id, port: 19091 + id, controllerPort: 19191 + id, rack: null }));
   const topology = buildTopology(defaultDefinition, { clusterId: 'MkU3OEVBNTcwNTJENDM2Qk', brokers, controllers: [] });
   writeFileSync(join(path, 'cluster.json'), JSON.stringify(topology));
   if (file !== undefined)
