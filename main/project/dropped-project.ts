@@ -133,6 +133,14 @@ export function readPendingProjectFile(directory: ClusterDirectory): ProjectStar
   );
 }
 
+/** Returns the uploaded project file of a cluster, applied or not. Throws ClusterError or ProjectFileError. */
+export function readUploadedProject(directory: ClusterDirectory): Project | null {
+  const upload =
+    directory.readDocument(fileName, projectUploadSchema) ??
+    directory.readDocument('applied-project.json', projectUploadSchema);
+  return upload && loadUpload(upload);
+}
+
 function loadUpload({ fileName: sourceName, text, files }: ProjectUpload): Project {
   const read = (path: string): Uint8Array => {
     const file = files.find((each) => each.path === path);

@@ -99,12 +99,12 @@ export function canDeleteRecords(name: string, value: string, current: string | 
 export const describeWithheldSetting = (setting: string): string =>
   `${setting} is not applied, because it could delete records that this project may not have written; to apply it, start once with --yes`;
 
-/** Returns the users of the cluster's project file. A damaged origin.json must not block a start without that file. */
-export function readProjectUsers(directory: ClusterDirectory): readonly string[] {
+/** Returns the cluster's link to its project file. A damaged origin.json must not block a start without that file. */
+export function readProjectLink(directory: ClusterDirectory): ClusterOwner | null {
   try {
-    return directory.readDocument('origin.json', ownerSchema)?.users ?? [];
+    return directory.readDocument('origin.json', ownerSchema);
   } catch (error) {
-    if (error instanceof ClusterError && error.code === 'DIRECTORY_DAMAGED') return [];
+    if (error instanceof ClusterError && error.code === 'DIRECTORY_DAMAGED') return null;
     throw error;
   }
 }

@@ -12,7 +12,8 @@ import type { ProjectFileApplier } from '../../project/project-file-applier.ts';
 import type { Project } from '../../project/project.ts';
 import type { HostedSchemaRegistry } from './hosted-schema-registry.ts';
 import { createTemporaryFile } from '../../cluster/supervisor/temporary-file.ts';
-import { readProjectUsers } from '../../project/project-ownership.ts';
+import type { LinkedProject } from '../../project/linked-project.ts';
+import { readProjectLink } from '../../project/project-ownership.ts';
 import { withAwakeClock } from '../../runtime/awake-clock.ts';
 import { isRetentionSetting } from '../start/retention-plan.ts';
 
@@ -33,6 +34,7 @@ type HostedProjectOptions = {
 export class HostedProject {
   readonly #options: HostedProjectOptions;
   #run: ProjectFileApplier | null = null;
+  #launchFile: string | undefined;
 
   constructor(options: HostedProjectOptions) {
     this.#options = options;
@@ -41,11 +43,18 @@ export class HostedProject {
   /** Returns null if the start has no project file. */
   async apply(project: ProjectStartOptions | undefined): Promise<ProjectReport | null> {
     const { supervisor, directory } = this.#options;
+    this.#launchFile ??= project?.project.origin?.file;
     if (project !== undefined) this.#run = await this.#createProjectRun(project);
     const report = (await this.#run?.apply()) ?? null;
-    const projectUsers = readProjectUsers(directory);
+    const projectUsers = readProjectLink(directory)?.users ?? [];
     if (projectUsers.length > 0) supervisor.view.setFacts({ projectUsers });
     return report;
+  }
+
+  /** Returns what the cluster's project file says now. */
+  async readLinked(): Promise<LinkedProject> {
+    const { readLinkedProject } = await import('../../project/linked-project.ts');
+    return readLinkedProject(this.#options.runtime.disk, this.#options.directory, this.#launchFile);
   }
 
   get isSeeding(): boolean {

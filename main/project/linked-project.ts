@@ -1,0 +1,35 @@
+// Reads the project that a cluster is linked to. The link is the file that `highwater/origin.json` names. A cluster that
+// was created in a browser has no path, so the uploaded copy of its files takes that role.
+
+import { ClusterError } from '../cluster/cluster-error.ts';
+import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import { DiskError, type Disk } from '../runtime/runtime.ts';
+import { readUploadedProject } from './dropped-project.ts';
+import { ProjectFileError } from './project-file.ts';
+import { readProjectLink } from './project-ownership.ts';
+import type { Project } from './project.ts';
+import { readProject } from './read-project.ts';
+
+export type LinkedProject =
+  | { readonly kind: 'none' }
+  /** `project.origin` is absent for an uploaded project. */
+  | { readonly kind: 'valid'; readonly project: Project }
+  /** The file is missing or invalid. `file` is null for an uploaded project. */
+  | {
+      readonly kind: 'invalid';
+      readonly file: string | null;
+      readonly error: ClusterError | ProjectFileError | DiskError;
+    };
+
+/** Returns what the project file says now. `launchFile` is the file of --file, which precedes the stored link. */
+export function readLinkedProject(disk: Disk, directory: ClusterDirectory, launchFile?: string): LinkedProject {
+  const file = launchFile ?? readProjectLink(directory)?.file ?? null;
+  try {
+    const project = file === null ? readUploadedProject(directory) : readProject(disk, file);
+    return project === null ? { kind: 'none' } : { kind: 'valid', project };
+  } catch (error) {
+    if (error instanceof ClusterError || error instanceof ProjectFileError || error instanceof DiskError)
+      return { kind: 'invalid', file, error };
+    throw error;
+  }
+}
