@@ -240,6 +240,23 @@ export const commands = {
       json: jsonOption,
     },
   },
+  reset: {
+    task: 'run',
+    summary: 'empty the topics and seed them again',
+    forms: [
+      [
+        '',
+        'Deletes the records of a running local cluster, moves its groups to the new start, and applies its project ' +
+          'file and seeds again. Clients can keep running.',
+      ],
+    ],
+    options: {
+      'delete-unlisted': flagOption('deletes the topics that the project file does not list, instead of emptying them'),
+      ...localClusterOptions,
+      ...confirmationOptions,
+      json: jsonOption,
+    },
+  },
   certs: {
     task: 'run',
     summary: 'create TLS certificates',

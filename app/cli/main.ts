@@ -31,6 +31,7 @@ const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'ver
   status: () => import('./commands/status.ts'),
   quorum: () => import('./commands/quorum.ts'),
   checkpoint: () => import('./commands/checkpoint.ts'),
+  reset: () => import('./commands/reset.ts'),
   certs: () => import('./commands/certs.ts'),
   generate: () => import('./commands/generate.ts'),
   connector: () => import('./commands/connector.ts'),

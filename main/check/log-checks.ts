@@ -3,11 +3,11 @@
 
 import type { HangingTransaction } from '../contract/endpoints/transactions.ts';
 import type { CheckFinding } from '../contract/findings.ts';
-import { groupBy } from '../core/collections/group-by.ts';
 import { partitionName } from '../core/ids.ts';
+import { findConnectTopics } from '../core/partitions/connect-topics.ts';
 import { schemasTopic, offsetsTopic, transactionsTopic } from '../core/partitions/internal-topics.ts';
 import { formatBytes, formatCount, formatDuration, plural } from '../core/text/format.ts';
-import { defineCheck, type Evidence, type FindingHelpers, type ShapeWith, type TopicWith } from './define-check.ts';
+import { defineCheck, type Evidence, type FindingHelpers, type TopicWith } from './define-check.ts';
 import { producersPerPartitionMax, retentionOf } from './evidence.ts';
 import {
   formatCountWithPlural,
@@ -110,26 +110,12 @@ function checkTransactions(
   ];
 }
 
-const connectTopicPattern =
-  /^(.*(?:^|[-_.])(?:connect|mm2)(?:[-_.].*)?[-_.]|(?:connect|mm2)[-_.])(config|offset|status)(?:e?s)?([-_.].*)?$/;
-
-/**
- * Finds Kafka Connect's config, offset and status topics by name, because brokers do not know which topics a worker
- * uses. A default name such as `connect-configs` always matches. Other names match only as a set, such as
- * `my-connect-configs` with `my-connect-offsets`. This avoids matching an application's topic.
- */
-function connectTopics({ topics }: ShapeWith<'topics'>): readonly string[] {
-  const matches = topics.map(({ name }) => connectTopicPattern.exec(name)).filter((match) => match !== null);
-  return [...groupBy(matches, ([, prefix, , suffix]) => `${prefix} ${suffix ?? ''}`)]
-    .filter(([family, familyMatches]) => family === 'connect- ' || familyMatches.length > 1)
-    .flatMap(([, familyMatches]) => familyMatches.map(([name]) => name));
-}
-
 function checkStateTopics(
   { shape }: Evidence<(typeof stateTopicData)[number]>,
   helpers: FindingHelpers,
 ): CheckFinding[] {
-  const stateTopics = new Set([schemasTopic, offsetsTopic, transactionsTopic, ...connectTopics(shape)]);
+  const connectTopics = findConnectTopics(shape.topics.map(({ name }) => name));
+  const stateTopics = new Set([schemasTopic, offsetsTopic, transactionsTopic, ...connectTopics]);
   const deletingStateTopics = shape.topics.filter(
     (topic) => stateTopics.has(topic.name) && retentionOf(topic)?.deletes === true,
   );

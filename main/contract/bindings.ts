@@ -32,6 +32,7 @@ export const bindings = {
   'checkpoints.save': [],
   'checkpoints.restore': [],
   'checkpoints.delete': [],
+  'cluster.clean': [],
   'moves.setThrottle': [],
   'moves.start': [],
   'topic.create': [],

@@ -28,6 +28,8 @@ const effects = {
   'checkpoints.save': 'loss',
   'checkpoints.restore': 'loss',
   'checkpoints.delete': 'loss',
+  'cluster.previewClean': 'none',
+  'cluster.clean': 'loss',
   'jobs.list': 'none',
   'jobs.stop': 'none',
   'jobs.dismiss': 'none',

@@ -11,6 +11,7 @@ import * as v from 'valibot';
 import { accessEndpointInputs, type AccessEndpointOutputs } from './endpoints/access.ts';
 import { brokerEndpointInputs, type BrokerEndpointOutputs } from './endpoints/brokers.ts';
 import { checkpointEndpointInputs, type CheckpointEndpointOutputs } from './endpoints/checkpoints.ts';
+import { cleanEndpointInputs, type CleanEndpointOutputs } from './endpoints/clean.ts';
 import { cloneEndpointInputs, type CloneEndpointOutputs } from './endpoints/clone.ts';
 import { clusterEndpointInputs, type ClusterEndpointOutputs } from './endpoints/cluster.ts';
 import { connectEndpointInputs, type ConnectEndpointOutputs } from './endpoints/connect.ts';
@@ -63,6 +64,7 @@ export const endpointInputSchemas = {
   ...accessEndpointInputs,
   ...brokerEndpointInputs,
   ...checkpointEndpointInputs,
+  ...cleanEndpointInputs,
   ...cloneEndpointInputs,
   ...clusterEndpointInputs,
   ...connectEndpointInputs,
@@ -98,6 +100,7 @@ export const endpointInputSchemas = {
 export type EndpointOutputs = AccessEndpointOutputs &
   BrokerEndpointOutputs &
   CheckpointEndpointOutputs &
+  CleanEndpointOutputs &
   CloneEndpointOutputs &
   ClusterEndpointOutputs &
   ConnectEndpointOutputs &

@@ -74,10 +74,13 @@ export class ProjectFileApplier {
     const { created, hasWithheld } = await createOrUpdateProjectTopics(context);
     // If a setting was withheld, the project must not become the owner, or its next start would apply that setting.
     if (claim?.protectsRecords === true && !hasWithheld) saveOwner();
+    const { clean } = this.#options;
+    await clean?.beforeSeeding();
     const background: BackgroundTopicSeedingTask[] = [];
     for (const topic of project.topics) {
       const schemas = await this.#registerSchemas(topic);
-      const later = await seedTopic(context, topic, { schemas, isNew: created.has(topic.name) });
+      const isNew = created.has(topic.name) || clean?.emptied.has(topic.name) === true;
+      const later = await seedTopic(context, topic, { schemas, isNew });
       if (later !== null) background.push(later);
     }
     this.#isSeeding = background.length > 0;

@@ -22,6 +22,14 @@ import type { Project } from './project.ts';
 
 export type ClusterOptions = Omit<LaunchOptions, 'brokerScript' | 'socketDirectory' | 'onChange'>;
 
+/** The part of Start clean that runs while the project file is applied. */
+export type CleanSeeding = {
+  /** These topics are seeded even if a running producer has already written to them again. */
+  readonly emptied: ReadonlySet<string>;
+  /** Called once the topics have their new partitions. */
+  readonly beforeSeeding: () => Promise<void>;
+};
+
 /** Options for applying a project file (highwater.yaml) once the brokers are running. */
 export type ProjectStartOptions = {
   readonly project: Project;
@@ -31,6 +39,7 @@ export type ProjectStartOptions = {
   readonly launch?: Pick<ProjectReport, 'warnings'>;
   /** Set by a restart that only continues the seeding, and so must not revert the user's changes to topics. */
   readonly keepsExistingTopics?: boolean;
+  readonly clean?: CleanSeeding;
   /** The options that were given beside the file, with which a later start can merge it again. */
   readonly given?: ClusterOptions;
   /**

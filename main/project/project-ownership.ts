@@ -47,10 +47,6 @@ export function listProjectConcerns(disk: Disk, dataDir: string | null, { origin
   return [`${describeOwner(dataDir, owner)}; ${takeover}`];
 }
 
-/** Returns the path of the project file that set up the cluster, or null if there is none. */
-export const readOwnerFile = (directory: ClusterDirectory): string | null =>
-  directory.readDocument('origin.json', ownerSchema)?.file ?? null;
-
 export function readConfirmedPaths(directory: ClusterDirectory, file: string | undefined): ReadonlySet<string> {
   const owner = directory.readDocument('origin.json', ownerSchema);
   return new Set(owner?.file === file ? owner?.confirmedAccess : []);

@@ -54,14 +54,16 @@ export async function seedTopic(
   const target = await openTopicForSeeding(context, name);
   const progress = store.get(target.topicId);
   const source = seed.kind === 'file' ? String(crc32c(seed.read())) : JSON.stringify({ ...seed, rate: undefined });
-  const reseedAdvice = 'delete the topic to seed it again';
+  const reseedAdvice = 'use Start clean or "highwater reset" to seed it again';
   if (progress?.state === 'complete') {
     return progress.source === source
       ? null
       : skip(`the seed of ${name} has changed and is not written; ${reseedAdvice}`);
   }
-  if (progress === null && !isNew && (await target.endOffsets()).some((offset) => offset > 0)) {
-    return skip(`${name} is not seeded, because it already has records; delete the topic to seed it`);
+  if (progress === null && !isNew && (await target.hasRecords())) {
+    return skip(
+      `${name} is not seeded, because it already has records; use Start clean or "highwater reset" to seed it`,
+    );
   }
   if (schemas === null) return skip(`${name} is not seeded, because its schema was not registered`);
   // The mapping of columns is routine, so it is not a warning. Every other note is about data that is dropped or changed.

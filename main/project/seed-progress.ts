@@ -62,6 +62,13 @@ export function openSeedingProgressStore(directory: ClusterDirectory): SeedProgr
   };
 }
 
+/** Lets the topics be seeded again, after their records were deleted. */
+export function forgetSeeds(directory: ClusterDirectory, topicIds: readonly string[]): void {
+  const entries = Object.entries(readEntries(directory));
+  const kept = entries.filter(([topicId]) => !topicIds.includes(topicId));
+  if (kept.length < entries.length) directory.writeDocument('seeds.json', Object.fromEntries(kept));
+}
+
 function readEntries(directory: ClusterDirectory): Record<string, TopicSeedingProgress> {
   return directory.readDocument('seeds.json', v.record(v.string(), progressSchema)) ?? {};
 }

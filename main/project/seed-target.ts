@@ -22,6 +22,8 @@ export type TopicSeedingTarget = {
    * before the cluster restarted.
    */
   endOffsets(): Promise<number[]>;
+  /** False for an emptied topic, although its end offsets are not 0. */
+  hasRecords(): Promise<boolean>;
   /**
    * Returns the records between the offsets in `from` and `until`, which are indexed by partition. Returns null if any
    * of those records is no longer in the log.
@@ -41,6 +43,7 @@ export type TopicSeedingDependencies = {
 };
 
 const latestTimestamp = -1;
+const earliestTimestamp = -2;
 
 /** Throws ClusterError if the topic does not exist. */
 export async function openTopicForSeeding(
@@ -54,6 +57,12 @@ export async function openTopicForSeeding(
   return {
     topicId,
     endOffsets: () => currentEndOffsets(connection, topic, topicId),
+    async hasRecords() {
+      const ends = await currentEndOffsets(connection, topic, topicId);
+      const partitions = ends.map((_, partition) => ({ topic, partition }));
+      const starts = await listOffsets(client, partitions, { timestamp: earliestTimestamp });
+      return starts.some(({ partition, offset }) => offset < (ends[partition] ?? 0));
+    },
     readBetween: (from, until) => readBetween(connection, topic, from, until),
     async write(records) {
       const packer = new RecordPacker();

@@ -12,7 +12,7 @@ import type { SeedRecord, SeedRecordSource } from './seed-records.ts';
 import type { TopicSeedingTarget, StoredRecord } from './seed-target.ts';
 
 export type WriteSeedRecordsOptions = {
-  readonly target: TopicSeedingTarget;
+  readonly target: Omit<TopicSeedingTarget, 'hasRecords'>;
   readonly store: SeedProgressStore;
   readonly records: SeedRecordSource;
   readonly schemaIds: string;

@@ -21,6 +21,7 @@ const clusterStartEndpoints: ReadonlySet<Endpoint> = new Set([
   'labs.runKeys',
   'checkpoints.save',
   'checkpoints.restore',
+  'cluster.clean',
 ]);
 const clusterStartTimeoutMs = 900_000;
 const pendingRequestsMax = 64;

@@ -1,9 +1,10 @@
 // Actions on workspaces (local clusters and saved connections). This module also tracks which workspace dialog is open.
 
+import { summarizeClean } from '../../main/contract/clean-views.ts';
 import type { EngineTransport, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
 import { losesDataOnStop, type WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { toDisplayableError } from '../engine/engine-link.ts';
-import { formatBytes } from '../text/format.ts';
+import { capitalize, plural } from '../text/format.ts';
 import { saveFile } from '../ui/save-file.ts';
 import { withErrorNotices, type Notices } from './notices.svelte.ts';
 
@@ -212,9 +213,23 @@ export class WorkspaceActions {
     this.#notices.done(`${name} has stopped; its data was removed.`);
   }
 
-  async reset({ id, name }: WorkspaceView): Promise<void> {
-    const { freedBytes } = await this.#bridge.request('workspaces.reset', { id });
-    this.#notices.done(`${name} was reset: ${formatBytes(freedBytes)} of data was removed.`);
+  async startClean({ id, name }: WorkspaceView, input: InputOf<'cluster.clean'>): Promise<void> {
+    const result = await this.request('cluster.clean', input, id);
+    const seeds = result.changes.filter((change) => change.startsWith('seeded '));
+    const summary = `${summarizeClean(result)}${seeds.length === 0 ? '' : `, and seeded ${plural(seeds.length, 'topic')}`}.`;
+    if (result.warnings.length === 0) return this.#notices.done(`${name} is clean. ${summary}`, null, `clean ${id}`);
+    const detail = result.warnings.map((warning) => `${capitalize(warning)}.`).join(' ');
+    this.#notices.warn(summary, detail, null, `clean ${id}`);
+  }
+
+  /** Removes all data of a local cluster. A running one is stopped first, and started again. */
+  async wipe(workspace: WorkspaceView): Promise<void> {
+    const { id, name, state } = workspace;
+    const wasRunning = state === 'running' || state === 'starting';
+    if (wasRunning) await this.#bridge.request('workspaces.stop', { id });
+    if (!losesDataOnStop(workspace)) await this.#bridge.request('workspaces.reset', { id });
+    if (wasRunning) await this.start(workspace);
+    this.#notices.done(`All data of ${name} was removed.`);
   }
 
   async delete({ id, name }: WorkspaceView): Promise<void> {

@@ -157,7 +157,7 @@ export function workspaceActionDisabledReason(
   if (runBy !== null && verb !== 'duplicate') return `in use by pid ${runBy}`;
   if (verb === 'start') return runs ? 'already running' : state === 'starting' ? 'is starting' : null;
   if (verb === 'stop') return !isActive ? 'not running' : state === 'stopping' ? 'is stopping' : null;
-  if (verb === 'duplicate' || verb === 'checkpoints') return null;
+  if (verb === 'duplicate' || verb === 'checkpoints' || verb === 'reset') return null;
   if (verb === 'delete') return isAdopted ? 'given on the command line' : null;
   return isActive ? 'stop it first' : null;
 }

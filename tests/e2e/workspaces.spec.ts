@@ -88,9 +88,10 @@ test('creates, uses, stops, duplicates, resets and deletes a cluster', async ({ 
   expect(copy).not.toBe(bootstrap);
   expect(await endOf(copy, 'invoices')).toBe(5);
 
-  await clusters.choose('Orders dev', 'Reset…');
+  await clusters.choose('Orders dev', 'Start clean…');
+  await clusters.dialog().getByRole('button', { name: 'Wipe everything' }).click();
   await expect(clusters.dialog()).toContainText('can’t be undone');
-  await clusters.dialog().getByRole('button', { name: 'Reset cluster' }).click();
+  await clusters.dialog().getByRole('button', { name: 'Wipe cluster' }).click();
   await expect(clusters.dialog()).toHaveCount(0);
   await clusters.details('Orders dev').getByRole('button', { name: 'Start' }).click();
   await expect(clusters.row('Orders dev')).toContainText('Ready');

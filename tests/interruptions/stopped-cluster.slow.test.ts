@@ -45,7 +45,8 @@ async function recordStates(example: Example) {
 
 test('every kind of operation has an example', () => {
   // An experiment writes nothing but its entry. tests/processes/interruptions.test.ts kills one.
-  const covered = ['experiment', ...stoppedClusterExamples.map(({ kind }) => kind), ...runningClusterKinds];
+  // tests/processes/start-clean.test.ts interrupts `clean`.
+  const covered = ['experiment', 'clean', ...stoppedClusterExamples.map(({ kind }) => kind), ...runningClusterKinds];
   expect(new Set(covered)).toEqual(new Set(Object.keys(operationKinds)));
 });
 

@@ -5,7 +5,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
-import { readOwnerFile } from '../../../main/project/project-ownership.ts';
+import { readProjectLink } from '../../../main/project/project-ownership.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { quotePath } from '../output/quote-path.ts';
 import type { ClusterSelectionArguments } from '../shared-options.ts';
@@ -60,4 +60,4 @@ function findProjectFile(workingDirectory: string): string | null {
 }
 
 const isSetUpBy = (dataDir: string, file: string): boolean =>
-  readOwnerFile(new ClusterDirectory(dataDir, nodeRuntime().disk)) === file;
+  readProjectLink(new ClusterDirectory(dataDir, nodeRuntime().disk))?.file === file;

@@ -54,6 +54,13 @@ export const operationKinds = {
     finished: 'the checkpoint was deleted',
     undone: 'the checkpoint still exists',
   },
+  clean: {
+    use: 'alone',
+    code: 'CLUSTER_BUSY',
+    subject: 'starting clean',
+    unfinished:
+      'some topics may still have old records or lack their seeds, so use Start clean or "highwater reset" again',
+  },
   addBroker: {
     use: 'moves',
     code: 'BROKER_JOINING',

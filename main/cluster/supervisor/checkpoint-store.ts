@@ -46,6 +46,7 @@ const companionFiles = [
   'highwater/sent-letters.json',
   'highwater/throttles.json',
   'highwater/cordons.json',
+  'highwater/cleanup-policies.json',
   'highwater/lag-history.json',
   'highwater/drills/made-topics.json',
   'highwater/drills/changed-quotas.json',

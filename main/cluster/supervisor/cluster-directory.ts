@@ -59,6 +59,7 @@ export type RunningSupervisor = Readonly<v.InferOutput<typeof runningSchema>>;
  */
 type DocumentName =
   | 'seeds.json'
+  | 'cleanup-policies.json'
   | 'project.json'
   | 'applied-project.json'
   | 'last-start.json'

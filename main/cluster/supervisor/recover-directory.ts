@@ -50,6 +50,7 @@ function recover(runtime: Runtime, directory: LockedDirectory, operation: Operat
       if (brokerIds().includes(argument)) return 'unfinished';
       directory.removeBroker(argument);
       return 'finished';
+    case 'clean':
     case 'replicate':
     case 'experiment':
       return 'unfinished';

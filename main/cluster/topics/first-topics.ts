@@ -54,7 +54,8 @@ export async function createStartupTopics(
   }
 }
 
-async function createTopics(client: ClusterClient, topics: readonly FirstTopic[]): Promise<readonly string[]> {
+/** Returns the names of the topics that did not exist yet, without waiting for their leaders. */
+export async function createTopics(client: ClusterClient, topics: readonly FirstTopic[]): Promise<readonly string[]> {
   const wanted = topics.map(({ name, partitions, replicationFactor, replicaAssignment = [], configs = {} }) => ({
     name,
     // If there is a replica assignment, send −1 for the partition count and the replication factor. Kafka rejects an

@@ -46,6 +46,7 @@ import { CheckpointService, listConnectedClients } from '../checkpoints/checkpoi
 import type { CountedRecordKeeper } from '../failure-runs/counted-record-keeper.ts';
 import { CountedRecordReader } from '../failure-runs/counted-record-reader.ts';
 import { openFailureRunStore, recordFailures, type FailureRuns } from '../failure-runs/failure-runs.ts';
+import { HostedClean } from './hosted-clean.ts';
 import { HostedDemo } from './hosted-demo.ts';
 import { HostedSchemaRegistry } from './hosted-schema-registry.ts';
 import { HostedTour } from './hosted-tour.ts';
@@ -80,6 +81,7 @@ export class Engine implements LocalOrExternalCluster {
   readonly #experiments: ReturnType<typeof createExperiments>;
   readonly #losses: ReturnType<typeof followLosses>;
   readonly #project: HostedProject;
+  readonly #clean: HostedClean;
   readonly #startup: ClusterStart;
   readonly #connect: ConnectHandlers;
   readonly #pushes = new PushDispatcher();
@@ -194,6 +196,15 @@ export class Engine implements LocalOrExternalCluster {
       registry: this.#registry,
       handlers: () => this.api().handlers,
     });
+    const parts = { project: this.#project, services: this.#services, demo: this.#demo.governor };
+    this.#clean = new HostedClean({
+      runtime,
+      supervisor,
+      directory,
+      jobs,
+      ...parts,
+      handlers: () => this.api().handlers,
+    });
     this.#connect = createConnectHandlers(() => readConnectSettingsFile(runtime.disk, this.directory.path), {
       clock: runtime.clock,
       clusterTls: null,
@@ -296,6 +307,7 @@ export class Engine implements LocalOrExternalCluster {
       this.#registry.startAfter(starting),
       starting.then(() => Promise.race([this.supervisor.restorePreferredLeaders(), pause(clock, electionWaitMs)])),
     ]);
+    await this.#clean.restorePolicies();
     this.#report = await this.#startup.apply(this.api().handlers, () => this.#project.apply(this.#options.project));
     this.#hasUnappliedSettings = false;
     this.onViewChanged();
@@ -484,6 +496,7 @@ export class Engine implements LocalOrExternalCluster {
         ...this.#demo.handlers(),
         ...this.#tour.handlers(),
         ...this.#checkpoints.handlers(),
+        ...this.#clean.handlers(),
         ...this.#connect,
         ...createDelegatingSchemaHandlers(() => this.#registry.handlers),
         'failure.records': (input) => this.#countedRecords.read(input, this.#keeper.findUnfinished(input.runId)),
@@ -552,6 +565,7 @@ export class Engine implements LocalOrExternalCluster {
   async #revertLeftoverChanges(): Promise<void> {
     await this.#fleet.uncordonBrokers().catch(() => undefined);
     await this.#experiments.drills.restoreLeftoverQuotas().catch(() => undefined);
+    await this.#clean.restorePolicies().catch(() => undefined);
     await this.#experiments.site.removeLeftovers();
   }
 

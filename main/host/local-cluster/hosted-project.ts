@@ -1,6 +1,7 @@
 // Applies project files to a local cluster: the cluster's own, and those of programs under test.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
+import { pollUntil } from '../../cluster/client/poll-until.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { brokerEndpoints } from '../../cluster/supervisor/topology.ts';
 import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
@@ -55,6 +56,17 @@ export class HostedProject {
   async readLinked(): Promise<LinkedProject> {
     const { readLinkedProject } = await import('../../project/linked-project.ts');
     return readLinkedProject(this.#options.runtime.disk, this.#options.directory, this.#launchFile);
+  }
+
+  /** Stops a seed with a rate, and waits for its last batch. */
+  async stopSeeding(): Promise<void> {
+    this.stop();
+    await pollUntil(this.#options.runtime.clock, async () => !this.isSeeding);
+  }
+
+  async applyAfterClean(options: ProjectStartOptions): Promise<ProjectReport> {
+    this.#run = await this.#createProjectRun(options);
+    return this.#run.apply();
   }
 
   get isSeeding(): boolean {

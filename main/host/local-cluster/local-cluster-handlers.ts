@@ -208,6 +208,10 @@ export class LocalClusterHandlers {
     } satisfies Partial<EndpointHandlers>;
   }
 
+  get ownCommits(): GroupAdmin['ownCommits'] {
+    return this.#groups.ownCommits;
+  }
+
   bindToPreviews(handlers: EndpointHandlers): EndpointHandlers {
     const currentClusterId = () => this.#options.supervisor.topology.clusterId;
     return bindToPreviews({ handlers, client: this.#client, currentClusterId });

@@ -16,7 +16,14 @@ type Duplication = {
 
 const settingFiles = ['presets.json', 'project.json', 'applied-project.json', 'accepted-risks.json'];
 /** The files that describe the data, or changes to it that are still to be applied or reverted. */
-const dataFiles = ['last-start.json', 'restored.json', 'seeds.json', 'throttles.json', 'cordons.json'];
+const dataFiles = [
+  'last-start.json',
+  'restored.json',
+  'seeds.json',
+  'throttles.json',
+  'cordons.json',
+  'cleanup-policies.json',
+];
 
 export async function fillDuplicate(runtime: Runtime, duplication: Duplication): Promise<void> {
   const { disk, clock } = runtime;

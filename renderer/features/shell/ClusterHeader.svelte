@@ -20,6 +20,11 @@
   const name = $derived(
     facts.ephemeral ? 'Ephemeral cluster' : ((facts.dataDir ?? '').split(/[\\/]/).filter(Boolean).at(-1) ?? 'Cluster'),
   );
+  const page = getPage();
+  const { workspaceActions } = page;
+  const cleanable = $derived(
+    facts.external === null && !page.showsIncidentCluster ? page.workspaces.find(page.router.route.workspace) : null,
+  );
   const mac = navigator.platform.startsWith('Mac');
 </script>
 
@@ -60,6 +65,13 @@
       <CopyButton text={facts.secured.bootstrap} label="Copy {facts.secured.protocol} address" />
     {/if}
   </div>
+  {#if cleanable !== null}
+    <span class="clean">
+      <Button look="quiet" onclick={() => workspaceActions.open({ kind: 'reset', workspace: cleanable })}>
+        Start clean…
+      </Button>
+    </span>
+  {/if}
   <Button onclick={() => (screen.connectClientOpen = true)}>Connect a client</Button>
   <Button look="quiet" onclick={() => (screen.paletteOpen = true)}>Actions <kbd>{mac ? '⌘' : 'Ctrl'} K</kbd></Button>
 </header>
@@ -149,6 +161,7 @@
     }
     /* The sidebar has a button for the actions too. */
     .header > :global(button:last-child),
+    .clean,
     .space {
       display: none;
     }

@@ -56,6 +56,7 @@ export function describeRequestEffect(endpoint: string, input: unknown): string 
     'connect.resetOffsets': `removes all offsets of connector ${name}`,
     'checkpoints.save': `saves checkpoint ${name}, which can replace one of the same name`,
     'checkpoints.restore': 'replaces the cluster’s data with a saved state',
+    'cluster.clean': 'deletes the records of all topics',
     'checkpoints.delete': `deletes checkpoint ${name}`,
     'groups.deleteOffsets': `deletes offsets of group ${groupId} for ${topic}`,
   };

@@ -1,4 +1,4 @@
-<!-- Asks for confirmation before a workspace is reset or deleted, or before a stop that would delete its data. -->
+<!-- Asks for confirmation before a workspace is deleted, or before a stop that would delete its data. -->
 <script lang="ts">
   import type { WorkspaceView } from '../../../../main/contract/workspace-views.ts';
   import { getPage } from '../../../state/context.ts';
@@ -8,7 +8,7 @@
   import DialogForm from '../../../ui/DialogForm.svelte';
   import { describeDrillTopics, workspaceActionDisabledReason } from '../../../state/workspace-words.ts';
 
-  const { workspace, verb }: { workspace: WorkspaceView; verb: 'stop' | 'reset' | 'delete' } = $props();
+  const { workspace, verb }: { workspace: WorkspaceView; verb: 'stop' | 'delete' } = $props();
   const { workspaceActions, router } = getPage();
   const size = new RequestState<{ readonly bytes: number }>();
   $effect(() => {
@@ -17,10 +17,9 @@
 
   const stopsFirst = $derived(verb === 'delete' && workspaceActionDisabledReason('stop', workspace) === null);
   const noun = $derived(workspace.settings.kind === 'external' ? 'connection' : 'cluster');
-  const verbLabels = { stop: 'Stop', reset: 'Reset', delete: 'Delete' } as const;
+  const verbLabels = { stop: 'Stop', delete: 'Delete' } as const;
   const actionsByVerb = {
     stop: (each: WorkspaceView) => workspaceActions.stopAndDeleteData(each),
-    reset: (each: WorkspaceView) => workspaceActions.reset(each),
     delete: (each: WorkspaceView) => workspaceActions.delete(each),
   };
   const consequences = $derived.by<string[]>(() => {
@@ -38,11 +37,6 @@
         : [`${plural(figures.topicCount, 'topic')}${describeDrillTopics(figures)} with all records and groups.`];
     const lines: Readonly<Record<typeof verb, readonly string[]>> = {
       stop: [data, ...topics, 'It is ephemeral: the next start creates an empty cluster with a new cluster id.'],
-      reset: [
-        data,
-        'Settings, ports, checkpoints and drill runs are kept. The cluster gets a new cluster id.',
-        'ACLs and whatever else was added at run time are removed. A project file’s topics and ACLs return when the file is next applied.',
-      ],
       delete: [
         ...(stopsFirst ? ['The cluster is running. It is stopped first, which disconnects its clients.'] : []),
         data,

@@ -32,7 +32,7 @@
   {@render action('edit', 'Change the port…')}
 {:else if kind === 'no-space'}
   {@render action('checkpoints', 'Checkpoints…')}
-  {@render action('reset', 'Reset…')}
+  {@render action('reset', 'Start clean…')}
 {:else if kind === 'damaged'}
   {@render action('delete', 'Delete the whole cluster…')}
 {/if}

@@ -19,6 +19,7 @@
   import RestoreDialog from './RestoreDialog.svelte';
   import RetentionDialog from './RetentionDialog.svelte';
   import RisksDialog from './RisksDialog.svelte';
+  import StartCleanDialog from './StartCleanDialog.svelte';
   import WorkspaceForm from './WorkspaceForm.svelte';
 
   const { workspaceActions, workspaces } = getPage();
@@ -64,7 +65,9 @@
   <InterruptDialog workspace={dialog.workspace} />
 {:else if dialog?.kind === 'duplicate'}
   <DuplicateDialog workspace={dialog.workspace} />
-{:else if dialog?.kind === 'stop' || dialog?.kind === 'reset' || dialog?.kind === 'delete'}
+{:else if dialog?.kind === 'reset'}
+  <StartCleanDialog workspace={dialog.workspace} />
+{:else if dialog?.kind === 'stop' || dialog?.kind === 'delete'}
   <LossDialog workspace={dialog.workspace} verb={dialog.kind} />
 {:else if unaccepted !== undefined}
   {#key unaccepted.id}<RisksDialog workspace={unaccepted} />{/key}

@@ -101,7 +101,7 @@ export function buildWorkspaceMenu(workspace: WorkspaceView, actions: WorkspaceA
     { kind: 'separator' },
     {
       kind: 'action',
-      label: 'Reset…',
+      label: 'Start clean…',
       icon: RotateCcw,
       danger: true,
       blocked: blocked('reset'),

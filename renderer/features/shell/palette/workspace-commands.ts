@@ -5,6 +5,7 @@ import Cable from '@lucide/svelte/icons/cable';
 import CopyPlus from '@lucide/svelte/icons/copy-plus';
 import GitCompare from '@lucide/svelte/icons/git-compare';
 import History from '@lucide/svelte/icons/history';
+import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
 import Play from '@lucide/svelte/icons/play';
 import Plus from '@lucide/svelte/icons/plus';
 import Square from '@lucide/svelte/icons/square';
@@ -64,7 +65,10 @@ export function buildWorkspaceCommands({ router, workspaces, workspaceActions }:
     { kind: 'clone', label: 'Clone to a local cluster…', icon: CopyPlus },
     { kind: 'compare', label: 'Compare with another cluster…', icon: GitCompare },
     ...(current.settings.kind === 'local'
-      ? ([{ kind: 'checkpoints', label: 'Save or restore a checkpoint (snapshot)…', icon: History }] as const)
+      ? ([
+          { kind: 'checkpoints', label: 'Save or restore a checkpoint (snapshot)…', icon: History },
+          { kind: 'reset', label: 'Start clean (reset, wipe the data)…', icon: RotateCcw },
+        ] as const)
       : []),
   ] as const;
   const ofCurrent = readers.map(({ kind, label, icon }): PaletteCommand => ({
