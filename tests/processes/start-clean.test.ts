@@ -89,7 +89,12 @@ test('a reset applies the current file, and moves stopped groups to the new star
   for (const topic of ['orders', 'wide']) await request('groups.reset', { ...toEarliest, topic });
   await (await ShareMember.join(cluster.ready.bootstrap, 'queue', 'orders')).leave();
   await eventually('the share group lists orders', async () => (await findGroup('queue'))?.partitions.length === 1);
-  await request('topic.alterConfigs', { topic: 'orders', set: { 'retention.ms': '-1' }, unset: [], validateOnly: false });
+  await request('topic.alterConfigs', {
+    topic: 'orders',
+    set: { 'retention.ms': '-1' },
+    unset: [],
+    validateOnly: false,
+  });
   write('seed.jsonl', '{"key":"eur","value":"new seed"}\n');
   writeProject('  wide: { partitions: 2 }\n  refunds: { seed: seed.jsonl }\n');
 
@@ -139,7 +144,9 @@ test('a transaction that stays open is named, and its producer is not fenced', a
 
 test('the start after a killed reset reports it, and restores the cleanup policy', async () => {
   // The broker then refuses the deletion, so the reset stays between its two changes of the policy.
-  await request('fault.add', { fault: { kind: 'error', brokerId: 1, api: 'DeleteRecords', code: 'KAFKA_STORAGE_ERROR' } });
+  await request('fault.add', {
+    fault: { kind: 'error', brokerId: 1, api: 'DeleteRecords', code: 'KAFKA_STORAGE_ERROR' },
+  });
   const killed = reset('--yes');
   await eventually('the policy is changed', async () => (await overridesOf('rates')).join().includes('delete'));
   await cluster.end('SIGKILL');

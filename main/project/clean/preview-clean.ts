@@ -88,7 +88,8 @@ async function validateTopic({ handlers, view }: PreviewContext, project: Projec
   const isInPlace = view().topics.some((each) => each.topic === name && each.replicationFactor === replicationFactor);
   const factor = isInPlace || replicationFactor < 0 ? 1 : replicationFactor;
   try {
-    if (factor > 1 || Object.keys(configs).length > 0) await handlers['topic.validate']({ topic: validatedName, partitions: 1, replicationFactor: factor, configs });
+    if (factor > 1 || Object.keys(configs).length > 0)
+      await handlers['topic.validate']({ topic: validatedName, partitions: 1, replicationFactor: factor, configs });
   } catch (error) {
     if (error instanceof ClusterError) refuse(error.code, error.message);
     throw error;
