@@ -101,6 +101,10 @@ export const campaigns = {
     file: 'tests/simulation/statements/find-hard-seeds.ts',
     summary: 'new seeds for rare situations that no longer occur',
   },
+  inputs: {
+    file: 'tests/simulation/inputs/run.ts',
+    summary: 'how often harmless services are accused of inputs without a result, and how often harmful ones are found',
+  },
   'long-use': {
     file: 'tests/campaigns/long-use/run.ts',
     summary: 'one app through half an hour of failures, beside kafkajs',

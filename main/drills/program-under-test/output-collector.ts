@@ -16,6 +16,7 @@ import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { DecimalValue } from '../../serde/schemas/typed-values.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
+import { listPossibleIds } from '../common/possible-ids.ts';
 import type { HelperCommandRunner } from './helper-command-runner.ts';
 import type { ProgramPlan } from './program-plan.ts';
 
@@ -272,8 +273,11 @@ export class ProgramOutputCollector {
    */
   #searchId({ key, value }: RawRecordView): string | null {
     const texts = [key, value].map((part) => Buffer.from(part ?? '', 'base64').toString('latin1'));
-    const words = texts.flatMap((text) => [text, ...text.split(/[^\w-]+/)]);
-    return words.map(this.#options.findId).find((id) => id !== null) ?? null;
+    return (
+      listPossibleIds(texts)
+        .map(this.#options.findId)
+        .find((id) => id !== null) ?? null
+    );
   }
 
   async #pollCheck(): Promise<void> {

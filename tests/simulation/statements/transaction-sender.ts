@@ -10,17 +10,19 @@ import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import type { NewRecord } from '../../../main/wire/records/batch-builder.ts';
 import type { WriterPlan } from './scenario.ts';
 
+type SenderPlan = Pick<WriterPlan, 'clientId' | 'topic' | 'requestTimeoutMs' | 'transactions'>;
+
 class TransactionFailed extends Error {}
 
 export class TransactionSender {
   isBusy = false;
-  readonly #plan: WriterPlan;
+  readonly #plan: SenderPlan;
   readonly #onAcknowledged: (partition: number) => void;
   readonly #clock: Clock;
   readonly #producer: TransactionalProducer;
 
   constructor(
-    plan: WriterPlan,
+    plan: SenderPlan,
     clock: Clock,
     client: ClusterClient,
     onRetry: (errorCode: number | null) => void,
@@ -66,13 +68,13 @@ export class TransactionSender {
     return this.#producer.init();
   }
 
-  /** Resolves to whether the record was committed. */
-  async send(partition: number, record: Omit<NewRecord, 'timestamp'>): Promise<boolean> {
+  /** Resolves to whether the record was committed, or with `isCommitted` false, to whether it was aborted as planned. */
+  async send(partition: number, record: Omit<NewRecord, 'timestamp'>, isCommitted = true): Promise<boolean> {
     this.isBusy = true;
     try {
       if (this.#plan.transactions === 'abortAndCommit')
         await this.#run(partition, { key: Buffer.from('aborted'), value: record.value }, false);
-      await this.#run(partition, record, true);
+      await this.#run(partition, record, isCommitted);
       return true;
     } catch (error) {
       if (!(error instanceof TransactionFailed)) throw error;

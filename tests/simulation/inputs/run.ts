@@ -1,0 +1,50 @@
+// `npm run campaign -- inputs [--seeds 1..50] [--only KIND]` drills simulated services, and compares their inputs with
+// their results. Each seed has four harmless services and one that drops results. The campaign fails if a harmless
+// service is accused, or if an input is listed whose result the dropping service did not give up on.
+
+import { parseArgs } from 'node:util';
+import { groupBy } from '../../../main/core/collections/group-by.ts';
+import { NodeStoppedError } from '../../../main/runtime/simulated/node-life.ts';
+import { chooseNewSeeds, requireSeedRange } from '../../support/campaign-options.ts';
+import { drillSystems, type DrilledSystem } from './drill-systems.ts';
+import { droppingKinds, harmlessKinds } from './service-kinds.ts';
+
+const { values } = parseArgs({ options: { seeds: { type: 'string' }, only: { type: 'string' } } });
+
+process.on('unhandledRejection', (error) => {
+  if (!(error instanceof NodeStoppedError)) throw error;
+});
+
+const harmlessPerSeed = 4;
+const take = (kinds: object, from: number, length: number): readonly string[] =>
+  Array.from({ length }, (_, index) => Object.keys(kinds).at((from + index) % Object.keys(kinds).length) ?? '');
+
+function describeOutcome({ comparison, count }: DrilledSystem): string {
+  if (comparison === null) return 'without a figure';
+  if (count === 0) return 'with every result';
+  return comparison.isCertain ? 'accused' : 'amber';
+}
+
+function summarize(label: string, list: readonly DrilledSystem[]): string {
+  const outcomes = [...groupBy(list, describeOutcome)].map(([outcome, own]) => `${own.length} ${outcome}`);
+  return `${label}: ${list.length} systems, ${outcomes.join(', ')}`;
+}
+
+const { first, last } = requireSeedRange('--seeds', values.seeds ?? chooseNewSeeds(50));
+const systems: DrilledSystem[] = [];
+let failed = 0;
+for (let seed = first; seed <= last; seed++) {
+  const mixed = [...take(harmlessKinds, seed * harmlessPerSeed, harmlessPerSeed), ...take(droppingKinds, seed, 1)];
+  for (const system of await drillSystems(seed, values.only === undefined ? mixed : [values.only])) {
+    const { kind, comparison, count, givenUp, wronglyListed } = system;
+    const hasFailed = kind in harmlessKinds ? comparison?.isCertain === true : wronglyListed.length > 0;
+    if (hasFailed) failed += 1;
+    systems.push(system);
+    const figures = `${count} inputs without a result, ${givenUp} failed sends`;
+    console.log(`seed ${seed}${hasFailed ? ' FAILED' : ''}, ${kind}: ${describeOutcome(system)}, ${figures}`);
+  }
+}
+for (const [kind, own] of groupBy(systems, (each) => each.kind)) console.log(summarize(kind, own));
+for (const [label, own] of groupBy(systems, ({ kind }) => (kind in harmlessKinds ? 'All harmless' : 'All dropping')))
+  console.log(summarize(label, own));
+process.exit(failed === 0 ? 0 : 1);
