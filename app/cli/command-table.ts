@@ -90,6 +90,19 @@ const upOptions = {
 // In `run`, standard input belongs to the command.
 const { 'with-stdin': _withStdin, ...runOptions } = upOptions;
 
+/** With a command, `drill services` also takes the options of `run`. */
+export const serviceDrillOptions = {
+  service: repeatableOption('NAME', 'services: waits for this service, and judges only the named ones'),
+  'max-wait': valueOption('TIME', 'services: fails a service whose wait was certainly longer, such as 20s'),
+  strict: flagOption('services: fails a service that certainly wrote duplicates'),
+  cluster: valueOption('NAME', 'services: the local cluster to drill (default: $HIGHWATER_CLUSTER)'),
+  data: valueOption('DIR', 'services: the data directory of that cluster'),
+  yes: flagOption('drills your services, or lets a drill file reach outside its cluster, without a question'),
+  report: valueOption('FILE.html', 'saves a report, replacing an existing file'),
+  junit: valueOption('FILE', 'saves the verdict as JUnit XML'),
+  json: jsonOption,
+};
+
 export const commands = {
   up: {
     task: 'run',
@@ -379,6 +392,12 @@ export const commands = {
     summary: 'rehearse a failure',
     forms: [
       [
+        'services [-- COMMAND…]',
+        'Takes your own services through restarts, crashes, cuts and freezes of brokers, and prints a verdict for each. ' +
+          'It drills the running cluster, or else runs the command on a temporary one, with the options and variables of ' +
+          '"highwater run". Exit code 1 if a service failed, and 3 if undecided.',
+      ],
+      [
         'list | run NAME|FILE | replay FILE',
         'Rehearses a failure on a new cluster and prints the verdict. Exit code 1 if an expectation is not met.',
       ],
@@ -406,19 +425,16 @@ export const commands = {
         'explore: saves the reported sequences and the fix as drills, in a new or empty directory',
       ),
       level: valueOption('first|basic|advanced', 'incident: picks an incident of this level'),
-      yes: flagOption('lets a drill file reach outside its cluster without a question'),
       incidents: flagOption('list: lists the incidents instead, including the answers'),
       details: flagOption(
         'run, incident: also prints every figure, election and note, and the ids of affected records',
       ),
-      report: valueOption('FILE.html', 'saves a report, replacing an existing file'),
-      junit: valueOption('FILE', 'saves the verdict as JUnit XML'),
       journal: valueOption('FILE', 'saves the run for "drill replay"'),
       playable: valueOption(
         'FILE.html',
         'run: saves a page on which anyone can replay the simulated drill and try what-ifs',
       ),
-      json: jsonOption,
+      ...serviceDrillOptions,
     },
   },
   probe: {

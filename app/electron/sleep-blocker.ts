@@ -5,7 +5,7 @@ import type { PowerSaveBlocker } from 'electron';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import type { WorkspaceSource } from './workspace-alerts.ts';
 
-type RunKind = 'watch' | 'drill' | 'probe' | 'job';
+type RunKind = 'watch' | 'drill' | 'services' | 'probe' | 'job';
 type FollowedWorkspace = { readonly running: Set<RunKind>; readonly ends: readonly (() => void)[] };
 
 export class SleepBlocker {
@@ -46,6 +46,7 @@ export class SleepBlocker {
     const ends = [
       this.#source.subscribe('watch.progress', id, ({ state }) => record('watch', state === 'over')),
       this.#source.subscribe('drill.progress', id, ({ isOver }) => record('drill', isOver)),
+      this.#source.subscribe('serviceDrill.progress', id, ({ drill }) => record('services', drill.phase === 'over')),
       this.#source.subscribe('probe.progress', id, ({ isOver }) => record('probe', isOver)),
       this.#source.subscribe('jobs.changed', id, (jobs) =>
         record(

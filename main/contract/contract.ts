@@ -26,6 +26,7 @@ import { labEndpointInputs, type LabEndpointOutputs } from './endpoints/labs.ts'
 import { recordEndpointInputs, type RecordEndpointOutputs } from './endpoints/records.ts';
 import { preferenceEndpointInputs, type PreferenceEndpointOutputs } from './endpoints/preferences.ts';
 import { probeEndpointInputs, type ProbeEndpointOutputs } from './endpoints/probes.ts';
+import { serviceDrillEndpointInputs, type ServiceDrillEndpointOutputs } from './endpoints/service-drills.ts';
 import {
   reassignmentEndpointInputs,
   type MoveJobEndpointOutputs,
@@ -48,6 +49,7 @@ import type { DrillProgress } from './drill-views.ts';
 import type { JobView } from './job-views.ts';
 import type { KeySkewLabRunView } from './lab-views.ts';
 import type { ProbeView } from './probe-views.ts';
+import type { ComparedDrill } from './service-drill.ts';
 import type { ProducerBenchmarkView } from './producer-views.ts';
 import type { RehearsalProgress } from './rehearsal-views.ts';
 import type { RequestMonitorUpdate } from './request-views.ts';
@@ -78,6 +80,7 @@ export const endpointInputSchemas = {
   ...labEndpointInputs,
   ...preferenceEndpointInputs,
   ...probeEndpointInputs,
+  ...serviceDrillEndpointInputs,
   ...producerEndpointInputs,
   ...quorumEndpointInputs,
   ...rehearsalEndpointInputs,
@@ -114,6 +117,7 @@ export type EndpointOutputs = AccessEndpointOutputs &
   LabEndpointOutputs &
   PreferenceEndpointOutputs &
   ProbeEndpointOutputs &
+  ServiceDrillEndpointOutputs &
   ProducerEndpointOutputs &
   QuorumEndpointOutputs &
   RehearsalEndpointOutputs &
@@ -168,6 +172,7 @@ export type PushChannelPayloads = {
   readonly 'requests.clients': RequestMonitorUpdate;
   /** Requests between brokers. */
   readonly 'requests.brokers': RequestMonitorUpdate;
+  readonly 'serviceDrill.progress': ComparedDrill;
   /** Null while there is no tour. Each new subscriber receives the current state. */
   readonly 'tour.changed': TourView | null;
   readonly 'watch.progress': LiveWatch;
@@ -191,6 +196,7 @@ export const allPushChannels = [
   'rehearsal.progress',
   'requests.clients',
   'requests.brokers',
+  'serviceDrill.progress',
   'tour.changed',
   'watch.progress',
   'window.visible',

@@ -1,47 +1,14 @@
 // Tests `highwater run` with real commands: their streams, variables, signals and cleanup, and the report of a failure.
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect, onTestFinished, test } from 'vitest';
-import { cliPath, eventually, isAlive } from '../support/cluster.ts';
+import { expect, test } from 'vitest';
+import { eventually, isAlive } from '../support/cluster.ts';
+import { isWindows, startCommand } from './start-command.ts';
 
-const isWindows = process.platform === 'win32';
-/** HIGHWATER_TESTED_COMMAND runs these tests on another executable, such as the packaged app's command. */
-const testedCommand = process.env['HIGHWATER_TESTED_COMMAND'];
-const [executable, ...scriptArguments] = testedCommand ? [testedCommand] : [process.execPath, cliPath];
-
-/** Starts `highwater run` in its own process group, with an empty temporary directory and an empty home. */
-function start(options: readonly string[], command: readonly string[], env: NodeJS.ProcessEnv = {}) {
-  const folder = mkdtempSync(join(tmpdir(), 'run-test-'));
-  const [temporary, home] = [join(folder, 'tmp'), join(folder, 'home')];
-  mkdirSync(temporary);
-  const child = spawn(executable, [...scriptArguments, 'run', ...options, '--', ...command], {
-    env: {
-      ...process.env,
-      ...env,
-      TMPDIR: temporary,
-      TEMP: temporary,
-      HIGHWATER_HOME: home,
-      HIGHWATER_CLUSTER: 'production',
-    },
-    detached: !isWindows,
-  });
-  const seen = { stdout: '', stderr: '' };
-  child.stdout.setEncoding('utf8').on('data', (text: string) => (seen.stdout += text));
-  child.stderr.setEncoding('utf8').on('data', (text: string) => (seen.stderr += text));
-  const ended = once(child, 'close').then(([code]) => ({ code: code as number | null, ...seen }));
-  const isClean = () => readdirSync(temporary).length === 0;
-  onTestFinished(async () => {
-    child.kill('SIGKILL');
-    await eventually('the cluster is deleted', isClean);
-    rmSync(folder, { recursive: true, force: true });
-  });
-  return { child, seen, ended, home, isClean };
-}
+const start = (options: readonly string[], command: readonly string[], env: NodeJS.ProcessEnv = {}) =>
+  startCommand(['run', ...options, '--', ...command], env);
 
 const noClientWarning = /^highwater: no Kafka client connected to this cluster.*\n$/;
 

@@ -1,13 +1,11 @@
 // Follows a producer from its loss to the repeated failure. The witnesses are the client's own count and the segment files.
 
 import { expect, test } from 'vitest';
-import { JobRunner } from '../../main/cluster/operations/job-runner.ts';
-import { createFaultEndpointHandlers } from '../../main/cluster/supervisor/fault-handlers.ts';
 import { exactly, none } from '../../main/core/interval.ts';
-import { followLosses } from '../../main/host/local-cluster/hosted-losses.ts';
 import { SimulatedCluster } from '../../main/host/simulation/simulated-cluster.ts';
 import { writeCaseHeadline } from '../../renderer/features/producers/fix/case-words.ts';
 import { listCases } from '../../renderer/features/producers/fix/producer-cases.ts';
+import { hostSimulatedFailures } from './hosted-failures.ts';
 import { LogWitness } from './statements/log-witness.ts';
 import { Writer } from './statements/writers.ts';
 
@@ -17,28 +15,10 @@ const topics = [
   { name: 'clicks', partitions: 3, replicationFactor: 3 },
   { name: 'scratch', partitions: 3, replicationFactor: 1 },
 ];
-const done = (work: Promise<void>) => work.then(() => null);
 
 async function launch(cluster: SimulatedCluster) {
   await cluster.settle(cluster.start());
-  const { supervisor, publisher, directory } = cluster;
-  const runtime = cluster.createClientRuntime();
-  const { handlers } = followLosses({
-    runtime,
-    supervisor,
-    publisher,
-    directory,
-    jobs: new JobRunner(),
-    readRun: () => expect.fail('no run is repeated'),
-    handlers: () => ({
-      ...createFaultEndpointHandlers(supervisor, (id) => supervisor.start(id)),
-      'broker.kill': ({ brokerId }) => done(supervisor.kill(brokerId)),
-      'broker.stop': ({ brokerId }) => done(supervisor.stop(brokerId)),
-      'broker.start': ({ brokerId }) => done(supervisor.start(brokerId)),
-      'broker.pause': ({ brokerId }) => done(supervisor.pause(brokerId)),
-      'broker.resume': ({ brokerId }) => done(supervisor.resume(brokerId)),
-    }),
-  });
+  const { handlers, pid } = hostSimulatedFailures(cluster);
   const read = async () =>
     (await cluster.settle(handlers['producers.losses']())).find(({ producer }) => producer.topic === billing.topic) ??
     expect.fail('no loss');
@@ -48,7 +28,7 @@ async function launch(cluster: SimulatedCluster) {
     plan,
     readHeadline: async () => listCases([], [await read()]).map(writeCaseHeadline)[0],
     stop: () => cluster.settle(handlers['producers.stopRepetition']()),
-    crash: () => [cluster.world.kill(runtime.pid), cluster.kill()],
+    crash: () => [cluster.world.kill(pid), cluster.kill()],
     async repeat(change = {}) {
       const shown = await plan();
       const confirmed = {

@@ -1,47 +1,24 @@
 // Repeats the failure of a run with the same clients, and holds the comparison to their own counts.
 
 import { expect, test } from 'vitest';
-import { JobRunner } from '../../main/cluster/operations/job-runner.ts';
-import { createFaultEndpointHandlers } from '../../main/cluster/supervisor/fault-handlers.ts';
 import type { StatedChange } from '../../main/contract/failure-runs.ts';
-import { openFailureRunStore, recordFailures } from '../../main/host/failure-runs/failure-runs.ts';
-import { followLosses } from '../../main/host/local-cluster/hosted-losses.ts';
 import { SimulatedCluster } from '../../main/host/simulation/simulated-cluster.ts';
 import { hasWaitForOldLeader, listPauseFixes } from '../../main/producers/common/pause-fixes.ts';
 import { buildFailurePage } from '../../main/results/runs/failure-page.ts';
 import { isRecorded } from '../../main/results/runs/run-differences.ts';
 import { buildRunPage } from '../../main/results/runs/repeated-run.ts';
+import { hostSimulatedFailures } from './hosted-failures.ts';
 import { LogWitness } from './statements/log-witness.ts';
 import { Reader } from './statements/readers.ts';
 import { toProgram } from './statements/with-services.ts';
 import { Writer } from './statements/writers.ts';
 
-const done = (work: Promise<void>) => work.then(() => null);
-
 async function launch(topicNames = ['orders']) {
   const topics = topicNames.map((name) => ({ name, partitions: 3, replicationFactor: 3 }));
   const cluster = new SimulatedCluster({ seed: 1, configs: { 'min.insync.replicas': '2' }, firstTopics: { topics } });
   await cluster.settle(cluster.start());
-  const { supervisor, publisher, directory, world } = cluster;
-  const runtime = cluster.createClientRuntime();
-  const runs = recordFailures(publisher, openFailureRunStore(runtime.disk, directory), () => losses.findRepeatedRun());
-  const losses = followLosses({
-    runtime,
-    supervisor,
-    publisher,
-    directory,
-    jobs: new JobRunner(),
-    readRun: (runId) => runs.read(runId),
-    handlers: () => ({
-      ...createFaultEndpointHandlers(supervisor, (id) => supervisor.start(id)),
-      'broker.kill': ({ brokerId }) => done(supervisor.kill(brokerId)),
-      'broker.stop': ({ brokerId }) => done(supervisor.stop(brokerId)),
-      'broker.start': ({ brokerId }) => done(supervisor.start(brokerId)),
-      'broker.pause': ({ brokerId }) => done(supervisor.pause(brokerId)),
-      'broker.resume': ({ brokerId }) => done(supervisor.resume(brokerId)),
-    }),
-  });
-  const { handlers } = losses;
+  const { supervisor, world } = cluster;
+  const { handlers, runs } = hostSimulatedFailures(cluster);
   async function readLatestRun() {
     for (let waited = 0; waited < 2 || cluster.view().results?.at(-1)?.isFinal !== true; waited++) {
       expect(waited, 'the seconds until the result is final').toBeLessThan(120);

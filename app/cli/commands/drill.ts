@@ -47,8 +47,12 @@ import { confirmReview } from '../review-risks.ts';
 import { reviewOnce } from '../../../main/project/risk-review.ts';
 
 export async function run(args: string[]): Promise<number> {
+  if (args[0] === 'services') return (await import('../drill-services.ts')).drillServices(args.slice(1));
   const parsed = parseArguments(args, commands.drill);
   const [verb, subject, ...rest] = parsed.positionals;
+  if (verb === 'services') throw new UsageError('put the options after "drill services"');
+  for (const name of ['service', 'max-wait', 'strict', 'cluster', 'data'] as const)
+    if (parsed.values[name] !== undefined) throw new UsageError(`--${name} belongs to drill services`);
   if (rest.length > 0)
     throw new UsageError(`drill ${verb ?? ''} takes one name or file; unexpected: "${rest.join(' ')}"`);
   if (parsed.values.playable !== undefined && verb !== 'run') throw new UsageError('--playable belongs to drill run');
@@ -72,7 +76,7 @@ export async function run(args: string[]): Promise<number> {
       if (subject === undefined) throw new UsageError('drill replay needs the journal file of a run');
       return replay(subject, parsed);
     default:
-      throw unknownSubcommandError('drill', verb, ['list', 'new', 'run', 'explore', 'incident', 'replay']);
+      throw unknownSubcommandError('drill', verb, ['services', 'list', 'new', 'run', 'explore', 'incident', 'replay']);
   }
 }
 

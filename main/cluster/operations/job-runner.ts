@@ -14,6 +14,7 @@ type JobRule = readonly [use: ClusterUse, code: string, message: string];
 const jobKinds = {
   drill: ['changes', 'DRILL_RUNNING', 'a drill is already running'],
   repetition: ['changes', 'REPETITION_RUNNING', 'a failure is being repeated'],
+  serviceDrill: ['changes', 'DRILL_RUNNING', 'your services are being drilled'],
   keyLab: ['changes', 'LAB_RUNNING', 'the key lab is already running'],
   measurement: ['changes', 'MEASUREMENT_RUNNING', 'a measurement of producer presets is running'],
   move: ['moves', 'MOVE_RUNNING', 'replicas are being moved'],

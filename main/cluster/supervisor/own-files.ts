@@ -23,7 +23,7 @@ const managedFilePatterns = [
     folder: 'highwater/drills',
     names: /(\.hwrun\.jsonl|^(owned|made-topics|changed-quotas|leftovers)\.json)(\.tmp)?$/,
   },
-  { folder: 'highwater/failures', names: /\.hwfailure\.jsonl(\.tmp)?$/ },
+  { folder: 'highwater/failures', names: /\.(hwfailure\.jsonl|hwservices\.json)(\.tmp)?$/ },
   discardedFiles,
   { folder: 'highwater/probes', names: /\.(hwrun\.jsonl|hwprobe\.json)(\.tmp)?$/ },
   { folder: 'highwater/watches', names: /\.hwrun\.jsonl(\.tmp)?$/ },

@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { FailureRecording, FailureRun } from '../../contract/failure-runs.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
+import { isRunOf, ServiceDrillStore } from '../../service-drill/drill-store.ts';
 import { upgradeResult } from './upgrade-result.ts';
 
 export type FailureRunHead = Omit<FailureRun, 'recording'>;
@@ -32,6 +33,8 @@ const recordingSchema = v.nullable(
 );
 
 export class FailureRunStore {
+  /** The runs of these drills are kept and deleted with them, and do not count toward `keptMax`. */
+  readonly drills: ServiceDrillStore;
   readonly #disk: Disk;
   readonly #directory: string;
   /** The first line of each file, by its name. A file never changes. Null marks one that could not be read. */
@@ -42,6 +45,7 @@ export class FailureRunStore {
   constructor(disk: Disk, directory: string) {
     this.#disk = disk;
     this.#directory = directory;
+    this.drills = new ServiceDrillStore(disk, directory);
   }
 
   /** Never throws for a disk error. If the recording does not fit, the rest of the run is still saved. */
@@ -51,8 +55,13 @@ export class FailureRunStore {
     const isWhole = bytes.length <= fileBytesMax && this.#write(name, bytes, reserveBytes);
     this.#unwritten = isWhole ? null : run;
     if (!isWhole && !this.#write(name, toBytes({ ...run, recording: null }), 0)) return;
+    const drills = this.drills.list();
+    const isOfDrill = (startedWallMs: number): boolean => drills.some((drill) => isRunOf(drill, { startedWallMs }));
+    if (isOfDrill(run.startedWallMs)) return;
     // The new run is kept even if the clock was set back, which makes it look old.
-    const others = this.#listFiles().filter((file) => file.kind === kind && file.name !== name);
+    const others = this.#listFiles().filter(
+      (file) => file.kind === kind && file.name !== name && !isOfDrill(file.wallMs),
+    );
     // Harmless runs go first. The run that this one repeats stays, because its page compares the two.
     const results = new Map(this.list().map(({ runId, result }) => [runId, result]));
     const weigh = ({ runId }: { readonly runId: string }): number => {

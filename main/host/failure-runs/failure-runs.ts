@@ -15,6 +15,7 @@ import { exportFailureRun, type ReportSource } from '../../drills/report/export-
 import type { FailureRecorder } from '../../results/recording/failure-recorder.ts';
 import { summarizeFailureRun } from '../../results/words/run-outline.ts';
 import type { Disk } from '../../runtime/runtime.ts';
+import { ServiceDrillArchive } from '../../service-drill/drill-archive.ts';
 import type { ClusterViewPublisher } from '../local-cluster/cluster-view-publisher.ts';
 import { FailureRunStore, fitToFile, unknownFailure } from './failure-run-store.ts';
 import { interrupt } from '../../results/episodes/interrupted-result.ts';
@@ -32,17 +33,19 @@ type Sources = {
 };
 
 export class FailureRuns {
+  readonly serviceDrills: ServiceDrillArchive;
   readonly #sources: Sources;
   #isClosed = false;
 
   constructor(sources: Sources) {
     this.#sources = sources;
+    this.serviceDrills = new ServiceDrillArchive(sources.store.drills, this);
   }
 
   /** `reportDrill` handles the reports of all other runs. */
   handlers(reportDrill: EndpointHandlers['drill.report'], source: ReportSource) {
     return {
-      'failure.list': () => this.list(),
+      ...this.serviceDrills.handlers(),
       'failure.get': ({ runId }) => this.read(runId),
       'failure.delete': ({ runId }) => this.delete(runId),
       'drill.report': ({ runId, form }) => {
@@ -60,7 +63,7 @@ export class FailureRuns {
     return exportFailureRun(run, earlier, form, source);
   }
 
-  /** Newest first. */
+  /** Newest first, including the runs that belong to a drill of the user's services. */
   list() {
     const { store, listResults: listStored } = this.#sources;
     const runs = [...listStored().map(toUnrecordedRun), ...store.list(), ...this.#listUnfinished(false)];

@@ -52,7 +52,7 @@ import { HostedSchemaRegistry } from './hosted-schema-registry.ts';
 import { HostedTour } from './hosted-tour.ts';
 import type { EngineOptions } from './engine-options.ts';
 import { createExperiments } from './hosted-experiments.ts';
-import { followLosses } from './hosted-losses.ts';
+import { hostFailures } from './hosted-failures.ts';
 import { HostedProject } from './hosted-project.ts';
 import { ClusterStart } from '../start/cluster-start.ts';
 import { createRehearsalServices, openFreshCluster } from './temporary-cluster.ts';
@@ -79,7 +79,7 @@ export class Engine implements LocalOrExternalCluster {
   readonly #services: LocalClusterHandlers;
   readonly #fleet: BrokerFleet;
   readonly #experiments: ReturnType<typeof createExperiments>;
-  readonly #losses: ReturnType<typeof followLosses>;
+  readonly #serviceFailures: ReturnType<typeof hostFailures>;
   readonly #project: HostedProject;
   readonly #clean: HostedClean;
   readonly #startup: ClusterStart;
@@ -163,7 +163,7 @@ export class Engine implements LocalOrExternalCluster {
       },
     });
     const failureStore = openFailureRunStore(runtime.disk, directory);
-    this.#failures = recordFailures(this.#publisher, failureStore, () => this.#losses.findRepeatedRun());
+    this.#failures = recordFailures(this.#publisher, failureStore, () => this.#serviceFailures.findRepeatedRun());
     this.#countedRecords = new CountedRecordReader(runtime, directory, () => this.#registry.handlers);
     const listRunIds = () => this.#failures.listIdsWithRecords();
     this.#keeper = this.#publisher.keepCountedRecords(this.#countedRecords.folder, listRunIds);
@@ -180,13 +180,14 @@ export class Engine implements LocalOrExternalCluster {
       drillEnvironment: (prefix) => this.drillEnvironment(prefix),
       handlers: () => this.api().handlers,
     });
-    this.#losses = followLosses({
+    this.#serviceFailures = hostFailures({
       runtime,
       jobs,
       supervisor,
       directory,
       publisher: this.#publisher,
-      readRun: (runId) => this.#failures.read(runId),
+      runs: this.#failures,
+      push: (drill) => this.#pushes.push('serviceDrill.progress', drill),
       handlers: () => this.api().handlers,
     });
     this.#project = new HostedProject({
@@ -337,7 +338,7 @@ export class Engine implements LocalOrExternalCluster {
     return runAllSteps([
       () => this.#tour.close(),
       () => this.#project.stop(),
-      () => this.#losses.close(),
+      () => this.#serviceFailures.close(),
       () => this.#experiments.storageLab.close(),
       () => this.#services.stop(),
       () => this.#fleet.close(),
@@ -492,7 +493,7 @@ export class Engine implements LocalOrExternalCluster {
         ...createUserHandlers(supervisor, services),
         ...this.#fleet.handlers(),
         ...this.#experiments.handlers,
-        ...this.#losses.handlers,
+        ...this.#serviceFailures.handlers,
         ...this.#demo.handlers(),
         ...this.#tour.handlers(),
         ...this.#checkpoints.handlers(),

@@ -18,6 +18,7 @@ type RunHandlers = Pick<
   EndpointHandlers,
   | `drill.${'list' | 'check' | 'grammar' | 'runs' | 'get' | 'report' | 'deleteRun'}`
   | `failure.${'list' | 'get' | 'delete'}`
+  | `serviceDrill.${'list' | 'get' | 'delete' | 'report'}`
 >;
 
 const clustersMax = 100;
@@ -59,6 +60,10 @@ export class StoppedRuns {
       'failure.delete': (input) => opened()['failure.delete'](input),
       'failure.list': (input) => opened()['failure.list'](input),
       'failure.get': (input) => opened()['failure.get'](input),
+      'serviceDrill.list': (input) => opened()['serviceDrill.list'](input),
+      'serviceDrill.get': (input) => opened()['serviceDrill.get'](input),
+      'serviceDrill.delete': (input) => opened()['serviceDrill.delete'](input),
+      'serviceDrill.report': (input) => opened()['serviceDrill.report'](input),
       'failure.records': (input) =>
         new CountedRecordReader(this.#runtime, new ClusterDirectory(findPath(), this.#runtime.disk)).read(input),
     };

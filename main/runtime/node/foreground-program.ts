@@ -45,7 +45,7 @@ export async function runInForeground(
   }
 }
 
-async function endLeftovers(tree: ProgramProcessTree): Promise<void> {
+export async function endLeftovers(tree: ProgramProcessTree): Promise<void> {
   if (tree.signalMarked('SIGTERM') === 0) return;
   const deadlineMs = performance.now() + leftoverGraceMs;
   while (performance.now() < deadlineMs && tree.signalMarked(0) > 0) await pause(leftoverPollMs);

@@ -1,11 +1,7 @@
-// Follows each producer from a real loss to its proof: it records the loss, notices the fix, and repeats the failure.
+// Follows each producer from a real loss to its proof: it records the loss, notices the fix, and judges the repetition.
 
-import { ClusterError } from '../../../cluster/cluster-error.ts';
-import { onAbort, type JobRunner } from '../../../cluster/operations/job-runner.ts';
-import type { InputOf } from '../../../contract/contract.ts';
-import { toFailureRunId, type RepetitionLink } from '../../../contract/failure-runs.ts';
-import type { EndpointHandlers } from '../../../contract/host.ts';
-import type { ObservedProducer, SeenProducer } from '../../../contract/observed-producers.ts';
+import { toFailureRunId } from '../../contract/failure-runs.ts';
+import type { ObservedProducer, SeenProducer } from '../../contract/observed-producers.ts';
 import {
   isSameWriter,
   type ProducerLoss,
@@ -13,24 +9,21 @@ import {
   type StoredLoss,
   type StoredProducer,
   type Writer,
-} from '../../../contract/producer-losses.ts';
-import { errorMessage } from '../../../core/error-message.ts';
-import type { BuiltResult } from '../../../results/episodes/build-result.ts';
-import type { WriterEvidence } from '../../../results/episodes/episode-evidence.ts';
+} from '../../contract/producer-losses.ts';
+import type { BuiltResult } from '../../results/episodes/build-result.ts';
+import type { WriterEvidence } from '../../results/episodes/episode-evidence.ts';
 import {
   findFailureRecipe,
   findWriterCost,
   selectProcesses,
   selectWriter,
-} from '../../../results/episodes/writer-cost.ts';
-import { waitAtMost } from '../../../runtime/pause.ts';
-import { applyFailures, type FailureControl } from './apply-failures.ts';
+} from '../../results/episodes/writer-cost.ts';
+import type { Clock } from '../../runtime/runtime.ts';
 import { interruptedDoubt, judgeRepetition } from './judge-repetition.ts';
 import { LossStore, type LossDirectory } from './loss-store.ts';
-import { planRepetition, requireConfirmed } from './plan-repetition.ts';
 
-type LossServiceOptions = FailureControl & {
-  readonly jobs: JobRunner;
+type LossRecordOptions = {
+  readonly clock: Clock;
   readonly directory: LossDirectory;
   /** Returns the names of the topics by their ids. */
   readonly readTopicNames: () => ReadonlyMap<string, string>;
@@ -48,8 +41,15 @@ type Repetition = {
   onFinal(): void;
 };
 
-/** This outlasts a producer's default delivery timeout. A result that becomes final later is still recorded. */
-const recoveryWaitMs = 150_000;
+/** The caller causes the failure, and reports with these functions how far the proof has come. */
+type Proof = {
+  /** Marks the failure as repaired, and resolves when its result is final. */
+  awaitResult(): Promise<void>;
+  end(): void;
+  /** Ends a proof whose failure did not run as planned. Without a result in progress, the next one is another failure's. */
+  abandon(doubt: string, state: { readonly hasResult: boolean }): void;
+};
+
 /** The times of an episode are rounded. */
 const roundingMs = 2;
 
@@ -68,8 +68,8 @@ function findWeakest(namesakes: readonly SeenProducer[], evidence: WriterEvidenc
   return weakestFirst.find((each) => selectProcesses(evidence, each).instances.length > 0) ?? weakestFirst[0];
 }
 
-export class LossService {
-  readonly #options: LossServiceOptions;
+export class LossRecord {
+  readonly #options: LossRecordOptions;
   readonly #store: LossStore;
   readonly #recorded = new WeakSet<BuiltResult['result']>();
   /** The repetition whose result is not final yet. */
@@ -77,24 +77,9 @@ export class LossService {
   /** The fixes that the repetition of a whole run tests, until its result is final. */
   #trials: readonly Pick<Repetition, 'plan' | 'startMs'>[] = [];
 
-  constructor(options: LossServiceOptions) {
+  constructor(options: LossRecordOptions) {
     this.#options = options;
     this.#store = new LossStore(options.directory);
-  }
-
-  /** The run whose failure is being repeated for a proof. */
-  get link(): RepetitionLink | null {
-    const loss = this.#repetition?.phase ? this.#store.find(this.#repetition.writer) : undefined;
-    return loss === undefined ? null : { runId: toFailureRunId(loss.cost.startWallMs), statedChanges: [] };
-  }
-
-  handlers() {
-    return {
-      'producers.losses': () => this.#list(),
-      'producers.planRepetition': (writer) => this.#plan(writer),
-      'producers.repeatFailure': (input) => this.#start(input),
-      'producers.stopRepetition': () => this.#options.jobs.stop('repetition'),
-    } satisfies Partial<EndpointHandlers>;
   }
 
   /** Takes the cluster's results, oldest first, whenever one of them has changed. */
@@ -114,11 +99,16 @@ export class LossService {
     }
   }
 
-  /** Lets the repetition of a run count as the proof of the fixes for that run's losses. */
-  async followRunRepetition(runId: string, failures: RepetitionPlan['failures']): Promise<void> {
-    const losses = (await this.#list()).filter(({ cost }) => toFailureRunId(cost.startWallMs) === runId);
+  /** Returns the producers that lost records in a run, and have come back with safer settings. */
+  async listFixed(runId: string): Promise<ObservedProducer[]> {
+    const losses = (await this.list()).filter(({ cost }) => toFailureRunId(cost.startWallMs) === runId);
+    return losses.flatMap(({ fixed }) => fixed ?? []);
+  }
+
+  /** Lets the failure that begins now count as the proof of these producers' fixes. */
+  followTrials(fixed: readonly ObservedProducer[], failures: RepetitionPlan['failures']): void {
     const startMs = this.#options.clock.monotonicMs();
-    this.#trials = losses.flatMap(({ fixed }) => (fixed ? { plan: { producer: fixed, failures }, startMs } : []));
+    this.#trials = fixed.map((producer) => ({ plan: { producer, failures }, startMs }));
   }
 
   #recordTrials(built: BuiltResult): void {
@@ -201,7 +191,7 @@ export class LossService {
     return this.#store.all.filter(({ topicId }) => names.has(topicId));
   }
 
-  async #list(): Promise<ProducerLoss[]> {
+  async list(): Promise<ProducerLoss[]> {
     if (this.#store.all.length === 0) return [];
     const seen = this.#options.listSeen();
     this.#noteFixes(seen);
@@ -221,34 +211,22 @@ export class LossService {
     });
   }
 
-  async #plan(writer: Writer): Promise<RepetitionPlan> {
-    const { jobs, judge, listSeen, view } = this.#options;
-    jobs.requireFree('repetition');
-    const observed = await judge(listSeen());
-    this.#noteFixes(listSeen());
-    const loss = this.#listCurrent().find(({ producer }) => isSameWriter(producer, writer));
-    if (loss === undefined) throw new ClusterError('NOT_REPEATABLE', 'no loss of this producer is recorded');
-    return planRepetition(loss, view(), observed);
+  find(writer: Writer): StoredLoss | undefined {
+    this.#noteFixes(this.#options.listSeen());
+    return this.#listCurrent().find(({ producer }) => isSameWriter(producer, writer));
   }
 
-  async #start({ confirmed, ...writer }: InputOf<'producers.repeatFailure'>): Promise<null> {
-    const plan = await this.#plan(writer);
-    requireConfirmed(plan, confirmed);
-    void this.#options.jobs.run('repetition', (signal) => this.#repeat(writer, plan, signal));
-    return null;
-  }
-
-  async #repeat(writer: Writer, plan: RepetitionPlan, signal: AbortSignal): Promise<void> {
-    const { clock } = this.#options;
+  /** Lets the failure that begins now count as the repetition of a producer's loss. */
+  beginProof(writer: Writer, plan: RepetitionPlan): Proof {
     const repetition: Repetition = {
       writer,
       plan,
-      startMs: clock.monotonicMs(),
+      startMs: this.#options.clock.monotonicMs(),
       phase: 'failing',
       problem: null,
       onFinal: () => undefined,
     };
-    const ended = new Promise<void>((resolve) => onAbort(signal, (repetition.onFinal = resolve)));
+    const isFinal = new Promise<void>((resolve) => (repetition.onFinal = resolve));
     this.#repetition = repetition;
     // The next launch shows this state if the app is killed. That launch starts every broker without faults.
     const previous = this.#store.find(writer)?.repetition;
@@ -257,22 +235,24 @@ export class LossService {
       ...(previous?.doubt === null && { earlierRepetition: previous }),
     });
     this.#store.save();
-    try {
-      await applyFailures(this.#options, plan, signal);
-      if (signal.aborted) repetition.problem = interruptedDoubt;
-    } catch (error) {
-      repetition.problem = `The repetition failed: ${errorMessage(error)}.`;
-    }
-    repetition.phase = 'recovering';
-    if (repetition.problem === null) await waitAtMost(clock, recoveryWaitMs, ended);
-    else {
-      const cost = this.#store.find(writer)?.repetition?.cost ?? null;
-      this.#store.update(writer, { repetition: { cost, doubt: repetition.problem, wasSafe: false } });
-      // If nothing has failed, the next result belongs to another failure.
-      if (this.#options.view().results?.at(-1)?.isFinal !== false) this.#repetition = null;
-    }
-    repetition.phase = null;
-    this.#store.save();
+    const end = (): void => {
+      repetition.phase = null;
+      this.#store.save();
+    };
+    return {
+      awaitResult: () => {
+        repetition.phase = 'recovering';
+        return isFinal;
+      },
+      end,
+      abandon: (doubt, { hasResult }) => {
+        repetition.problem = doubt;
+        const cost = this.#store.find(writer)?.repetition?.cost ?? null;
+        this.#store.update(writer, { repetition: { cost, doubt, wasSafe: false } });
+        if (!hasResult) this.#repetition = null;
+        end();
+      },
+    };
   }
 }
 

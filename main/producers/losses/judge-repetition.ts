@@ -1,14 +1,14 @@
 // Decides whether a repeated failure can prove a fix. A count of zero means nothing unless the producer met the failure.
 
-import { findRepairMs, type RepetitionPlan, type RepetitionResult } from '../../../contract/producer-losses.ts';
-import { findLikelyMs } from '../../../contract/waits.ts';
-import type { BuiltResult } from '../../../results/episodes/build-result.ts';
+import { findRepairMs, type RepetitionPlan, type RepetitionResult } from '../../contract/producer-losses.ts';
+import { findLikelyMs } from '../../contract/waits.ts';
+import type { BuiltResult } from '../../results/episodes/build-result.ts';
 import {
   findFailureRecipe,
   findWriterCost,
   selectProcesses,
   selectWriter,
-} from '../../../results/episodes/writer-cost.ts';
+} from '../../results/episodes/writer-cost.ts';
 
 export const interruptedDoubt = 'The repetition was interrupted.';
 

@@ -2,18 +2,18 @@
 // after ten further failures.
 
 import * as v from 'valibot';
-import { ClusterError } from '../../../cluster/cluster-error.ts';
-import type { ClusterDirectory } from '../../../cluster/supervisor/cluster-directory.ts';
-import type { Claim } from '../../../contract/claims.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import type { Claim } from '../../contract/claims.ts';
 import {
   isSameWriter,
   storedLossSchema,
   type FailureCost,
   type StoredLoss,
   type Writer,
-} from '../../../contract/producer-losses.ts';
-import { atLeast } from '../../../core/interval.ts';
-import { DiskError } from '../../../runtime/runtime.ts';
+} from '../../contract/producer-losses.ts';
+import { atLeast } from '../../core/interval.ts';
+import { DiskError } from '../../runtime/runtime.ts';
 
 export type LossDirectory = Pick<ClusterDirectory, 'readDocument' | 'writeDocument'>;
 

@@ -1,8 +1,7 @@
 // Decides whether a failure can be repeated now, chooses its broker, and lists the clients and topics at risk.
 
-import { ClusterError } from '../../../cluster/cluster-error.ts';
-import { isBrokerUp } from '../../../contract/broker-status.ts';
-import type { ObservedProducer } from '../../../contract/observed-producers.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { ObservedProducer } from '../../contract/observed-producers.ts';
 import {
   isSameWriter,
   topicRisks,
@@ -13,11 +12,11 @@ import {
   type StoredLoss,
   type TopicRisk,
   type Writer,
-} from '../../../contract/producer-losses.ts';
-import type { ClusterView, PartitionView } from '../../../contract/views.ts';
-import { listServiceWrites } from '../../../contract/service-views.ts';
-import { groupBy } from '../../../core/collections/group-by.ts';
-import { listNodes } from '../../../core/nodes.ts';
+} from '../../contract/producer-losses.ts';
+import type { ClusterView, PartitionView } from '../../contract/views.ts';
+import { listServiceWrites } from '../../contract/service-views.ts';
+import { groupBy } from '../../core/collections/group-by.ts';
+import { healingAdvice, isClusterHealthy, isCountingFailure } from '../cluster-fitness.ts';
 
 const refuse = (message: string, advice: string): ClusterError => new ClusterError('NOT_REPEATABLE', message, advice);
 
@@ -127,21 +126,8 @@ function judgeRisk(
 }
 
 function requireHealthy(view: ClusterView): void {
-  const isInSync = ({ leader, inSyncReplicas, replicas }: PartitionView): boolean =>
-    leader >= 0 && inSyncReplicas.length >= replicas.length;
-  const isHealthy =
-    view.faults.length === 0 &&
-    view.quorum.leaderId !== null &&
-    listNodes(view).every(isBrokerUp) &&
-    view.partitions.every(isInSync);
-  if (!isHealthy)
-    throw refuse(
-      'the cluster is not healthy',
-      'heal its faults, start its brokers, and wait until all replicas are in sync',
-    );
-  // A result that only follows a waiting service already has its counts, and the next failure ends that wait.
-  const latest = view.results?.at(-1);
-  if (latest?.isFinal === false && latest.isCounted !== true)
+  if (!isClusterHealthy(view)) throw refuse('the cluster is not healthy', healingAdvice);
+  if (isCountingFailure(view))
     throw refuse('the previous failure is still being counted', 'wait until its producers have recovered');
 }
 

@@ -1,0 +1,49 @@
+// Formats the result of a drill of the user's services for a terminal.
+
+import type { ComparedDrill } from '../../../main/contract/service-drill.ts';
+import { formatBrokerEngine } from '../../../main/core/settings/broker-engine.ts';
+import { formatDuration } from '../../../main/core/text/format.ts';
+import { listChanges } from '../../../main/service-drill/common/changes.ts';
+import { describeProfile } from '../../../main/service-drill/common/failure-words.ts';
+import { describeDrill } from '../../../main/service-drill/common/headline.ts';
+import { buildDrillTable, type DrillCell } from '../../../main/service-drill/common/table.ts';
+import { formatTable } from './table.ts';
+import { escapeToOneLine } from './terminal.ts';
+
+const verdictWords = { passed: 'passed', failed: 'failed', undecided: 'undecided', notTested: 'not tested' };
+/** The marks replace the colors of the app. */
+const marks: Partial<Record<DrillCell['tone'], string>> = {
+  unharmed: '✓ ',
+  improved: '✓ ',
+  degraded: '! ',
+  lost: '✗ ',
+};
+
+export function formatServiceDrill(compared: ComparedDrill): string {
+  const { drill } = compared;
+  const { title, detail } = describeDrill(drill);
+  const headline = [title, detail].filter(Boolean).map(escapeToOneLine).join('\n');
+  if (drill.failures.length === 0) return `\n${headline}`;
+  const { columns, rows } = buildDrillTable(compared);
+  const lines = rows.flatMap(({ service, verdict, cells }) => [
+    [service.name, ...cells.map(({ tone, text }) => (marks[tone] ?? '') + text)],
+    [`  ${verdictWords[verdict]}`, ...cells.map((cell) => (cell.detail === null ? '' : `  ${cell.detail}`))],
+  ]);
+  const table = formatTable(
+    ['', ...columns.map((each) => each.title)],
+    [['', ...columns.map((each) => each.detail)], ...lines],
+  );
+  const changes = listChanges(drill).flatMap(({ service, observation, settings, advice }) => [
+    `  ${service.name}: ${observation}`,
+    ...settings.map((line) => `    + ${line}`),
+    ...(advice === null ? [] : [`    ${advice}`]),
+  ]);
+  const facts = `The drill took ${formatDuration(drill.elapsedMs)} on ${formatBrokerEngine(drill.engine)}. ${describeProfile(drill)}`;
+  const sections = [
+    headline,
+    table,
+    ...(changes.length > 0 ? [['What to change', ...changes].map(escapeToOneLine).join('\n')] : []),
+    facts,
+  ];
+  return `\n${sections.join('\n\n')}`;
+}

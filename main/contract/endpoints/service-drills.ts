@@ -1,0 +1,38 @@
+// Endpoints for the drills of the user's own services, which exist only on a local cluster.
+
+import * as v from 'valibot';
+import type { ComparedDrill, ServiceDrill, ServiceDrillPlan } from '../service-drill.ts';
+
+const names = v.pipe(v.array(v.pipe(v.string(), v.maxLength(1000))), v.maxLength(1000));
+const drillId = v.pipe(v.string(), v.regex(/^services\.\d+$/));
+
+export const serviceDrillEndpointInputs = {
+  /** Describes the drill that would run now. With `names`, it covers only those services. */
+  'serviceDrill.plan': v.object({ names: v.optional(names) }),
+  /** Starts a drill, which reports on the channel `serviceDrill.progress`. */
+  'serviceDrill.start': v.object({
+    names: v.optional(names),
+    maxWaitMs: v.optional(v.pipe(v.number(), v.minValue(0))),
+    isStrict: v.optional(v.boolean()),
+    /** The services that the user was told can lose records. If another one can now, the drill does not start. */
+    confirmed: v.optional(names),
+  }),
+  /** Ends the drill, and responds when its failure has been repaired. */
+  'serviceDrill.stop': v.object({}),
+  /** Lists the drills, newest first, including one that is running. */
+  'serviceDrill.list': v.object({}),
+  'serviceDrill.get': v.object({ drillId }),
+  /** Deletes a finished drill together with the runs of its failures. */
+  'serviceDrill.delete': v.object({ drillId }),
+  'serviceDrill.report': v.object({ drillId, form: v.picklist(['html', 'json', 'junit']) }),
+} as const;
+
+export type ServiceDrillEndpointOutputs = {
+  'serviceDrill.plan': ServiceDrillPlan;
+  'serviceDrill.start': ComparedDrill;
+  'serviceDrill.stop': null;
+  'serviceDrill.list': readonly ServiceDrill[];
+  'serviceDrill.get': ComparedDrill;
+  'serviceDrill.delete': null;
+  'serviceDrill.report': { readonly fileName: string; readonly text: string };
+};

@@ -1,0 +1,115 @@
+// A drill of the user's own services: the failures that it caused, and what each of them cost each service.
+// `service-drill/common` derives every verdict and sentence from this data.
+
+import type { Interval } from '../core/interval.ts';
+import type { BrokerEngineView } from '../core/settings/broker-engine.ts';
+import type { ProducerOutcome } from './producer-fix.ts';
+import type { InputComparison } from './unanswered-inputs.ts';
+import type { Wait } from './waits.ts';
+
+/** The kinds of failure, in the order in which they run. */
+export const failureKinds = ['restart', 'crash', 'cut', 'freeze', 'rack'] as const;
+export type FailureKind = (typeof failureKinds)[number];
+
+export type PlannedFailure = { readonly kind: FailureKind; readonly brokerIds: readonly number[] };
+
+/** The writes of a service to one topic, with the verdict that the Producers screen gives them. */
+export type DrilledProducer = {
+  /** The key of the observed producer, by which a page can link to its fix. */
+  readonly key: string;
+  readonly topic: string;
+  readonly acks: number;
+  readonly isIdempotent: boolean;
+  readonly outcome: ProducerOutcome;
+  readonly reason: string;
+  /** The lines that the fix adds. It is empty if no setting of the producer improves the verdict. */
+  readonly fixLines: readonly string[];
+};
+
+export type DrilledService = {
+  /** Identifies the service within its drill, because a name can change when another process appears. */
+  readonly id: number;
+  readonly name: string;
+  readonly readTopics: readonly string[];
+  readonly writtenTopics: readonly string[];
+  readonly processIds: readonly number[];
+  /** An `absent` service was named, but never connected. One that has `ended` did so while the cluster was healthy. */
+  readonly presence: 'present' | 'absent' | 'ended';
+  readonly hadTraffic: boolean;
+  /** The kinds of failure that it has met at its leaders and at all its coordinators. */
+  readonly metKinds: readonly FailureKind[];
+  /** Set if it only reads without a group, so that the brokers cannot show whether it continued. */
+  readonly isUnobservable: boolean;
+  readonly producers: readonly DrilledProducer[];
+  /** Null if its inputs cannot be compared with its results. */
+  readonly inputs: InputComparison | null;
+};
+
+/** The way in which a service did not come back: its process ended, or it stopped reading or writing. */
+export type Absence = 'ended' | 'reads' | 'writes';
+
+/** The figures of one service in the results of one failure. A figure that does not apply to the service is null. */
+export type ServiceEffect = {
+  readonly serviceId: number;
+  /** Whether a leader or a coordinator of the service failed while it had traffic, and the service continued afterwards. */
+  readonly wasMet: boolean;
+  /** Whether the failed broker coordinated the group that had the longest wait, or the service's transactions. */
+  readonly hasLostCoordinator: boolean;
+  readonly lost: Interval | null;
+  readonly duplicated: Interval | null;
+  readonly fetchedAgain: Interval | null;
+  readonly waitedMs: Wait;
+  /** The number of its processes that exited. */
+  readonly exitCount: number;
+  readonly absence: Absence | null;
+  /** The measured advice for a long wait at a replaced leader, as complete sentences. */
+  readonly waitAdvice: string | null;
+};
+
+export type DrilledFailure = PlannedFailure & {
+  /** The runs of its results. The first one has the failure itself. */
+  readonly runIds: readonly string[];
+  /** The figures of an `interrupted` failure are lower bounds. */
+  readonly state: 'running' | 'finished' | 'interrupted';
+  readonly effects: readonly ServiceEffect[];
+};
+
+export type DrillCriteria = {
+  /** The services to wait for and to judge. If it is empty, all services are judged. */
+  readonly names: readonly string[];
+  /** A wait that was certainly longer fails its service. */
+  readonly maxWaitMs: number | null;
+  /** Whether certain duplicates fail their service. */
+  readonly isStrict: boolean;
+};
+
+export type ServiceDrill = {
+  readonly drillId: string;
+  readonly startedWallMs: number;
+  readonly elapsedMs: number;
+  readonly phase: 'waiting' | 'failing' | 'recovering' | 'over';
+  readonly profile: 'laptop' | 'kafka';
+  readonly engine: BrokerEngineView | undefined;
+  readonly criteria: DrillCriteria;
+  /** The kinds of failure that apply to this cluster. */
+  readonly kinds: readonly FailureKind[];
+  readonly services: readonly DrilledService[];
+  /** The failures that have begun. `InputComparison` refers to them by their index. */
+  readonly failures: readonly DrilledFailure[];
+  /** The failures that are still planned. The plan changes when a leader or a service does. */
+  readonly upcoming: readonly PlannedFailure[];
+  /** Why the drill did not run to its end, as complete sentences. A drill with a problem cannot pass. */
+  readonly problem: string | null;
+};
+
+/** `previous` is the latest earlier drill that finished a failure. */
+export type ComparedDrill = { readonly drill: ServiceDrill; readonly previous: ServiceDrill | null };
+
+/** A preview of a drill, which has not failed anything yet, with the reasons why it cannot start. */
+export type ServiceDrillPlan = { readonly drill: ServiceDrill; readonly obstacles: readonly string[] };
+
+export const isServiceDrillId = (id: string): boolean => id.startsWith('services.');
+
+/** Whether a service has a producer that can lose acknowledged records. The user confirms these before a drill. */
+export const canLoseRecords = ({ producers }: DrilledService): boolean =>
+  producers.some(({ outcome }) => outcome === 'loses');

@@ -1,0 +1,69 @@
+// Connects the failures that run beside the user's services, and the record of the producers' losses, to a local cluster.
+
+import { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import type { JobRunner } from '../../cluster/operations/job-runner.ts';
+import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
+import { brokerEndpoints } from '../../cluster/supervisor/topology.ts';
+import type { RepetitionLink } from '../../contract/failure-runs.ts';
+import type { SeenProducer } from '../../contract/observed-producers.ts';
+import type { ComparedDrill } from '../../contract/service-drill.ts';
+import { LossRecord } from '../../producers/losses/loss-record.ts';
+import { listObservedProducers } from '../../producers/observed-producer-list.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
+import { ServiceDrillService } from '../../service-drill/drill-service.ts';
+import { FailureRunner, type FailureControl } from '../../service-drill/failure-runner.ts';
+import { InputComparer } from '../../service-drill/inputs/input-comparer.ts';
+import { Repetitions } from '../../service-drill/repeat/repetitions.ts';
+import type { FailureRuns } from '../failure-runs/failure-runs.ts';
+import type { ClusterViewPublisher } from './cluster-view-publisher.ts';
+
+type Options = Pick<FailureControl, 'handlers'> & {
+  readonly runtime: Runtime;
+  readonly jobs: JobRunner;
+  readonly supervisor: Supervisor;
+  readonly directory: ClusterDirectory;
+  readonly publisher: ClusterViewPublisher;
+  readonly runs: FailureRuns;
+  readonly push: (drill: ComparedDrill) => void;
+};
+
+export function hostFailures({ runtime, jobs, supervisor, directory, publisher, runs, handlers, push }: Options) {
+  const { clock } = runtime;
+  const client = new ClusterClient({
+    runtime,
+    bootstrap: brokerEndpoints(supervisor.topology),
+    clientId: 'highwater-ui',
+  });
+  const view = () => publisher.snapshot().view;
+  const listSeen = () => supervisor.view.producers.seen.list(clock.monotonicMs(), clock.wallMs());
+  const judge = (seen: readonly SeenProducer[]) =>
+    listObservedProducers({ client, clock }, seen, supervisor.view.view().partitions);
+  const losses = new LossRecord({ clock, directory, readTopicNames: () => supervisor.topicNames(), listSeen, judge });
+  const runner = new FailureRunner({ clock, view, handlers });
+  const readRun = (runId: string) => runs.read(runId);
+  const shared = { clock, view, jobs, runner, readRun, listProducers: () => judge(listSeen()) };
+  const drills = new ServiceDrillService({
+    ...shared,
+    // A drill polls for minutes, and must not cause a delta each time.
+    view: () => publisher.view(),
+    archive: runs.serviceDrills,
+    restoreLeaders: () => supervisor.restorePreferredLeaders(),
+    withoutQuickRejoin: (run) => supervisor.quickRejoin.suspendDuring(run),
+    createComparer: () => new InputComparer({ client, clock }),
+    push,
+  });
+  publisher.onResults = (results) => losses.observe(results);
+  return {
+    handlers: {
+      'producers.losses': () => losses.list(),
+      ...new Repetitions({ ...shared, losses }).handlers(),
+      ...drills.handlers(),
+    },
+    findRepeatedRun: (): RepetitionLink | null => runner.link,
+    close(): void {
+      losses.close();
+      client.close();
+    },
+  };
+}

@@ -1,0 +1,50 @@
+// Adds up the figures of a service over several failures of a drill.
+
+import type {
+  DrilledFailure,
+  DrilledService,
+  FailureKind,
+  ServiceDrill,
+  ServiceEffect,
+} from '../../contract/service-drill.ts';
+import { findLikelyMs, withEstimate, type Wait } from '../../contract/waits.ts';
+import { exactly, largestInterval, sumIntervals, type Interval } from '../../core/interval.ts';
+
+/** The effect of one failure on one service. `withoutResult` is null if the service's inputs were not compared. */
+export type Encounter = ServiceEffect & { readonly failure: DrilledFailure; readonly withoutResult: Interval | null };
+
+/** A figure is null if it does not apply to the service, or if no failure has been measured. */
+export type Figures = Readonly<Record<'lost' | 'duplicated' | 'fetchedAgain' | 'withoutResult', Interval | null>> & {
+  readonly waitedMs: Wait | null;
+  readonly exitCount: number;
+};
+
+export const findLongestWait = (waits: readonly Wait[]): Wait =>
+  withEstimate(largestInterval(waits), Math.max(0, ...waits.map(findLikelyMs)));
+
+/** Returns the effects on a service of all failures, or of those of one kind. */
+export function listEncounters(drill: ServiceDrill, service: DrilledService, kind?: FailureKind): Encounter[] {
+  return drill.failures.flatMap((failure, index) => {
+    const effect = failure.effects.find(({ serviceId }) => serviceId === service.id);
+    if (effect === undefined || failure.kind !== (kind ?? failure.kind)) return [];
+    const compared = service.inputs?.failures.find((each) => each.failure === index);
+    return { ...effect, failure, withoutResult: compared === undefined ? null : exactly(compared.count) };
+  });
+}
+
+export function sumFigures(encounters: readonly Encounter[]): Figures {
+  const sum = (name: 'lost' | 'duplicated' | 'fetchedAgain' | 'withoutResult'): Interval | null => {
+    const figures = encounters.flatMap((each) => each[name] ?? []);
+    return figures.length === 0 ? null : sumIntervals(figures);
+  };
+  return {
+    lost: sum('lost'),
+    duplicated: sum('duplicated'),
+    fetchedAgain: sum('fetchedAgain'),
+    withoutResult: sum('withoutResult'),
+    waitedMs: encounters.length === 0 ? null : findLongestWait(encounters.map(({ waitedMs }) => waitedMs)),
+    exitCount: encounters.reduce((total, { exitCount }) => total + exitCount, 0),
+  };
+}
+
+export const isPositive = (figure: Interval | null): figure is Interval => (figure?.least ?? 0) > 0;

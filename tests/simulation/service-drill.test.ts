@@ -1,0 +1,222 @@
+// Drills simulated services, and holds each verdict to their own counts and to the brokers' logs.
+
+import { expect, test } from 'vitest';
+import type { InputOf } from '../../main/contract/contract.ts';
+import type { ServiceDrill } from '../../main/contract/service-drill.ts';
+import { openFailureRunStore } from '../../main/host/failure-runs/failure-runs.ts';
+import { SimulatedCluster, type SimulatedClusterOptions } from '../../main/host/simulation/simulated-cluster.ts';
+import { listChanges } from '../../main/service-drill/common/changes.ts';
+import { describeDrill, describePlan } from '../../main/service-drill/common/headline.ts';
+import { summarizeDrill } from '../../main/service-drill/common/reports.ts';
+import { hostSimulatedFailures } from './hosted-failures.ts';
+import { LogWitness } from './statements/log-witness.ts';
+import { Reader } from './statements/readers.ts';
+import type { WriterPlan } from './statements/scenario.ts';
+import { toProgram } from './statements/with-services.ts';
+import { Writer } from './statements/writers.ts';
+
+const topics = [
+  { name: 'orders', partitions: 3, replicationFactor: 3 },
+  { name: 'refunds', partitions: 1, replicationFactor: 3 },
+  { name: 'single', partitions: 1, replicationFactor: 1 },
+];
+
+async function launch(options: Partial<SimulatedClusterOptions> = {}) {
+  const configs = { 'min.insync.replicas': '2' };
+  const cluster = new SimulatedCluster({ seed: 1, configs, firstTopics: { topics }, ...options });
+  await cluster.settle(cluster.start());
+  const { handlers, runs } = hostSimulatedFailures(cluster);
+  const latest = () => handlers['serviceDrill.list']()[0] ?? expect.fail('no drill');
+  async function runUntil(holds: (drill: ServiceDrill) => boolean) {
+    for (let seconds = 0; !holds(latest()); seconds++) {
+      expect(seconds, 'the length of the drill').toBeLessThan(900);
+      await cluster.world.runFor(1000);
+    }
+    return latest();
+  }
+  return {
+    cluster,
+    handlers,
+    runs,
+    runUntil,
+    finish: () => runUntil(({ phase }) => phase === 'over'),
+    start: (input: InputOf<'serviceDrill.start'> = {}) => cluster.settle(handlers['serviceDrill.start'](input)),
+    async write(name: string, settings: Partial<WriterPlan> = {}) {
+      const runtime = cluster.createClientRuntime(toProgram(name));
+      const plan: WriterPlan = {
+        application: name,
+        clientId: 'producer-1',
+        library: 'java',
+        topic: 'orders',
+        partition: null,
+        acks: -1,
+        isIdempotent: true,
+        intervalMs: 700,
+        requestTimeoutMs: 30_000,
+        deliveryTimeoutMs: 120_000,
+        compression: 'none',
+        hasEqualRecords: false,
+        role: 'writer',
+        ...settings,
+      };
+      const writer = new Writer(plan, runtime, cluster.bootstrap);
+      await cluster.settle(writer.start());
+      return { writer, exit: () => cluster.world.kill(runtime.pid) };
+    },
+    read(name: string, topic = 'orders') {
+      const runtime = cluster.createClientRuntime(toProgram(name));
+      const plan = { groupId: `${name}-group`, protocol: 'classic', clientId: 'rdkafka', topic } as const;
+      return new Reader(plan, runtime, cluster.bootstrap);
+    },
+  };
+}
+
+const verdictsOf = (drill: ServiceDrill) =>
+  Object.fromEntries(summarizeDrill(drill).services.map(({ name, verdict }) => [name, verdict]));
+const brokersOf = (drill: ServiceDrill, kind: string) =>
+  drill.failures.flatMap((each) => (each.kind === kind ? each.brokerIds : []));
+const isInFirstFailure = ({ phase }: ServiceDrill) => phase === 'failing';
+
+test('a producer with acks=1 fails with the loss that the logs show, and the drill is one entry in the runs', async () => {
+  const app = await launch();
+  const { writer } = await app.write('checkout', { acks: 1, isIdempotent: false });
+  await app.write('billing', { partition: 0 });
+  const migration = await app.write('migration');
+  app.read('shipping');
+  app.read('audit', 'refunds');
+  await app.cluster.world.runFor(15_000);
+  const plan = await app.cluster.settle(app.handlers['serviceDrill.plan']({}));
+  expect(describePlan(plan.drill).risk).toBe('checkout can lose records that it writes to orders.');
+  await expect(app.start({ confirmed: [] })).rejects.toMatchObject({ code: 'PREVIEW_OUTDATED' });
+  await app.start({ confirmed: ['checkout'] });
+  await app.runUntil(({ elapsedMs }) => elapsedMs > 4000);
+  migration.exit();
+  const drill = await app.finish();
+
+  expect(verdictsOf(drill)).toEqual({
+    checkout: 'failed',
+    billing: 'passed',
+    shipping: 'passed',
+    migration: 'notTested',
+    audit: 'notTested',
+  });
+  const copies = new LogWitness(app.cluster).countCopies();
+  const lost = writer.writes.filter(({ id, outcome }) => outcome === 'acknowledged' && !copies.has(id)).length;
+  expect(summarizeDrill(drill).services.find(({ name }) => name === 'checkout')?.lost).toEqual({
+    least: lost,
+    most: lost,
+  });
+  expect(describeDrill(drill).detail).toBe(`checkout lost ${lost} acknowledged records.`);
+  expect(listChanges(drill)[0]).toMatchObject({ service: { name: 'checkout' }, action: { kind: 'fix' } });
+
+  const view = app.cluster.view();
+  const coordinator = view.groups.find(({ groupId }) => groupId === 'shipping-group')?.coordinator;
+  const leader = view.partitions.find(({ topic, partition }) => topic === 'orders' && partition === 0)?.leader;
+  expect(brokersOf(drill, 'restart')).toEqual([1, 2, 3]);
+  for (const kind of ['crash', 'cut', 'freeze'])
+    expect(new Set(brokersOf(drill, kind)), kind).toEqual(new Set([leader, coordinator]));
+  expect(view.partitions.filter((each) => each.leader !== each.replicas[0]?.brokerId)).toEqual([]);
+
+  expect(app.handlers['failure.list']()).toEqual([]);
+  expect(app.runs.list().map(({ runId }) => runId)).toEqual(
+    expect.arrayContaining(drill.failures.flatMap(({ runIds }) => runIds)),
+  );
+  app.handlers['serviceDrill.delete']({ drillId: drill.drillId });
+  expect([app.runs.list(), app.handlers['serviceDrill.list']()]).toEqual([[], []]);
+});
+
+test('a service fails if it exits, stops writing or stops reading during a failure, and a restarted one does not', async () => {
+  const app = await launch();
+  await app.write('source');
+  const [crashing, silent, restarted] = [
+    await app.write('crashing'),
+    await app.write('silent'),
+    await app.write('restarted'),
+  ];
+  const stalled = app.read('stalled');
+  await app.start();
+  await app.runUntil(isInFirstFailure);
+  crashing.exit();
+  restarted.exit();
+  await app.cluster.settle(Promise.all([silent.writer.end(), stalled.end()]));
+  await app.runUntil(({ phase }) => phase === 'recovering');
+  await app.write('restarted');
+  await app.runUntil(({ failures }) => failures.length === 2);
+  await app.cluster.settle(app.handlers['serviceDrill.stop']());
+  const drill = await app.finish();
+  expect(
+    summarizeDrill(drill)
+      .services.flatMap(({ verdict, reason }) => (verdict === 'failed' ? reason : []))
+      .sort(),
+  ).toEqual([
+    'crashing exited and did not come back.',
+    'silent stopped writing and did not come back.',
+    'stalled stopped reading and did not come back.',
+  ]);
+  expect(verdictsOf(drill)).toMatchObject({ source: 'undecided', restarted: 'undecided' });
+});
+
+test('a transactional producer meets every failure at its coordinator, and a shared rack fails as a whole', async () => {
+  const app = await launch({ brokers: 4, controllers: 1, racks: ['a', 'a', 'b', 'c'] });
+  await app.write('ledger', { topic: 'refunds', transactions: 'commit', intervalMs: 500 });
+  await app.write('unnamed', { acks: 1, isIdempotent: false, intervalMs: 1000 });
+  await app.start({ names: ['ledger'] });
+  const drill = await app.finish();
+  const { partitions, serviceWrites } = app.cluster.view();
+  const [index] = serviceWrites?.find(({ service }) => service === 'ledger')?.transactionPartitions ?? [];
+  const coordinator = partitions.find(
+    ({ topic, partition }) => topic === '__transaction_state' && partition === index,
+  )?.leader;
+  for (const kind of ['crash', 'cut', 'freeze']) expect(brokersOf(drill, kind), kind).toContain(coordinator);
+  expect(brokersOf(drill, 'rack')).toEqual([1, 2]);
+  expect(summarizeDrill(drill)).toMatchObject({ verdict: 'passed', services: [{ name: 'ledger', lost: { most: 0 } }] });
+});
+
+test('a stop repairs the failure and gives no pass, and so does the file that a kill would leave', async () => {
+  const app = await launch();
+  await app.write('checkout');
+  await app.start();
+  await app.runUntil(isInFirstFailure);
+  const { disk } = app.cluster.createClientRuntime();
+  const [left] = openFailureRunStore(disk, app.cluster.directory).drills.list();
+  expect(left && summarizeDrill(left)).toMatchObject({
+    verdict: 'undecided',
+    problem: 'Highwater ended during the drill.',
+  });
+  await app.cluster.settle(app.handlers['serviceDrill.stop']());
+  expect(app.cluster.view().brokers.map(({ process }) => process)).toEqual(['running', 'running', 'running']);
+  expect(summarizeDrill(await app.finish())).toMatchObject({
+    verdict: 'undecided',
+    problem: 'The drill was stopped.',
+    services: [{ verdict: 'undecided', lost: { least: 0, most: null } }],
+  });
+});
+
+test.each([
+  ['a sleep', 'The computer slept during the drill.'],
+  ['another failure', 'Another failure overlapped with one of the drill.'],
+])('%s ends the drill without a verdict', async (event, problem) => {
+  const app = await launch();
+  const { supervisor } = app.cluster;
+  await app.write('checkout');
+  await app.start();
+  await app.runUntil(isInFirstFailure);
+  if (event === 'a sleep') supervisor.record({ kind: 'cluster.suspended', durationMs: 60_000 });
+  else await app.cluster.settle(supervisor.pause(3).then(() => supervisor.resume(3)));
+  expect(summarizeDrill(await app.finish())).toMatchObject({ verdict: 'undecided', problem });
+  expect(app.cluster.view().brokers.map(({ process }) => process)).toEqual(['running', 'running', 'running']);
+});
+
+test('a topic that cannot survive a failure is reported before any broker fails, even if its service starts late', async () => {
+  const app = await launch();
+  await app.start();
+  await app.write('fragile', { topic: 'single' });
+  const drill = await app.finish();
+  const weakness = /^single cannot take writes after the failure of one broker\./;
+  expect(summarizeDrill(drill)).toMatchObject({
+    verdict: 'undecided',
+    failures: [],
+    problem: expect.stringMatching(weakness),
+  });
+  await expect(app.start()).rejects.toMatchObject({ code: 'CLUSTER_UNFIT', message: expect.stringMatching(weakness) });
+});
