@@ -221,7 +221,7 @@ export const commands = {
     options: { ...clusterSelectionOptions, json: jsonOption },
   },
   quorum: {
-    task: 'run',
+    task: 'break',
     summary: 'show or change the voters',
     forms: [
       [
@@ -255,7 +255,7 @@ export const commands = {
   },
   reset: {
     task: 'run',
-    summary: 'empty the topics and seed them again',
+    summary: 'empty and reseed topics',
     forms: [
       [
         '',

@@ -66,7 +66,7 @@ export type RunningBroker = {
    * Shuts down cleanly: tries to move leadership away if `controlled.shutdown.enable` is set, flushes the logs and
    * writes the clean-shutdown file. `onClosingLogs` is called when only the disk work is left.
    */
-  shutdown(onClosingLogs?: () => void): Promise<void>;
+  shutdown(onClosingLogs?: () => void, isClusterStopping?: boolean): Promise<void>;
   /**
    * Signals that the controller quorum has stopped permanently, so that a shutdown in progress stops waiting for the
    * controller's approval.
@@ -320,18 +320,21 @@ class BrokerNode implements RunningBroker {
     });
   }
 
-  async shutdown(onClosingLogs?: () => void): Promise<void> {
+  async shutdown(onClosingLogs?: () => void, isClusterStopping = false): Promise<void> {
     if (this.#isStopping) return;
     this.#isStopping = true;
     this.#reportPhase('stopping', this.#lifecycle.brokerEpoch);
     this.#maintenance?.stop();
+    // No broker can take over, so the handover would only show clients a higher leader epoch. librdkafka remembers it, and
+    // then ignores the metadata of a new cluster at the same address.
+    if (isClusterStopping) await this.#servers.closeForClients();
     if (this.#listeners.roles.isBroker && this.#settings.boolean('controlled.shutdown.enable')) {
       // Moving partition leadership away needs an active controller. Allow enough time for a controller election, and
       // then give up.
       const { fetchTimeoutMs, electionTimeoutMs } = readRaftConfig(this.#settings);
       await this.#lifecycle.controlledShutdown(2 * (fetchTimeoutMs + electionTimeoutMs));
     } else this.#lifecycle.stop();
-    await this.#servers.closeForClients();
+    if (!isClusterStopping) await this.#servers.closeForClients();
     this.#services.close();
     this.#registration.stop();
     await this.#quorum.shutdown();

@@ -72,9 +72,9 @@ export type BrokerProcessConfig = {
 export type BrokerCommand =
   /**
    * Controlled shutdown: move leadership away, flush, write the clean-shutdown file and exit with code 0. A broker that
-   * is still starting exits immediately instead.
+   * is still starting exits immediately instead. With `isClusterStopping`, the clients are disconnected first.
    */
-  | { readonly type: 'shutdown' }
+  | { readonly type: 'shutdown'; readonly isClusterStopping?: boolean }
   /** Makes the broker exit immediately with code 0. Sent instead of `shutdown` when the data will not be kept. */
   | { readonly type: 'end' }
   /**

@@ -106,20 +106,20 @@ export class HostedBroker {
   }
 
   /** Shuts the broker down cleanly and ends the process. */
-  shutdown(): void {
+  shutdown(isClusterStopping = false): void {
     if (this.#isShuttingDown) return;
     this.#isShuttingDown = true;
     const host = this.#host;
     // Report disk sync progress to the supervisor during the shutdown. On a slow disk, closing the logs can take minutes,
     // and the supervisor keeps waiting only while these reports arrive.
     const onClosingLogs = (): void => host.observeSyncProgress(() => host.channel.send({ type: 'closing-logs' }));
-    Promise.resolve(this.#running?.shutdown(onClosingLogs)).then(() => host.exit(0), this.#fail);
+    Promise.resolve(this.#running?.shutdown(onClosingLogs, isClusterStopping)).then(() => host.exit(0), this.#fail);
   }
 
   #onCommand(command: BrokerCommand): void {
     switch (command.type) {
       case 'shutdown':
-        return this.shutdown();
+        return this.shutdown(command.isClusterStopping);
       case 'end':
         return this.#host.exit(0);
       case 'no-quorum':

@@ -1,6 +1,6 @@
 // The preview and the result of Start clean, and the sentences that the page and the command line show for them.
 
-import { formatCount, formatDuration, formatList, plural } from '../core/text/format.ts';
+import { formatCount, formatList, plural } from '../core/text/format.ts';
 
 export type CleanTopic = {
   readonly topic: string;
@@ -71,7 +71,7 @@ export function describeClean({ file, topics, created, seeded, kept }: CleanPrev
   ];
 }
 
-export function summarizeClean({ deletedRecords, emptiedTopics, durationMs }: CleanResult): string {
+export function summarizeClean({ deletedRecords, emptiedTopics }: CleanResult): string {
   const deleted = `${plural(deletedRecords, 'record')} from ${plural(emptiedTopics, 'topic')}`;
-  return `Deleted ${deletedRecords === 0 ? 'no records' : deleted} in ${formatDuration(durationMs)}`;
+  return `Deleted ${deletedRecords === 0 ? 'no records' : deleted}`;
 }

@@ -160,6 +160,14 @@ export type JournalEntry =
       readonly truncatedBytes: number;
       readonly detail: string;
     }
+  /** A leader deleted records on request, or retention emptied a replica. Other deletions by retention are routine. */
+  | {
+      readonly kind: 'log.recordsDeleted';
+      readonly topic: string;
+      readonly partition: number;
+      readonly beforeOffset: number;
+      readonly reason: 'request' | 'retention';
+    }
   /** A starting broker found logs that the metadata does not assign to it, and renamed them to `…-stray`. */
   | {
       readonly kind: 'log.stray';
@@ -348,6 +356,9 @@ export type JournalEntry =
       readonly held: HeldMessage;
       readonly heldMs: number;
     }
+  // Changes that the user made through the engine.
+  | { readonly kind: 'cluster.cleaned'; readonly deletedRecords: number; readonly emptiedTopics: number }
+  | { readonly kind: 'group.offsetsReset'; readonly groupId: string; readonly partitions: number }
   // Events from AI assistants and from drills (scripted failure scenarios). A drill step is not recorded if it only
   // waits, or if the user must diagnose the drill's fault.
   /** An AI assistant called a tool of `highwater mcp`. */

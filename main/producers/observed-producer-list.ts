@@ -4,7 +4,7 @@ import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { readSettings } from '../cluster/inventory/read-topics.ts';
 import { MissingClusterDataCollector } from '../cluster/inventory/shape-gaps.ts';
 import type { ConfigValues } from '../contract/cluster-shape.ts';
-import { isSchemaRegistryWriter } from '../core/clients/own-clients.ts';
+import { isOwnToolClientId, isSchemaRegistryWriter } from '../core/clients/own-clients.ts';
 import { nameWriter } from '../contract/service-views.ts';
 import type { ObservedProducer, SeenProducer } from '../contract/observed-producers.ts';
 import { producerOutcomes } from '../contract/producer-fix.ts';
@@ -28,7 +28,7 @@ export async function listObservedProducers(
   all: readonly SeenProducer[],
   partitions: readonly PartitionView[],
 ): Promise<readonly ObservedProducer[]> {
-  const seen = all.filter((each) => !isSchemaRegistryWriter(each));
+  const seen = all.filter((each) => !isSchemaRegistryWriter(each) && !isOwnToolClientId(each.clientId));
   const settings = new Map<string, ConfigValues | null>();
   const names = [...new Set(seen.map(({ topic }) => topic))];
   const reading = readSettings(client, names, new MissingClusterDataCollector()).then((all) => {

@@ -29,6 +29,8 @@ export type ProjectFileApplierOptions = ProjectStartOptions & {
   readonly onProblem: (message: string) => void;
 };
 
+const cleanSeedingsMax = 8;
+
 export class ProjectFileApplier {
   readonly #options: ProjectFileApplierOptions;
   readonly #client: ClusterClient;
@@ -76,13 +78,21 @@ export class ProjectFileApplier {
     if (claim?.protectsRecords === true && !hasWithheld) saveOwner();
     const { clean } = this.#options;
     await clean?.beforeSeeding();
-    const background: BackgroundTopicSeedingTask[] = [];
-    for (const topic of project.topics) {
-      const schemas = await this.#registerSchemas(topic);
-      const isNew = created.has(topic.name) || clean?.emptied.has(topic.name) === true;
-      const later = await seedTopic(context, topic, { schemas, isNew });
-      if (later !== null) background.push(later);
+    const seedings: Promise<BackgroundTopicSeedingTask | null>[] = [];
+    try {
+      for (const topic of project.topics) {
+        const schemas = await this.#registerSchemas(topic);
+        const isNew = created.has(topic.name) || clean?.emptied.has(topic.name) === true;
+        seedings.push(seedTopic(context, topic, { schemas, isNew }));
+        // A user waits for Start clean, so it seeds several topics at once. A start reports them in the file's order.
+        const limit = clean === undefined ? 1 : cleanSeedingsMax;
+        seedings.at(-1)?.catch(() => undefined);
+        if (seedings.length >= limit) await seedings.at(-limit);
+      }
+    } finally {
+      await Promise.allSettled(seedings);
     }
+    const background = (await Promise.all(seedings)).filter((task) => task !== null);
     this.#isSeeding = background.length > 0;
     Promise.all(background.map((seed) => seed()))
       .finally(() => (this.#isSeeding = false))

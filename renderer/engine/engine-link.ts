@@ -1,6 +1,7 @@
 // The renderer's interface to the engine (the app's backend): requests, subscriptions and the connection state. It has
 // one implementation for Electron and one for browsers.
 
+import { rewordInputProblem } from './input-problem-words.ts';
 import { errorMessage } from '../../main/core/error-message.ts';
 import type { EngineTransport, ErrorResponse } from '../../main/contract/contract.ts';
 
@@ -35,10 +36,10 @@ export class RequestRefused extends Error {
 
 /** Converts any request failure to an `ErrorResponse`, which the screens can display. */
 export function toDisplayableError(error: unknown): ErrorResponse {
-  if (error instanceof RequestRefused) return error.refusal;
+  if (error instanceof RequestRefused) return rewordInputProblem(error.refusal);
   if (typeof error === 'object' && error !== null && 'refusal' in error) {
     const { refusal } = error as { refusal: ErrorResponse };
-    if (typeof refusal.message === 'string') return refusal;
+    if (typeof refusal.message === 'string') return rewordInputProblem(refusal);
   }
   const message = errorMessage(error);
   return { code: 'REQUEST_FAILED', message, advice: null };

@@ -1,4 +1,4 @@
-// Drills stays usable while its cluster is stopped, so its controls must know whether they can run anything.
+// Drills and Learn stay usable while their cluster is stopped, so their controls must know whether they can run anything.
 
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import type { AppState } from './context.ts';
@@ -15,4 +15,5 @@ export function findStoppedWorkspace({
 
 /** Incidents, probes and live runs need the engine of a running cluster. */
 export const opensWhileStopped = ({ screen, path }: Route): boolean =>
-  screen === 'drills' && !['run', 'on-call', 'probe'].includes(path[0] ?? '');
+  (screen === 'drills' && !['run', 'on-call', 'probe'].includes(path[0] ?? '')) ||
+  (screen === 'learn' && path[0] !== 'drill');

@@ -345,7 +345,7 @@
           {#if column.sortBy}
             <button type="button" class={{ on }} data-tip={column.tip} onclick={() => sortOn(column)}>
               {#if on && column.align === 'end'}{@render arrow()}{/if}
-              <span class="truncate">{column.label}</span>
+              <span class={column.hidesLabel ? 'visually-hidden' : 'truncate'}>{column.label}</span>
               {#if on && column.align !== 'end'}{@render arrow()}{/if}
             </button>
           {:else}<span class={column.hidesLabel ? 'visually-hidden' : 'truncate'} data-tip={column.tip}>

@@ -9,27 +9,27 @@
   import GlossaryPage from '../features/learn/GlossaryPage.svelte';
   import PageBody from '../ui/PageBody.svelte';
   import ScreenHead from '../features/navigation/ScreenHead.svelte';
-  import { getModel, getPage } from '../state/context.ts';
+  import { getPage } from '../state/context.ts';
   import { RequestState } from '../state/loaded.svelte.ts';
   import RefusalBox from '../ui/RefusalBox.svelte';
   import DrillPrediction from '../features/drills/library/DrillPrediction.svelte';
   import NeedsLocal from '../features/navigation/NeedsLocal.svelte';
 
   const { cluster, router } = getPage();
-  const model = getModel();
+  const isExternal = $derived(Boolean(cluster.model?.facts.external));
   const library = new RequestState(cluster.responses.last('drill.list', {}));
   const tab = $derived(router.route.path[0] === 'glossary' ? 'glossary' : 'course');
   const drillName = $derived(router.route.path[0] === 'drill' ? router.route.path[1] : undefined);
   const drill = $derived(library.value?.find(({ name }) => name === drillName));
   const position = $derived(findAddressedStep(router.query('lesson'), router.query('step')));
-  const needsLocal = $derived(drillName !== undefined && model.current.facts.external !== null);
+  const needsLocal = $derived(drillName !== undefined && isExternal);
   /** The steps share one simulator, which is much faster after its first run. */
   const whatIfRuns = new WhatIfRuns(`./drills/${simulatorFile}`);
 
   onDestroy(() => whatIfRuns.close());
   onMount(() => {
     // Failure drills run only on local clusters.
-    if (model.current.facts.external === null) void library.load(cluster.responses.request('drill.list', {}));
+    if (!isExternal) void library.load(cluster.responses.request('drill.list', {}));
   });
 </script>
 

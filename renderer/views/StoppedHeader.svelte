@@ -1,4 +1,4 @@
-<!-- Replaces the cluster's header above Drills while the cluster is not running. -->
+<!-- Replaces the cluster's header above Drills and Learn while the cluster is not running. -->
 <script lang="ts">
   import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
   import WayOut from '../features/shell/cluster-list/WayOut.svelte';

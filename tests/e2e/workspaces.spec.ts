@@ -5,6 +5,7 @@ import { existsSync } from 'node:fs';
 import { expect, test as base } from '@playwright/test';
 import { expectAccessibleInBothThemes } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
+import { navigateToHash } from '../support/go-in-page.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
@@ -32,6 +33,19 @@ async function endOf(bootstrap: string, topic: string): Promise<number> {
   await admin.disconnect();
   return offsets.reduce((sum, { high }) => sum + Number(high), 0);
 }
+
+test('Start clean empties a running cluster, and the open topic says so', async ({ url, page }) => {
+  const clusters = new WorkspacesPage(page);
+  await clusters.open(url);
+  await produce(await clusters.bootstrapOf('default'), 'invoices', 5);
+  await navigateToHash(page, '#/messages/invoices');
+  await page.getByRole('button', { name: 'Offset', exact: true }).click();
+  await expect(page.getByText('only these loaded rows are sorted')).toBeVisible();
+  await page.getByRole('button', { name: 'Start clean…' }).click();
+  await expect(clusters.dialog()).toContainText('About 5 records will be deleted from invoices.');
+  await clusters.dialog().getByRole('button', { name: 'Start clean', exact: true }).click();
+  await expect(page.getByText('The topic was emptied on request')).toBeVisible();
+});
 
 test('creates, uses, stops, duplicates, resets and deletes a cluster', async ({ url, page }) => {
   const clusters = new WorkspacesPage(page);

@@ -44,6 +44,9 @@ test('waiting instead of an unclean election loses nothing, and blocks writes fo
   expect(describeTrade(parent, simulatedRun)).toMatch(
     /^Without the step “Force an unclean election of payments-0”, lost records fell from \d{3} to 0.* the longest wait for a write rose/,
   );
+  const second = { ...simulatedRun, fork: simulatedRun.fork && { ...simulatedRun.fork, opening: 'with acks=all' } };
+  const { title } = planDrill(writeWhatIfFile(second, [parent, simulatedRun]), 'what-if');
+  expect(title).toMatch(/, without the step .* and with acks=all$/);
   expect(planDrill(writeWhatIfFile(simulatedRun), 'what-if').expectations).toContainEqual({
     measure: 'lost',
     bound: 0,

@@ -192,7 +192,9 @@ async function describe(
       groups.push(statusReason === undefined || group.partitions === null ? group : { ...group, statusReason });
     } catch (error) {
       if (names.length === 1 || !isClusterError(error)) throw error;
-      io.note(escapeToOneLine(`highwater: ${name}: ${error.message}`));
+      io.note(
+        escapeToOneLine(`highwater: ${name}: ${error.message}${error.advice === null ? '' : `; ${error.advice}`}`),
+      );
     }
   }
   printResult(

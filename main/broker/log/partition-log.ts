@@ -438,7 +438,17 @@ export class PartitionLog implements BackgroundErrorListener {
     if (count === 0) return 0;
     if (count === segments.length) this.#parts.lifecycle.rollWithoutSync(this.#logEndOffset);
     const first = assertDefined(segments[count], 'segment after the deleted ones');
-    this.incrementLogStartOffset(Math.max(this.#logStartOffset, first.baseOffset));
+    const hasMoved = this.incrementLogStartOffset(Math.max(this.#logStartOffset, first.baseOffset));
+    if (hasMoved && this.#logStartOffset === this.#logEndOffset) {
+      const { topic, partition, logEndOffset: beforeOffset } = this;
+      this.#environment.journal?.record({
+        kind: 'log.recordsDeleted',
+        topic,
+        partition,
+        beforeOffset,
+        reason: 'retention',
+      });
+    }
     this.#parts.lifecycle.drop(this.#parts.segments.removeFirst(count));
     return count;
   }

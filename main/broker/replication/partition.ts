@@ -517,7 +517,11 @@ export class Partition {
    */
   deleteRecordsBefore(offset: number, settle: (errorCode: number, lowWatermark: number) => void): void {
     const role = this.leaderRole();
-    if (this.log.incrementLogStartOffset(offset)) this.notifyLogStartOffsetChanged();
+    if (this.log.incrementLogStartOffset(offset)) {
+      this.notifyLogStartOffsetChanged();
+      const deletion = { topic: this.topic, partition: this.partition, beforeOffset: offset };
+      this.context.journal.record({ kind: 'log.recordsDeleted', ...deletion, reason: 'request' });
+    }
     if (offset > 0) this.context.discarded?.forgetBefore(this.topicId, this.partition, offset);
     const lowWatermark = this.lowWatermark(role);
     if (lowWatermark >= offset) settle(ErrorCode.NONE, lowWatermark);

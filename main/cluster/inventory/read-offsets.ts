@@ -17,6 +17,8 @@ const timeoutMs = 30_000;
  */
 const maxTimestampMinVersion = 7;
 
+export const noMaxTimestampReason = 'this cluster does not report the largest timestamp of a partition';
+
 export type OffsetQuery = TopicPartition & { readonly timestamp: number };
 /** Keyed by `topic-partition`. The offset is −1 if no record is at or after the requested time. */
 export type ListedOffsetsByPartition = ReadonlyMap<string, { readonly offset: number; readonly timestamp: number }>;
@@ -48,7 +50,7 @@ export async function readOffsets<Part extends string>(
         version < maxTimestampMinVersion &&
         chunk.some(({ timestamp }) => timestamp === listOffsetsSpecialTimestamps.maxTimestamp)
       ) {
-        throw new UnsupportedVersionError('this cluster does not report the largest timestamp of a partition');
+        throw new UnsupportedVersionError(noMaxTimestampReason);
       }
       return { replicaId: -1, isolationLevel, topics, timeoutMs };
     };

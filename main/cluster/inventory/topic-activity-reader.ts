@@ -14,7 +14,8 @@ import { describeConfigsApi } from '../../wire/protocol/messages/describe-config
 import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import { configResourceType } from '../admin/config-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { readOffsets } from './read-offsets.ts';
+import { noMaxTimestampReason, readOffsets } from './read-offsets.ts';
+import { searchLargestTimestamps } from './search-timestamps.ts';
 import { describeErrorCode, MissingClusterDataCollector } from './shape-gaps.ts';
 import type { ClusterViewBuilder } from '../live-state/cluster-view.ts';
 
@@ -114,12 +115,25 @@ export class TopicActivityReader {
     const timestamp = listOffsetsSpecialTimestamps.maxTimestamp;
     const queries = filled.map(({ topic, partition }) => ({ topic, partition, timestamp }));
     const found = await readOffsets(client, queries, { gaps, part: 'timestamps' });
-    const reasons = new Map(gaps.list().flatMap(({ subjects, reason }) => subjects.map((topic) => [topic, reason])));
+    const unsupported = new Set(gaps.list().find(({ reason }) => reason === noMaxTimestampReason)?.subjects);
+    const hidden = filled.filter(({ topic, partition }) => {
+      const largest = found.get(partitionName(topic, partition))?.timestamp;
+      return largest === undefined ? unsupported.has(topic) : largest < 0;
+    });
+    const searched = await searchLargestTimestamps(hidden, this.#clock.wallMs(), (round) =>
+      readOffsets(client, round, { gaps, part: 'timestamps' }),
+    );
+    const largestOf = (name: string): number => {
+      const largest = found.get(name)?.timestamp ?? -1;
+      return largest >= 0 ? largest : (searched.get(name) ?? NaN);
+    };
+    const failures = gaps.list().filter(({ reason }) => reason !== noMaxTimestampReason);
+    const reasons = new Map(failures.flatMap(({ subjects, reason }) => subjects.map((topic) => [topic, reason])));
     for (const { topic, version, partitions } of lookups) {
       // A missing partition makes the result NaN, because it may hold the newest record.
       const wallMs = partitions
         .filter(hasRecords)
-        .map(({ partition }) => found.get(partitionName(topic, partition))?.timestamp ?? NaN)
+        .map(({ partition }) => largestOf(partitionName(topic, partition)))
         .reduce((newest, each) => Math.max(newest, each), -1);
       const hasFailed = Number.isNaN(wallMs);
       const reason = hasFailed ? (reasons.get(topic) ?? 'a leader did not respond') : 'the records have no timestamps';

@@ -7,20 +7,25 @@ import { TopicWrites } from './topic-writes.ts';
 function createReporter() {
   const writes = new TopicWrites(() => true);
   let previous: ObservedReplica | undefined;
-  const report = (wallMs: number, logEndOffset: number | null, sizeBytes: number | null, topicId = 'first'): void => {
+  const report = (
+    wallMs: number,
+    logEndOffset: number | null,
+    sizeBytes: number | null,
+    { topicId = 'first', brokerId = 1, logStartOffset = 0 } = {},
+  ): void => {
     const replica: ObservedReplica = {
       topic: 'orders',
       topicId,
       partition: 0,
       leaderEpoch: 0,
-      logStartOffset: 0,
+      logStartOffset,
       inSyncReplicas: [1],
       role: 'leader',
       logEndOffset,
       highWatermark: logEndOffset,
       sizeBytes,
     };
-    writes.apply(1, [replica], () => (previous?.topicId === topicId ? previous : undefined), wallMs);
+    writes.apply(brokerId, [replica], () => (previous?.topicId === topicId ? previous : undefined), wallMs);
     writes.confirmSizes(wallMs);
     previous = replica;
   };
@@ -38,10 +43,11 @@ test('existing records are neither a write nor growth, and growth is unknown at 
 
 test('growth covers at most the last 15 minutes, and a deleted segment does not make it negative', () => {
   const { writes, report } = createReporter();
-  for (let second = 0; second <= 3600; second += 10) report(second * 1000, second, Math.min(second, 1800) * 50);
+  for (let second = 0; second <= 3600; second += 10)
+    report(second * 1000, Math.min(second, 1800), Math.min(second, 1800) * 50);
   expect(writes.growth('orders')).toEqual({ bytes: 0, periodMs: 900_000 });
-  report(3_610_000, 3610, 100);
-  report(3_620_000, 3620, 600);
+  report(3_610_000, 1800, 100);
+  report(3_620_000, 1810, 600);
   expect(writes.growth('orders')?.bytes).toBe(500);
 });
 
@@ -61,7 +67,7 @@ test('a recreated topic starts again', () => {
   const { writes, report } = createReporter();
   report(0, 1, 10);
   report(20_000, 2, 20);
-  report(22_000, 7, 70, 'second');
+  report(22_000, 7, 70, { topicId: 'second' });
   expect([writes.lastWriteWallMs('orders'), writes.growth('orders')]).toEqual([null, null]);
 });
 
@@ -73,4 +79,24 @@ test('one write is not extrapolated to a day, but repeated writes are', () => {
   expect(formatGrowth(writes.growth('orders'))).toBe('80 B once');
   report(30_000, 2, 160);
   expect(formatGrowth(writes.growth('orders'))).toContain('per day');
+});
+
+test('the end of a replica’s copy is not growth', () => {
+  const { writes, report } = createReporter();
+  report(0, 2000, 200_000);
+  report(10_000, 2000, 150_000, { brokerId: 2 });
+  report(20_000, 2000, 200_000, { brokerId: 2 });
+  expect(writes.growth('orders')).toEqual({ bytes: 0, periodMs: 20_000 });
+});
+
+test('writes that a deletion hides are estimated from the offsets, or are unknown without a record size', () => {
+  const { writes, report } = createReporter();
+  report(0, 100, 10_000);
+  report(100_000, 6100, 130_000, { logStartOffset: 6000 });
+  expect(writes.growth('orders')?.bytes).toBe(600_000);
+
+  const purged = createReporter();
+  purged.report(0, 100, 10_000, { logStartOffset: 90 });
+  purged.report(100_000, 6100, 130_000, { logStartOffset: 6000 });
+  expect(purged.writes.growth('orders')).toBeNull();
 });

@@ -17,7 +17,12 @@ const markIntervalMs = 60_000;
 const reportPauseMsMax = 2 * 60_000;
 
 type Mark = { readonly wallMs: number; readonly addedBytes: number; readonly burstCount: number };
+/** A partition's leader and offsets when its size last changed. A connected cluster reports offsets more often than sizes. */
+type SizeReading = { readonly brokerId: number; readonly start: number; readonly end: number };
 type Topic = {
+  readonly readings: Map<number, SizeReading>;
+  /** The bytes and offsets whose ratio is known to be the size of a record. */
+  measured: { readonly bytes: number; readonly offsets: number };
   readonly topicId: string;
   readonly logEnds: Map<number, number>;
   writtenWallMs: number | null;
@@ -35,6 +40,43 @@ function addGrowth(topic: Topic, bytes: number, wallMs: number): void {
   if (Math.abs(wallMs - topic.burstStartWallMs) < burstMs) return;
   topic.burstCount++;
   topic.burstStartWallMs = wallMs;
+}
+
+/**
+ * Counts the writes behind a change of a leader's size. The difference is exact only if nothing else changed the size. A
+ * deletion hides writes, and a new leader's earlier size may be that of an unfinished copy. The writes are then estimated
+ * from the offsets, or the measurement starts again if the size of a record is unknown.
+ */
+function applySize(
+  topic: Topic,
+  brokerId: number,
+  replica: ObservedReplica,
+  previousBytes: number | null,
+  wallMs: number,
+): void {
+  const { partition, logStartOffset: start, logEndOffset: end, sizeBytes } = replica;
+  const restart = (): void => void (topic.marks = [markOf(topic, wallMs)]);
+  const learn = (bytes: number, offsets: number): void => {
+    topic.measured = { bytes: topic.measured.bytes + bytes, offsets: topic.measured.offsets + offsets };
+  };
+  if (sizeBytes === null || start === null || end === null) {
+    topic.readings.delete(partition);
+    return restart();
+  }
+  const earlier = topic.readings.get(partition);
+  if (earlier !== undefined && sizeBytes === previousBytes) return;
+  topic.readings.set(partition, { brokerId, start, end });
+  if (earlier === undefined || previousBytes === null) {
+    if (start === 0) learn(sizeBytes, end);
+    return restart();
+  }
+  const [bytes, offsets] = [sizeBytes - previousBytes, end - earlier.end];
+  if (offsets <= 0) return;
+  if (bytes > 0 && earlier.brokerId === brokerId && earlier.start === start) {
+    learn(bytes, offsets);
+    addGrowth(topic, bytes, wallMs);
+  } else if (topic.measured.offsets === 0) restart();
+  else addGrowth(topic, Math.round((offsets * topic.measured.bytes) / topic.measured.offsets), wallMs);
 }
 
 /** Whether every partition has a working leader that reports its size. */
@@ -69,7 +111,7 @@ export class TopicWrites {
     this.#reportedWallMs.set(brokerId, wallMs);
     for (const replica of replicas) {
       if (replica.role !== 'leader') continue;
-      const { partition, logEndOffset, sizeBytes } = replica;
+      const { partition, logEndOffset } = replica;
       const topic = this.#topicOf(replica);
       const previous = previousOf(replica);
       if (logEndOffset !== null) {
@@ -77,10 +119,7 @@ export class TopicWrites {
           topic.writtenWallMs = isContinuous && (previous?.logEndOffset ?? null) !== null ? wallMs : null;
         topic.logEnds.set(partition, logEndOffset);
       }
-      // Replicas differ in size, so a new leader is compared with its own size as a follower.
-      const previousBytes = previous?.sizeBytes ?? null;
-      if (sizeBytes === null || previousBytes === null) topic.marks = [markOf(topic, wallMs)];
-      else if (sizeBytes > previousBytes) addGrowth(topic, sizeBytes - previousBytes, wallMs);
+      applySize(topic, brokerId, replica, previous?.sizeBytes ?? null, wallMs);
     }
   }
 
@@ -130,6 +169,8 @@ export class TopicWrites {
     if (known?.topicId === topicId) return known;
     const topic: Topic = {
       topicId,
+      readings: new Map(),
+      measured: { bytes: 0, offsets: 0 },
       logEnds: new Map(),
       writtenWallMs: null,
       addedBytes: 0,

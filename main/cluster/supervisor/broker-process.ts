@@ -66,11 +66,17 @@ export class BrokerProcess {
   }
 
   /** Requests a controlled shutdown, or an immediate exit if the data will be deleted anyway. */
-  stop({ isDataKept }: { readonly isDataKept: boolean }): void {
+  stop({
+    isDataKept,
+    isClusterStopping = false,
+  }: {
+    readonly isDataKept: boolean;
+    readonly isClusterStopping?: boolean;
+  }): void {
     this.#isExitExpected = true;
     if (this.#state === 'paused') this.#child.signal('SIGCONT');
     this.#state = 'stopping';
-    this.send({ type: isDataKept ? 'shutdown' : 'end' });
+    this.send(isDataKept ? { type: 'shutdown', isClusterStopping } : { type: 'end' });
   }
 
   /** Signals a stopping broker not to wait for a controller, because the quorum has lost its majority. */

@@ -22,7 +22,9 @@ export async function stopNodes(
     if (available.length * 2 <= voters.length) for (const node of nodes) node.notifyQuorumLost();
   };
   const stopAll = (group: readonly SupervisedBroker[]): Promise<void>[] =>
-    group.filter((node) => node.isAlive).map((node) => node.stop(null, { isDataKept }).finally(notifyIfQuorumLost));
+    group
+      .filter((node) => node.isAlive)
+      .map((node) => node.stop(null, { isDataKept, isClusterStopping: true }).finally(notifyIfQuorumLost));
   const controllers = nodes.filter((node) => !node.isBroker);
   const stops = stopAll(nodes.filter((node) => node.isBroker));
   if (isDataKept && controllers.length > 0) {

@@ -174,9 +174,9 @@ export class SupervisedBroker {
    * Pass `isDataKept: false` if the broker's data is about to be deleted. The broker then skips the controlled
    * shutdown, and this method does not reject even if it has to kill the process.
    */
-  async stop(cause: string | null, { isDataKept = true } = {}): Promise<void> {
+  async stop(cause: string | null, { isDataKept = true, isClusterStopping = false } = {}): Promise<void> {
     const process = this.#requireLiveProcess();
-    process.stop({ isDataKept });
+    process.stop({ isDataKept, isClusterStopping });
     this.#recordEvent({ kind: 'process.stopping', brokerId: this.topologyEntry.id, pid: process.pid }, cause);
     const isForced = await this.#waitForExit(process, stopTimeoutMs);
     if (!isForced || !isDataKept) return;

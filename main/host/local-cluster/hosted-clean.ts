@@ -88,6 +88,8 @@ export class HostedClean {
         if (!signal.aborted) resumeDemo(demo).catch(() => undefined);
       }
     });
+    const { deletedRecords, emptiedTopics } = result;
+    this.#options.supervisor.record({ kind: 'cluster.cleaned', deletedRecords, emptiedTopics });
     return { ...result, durationMs: Math.round(context.clock.monotonicMs() - startMs) };
   }
 

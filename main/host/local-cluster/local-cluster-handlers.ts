@@ -181,6 +181,13 @@ export class LocalClusterHandlers {
       ...this.#check.handlers(),
       ...new PresetCatalog(this.#options.directory).handlers(),
       ...this.#requests.handlers(),
+      'groups.reset': async (input) => {
+        const result = await this.#groups.handlers()['groups.reset'](input);
+        const partitions = result.rows.filter(({ error }) => error === null).length;
+        if (partitions > 0)
+          this.#options.supervisor.record({ kind: 'group.offsetsReset', groupId: input.groupId, partitions });
+        return result;
+      },
       'quorum.setVoter': async ({ nodeId, isVoter }) => {
         if (isVoter) await addController(this.#client, nodeId, this.#controllerAddress(nodeId));
         else await removeController(this.#client, nodeId);

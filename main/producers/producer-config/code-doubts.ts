@@ -14,7 +14,7 @@ const types = String.raw`\s*(?:<[^()]{0,200}>|\[[^()]{0,200}\])?\s*`;
 /** Each match ends where the settings start. */
 const constructors: Readonly<Record<ProducerLibrary, RegExp>> = {
   java: pattern`\b(?:KafkaProducer|DefaultKafkaProducerFactory|SenderOptions\.${types}create)${types}\(`,
-  librdkafka: pattern`(?<!(?:class|def|func|void|Task) )\b(?:(?:Serializing|Avro|New)?Producer(?:::create)?|ProducerBuilder${types})\s*\(|RD_KAFKA_PRODUCER,|(?=ClientConfig::new\()`,
+  librdkafka: pattern`(?<!(?:class|def|func|void|Task) )\b(?:(?:Serializing|Avro|New)?Producer(?:::create)?|ProducerBuilder${types})\s*\(|\bProducer\.new\s+do\s*\|\w+\|[^{}]{0,400}?\.kafka\s*=|RD_KAFKA_PRODUCER,|(?=ClientConfig::new\()`,
   kafkajs: /\.\s*producer\s*\(/g,
   'kafka-python': /(?<!class )\b(?=KafkaProducer\s*\()/g,
   sarama: /sarama\.New(?:(?:Sync|Async)Producer|Client)\((?:[^,(){}]|\([^()]*\)|\{[^{}]*\})*,/g,

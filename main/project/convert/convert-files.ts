@@ -23,7 +23,7 @@ export type SourceFile = { readonly where: string; readonly text: string };
 
 const defaultBrokers = 3;
 const unknownBrokersNote =
-  "the brokers' settings: no file has them, so Highwater's defaults apply (3 replicas, min.insync.replicas=2, short timeouts)";
+  "the brokers' settings: they are read only from a compose file, so Highwater's defaults apply (3 replicas, min.insync.replicas=2, short timeouts)";
 const keptDefaultsComment = ` The profile, quickRejoin and configs keep the defaults that the compose file relies on.
  For a failover in about one second instead of ten, set profile: laptop.`;
 

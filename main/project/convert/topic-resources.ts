@@ -34,7 +34,9 @@ function readResource(resource: unknown, skip: SkippedItemReporter): RawTopicDef
   const { kind, metadata, spec } = asMapping(resource);
   const resourceName = scalarToText(asMapping(metadata)['name']) ?? '';
   if (kind !== 'KafkaTopic') {
-    skip(`${`${scalarToText(kind) ?? 'this document'} ${resourceName}`.trim()}: it is not a KafkaTopic`);
+    const reason =
+      kind === 'Kafka' ? 'its brokers’ settings are not read; copy them to cluster.configs' : 'it is not a KafkaTopic';
+    skip(`${`${scalarToText(kind) ?? 'this document'} ${resourceName}`.trim()}: ${reason}`);
     return [];
   }
   const unread = new Map(Object.entries(asMapping(spec)).filter(([, value]) => value !== null));

@@ -91,6 +91,9 @@ const eventStyles: Readonly<Record<JournalKind, EventStyle>> = {
   'replica.truncated': { family: 'data', label: 'Truncated', tone: 'warn', weight: 2 },
   'replica.discarded': { family: 'data', label: 'Records discarded', tone: 'warn', weight: 2 },
   'log.recovered': { family: 'data', label: 'Log recovered', tone: 'plain', weight: 1 },
+  'log.recordsDeleted': { family: 'data', label: 'Records deleted', tone: 'plain', weight: 1 },
+  'cluster.cleaned': { family: 'data', label: 'Started clean', tone: 'plain', weight: 2 },
+  'group.offsetsReset': { family: 'group', label: 'Offsets reset', tone: 'plain', weight: 2 },
   'log.stray': { family: 'data', label: 'Stray logs kept', tone: 'warn', weight: 2 },
   'library.missing': { family: 'broker', label: 'Slower than usual', tone: 'warn', weight: 1 },
   'log.directoryFailed': { family: 'data', label: 'Log directory failed', tone: 'bad', weight: 2 },
@@ -255,6 +258,12 @@ function otherSentence(entry: JournalEntry, nameNodes: NodeNamer): string {
       return `${entry.topic}-${entry.partition} was moved off broker ${entry.brokerId}, whose log had diverged from offset ${entry.to} to ${entry.from}.`;
     case 'log.recovered':
       return `${entry.topic}-${entry.partition} was recovered${entry.truncatedBytes > 0 ? `, ${formatBytes(entry.truncatedBytes)} truncated` : ''}: ${entry.detail}.`;
+    case 'log.recordsDeleted':
+      return `The records of ${entry.topic}-${entry.partition} before offset ${entry.beforeOffset} were deleted ${entry.reason === 'request' ? 'on request' : 'by retention'}.`;
+    case 'cluster.cleaned':
+      return `Start clean deleted ${plural(entry.deletedRecords, 'record')} from ${plural(entry.emptiedTopics, 'topic')}.`;
+    case 'group.offsetsReset':
+      return `The offsets of group ${entry.groupId} were reset in ${plural(entry.partitions, 'partition')}.`;
     case 'log.stray':
       return describeStrayLogs(entry);
     case 'library.missing':

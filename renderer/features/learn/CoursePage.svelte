@@ -3,14 +3,13 @@
   import Circle from '@lucide/svelte/icons/circle';
   import CircleCheck from '@lucide/svelte/icons/circle-check';
   import { lessons } from '../../../main/learn/common/course/course.ts';
-  import { getModel, getPage } from '../../state/context.ts';
+  import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import { courseSteps, findStepToContinue, isStepDone, queryOfStep } from './course-progress.ts';
   import LessonThumbnail from './LessonThumbnail.svelte';
 
-  const { preferences, router } = getPage();
-  const model = getModel();
+  const { cluster, preferences, router } = getPage();
   const doneCount = $derived(courseSteps.filter(({ step }) => isStepDone(preferences, step)).length);
   const next = $derived(findStepToContinue(preferences));
   const isNew = $derived(doneCount === 0 && next === courseSteps[0]);
@@ -20,9 +19,7 @@
   <div class="invitation">
     <h2>{next === undefined ? 'You have completed the course' : isNew ? 'See how Kafka works' : next.lesson.title}</h2>
     <p>
-      {#if model.current.facts.external !== null}Most pictures need a local cluster. <a
-          href={router.href('workspaces')}
-        >
+      {#if cluster.model?.facts.external}Most pictures need a local cluster. <a href={router.href('workspaces')}>
           Open one
         </a>
       {:else if next === undefined}Now find a hidden fault in a running cluster.

@@ -5,7 +5,8 @@
   import { SvelteSet } from 'svelte/reactivity';
   import type { DrillSummary } from '../../../main/contract/drill-views.ts';
   import { lessonSeed, type Task } from '../../../main/learn/common/course/lesson.ts';
-  import { getModel, getPage } from '../../state/context.ts';
+  import { getPage } from '../../state/context.ts';
+  import { findStoppedWorkspace } from '../../state/stopped-workspace.ts';
   import type { RequestState } from '../../state/loaded.svelte.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -26,8 +27,8 @@
 
   type Props = { position: CoursePosition; library: RequestState<readonly DrillSummary[]>; whatIfRuns: WhatIfRuns };
   const { position, library, whatIfRuns }: Props = $props();
-  const { preferences, router } = getPage();
-  const model = getModel();
+  const page = getPage();
+  const { cluster, preferences, router } = page;
   const { lesson, step } = $derived(position);
   const { picture } = $derived(step);
   /** The pictures of a log and of batches state their own origin, and the first one is only a drawing. */
@@ -86,9 +87,13 @@
       <PageBody><LessonReader onfact={tickTasks(picture.tasks)} /></PageBody>
     {:else if picture.kind === 'keys'}
       <PageBody><LessonKeys {picture} onfact={tickTasks(picture.tasks)} /></PageBody>
-    {:else if model.current.facts.external !== null}
+    {:else if cluster.model?.facts.external}
       <PageBody>
         <NeedsLocal title="This picture needs a local cluster">Your progress is the same on every cluster.</NeedsLocal>
+      </PageBody>
+    {:else if picture.kind === 'log' && findStoppedWorkspace(page)}
+      <PageBody>
+        <EmptyState title="This picture needs a running cluster">Start the cluster to see it.</EmptyState>
       </PageBody>
     {:else if picture.kind === 'log'}
       <StorageLab scenario={picture.scenario} onfact={tickTasks(picture.tasks)} />

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { capitalize } from '../../../main/core/text/format.ts';
   import { describeRejectingLeaders } from '../../text/external-words.ts';
+  import { explainEmptyTopic } from './empty-topic-words.ts';
   import type { RecordFeed } from './record-feed.svelte.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -85,7 +86,7 @@
       ? `Searched ${plural(feed.scanned, 'record')} (${formatBytes(feed.scannedBytes)})${unsearchedText}.`
       : total > 0
         ? 'There are no records after this position.'
-        : 'Nothing has been written yet, or retention has deleted it.'}
+        : explainEmptyTopic(topic, feed.bounds, model.current.events)}
     {#snippet actions()}
       {#if leftOut > 0}<Button look="primary" onclick={onfurther}>Search further back</Button>{/if}
       {#if searching}<Button onclick={onclear}>Clear the search</Button>{/if}
@@ -93,7 +94,7 @@
           look="primary"
           onclick={onproduce}
         >
-          Write the first record
+          {feed.bounds.some(({ endOffset }) => endOffset > 0) ? 'Write a record' : 'Write the first record'}
         </Button>{/if}
       {#if hasOlder}<Button onclick={onoldest}>Show oldest</Button>{/if}
     {/snippet}

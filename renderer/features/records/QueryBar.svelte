@@ -41,6 +41,14 @@
   $effect(() => {
     if (hasChangedOptions) showsOptions = true;
   });
+  /** The field keeps its own value while the user types, because setting it would discard an incomplete date. */
+  let typedTime = $state<string | null>(null);
+  function typeTime(text: string): void {
+    typedTime = text;
+    const wallMs = parseDateTimeInput(text);
+    // An incomplete date has no value, and an incomplete year lies before 1970.
+    if (wallMs > 0) router.setQuery({ time: new Date(wallMs).toISOString() });
+  }
   let filterBar = $state<{ clear(): void }>();
   export function clear(): void {
     filterBar?.clear();
@@ -75,9 +83,9 @@
         type="datetime-local"
         step="1"
         aria-label="Start time, in {timeZoneLabel()}"
-        value={formatForDateTimeInput(timeMs)}
-        onchange={({ currentTarget: { value } }) =>
-          router.setQuery({ time: value === '' ? null : new Date(parseDateTimeInput(value)).toISOString() })}
+        value={typedTime ?? formatForDateTimeInput(timeMs)}
+        oninput={({ currentTarget }) => typeTime(currentTarget.value)}
+        onblur={() => (typedTime = null)}
       />
     {:else if begin === 'live'}
       <Button size="small" onclick={() => feed.togglePause()}>

@@ -10,6 +10,7 @@
   import { plural } from '../../text/format.ts';
   import { selectedTimeZoneName } from '../../text/time-zone.ts';
   import Button from '../../ui/Button.svelte';
+  import type { TableSortOrder } from '../../ui/DataTable.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import type { TableScrollAnchor } from '../../ui/window-of-rows.ts';
@@ -43,7 +44,7 @@
 
   /** `isNewTopic` is true if the topic was created while its page was open. */
   const { topic, isNewTopic }: { topic: string; isNewTopic: boolean } = $props();
-  const { cluster, router, schemas, notices, screen, clusterPreferences } = getPage();
+  const { cluster, router, schemas, notices, screen, clusterPreferences, jobs } = getPage();
   const model = getModel();
   const lastCount = 200;
   /**
@@ -52,6 +53,7 @@
    */
   const initialSearchOffsets = 100_000;
   const queryDebounceMs = 250;
+  const generationReloadMs = 1000;
   const openedMs = Date.now();
 
   const feed = new RecordFeed(cluster.bridge, cluster.responses);
@@ -147,7 +149,7 @@
     topicUiState.scrolled = scrollAnchor && { query: JSON.stringify(feed.query), anchor: scrollAnchor, lastShown };
   });
   $effect(() => {
-    void [serializedQuery, reloadCount];
+    void [serializedQuery, reloadCount, cleanedWallMs];
     const requested = untrack(() => feedQuery);
     // Debounce changes to the search text, but apply other changes immediately.
     const typing = untrack(() => feed.query !== null && feed.query.text !== requested.text);
@@ -186,6 +188,21 @@
   function reloadUnlessLive(): void {
     if (startKind !== 'live') reloadCount += 1;
   }
+  const isGenerating = $derived(jobs.running.some((job) => job.kind === 'generation' && job.options.topic === topic));
+  $effect(() => {
+    if (!isGenerating) return;
+    // A reload would move the rows under a user who is reading them.
+    const isReading = () => selected !== null || scrollAnchor !== null || marked.size > 0;
+    const reload = () => (startKind !== 'last' || searching || isReading() ? undefined : reloadUnlessLive());
+    const timer = setInterval(() => feed.loading || reload(), generationReloadMs);
+    return () => {
+      clearInterval(timer);
+      reload();
+    };
+  });
+  const cleanedWallMs = $derived(
+    model.current.events.findLast(({ entry }) => entry.kind === 'cluster.cleaned')?.wallMs,
+  );
   /** The number of older offsets that the "Newest" view did not read. It is 0 for other start positions. */
   const olderOffsetCount = $derived.by(() => {
     if (startKind !== 'last') return 0;
@@ -195,6 +212,7 @@
   const searchFurtherBack = (): void => router.setQuery({ back: `${searchDepth * 10}` });
   const showOlder = (): void => router.setQuery({ count: `${count + lastCount}` });
   let table = $state<{ follow(): void }>();
+  let sort = $state.raw<TableSortOrder | null>(null);
   let firstSeen = $state.raw<RecordView | undefined>();
   function follow(): void {
     router.setQuery({ message: null });
@@ -364,6 +382,7 @@
       {expression}
       {marked}
       {newestFirst}
+      bind:sort
       isPending={feed.query?.text !== text || (feed.loading && rows.length === 0)}
       onmark={toggleMark}
       onview={(shown) => ([firstSeen, lastSeen] = [shown[0], shown.at(-1)])}
@@ -397,7 +416,10 @@
         ? showOlder
         : undefined}
       onfurther={searching && olderOffsetCount > 0 && rows.length > 0 ? searchFurtherBack : undefined}
-      onnewest={startKind === 'live' && firstSeen !== undefined && firstSeen !== rows[0] ? follow : undefined}
+      onunsort={sort === null ? undefined : () => (sort = null)}
+      onnewest={startKind === 'live' && sort === null && firstSeen !== undefined && firstSeen !== rows[0]
+        ? follow
+        : undefined}
     />
   {/snippet}
 </SplitPane>

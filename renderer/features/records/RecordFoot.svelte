@@ -30,9 +30,22 @@
     onfurther: (() => void) | undefined;
     /** Scrolls a live view to the newest messages. If undefined, the "Jump to newest" button is hidden. */
     onnewest: (() => void) | undefined;
+    /** Returns to the order of the log. It is undefined unless the user has sorted the rows. */
+    onunsort: (() => void) | undefined;
   };
-  const { feed, live, searching, waiting, deletedCount, older, onolder, onagain, onfurther, onnewest }: Props =
-    $props();
+  const {
+    feed,
+    live,
+    searching,
+    waiting,
+    deletedCount,
+    older,
+    onolder,
+    onagain,
+    onfurther,
+    onnewest,
+    onunsort,
+  }: Props = $props();
   const formatPartitionList = (partitionIds: readonly number[]): string =>
     partitionIds.length > 6
       ? plural(partitionIds.length, 'partition')
@@ -99,6 +112,7 @@
         </span>
       {:else if older !== null}<span>{older > 0 ? 'the newest' : 'nothing older'}</span>{/if}
     {/if}
+    {#if onunsort}<span class="degraded">only these loaded rows are sorted</span>{/if}
     {#if feed.stopped}<span class="degraded">stopped</span>{/if}
     {#if feed.failed > 0}<span class="degraded">
         {formatCount(feed.failed)} could not be evaluated by the filter
@@ -117,6 +131,7 @@
       </span>
     {:else if feed.loading && !isAwaitingFirstResponse}<span>reading…</span>{/if}
   </div>
+  {#if onunsort}<Button size="small" onclick={onunsort}>Clear sorting</Button>{/if}
   {#if searching}<SearchAllButton />{/if}
   {#if onnewest}<Button size="small" onclick={onnewest}>Jump to newest</Button>{/if}
   {#if onolder && !feed.loading}<Button size="small" onclick={onolder}>Show older</Button>{/if}

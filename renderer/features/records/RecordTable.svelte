@@ -13,7 +13,7 @@
   import { isToday } from '../../text/date-time.ts';
   import { formatTimeOfDayWithMillis, formatCount } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
-  import DataTable, { type Column } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import type { TableScrollAnchor } from '../../ui/window-of-rows.ts';
   import {
     differsAtEnd,
@@ -25,6 +25,7 @@
   } from './browsing/default-columns.ts';
   import FieldCell from './browsing/FieldCell.svelte';
   import { isRestEmpty } from './browsing/rest-of-value.ts';
+  import { sortValueOf } from './browsing/sort-values.ts';
   import RecordCell from './RecordCell.svelte';
   import { timestampText } from './record-parts.ts';
 
@@ -38,6 +39,8 @@
     marked?: ReadonlyMap<string, RecordView>;
     newestFirst?: boolean;
     isPending?: boolean;
+    /** Null for the order of `rows`. */
+    sort?: TableSortOrder | null;
     onmark?: (message: RecordView) => void;
     onview?: (visible: readonly RecordView[]) => void;
     returnTo?: TableScrollAnchor | null;
@@ -46,7 +49,7 @@
     /** For a side panel, which selects no records and leaves out the offsets of lost ones. `status` fills the first column. */
     narrow?: { readonly status: Snippet<[Row]> | undefined };
   };
-  const {
+  let {
     topic,
     rows,
     fields = [],
@@ -59,6 +62,7 @@
     returnTo = null,
     onplace = () => undefined,
     isPending = false,
+    sort = $bindable(null),
     empty,
     narrow,
   }: Props = $props();
@@ -82,6 +86,8 @@
     table?.follow();
   }
 
+  const sizeOf = (row: Row): number => row.keyBytes + row.valueBytes + (row.headerBytes ?? 0);
+
   /** Show dates only if some record is not from today. */
   const showsDates = $derived(rows.some(({ timestamp }) => !isToday(Number(timestamp))));
   const allColumns = $derived<readonly Column<Row>[]>([
@@ -98,12 +104,33 @@
       label: showsDates ? 'Timestamp' : 'Today at',
       width: showsDates ? 188 : 116,
       text: (row) => (showsDates ? timestampText(row.timestamp) : formatTimeOfDayWithMillis(Number(row.timestamp))),
+      sortBy: (row) => Number(row.timestamp),
       quiet: true,
       hideable: true,
     },
-    { id: 'partition', label: 'Partition', width: 68, align: 'end', text: (row) => `${row.partition}` },
-    { id: 'offset', label: 'Offset', width: 88, align: 'end', text: (row) => formatCount(row.offset) },
-    { id: 'key', label: 'Key', width: widen('key', measureKeyColumn(rows)), cell: keyCell },
+    {
+      id: 'partition',
+      label: 'Partition',
+      width: sort?.column === 'partition' ? 84 : 68,
+      align: 'end',
+      text: (row) => `${row.partition}`,
+      sortBy: (row) => row.partition,
+    },
+    {
+      id: 'offset',
+      label: 'Offset',
+      width: 88,
+      align: 'end',
+      text: (row) => formatCount(row.offset),
+      sortBy: (row) => row.offset,
+    },
+    {
+      id: 'key',
+      label: 'Key',
+      width: widen('key', measureKeyColumn(rows)),
+      cell: keyCell,
+      sortBy: (row) => sortValueOf(row, 'key'),
+    },
     ...[...new Set([...filteredFields, ...fields])].map((id) => ({
       id,
       label: labelOfField(id),
@@ -111,6 +138,7 @@
       width: widen(id, measureFieldColumn(id, rows)),
       hideable: !areFieldsChosen && !filteredFields.includes(id),
       cell: fieldCell,
+      sortBy: (row: Row) => sortValueOf(row, id),
     })),
     {
       id: 'value',
@@ -118,6 +146,7 @@
       width: filteredFields.length > 0 || narrow ? 140 : 220,
       grow: true,
       cell: valueCell,
+      sortBy: (row) => sortValueOf(row, 'value'),
       isEmptyBeside: (ids) => hasValueColumns && isRestEmpty(rows, ids),
     },
     {
@@ -127,14 +156,17 @@
       align: 'end',
       quiet: true,
       hideable: true,
-      text: (row) => formatCount(row.keyBytes + row.valueBytes + (row.headerBytes ?? 0)),
+      text: (row) => formatCount(sizeOf(row)),
+      sortBy: sizeOf,
     },
   ]);
   const columns = $derived.by((): readonly Column<Row>[] => {
     if (narrow === undefined) return allColumns;
     const status = narrow.status ? [{ id: 'status', label: 'Status', width: 84, cell: narrow.status }] : [];
     const hidden = ['mark', 'size', rows.some(({ isLost }) => isLost) && 'offset'];
-    return [...status, ...allColumns.filter(({ id }) => !hidden.includes(id))];
+    // A side panel has no room to explain that only its loaded rows would be sorted.
+    const shown = allColumns.filter(({ id }) => !hidden.includes(id)).map(({ sortBy: _, ...column }) => column);
+    return [...status, ...shown];
   });
 </script>
 
@@ -178,7 +210,8 @@
   {keyOf}
   tone={(row: ListedRecord) => (row.isLost && !narrow ? 'lost' : null)}
   label="Records of {topic}"
-  keepPlace={newestFirst}
+  bind:sort
+  keepPlace={newestFirst && sort === null}
   selectedKey={router.query('message') || null}
   {onview}
   {onmark}

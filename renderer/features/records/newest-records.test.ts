@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RecordView } from '../../../main/contract/endpoints/records.ts';
-import { readNewestRecords, type NewestRecordsQuery, type NewestRecordsState } from './newest-records.ts';
+import { orderByWrite, readNewestRecords, type NewestRecordsQuery, type NewestRecordsState } from './newest-records.ts';
 
 /**
  * Runs `readNewestRecords` on a fake partition that ends at offset `end` and has records only at the offsets in
@@ -123,4 +123,17 @@ test('a partition that cannot be read does not end the search of the other parti
     isDone: true,
     isStuck: true,
   });
+});
+
+test('a record with an old or a future timestamp keeps its place in its partition', () => {
+  const nowMs = 10_000_000;
+  const timestamps = [
+    [100, 300, 5, 6],
+    [90, 99 * nowMs, 200, 400],
+  ];
+  const records = timestamps.flatMap((own, partition) =>
+    own.map((timestamp, offset) => ({ partition, offset, timestamp }) as RecordView),
+  );
+  const ordered = orderByWrite(records.toReversed(), nowMs).map(({ partition, offset }) => `${partition}-${offset}`);
+  expect(ordered).toEqual(['1-0', '1-1', '0-0', '1-2', '0-1', '0-2', '0-3', '1-3']);
 });

@@ -13,6 +13,7 @@ import {
   noReadWarnings,
   type TopicReadWarnings,
 } from '../../../main/records/common/search/read-obstacles.ts';
+import { mergeRecordsByTimestamp } from '../../../main/core/collections/merge-by-time.ts';
 import { mergeDecodeFailureCounts } from '../../../main/contract/undecoded.ts';
 
 type ReadResponse = RecordEndpointOutputs['messages.read'];
@@ -24,7 +25,7 @@ export type NewestRecordsQuery = BackwardScanSource & {
 };
 
 export type NewestRecordsState = {
-  /** Sorted by timestamp. */
+  /** In the order of `orderByWrite`. */
   readonly messages: readonly RecordView[];
   /** The number of matching messages that were dropped because only the newest `count` are kept. */
   readonly older: number;
@@ -88,7 +89,7 @@ export async function* readNewestRecords(
   const scan = new BackwardScan(query, state.started);
   for (;;) {
     for await (const response of scan.extendTo(begin.positions)) {
-      const all = [...state.messages, ...response.messages].toSorted(compareByTimestamp);
+      const all = orderByWrite([...state.messages, ...response.messages]);
       const over = Math.max(0, all.length - count);
       state = {
         ...state,
@@ -114,6 +115,19 @@ export async function* readNewestRecords(
   }
 }
 
-export function compareByTimestamp(a: RecordView, b: RecordView): number {
-  return Number(a.timestamp) - Number(b.timestamp) || a.partition - b.partition || a.offset - b.offset;
+/** A timestamp that is further ahead cannot be the time of a write, even with a skewed clock. */
+const aheadMsMax = 3_600_000;
+
+/**
+ * Orders records as they were written, oldest first. Each partition keeps the order of its offsets, and timestamps only
+ * interleave the partitions. A replayed record with an old timestamp therefore stays after its predecessor.
+ */
+export function orderByWrite<Row extends RecordView>(records: readonly Row[], nowMs = Date.now()): Row[] {
+  const timed = records
+    .toSorted((a, b) => a.partition - b.partition || a.offset - b.offset)
+    .map((record) => {
+      const timestamp = Number(record.timestamp);
+      return { record, partition: record.partition, timestamp: timestamp > nowMs + aheadMsMax ? 0 : timestamp };
+    });
+  return mergeRecordsByTimestamp(timed).map(({ record }) => record);
 }

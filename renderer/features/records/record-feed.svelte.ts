@@ -11,12 +11,7 @@ import {
 } from '../../../main/records/common/search/read-obstacles.ts';
 import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../../main/contract/undecoded.ts';
 import { toDisplayableError } from '../../engine/engine-link.ts';
-import {
-  compareByTimestamp,
-  readNewestRecords,
-  type NewestRecordsQuery,
-  type NewestRecordsState,
-} from './newest-records.ts';
+import { orderByWrite, readNewestRecords, type NewestRecordsQuery, type NewestRecordsState } from './newest-records.ts';
 import type { ResponseCache } from '../../state/response-cache.ts';
 import { appendRows, type ListedRecord, ListValidator, markLostRows, validateTailRead } from './lost-records.ts';
 import type { PartitionView } from '../../../main/contract/views.ts';
@@ -105,8 +100,7 @@ export class RecordFeed {
     const input = begin && buildReadRequest(query, begin.positions, endOf(query, begin.bounds));
     const known = input && this.#responses.last('messages.read', { ...input, limit: limitOf(query), waitMs: 0 });
     const messages = known?.messages ?? [];
-    this.messages =
-      query.from.kind === 'last' ? messages.toSorted(compareByTimestamp).slice(-query.from.count) : messages;
+    this.messages = query.from.kind === 'last' ? orderByWrite(messages).slice(-query.from.count) : messages;
     this.#isFromCache = this.messages.length > 0;
     if (begin !== null) this.bounds = begin.bounds;
   }
@@ -459,8 +453,7 @@ export class RecordFeed {
     const all = appendRows(this.messages, messages);
     const over = this.query?.live ? Math.max(0, all.length - retainedRecordsMax) : 0;
     this.dropped += over;
-    if (this.query !== null && isSortedByTime(this.query, this.positions.length))
-      this.messages = all.toSorted(compareByTimestamp);
+    if (this.query !== null && isSortedByTime(this.query, this.positions.length)) this.messages = orderByWrite(all);
     else this.messages = over > 0 ? all.slice(over) : all;
   }
 }

@@ -132,7 +132,12 @@
   }
 
   function saveDrillFile(): void {
-    if (shown) saveFile(`${shown.run.drill}${shown.fork ? '-what-if' : ''}.yaml`, 'text/yaml', writeWhatIfFile(shown));
+    if (shown)
+      saveFile(
+        `${shown.run.drill}${shown.fork ? '-what-if' : ''}.yaml`,
+        'text/yaml',
+        writeWhatIfFile(shown, whatIfRuns.shownPath.slice(0, -1)),
+      );
   }
 
   let isMenuOpen = $state(false);

@@ -138,7 +138,12 @@
   async function runOnRealBrokers(simulatedRun: SimulatedRun): Promise<void> {
     isStarting = true;
     try {
-      const input = { source: writeWhatIfFile(simulatedRun), seed: simulatedRun.run.seed, onTemporaryCluster: true };
+      const earlier = whatIfRuns.path.slice(0, Math.max(0, whatIfRuns.path.indexOf(simulatedRun)));
+      const input = {
+        source: writeWhatIfFile(simulatedRun, earlier),
+        seed: simulatedRun.run.seed,
+        onTemporaryCluster: true,
+      };
       const { runId } = await cluster.bridge.request('drill.run', input);
       realRunIds.set(keyOf(simulatedRun.run), runId);
     } catch (error) {

@@ -195,8 +195,11 @@ function withRecordedPlacement(file: EditedDrill, { snapshot, deltas }: DrillRun
   return { ...file, cluster, topics: Object.fromEntries(topics) };
 }
 
-/** Returns the drill file of a what-if, which expects the outcomes that the simulation had. */
-export function writeWhatIfFile({ run, fork }: SimulatedRun): string {
+/**
+ * Returns the drill file of a what-if, which expects the outcomes that the simulation had. Its title also names the changes
+ * of the `earlier` runs that it builds on.
+ */
+export function writeWhatIfFile({ run, fork }: SimulatedRun, earlier: readonly SimulatedRun[] = []): string {
   const { source, title, verdict } = run;
   if (fork === null || (fork.change.kind === 'setting' && fork.change.setting.kind === 'remedy')) return source;
   const expect = [...Object.keys(confirmedMeasures), 'violations'].flatMap((measure): [string, unknown][] => {
@@ -205,5 +208,10 @@ export function writeWhatIfFile({ run, fork }: SimulatedRun): string {
     return isMeasurable ? [[measure, count === 0 ? 0 : { atLeast: 1 }]] : [];
   });
   const file = withRecordedPlacement(requireEditedDrill(readYamlMap(source)), run);
-  return updateYaml(source, { ...file, title: `${title}, ${fork.opening}`, expect: Object.fromEntries(expect) });
+  const openings = [...earlier.flatMap((each) => each.fork?.opening ?? []), fork.opening];
+  return updateYaml(source, {
+    ...file,
+    title: `${title}, ${formatList(openings)}`,
+    expect: Object.fromEntries(expect),
+  });
 }

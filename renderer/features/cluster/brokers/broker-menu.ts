@@ -91,9 +91,7 @@ function buildPlacementItems(broker: BrokerView, screen: ClusterUiState, object:
       ? 'external broker'
       : broker.isAdded === true
         ? null
-        : broker.controllerPort === null
-          ? 'initial broker'
-          : 'initial quorum voter',
+        : 'only added brokers can be removed',
     run: () => (screen.brokerToRemove = broker.id),
   };
   const moveReplicasItem: MenuItem = {

@@ -70,7 +70,7 @@
 
 <Dialog
   bind:open={() => true, () => workspaceActions.close()}
-  title="Start {workspace.name} clean?"
+  title="Start clean on {workspace.name}?"
   description={shown?.file ?? undefined}
   width={540}
 >
