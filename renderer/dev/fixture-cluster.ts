@@ -86,6 +86,7 @@ export class FixtureCluster {
       return { number, view: { ...view, results: this.#results.results } };
     }
     if (endpoint === 'failure.list') return this.#failures.list();
+    if (endpoint === 'serviceDrill.list') return [];
     if (endpoint === 'failure.get') return this.#failures.read(String(input['runId']));
     if (endpoint === 'userDrills.list') return { drills: [], problems: [], directory: null };
     if (endpoint === 'drill.runs') return { current: null, runs: [] };

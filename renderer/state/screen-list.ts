@@ -156,6 +156,12 @@ const screenList = [
     key: 'd',
     needsLocal: 'Drills run only on local clusters: they kill, freeze and cut off brokers.',
     parts: [
+      {
+        label: 'Drill my services',
+        hint: 'Take your running services through broker failures',
+        words: 'your setup system survive resilience ci',
+        path: ['services'],
+      },
       { label: 'On call', hint: 'Diagnose and fix an unknown failure', path: ['on-call'] },
       {
         label: 'What-if of a drill',

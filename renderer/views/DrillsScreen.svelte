@@ -1,6 +1,6 @@
 <!--
-  The Drills screen: scripted failure scenarios (drills) and their runs, simulated on-call incidents, and fault tests
-  of the user's own program (probes).
+  The Drills screen: the drill of the user's services, scripted failure scenarios (drills) and their runs, simulated
+  on-call incidents, and fault tests of the user's own program (probes).
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
@@ -10,8 +10,8 @@
   import LiveRun from '../features/drills/runs/LiveRun.svelte';
   import RunList from '../features/drills/runs/RunList.svelte';
   import RunPage from '../features/drills/runs/RunPage.svelte';
-  import YourSetup from '../features/drills/YourSetup.svelte';
-  import NewDrillMenu from '../features/drills/drafts/NewDrillMenu.svelte';
+  import ServicesActions from '../features/drills/services/ServicesActions.svelte';
+  import ServicesTab from '../features/drills/services/ServicesTab.svelte';
   import ProbeReportPage from '../features/drills/probe/ProbeReportPage.svelte';
   import ProbeTab from '../features/drills/probe/ProbeTab.svelte';
   import OnCallStart from '../features/drills/on-call/OnCallStart.svelte';
@@ -39,8 +39,9 @@
   const firstSegment = $derived(router.route.path[0] ?? '');
   const secondSegment = $derived(router.route.path[1] ?? '');
   const uid = $props.id();
-  const tab = $derived(firstSegment === 'runs' || firstSegment === 'setup' ? firstSegment : 'library');
+  const tab = $derived(firstSegment === 'runs' || firstSegment === 'services' ? firstSegment : 'library');
   const bundled = $derived(library.value?.find(({ name }) => name === firstSegment));
+  let servicesTab = $state<ServicesTab>();
   const running = $derived(feed.isRunning);
 
   onMount(() => {
@@ -101,7 +102,7 @@
       title="Your program"
       crumbs={[
         { label: 'Drills', href: router.href('drills') },
-        { label: 'Your setup', href: router.href('drills', ['setup']) },
+        { label: 'Your services', href: router.href('drills', ['services']) },
       ]}
     />
     <PageBody><ProbeTab /></PageBody>
@@ -111,20 +112,21 @@
           id={uid}
           label="Drills"
           tabs={[
+            { id: 'services', label: 'Your services' },
             { id: 'library', label: 'Library', count: library.value?.length },
-            { id: 'setup', label: 'Your setup' },
             { id: 'runs', label: 'Runs' },
           ]}
           current={tab}
           onchange={(id) => router.go('drills', id === 'library' ? [] : [id])}
         />{/snippet}
-      {#snippet actions()}{#if tab === 'library'}<LibraryActions />{:else if tab === 'setup'}<NewDrillMenu
+      {#snippet actions()}{#if tab === 'library'}<LibraryActions />{:else if servicesTab}<ServicesActions
+            shown={servicesTab.shown}
           />{/if}{/snippet}
     </PageHead>
     <TabPanel id={uid} current={tab}>
       {#if library.refusal}<RefusalBox refusal={library.refusal} />{/if}
       {#if runs.refusal && tab === 'library'}<RefusalBox refusal={runs.refusal} />{/if}
-      {#if tab === 'setup'}<PageBody isBare><YourSetup /></PageBody>
+      {#if tab === 'services'}<ServicesTab drillId={secondSegment} bind:this={servicesTab} />
       {:else if tab === 'runs'}<PageBody><RunList /></PageBody>
       {:else if library.value}<DrillLibrary drills={library.value} runs={runs.value ?? []} />
       {:else if !library.refusal}<EmptyState title="Loading the library…" />{/if}

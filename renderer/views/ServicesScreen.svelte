@@ -60,7 +60,13 @@
 </script>
 
 <main>
-  <ScreenHead title="Services" />
+  <ScreenHead title="Services">
+    {#snippet actions()}
+      {#if model.current.facts.external === null}
+        <Button onclick={() => router.go('drills', ['services'], { start: 'yes' })}>Drill my services…</Button>
+      {/if}
+    {/snippet}
+  </ScreenHead>
 
   <Headline {news} />
   <PageBody>

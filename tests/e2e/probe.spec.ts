@@ -16,9 +16,9 @@ test('injecting faults into a buggy program finds a delivery violation, which ca
 }, info) => {
   await page.goto(oneBrokerApp.uiUrl);
   await page.getByRole('link', { name: 'Drills', exact: true }).click();
-  await page.getByRole('tab', { name: 'Your setup' }).click();
-  await expectAccessible(page, 'setup');
-  await page.getByRole('button', { name: 'Probe a program…' }).click();
+  await page.getByRole('tab', { name: 'Your services' }).click();
+  await expectAccessible(page, 'services');
+  await page.getByRole('button', { name: 'Crash a program at each of its requests' }).click();
   await page.getByRole('button', { name: 'Probe it' }).click();
   await expect(page.getByRole('alert').first()).toHaveText('needed');
   await expectAccessible(page, 'form');

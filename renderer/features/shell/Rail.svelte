@@ -14,7 +14,7 @@
   import { screens } from '../navigation/screens.ts';
   import { focusContent } from '../../ui/focus-content.ts';
 
-  const { drills, preferences, screen, router, workspaces, workspaceActions } = getPage();
+  const { cluster, drills, preferences, screen, router, workspaces, workspaceActions } = getPage();
   const themeNames = { system: 'system', dark: 'dark', light: 'light' } as const;
 
   const workspace = $derived(workspaces.find(router.route.workspace));
@@ -26,6 +26,8 @@
     router.route.screen === 'drills' && router.route.path[0] === 'run' && drills.run?.onCall,
   );
   const current = $derived(showsOnCall ? 'learn' : findSidebarEntry(router.route).screen);
+  /** Drills opens on the user's services while any is running, and otherwise on the library. */
+  const hasServices = $derived(cluster.model?.facts.services?.some(({ processIds }) => processIds.length > 0));
   let moreButton = $state<HTMLElement>();
   let hasChosenScreen = false;
   const moreItems = $derived(
@@ -67,7 +69,7 @@
     {#each entries.main.flatMap(withDefinition) as { name, label, hint, key, icon: Icon } (name)}
       <a
         class={['item', { current: current === name }]}
-        href={router.href(name)}
+        href={router.href(name, name === 'drills' && hasServices ? ['services'] : [])}
         aria-current={current === name ? 'page' : undefined}
         data-tip="{hint} (G {key.toUpperCase()})"
       >

@@ -1,4 +1,4 @@
-<!-- Lists the records behind a failure's count of lost or duplicated records. -->
+<!-- Lists the records behind a count of lost or duplicated records, which may add up several failures. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { CountedRecordPage, CountedRecordView } from '../../../../main/contract/counted-records.ts';
@@ -25,7 +25,7 @@
   import RecordTable, { keyOf } from '../../records/RecordTable.svelte';
   import SchemasDialog from '../../records/SchemasDialog.svelte';
 
-  const { runId, count, onclose }: { runId: string; count: Count; onclose: () => void } = $props();
+  const { runIds, count, onclose }: { runIds: readonly string[]; count: Count; onclose: () => void } = $props();
   const { cluster, router, schemas } = getPage();
   const model = getModel();
 
@@ -39,7 +39,7 @@
   let areSchemasOpen = $state(false);
 
   const request = new RequestState<CountedRecordPage>();
-  async function readAll(): Promise<CountedRecordPage> {
+  async function readRun(runId: string): Promise<CountedRecordPage> {
     const input = { runId, client: count.client, measure: count.measure, decoders };
     let all = await cluster.bridge.request('failure.records', input);
     while (all.next !== null) {
@@ -49,8 +49,19 @@
     }
     return all;
   }
+  async function readAll(): Promise<CountedRecordPage> {
+    const pages = await Promise.all(runIds.map(readRun));
+    const records = pages.flatMap((page) => page.records);
+    return {
+      records,
+      next: null,
+      unavailable: records.length > 0 ? null : (pages.find((page) => page.unavailable)?.unavailable ?? null),
+      awaitedBrokerIds: [...new Set(pages.flatMap((page) => page.awaitedBrokerIds))],
+      deletedTopics: [...new Set(pages.flatMap((page) => page.deletedTopics))],
+    };
+  }
   /** Compared by value, so that neither the playhead nor a refresh of the run loads the list again. */
-  const wanted = $derived(JSON.stringify([count, decoders]));
+  const wanted = $derived(JSON.stringify([runIds, count, decoders]));
   const load = (): void => void request.load(readAll());
   $effect(() => {
     void wanted;

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { FailureRun } from '../../../../main/contract/failure-runs.ts';
+  import type { ServiceDrill } from '../../../../main/contract/service-drill.ts';
   import { isRepeatable } from '../../../../main/results/episodes/repeatable-failures.ts';
   import { findRunRecipe } from '../../../../main/results/episodes/writer-cost.ts';
   import { toDisplayableError } from '../../../engine/engine-link.ts';
@@ -29,6 +30,9 @@
   const isInProgress = $derived(run?.result?.isFinal === false || run?.consumerFailure?.isRepaired === false);
   const load = (): void => void request.load(cluster.bridge.request('failure.get', { runId }));
   onMount(load);
+  const drills = new RequestState<readonly ServiceDrill[]>();
+  onMount(() => void drills.load(cluster.bridge.request('serviceDrill.list', {})));
+  const drill = $derived(drills.value?.find(({ failures }) => failures.some(({ runIds }) => runIds.includes(runId))));
   $effect(() => {
     if (run === null || !isInProgress) return;
     const timer = setTimeout(load, refreshIntervalMs);
@@ -71,7 +75,9 @@
   title={run?.title ?? 'Failure'}
   crumbs={[
     { label: 'Drills', href: router.href('drills') },
-    { label: 'Runs', href: router.href('drills', ['runs']) },
+    drill
+      ? { label: 'Your services', href: router.href('drills', ['services', drill.drillId]) }
+      : { label: 'Runs', href: router.href('drills', ['runs']) },
   ]}
 >
   {#snippet facts()}

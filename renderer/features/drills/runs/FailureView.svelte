@@ -34,7 +34,7 @@
 
 {#snippet records()}
   {#key listKey}
-    {#if count}<CountedRecords runId={run.runId} {count} onclose={() => toggleList(listKey)} />{/if}
+    {#if count}<CountedRecords runIds={[run.runId]} {count} onclose={() => toggleList(listKey)} />{/if}
   {/key}
 {/snippet}
 

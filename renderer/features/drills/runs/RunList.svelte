@@ -4,6 +4,7 @@
   import { untrack } from 'svelte';
   import type { ErrorResponse } from '../../../../main/contract/contract.ts';
   import { isFailureRunId } from '../../../../main/contract/failure-runs.ts';
+  import { isServiceDrillId } from '../../../../main/contract/service-drill.ts';
   import { toDisplayableError } from '../../../engine/engine-link.ts';
   import { getPage } from '../../../state/context.ts';
   import { RequestState } from '../../../state/loaded.svelte.ts';
@@ -19,17 +20,20 @@
   import IconButton from '../../../ui/IconButton.svelte';
   import RefusalBox from '../../../ui/RefusalBox.svelte';
   import StateGlyph from '../../../ui/StateGlyph.svelte';
-  import { toDrillRow, toFailureRow, toWhatIfRow, withLiveResult, type RunRow } from './run-rows.ts';
+  import { toDrillRow, toFailureRow, toServiceDrillRow, toWhatIfRow, withLiveResult, type RunRow } from './run-rows.ts';
 
   const { link, cluster, drills, router, workspaces, appPreferences } = getPage();
   const saved = new RequestState<{ readonly rows: readonly RunRow[]; readonly refusals: readonly ErrorResponse[] }>();
   const clusters = $derived(workspaces.list?.workspaces.filter(({ settings }) => settings.kind === 'local') ?? null);
+  let serviceDrillPhase = $state('');
+  $effect(() => cluster.bridge.subscribe('serviceDrill.progress', ({ drill }) => (serviceDrillPhase = drill.phase)));
   /** The list of clusters arrives every second. This text changes only when there may be new runs. */
   const revision = $derived(
     JSON.stringify([
       clusters?.map(({ id, name, state, drilling, figures }) => [id, name, state, drilling, figures?.status]),
       cluster.model?.facts.results?.map(({ startWallMs, isFinal }) => [startWallMs, isFinal]),
       drills.isRunning,
+      serviceDrillPhase,
     ]),
   );
   $effect(() => {
@@ -42,11 +46,16 @@
     const refusals: ErrorResponse[] = [];
     const lists = all.map(async (each) => {
       try {
-        const [{ runs }, failures] = await Promise.all([
+        const [{ runs }, failures, serviceDrills] = await Promise.all([
           link.bridge.request('drill.runs', {}, each.id),
           link.bridge.request('failure.list', {}, each.id),
+          link.bridge.request('serviceDrill.list', {}, each.id),
         ]);
-        return [...runs.map((run) => toDrillRow(run, each)), ...failures.map((run) => toFailureRow(run, each))];
+        return [
+          ...runs.map((run) => toDrillRow(run, each)),
+          ...failures.map((run) => toFailureRow(run, each)),
+          ...serviceDrills.map((drill) => toServiceDrillRow(drill, each)),
+        ];
       } catch (error) {
         const refusal = toDisplayableError(error);
         refusals.push({ ...refusal, message: `the runs of ${each.name} could not be read: ${refusal.message}` });
@@ -64,15 +73,16 @@
   );
 
   function open({ workspace, runId }: RunRow): void {
+    const path = [isServiceDrillId(runId) ? 'services' : 'runs', runId];
     if (workspace === null) router.go('drills', ['what-if'], { branch: runId });
-    else if (workspaces.keyOf(workspace) === workspaces.keyOf(router.route.workspace))
-      router.go('drills', ['runs', runId]);
-    else location.hash = formatRouteHash({ workspace, screen: 'drills', path: ['runs', runId], query: {} });
+    else if (workspaces.keyOf(workspace) === workspaces.keyOf(router.route.workspace)) router.go('drills', path);
+    else location.hash = formatRouteHash({ workspace, screen: 'drills', path, query: {} });
   }
 
   let runToDelete = $state.raw<RunRow | null>(null);
   async function deleteRun({ workspace, runId }: RunRow): Promise<void> {
     if (workspace === null) deleteWhatIf(appPreferences, runId);
+    else if (isServiceDrillId(runId)) await link.bridge.request('serviceDrill.delete', { drillId: runId }, workspace);
     else await link.bridge.request(isFailureRunId(runId) ? 'failure.delete' : 'drill.deleteRun', { runId }, workspace);
     if (clusters) await saved.load(loadRows(clusters));
     runToDelete = null;
@@ -116,7 +126,7 @@
 {/snippet}
 <!-- The bar illustrates the result beside it, so a screen reader skips it. -->
 {#snippet bar(run: RunRow)}
-  <span class="bar" aria-hidden="true">
+  <span class="bar" aria-hidden="true" style:visibility={isServiceDrillId(run.runId) ? 'hidden' : undefined}>
     {#each run.bar as { from, to, kind }, index (index)}
       <span class={kind} style:left="{from * 100}%" style:width="{(to - from) * 100}%"></span>
     {/each}
@@ -156,8 +166,12 @@
   <Dialog bind:open={() => true, () => (runToDelete = null)} title="Delete this run?">
     <DialogForm onsubmit={() => deleteRun(run)} onclose={() => (runToDelete = null)} submit="Delete" danger>
       <p>
-        “{run.title}” of {formatTime(run.startedWallMs)} is deleted permanently, with its result and its replay.
-        {#if isFailureRunId(run.runId)}So is the copy of its lost records.{/if}
+        “{run.title}” of {formatTime(run.startedWallMs)} is deleted permanently, with its result and {isServiceDrillId(
+          run.runId,
+        )
+          ? 'the replays of all its failures'
+          : 'its replay'}.
+        {#if isFailureRunId(run.runId) || isServiceDrillId(run.runId)}So is the copy of its lost records.{/if}
       </p>
       {#if repetitions.length > 0}
         <p>

@@ -45,6 +45,7 @@ function renderList(listShopFailures: () => readonly FailureRunSummary[]) {
     {
       handlers: {
         'drill.runs': () => ({ current: null, runs: drills.shift() ?? [] }),
+        'serviceDrill.list': () => [],
         'failure.delete': deleteFailure,
         'failure.list': () => failures.shift()?.() ?? [],
       },

@@ -3,8 +3,11 @@
 import type { DrillRunSummary } from '../../../../main/contract/drill-views.ts';
 import type { StoredResult } from '../../../../main/contract/episode-views.ts';
 import { toFailureRunId, type FailureRunSummary } from '../../../../main/contract/failure-runs.ts';
+import type { ServiceDrill } from '../../../../main/contract/service-drill.ts';
 import type { SavedWhatIf } from '../../../../main/drills/common/what-if/saved-what-if.ts';
 import { summarizeFailureRun } from '../../../../main/results/words/run-outline.ts';
+import { describeDrill } from '../../../../main/service-drill/common/headline.ts';
+import { judgeDrill } from '../../../../main/service-drill/common/verdict.ts';
 import { findShownRunState, runStateLabels } from '../drill-words.ts';
 
 export type RunRow = FailureRunSummary & {
@@ -46,6 +49,26 @@ export function toDrillRow(run: DrillRunSummary, { id, name }: Cluster): RunRow 
     status: run.status ?? runStateLabels[state],
     hasFailed: state === 'failed',
     where: { cluster: name, temporary: 'temporary cluster', simulation: 'simulated' }[place],
+  };
+}
+
+const verdictLabels = { passed: 'Passed', failed: 'Failed', undecided: 'Undecided' };
+
+/** A drill of the user's services is one row, however many failures it had. */
+export function toServiceDrillRow(drill: ServiceDrill, { id, name }: Cluster): RunRow {
+  const { tone, title } = describeDrill(drill);
+  const verdict = drill.phase === 'over' ? judgeDrill(drill) : null;
+  return {
+    runId: drill.drillId,
+    title: 'Drill of your services',
+    startedWallMs: drill.startedWallMs,
+    summary: title,
+    tone,
+    bar: [],
+    workspace: id,
+    status: verdict === null ? 'Running' : verdictLabels[verdict],
+    hasFailed: verdict === 'failed',
+    where: name,
   };
 }
 

@@ -1,0 +1,165 @@
+<!-- The table of a drill, with a row for each service and a column for each kind of failure. -->
+<script lang="ts">
+  import Check from '@lucide/svelte/icons/check';
+  import type { ComparedDrill } from '../../../../main/contract/service-drill.ts';
+  import { buildDrillTable } from '../../../../main/service-drill/common/table.ts';
+  import { getPage } from '../../../state/context.ts';
+  import { toListKey } from './record-lists.ts';
+
+  type Props = {
+    compared: ComparedDrill;
+    /** Names the list of records that is open. */
+    listKey: string;
+    ontoggle: (listKey: string) => void;
+  };
+  const { compared, listKey, ontoggle }: Props = $props();
+  const { router } = getPage();
+  const { columns, rows } = $derived(buildDrillTable(compared));
+</script>
+
+<div class="panel-surface frame">
+  <table aria-label="Services and failures" style:min-width="{130 + columns.length * 120}px">
+    <thead>
+      <tr>
+        <td class="corner"></td>
+        {#each columns as { kind, title, detail } (kind)}<th scope="col">{title} <small>{detail}</small></th>{/each}
+      </tr>
+    </thead>
+    <tbody>
+      {#each rows as { service, detail, cells } (service.id)}
+        <tr>
+          <th scope="row">{service.name} <small>{detail}</small></th>
+          {#each cells as cell, index (index)}
+            {const column = $derived(columns[index])}
+            <td class={cell.tone}>
+              {#if cell.runId !== null}
+                <a
+                  href={router.href('drills', ['runs', cell.runId])}
+                  aria-label="Open the run: {service.name}, {column?.title}"
+                ></a>
+              {/if}
+              {#if cell.records}
+                {const key = $derived(toListKey(service.id, cell.records.measure, column?.kind))}
+                <button
+                  type="button"
+                  class="text"
+                  aria-expanded={key === listKey}
+                  data-tip="Lists these records"
+                  onclick={() => ontoggle(key)}
+                >
+                  {cell.text}
+                </button>
+              {:else}
+                <span class="text">
+                  {#if cell.tone === 'unharmed'}<Check size={13} />{/if}{cell.text}
+                </span>
+              {/if}
+              {#if cell.detail}<small>{cell.detail}</small>{/if}
+            </td>
+          {/each}
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+</div>
+
+<style>
+  .frame {
+    flex: none;
+    padding: 4px 10px 10px;
+    overflow-x: auto;
+  }
+  table {
+    width: 100%;
+    border-collapse: separate;
+    border-spacing: 6px;
+    table-layout: fixed;
+  }
+  .corner {
+    width: 20%;
+  }
+  th {
+    font-weight: 600;
+    text-align: left;
+    overflow-wrap: anywhere;
+  }
+  tbody :is(th, .text) {
+    font-size: var(--size-heading);
+  }
+  thead th {
+    padding: 2px 10px 4px;
+    font-weight: 550;
+    color: var(--text-2);
+    vertical-align: top;
+  }
+  small {
+    display: block;
+    font-size: var(--size-table);
+    font-weight: 400;
+    color: var(--text-2);
+  }
+  tbody td {
+    position: relative;
+    height: 56px;
+    padding: 4px 10px;
+    border-radius: var(--radius-control);
+    background: var(--surface-2);
+  }
+  /* The link covers its cell, and lies below the button that lists the records. */
+  a {
+    position: absolute;
+    inset: 0;
+    border-radius: inherit;
+  }
+  a:hover {
+    box-shadow: inset 0 0 0 1px var(--line-strong);
+  }
+  button {
+    position: relative;
+    min-height: 24px;
+    padding: 0;
+    text-align: left;
+    cursor: pointer;
+  }
+  button::after {
+    content: '▸' / '';
+    margin-left: 2px;
+  }
+  button[aria-expanded='true']::after {
+    content: '▾' / '';
+  }
+  button:hover {
+    text-decoration: underline;
+  }
+  .text > :global(svg) {
+    display: inline;
+    margin-right: 4px;
+    color: var(--ok-text);
+    vertical-align: -1px;
+  }
+  :is(.unharmed, .muted) .text {
+    color: var(--text-2);
+  }
+  :is(.lost, .degraded, .improved) .text {
+    font-weight: 600;
+  }
+  .improved .text {
+    color: var(--ok-text);
+  }
+  tbody .lost {
+    background: var(--lost-soft);
+    color: var(--lost-text);
+  }
+  tbody .degraded {
+    background: var(--degraded-soft);
+    color: var(--degraded-text);
+  }
+  tbody .running {
+    background: var(--accent-soft);
+    color: var(--accent-text);
+  }
+  tbody .pending {
+    border: 1px dashed var(--line-strong);
+    background: none;
+  }
+</style>

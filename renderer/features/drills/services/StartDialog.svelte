@@ -1,0 +1,50 @@
+<!-- Confirms a drill of the user's services. It names the services, the duration, and the producers that can lose records. -->
+<script lang="ts">
+  import { canLoseRecords } from '../../../../main/contract/service-drill.ts';
+  import { describePlan } from '../../../../main/service-drill/common/headline.ts';
+  import { getPage } from '../../../state/context.ts';
+  import { pollWhileVisible } from '../../../state/polled.svelte.ts';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import DialogForm from '../../../ui/DialogForm.svelte';
+  import FormWarning from '../../../ui/FormWarning.svelte';
+  import RefusalBox from '../../../ui/RefusalBox.svelte';
+
+  const { onstarted, onclose }: { onstarted: () => void; onclose: () => void } = $props();
+  const { cluster } = getPage();
+  const request = pollWhileVisible(() => cluster.bridge.request('serviceDrill.plan', {}));
+  const plan = $derived(request.value);
+
+  async function start(): Promise<void> {
+    const confirmed = plan?.drill.services.filter(canLoseRecords).map(({ name }) => name) ?? [];
+    try {
+      await cluster.bridge.request('serviceDrill.start', { confirmed });
+    } catch (error) {
+      // The plan may have changed since it was shown.
+      void request.reload();
+      throw error;
+    }
+    onstarted();
+  }
+</script>
+
+<Dialog bind:open={() => true, onclose} title="Drill your services?" width={540}>
+  <DialogForm
+    onsubmit={start}
+    {onclose}
+    submit="Start the drill"
+    submitting="Starting…"
+    disabled={plan === null || plan.obstacles.length > 0}
+  >
+    {#if request.refusal}<RefusalBox refusal={request.refusal} onretry={request.reload} />{/if}
+    {#if plan === null}
+      {#if request.refusal === null}<p>Looking for your services…</p>{/if}
+    {:else if plan.obstacles.length > 0}
+      {#each plan.obstacles as obstacle, index (index)}<FormWarning>{obstacle}</FormWarning>{/each}
+    {:else}
+      {const { summary, risk } = $derived(describePlan(plan.drill))}
+      <p>{summary}</p>
+      {#if risk}<FormWarning>{risk}</FormWarning>{/if}
+      <p class="note">The brokers of this cluster really fail. Each is repaired before the next, or when you stop.</p>
+    {/if}
+  </DialogForm>
+</Dialog>

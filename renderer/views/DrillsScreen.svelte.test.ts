@@ -1,0 +1,148 @@
+import { screen, waitFor, within } from '@testing-library/svelte';
+import { expect, test } from 'vitest';
+import type { ServiceDrill } from '../../main/contract/service-drill.ts';
+import { failedDrill, plannedDrill, runningDrill } from '../features/drills/services/service-drill.test-data.ts';
+import { buildTestTopicView, buildTestWorkspaceList } from '../state/fixtures.test-data.ts';
+import { refuse, type FakeHandlers } from '../testing/fake-engine.ts';
+import { renderOnPage } from '../testing/render-on-page.ts';
+import DrillsScreen from './DrillsScreen.svelte';
+
+type Options = { handlers?: FakeHandlers; hash?: string; state?: 'running' | 'stopped' };
+
+/** `drills` are the cluster's drills, newest first. The test may change the array. */
+function renderDrills(
+  drills: ServiceDrill[],
+  { handlers, hash = '#/drills/services', state = 'running' }: Options = {},
+) {
+  return renderOnPage(
+    DrillsScreen,
+    {},
+    {
+      hash,
+      cluster: { topics: [buildTestTopicView('orders', 1), buildTestTopicView('_schemas', 1, true)] },
+      prepare: ({ workspaces }) => (workspaces.list = buildTestWorkspaceList({ home: state })),
+      handlers: {
+        'drill.list': () => [],
+        'drill.runs': () => ({ current: null, runs: [] }),
+        'userDrills.list': () => ({ drills: [], problems: [], directory: null }),
+        'serviceDrill.list': () => drills,
+        'serviceDrill.get': ({ drillId }) => ({
+          drill: drills.find((each) => each.drillId === drillId) ?? refuse('UNKNOWN_RUN', 'there is no such drill'),
+          previous: null,
+        }),
+        'serviceDrill.plan': () => ({ drill: plannedDrill, obstacles: [] }),
+        ...handlers,
+      },
+    },
+  );
+}
+
+const findButton = (name: string | RegExp) => screen.findByRole<HTMLButtonElement>('button', { name });
+const readVerdict = (): string => screen.getByRole('region', { name: 'Verdict' }).textContent;
+async function readCells(service: string): Promise<string[]> {
+  const row = await screen.findByRole('row', { name: new RegExp(`^${service}`) });
+  return within(row)
+    .getAllByRole('cell')
+    .map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim());
+}
+
+test('before the first drill the cells are empty, and the start confirms the services that can lose records', async () => {
+  const drills: ServiceDrill[] = [];
+  const start = () => ({ drill: drills[drills.unshift(plannedDrill) - 1] ?? plannedDrill, previous: null });
+  const { user, engine } = renderDrills(drills, { handlers: { 'serviceDrill.start': start } });
+  expect(await readCells('OrderService')).toEqual(['', '', '', '']);
+  await user.click(await findButton('Drill my services…'));
+  await screen.findByText('OrderService can lose records that it writes to orders.');
+  expect(engine.inputsOf('serviceDrill.start')).toEqual([]);
+  await user.click(await findButton('Start the drill'));
+  await findButton('Stop and repair');
+  expect(engine.inputsOf('serviceDrill.start')).toEqual([{ confirmed: ['OrderService'] }]);
+  expect(location.hash).toBe('#/drills/services');
+});
+
+test('an unfit cluster is named, and the drill cannot start', async () => {
+  const plan = () => ({ drill: plannedDrill, obstacles: ['The cluster has only one broker.'] });
+  renderDrills([], { hash: '#/drills/services?start=yes', handlers: { 'serviceDrill.plan': plan } });
+  await within(await screen.findByRole('dialog')).findByText('The cluster has only one broker.');
+  expect((await findButton('Start the drill')).disabled).toBe(true);
+});
+
+test('progress fills the cells, compares them with the previous drill, and can be stopped', async () => {
+  const drills = [failedDrill];
+  const stop = () => (drills.unshift({ ...runningDrill, phase: 'over', problem: 'The drill was stopped.' }), null);
+  const { user, engine } = renderDrills(drills, { handlers: { 'serviceDrill.stop': stop } });
+  await findButton('Drill again…');
+  engine.push('serviceDrill.progress', { drill: runningDrill, previous: failedDrill });
+  await screen.findByRole('region', { name: 'Brokers and partitions' });
+  expect((await readCells('OrderService')).slice(2)).toEqual(['Nothing lost, was 99 waited 15.6 s', 'Running…']);
+  await user.click(await findButton('Stop and repair'));
+  await waitFor(() => expect(readVerdict()).toContain('The drill was stopped.'));
+});
+
+test('the result names the profile, and each cell opens its run', async () => {
+  renderDrills([failedDrill]);
+  expect(await readCells('audit')).toEqual(Array(4).fill('Not tested no traffic'));
+  expect(readVerdict()).toMatch(/2 of your services lose records.*4 m 40 s.*short timeouts/s);
+  const link = screen.getByRole('link', { name: 'Open the run: notifier, A broker crashes' });
+  expect(link.getAttribute('href')).toBe('#/drills/runs/failure.1');
+});
+
+test('a count of lost records lists those of all its runs', async () => {
+  const page = { records: [], next: null, unavailable: null, awaitedBrokerIds: [], deletedTopics: [] };
+  const { user, engine } = renderDrills([failedDrill], { handlers: { 'failure.records': () => page } });
+  await user.click(await findButton(/^101 lost/));
+  await screen.findByText('0 of 101 lost records');
+  const requested = engine.inputsOf('failure.records').map(({ runId, client }) => `${runId} ${client}`);
+  expect(new Set(requested)).toEqual(new Set(['failure.3 OrderService', 'failure.4 OrderService']));
+});
+
+test('a cell lists the inputs of its failures, and What to change lists all of them', async () => {
+  const { user } = renderDrills([failedDrill]);
+  const countRows = async () =>
+    Number((await screen.findByRole('grid', { name: 'Inputs' })).getAttribute('aria-rowcount')) - 1;
+  await user.click(await findButton('Show the 11 inputs'));
+  expect(await countRows()).toBe(11);
+  await user.click(await findButton(/^4 without a result/));
+  await screen.findByText('4 inputs without a result');
+  expect(await countRows()).toBe(4);
+});
+
+test('Show the fix opens the producer, and the command for CI names the tested services', async () => {
+  const { user } = renderDrills([failedDrill]);
+  await user.click(await findButton('Run it in CI'));
+  await screen.findByText(/--service OrderService --service payment_service --service notifier --junit/);
+  await user.keyboard('{Escape}');
+  await user.click(await findButton('Show the fix'));
+  expect(location.hash).toBe('#/producers?producer=OrderService&topic=orders');
+});
+
+test('a drill that cannot be read is an error, and not an empty table', async () => {
+  renderDrills([failedDrill], { hash: '#/drills/services/services.1' });
+  await screen.findByText(/there is no such drill/i);
+  expect(screen.queryByRole('table')).toBeNull();
+});
+
+test('the last line opens the other tools', async () => {
+  const { user } = renderDrills([failedDrill]);
+  await user.click(await findButton('Predict the loss of a broker or rack'));
+  expect(location.hash).toBe('#/check?tab=what-if');
+});
+
+test('a stopped cluster shows its last result, and starts nothing', async () => {
+  renderDrills([failedDrill], { state: 'stopped', hash: '#/drills/services?start=yes' });
+  expect((await readCells('OrderService'))[2]).toBe('99 lost');
+  for (const name of ['Drill again…', /^Crash a program/, /^Find what breaks/, /^Predict/])
+    expect((await findButton(name)).disabled).toBe(true);
+  expect(screen.queryByRole('dialog')).toBeNull();
+});
+
+test('Runs has one entry for a drill, which is deleted as a whole', async () => {
+  const drills = [failedDrill];
+  const handlers = { 'failure.list': () => [], 'serviceDrill.delete': () => (drills.pop(), null) };
+  const { user, engine } = renderDrills(drills, { hash: '#/drills/runs', handlers });
+  await screen.findByRole('row', { name: /^Drill of your services.*Failed.*2 of your services lose records/ });
+  await user.click(await findButton('Delete this run…'));
+  await user.click(await findButton('Delete'));
+  await screen.findByText('No runs yet');
+  expect(engine.inputsOf('serviceDrill.delete')).toEqual([{ drillId: failedDrill.drillId }]);
+});
