@@ -52,6 +52,8 @@ export type OffsetResetPlan = {
    * allows a reset.
    */
   readonly blocked: string | null;
+  /** The number of members that the reset first removes, because the processes of all of them have exited. */
+  readonly exitedMembers?: number;
 };
 
 export type OffsetResetResult = {

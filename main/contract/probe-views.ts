@@ -269,6 +269,8 @@ export type ProbeProgress = {
   readonly planned: number;
   /** How long the decisive moments need. It is set after the undisturbed run, and changes if they no longer fit. */
   readonly estimate?: string;
+  /** Set while the program has been running for some seconds without connecting to the cluster. */
+  readonly warning?: string;
   readonly text: string;
 };
 

@@ -33,6 +33,7 @@ import { OpenTransactionAborter } from './open-transactions.ts';
 import { combineFaultAttempts, needsAnotherAttempt, type FaultAttemptContext } from './fault-attempts.ts';
 import { buildFindings, hasProducerWithoutAcksAll } from './diagnose-cause.ts';
 import { findClientChurn } from './client-churn.ts';
+import { ConnectionWatch } from './connection-watch.ts';
 import { FaultSearch } from './fault-search.ts';
 import { findUnrepeatedApis, isMandatoryFault, isUrgentFault, listFaultsToInject } from './select-faults.ts';
 import { explainWarnings } from './warnings.ts';
@@ -95,6 +96,7 @@ export class ProbeRun {
   readonly #trials: Trial[] = [];
   readonly #firstLines: string[] = [];
   readonly #aborter = new OpenTransactionAborter();
+  readonly #connection = new ConnectionWatch((progress) => this.#options.onProgress?.(progress));
   #isAborted = false;
   /** The wall-clock time at which the program's results were last checked. */
   #polledMs = 0;
@@ -141,6 +143,7 @@ export class ProbeRun {
         if (this.#isAborted || !this.#hasTime) throw new ProbeAborted();
         this.#polledMs = world.runtime.clock.wallMs();
         this.#aborter.poll(program);
+        this.#connection.poll(program, world.runtime.clock.wallMs());
         options.observer?.poll(program);
       },
     });
@@ -439,9 +442,9 @@ export class ProbeRun {
     const limit = formatTimeLimit(Math.max(defaultProbeMs, 2 * this.#options.forMs));
     const text = `time ran out before the program was disturbed: use --for ${limit}`;
     const program = this.#program;
-    return program.isWorking
-      ? text
-      : `${text}\n${messageWithAdvice(explainWhyProgramNotReady(program, this.#elapsedMs, null))}`;
+    if (program.isWorking) return text;
+    const reason = messageWithAdvice(explainWhyProgramNotReady(program, this.#elapsedMs, null));
+    return this.#connection.isOverdue ? reason : `${text}\n${reason}`;
   }
 
   /** Finds out whether the program reorders or exits regardless of the cluster, so that it gets no warning for that. */

@@ -17,18 +17,40 @@ const recordCauses: ReadonlySet<GroupStatusCause> = new Set([
   'last-record',
 ]);
 
-function hasOtherCause({ status, diagnosis, judgment }: GroupView): boolean {
+/** Whether no consumer of the group is running. A member that has crashed stays until its session expires. */
+export const isDown = ({ members, areMembersHidden }: GroupView): boolean =>
+  areMembersHidden !== true &&
+  members.every(({ exitedMs, disconnectedMs }) => (exitedMs ?? disconnectedMs) !== undefined);
+
+/** A consumer that crashes and restarts waits for its own earlier member, whatever made it crash. */
+const isCrashing = ({ trouble, diagnosis }: GroupView): boolean =>
+  trouble?.kind === 'exited' || trouble?.kind === 'restarting' || diagnosis?.cause === 'deadMember';
+
+const isStuck = (group: GroupView): boolean => group.status === 'stalled' || isDown(group) || isCrashing(group);
+
+/** Whether one bad record can explain the group's present trouble. A group that was stopped long ago has none. */
+export function mayBeStoppedByRecord(group: GroupView): boolean {
+  const { trouble, status, protocolType } = group;
+  const hasTrouble = trouble !== undefined || status === 'stalled';
+  return hasTrouble && protocolType !== 'share' && isStuck(group) && !hasOtherCause(group);
+}
+
+function hasOtherCause(group: GroupView): boolean {
+  const { status, diagnosis, judgment } = group;
+  if (isCrashing(group) || (isDown(group) && diagnosis === undefined)) return false;
   if (diagnosis !== undefined && diagnosis.cause !== 'idleMembers') return true;
   return status === 'stalled' && (judgment === undefined || judgment.isHeldBack || !recordCauses.has(judgment.cause));
 }
 
-/** Returns the parameters that a link from a group to the records of a partition adds, if the group is stalled there. */
+/** Returns the parameters that a link from a group to the records of a partition adds, if the group is stuck there. */
 export function queryForStall(group: GroupView, { topic, partition }: Omit<RecordPosition, 'offset'>): RouteQuery {
-  if (group.status !== 'stalled' || group.protocolType === 'share' || hasOtherCause(group)) return {};
+  if (!isStuck(group) || group.protocolType === 'share' || hasOtherCause(group)) return {};
   const name = partitionName(topic, partition);
   const subject = group.judgment?.subject;
   const isListComplete = subject?.partitions.length === subject?.partitionCount && subject?.otherPartitionCount === 0;
-  return isListComplete && !subject.partitions.includes(name) ? {} : { group: group.groupId, stalled: name };
+  return isListComplete && !isDown(group) && !isCrashing(group) && !subject.partitions.includes(name)
+    ? {}
+    : { group: group.groupId, stalled: name };
 }
 
 /**
@@ -43,9 +65,8 @@ export function findStalledGroup(
   if (query['stalled'] !== partitionName(topic, partition)) return null;
   const group = groups.find(({ groupId }) => groupId === query['group']);
   if (group === undefined || hasOtherCause(group)) return null;
-  const isStuck = group.status === 'stalled' || group.members.length === 0;
   const position = group.partitions.find((each) => each.topic === topic && each.partition === partition);
-  return isStuck && position !== undefined && offset >= (position.committedOffset ?? 0) ? group : null;
+  return isStuck(group) && offset >= (position?.committedOffset ?? 0) ? group : null;
 }
 
 /** The query of a group's page that opens the reset for skipping this record. */

@@ -36,7 +36,7 @@ test('Services shows a producer that has disconnected, links to its pages, and m
   const pill = map.getByRole('group', { name: 'Topics' }).getByRole('link');
   const bar = page.getByRole('region', { name: 'Selected service' });
   await map.getByRole('button', { name: /^dead-letter-writer/ }).click();
-  await expect(bar).toContainText('Writes orders.DLT with acks=all');
+  await expect(bar).toContainText(/Writes\s*orders\.DLT, with acks=all/);
   await expect(bar.getByRole('link', { name: /^Show the/ })).toBeVisible();
   await map.getByRole('button', { name: /lag 1/i }).click();
   await expect(bar.getByRole('link', { name: 'group repair' })).toBeVisible();

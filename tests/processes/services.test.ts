@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { listServiceWrites, nameWriter } from '../../main/contract/service-views.ts';
 import { Engine } from '../../main/host/local-cluster/engine.ts';
@@ -51,4 +52,29 @@ test('programs that share a default client id appear by name, also after an exit
   checkout.kill('SIGKILL');
   await waitForProcesses({ checkout: [], fraud: [fraud.pid] });
   await waitForProcesses({ checkout: [start('checkout.cjs').pid], fraud: [fraud.pid] });
+});
+
+test('a reset of offsets removes a member whose process has exited, but never a living one', async () => {
+  const directory = createTemporaryDirectory();
+  const firstTopics = { topics: [{ name: 'orders', partitions: 1 }] };
+  const location = { dataDir: join(directory.path, 'data'), ephemeral: true, port: 0, brokerScript };
+  const engine = await Engine.prepare({ ...location, brokers: 1, firstTopics });
+  onTestFinished(() => engine.stop().finally(directory.remove));
+  await engine.start();
+  const script = fileURLToPath(new URL('killed-consumer.mjs', import.meta.url));
+  const consumer = spawn(process.execPath, [script, engine.view().bootstrap], { stdio: 'ignore' });
+  onTestFinished(() => void consumer.kill('SIGKILL'));
+  const { handlers } = engine.api();
+  const input = { groupId: 'restarted', topic: 'orders', partitions: null, target: { to: 'latest' } } as const;
+  await eventually('the member has a service', async () => {
+    const group = (await handlers['cluster.snapshot']({})).view.groups.find(({ groupId }) => groupId === 'restarted');
+    return group?.state === 'Stable' && group.members[0]?.service !== undefined;
+  });
+  await expect(handlers['groups.reset'](input)).rejects.toMatchObject({ code: 'NON_EMPTY_GROUP' });
+
+  consumer.kill('SIGKILL');
+  await eventually('the exit is known', async () => (await handlers['groups.previewReset'](input)).exitedMembers === 1);
+  expect((await handlers['groups.describe'](input)).members).toHaveLength(1);
+  expect((await handlers['groups.reset'](input)).rows).toMatchObject([{ after: 0, error: null }]);
+  expect((await handlers['groups.describe'](input)).state).toBe('Empty');
 });

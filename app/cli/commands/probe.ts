@@ -60,7 +60,8 @@ export async function run(args: string[]): Promise<number> {
     engine,
     controllers,
     onEngineProgress: printEngineProgress,
-    onProgress: ({ estimate }) => {
+    onProgress: ({ estimate, warning }) => {
+      if (warning !== undefined) console.error(warning);
       if (estimate !== printedEstimate) console.error(estimate);
       printedEstimate = estimate;
     },

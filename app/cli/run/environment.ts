@@ -7,35 +7,6 @@ import { cliScript, readEnvironmentVariable } from '../options.ts';
 import { UsageError } from '../usage.ts';
 import type { ReadyCluster } from './cluster-process.ts';
 
-/** Quarkus reads the first one, and then starts no broker of its own. */
-const bootstrapVariables = [
-  'KAFKA_BOOTSTRAP_SERVERS',
-  'SPRING_KAFKA_BOOTSTRAP_SERVERS',
-  'SPRING_CLOUD_STREAM_KAFKA_BINDER_BROKERS',
-];
-const registryVariables = [
-  'SCHEMA_REGISTRY_URL',
-  'SPRING_KAFKA_PROPERTIES_SCHEMA_REGISTRY_URL',
-  'MP_MESSAGING_CONNECTOR_SMALLRYE_KAFKA_SCHEMA_REGISTRY_URL',
-];
-/**
- * Variables for the narrower keys, which would win over the general ones if the user's file sets them. Each follows the
- * variable that it overrides, so that a value from `--env` reaches every client. A variable precedes its followers.
- */
-const narrowerVariables: readonly (readonly [name: string, follows: string])[] = [
-  ['MP_MESSAGING_CONNECTOR_SMALLRYE_KAFKA_BOOTSTRAP_SERVERS', 'KAFKA_BOOTSTRAP_SERVERS'],
-  ['SPRING_CLOUD_STREAM_KAFKA_STREAMS_BINDER_BROKERS', 'SPRING_KAFKA_BOOTSTRAP_SERVERS'],
-  ['SPRING_KAFKA_PROPERTIES_BOOTSTRAP_SERVERS', 'SPRING_KAFKA_BOOTSTRAP_SERVERS'],
-  ['SPRING_KAFKA_ADMIN_PROPERTIES_BOOTSTRAP_SERVERS', 'SPRING_KAFKA_PROPERTIES_BOOTSTRAP_SERVERS'],
-  ...['SPRING_KAFKA_PRODUCER', 'SPRING_KAFKA_CONSUMER', 'SPRING_KAFKA_STREAMS'].flatMap(
-    (client) =>
-      [
-        [`${client}_BOOTSTRAP_SERVERS`, 'SPRING_KAFKA_PROPERTIES_BOOTSTRAP_SERVERS'],
-        [`${client}_PROPERTIES_BOOTSTRAP_SERVERS`, `${client}_BOOTSTRAP_SERVERS`],
-        [`${client}_PROPERTIES_SCHEMA_REGISTRY_URL`, 'SPRING_KAFKA_PROPERTIES_SCHEMA_REGISTRY_URL'],
-      ] as const,
-  ),
-];
 const listenerOptions = new Map([
   ['secured', '--user, --sasl or --tls'],
   ['external', '--advertise'],
@@ -50,10 +21,6 @@ export function bindCommandToCluster(
   freePort: number,
 ): { readonly command: readonly string[]; readonly env: NodeJS.ProcessEnv } {
   const { bootstrap, schemaRegistryUrl: registry, securedBootstrap: secured, externalBootstrap: external } = cluster;
-  const addresses = Object.fromEntries([
-    ...bootstrapVariables.map((name) => [name, bootstrap] as const),
-    ...registryVariables.flatMap((name) => (registry === null ? [] : [[name, registry] as const])),
-  ]);
   // Each placeholder is also a variable, so `data` becomes the HIGHWATER_DATA that other commands read.
   const values = { bootstrap, data: cluster.dataDir, port: String(freePort), instance: '1' };
   const optional = { ...(registry && { registry }), ...(secured && { secured }), ...(external && { external }) };
@@ -61,9 +28,7 @@ export function bindCommandToCluster(
     const option = listenerOptions.get(name);
     if (option !== undefined && !(name in optional)) throw new UsageError(`{${name}} has no value without ${option}`);
   }
-  const chosen: Record<string, string> = { ...addresses, ...env };
-  for (const [name, follows] of narrowerVariables) if (chosen[follows] !== undefined) chosen[name] ??= chosen[follows];
-  const built = buildCommand(command, { env: chosen, directory: null }, { ...values, ...optional });
+  const built = buildCommand(command, { env, directory: null }, { ...values, ...optional });
   // HIGHWATER_CLUSTER would take precedence over HIGHWATER_DATA, and may name a real cluster. The other variables that
   // are dropped come from an enclosing `highwater run`.
   const inherited = Object.entries(process.env).filter(

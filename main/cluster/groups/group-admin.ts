@@ -32,6 +32,16 @@ type GroupHandlers = Pick<
   | 'groups.undoOffsetChange'
 >;
 
+type GroupKnowledge = {
+  /** Returns whether ACLs may hide topics, and their offsets, from the login. */
+  readonly mayHideTopics?: () => boolean;
+  /** Returns whether a member's process is known to have exited, and its connections are closed. */
+  readonly isMemberGone?: (memberId: string) => boolean;
+};
+
+/** `exited` is empty unless the group has members, and the processes of all of them are gone. */
+type ResetObstacle = { readonly blocked: string | null; readonly exited: GroupDetail['members'] };
+
 export class GroupAdmin {
   readonly ownCommits = new OwnCommits();
   readonly #client: ClusterClient;
@@ -39,10 +49,11 @@ export class GroupAdmin {
   readonly #coordinator: GroupCoordinatorClient;
   readonly #undo: OffsetUndoHistory;
   readonly #mayHideTopics: () => boolean;
+  readonly #isMemberGone: (memberId: string) => boolean;
 
-  /** `mayHideTopics` returns whether ACLs may hide topics, and their offsets, from the login. */
-  constructor(client: ClusterClient, clock: Clock, store: OffsetChangeStore, mayHideTopics = () => false) {
-    this.#mayHideTopics = mayHideTopics;
+  constructor(client: ClusterClient, clock: Clock, store: OffsetChangeStore, knowledge: GroupKnowledge = {}) {
+    this.#mayHideTopics = knowledge.mayHideTopics ?? (() => false);
+    this.#isMemberGone = knowledge.isMemberGone ?? (() => false);
     this.#client = client;
     this.#clock = clock;
     this.#coordinator = new GroupCoordinatorClient(client, clock);
@@ -79,24 +90,28 @@ export class GroupAdmin {
 
   async previewReset(input: OffsetResetInput): Promise<OffsetResetPlan> {
     const committed = await this.#coordinator.fetchCommittedOffsets(input.groupId);
-    const [partitions, blocked] = [
+    const [partitions, { blocked, exited }] = [
       await this.#fetchOffsetsForReset(input, committed),
-      await this.#findResetBlocker(input.groupId),
+      await this.#findResetObstacle(input.groupId),
     ];
-    return planOffsetReset(partitions, input.target, blocked);
+    const plan = planOffsetReset(partitions, input.target, blocked);
+    return exited.length === 0 ? plan : { ...plan, exitedMembers: exited.length };
   }
 
   async reset(input: OffsetResetInput, previewed?: Previewed['offsets']): Promise<OffsetResetResult> {
     const { groupId } = input;
     const committed = await this.#coordinator.fetchCommittedOffsets(groupId);
     const partitions = await this.#fetchOffsetsForReset(input, committed);
-    const blocked = await this.#findResetBlocker(groupId);
-    if (blocked !== null) throw new ClusterError('NON_EMPTY_GROUP', blocked, 'stop its members first');
+    const exited = await this.#requireResettable(groupId);
     const rows =
       previewed === undefined
         ? planOffsetReset(partitions, input.target, null).rows
         : planPreviewedReset(partitions, previewed);
     if (rows.length === 0) throw new ClusterError('NOTHING_TO_RESET', 'no partition matches the selection');
+    if (exited.length > 0) {
+      await this.#coordinator.removeMembers(groupId, exited, 'its process has exited, and the offsets are being reset');
+      await this.#requireResettable(groupId);
+    }
     const change = this.#undo.recordChange(groupId, 'reset', committed, rows);
     const offsets = rows.map(({ topic, partition, after }) => {
       return { topic, partition, committedOffset: after, committedLeaderEpoch: -1, metadata: '' };
@@ -138,23 +153,26 @@ export class GroupAdmin {
     return describeGroup(this.#client, this.#coordinator, groupId);
   }
 
-  /**
-   * Returns a message that explains why the group's offsets cannot be reset, or null if they can. For an active group,
-   * the wording follows kafka-consumer-groups.
-   */
-  async #findResetBlocker(groupId: string): Promise<string | null> {
+  /** Returns the members that must be removed before a reset. Throws ClusterError if the group is active. */
+  async #requireResettable(groupId: string): Promise<ResetObstacle['exited']> {
+    const { blocked, exited } = await this.#findResetObstacle(groupId);
+    if (blocked !== null) throw new ClusterError('NON_EMPTY_GROUP', blocked, 'stop its members first');
+    return exited;
+  }
+
+  async #findResetObstacle(groupId: string): Promise<ResetObstacle> {
     const group = await this.#describe(groupId).catch((error: unknown) => {
       if (error instanceof ClusterError && error.code === 'GROUP_ID_NOT_FOUND') return null;
       throw error;
     });
     // Committing offsets creates a group that does not exist.
-    if (group === null) return null;
-    const { type, state, members } = group;
-    if (type === 'share') return `Group '${groupId}' is a share group: it commits no offsets that could be reset`;
-    if (state === 'Empty' || state === 'Dead') return null;
-    const names =
-      group.areMembersHidden === true ? 'hidden from this login' : members.map((member) => member.clientId).join(', ');
-    return `Assignments can only be reset if the group '${groupId}' is inactive, but the current state is ${state} (members: ${names})`;
+    if (group === null) return { blocked: null, exited: [] };
+    const { type, members } = group;
+    // LeaveGroup does not serve share groups and streams groups.
+    const canRemove = (type === 'classic' || type === 'consumer') && members.length > 0;
+    if (canRemove && members.every(({ memberId }) => this.#isMemberGone(memberId)))
+      return { blocked: null, exited: members };
+    return { blocked: describeResetBlocker(group), exited: [] };
   }
 
   async #fetchOffsetsForReset(
@@ -201,6 +219,18 @@ export class GroupAdmin {
     for (const { errorCode } of listed) requireGroupOk(errorCode);
     return new Map(listed.map(({ topic, partition, offset }) => [partitionName(topic, partition), offset]));
   }
+}
+
+/**
+ * Returns a message that explains why the group's offsets cannot be reset, or null if they can. For an active group, the
+ * wording follows kafka-consumer-groups.
+ */
+function describeResetBlocker({ groupId, type, state, members, areMembersHidden }: GroupDetail): string | null {
+  if (type === 'share') return `Group '${groupId}' is a share group: it commits no offsets that could be reset`;
+  if (state === 'Empty' || state === 'Dead') return null;
+  const names =
+    areMembersHidden === true ? 'hidden from this login' : members.map((member) => member.clientId).join(', ');
+  return `Assignments can only be reset if the group '${groupId}' is inactive, but the current state is ${state} (members: ${names})`;
 }
 
 function toRefusedGroup({ groupId, error }: DeletionFailure): RefusedGroup {

@@ -1,9 +1,11 @@
 // Sends requests to a group's coordinator, with retries that cover a coordinator change.
 
+import type { GroupMemberDetail } from '../../contract/group-views.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { RequestBody } from '../../wire/net/rpc-client.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
+import { leaveGroupApi } from '../../wire/protocol/messages/leave-group.ts';
 import { offsetCommitApi } from '../../wire/protocol/messages/offset-commit.ts';
 import { offsetDeleteApi } from '../../wire/protocol/messages/offset-delete.ts';
 import { offsetFetchApi, type OffsetFetchResponse } from '../../wire/protocol/messages/offset-fetch.ts';
@@ -124,6 +126,16 @@ export class GroupCoordinatorClient {
       const topicResponse = findTopicInResponse(response.topics, { name: topic, topicId: topicIds.get(topic) });
       return topicResponse?.partitions.find((each) => each.partitionIndex === partition)?.errorCode ?? -1;
     });
+  }
+
+  /**
+   * Removes members without waiting for their sessions to expire. A static member is named by its member id too, so that
+   * a process that has taken over its instance id stays. The caller must check the group's state afterwards.
+   */
+  async removeMembers(groupId: string, members: readonly GroupMemberDetail[], reason: string): Promise<void> {
+    const leaving = members.map(({ memberId, instanceId }) => ({ memberId, groupInstanceId: instanceId, reason }));
+    const { errorCode } = await this.send(groupId, leaveGroupApi, { groupId, members: leaving }, (each) => each);
+    if (errorCode !== ErrorCode.UNKNOWN_MEMBER_ID) requireGroupOk(errorCode);
   }
 
   /** Returns one error code per partition, in input order. */

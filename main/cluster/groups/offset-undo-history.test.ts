@@ -30,7 +30,12 @@ function recreateAdmin(mayHideTopics = false): void {
     if (isDiskFull) throw new DiskError('no-space', 'offsets.json', 'no space left');
     stored = changes;
   };
-  admin = new GroupAdmin(client, runtime.clock, { read: () => stored, write }, () => mayHideTopics).handlers();
+  admin = new GroupAdmin(
+    client,
+    runtime.clock,
+    { read: () => stored, write },
+    { mayHideTopics: () => mayHideTopics },
+  ).handlers();
 }
 
 async function createTopic(name: string): Promise<void> {

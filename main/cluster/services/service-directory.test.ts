@@ -184,3 +184,13 @@ test('running services come first, and a finished command comes last', () => {
     ['kcat', true],
   ]);
 });
+
+test('a member is gone only once its process has exited and its connections are closed', () => {
+  const { directory, connect, exit } = setUp();
+  const connection = connect(1, 'shop/payments', 'rdkafka', { groupIds: ['payments'], memberId: 'known' });
+  connect('hidden', null, 'rdkafka', { groupIds: ['payments'], memberId: 'hidden' });
+  exit(connection);
+  expect(directory.isMemberGone('known')).toBe(false);
+  directory.closeConnectionsOf(1);
+  expect(['known', 'hidden', 'unseen'].map((id) => directory.isMemberGone(id))).toEqual([true, false, false]);
+});

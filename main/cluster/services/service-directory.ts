@@ -147,6 +147,13 @@ export class ServiceDirectory {
     return { ...serviceField(client), ...(exitedMs !== null && { exitedMs }) };
   }
 
+  /** Whether a member's process is known to be gone. A child may have inherited its sockets, so those must be closed. */
+  isMemberGone(memberId: string): boolean {
+    const connection = this.#memberConnections.get(memberId);
+    const process = connection === undefined ? undefined : findProcessClient(connection)?.process;
+    return process !== undefined && process.exitedMs !== null && process.openConnections === 0;
+  }
+
   /** Returns the groups for whose members `identifyMember` may have changed since the last call. */
   takeChangedGroups(): readonly string[] {
     const groupIds = [...this.#changedGroups];

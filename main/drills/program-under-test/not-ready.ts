@@ -8,6 +8,9 @@ import type { ProgramUnderTestContext } from './program-context.ts';
 
 const linesQuoted = 12;
 
+export const addressAdvice =
+  'give it the address: let it read KAFKA_BOOTSTRAP_SERVERS, or put {bootstrap} in its command';
+
 /** The program cannot be tested, for example because it does not start or its output cannot be found. */
 export class ProgramNotReadyError extends Error {
   override readonly name = 'ClusterError';
@@ -46,7 +49,7 @@ export function explainWhyProgramNotReady(
   if (requests.length === 0) {
     return new ProgramNotReadyError(
       `the program did not connect to the cluster within ${Math.round(waitedMs / 1000)} s${output}`,
-      'give it the address: {bootstrap} in its command, or the environment variable HIGHWATER_BOOTSTRAP',
+      addressAdvice,
     );
   }
   const written = [...outputCollector.copies.values()].flat();

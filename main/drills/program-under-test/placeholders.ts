@@ -2,6 +2,7 @@
 // command also receives each placeholder value as an environment variable, such as HIGHWATER_BOOTSTRAP.
 
 import type { ProgramCommand } from '../../runtime/programs.ts';
+import { addAddressVariables } from './address-variables.ts';
 import type { ProgramPlan } from './program-plan.ts';
 
 export type PlaceholderValues = Readonly<Record<string, string>>;
@@ -45,7 +46,7 @@ export function buildCommand(
   const fill = (text: string): string =>
     text.replace(commandPlaceholder, (placeholder, name: string) => valueOf(values, name) ?? placeholder);
   const env = Object.fromEntries([
-    ...Object.entries(plan.env).map(([name, value]) => [name, fill(value)] as const),
+    ...Object.entries(addAddressVariables(plan.env, values)).map(([name, value]) => [name, fill(value)] as const),
     ...Object.entries(values).map(([name, value]) => [variableOf(name), value] as const),
   ]);
   const { directory } = plan;

@@ -18,6 +18,13 @@ test('fills {name} placeholders in env values, but leaves dollar-prefixed variab
   });
 });
 
+test('gives a program the address in the variables of `highwater run`, unless its plan sets them', () => {
+  const plan = { env: { SPRING_KAFKA_BOOTSTRAP_SERVERS: 'own:2' }, directory: null };
+  const { env } = buildCommand(['service'], plan, { bootstrap: 'b:1' });
+  expect(env).toMatchObject({ KAFKA_BOOTSTRAP_SERVERS: 'b:1', SPRING_KAFKA_CONSUMER_BOOTSTRAP_SERVERS: 'own:2' });
+  expect(env).not.toHaveProperty('SCHEMA_REGISTRY_URL');
+});
+
 test.skipIf(process.platform === 'win32').each(['{record}', '"{record}"', "'{record}'", '"$(printf %s {record})"'])(
   'the placeholder %s reaches a shell command as a single literal argument',
   (word) => {

@@ -196,7 +196,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
         read: () => (path === null ? [] : new ClusterDirectory(path, runtime.disk).readOffsetChanges()),
         write: (changes) => directory()?.writeOffsetChanges(changes),
       },
-      () => this.#watcher.view.facts.external?.loginScope?.topics === 'partial',
+      { mayHideTopics: () => this.#watcher.view.facts.external?.loginScope?.topics === 'partial' },
     );
     const historyDirectory = path !== null && keepsHistory ? new ClusterDirectory(path, runtime.disk) : null;
     this.savedJobs = new SavedJobs({

@@ -112,10 +112,15 @@ export class LocalClusterHandlers {
       (topic, partition) => supervisor.view.replicasOf(topic, partition),
       (replica) => supervisor.writeIndexes(replica),
     );
-    this.#groups = new GroupAdmin(this.#client, runtime.clock, {
-      read: () => directory.readOffsetChanges(),
-      write: (changes) => directory.writeOffsetChanges(changes),
-    });
+    this.#groups = new GroupAdmin(
+      this.#client,
+      runtime.clock,
+      {
+        read: () => directory.readOffsetChanges(),
+        write: (changes) => directory.writeOffsetChanges(changes),
+      },
+      { isMemberGone: (memberId) => supervisor.view.clients.services.isMemberGone(memberId) },
+    );
     this.#lag = new LagMonitor({
       clock: runtime.clock,
       view: supervisor.view,

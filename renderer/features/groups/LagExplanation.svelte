@@ -6,6 +6,8 @@
   import type { GroupView } from '../../../main/contract/views.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
+  import { followOddRecord } from '../../state/odd-record.svelte.ts';
+  import { describeOddRecord, queryForOddRecord } from '../../state/odd-record.ts';
   import { queryForStall } from '../../state/skip-record.ts';
   import { explainLag, findWaitingRecords } from './group-headline.ts';
   import {
@@ -21,6 +23,7 @@
   const { group, rates, times }: Props = $props();
   const { cluster, router } = getPage();
   const waiting = $derived(findWaitingRecords(group));
+  const odd = followOddRecord(() => group);
   const waitingTimes = $derived(
     times?.partitions.find(({ topic, partition }) => topic === waiting?.topic && partition === waiting.partition),
   );
@@ -78,7 +81,7 @@
 {#if sentence !== null}
   <p>
     {sentence}
-    {#if waiting !== null}
+    {#if waiting !== null && odd.record === null}
       <a
         href={router.href('messages', [waiting.topic], {
           ...queryForFirstUnread(waiting, waitingTimes),
@@ -89,6 +92,14 @@
       </a>
     {/if}
     {#if current?.problem}<span class="caption">Its keys could not be read: {current.problem}</span>{/if}
+  </p>
+{/if}
+{#if odd.record !== null}
+  <p>
+    {describeOddRecord(odd.record, 'The group')}
+    <a href={router.href('messages', [odd.record.topic], queryForOddRecord(group.groupId, odd.record))}>
+      Open the record
+    </a>
   </p>
 {/if}
 

@@ -66,7 +66,9 @@
   // does not reload on every update.
   const groupId = $derived(group.groupId);
   const readerWarning = $derived(warnAboutReaders(group, model.current.facts));
-  const groupState = $derived(group.state);
+  const groupState = $derived(
+    [group.state, ...group.members.map(({ exitedMs, disconnectedMs }) => [exitedMs, disconnectedMs])].join(),
+  );
   /**
    * Whether the demo workload is running and every group member is one of its clients. If so, and the reset is blocked,
    * the dialog offers to stop the workload.
@@ -254,6 +256,12 @@
         <StateGlyph shape="triangle" tone="degraded" />
         <span>{plan.value.blocked}. Stop its members, then reset.</span>
         {#if isDemo}<Button size="small" onclick={() => void actions.stopDemo()}>Stop the demo workload</Button>{/if}
+      </p>
+    {:else if plan.value?.exitedMembers !== undefined}
+      <p class="note" role="status">
+        {plan.value.exitedMembers === 1
+          ? 'The process of the group’s only member has exited, so the reset first removes that member.'
+          : 'The processes of all the group’s members have exited, so the reset first removes those members.'}
       </p>
     {:else if readerWarning !== null}
       <p class="blocked wide" role="status">

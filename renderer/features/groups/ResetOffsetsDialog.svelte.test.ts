@@ -24,6 +24,14 @@ const stalled: GroupView = {
 test.each<[string, Partial<GroupView>, boolean]>([
   ['is stalled', {}, true],
   ['has been stopped since', { status: 'stopped', members: [] }, true],
+  [
+    'has crashed, and its member’s session has yet to expire',
+    {
+      judgment: { ...judgment, cause: 'disconnected' },
+      members: [{ memberId: 'a', clientId: 'a', host: '', partitionCount: 1, exitedMs: 5 }],
+    },
+    true,
+  ],
   ['has recovered', { status: 'catching-up' }, false],
   ['is held back by a transaction', { judgment: { ...judgment, isHeldBack: true } }, false],
   ['has its commits refused', { judgment: { ...judgment, cause: 'commits-refused' } }, false],

@@ -13,6 +13,8 @@
   import { findFailureTone } from '../../../../main/results/words/failure-card.ts';
   import { hasWaitForOldLeader } from '../../../../main/producers/common/pause-fixes.ts';
   import { getModel, getPage } from '../../../state/context.ts';
+  import { followOddRecord } from '../../../state/odd-record.svelte.ts';
+  import { describeOddRecord, queryForOddRecord } from '../../../state/odd-record.ts';
   import Button from '../../../ui/Button.svelte';
   import IconButton from '../../../ui/IconButton.svelte';
   import Sentence from '../../../ui/Sentence.svelte';
@@ -20,7 +22,7 @@
   import type { ShownTour } from '../../tour/follow-tour.svelte.ts';
   import type { ClusterNews } from './shown-result.svelte.ts';
   import { eventToneStyles } from './tone-styles.ts';
-  import type { ServiceTrouble } from '../../../../main/results/history/service-trouble.ts';
+  import { describeOtherTroubles, type ServiceTrouble } from '../../../../main/results/history/service-trouble.ts';
   import { shortenName } from '../../../text/long-names.ts';
   import { formatTime } from '../../../text/date-time.ts';
 
@@ -53,11 +55,27 @@
   const earlierNote = $derived(facts.results?.length ? '' : describeInterruptedResult(facts));
   const step = $derived(tour?.step);
   const lossFix = $derived(result && brokers && findLossFix(brokers));
-  const { headline, note } = $derived(result?.band ?? { headline: status.sentence, note: earlierNote || status.note });
+  const trouble = $derived(status.troubles?.[0]);
+  /** The group that the headline is about, unless it reports a failure of the brokers. */
+  const groupId = $derived(
+    brokers ? undefined : (consumer?.groupId ?? (trouble?.client.role === 'group' ? trouble.client.name : undefined)),
+  );
+  const odd = followOddRecord(() => model.current.groups.find((each) => each.groupId === groupId));
+  const { headline, note } = $derived.by(() => {
+    const band = result?.band ?? { headline: status.sentence, note: earlierNote || status.note };
+    if (odd.record === null) return band;
+    const troubles = status.troubles ?? [];
+    const own = troubles.find(({ client }) => client.role === 'group' && client.name === groupId);
+    const others = describeOtherTroubles(troubles.filter((each) => each !== own));
+    const reader = own === undefined || own.name === groupId ? 'The group' : 'The service';
+    return {
+      headline: own?.sentence ?? band.headline,
+      note: `${describeOddRecord(odd.record, reader)} ${others}`.trim(),
+    };
+  });
   /** A longer headline gets smaller type, so that it fits in its line. */
   const largeHeadlineLengthMax = 84;
 
-  const trouble = $derived(status.troubles?.[0]);
   const buttonNameLengthMax = 24;
   function openService({ name, client }: ServiceTrouble): void {
     if (client.role === 'group') router.go('groups', [client.name]);
@@ -93,6 +111,12 @@
     <!-- The second click of a double click would take the next step. -->
     <Button look="primary" onclick={() => tour?.send(request)}>{label}</Button>
   {/if}
+  {#if odd.record !== null && groupId !== undefined && !step}
+    {const record = $derived(odd.record)}
+    <Button look="primary" onclick={() => router.go('messages', [record.topic], queryForOddRecord(groupId, record))}>
+      Open the record
+    </Button>
+  {/if}
   {#if result}
     {#if result.isFaded}<time>{formatTime(result.startWallMs)}</time>{/if}
     {#if lossFix}
@@ -102,7 +126,7 @@
       <Button onclick={() => router.go('producers', ['pause'], { run: result.runId })}>Shorten the pause</Button>
     {/if}
     {#if onreplay}
-      <Button look={lossFix || step?.action || result.isFaded ? 'plain' : 'primary'} onclick={onreplay}>
+      <Button look={lossFix || step?.action || result.isFaded || odd.record ? 'plain' : 'primary'} onclick={onreplay}>
         <Play size={12} />Replay
       </Button>
     {/if}

@@ -1,15 +1,16 @@
-<!-- The facts about the selected service, as links to the pages that have the details. -->
+<!-- One line for each thing that the selected service does, with links to the pages that have the details. -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import { nameWriter } from '../../../../main/contract/service-views.ts';
   import { getModel, getPage } from '../../../state/context.ts';
   import { pollWhileVisible } from '../../../state/polled.svelte.ts';
   import { outcomeTones } from '../../../state/status-styles.ts';
-  import Chip from '../../../ui/Chip.svelte';
+  import { formatTime } from '../../../text/date-time.ts';
+  import { capitalize } from '../../../text/format.ts';
   import IconButton from '../../../ui/IconButton.svelte';
   import { formatAcks } from '../../topics/active-producers/producer-totals.ts';
   import type { MapClient } from './map-nodes.ts';
-  import { describeOrigin, findLastFailure } from './service-details.ts';
+  import { describeOrigin, describeRead, findLastFailure } from './service-details.ts';
 
   const { client, onclose }: { client: MapClient; onclose: () => void } = $props();
   const { cluster, router } = getPage();
@@ -27,51 +28,66 @@
   const unassignedGroupIds = $derived(
     client.groupIds.filter((id) => !client.links.some(({ groupId }) => groupId === id)),
   );
+  const origin = $derived.by(() => {
+    const { program = null, exitedMs = null } = client.service ?? {};
+    const { wallMs, monotonicMs } = model.current.facts;
+    const exit = exitedMs === null ? [] : `last exit at ${formatTime(wallMs - monotonicMs + exitedMs)}`;
+    return [program ?? [], describeOrigin(client), exit].flat();
+  });
   const failure = $derived(findLastFailure(client, model.current));
 </script>
+
+{#snippet topicLink(topic: string)}<a href={router.href('topics', [topic])}>{topic}</a>{/snippet}
+{#snippet groupLink(groupId: string)}<a href={router.href('groups', [groupId])}>group {groupId}</a>{/snippet}
 
 <section class="panel-surface" aria-label="Selected service">
   <div class="facts">
     <div class="origin" data-no-terms>
       <h2>{client.name}</h2>
-      <span>{describeOrigin(client)}</span>
+      <span>{origin.join(' · ')}</span>
     </div>
-    {#each client.links as { id, isWrite, topic, groupId, acks, figures } (id)}
-      {const producer = $derived(isWrite ? findProducer(topic) : undefined)}
-      <div>
-        <span class="label">
-          {isWrite ? 'Writes' : 'Reads'}
-          {topic}{acks === undefined ? '' : ` with acks=${formatAcks(acks)}`} · {figures}
-        </span>
-        <span class="value">
-          {#if groupId !== undefined}<a href={router.href('groups', [groupId])}>group {groupId}</a>
-          {:else if producer}
+    <dl>
+      {#each client.links.filter(({ isWrite }) => !isWrite) as link (link.id)}
+        {const { topic, groupId } = $derived(link)}
+        {const { text, tone } = $derived(describeRead(link, model.current.groups))}
+        <dt>Reads</dt>
+        <dd>
+          {@render topicLink(topic)}{#if groupId !== undefined}, as the {@render groupLink(groupId)}{/if}
+        </dd>
+        <dd class={['state', tone]}>{text}</dd>
+      {/each}
+      {#each unassignedGroupIds as groupId (groupId)}
+        <dt>Reads</dt>
+        <dd>nothing, as the {@render groupLink(groupId)}</dd>
+        <dd class="state">No assigned partition</dd>
+      {/each}
+      {#each client.links.filter(({ isWrite }) => isWrite) as { id, topic, acks, figures, problem } (id)}
+        {const producer = $derived(findProducer(topic))}
+        <dt>Writes</dt>
+        <dd>{@render topicLink(topic)}{acks === undefined ? '' : `, with acks=${formatAcks(acks)}`}</dd>
+        <dd class="state">
+          {#if producer}
             {const { outcome, label, reason, condition, needsProducerFix, needsTopicFix } = $derived(producer.verdict)}
-            <Chip tone={observed.isOutdated ? 'plain' : outcomeTones[outcome]} tip="{reason} {condition ?? ''}">
+            {const href = $derived(router.href('producers', [], { producer: producer.key }))}
+            <a
+              {href}
+              class={observed.isOutdated ? 'plain' : outcomeTones[outcome]}
+              data-tip="{reason} {condition ?? ''}"
+            >
               {label}
-            </Chip>
-            <a href={router.href('producers', [], { producer: producer.key })}>
-              {needsProducerFix || needsTopicFix ? 'Show the fix' : 'Show the producer'}
             </a>
-          {:else}<a href={router.href('topics', [topic])}>topic {topic}</a>{/if}
-        </span>
-      </div>
-    {/each}
-    {#each unassignedGroupIds as groupId (groupId)}
-      <div>
-        <span class="label">No assigned partition</span>
-        <span class="value"><a href={router.href('groups', [groupId])}>group {groupId}</a></span>
-      </div>
-    {/each}
-    {#if failure}
-      <div>
-        <span class="label">Last failure</span>
-        <span class="value">
-          <a href={router.href('drills', ['runs', failure.runId])}>{failure.title}</a>
-          {failure.effects.map((effect) => `· ${effect}`).join(' ')}
-        </span>
-      </div>
-    {/if}
+            ·
+            {#if needsProducerFix || needsTopicFix}<a {href}>Show the fix</a> ·{/if}
+          {/if}
+          <span class={problem?.tone}>{figures}</span>
+        </dd>
+      {/each}
+      {#if failure}
+        <dt>Last failure</dt>
+        <dd><a href={router.href('drills', ['runs', failure.runId])}>{failure.title}</a></dd>
+        <dd class="state">{capitalize(failure.effects.join(' · '))}</dd>
+      {/if}
+    </dl>
   </div>
   <IconButton label="Clear the selection" onclick={onclose}><X size={14} /></IconButton>
 </section>
@@ -87,35 +103,46 @@
     border-color: var(--accent);
   }
   .facts {
-    display: grid;
     flex: 1;
-    grid-template-columns: repeat(auto-fit, minmax(210px, max-content));
-    gap: 6px 24px;
     min-width: 0;
-    max-height: 24vh;
+    max-height: 26vh;
     overflow-y: auto;
     overflow-wrap: anywhere;
   }
-  .facts > div {
+  .origin {
     display: flex;
-    flex-direction: column;
-    gap: 2px;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 10px;
+    padding-block: 4px;
   }
   h2 {
     font-size: var(--size-heading);
     font-weight: 600;
   }
-  .label,
-  .origin span {
-    font-size: var(--size-table);
-    line-height: 16px;
-    color: var(--text-2);
-  }
-  .value {
+  dl {
+    display: grid;
+    grid-template-columns: 96px minmax(0, 340px) minmax(30%, 1fr);
+    gap: 6px 16px;
+    margin-block: 4px;
     line-height: 20px;
+  }
+  dt,
+  .state,
+  .origin span,
+  a.plain {
     color: var(--text-2);
   }
   a {
     color: var(--accent-text);
+  }
+  dl .ok {
+    color: var(--ok-text);
+  }
+  dl .degraded {
+    color: var(--degraded-text);
+  }
+  dl .lost {
+    color: var(--lost-text);
   }
 </style>

@@ -2,15 +2,18 @@
 
 import { toFailureRunId } from '../../../../main/contract/failure-runs.ts';
 import type { ClientResult } from '../../../../main/contract/episode-views.ts';
+import { hasUnknownLag, sumKnownLag } from '../../../../main/contract/lag-views.ts';
+import type { GroupView } from '../../../../main/contract/views.ts';
 import { formatInterval, isUnknown } from '../../../../main/core/interval.ts';
 import { nodeNamerOf } from '../../../../main/core/nodes.ts';
 import { formatPause } from '../../../../main/results/claims/claim-words.ts';
 import { joinCauses, listCauses } from '../../../../main/results/episodes/failure-causes.ts';
 import { findConsumerFailure, isAfterEpisode } from '../../../../main/results/recording/consumer-failure.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
+import { isDown } from '../../../state/skip-record.ts';
 import { capitalize, formatCount } from '../../../text/format.ts';
 import { formatShortList } from '../../../text/short-list.ts';
-import type { MapClient } from './map-nodes.ts';
+import type { MapClient, MapLink, MapProblem } from './map-nodes.ts';
 
 export type LastFailure = { readonly runId: string; readonly title: string; readonly effects: readonly string[] };
 
@@ -25,6 +28,22 @@ export function describeOrigin({ service, clientIds }: MapClient): string {
   const ids = [...new Set(clientIds)].filter((id) => id !== '');
   const idText = `${ids.length > 1 ? 'client ids' : 'client id'} ${formatShortList(ids)}`;
   return [processIds.length > 0 ? running : absent, ...libraries, ...(ids.length > 0 ? [idText] : [])].join(' · ');
+}
+
+/** Returns the state of a service's reads from one topic, such as "Lag 167, and no member is running". */
+export function describeRead(
+  { topic, groupId, figures, problem }: MapLink,
+  groups: readonly GroupView[],
+): { readonly text: string; readonly tone: MapProblem['tone'] | null } {
+  if (problem !== null) return problem;
+  const group = groups.find((each) => each.groupId === groupId);
+  const partitions = group?.partitions.filter((each) => each.topic === topic) ?? [];
+  const lag = sumKnownLag({ partitions }) ?? 0;
+  if (group?.trouble === undefined || lag === 0) return { text: capitalize(figures), tone: null };
+  if (!isDown(group)) return { text: capitalize(figures), tone: 'degraded' };
+  const amount = `${partitions.some(hasUnknownLag) ? '≥ ' : ''}${formatCount(lag)}`;
+  const hasExited = group.members.every(({ exitedMs }) => exitedMs !== undefined);
+  return { text: `Lag ${amount}, and no member is ${hasExited ? 'running' : 'connected'}`, tone: 'degraded' };
 }
 
 /** Returns the latest failure since the cluster was started whose result covers the client. */

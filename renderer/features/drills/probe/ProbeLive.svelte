@@ -48,6 +48,7 @@
       text="{progress.tried} of {progress.planned} faults injected"
     />
   {/if}
+  {#if progress?.warning !== undefined}<p class="found" role="status">{progress.warning}</p>{/if}
   {#if progress?.estimate !== undefined}<p class="found">{progress.estimate}</p>{/if}
   <p class="found">
     {brokenCount === 0 ? 'No failures so far.' : `${plural(brokenCount, 'fault')} caused a failure so far.`}
