@@ -23,6 +23,7 @@
   import ConnectionBar from './features/shell/ConnectionBar.svelte';
   import NoticeList from './features/shell/NoticeList.svelte';
   import ProductionDialog from './features/shell/ProductionDialog.svelte';
+  import ProjectBar from './features/shell/project/ProjectBar.svelte';
   import Rail from './features/shell/Rail.svelte';
   import ScreenFrame from './views/ScreenFrame.svelte';
   import StatusBar from './features/shell/StatusBar.svelte';
@@ -277,6 +278,8 @@
         {#if !showsRun}
           <ClusterHeader menu={thisWorkspace ? buildWorkspaceMenu(thisWorkspace, page.workspaceActions) : []} />
         {/if}
+        {#if thisWorkspace?.project && !showsRun && incident === null}
+          <ProjectBar workspace={thisWorkspace} link={thisWorkspace.project} />{/if}
         <OnCallBar />
         <UnfinishedJobs />
       {/if}

@@ -58,6 +58,15 @@ export class AppWindows {
     else this.show(last.workspace ?? this.#options.homeId, formatRouteHash(last));
   }
 
+  /** Brings a workspace's window to the front. If it has none, the current window switches to it. */
+  showInCurrent(workspaceId: string): void {
+    const windows = [...this.#windows];
+    const current = this.#focused ?? windows[0];
+    if (current === undefined || windows.some((each) => this.#workspaceOf(each) === workspaceId))
+      this.show(workspaceId);
+    else current.show(this.#addressOf(workspaceId, '#/cluster'));
+  }
+
   closeAll(): void {
     for (const window of this.#windows) window.close();
   }

@@ -1,13 +1,7 @@
 import { expect, test } from 'vitest';
 import { isDrillFile } from '../../main/contract/drill-source.ts';
 import { parseRouteHash } from '../../renderer/state/route.ts';
-import {
-  findDeepLink,
-  findFileArgument,
-  buildRouteForDrillFile,
-  parseDeepLink,
-  buildRouteForProjectFile,
-} from './deep-links.ts';
+import { findDeepLink, findFileArgument, buildRouteForDrillFile, parseDeepLink } from './deep-links.ts';
 
 test.each([
   ['highwater://cluster', null, '#/cluster'],
@@ -53,12 +47,6 @@ test("buildRouteForDrillFile encodes the file's name and text, and isDrillFile a
     query: { file: 'my drill.yaml', source: text, folder: '/projects/shop' },
   });
   expect(['/tmp/a.yaml', 'B.YML', '/tmp/page.html'].map(isDrillFile)).toEqual([true, true, false]);
-});
-
-test('parseDeepLink rejects a link that embeds a project file', () => {
-  const hash = buildRouteForProjectFile('highwater.yaml', 'topics:\n');
-  expect(parseRouteHash(hash)).toMatchObject({ screen: 'workspaces', query: { source: 'topics:\n' } });
-  expect(parseDeepLink(`highwater://cluster${hash.slice(1)}`)).toBeNull();
 });
 
 test.each([

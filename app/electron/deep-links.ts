@@ -25,9 +25,6 @@ export function parseDeepLink(link: string): DeepLink | null {
   if (link.length > linkCharactersMax || !URL.canParse(link)) return null;
   const url = new URL(link);
   if (url.protocol !== `${deepLinkScheme}:` || url.hostname !== 'cluster') return null;
-  // Reject links that embed a project file (a cluster definition). The app does not show the file's text before
-  // creating the cluster, so a web page could trick the user into applying settings that they never saw.
-  if (url.searchParams.has('projectFile')) return null;
   const segments = decodedSegments(url.pathname);
   if (segments === null || !segments.every((segment) => segmentPattern.test(segment))) return null;
   const isScreen = (name: string | undefined) => findScreenName(name ?? '') !== undefined;
@@ -68,11 +65,6 @@ export function findFileArgument(args: readonly string[]): string | null {
  */
 export function buildRouteForDrillFile(name: string, source: string, folder = ''): string {
   return `#/drills?${new URLSearchParams({ file: name, source, folder }).toString()}`;
-}
-
-/** Returns the route of the screen on which the user can create a cluster from the given project file. */
-export function buildRouteForProjectFile(name: string, source: string): string {
-  return `#/workspaces?${new URLSearchParams({ projectFile: name, source }).toString()}`;
 }
 
 function decodedSegments(pathname: string): string[] | null {

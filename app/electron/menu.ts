@@ -11,6 +11,7 @@ export type MenuActions = {
   navigate(hash: string): void;
   moveInHistory(steps: -1 | 1): void;
   chooseFile(): void;
+  chooseProjectFolder(): void;
   /** Without an id, it applies to the cluster of the focused window. */
   copyBootstrap(id?: string): void;
   startWorkspace(id: string): void;
@@ -65,6 +66,7 @@ export function buildAppMenuTemplate(
           accelerator: 'CmdOrCtrl+O',
           click: () => actions.chooseFile(),
         },
+        { id: 'open-project', label: 'Open Project Folder…', click: () => actions.chooseProjectFolder() },
         separator,
         {
           id: 'open-data',

@@ -1,4 +1,4 @@
-// Exposes `request`, `subscribe` and `shareFile` to the page. Nothing else may be exposed.
+// Exposes `request`, `subscribe`, `shareFile` and `openProject` to the page. Nothing else may be exposed.
 
 import { contextBridge, ipcRenderer, webUtils } from 'electron';
 import { EngineApiClient } from '../../main/contract/client.ts';
@@ -25,4 +25,12 @@ function shareFile(fileId: string, file: File): boolean {
   return path !== '';
 }
 
-contextBridge.exposeInMainWorld('highwater', { request: client.request, subscribe: client.subscribe, shareFile });
+/** Opens a dropped project file or folder, and returns false if it is not on disk. With null, the user chooses a folder. */
+function openProject(file: File | null): boolean {
+  const path = file && webUtils.getPathForFile(file);
+  if (path !== '') ipcRenderer.send('highwater-project', path);
+  return path !== '';
+}
+
+const { request, subscribe } = client;
+contextBridge.exposeInMainWorld('highwater', { request, subscribe, shareFile, openProject });

@@ -5,32 +5,40 @@ import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { app, BrowserWindow, dialog, Menu, Notification, powerMonitor, powerSaveBlocker, shell } from 'electron';
+import {
+  app,
+  BrowserWindow,
+  dialog,
+  ipcMain,
+  Menu,
+  Notification,
+  powerMonitor,
+  powerSaveBlocker,
+  shell,
+} from 'electron';
 import * as v from 'valibot';
+import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import type { AppApi } from '../../main/contract/host.ts';
 import { errorMessage } from '../../main/core/error-message.ts';
 import { describeRunningJobs, type WorkspaceView } from '../../main/contract/workspace-views.ts';
+import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { decodeTextFile } from '../../main/serde/file-text.ts';
 import { drillFileCharactersMax, isDrillFile } from '../../main/contract/drill-source.ts';
 import { isProjectFile } from '../../main/contract/project-source.ts';
 import type { WorkspaceManager } from '../../main/host/workspaces/workspace-manager.ts';
 import { lastRoutePreferenceName, lastRouteSchema, routeToReopen } from '../../renderer/state/last-route.ts';
 import { quotePath } from '../cli/output/quote-path.ts';
+import { isAppUrl } from './app-protocol.ts';
 import { AppWindows } from './app-windows.ts';
 import { createClusterMenuActions } from './cluster-actions.ts';
 import { clusterStatusOf, countRunningBrokers, formatClusterStatus } from './cluster-watch.ts';
-import {
-  findDeepLink,
-  findFileArgument,
-  buildRouteForDrillFile,
-  buildRouteForProjectFile,
-  type DeepLink,
-} from './deep-links.ts';
+import { findDeepLink, findFileArgument, buildRouteForDrillFile, type DeepLink } from './deep-links.ts';
 import { installCommand, updateCommand, type CommandInstallation } from './install-command.ts';
 import { setStartsAtLogin, startsAtLogin } from './login-item.ts';
 import { restrictWebContents } from './lockdown.ts';
 import { buildAppMenuTemplate, type MenuActions } from './menu.ts';
 import { describeRemainingThrottles } from '../remaining-throttles.ts';
+import { findOrConvertProjectFile, type ConversionQuestion } from './project-folder.ts';
 import { QuitGuard } from './quit-guard.ts';
 import { DesktopSettings } from './shell-settings.ts';
 import { showMessage } from './show-message.ts';
@@ -54,6 +62,7 @@ type DesktopOptions = {
 
 export class DesktopIntegration {
   readonly #workspaces: WorkspaceManager;
+  readonly #api: AppApi;
   readonly #settings: DesktopSettings;
   readonly #windows: AppWindows;
   readonly #tray: ClusterTray;
@@ -72,6 +81,7 @@ export class DesktopIntegration {
   constructor(options: DesktopOptions) {
     const { home, workspaces, distDir } = options;
     this.#workspaces = workspaces;
+    this.#api = options.api;
     const { homeId } = workspaces;
     const settings = new DesktopSettings(join(app.getPath('userData'), 'shell.json'), homeId);
     this.#settings = settings;
@@ -192,6 +202,12 @@ export class DesktopIntegration {
     app.on('window-all-closed', () => this.#guard.onAllWindowsClosed());
     app.on('activate', () => this.#windows.showCurrent());
     app.on('second-instance', (_event, args, directory) => this.openArguments(args.slice(1), directory));
+    // Only the preload script can send on this channel, and only the path of something that the user dropped.
+    ipcMain.on('highwater-project', ({ senderFrame }, path: unknown) => {
+      if (senderFrame === null || senderFrame.parent !== null || !isAppUrl(senderFrame.url)) return;
+      if (typeof path === 'string') this.openFile(path);
+      else actions.chooseProjectFolder();
+    });
     app.on('will-quit', () => this.#tray.remove());
     // Replace Electron's own signal handlers. They would show the quit dialog, and there may be no user to respond to
     // it.
@@ -235,6 +251,7 @@ export class DesktopIntegration {
       showWindow: () => this.#windows.showCurrent(),
       openWorkspace: (id) => this.#windows.show(id),
       chooseFile: () => void this.#chooseFile(),
+      chooseProjectFolder: () => void this.#chooseProjectFolder(),
       ...this.#clusterActions(api),
       setNotificationsEnabled: (notifies) => this.#settings.rememberNotifies(notifies),
       checkForUpdates: () => void this.#updates.check(true),
@@ -267,11 +284,36 @@ export class DesktopIntegration {
     if (path !== undefined) this.openFile(path);
   }
 
-  /**
-   * Opens a YAML file. A drill (a scripted failure scenario) opens in the drill editor. A project file (a cluster
-   * definition) opens a dialog for creating that cluster.
-   */
+  async #chooseProjectFolder(): Promise<void> {
+    const { filePaths } = await dialog.showOpenDialog({
+      title: 'Open a project folder',
+      defaultPath: this.#lastFileDirectory,
+      properties: ['openDirectory'],
+    });
+    const [path] = filePaths;
+    if (path !== undefined) this.openFile(path);
+  }
+
+  /** Shows and starts the cluster of a project file, or of the project file in a folder. */
+  async #openProject(path: string, isFolder: boolean): Promise<void> {
+    try {
+      const file = isFolder ? await findOrConvertProjectFile(path, confirmConversion) : path;
+      if (file === null) return;
+      this.#lastFileDirectory = dirname(resolve(file));
+      const id = await this.#workspaces.openProject(file);
+      // The cluster's own screen shows why a start failed.
+      this.#windows.showInCurrent(id);
+      await Promise.allSettled([this.#api.handlers['workspaces.start']({ id })]);
+    } catch (error) {
+      const advice = error instanceof ClusterError ? error.advice : null;
+      const detail = [errorMessage(error), advice ?? []].flat().join('\n\n');
+      await showMessage({ type: 'error', message: 'The project can’t be opened', detail });
+    }
+  }
+
+  /** Opens a drill (a scripted failure scenario) in the drill editor, or the cluster of a project file or folder. */
   openFile(path: string): void {
+    if (nodeRuntime().disk.isDirectory(path)) return void this.#openProject(path, true);
     if (!isDrillFile(path))
       return dialog.showErrorBox('Not a drill or project file', `${path} does not end in .yaml or .yml`);
     try {
@@ -279,9 +321,9 @@ export class DesktopIntegration {
       if (size > drillFileCharactersMax)
         throw new Error(`the file has ${size} bytes, and the limit is ${drillFileCharactersMax}`);
       const [name, text] = [basename(path), decodeTextFile(readFileSync(path))];
-      const routeOf = isProjectFile(name, text) ? buildRouteForProjectFile : buildRouteForDrillFile;
+      if (isProjectFile(name, text)) return void this.#openProject(path, false);
       this.#lastFileDirectory = dirname(resolve(path));
-      this.#windows.showCurrent(routeOf(name, text, this.#lastFileDirectory));
+      this.#windows.showCurrent(buildRouteForDrillFile(name, text, this.#lastFileDirectory));
     } catch (error) {
       dialog.showErrorBox('The file can’t be opened', `${path}: ${(error as Error).message}`);
     }
@@ -314,6 +356,11 @@ export class DesktopIntegration {
     });
     notification.show();
   }
+}
+
+async function confirmConversion(question: ConversionQuestion): Promise<boolean> {
+  const buttons = ['Write highwater.yaml', 'Cancel'];
+  return (await showMessage({ type: 'question', ...question, buttons, defaultId: 0, cancelId: 1 })).response === 0;
 }
 
 /** An installed app carries the manual beside its archive. Otherwise, the manual is in the checkout. */

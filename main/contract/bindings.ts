@@ -72,6 +72,7 @@ export const bindings = {
   'broker.cancelMoves': [],
   'groups.setQuickRejoin': [],
   'cluster.enableRegistry': [],
+  'project.apply': [],
   'fault.add': [],
   'fault.clear': [],
   'fault.drop': [],

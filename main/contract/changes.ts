@@ -214,6 +214,8 @@ const effects = {
   'broker.cancelMoves': 'change',
   'groups.setQuickRejoin': 'change',
   'cluster.enableRegistry': 'change',
+  'project.preview': 'none',
+  'project.apply': 'loss',
   'fault.add': 'change',
   'fault.clear': 'change',
   'fault.drop': 'change',

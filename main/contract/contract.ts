@@ -27,6 +27,7 @@ import { recordEndpointInputs, type RecordEndpointOutputs } from './endpoints/re
 import { preferenceEndpointInputs, type PreferenceEndpointOutputs } from './endpoints/preferences.ts';
 import { probeEndpointInputs, type ProbeEndpointOutputs } from './endpoints/probes.ts';
 import { serviceDrillEndpointInputs, type ServiceDrillEndpointOutputs } from './endpoints/service-drills.ts';
+import { projectEndpointInputs, type ProjectEndpointOutputs } from './endpoints/project.ts';
 import {
   reassignmentEndpointInputs,
   type MoveJobEndpointOutputs,
@@ -82,6 +83,7 @@ export const endpointInputSchemas = {
   ...probeEndpointInputs,
   ...serviceDrillEndpointInputs,
   ...producerEndpointInputs,
+  ...projectEndpointInputs,
   ...quorumEndpointInputs,
   ...rehearsalEndpointInputs,
   ...requestCaptureEndpointInputs,
@@ -119,6 +121,7 @@ export type EndpointOutputs = AccessEndpointOutputs &
   ProbeEndpointOutputs &
   ServiceDrillEndpointOutputs &
   ProducerEndpointOutputs &
+  ProjectEndpointOutputs &
   QuorumEndpointOutputs &
   RehearsalEndpointOutputs &
   RequestCaptureEndpointOutputs &

@@ -3,6 +3,7 @@
 import type { ClusterStatus } from './cluster-status.ts';
 import type { ConnectSecrets, ConnectSettings } from './connect-views.ts';
 import type { ConnectionSecrets, ExternalSettings } from './connection-views.ts';
+import type { ProjectLinkView } from './project-link.ts';
 import type { ClusterView } from './views.ts';
 import type { ClusterReason } from './cluster-reasons.ts';
 
@@ -107,6 +108,8 @@ export type WorkspaceView = {
   readonly retentionQuestion?: string | undefined;
   /** Present while a start waits for an acceptance. `workspaces.start` accepts, and `workspaces.stop` declines. */
   readonly riskQuestion?: RiskQuestion | undefined;
+  /** Present if a local cluster is linked to a project file. */
+  readonly project?: ProjectLinkView | undefined;
   /** Present if connecting failed because another cluster responded. `workspaces.start` can accept that cluster. */
   readonly replacement?: { readonly knownId: string; readonly reportedId: string } | undefined;
   /** Incremented on every start, so that clients can discard state from an earlier run. */

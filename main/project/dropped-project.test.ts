@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { LockedDirectory } from '../cluster/supervisor/locked-directory.ts';
 import type { Topology } from '../cluster/supervisor/topology.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
-import { createWorkspaceFromProjectFile } from './dropped-project.ts';
+import { createWorkspaceFromProject, loadUpload } from './dropped-project.ts';
 
 /** Drops a project on the app, whose new workspace has two brokers and the given controllers. */
 async function drop(text: string, usedPorts: readonly number[], controllers?: Topology['controllers']) {
@@ -25,8 +25,8 @@ async function drop(text: string, usedPorts: readonly number[], controllers?: To
     controllers,
     configs: {},
   });
-  const { warnings } = await createWorkspaceFromProjectFile(
-    { fileName: 'highwater.yaml', text, files: [] },
+  const { warnings } = await createWorkspaceFromProject(
+    loadUpload({ fileName: 'highwater.yaml', text, files: [] }),
     {
       create: async (_, fill) => {
         fill(directory);
@@ -35,6 +35,7 @@ async function drop(text: string, usedPorts: readonly number[], controllers?: To
       },
       usedPorts: () => usedPorts,
     },
+    () => undefined,
   );
   return { topology: directory.readTopology(), warnings };
 }

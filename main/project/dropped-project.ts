@@ -1,7 +1,8 @@
-// Creates a cluster from a project file (highwater.yaml) that the user uploads in the UI, together with its schema and
-// seed files. Browsers do not reveal file paths, so the originals cannot be read again when the cluster starts. Their
-// contents are therefore saved in the data directory, in `highwater/project.json`, until they have been applied
-// completely. They then move to `applied-project.json`, from which a reset brings them back.
+// Creates a cluster from a project file (highwater.yaml) that the user opens in the app or uploads in a browser.
+//
+// Browsers do not reveal file paths, so an upload cannot be read again when the cluster starts. Its files are therefore
+// saved in the data directory, in `highwater/project.json`, until they have been applied completely. They then move to
+// `applied-project.json`, from which a reset brings them back.
 
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
@@ -51,14 +52,14 @@ export type WorkspaceFactory = {
 };
 
 /**
- * Creates a stopped workspace from an uploaded project, and returns its id and any warnings. If an uploaded file is
- * invalid, throws without creating the workspace.
+ * Creates a stopped workspace from a project, and returns its id and any warnings. `saveSource` stores where its first
+ * start finds the project. If a seed is invalid, this throws without creating the workspace.
  */
-export async function createWorkspaceFromProjectFile(
-  upload: ProjectUpload,
+export async function createWorkspaceFromProject(
+  project: Project,
   workspaces: WorkspaceFactory,
+  saveSource: (directory: LockedDirectory) => void,
 ): Promise<{ id: string; warnings: readonly string[] }> {
-  const project = loadUpload(upload);
   // Validate the topics' seed data files now, because the user cannot edit them after they have been uploaded and
   // saved. No schema is registered yet, so the validation uses a dummy schema id.
   const unregistered = (schema: ProjectTopicSchema | null) => schema && { ...schema, id: 1 };
@@ -108,7 +109,7 @@ export async function createWorkspaceFromProjectFile(
       schemaRegistryPort: registryPort ?? topology.schemaRegistryPort,
     };
     directory.writeTopology(buildTopology({ ...definition, engine: topology.engine }, placement));
-    directory.writeDocument(fileName, upload);
+    saveSource(directory);
     markAsImported(directory, settings);
   };
   const id = await workspaces.create(settings, fill).catch((error: unknown) => {
@@ -141,7 +142,12 @@ export function readUploadedProject(directory: ClusterDirectory): Project | null
   return upload && loadUpload(upload);
 }
 
-function loadUpload({ fileName: sourceName, text, files }: ProjectUpload): Project {
+export function saveAppliedUpload(directory: ClusterDirectory, upload: ProjectUpload): void {
+  directory.writeDocument('applied-project.json', upload);
+  directory.removeDocument(fileName);
+}
+
+export function loadUpload({ fileName: sourceName, text, files }: ProjectUpload): Project {
   const read = (path: string): Uint8Array => {
     const file = files.find((each) => each.path === path);
     if (file === undefined) throw new Error('it was not selected');

@@ -6,9 +6,10 @@ import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.t
 import { DiskError, type Disk } from '../runtime/runtime.ts';
 import { readUploadedProject } from './dropped-project.ts';
 import { ProjectFileError } from './project-file.ts';
-import { readProjectLink } from './project-ownership.ts';
+import { hasChanged, readProjectLink } from './project-ownership.ts';
 import type { Project } from './project.ts';
 import { readProject } from './read-project.ts';
+import { hasUnfinishedSeeds } from './seed-progress.ts';
 
 export type LinkedProject =
   | { readonly kind: 'none' }
@@ -32,4 +33,19 @@ export function readLinkedProject(disk: Disk, directory: ClusterDirectory, launc
       return { kind: 'invalid', file, error };
     throw error;
   }
+}
+
+/**
+ * Returns the linked file if a start in the app must apply it. An unchanged file is left out, because it would revert
+ * the user's later changes to the cluster. So is an invalid or missing one, which must not prevent the start.
+ */
+export function readProjectToApply(
+  disk: Disk,
+  directory: ClusterDirectory,
+): { readonly project: Project; readonly keepsExistingTopics: boolean } | null {
+  const link = readProjectLink(directory);
+  const linked = link && readLinkedProject(disk, directory, link.file);
+  if (linked?.kind !== 'valid') return null;
+  const isDue = hasChanged(link, linked.project) || !directory.hasData;
+  return isDue || hasUnfinishedSeeds(directory) ? { project: linked.project, keepsExistingTopics: !isDue } : null;
 }

@@ -13,6 +13,7 @@ import type { Runtime } from '../runtime/runtime.ts';
 import type { YamlPath } from '../serde/yaml/yaml-documents.ts';
 import type { NodeEndpoint } from '../wire/net/node-connections.ts';
 import type { ProjectStartOptions } from './project-launch.ts';
+import { markUnapplied, summarizeApplied } from './project-ownership.ts';
 import { seedTopic, type BackgroundTopicSeedingTask } from './project-seeding.ts';
 import { createOrUpdateProjectTopics } from './project-topics.ts';
 import type { ProjectReport } from './project-report.ts';
@@ -65,10 +66,10 @@ export class ProjectFileApplier {
         set: (...entry: Parameters<typeof store.set>) => this.#unlessStopped(() => store.set(...entry)),
       },
     };
-    const saveOwner = () =>
+    const users = Object.keys(project.users);
+    const saveOwner = (applied = markUnapplied(directory)) =>
       this.#unlessStopped(
-        () =>
-          claim?.owner && directory.writeDocument('origin.json', { ...claim.owner, users: Object.keys(project.users) }),
+        () => claim?.owner && directory.writeDocument('origin.json', { ...claim.owner, users, applied }),
       );
     if (claim?.protectsRecords === false) saveOwner();
     this.#unlessStopped(() => new PresetCatalog(directory).setProjectPresets(project.presets));
@@ -93,6 +94,8 @@ export class ProjectFileApplier {
       await Promise.allSettled(seedings);
     }
     const background = (await Promise.all(seedings)).filter((task) => task !== null);
+    if (claim?.protectsRecords === false || !hasWithheld)
+      saveOwner({ ...summarizeApplied(project), ...(claim?.needsRestart === true && { digest: '' }) });
     this.#isSeeding = background.length > 0;
     Promise.all(background.map((seed) => seed()))
       .finally(() => (this.#isSeeding = false))
@@ -176,6 +179,14 @@ export class ProjectFileApplier {
   }
 }
 
-function describeAcl({ permission, principal, operation, patternType, resourceType, resourceName, host }: AclView) {
+export function describeAcl({
+  permission,
+  principal,
+  operation,
+  patternType,
+  resourceType,
+  resourceName,
+  host,
+}: AclView) {
   return `${permission} ${principal} ${operation} on ${patternType} ${resourceType} ${resourceName} from ${host}`;
 }

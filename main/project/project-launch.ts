@@ -130,10 +130,11 @@ export function settingsOfProject({ users, cluster }: Project): RequestedSetting
   } satisfies Record<Exclude<keyof Project['cluster'], 'tls'> | 'secured', unknown>;
 }
 
-function describeDifferences(
+/** Lists the settings in which the stored cluster will still differ from the project after a start. */
+export function describeDifferences(
   { cluster, locate }: Project,
   requested: RequestedSettings,
-  options: ClusterOptions,
+  options: Partial<ClusterOptions>,
   stored: Topology,
 ): string[] {
   const warnings: string[] = [];

@@ -16,13 +16,17 @@ const versionControlFolders = ['.git', '.hg', '.jj', '.svn'];
 export const resolveRiskPath: PathResolver = (path, origin) =>
   origin === 'engine' ? resolve(expandHome(path)) : followLinks(resolve(path));
 
+/** Returns the path that identifies a project file, even if the file is missing. */
+export const locateProjectFile = (path: string): string => join(followLinks(dirname(resolve(path))), basename(path));
+
 /** `resolveTopicPath` returns the absolute path from which a schema or seed file is read. */
 export function findProjectOrigin(
   { published, locate, cluster }: Project,
   source: { readonly path: string; readonly text: string },
   resolveTopicPath: (path: string) => string,
-): ProjectOrigin {
-  const directory = followLinks(dirname(resolve(source.path)));
+): Omit<ProjectOrigin, 'digest' | 'paths'> {
+  const file = locateProjectFile(source.path);
+  const directory = dirname(file);
   const repository = findRepository(directory);
   const boundary = repository === null ? `the project's folder ${directory}` : `the repository ${repository}`;
   const check = (risk: Risk) => {
@@ -41,7 +45,7 @@ export function findProjectOrigin(
     resolveRiskPath(origin === 'topic' ? resolveTopicPath(path) : path, origin),
   );
   return {
-    file: join(directory, basename(source.path)),
+    file,
     checksum: createHash('sha256').update(source.text.replaceAll('\r', '')).digest('hex'),
     risks: risks.flatMap(check),
   };

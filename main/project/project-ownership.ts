@@ -2,13 +2,28 @@
 // `highwater/origin.json`, because two projects can have the same name, and one's retention would delete the other's
 // records.
 
+import { homedir } from 'node:os';
+import { basename, dirname, sep } from 'node:path';
 import * as v from 'valibot';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { listLogDirectories } from '../cluster/supervisor/own-files.ts';
+import type { ProjectLinkView } from '../contract/project-link.ts';
 import { findRecordLoss } from '../core/settings/config-losses.ts';
-import type { Disk } from '../runtime/runtime.ts';
+import { DiskError, type Disk } from '../runtime/runtime.ts';
 import type { Project, ProjectOrigin } from './project.ts';
+
+const appliedSchema = v.object({
+  /** `ProjectOrigin.digest`, or empty while a part of the file has yet to be applied. */
+  digest: v.string(),
+  topics: v.array(v.string()),
+  /** The file's presets as JSON. */
+  presets: v.string(),
+  /** The port of the file's first broker, or 0 if the file leaves it open. */
+  port: v.number(),
+});
+
+export type AppliedProject = v.InferOutput<typeof appliedSchema>;
 
 const ownerSchema = v.object({
   file: v.string(),
@@ -17,6 +32,8 @@ const ownerSchema = v.object({
   confirmedAccess: v.array(v.string()),
   /** The names of the file's users when it was last applied. */
   users: v.optional(v.array(v.string())),
+  /** The file as it was last applied. Version 0.12 and earlier did not store it. */
+  applied: v.optional(appliedSchema),
 });
 
 type ClusterOwner = v.InferOutput<typeof ownerSchema>;
@@ -36,6 +53,8 @@ export type ProjectClaim = {
   readonly owner: ClusterOwner | null;
   /** True if the cluster's records may be another project's. Settings that would delete them are then not applied. */
   readonly protectsRecords: boolean;
+  /** True if the file has settings that the running cluster cannot take. The next start then applies the file again. */
+  readonly needsRestart?: boolean;
 };
 
 /** Reports a cluster that belongs to another project. `dataDir` is null for a temporary cluster. */
@@ -100,9 +119,48 @@ export function readProjectLink(directory: ClusterDirectory): ClusterOwner | nul
   try {
     return directory.readDocument('origin.json', ownerSchema);
   } catch (error) {
-    if (error instanceof ClusterError && error.code === 'DIRECTORY_DAMAGED') return null;
+    if (error instanceof DiskError || (error instanceof ClusterError && error.code === 'DIRECTORY_DAMAGED'))
+      return null;
     throw error;
   }
+}
+
+export function summarizeApplied({ origin, topics, presets, cluster }: Project): AppliedProject {
+  return {
+    digest: origin?.digest ?? '',
+    topics: topics.map(({ name }) => name),
+    presets: JSON.stringify(presets),
+    port: cluster.port ?? cluster.ports?.[0] ?? 0,
+  };
+}
+
+/** Returns the record of a project that is about to be applied, with what is known about the previous one. */
+export function markUnapplied(directory: ClusterDirectory): AppliedProject {
+  return { topics: [], presets: '{}', port: 0, ...readProjectLink(directory)?.applied, digest: '' };
+}
+
+/** Links a cluster to a project file without applying it. */
+export function linkProject(directory: ClusterDirectory, file: string): void {
+  directory.writeDocument('origin.json', {
+    file,
+    checksum: '',
+    confirmedAccess: [],
+    applied: markUnapplied(directory),
+  });
+  // The copy of an earlier upload would otherwise be applied again after a wipe.
+  for (const name of ['project.json', 'applied-project.json'] as const) directory.removeDocument(name);
+}
+
+/** Whether a project's files differ from those that were last applied completely. */
+export function hasChanged(link: ClusterOwner | null, { origin }: Project): boolean {
+  if (link === null || link.file !== origin?.file) return true;
+  return link.applied === undefined ? link.checksum !== origin.checksum : link.applied.digest !== origin.digest;
+}
+
+export function describeLink(file: string): ProjectLinkView {
+  const [folder, home] = [dirname(file), homedir()];
+  const isInHome = `${folder}${sep}`.startsWith(`${home}${sep}`);
+  return { file, fileName: basename(file), folder: isInHome ? `~${folder.slice(home.length)}` : folder };
 }
 
 const hasData = (disk: Disk, dataDir: string): boolean => listLogDirectories(disk, dataDir).length > 0;

@@ -53,7 +53,7 @@ export async function seedTopic(
   };
   const target = await openTopicForSeeding(context, name);
   const progress = store.get(target.topicId);
-  const source = seed.kind === 'file' ? String(crc32c(seed.read())) : JSON.stringify({ ...seed, rate: undefined });
+  const source = identifySeed(seed);
   const reseedAdvice = 'use Start clean or "highwater reset" to seed it again';
   if (progress?.state === 'complete') {
     return progress.source === source
@@ -105,6 +105,10 @@ export async function seedTopic(
     return outcome.kind === 'complete';
   };
 }
+
+/** Returns a text that changes when the seed's records do. */
+export const identifySeed = (seed: NonNullable<ProjectTopic['seed']>): string =>
+  seed.kind === 'file' ? String(crc32c(seed.read())) : JSON.stringify({ ...seed, rate: undefined });
 
 /** Limits seeding to `perSecond` records per second. After a slow batch, it does not speed up to catch up. */
 function createRateLimiter(

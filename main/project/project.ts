@@ -39,6 +39,10 @@ export type ProjectOrigin = {
   /** The absolute path, with the symbolic links of its directory resolved. */
   readonly file: string;
   readonly checksum: string;
+  /** Identifies the content of the file together with that of its schemas and seeds. */
+  readonly digest: string;
+  /** The absolute paths of the file, its schemas and its seeds. */
+  readonly paths: readonly string[];
   /** The risks, without the paths inside the file's repository. `message` includes the line number. */
   readonly risks: readonly (Risk & { readonly message: string })[];
 };

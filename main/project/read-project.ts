@@ -8,6 +8,7 @@ import { maxProjectFileLength } from '../contract/project-source.ts';
 import { errorMessage } from '../core/error-message.ts';
 import type { Disk } from '../runtime/runtime.ts';
 import { decodeTextFile } from '../serde/file-text.ts';
+import { crc32c } from '../wire/records/crc32c.ts';
 import { loadProject, loadSchema } from './load-project.ts';
 import { findProjectOrigin } from './project-origin.ts';
 import type { Project, ProjectTopicSchema } from './project.ts';
@@ -21,7 +22,13 @@ export function readProject(disk: Disk, path: string): Project {
   // Accept backslashes, so that a file written on Windows works on every system.
   const resolveTopicPath = (file: string) => resolve(directory, file.replaceAll('\\', '/'));
   const text = readTextFile(disk, path);
-  const project = loadProject({ where: path, text, read: (file) => readExistingFile(disk, resolveTopicPath(file)) });
+  const checksums = new Map<string, number>();
+  const read = (file: string): Uint8Array => {
+    const bytes = readExistingFile(disk, resolveTopicPath(file));
+    checksums.set(resolveTopicPath(file), crc32c(bytes));
+    return bytes;
+  };
+  const project = loadProject({ where: path, text, read });
   const engine =
     project.cluster.engine &&
     mapBrokerEnginePath(project.cluster.engine, (given) => resolve(directory, expandHome(given)));
@@ -30,7 +37,11 @@ export function readProject(disk: Disk, path: string): Project {
   return {
     ...project,
     cluster,
-    origin,
+    origin: {
+      ...origin,
+      digest: [origin.checksum, ...checksums.values()].join(),
+      paths: [origin.file, ...checksums.keys()],
+    },
     warnings: [...project.warnings, ...origin.risks.map(({ message }) => message)],
   };
 }

@@ -73,6 +73,9 @@ function readEntries(directory: ClusterDirectory): Record<string, TopicSeedingPr
   return directory.readDocument('seeds.json', v.record(v.string(), progressSchema)) ?? {};
 }
 
+export const hasUnfinishedSeeds = (directory: ClusterDirectory): boolean =>
+  Object.values(readEntries(directory)).some(({ state }) => state === 'writing');
+
 /** Returns a warning for each interrupted seed that this start does not continue, because `project` lacks it. */
 export async function describeUnfinishedSeeds(
   directory: ClusterDirectory,

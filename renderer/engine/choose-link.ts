@@ -9,7 +9,10 @@ import { createWebSocketLink } from './web-socket-link.ts';
 
 declare global {
   interface Window {
-    readonly highwater?: EngineTransport & { shareFile(fileId: string, file: File): boolean };
+    readonly highwater?: EngineTransport & {
+      shareFile(fileId: string, file: File): boolean;
+      openProject(file: File | null): boolean;
+    };
   }
 }
 

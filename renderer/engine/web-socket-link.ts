@@ -20,6 +20,7 @@ const clusterStartEndpoints: ReadonlySet<Endpoint> = new Set([
   'incident.start',
   'labs.runKeys',
   'checkpoints.save',
+  'project.apply',
   'checkpoints.restore',
   'cluster.clean',
 ]);

@@ -28,5 +28,4 @@ test('does not reopen a route if its cluster was removed or the default cluster 
 test('remembers the `source` URL parameter on the Events screen, but not on the Drills or Clusters screen', () => {
   expect(restoreRoute('#/events?source=broker-1')).toBe('#/events?source=broker-1');
   expect(restoreRoute('#/drills?source=steps')).toBe('#/drills');
-  expect(restoreRoute('#/workspaces?projectFile=highwater.yaml&source=topics')).toBe('#/workspaces');
 });

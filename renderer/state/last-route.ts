@@ -19,13 +19,13 @@ type Workspaces = readonly Pick<WorkspaceView, 'id' | 'isHome' | 'dataDir'>[];
  * URL parameters that are not remembered, because they open a dialog or carry a file's text instead of identifying a
  * view.
  */
-const transientParameters: ReadonlySet<string> = new Set(['reset', 'hold', 'source', 'projectFile']);
+const transientParameters: ReadonlySet<string> = new Set(['reset', 'hold', 'source']);
 const hashLengthMax = 2_048;
 
 export function routeToRemember(route: Route, workspaces: Workspaces): LastRoute {
   const bare = formatRouteHash({ ...route, path: [], query: {} });
   // Remember the `source` URL parameter only on the Events screen, where it is a filter. On other screens it holds the
-  // contents of a drill or project file, which must not be reopened.
+  // contents of a drill file, which must not be reopened.
   const isRemembered = (name: string): boolean =>
     !transientParameters.has(name) || (route.screen === 'events' && name === 'source');
   const query = Object.fromEntries(Object.entries(route.query).filter(([name]) => isRemembered(name)));

@@ -2,6 +2,9 @@
 
 import { summarizeClean } from '../../main/contract/clean-views.ts';
 import type { EngineTransport, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
+import type { ProjectChanges } from '../../main/contract/project-link.ts';
+import type { ProjectUpload } from '../../main/contract/project-source.ts';
+import { formatList, plural } from '../../main/core/text/format.ts';
 import { losesDataOnStop, type WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { toDisplayableError } from '../engine/engine-link.ts';
 import { capitalize, plural } from '../text/format.ts';
@@ -119,6 +122,25 @@ export class WorkspaceActions {
       workspace.figures?.throttledTopics !== undefined || workspace.openJobs?.some(({ isRunning }) => isRunning);
     if (isBusy) return this.open({ kind: 'interrupt', workspace });
     await this.stopNow(workspace);
+  }
+
+  /** Stops and starts a local cluster. If the stop needs a confirmation, the start is left to the user. */
+  async restart(workspace: WorkspaceView): Promise<void> {
+    const { id, name, openJobs, figures, drilling } = workspace;
+    if (drilling || openJobs?.some(({ isRunning }) => isRunning) || figures?.throttledTopics)
+      return this.stop(workspace);
+    const stopped = await this.#requestOrNotify('workspaces.stop', { id }, `${name} could not be stopped`);
+    if (stopped !== undefined) await this.start(workspace);
+  }
+
+  /** Applies the upload, or else the cluster's linked project file. Throws on failure. */
+  async applyProject(id: string, fileName: string, { token }: ProjectChanges, upload?: ProjectUpload): Promise<void> {
+    const { changes, warnings } = await this.request('project.apply', { token, upload }, id);
+    const title = changes.length === 0 ? `${fileName} changed nothing` : `Applied ${fileName}`;
+    const done = changes.length > 3 ? plural(changes.length, 'change') : formatList(changes);
+    const summary = changes.length === 0 ? title : `${title}: ${done}`;
+    if (warnings.length === 0) this.#notices.done(`${summary}.`, null, 'project');
+    else this.#notices.warn(summary, warnings.join('\n'), null, 'project');
   }
 
   async makeReadOnly({ id, name }: WorkspaceView): Promise<void> {

@@ -1,6 +1,7 @@
 <!-- The Clusters screen: all local clusters and all connections to external clusters. -->
 <script lang="ts">
   import Cable from '@lucide/svelte/icons/cable';
+  import FolderOpen from '@lucide/svelte/icons/folder-open';
   import Plus from '@lucide/svelte/icons/plus';
   import Upload from '@lucide/svelte/icons/upload';
   import { followDiskUse } from '../features/shell/cluster-list/disk-use.svelte.ts';
@@ -52,6 +53,15 @@
         </span>{/if}
     {/snippet}
     {#snippet actions()}
+      {#if window.highwater}
+        <Button
+          size="small"
+          tip="Links a cluster to a folder’s highwater.yaml"
+          onclick={() => window.highwater?.openProject(null)}
+        >
+          <FolderOpen size={14} /> Open project
+        </Button>
+      {/if}
       <Button size="small" onclick={() => workspaceActions.open({ kind: 'import' })}>
         <Upload size={14} /> Import
       </Button>

@@ -132,18 +132,6 @@ test('a YAML file dropped on the window opens in the failure drill editor instea
   ]);
 });
 
-test('opening a highwater.yaml file with the app offers to create a cluster from it', async () => {
-  const file = join(temporary.path, 'highwater.yaml');
-  writeFileSync(file, 'cluster: { brokers: 1 }\ntopics: { orders: {} }\n');
-  await app.evaluate(({ app: electronApp }, path) => {
-    electronApp.emit('open-file', { preventDefault: () => undefined }, path);
-  }, file);
-  const dialog = page.getByRole('dialog', { name: 'New cluster from highwater.yaml' });
-  await expect(dialog).toContainText('1 broker, 1 topic');
-  await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await expect(dialog).toBeHidden();
-});
-
 test('a broker’s death triggers a notification in an unfocused app, and a click on the notification opens the Events screen', async () => {
   await app.evaluate(({ BrowserWindow, double }) => {
     double.notifications.splice(0);
@@ -238,6 +226,37 @@ test('the demo slows down while the window is minimized, and returns to its rate
   await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().forEach((window) => window.restore()));
   await expect.poll(rate, patiently).toBeGreaterThan(100);
   await requestThroughBridge(page, 'workload.stop', {});
+});
+
+test('opening a project’s folder starts its cluster, and a bar offers to apply a change of its file', async () => {
+  const folder = join(temporary.path, 'shop');
+  const write = (topics: string) =>
+    writeFileSync(join(folder, 'highwater.yaml'), `cluster: { brokers: 1 }\ntopics: { ${topics} }\n`);
+  mkdirSync(folder);
+  write('coupons: {}');
+  await app.evaluate(({ app: electronApp, BrowserWindow }, path) => {
+    for (const window of BrowserWindow.getAllWindows().slice(1)) window.close();
+    BrowserWindow.getAllWindows()[0]?.focus();
+    electronApp.emit('open-file', { preventDefault: () => undefined }, path);
+  }, folder);
+  await expect.poll(hash).toBe('#/@shop/cluster');
+  await expect(page.getByText('created topic coupons')).toBeVisible({ timeout: 60_000 });
+  await expect(
+    new ClusterPage(page)
+      .header()
+      .getByRole('note')
+      .filter({ hasText: /[\\/]shop/ }),
+  ).toBeVisible();
+
+  write('refunds: {}');
+  const bar = page.getByRole('region', { name: 'Project file' });
+  await expect(bar).toContainText('highwater.yaml changed. It adds refunds. It no longer lists coupons, which stays.');
+  await bar.getByRole('button', { name: 'Dismiss' }).click();
+  await expect(bar).toBeHidden();
+  await page.getByRole('button', { name: /shop · changed$/ }).click();
+  await bar.getByRole('button', { name: 'Apply' }).click();
+  await expect(page.getByText('Applied highwater.yaml: created topic refunds.')).toBeVisible();
+  await expect(bar).toBeHidden();
 });
 
 test('shows an error box with advice and exits when the data directory is unusable', async () => {

@@ -123,7 +123,7 @@ test('the page has no access to Node.js or other origins, and the preload API ex
     };
   }, otherOriginUrl());
   expect(seen).toMatchObject({
-    api: ['request', 'subscribe', 'shareFile'],
+    api: ['request', 'subscribe', 'shareFile', 'openProject'],
     node: ['undefined', 'undefined', 'undefined'],
     policy: expect.stringMatching(/^default-src 'none'; script-src 'self'; style-src 'self'; /),
     outside: 'refused',

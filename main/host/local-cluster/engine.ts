@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import type { PushChannel } from '../../contract/contract.ts';
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ClusterApi } from '../../contract/host.ts';
+import type { ProjectLinkView } from '../../contract/project-link.ts';
 import { PushDispatcher } from '../../contract/pushes.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import type { StartReport, WorkspaceMetrics } from '../../contract/workspace-views.ts';
@@ -410,6 +411,14 @@ export class Engine implements LocalOrExternalCluster {
     return this.#options.project === undefined ? null : (this.#report ?? null);
   }
 
+  get projectLink(): ProjectLinkView | undefined {
+    return this.#project.link;
+  }
+
+  followProject(onChange: () => void): void {
+    void this.#project.follow(onChange);
+  }
+
   get retentionQuestion(): string | null {
     return this.#startup.retentionQuestion;
   }
@@ -498,6 +507,7 @@ export class Engine implements LocalOrExternalCluster {
         ...this.#tour.handlers(),
         ...this.#checkpoints.handlers(),
         ...this.#clean.handlers(),
+        ...this.#project.updateHandlers(),
         ...this.#connect,
         ...createDelegatingSchemaHandlers(() => this.#registry.handlers),
         'failure.records': (input) => this.#countedRecords.read(input, this.#keeper.findUnfinished(input.runId)),

@@ -1,6 +1,8 @@
 // Applies project files to a local cluster: the cluster's own, and those of programs under test.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
+import type { ProjectLinkView } from '../../contract/project-link.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
 import { pollUntil } from '../../cluster/client/poll-until.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { brokerEndpoints } from '../../cluster/supervisor/topology.ts';
@@ -12,6 +14,8 @@ import type { ProjectReport } from '../../project/project-report.ts';
 import type { ProjectFileApplier } from '../../project/project-file-applier.ts';
 import type { Project } from '../../project/project.ts';
 import type { HostedSchemaRegistry } from './hosted-schema-registry.ts';
+import type { ProjectFollower } from './project-follower.ts';
+import type { ProjectUpdates } from './project-updates.ts';
 import { createTemporaryFile } from '../../cluster/supervisor/temporary-file.ts';
 import type { LinkedProject } from '../../project/linked-project.ts';
 import { readProjectLink } from '../../project/project-ownership.ts';
@@ -35,7 +39,12 @@ type HostedProjectOptions = {
 export class HostedProject {
   readonly #options: HostedProjectOptions;
   #run: ProjectFileApplier | null = null;
+  /** The file of the start, if the cluster may still belong to another one. Otherwise the stored link names the file. */
   #launchFile: string | undefined;
+  #given: ProjectStartOptions['given'];
+  #updates: Promise<ProjectUpdates> | null = null;
+  #follower: ProjectFollower | null = null;
+  #isStopped = false;
 
   constructor(options: HostedProjectOptions) {
     this.#options = options;
@@ -44,7 +53,8 @@ export class HostedProject {
   /** Returns null if the start has no project file. */
   async apply(project: ProjectStartOptions | undefined): Promise<ProjectReport | null> {
     const { supervisor, directory } = this.#options;
-    this.#launchFile ??= project?.project.origin?.file;
+    if (project?.claim) this.#launchFile = project.claim.protectsRecords ? project.project.origin?.file : undefined;
+    this.#given ??= project?.given;
     if (project !== undefined) this.#run = await this.#createProjectRun(project);
     const report = (await this.#run?.apply()) ?? null;
     const projectUsers = readProjectLink(directory)?.users ?? [];
@@ -60,7 +70,7 @@ export class HostedProject {
 
   /** Stops a seed with a rate, and waits for its last batch. */
   async stopSeeding(): Promise<void> {
-    this.stop();
+    this.#run?.stop();
     await pollUntil(this.#options.runtime.clock, async () => !this.isSeeding);
   }
 
@@ -69,11 +79,43 @@ export class HostedProject {
     return this.#run.apply();
   }
 
+  get link(): ProjectLinkView | undefined {
+    return this.#follower?.view;
+  }
+
+  /** Calls `onChange` whenever `link` changes, until the cluster stops. */
+  async follow(onChange: () => void): Promise<void> {
+    const updates = await this.#loadUpdates();
+    if (!this.#isStopped) this.#follower ??= updates.follow(onChange);
+  }
+
+  updateHandlers(): Pick<EndpointHandlers, 'project.preview' | 'project.apply'> {
+    return {
+      'project.preview': async ({ upload }) => (await this.#loadUpdates()).previewUpload(upload),
+      'project.apply': async (input) => (await this.#loadUpdates()).apply(input),
+    };
+  }
+
+  #loadUpdates(): Promise<ProjectUpdates> {
+    const apply = (project: ProjectStartOptions) => {
+      if (this.#isStopped) throw new ClusterError('WORKSPACE_STOPPED', 'the cluster was stopped');
+      // The new run continues any seed that the previous one is still writing.
+      this.#run?.stop();
+      return this.apply(project);
+    };
+    return (this.#updates ??= import('./project-updates.ts').then(
+      ({ ProjectUpdates }) =>
+        new ProjectUpdates({ ...this.#options, launchFile: () => this.#launchFile, given: this.#given ?? {}, apply }),
+    ));
+  }
+
   get isSeeding(): boolean {
     return this.#run?.isSeeding === true;
   }
 
   stop(): void {
+    this.#isStopped = true;
+    this.#follower?.stop();
     this.#run?.stop();
   }
 

@@ -36,10 +36,30 @@ export async function readStartSources(
     ? { ...given, prefersQuickRejoin: launch.prefersQuickRejoin === true }
     : { ...lasting, ephemeral: launch.ephemeral === true };
   const project = reloadProject(disk, launch);
-  if (project === null) return withDroppedProject(disk, options);
+  if (project === null) return (await withLinkedProject(disk, options, given)) ?? withDroppedProject(disk, options);
   const isConfirmed = wasDiscarded && launch.project?.claim?.protectsRecords === false;
   const consent = { confirmation: isConfirmed ? 'asked' : undefined } as const;
   return mergeProjectOptions(disk, options, project, consent, repeatsLaunch ? undefined : given);
+}
+
+/** Adds the project file that the cluster is linked to. Returns null if the start need not apply one. */
+async function withLinkedProject(disk: Disk, options: EngineOptions, given: EngineOptions) {
+  const directory = new ClusterDirectory(options.dataDir, disk);
+  const stored = directory.readTopology();
+  const due = await readLinkedProjectToApply(disk, directory);
+  if (due === null || stored === null) return null;
+  const { project, keepsExistingTopics } = due;
+  const { describeKeptPort } = await import('../../project/project-changes.ts');
+  const keptPort = describeKeptPort(project, stored);
+  const warnings = [...project.warnings, ...(keptPort === null ? [] : [project.locate(['cluster', 'port'], keptPort)])];
+  // The file's port may belong to another cluster of the app, so the cluster keeps the ports that it was given.
+  const merged = mergeProjectOptions(disk, options, { ...project, warnings }, {}, { ...given, port: 0 });
+  return { ...merged, project: { ...merged.project, keepsExistingTopics } };
+}
+
+export async function readLinkedProjectToApply(disk: Disk, directory: ClusterDirectory) {
+  if (!disk.exists(directory.file('origin.json'))) return null;
+  return (await import('../../project/linked-project.ts')).readProjectToApply(disk, directory);
 }
 
 /** Reads the project file of a launch again. Returns null if it had none, and throws if the file is now invalid. */

@@ -1,6 +1,7 @@
 // The interface that local and external clusters offer to the app.
 
 import type { ClusterApi } from '../../contract/host.ts';
+import type { ProjectLinkView } from '../../contract/project-link.ts';
 import type { JobRunner } from '../../cluster/operations/job-runner.ts';
 import type { SavedJobs } from '../../cluster/operations/saved-jobs.ts';
 import type { StartReport, WorkspaceMetrics } from '../../contract/workspace-views.ts';
@@ -19,6 +20,10 @@ export type LocalOrExternalCluster = {
   readonly retentionQuestion?: string | null;
   /** Restores the earlier settings of a local cluster that will not be started. */
   discardChanges?(): void;
+  /** The link to the project file of a running local cluster, once `followProject` has read it. */
+  readonly projectLink?: ProjectLinkView | undefined;
+  /** Follows a local cluster's project file until the cluster stops. */
+  followProject?(onChange: () => void): void;
   /** Makes an open connection follow a change of its saved read-only setting. */
   applySavedPermission?(): void;
   api(): ClusterApi;

@@ -214,7 +214,10 @@ export class WorkspaceLifecycle {
       const starting = cluster.start();
       this.#lastStart = starting;
       const ready = await starting;
-      if (isStarting()) this.#setState('running');
+      if (isStarting()) {
+        this.#setState('running');
+        cluster.followProject?.(this.#options.onChange);
+      }
       return ready;
     } catch (error) {
       // Do not stop a cluster that failed to start, so that the user can still inspect its logs and any running

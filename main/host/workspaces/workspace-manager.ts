@@ -36,7 +36,7 @@ import { saveStop, StopMarks } from './stop-marks.ts';
 import { createUserDataHandlers } from './user-data-handlers.ts';
 import { StoppedRuns } from './stopped-runs.ts';
 import { parseWorkspaceFile } from './workspace-file.ts';
-import { WorkspaceStore, type FillWorkspace, type StoredWorkspace } from './workspace-store.ts';
+import { WorkspaceStore, type StoredWorkspace } from './workspace-store.ts';
 import { requireAcceptedStart, requireAcceptedTest, type LaunchedCluster } from './workspace-risks.ts';
 import { exportWorkspace, importWorkspace } from './workspace-export.ts';
 import { listWorkspaceRows } from './workspace-rows.ts';
@@ -79,7 +79,7 @@ type ProgressReceiver = (line: string) => void;
 type ConfigProblem = { readonly name: string; readonly message: string; readonly severity: 'error' | 'warning' };
 
 /** Imported lazily, because most runs of the app never open a project file. */
-const loadProjects = () => import('../../project/dropped-project.ts');
+const loadProjects = () => import('./open-project.ts');
 
 const metricsIntervalMs = 1000;
 /** Changes to the workspace list that occur within this time are published together. */
@@ -223,6 +223,12 @@ export class WorkspaceManager implements AppApi {
     const write = () => this.#preferences.write(this.#preferenceLocation('app'), name, isRunning ? 'true' : null);
     if (isRunning) ignorePreferenceErrors(write);
     else if (this.appPreference(name) !== null) saveStop('cluster', write);
+  }
+
+  /** Returns the id of a project file's cluster, which it creates if necessary. A page must never choose the path. */
+  async openProject(path: string): Promise<string> {
+    const { openProject } = await loadProjects();
+    return openProject(this.#options.runtime.disk, this.#store, path).finally(() => this.#schedulePublish());
   }
 
   setUiUrl(url: string): void {
@@ -399,12 +405,8 @@ export class WorkspaceManager implements AppApi {
         return notifyChanged({ id, name, omitted: file.omitted ?? [] });
       },
       'workspaces.checkProject': async ({ fileName, text }) => (await loadProjects()).summarizeProject(fileName, text),
-      'workspaces.createFromProject': async ({ name, upload }) => {
-        const { createWorkspaceFromProjectFile } = await loadProjects();
-        const create = (settings: WorkspaceSettings, fill: FillWorkspace) => store.create({ name, settings }, { fill });
-        const usedPorts = () => store.list().workspaces.flatMap(({ ports }) => ports);
-        return notifyChanged(await createWorkspaceFromProjectFile(upload, { create, usedPorts }));
-      },
+      'workspaces.createFromProject': async ({ name, upload }) =>
+        notifyChanged(await (await loadProjects()).createFromUpload(store, name, upload)),
       'workspaces.diskUse': ({ id }) => store.diskUse(id),
       'workspaces.dataSize': ({ id }) => ({ bytes: store.dataBytes(id) }),
       'workspaces.testConnection': ({ id, settings, secrets: given = {}, withoutTls = false }) => {
@@ -482,7 +484,7 @@ export class WorkspaceManager implements AppApi {
       new SavedConnectionGuard(this.#options.runtime.disk, workspace.path).rememberClusterId(confirmed);
     const home = id === this.homeId ? this.#options.home : null;
     await hosted.start(async (onProgress) => {
-      await requireAcceptedStart(this.#store, id, confirmed, home);
+      await requireAcceptedStart(this.#options.runtime.disk, this.#store, id, confirmed, home);
       return home === null ? this.#open(workspace, onProgress) : home.reopen(onProgress, this.#isLaunchPostponed);
     }, confirmed);
     const question = hosted.view.riskQuestion ?? hosted.view.retentionQuestion;

@@ -6,6 +6,8 @@ import type { RiskQuestion } from '../../contract/workspace-views.ts';
 import { brokerEngineNameOf } from '../../core/settings/broker-engine.ts';
 import type { Project } from '../../project/project.ts';
 import { reviewConnection, reviewStart } from '../../project/risk-review.ts';
+import type { Disk } from '../../runtime/runtime.ts';
+import { readLinkedProjectToApply } from '../start/start-sources.ts';
 import type { WorkspaceStore } from './workspace-store.ts';
 
 export class UnacceptedRisksError extends ClusterError {
@@ -27,6 +29,7 @@ export type LaunchedCluster = {
 
 /** Records the acceptance if `confirmed` is the token of the current risks. Throws UnacceptedRisksError otherwise. */
 export async function requireAcceptedStart(
+  disk: Disk,
   store: WorkspaceStore,
   id: string,
   confirmed: string | undefined,
@@ -37,10 +40,11 @@ export async function requireAcceptedStart(
   // An option of the launch can override the file's engine. Only the stored settings show that, if they exist yet.
   const mayUseKafka = settings.kind === 'local' && (!brokerIds || brokerEngineNameOf(settings.engine) !== 'highwater');
   const engine = mayUseKafka ? 'apache-kafka' : undefined;
+  const project = launched?.readProject?.() ?? (await readLinkedProjectToApply(disk, directory))?.project ?? null;
   const review =
     settings.kind === 'external'
       ? reviewConnection(directory, settings)
-      : await reviewStart(launched?.ephemeral === true ? null : directory, launched?.readProject?.() ?? null, engine);
+      : await reviewStart(launched?.ephemeral === true ? null : directory, project, engine);
   if (review.risks.length > 0 && confirmed !== review.token) throw new UnacceptedRisksError(name, review);
   review.save(true);
 }

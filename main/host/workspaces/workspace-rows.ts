@@ -6,6 +6,7 @@ import { readEarlierJobs } from '../../cluster/operations/saved-jobs.ts';
 import type { Machine } from '../../cluster/supervisor/recover-directory.ts';
 import type { OpenJob, WorkspaceList, WorkspaceView } from '../../contract/workspace-views.ts';
 import { hideSecretValues } from '../../core/settings/secret-settings.ts';
+import { describeLink, readProjectLink } from '../../project/project-ownership.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import { summarizeJob } from '../../records/common/job-words.ts';
 import type { CloneJobs } from './clone-jobs.ts';
@@ -60,6 +61,7 @@ function buildRow(sources: RowSources, workspace: StoredWorkspace, damage: strin
       : undefined;
   const isHome = id === sources.store.homeId;
   const openJobs = runBy === null || clone === 'building' ? listOpenJobs(sources, id) : [];
+  const linkedFile = readProjectLink(sources.store.directoryOf(id))?.file;
   return {
     id,
     name,
@@ -68,6 +70,7 @@ function buildRow(sources: RowSources, workspace: StoredWorkspace, damage: strin
     brokerIds: workspace.brokerIds,
     connect: sources.connect.view(workspace),
     ...(hosted?.view ?? neverStartedView),
+    project: hosted?.cluster?.projectLink ?? (linkedFile === undefined ? undefined : describeLink(linkedFile)),
     isHome,
     isAdopted: sources.store.isAdopted(id),
     ephemeral: sources.isEphemeral(id),

@@ -7,12 +7,14 @@
   import CopyButton from '../../ui/CopyButton.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import ClusterName from './ClusterName.svelte';
+  import ProjectChip from './project/ProjectChip.svelte';
   import type { MenuItem } from '../../ui/Menu.svelte';
   import Chip from '../../ui/Chip.svelte';
   import Button from '../../ui/Button.svelte';
 
   const { menu }: { menu: readonly MenuItem[] } = $props();
-  const { screen, cluster } = getPage();
+  const page = getPage();
+  const { screen, cluster } = page;
   const model = getModel();
   const facts = $derived(model.current.facts);
   const status = $derived(clusterStatus(model.current));
@@ -20,10 +22,12 @@
   const name = $derived(
     facts.ephemeral ? 'Ephemeral cluster' : ((facts.dataDir ?? '').split(/[\\/]/).filter(Boolean).at(-1) ?? 'Cluster'),
   );
-  const page = getPage();
   const { workspaceActions } = page;
   const cleanable = $derived(
     facts.external === null && !page.showsIncidentCluster ? page.workspaces.find(page.router.route.workspace) : null,
+  );
+  const projectLink = $derived(
+    page.showsIncidentCluster ? undefined : page.workspaces.find(page.router.route.workspace)?.project,
   );
   const mac = navigator.platform.startsWith('Mac');
 </script>
@@ -42,6 +46,7 @@
       ? ' (visible topics)'
       : ''}
   </span>
+  {#if projectLink}<ProjectChip link={projectLink} />{/if}
   {#if facts.engine !== undefined && facts.engine.name !== 'highwater'}<Chip
       tip="The program that this cluster’s brokers run"
     >

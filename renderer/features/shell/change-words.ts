@@ -54,6 +54,7 @@ export function describeRequestEffect(endpoint: string, input: unknown): string 
     'connect.delete': `deletes connector ${name}`,
     'connect.alterOffsets': `changes the offsets of connector ${name}`,
     'connect.resetOffsets': `removes all offsets of connector ${name}`,
+    'project.apply': 'applies the project file, whose settings can delete records',
     'checkpoints.save': `saves checkpoint ${name}, which can replace one of the same name`,
     'checkpoints.restore': 'replaces the cluster’s data with a saved state',
     'cluster.clean': 'deletes the records of all topics',

@@ -58,6 +58,7 @@ class ClusterLife {
   #flags = noFlags;
   #file: ProjectFile = { configs: {}, users: { alice: 'one', bob: 'one' }, retention: { orders: '3600000' } };
   #usesFile = true;
+  #isLinked = false;
   #checkpoint: Data | null = null;
   #sequence = 0;
 
@@ -160,7 +161,8 @@ class ClusterLife {
         return this.#stopAndStart(() => this.#editForm(step));
       case 'reset':
         model.deleteData();
-        return this.#stopAndStart(() => request('workspaces.reset', { id: this.#id }));
+        // A cluster without data gets its linked file again, even in a launch without --file.
+        return this.#stopAndStart(() => request('workspaces.reset', { id: this.#id }), this.#isLinked);
       case 'alterCluster':
         for (const [name, value] of Object.entries(step.configs)) {
           await request('broker.alterConfig', { brokerId: null, name, value, validateOnly: false });
@@ -235,6 +237,7 @@ class ClusterLife {
     await this.#app.request('workspaces.stop', { id: this.#id });
     this.#id = (await copy(`copy-${this.#sequence}`)).id;
     this.#checkpoint = null;
+    this.#isLinked = false;
     if (!hasData) {
       this.#model.deleteData();
       for (const broker of this.#model.brokers) broker.isAdded = false;
@@ -295,6 +298,7 @@ class ClusterLife {
   #startModel(flags: Flags, withFile: boolean): ExpectedStart {
     this.#flags = flags;
     this.#usesFile = withFile;
+    this.#isLinked ||= withFile;
     const file = this.#activeFile;
     const source = {
       ...file,
@@ -306,7 +310,8 @@ class ClusterLife {
     return this.#model.start(source, file.retention);
   }
 
-  async #stopAndStart(whileStopped?: () => Promise<unknown>): Promise<void> {
+  async #stopAndStart(whileStopped?: () => Promise<unknown>, appliesLinkedFile = false): Promise<void> {
+    const file = appliesLinkedFile ? this.#file : this.#activeFile;
     const app = this.#app;
     const model = this.#model;
     await app.request('workspaces.stop', { id: this.#id });
@@ -320,7 +325,7 @@ class ClusterLife {
     const { state, problem, report } = await app.home();
     if (state !== 'running') throw new Error(`the cluster is ${state}: ${problem}`);
     // The file does not replace a stored value for which the launch had an option.
-    const source = { ...this.#activeFile };
+    const source = { ...file };
     source.configs = without(
       source.configs,
       Object.keys(this.#flags.configs).filter((name) => name in model.configs),
@@ -329,7 +334,9 @@ class ClusterLife {
       ...source.users,
       ...without(
         model.savedPasswords,
-        Object.keys(model.savedPasswords).filter((name) => !this.#usesFile || !(name in this.#flags.users)),
+        Object.keys(model.savedPasswords).filter(
+          (name) => !(this.#usesFile || appliesLinkedFile) || !(name in this.#flags.users),
+        ),
       ),
     };
     if (this.#flags.racks !== undefined) delete source.racks;

@@ -430,4 +430,15 @@ test('dropping a highwater.yaml file and a records file on the window starts a n
   await expect(clusters.row('shop')).toContainText('Ready', { timeout: 90_000 });
   await page.goto(`${journey.url}#/@shop/messages/gifts`);
   await expect(recordRow(page, '{"id":"teapot"}')).toBeVisible();
+
+  const update = await page.evaluateHandle(`(() => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File(['name: shop\\ntopics: { refunds: {} }'], 'highwater.yaml'));
+    return transfer;
+  })()`);
+  await page.dispatchEvent('main', 'drop', { dataTransfer: update });
+  await clusters.dialog().getByRole('button', { name: 'Preview changes' }).click();
+  await expect(clusters.dialog()).toContainText(/Adds refunds.*It no longer lists gifts, which stays\./s);
+  await clusters.dialog().getByRole('button', { name: 'Apply' }).click();
+  await expect(page.getByText('Applied highwater.yaml: created topic refunds.')).toBeVisible();
 });

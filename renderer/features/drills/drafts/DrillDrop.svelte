@@ -1,28 +1,15 @@
 <!--
-  Handles files that are dropped anywhere on the page. A drill file opens in the drill editor, and a project file opens
-  the dialog for creating a cluster. Other files are rejected with a notice, unless another component handles the drop.
+  Handles files that are dropped anywhere on the page. A drill file opens in the drill editor, and a project file or
+  folder opens its cluster. Other files are rejected with a notice, unless another component handles the drop.
   While the connection form is open, all dropped files go to that form instead.
 -->
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { getPage } from '../../../state/context.ts';
   import { isDrillFile } from '../../../../main/contract/drill-source.ts';
   import { readFileAsText } from '../../../text/read-text.ts';
-  import { openYamlFile } from './open-drill.ts';
+  import { openChosenFile } from './open-drill.ts';
 
   const page = getPage();
-
-  // When the user opens a project file, the desktop shell passes its text in the URL, because the page has no file
-  // system access.
-  $effect(() => {
-    const fileName = page.router.query('projectFile');
-    if (fileName === '') return;
-    untrack(() => {
-      const project = { fileName, text: page.router.query('source'), others: [] };
-      page.router.setQuery({ projectFile: null, source: null });
-      page.workspaceActions.open({ kind: 'project', project });
-    });
-  });
 
   const hasFile = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') === true;
 
@@ -38,11 +25,14 @@
     if (isConnectionFormOpen()) return;
     const files = [...(event.dataTransfer?.files ?? [])];
     const file = files.find(({ name }) => isDrillFile(name));
-    if (!file) return;
+    const isFolder = event.dataTransfer?.items[0]?.webkitGetAsEntry()?.isDirectory === true;
+    const isOpened = isFolder && files[0] !== undefined && window.highwater?.openProject(files[0]) === true;
+    if (!file && !isOpened) return;
     event.preventDefault();
     event.stopPropagation();
+    if (!file || isOpened) return;
     const others = files.filter((each) => each !== file);
-    void readFileAsText(file).then((text) => openYamlFile(page, file.name, text, others));
+    void readFileAsText(file).then((text) => openChosenFile(page, file, text, others));
   }
 
   /** Rejects a drop that nothing handled. Otherwise the browser would navigate to the file. */

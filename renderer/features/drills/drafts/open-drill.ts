@@ -1,5 +1,5 @@
 // Opens a YAML file that the user chose or dropped. A drill file (a scripted failure scenario) opens in the editor. A
-// project file (a cluster definition) opens the dialog for creating a cluster.
+// project file (a cluster definition) opens its cluster.
 
 import type { DrillRunRecord, DrillSummary } from '../../../../main/contract/drill-views.ts';
 import { findFreeDrillFileName } from '../../../../main/contract/drill-source.ts';
@@ -10,14 +10,17 @@ import type { Router } from '../../../state/router.svelte.ts';
 import { getDraftFolder, setDraftFolder } from './draft-folders.ts';
 
 /**
- * Opens a YAML file as a drill or a project. `others` lists the other files that were dragged in at the same time. A
- * project file may refer to them.
+ * Opens a YAML file as a drill or a project. The desktop app links a project to its file. A browser must upload it, with
+ * the schemas and seeds among `others`, which are the files that were dropped at the same time.
  */
-export function openYamlFile(page: ClusterPageState, name: string, source: string, others: readonly File[] = []): void {
-  const { drills, router, workspaceActions } = page;
-  if (isProjectFile(name, source)) {
-    return workspaceActions.open({ kind: 'project', project: { fileName: name, text: source, others } });
-  }
+export function openChosenFile(page: ClusterPageState, file: File, text: string, others: readonly File[] = []): void {
+  if (!isProjectFile(file.name, text)) openDrill(page, file.name, text);
+  else if (window.highwater?.openProject(file) !== true)
+    page.workspaceActions.open({ kind: 'project', project: { fileName: file.name, text, others } });
+}
+
+function openDrill(page: ClusterPageState, name: string, source: string): void {
+  const { drills, router } = page;
   const isNew = page.userDrills.all.get(name)?.source !== source;
   const added = drills.drafts.add(name, source);
   if (isNew) setDraftFolder(page.appPreferences, added, '');
@@ -33,7 +36,7 @@ export async function createDrill(
   // Another window may have taken the name since the files were last read.
   await page.userDrills.reload();
   const file = findFreeDrillFileName(stem, (name) => page.userDrills.all.has(name));
-  openYamlFile(page, file, await write(file.replace('.yaml', '')));
+  openDrill(page, file, await write(file.replace('.yaml', '')));
 }
 
 /** Gives the folder of a drill's programs to its new name, and keeps the drill on the screen. */

@@ -5,7 +5,7 @@
   import Button from '../../../ui/Button.svelte';
   import SearchBox from '../../../ui/SearchBox.svelte';
   import NewDrillMenu from '../drafts/NewDrillMenu.svelte';
-  import { openYamlFile } from '../drafts/open-drill.ts';
+  import { openChosenFile } from '../drafts/open-drill.ts';
 
   const page = getPage();
   const { router } = page;
@@ -15,7 +15,7 @@
     const file = fileInput?.files?.[0];
     if (!file || !fileInput) return;
     fileInput.value = '';
-    openYamlFile(page, file.name, await readFileAsText(file));
+    openChosenFile(page, file, await readFileAsText(file));
   }
 </script>
 

@@ -3,6 +3,7 @@
 import Boxes from '@lucide/svelte/icons/boxes';
 import Cable from '@lucide/svelte/icons/cable';
 import CopyPlus from '@lucide/svelte/icons/copy-plus';
+import FolderOpen from '@lucide/svelte/icons/folder-open';
 import GitCompare from '@lucide/svelte/icons/git-compare';
 import History from '@lucide/svelte/icons/history';
 import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
@@ -60,6 +61,11 @@ export function buildWorkspaceCommands({ router, workspaces, workspaceActions }:
       workspaceActions.open({ kind });
     },
   }));
+  const desktop = globalThis.window?.highwater;
+  if (desktop !== undefined) {
+    const run = (): void => void desktop.openProject(null);
+    creationCommands.push({ id: 'open-project', group, label: 'Open a project folder…', icon: FolderOpen, run });
+  }
   if (current?.state !== 'running') return [...each, ...creationCommands];
   const readers = [
     { kind: 'clone', label: 'Clone to a local cluster…', icon: CopyPlus },

@@ -1,0 +1,147 @@
+// Previews and applies a changed project file on a running cluster. This module is loaded on demand.
+
+import { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
+import { brokerEndpoints } from '../../cluster/supervisor/topology.ts';
+import type { InputOf } from '../../contract/contract.ts';
+import type { EndpointHandlers } from '../../contract/host.ts';
+import type { ProjectChanges } from '../../contract/project-link.ts';
+import type { ProjectUpload } from '../../contract/project-source.ts';
+import { brokerEngineNameOf } from '../../core/settings/broker-engine.ts';
+import { loadUpload, readUploadedProject, saveAppliedUpload } from '../../project/dropped-project.ts';
+import { readLinkedProject } from '../../project/linked-project.ts';
+import { compareProject, digestPreview, type ExistingTopic } from '../../project/project-changes.ts';
+import type { ClusterOptions, ProjectStartOptions } from '../../project/project-launch.ts';
+import { hasChanged, readProjectLink, summarizeApplied } from '../../project/project-ownership.ts';
+import type { ProjectReport } from '../../project/project-report.ts';
+import type { Project } from '../../project/project.ts';
+import { reviewStart } from '../../project/risk-review.ts';
+import { openSeedingProgressStore } from '../../project/seed-progress.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
+import { describeRetentionCut } from '../start/retention-plan.ts';
+import { hasRecords } from '../start/start-plan.ts';
+import type { HostedSchemaRegistry } from './hosted-schema-registry.ts';
+import { ProjectFollower } from './project-follower.ts';
+
+type ProjectUpdateOptions = {
+  readonly runtime: Runtime;
+  readonly supervisor: Supervisor;
+  readonly directory: ClusterDirectory;
+  readonly registry: HostedSchemaRegistry;
+  readonly handlers: () => EndpointHandlers;
+  readonly launchFile: () => string | undefined;
+  readonly given: Partial<ClusterOptions>;
+  readonly apply: (project: ProjectStartOptions) => Promise<ProjectReport | null>;
+};
+
+const metadataTimeoutMs = 5000;
+
+export class ProjectUpdates {
+  readonly #options: ProjectUpdateOptions;
+  #follower: ProjectFollower | null = null;
+  /** Settles when the latest request to apply a file has ended. */
+  #lastApply: Promise<unknown> = Promise.resolve();
+
+  constructor(options: ProjectUpdateOptions) {
+    this.#options = options;
+  }
+
+  follow(onChange: () => void): ProjectFollower {
+    const { runtime, directory } = this.#options;
+    this.#follower = new ProjectFollower({
+      clock: runtime.clock,
+      ownFiles: [directory.file('origin.json'), directory.file('seeds.json')],
+      read: () => this.#read(),
+      preview: async (project) => {
+        // A half-applied file would give a preview of its remainder.
+        await this.#lastApply;
+        return hasChanged(readProjectLink(directory), project) ? (await this.#preview(project)).changes : null;
+      },
+      onChange,
+    });
+    return this.#follower;
+  }
+
+  async previewUpload(upload: ProjectUpload): Promise<ProjectChanges> {
+    return (await this.#preview(loadUpload(upload), upload)).changes;
+  }
+
+  /** Throws ClusterError or ProjectFileError. */
+  apply(input: InputOf<'project.apply'>): Promise<ProjectReport> {
+    const applying = this.#lastApply.then(() => this.#apply(input));
+    this.#lastApply = applying.catch(() => undefined);
+    return applying.finally(() => this.#follower?.refresh());
+  }
+
+  async #apply({ token, upload }: InputOf<'project.apply'>): Promise<ProjectReport> {
+    const { directory, registry } = this.#options;
+    const project = upload === undefined ? this.#requireLinked() : loadUpload(upload);
+    const { changes, review, defersAcls } = await this.#preview(project, upload);
+    if (changes.token !== token) {
+      const message = 'the project file or the cluster has changed since the preview, so nothing was applied';
+      throw new ClusterError('PROJECT_CHANGED', message, 'check the new preview, and apply it');
+    }
+    review?.save(true);
+    if (project.cluster.schemaRegistry === true) await registry.enable(project.cluster.schemaRegistryPort);
+    const { origin } = project;
+    const owner = origin && { file: origin.file, checksum: origin.checksum, confirmedAccess: [] };
+    const report = await this.#options.apply({
+      project: defersAcls ? { ...project, acls: [] } : project,
+      claim: owner && { owner, protectsRecords: false, needsRestart: changes.restartSettings.length > 0 },
+    });
+    if (upload !== undefined) saveAppliedUpload(directory, upload);
+    return report ?? { changes: [], warnings: [] };
+  }
+
+  #read() {
+    const { runtime, directory, launchFile } = this.#options;
+    return readLinkedProject(runtime.disk, directory, launchFile());
+  }
+
+  #requireLinked(): Project {
+    const linked = this.#read();
+    if (linked.kind === 'invalid') throw linked.error;
+    if (linked.kind === 'valid') return linked.project;
+    throw new ClusterError('NO_PROJECT', 'the cluster has no project file', 'open its highwater.yaml in the app');
+  }
+
+  async #preview(project: Project, upload?: ProjectUpload) {
+    const { runtime, supervisor, directory, registry, handlers, given } = this.#options;
+    const { topology } = supervisor;
+    const uploaded = upload && readUploadedProject(directory);
+    const { cuts, defersAcls, ...comparison } = await compareProject(project, {
+      topology,
+      topics: await this.#readTopics(),
+      hasRegistry: registry.handlers !== null,
+      handlers: handlers(),
+      seeds: openSeedingProgressStore(directory),
+      hasRecords: (topic) => hasRecords(runtime.disk, directory, topic),
+      given,
+      applied: uploaded ? summarizeApplied(uploaded) : readProjectLink(directory)?.applied,
+    });
+    // An upload names no path, and none of its cluster settings is applied, so it has no risks.
+    const engine = given.engine && brokerEngineNameOf(given.engine);
+    const review = upload ? null : await reviewStart(directory, project, engine, topology.advertise !== undefined);
+    const preview = { ...comparison, retentionCuts: cuts.map(describeRetentionCut), risks: review?.risks ?? [] };
+    const token = digestPreview([upload ?? project.origin?.digest, review?.token, preview]);
+    return { changes: { ...preview, token }, review, defersAcls };
+  }
+
+  async #readTopics(): Promise<Map<string, ExistingTopic>> {
+    const { runtime, supervisor } = this.#options;
+    const client = new ClusterClient({
+      runtime,
+      bootstrap: brokerEndpoints(supervisor.topology),
+      clientId: 'highwater',
+    });
+    const { topics } = await client.metadata(metadataTimeoutMs).finally(() => client.close());
+    return new Map(
+      topics.map(({ name, topicId, partitions }) => {
+        const ordered = partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex);
+        return [name ?? '', { topicId, assignment: ordered.map(({ replicaNodes }) => replicaNodes) }];
+      }),
+    );
+  }
+}

@@ -1,0 +1,51 @@
+// Finds or creates the cluster of a project file that the user opened, and links the two.
+
+import { basename, dirname } from 'node:path';
+import type { ProjectUpload } from '../../contract/project-source.ts';
+import { createWorkspaceFromProject, loadUpload, type WorkspaceFactory } from '../../project/dropped-project.ts';
+import { locateProjectFile } from '../../project/project-origin.ts';
+import { linkProject, readProjectLink } from '../../project/project-ownership.ts';
+import { readProject } from '../../project/read-project.ts';
+import type { Disk } from '../../runtime/runtime.ts';
+import type { WorkspaceStore } from './workspace-store.ts';
+
+export { summarizeProject } from '../../project/dropped-project.ts';
+
+/** Leaves room for a number within the limit of a workspace's name. */
+const nameLengthMax = 56;
+
+/** Returns the id of the file's cluster. Throws ClusterError or ProjectFileError. */
+export async function openProject(disk: Disk, store: WorkspaceStore, path: string): Promise<string> {
+  const file = locateProjectFile(path);
+  const { workspaces } = store.list();
+  const clusters = workspaces
+    .filter(({ settings }) => settings.kind === 'local')
+    .map(({ id, name }) => ({ id, name, file: readProjectLink(store.directoryOf(id))?.file }));
+  // The default cluster may have been started with the file once, so a cluster of its own comes first.
+  const linked = clusters.filter((each) => each.file === file);
+  const known = linked.find(({ id }) => id !== store.homeId) ?? linked[0];
+  if (known !== undefined) return known.id;
+  const project = readProject(disk, file);
+  // As with --file, the project's name selects a cluster, unless that cluster belongs to a file that still exists.
+  const named = clusters.find((each) => each.name === project.name && !(each.file && disk.exists(each.file)));
+  if (named !== undefined) {
+    linkProject(store.directoryOf(named.id), file);
+    return named.id;
+  }
+  const stem = (project.name ?? basename(dirname(file))).slice(0, nameLengthMax).trim() || 'Project';
+  let name = stem;
+  for (let number = 2; workspaces.some((each) => each.name === name); number++) name = `${stem} ${number}`;
+  return (await createWorkspaceFromProject(project, factoryOf(store, name), (created) => linkProject(created, file)))
+    .id;
+}
+
+export function createFromUpload(store: WorkspaceStore, name: string, upload: ProjectUpload) {
+  return createWorkspaceFromProject(loadUpload(upload), factoryOf(store, name), (created) =>
+    created.writeDocument('project.json', upload),
+  );
+}
+
+const factoryOf = (store: WorkspaceStore, name: string): WorkspaceFactory => ({
+  create: (settings, fill) => store.create({ name, settings }, { fill }),
+  usedPorts: () => store.list().workspaces.flatMap(({ ports }) => ports),
+});
