@@ -14,18 +14,14 @@ import {
   type ProbeProgress,
   type ProbeReport,
 } from '../contract/probe-views.ts';
-import {
-  explainWhyProgramNotReady,
-  messageWithAdvice,
-  ProgramNotReadyError,
-} from '../drills/program-under-test/not-ready.ts';
+import { messageWithAdvice, ProgramNotReadyError } from '../drills/program-under-test/not-ready.ts';
 import { autoCommitDelayThresholdMs } from '../drills/program-under-test/program-timeouts.ts';
 import { countsIds, type ProgramPlan } from '../drills/program-under-test/program-plan.ts';
 import { ProgramUnderTest, type ProgramTestEnvironment } from '../drills/program-under-test/program-under-test.ts';
 import type { ProducerSettings } from '../drills/program-under-test/requests/request-log.ts';
 import { runFaultTrial } from '../drills/program-under-test/faults/fault-trial.ts';
 import type { FaultTrialResult } from '../drills/program-under-test/trial-result.ts';
-import { describeInjectedFault, formatTimeLimit, matchesMomentFilter } from '../results/words/probe-words.ts';
+import { describeInjectedFault, matchesMomentFilter } from '../results/words/probe-words.ts';
 import { clientsOf, describeTraits } from './program-traits.ts';
 import { listAdvisoryMoments, toAdvisoryResult } from './advisory-moments.ts';
 import { describeTimeNeeded, estimateMomentsMs, suggestLimitMs } from './time-budget.ts';
@@ -33,7 +29,7 @@ import { OpenTransactionAborter } from './open-transactions.ts';
 import { combineFaultAttempts, needsAnotherAttempt, type FaultAttemptContext } from './fault-attempts.ts';
 import { buildFindings, hasProducerWithoutAcksAll } from './diagnose-cause.ts';
 import { findClientChurn } from './client-churn.ts';
-import { ConnectionWatch } from './connection-watch.ts';
+import { ConnectionWatch, explainEarlyTimeout } from './late-start.ts';
 import { FaultSearch } from './fault-search.ts';
 import { findUnrepeatedApis, isMandatoryFault, isUrgentFault, listFaultsToInject } from './select-faults.ts';
 import { explainWarnings } from './warnings.ts';
@@ -168,7 +164,8 @@ export class ProbeRun {
       await this.#awaitMissingResults();
     } catch (error) {
       if (!(error instanceof ProbeAborted)) failure = messageWithAdvice(error);
-      else if (!this.#isAborted && this.#program.baseline === null) failure = this.#explainEarlyTimeout();
+      else if (!this.#isAborted && this.#program.baseline === null)
+        failure = explainEarlyTimeout(this.#program, this.#options.forMs, this.#elapsedMs, this.#connection.isOverdue);
     }
     await this.#program.stop();
     return this.#report(startedWallMs, failure);
@@ -435,16 +432,6 @@ export class ProbeRun {
     if (moments.length === 0 || (this.#estimate !== null && (fits || !this.#estimate.fits))) return;
     const text = describeTimeNeeded({ count: moments.length, kind: only === null ? 'decisive' : 'selected' }, times);
     this.#estimate = { text, fits };
-  }
-
-  /** Explains a time limit that ended the undisturbed run. A program that never worked needs more than time. */
-  #explainEarlyTimeout(): string {
-    const limit = formatTimeLimit(Math.max(defaultProbeMs, 2 * this.#options.forMs));
-    const text = `time ran out before the program was disturbed: use --for ${limit}`;
-    const program = this.#program;
-    if (program.isWorking) return text;
-    const reason = messageWithAdvice(explainWhyProgramNotReady(program, this.#elapsedMs, null));
-    return this.#connection.isOverdue ? reason : `${text}\n${reason}`;
   }
 
   /** Finds out whether the program reorders or exits regardless of the cluster, so that it gets no warning for that. */

@@ -1,4 +1,4 @@
-// Compares a project with a running cluster, and predicts what `ProjectFileApplier` would change and what it would leave.
+// Compares a project with a running cluster, and predicts the changes of `ProjectFileApplier` and the remaining differences.
 
 import { createHash } from 'node:crypto';
 import { listDefinitionChanges } from '../cluster/supervisor/definition-changes.ts';
@@ -44,8 +44,6 @@ export type TopicSettingChange = {
 
 export type ProjectComparison = Pick<ProjectChanges, 'actions' | 'restartSettings' | 'unlistedTopics' | 'notes'> & {
   readonly cuts: readonly TopicSettingChange[];
-  /** Whether the file's ACLs must wait for the restart that turns on the authorizer. */
-  readonly defersAcls: boolean;
 };
 
 type Findings = { readonly actions: string[]; readonly notes: string[]; readonly cuts: TopicSettingChange[] };
@@ -68,14 +66,14 @@ export async function compareProject(project: Project, cluster: ComparedCluster)
       if (schema !== null) await compareSchema(schema, cluster, found);
     compareSeed(topic, cluster, found);
   }
-  const defersAcls = await compareAcls(project, cluster, found);
+  await compareAcls(project, cluster, found);
   const current = summarizeApplied(project);
   const hasNewPresets = applied ? applied.presets !== current.presets : Object.keys(project.presets).length > 0;
   if (hasNewPresets) found.actions.push('updates the presets');
   const restartSettings = compareSettings(project, cluster, found);
   const listed = new Set(current.topics);
   const unlistedTopics = applied?.topics.filter((name) => !listed.has(name) && topics.has(name)) ?? [];
-  return { ...found, restartSettings, unlistedTopics, defersAcls };
+  return { ...found, restartSettings, unlistedTopics };
 }
 
 function compareLayout(topic: ProjectTopic, { assignment }: ExistingTopic, { actions, notes }: Findings): void {
@@ -126,17 +124,16 @@ function compareSeed({ name, seed }: ProjectTopic, cluster: ComparedCluster, { a
     notes.push(`${name} keeps its records. Start clean writes its new seed.`);
 }
 
-/** Returns true if the ACLs cannot be added, because the cluster has no authorizer yet. */
-async function compareAcls(project: Project, cluster: ComparedCluster, found: Findings): Promise<boolean> {
+async function compareAcls(project: Project, cluster: ComparedCluster, found: Findings): Promise<void> {
   const { isOff, acls } = await cluster.handlers['access.acls']({});
-  if (isOff) return project.acls.length > 0;
+  // Without an authorizer, the ACLs wait for the restart that turns it on.
+  if (isOff) return;
   const present = new Set(acls.map(describeAcl));
   const wanted = new Set(project.acls.map(describeAcl));
   const missing = [...wanted].filter((acl) => !present.has(acl)).length;
   const extra = [...present].filter((acl) => !wanted.has(acl)).length;
   if (missing > 0) found.actions.push(`adds ${plural(missing, 'ACL')}`);
   if (extra > 0) found.notes.push(`The cluster keeps ${plural(extra, 'ACL')} that the file does not have.`);
-  return false;
 }
 
 /** Returns the settings that a restart would change. */

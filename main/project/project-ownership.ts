@@ -134,7 +134,7 @@ export function summarizeApplied({ origin, topics, presets, cluster }: Project):
   };
 }
 
-/** Returns the record of a project that is about to be applied, with what is known about the previous one. */
+/** Returns the summary of the previous project, marked so that the next one counts as changed until it is applied. */
 export function markUnapplied(directory: ClusterDirectory): AppliedProject {
   return { topics: [], presets: '{}', port: 0, ...readProjectLink(directory)?.applied, digest: '' };
 }

@@ -4,7 +4,7 @@ import { summarizeClean } from '../../main/contract/clean-views.ts';
 import type { EngineTransport, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
 import type { ProjectChanges } from '../../main/contract/project-link.ts';
 import type { ProjectUpload } from '../../main/contract/project-source.ts';
-import { formatList, plural } from '../../main/core/text/format.ts';
+import { formatList } from '../../main/core/text/format.ts';
 import { losesDataOnStop, type WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { toDisplayableError } from '../engine/engine-link.ts';
 import { capitalize, plural } from '../text/format.ts';

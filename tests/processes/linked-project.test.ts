@@ -116,6 +116,17 @@ describe('a linked project', { timeout: 120_000 }, () => {
     writeFileSync(join(folder, 'orders.jsonl'), '{"id":1}\n');
   });
 
+  test('is still followed after Start clean has applied another branch', async () => {
+    writeFileSync(join(folder, 'gift.avsc'), '"string"');
+    writeProject(`${orders}, gifts: { schema: gift.avsc }`);
+    await waitForChanges('starts the schema registry');
+    const { token } = await handlers()['cluster.previewClean']({});
+    await handlers()['cluster.clean']({ token, deletedTopics: ['refunds'] });
+    await eventually('the preview is gone', () => readRow().project?.changes === undefined);
+    writeProject(`${orders}, refunds: {}`);
+    await apply(await waitForChanges('adds refunds'));
+  });
+
   test('gets a schema at once, and its first ACL with the next start, also after a relaunch', async () => {
     writeFileSync(join(folder, 'refund.avsc'), '"string"');
     const acls = "acls: [{ principal: 'User:a', topic: orders, operations: [Read] }]";

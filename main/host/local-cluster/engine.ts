@@ -193,6 +193,7 @@ export class Engine implements LocalOrExternalCluster {
     });
     this.#project = new HostedProject({
       runtime,
+      jobs,
       supervisor,
       directory,
       registry: this.#registry,

@@ -4,6 +4,7 @@ import type { EndpointHandlers } from '../../contract/host.ts';
 import type { ProjectLinkView } from '../../contract/project-link.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { pollUntil } from '../../cluster/client/poll-until.ts';
+import type { JobRunner } from '../../cluster/operations/job-runner.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { brokerEndpoints } from '../../cluster/supervisor/topology.ts';
 import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
@@ -33,6 +34,7 @@ type HostedProjectOptions = {
   readonly supervisor: Supervisor;
   readonly directory: ClusterDirectory;
   readonly registry: HostedSchemaRegistry;
+  readonly jobs: JobRunner;
   readonly handlers: () => EndpointHandlers;
 };
 
@@ -75,8 +77,10 @@ export class HostedProject {
   }
 
   async applyAfterClean(options: ProjectStartOptions): Promise<ProjectReport> {
-    this.#run = await this.#createProjectRun(options);
-    return this.#run.apply();
+    return (await this.#loadUpdates()).applyAfterClean(options.project, async (project) => {
+      this.#run = await this.#createProjectRun({ ...options, project });
+      return this.#run.apply();
+    });
   }
 
   get link(): ProjectLinkView | undefined {

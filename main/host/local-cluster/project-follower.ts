@@ -1,4 +1,4 @@
-// Follows a cluster's project file, its schemas and its seeds, and keeps a preview of what applying them would do.
+// Follows a cluster's project file, its schemas and its seeds, and keeps a preview of their changes.
 //
 // The files are polled by path. A watcher follows an inode, so it would lose a file that an editor or `git checkout`
 // replaces, and a folder that is deleted and comes back.

@@ -2,6 +2,7 @@
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { JobRunner } from '../../cluster/operations/job-runner.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
 import { brokerEndpoints } from '../../cluster/supervisor/topology.ts';
@@ -14,7 +15,7 @@ import { loadUpload, readUploadedProject, saveAppliedUpload } from '../../projec
 import { readLinkedProject } from '../../project/linked-project.ts';
 import { compareProject, digestPreview, type ExistingTopic } from '../../project/project-changes.ts';
 import type { ClusterOptions, ProjectStartOptions } from '../../project/project-launch.ts';
-import { hasChanged, readProjectLink, summarizeApplied } from '../../project/project-ownership.ts';
+import { hasChanged, markUnapplied, readProjectLink, summarizeApplied } from '../../project/project-ownership.ts';
 import type { ProjectReport } from '../../project/project-report.ts';
 import type { Project } from '../../project/project.ts';
 import { reviewStart } from '../../project/risk-review.ts';
@@ -30,6 +31,7 @@ type ProjectUpdateOptions = {
   readonly supervisor: Supervisor;
   readonly directory: ClusterDirectory;
   readonly registry: HostedSchemaRegistry;
+  readonly jobs: JobRunner;
   readonly handlers: () => EndpointHandlers;
   readonly launchFile: () => string | undefined;
   readonly given: Partial<ClusterOptions>;
@@ -75,24 +77,46 @@ export class ProjectUpdates {
     return applying.finally(() => this.#follower?.refresh());
   }
 
+  /** Start clean applies the file too. Unless that is recorded, a return to the earlier file would not count as a change. */
+  async applyAfterClean(project: Project, run: (project: Project) => Promise<ProjectReport>): Promise<ProjectReport> {
+    const apply = async () => run(await this.#prepareCluster(project));
+    const { directory } = this.#options;
+    const link = readProjectLink(directory);
+    if (link === null || link.file !== project.origin?.file || !hasChanged(link, project)) return apply();
+    directory.writeDocument('origin.json', { ...link, applied: markUnapplied(directory) });
+    const report = await apply();
+    const { restartSettings } = (await this.#preview(project)).changes;
+    const applied = { ...summarizeApplied(project), ...(restartSettings.length > 0 && { digest: '' }) };
+    directory.writeDocument('origin.json', { ...link, checksum: project.origin.checksum, applied });
+    return report;
+  }
+
   async #apply({ token, upload }: InputOf<'project.apply'>): Promise<ProjectReport> {
-    const { directory, registry } = this.#options;
+    const { directory, jobs } = this.#options;
+    if (jobs.isRunning('clean')) throw new ClusterError('CLUSTER_BUSY', 'Start clean is running', 'wait until it ends');
     const project = upload === undefined ? this.#requireLinked() : loadUpload(upload);
-    const { changes, review, defersAcls } = await this.#preview(project, upload);
+    const { changes, review } = await this.#preview(project, upload);
     if (changes.token !== token) {
       const message = 'the project file or the cluster has changed since the preview, so nothing was applied';
       throw new ClusterError('PROJECT_CHANGED', message, 'check the new preview, and apply it');
     }
     review?.save(true);
-    if (project.cluster.schemaRegistry === true) await registry.enable(project.cluster.schemaRegistryPort);
     const { origin } = project;
     const owner = origin && { file: origin.file, checksum: origin.checksum, confirmedAccess: [] };
     const report = await this.#options.apply({
-      project: defersAcls ? { ...project, acls: [] } : project,
+      project: await this.#prepareCluster(project),
       claim: owner && { owner, protectsRecords: false, needsRestart: changes.restartSettings.length > 0 },
     });
     if (upload !== undefined) saveAppliedUpload(directory, upload);
     return report ?? { changes: [], warnings: [] };
+  }
+
+  /** Starts the registry if the project needs one. Returns the project without ACLs that must wait for an authorizer. */
+  async #prepareCluster(project: Project): Promise<Project> {
+    const { registry, handlers } = this.#options;
+    if (project.cluster.schemaRegistry === true) await registry.enable(project.cluster.schemaRegistryPort);
+    const defersAcls = project.acls.length > 0 && (await handlers()['access.acls']({})).isOff;
+    return defersAcls ? { ...project, acls: [] } : project;
   }
 
   #read() {
@@ -111,7 +135,7 @@ export class ProjectUpdates {
     const { runtime, supervisor, directory, registry, handlers, given } = this.#options;
     const { topology } = supervisor;
     const uploaded = upload && readUploadedProject(directory);
-    const { cuts, defersAcls, ...comparison } = await compareProject(project, {
+    const { cuts, ...comparison } = await compareProject(project, {
       topology,
       topics: await this.#readTopics(),
       hasRegistry: registry.handlers !== null,
@@ -126,7 +150,7 @@ export class ProjectUpdates {
     const review = upload ? null : await reviewStart(directory, project, engine, topology.advertise !== undefined);
     const preview = { ...comparison, retentionCuts: cuts.map(describeRetentionCut), risks: review?.risks ?? [] };
     const token = digestPreview([upload ?? project.origin?.digest, review?.token, preview]);
-    return { changes: { ...preview, token }, review, defersAcls };
+    return { changes: { ...preview, token }, review };
   }
 
   async #readTopics(): Promise<Map<string, ExistingTopic>> {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ConnectionWatch } from './connection-watch.ts';
+import { ConnectionWatch } from './late-start.ts';
 
 test('warns once when the program is late to connect, and withdraws the warning when it connects', () => {
   const warnings: (string | undefined)[] = [];
