@@ -34,7 +34,7 @@ async function endOf(bootstrap: string, topic: string): Promise<number> {
   return offsets.reduce((sum, { high }) => sum + Number(high), 0);
 }
 
-test('Start clean empties a running cluster, and the open topic says so', async ({ url, page }) => {
+test('Start clean empties a running cluster, and the open topic shows the reason', async ({ url, page }) => {
   const clusters = new WorkspacesPage(page);
   await clusters.open(url);
   await produce(await clusters.bootstrapOf('default'), 'invoices', 5);

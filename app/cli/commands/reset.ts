@@ -1,4 +1,4 @@
-// `highwater reset`: empties a running local cluster, and brings it back to what its project file says.
+// `highwater reset`: empties a running local cluster, and applies its project file and seeds again.
 
 import { describeClean, listUnlistedTopics, summarizeClean } from '../../../main/contract/clean-views.ts';
 import { capitalize, formatList } from '../../../main/core/text/format.ts';

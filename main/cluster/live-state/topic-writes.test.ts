@@ -92,8 +92,8 @@ test('the end of a replica’s copy is not growth', () => {
 test('writes that a deletion hides are estimated from the offsets, or are unknown without a record size', () => {
   const { writes, report } = createReporter();
   report(0, 100, 10_000);
-  report(100_000, 6100, 130_000, { logStartOffset: 6000 });
-  expect(writes.growth('orders')?.bytes).toBe(600_000);
+  report(300_000, 6100, 130_000, { logStartOffset: 6000 });
+  expect(writes.growth('orders')).toEqual({ bytes: 600_000, periodMs: 300_000 });
 
   const purged = createReporter();
   purged.report(0, 100, 10_000, { logStartOffset: 90 });

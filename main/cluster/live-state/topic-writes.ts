@@ -119,7 +119,11 @@ export class TopicWrites {
           topic.writtenWallMs = isContinuous && (previous?.logEndOffset ?? null) !== null ? wallMs : null;
         topic.logEnds.set(partition, logEndOffset);
       }
+      const [earlierEnd = Infinity, { addedBytes }] = [topic.readings.get(partition)?.end, topic];
       applySize(topic, brokerId, replica, previous?.sizeBytes ?? null, wallMs);
+      // Several records between two distant readings of the size are not known to be one burst.
+      const isSpread = wallMs - this.#sizesReadWallMs > reportPauseMsMax && (logEndOffset ?? 0) - earlierEnd > 1;
+      if (isSpread && topic.addedBytes > addedBytes) topic.burstCount++;
     }
   }
 

@@ -1,4 +1,4 @@
-// Endpoints of Start clean, which empties a running local cluster and brings it back to what its project file says.
+// Endpoints of Start clean, which empties a running local cluster and applies its project file and seeds again.
 
 import * as v from 'valibot';
 import type { CleanPreview, CleanResult } from '../clean-views.ts';

@@ -1,4 +1,4 @@
-// Empties a running cluster and brings it back to what its project file says, while its clients keep running.
+// Empties a running cluster and applies its project file again, while its clients keep running.
 //
 // Logs are emptied in place, so that offsets keep growing and no client has to start again. The seeds are written last,
 // because a consumer that is behind the new start can jump to the log end when it notices that.
