@@ -24,7 +24,7 @@ import { isClusterHealthy, isCountingFailure, listWeaknesses } from './cluster-f
 import { describeService, listProducersOf, listUsedTopics, selectServices, withAbsent } from './describe-services.ts';
 import type { Attempt, FailureControl, FailureRunner } from './failure-runner.ts';
 import type { InputComparer } from './inputs/input-comparer.ts';
-import { Coverage, listFailureKinds } from './plan-failures.ts';
+import { activeMs, Coverage, listFailureKinds } from './plan-failures.ts';
 import { ServiceExposure } from './service-exposure.ts';
 import { selectFigures } from './service-figures.ts';
 import { ServiceWatcher, type WatchedService } from './service-watcher.ts';
@@ -76,6 +76,8 @@ export class ServiceDrillRun {
   readonly #producers = new Map<WatchedService, readonly DrilledProducer[]>();
   readonly #inputs = new Map<WatchedService, InputComparison | null>();
   #drill: ServiceDrill;
+  /** The time of the latest view. The last comparison of inputs can take a minute, in which no traffic is observed. */
+  #observedMs = 0;
 
   constructor(environment: DrillEnvironment, drill: ServiceDrill, onChange: (drill: ServiceDrill) => void) {
     this.#environment = environment;
@@ -97,6 +99,9 @@ export class ServiceDrillRun {
     try {
       await this.#waitForServices();
       for (let next = await this.#chooseNext(); next !== null; next = await this.#chooseNext()) await this.#fail(next);
+      await this.#watchUnlessInterrupted(activeMs, (view) =>
+        this.#services.every((each) => !this.#coverage.awaitsTraffic(each, view, this.#nowMs)),
+      );
       if (!this.#isInterrupted && this.#drill.failures.length > 0) await this.#compareInputs({ isLast: true });
     } catch (error) {
       this.interrupt(`The drill failed: ${errorMessage(error)}.`);
@@ -127,7 +132,8 @@ export class ServiceDrillRun {
     const { clock, view: readView } = this.#environment;
     for (const deadlineMs = this.#nowMs + maxMs; ; await pause(clock, pollMs)) {
       const view = readView();
-      this.#watcher.observe(view, this.#nowMs);
+      this.#observedMs = this.#nowMs;
+      this.#watcher.observe(view, this.#observedMs);
       if (
         view.events.some(({ entry, monotonicMs }) => entry.kind === 'cluster.suspended' && monotonicMs > this.#startMs)
       )
@@ -154,7 +160,7 @@ export class ServiceDrillRun {
       const known = drill.services.find(({ id }) => id === service.id);
       return describeService(service, {
         presence: hasEnded && !hasFailed && (!isPending || known?.presence === 'ended') ? 'ended' : 'present',
-        metKinds: this.#coverage.listMetKinds(service, view, this.#nowMs),
+        metKinds: this.#coverage.listMetKinds(service, view, this.#observedMs),
         producers: this.#producers.get(service) ?? [],
         inputs: this.#inputs.get(service) ?? null,
       });
@@ -242,11 +248,11 @@ export class ServiceDrillRun {
     const fixes = isComplete ? this.#listPauseFixes(results) : [];
     const effects = exposures.map((exposure) => {
       const { service } = exposure;
-      const met = isFinished ? exposure.listMet(repairMs) : [];
-      if (isFinished && service.lastActiveMs >= repairMs) this.#coverage.addService(kind, service, met);
+      const met = isFinished ? exposure.listExposures(repairMs) : [];
+      if (isFinished) this.#coverage.addTrial({ kind, service, repairMs, exposures: met });
       return {
         serviceId: service.id,
-        wasMet: met.length > 0,
+        wasMet: met.some((each) => each.hasContinued()),
         ...selectFigures(exposure, results, isComplete),
         absence: isFinished ? (absences.get(exposure) ?? null) : null,
         waitAdvice: describeAdvice(fixes.find((each) => each.service === service.name)),

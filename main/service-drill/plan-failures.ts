@@ -12,6 +12,7 @@ export type Dependency = {
   /** It is unique within the service, and stays the same when a leader moves. */
   readonly key: string;
   readonly isCoordinator: boolean;
+  readonly isSteady: boolean;
   /** Null for the writes and the transactions of the service. */
   readonly group: WatchedGroup | null;
   /** The brokers on which it depends now, each with the active partitions that it leads. */
@@ -19,7 +20,7 @@ export type Dependency = {
 };
 
 /** A partition without progress for this long is no place to test a service. */
-const activeMs = 45_000;
+export const activeMs = 45_000;
 
 /** Returns the dependencies that have ever had traffic. One that has none now has no brokers. */
 export function listDependencies(service: WatchedService, view: ClusterView, nowMs: number): Dependency[] {
@@ -35,13 +36,15 @@ export function listDependencies(service: WatchedService, view: ClusterView, now
   };
   const atCoordinator = (key: string, brokerId: number, group: WatchedGroup | null): Dependency => {
     const { lastMs } = group?.reads ?? service.writes;
-    return { key, isCoordinator: true, group, brokers: new Map(isActive(lastMs) ? [[brokerId, []]] : []) };
+    const brokers = new Map(isActive(lastMs) ? [[brokerId, []]] : []);
+    return { key, isCoordinator: true, isSteady: (group?.progress ?? service.writes).isSteady, group, brokers };
   };
   const ofGroups = [...service.groups].flatMap(([groupId, group]): Dependency[] => {
     if (group.reads.partitions.size === 0) return [];
     const reads = {
       key: `reads ${groupId}`,
       isCoordinator: false,
+      isSteady: group.progress.isSteady,
       group,
       brokers: findLeaders(group.reads.partitions),
     };
@@ -53,7 +56,13 @@ export function listDependencies(service: WatchedService, view: ClusterView, now
     const log = partitions.get(partitionName(transactionsTopic, index));
     return log === undefined ? [] : atCoordinator(`transactions ${log.replicas[0]?.brokerId}`, log.leader, null);
   });
-  const writes = { key: 'writes', isCoordinator: false, group: null, brokers: findLeaders(service.writes.partitions) };
+  const writes = {
+    key: 'writes',
+    isCoordinator: false,
+    isSteady: service.writes.isSteady,
+    group: null,
+    brokers: findLeaders(service.writes.partitions),
+  };
   return [writes, ...ofTransactions, ...ofGroups];
 }
 
@@ -68,35 +77,62 @@ function listCandidates(kind: FailureKind, view: ClusterView): (readonly number[
 export const dependsOn = ({ brokers }: Dependency, brokerIds: readonly number[]): boolean =>
   brokerIds.some((id) => brokers.has(id));
 
+/** A rare side flow, such as a listener for dead letters, would miss some failure and leave its busy service undecided. */
+function listRequired(service: WatchedService, view: ClusterView, nowMs: number): Dependency[] {
+  const active = listDependencies(service, view, nowMs).filter(({ brokers }) => brokers.size > 0);
+  const steady = active.filter(({ isSteady }) => isSteady);
+  return steady.length > 0 ? steady : active;
+}
+
+/** A dependency that was on a failed broker. It has met the failure once the service has continued on it, however much later. */
+export type Exposure = { readonly key: string; readonly hasContinued: () => boolean };
+
+type Trial = {
+  readonly kind: FailureKind;
+  readonly service: WatchedService;
+  readonly repairMs: number;
+  readonly exposures: readonly Exposure[];
+};
+
 /** Remembers which dependencies have met which kinds of failure. */
 export class Coverage {
-  readonly #met = new Set<string>();
-  /** The services that had traffic through a failure of each kind, wherever it was. */
-  readonly #passed = new Set<string>();
   readonly #failures: PlannedFailure[] = [];
+  readonly #trials: Trial[] = [];
 
   addFailure(failure: PlannedFailure): void {
     this.#failures.push(failure);
   }
 
-  addService(kind: FailureKind, { id }: WatchedService, met: readonly Dependency[]): void {
-    this.#passed.add(`${kind} ${id}`);
-    for (const { key } of met) this.#met.add(`${kind} ${id} ${key}`);
+  addTrial(trial: Trial): void {
+    this.#trials.push(trial);
   }
 
   listMetKinds(service: WatchedService, view: ClusterView, nowMs: number): FailureKind[] {
-    const dependencies = listDependencies(service, view, nowMs);
-    return listFailureKinds(view).filter(
-      (kind) =>
-        this.#passed.has(`${kind} ${service.id}`) && this.#listUnmet(kind, service, dependencies, view).length === 0,
-    );
+    const required = listRequired(service, view, nowMs);
+    return listFailureKinds(view).filter((kind) => {
+      const trials = this.#listTrials(kind, service).filter(({ repairMs }) => service.lastActiveMs >= repairMs);
+      const met = trials.flatMap(({ exposures }) => exposures).filter((each) => each.hasContinued());
+      // A service meets the loss of a rack that leads none of its partitions through their followers.
+      const hasEvidence = (kind === 'rack' ? trials : met).length > 0;
+      return hasEvidence && listUnmet(kind, required, met, view).length === 0;
+    });
+  }
+
+  /** Whether a service with rare traffic has yet to show that it continued after a failure. */
+  awaitsTraffic(service: WatchedService, view: ClusterView, nowMs: number): boolean {
+    const required = listRequired(service, view, nowMs);
+    const metKinds = this.listMetKinds(service, view, nowMs);
+    return listFailureKinds(view).some((kind) => {
+      const isExposed = listUnmet(kind, required, this.#listExposures(kind, service), view).length === 0;
+      return required.length > 0 && isExposed && !metKinds.includes(kind);
+    });
   }
 
   /** Returns the failures that are still needed, on as few brokers as a greedy choice finds. */
   plan(services: readonly WatchedService[], view: ClusterView, nowMs: number): PlannedFailure[] {
     const active = services
-      .map((service) => ({ service, dependencies: listDependencies(service, view, nowMs) }))
-      .filter(({ dependencies }) => dependencies.some(({ brokers }) => brokers.size > 0));
+      .map((service) => ({ service, required: listRequired(service, view, nowMs) }))
+      .filter(({ required }) => required.length > 0);
     if (active.length === 0) return [];
     return listFailureKinds(view).flatMap((kind) => {
       const candidates = listCandidates(kind, view);
@@ -104,10 +140,12 @@ export class Coverage {
       const countTries = (ids: readonly number[]): number =>
         earlier.filter((each) => each.brokerIds[0] === ids[0]).length;
       // A rolling restart covers every broker. The loss of a rack runs once even if that rack leads nothing.
-      const required =
+      const fixed =
         kind === 'restart' ? candidates : candidates.slice(0, kind === 'rack' && earlier.length === 0 ? 1 : 0);
-      const chosen = required.filter((each) => countTries(each) === 0);
-      let unmet = active.flatMap(({ service, dependencies }) => this.#listUnmet(kind, service, dependencies, view));
+      const chosen = fixed.filter((each) => countTries(each) === 0);
+      let unmet = active.flatMap(({ service, required }) =>
+        listUnmet(kind, required, this.#listExposures(kind, service), view),
+      );
       // A service with rare traffic can miss every failure, so the number of further tries is limited.
       while (earlier.length + chosen.length <= candidates.length) {
         unmet = unmet.filter((each) => !chosen.some((ids) => dependsOn(each, ids)));
@@ -121,11 +159,22 @@ export class Coverage {
     });
   }
 
-  /** A dependency on a broker that has a rack to itself cannot meet the loss of a shared rack. */
-  #listUnmet(kind: FailureKind, { id }: WatchedService, dependencies: readonly Dependency[], view: ClusterView) {
-    const brokerIds = listCandidates(kind, view).flat();
-    return dependencies.filter(
-      (each) => !this.#met.has(`${kind} ${id} ${each.key}`) && (kind !== 'rack' || dependsOn(each, brokerIds)),
-    );
+  #listTrials(kind: FailureKind, service: WatchedService): Trial[] {
+    return this.#trials.filter((each) => each.kind === kind && each.service === service);
   }
+
+  #listExposures(kind: FailureKind, service: WatchedService): Exposure[] {
+    return this.#listTrials(kind, service).flatMap(({ exposures }) => exposures);
+  }
+}
+
+/** A dependency on a broker that has a rack to itself cannot meet the loss of a shared rack. */
+function listUnmet(
+  kind: FailureKind,
+  required: readonly Dependency[],
+  met: readonly Exposure[],
+  view: ClusterView,
+): Dependency[] {
+  const brokerIds = listCandidates(kind, view).flat();
+  return required.filter((each) => met.every(({ key }) => key !== each.key) && dependsOn(each, brokerIds));
 }

@@ -3,11 +3,11 @@
 import type { Absence } from '../contract/service-drill.ts';
 import type { ClusterView } from '../contract/views.ts';
 import { aftermathMs, recentMs } from '../core/clients/pauses.ts';
-import { dependsOn, listDependencies, type Dependency } from './plan-failures.ts';
+import { activeMs, dependsOn, listDependencies, type Dependency, type Exposure } from './plan-failures.ts';
 import type { WatchedGroup, WatchedService } from './service-watcher.ts';
 
 /** A service that was silent for longer than this before the failure did not stall because of it. */
-const silenceMsMax = { writes: 10_000, reads: 45_000 };
+const silenceMsMax = { writes: 10_000, reads: activeMs };
 /** A group counts as stalled only if this many records wait for it, apart from the markers of transactions. */
 const waitingRecordsMin = 3;
 /** A service did not come back only if it was missing for this long without a break. */
@@ -70,15 +70,16 @@ export class ServiceExposure {
     );
   }
 
-  /** Returns the dependencies that met the failure, and on which the service has made progress since `sinceMs`. */
-  listMet(sinceMs: number): readonly Dependency[] {
-    return this.#exposed.filter((each) => {
-      const activity = each.group?.reads ?? this.service.writes;
-      if (activity.lastMs < sinceMs) return false;
-      // A producer can choose other partitions, but a group must read on where its leader failed.
-      if (each.isCoordinator || each.group === null) return true;
-      return this.#listPartitions(each).some((name) => (activity.partitions.get(name) ?? 0) > this.#startMs);
-    });
+  listExposures(repairMs: number): Exposure[] {
+    return this.#exposed.map((each) => ({ key: each.key, hasContinued: () => this.#hasContinued(each, repairMs) }));
+  }
+
+  #hasContinued(dependency: Dependency, repairMs: number): boolean {
+    const activity = dependency.group?.reads ?? this.service.writes;
+    if (activity.lastMs < repairMs) return false;
+    // A producer can choose other partitions, but a group must read on where its leader failed.
+    if (dependency.isCoordinator || dependency.group === null) return true;
+    return this.#listPartitions(dependency).some((name) => (activity.partitions.get(name) ?? 0) > this.#startMs);
   }
 
   /** Returns the way in which the service has not come back since the cluster recovered at `sinceMs`, or null. */

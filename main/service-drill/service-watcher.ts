@@ -10,8 +10,9 @@ import { partitionName } from '../core/ids.ts';
 const stepMs = 900;
 /** A producer is steady if it wrote in five different seconds out of ten. A rarer one may have nothing to send. */
 const steadyWrites = { count: 5, withinMs: 10_000 };
-/** A group is steady if it advanced twice within this time, which covers the commit interval of Kafka Streams. */
-const steadyReads = { count: 2, withinMs: 40_000 };
+const steadyReads = { count: 5, withinMs: 40_000 };
+/** This covers the commit interval of Kafka Streams. */
+const steadyCommits = { count: 2, withinMs: 40_000 };
 
 /** The times at which a producer or a group made progress. */
 class Activity {
@@ -39,7 +40,7 @@ class Activity {
 export class WatchedGroup {
   /** Both fetches and commits count here. */
   readonly reads = new Activity(steadyReads);
-  readonly commits = new Activity(steadyReads);
+  readonly commits = new Activity(steadyCommits);
   view: GroupView;
 
   constructor(view: GroupView) {

@@ -61,10 +61,9 @@ async function launch(options: Partial<SimulatedClusterOptions> = {}) {
       };
       const writer = new Writer(plan, runtime, cluster.bootstrap);
       await cluster.settle(writer.start());
-      return { writer, exit: () => cluster.world.kill(runtime.pid) };
+      return { writer, runtime, exit: () => cluster.world.kill(runtime.pid) };
     },
-    read(name: string, topic = 'orders') {
-      const runtime = cluster.createClientRuntime(toProgram(name));
+    read(name: string, topic = 'orders', runtime = cluster.createClientRuntime(toProgram(name))) {
       const plan = { groupId: `${name}-group`, protocol: 'classic', clientId: 'rdkafka', topic } as const;
       return new Reader(plan, runtime, cluster.bootstrap);
     },
@@ -156,10 +155,11 @@ test('a service fails if it exits, stops writing or stops reading during a failu
   expect(verdictsOf(drill)).toMatchObject({ source: 'undecided', restarted: 'undecided' });
 });
 
-test('a transactional producer meets every failure at its coordinator, and a shared rack fails as a whole', async () => {
+test('a transactional service meets every failure at its coordinator, a shared rack fails as a whole, and a rare side flow does not matter', async () => {
   const app = await launch({ brokers: 4, controllers: 1, racks: ['a', 'a', 'b', 'c'] });
-  await app.write('ledger', { topic: 'refunds', transactions: 'commit', intervalMs: 500 });
-  await app.write('unnamed', { acks: 1, isIdempotent: false, intervalMs: 1000 });
+  const ledger = await app.write('ledger', { topic: 'refunds', transactions: 'commit' });
+  app.read('letters', 'orders', ledger.runtime);
+  await app.write('unnamed', { acks: 1, isIdempotent: false, intervalMs: 55_000 });
   await app.start({ names: ['ledger'] });
   const drill = await app.finish();
   const { partitions, serviceWrites } = app.cluster.view();
