@@ -35,7 +35,7 @@ export function hostFailures({ runtime, jobs, supervisor, directory, publisher, 
     bootstrap: brokerEndpoints(supervisor.topology),
     clientId: 'highwater-ui',
   });
-  const view = () => publisher.snapshot().view;
+  const view = () => publisher.view();
   const listSeen = () => supervisor.view.producers.seen.list(clock.monotonicMs(), clock.wallMs());
   const judge = (seen: readonly SeenProducer[]) =>
     listObservedProducers({ client, clock }, seen, supervisor.view.view().partitions);
@@ -45,8 +45,6 @@ export function hostFailures({ runtime, jobs, supervisor, directory, publisher, 
   const shared = { clock, view, jobs, runner, readRun, listProducers: () => judge(listSeen()) };
   const drills = new ServiceDrillService({
     ...shared,
-    // A drill polls for minutes, and must not cause a delta each time.
-    view: () => publisher.view(),
     archive: runs.serviceDrills,
     restoreLeaders: () => supervisor.restorePreferredLeaders(),
     withoutQuickRejoin: (run) => supervisor.quickRejoin.suspendDuring(run),
@@ -57,7 +55,7 @@ export function hostFailures({ runtime, jobs, supervisor, directory, publisher, 
   return {
     handlers: {
       'producers.losses': () => losses.list(),
-      ...new Repetitions({ ...shared, losses }).handlers(),
+      ...new Repetitions({ ...shared, losses, view: () => publisher.snapshot().view }).handlers(),
       ...drills.handlers(),
     },
     findRepeatedRun: (): RepetitionLink | null => runner.link,
