@@ -93,9 +93,15 @@ describe('a service that drops results as failures begin', () => {
     expect(judgeInputs({ ...evidence, unmatchedResults: [[5000, 33_000]] })?.isCertain).toBe(true);
   });
 
+  test('is accused although it began to read after the first inputs', () => {
+    const service = dropsIn(1, 3, 5);
+    const judgement = judgeInputs(evidenceOf((input) => (input.atMs < 3000 ? null : service(input))));
+    expect([judgement?.isCertain, countsOf(judgement)]).toEqual([true, counts]);
+  });
+
   test('gets no figure if an input outside the failures has no result either', () => {
     const service = dropsIn(1, 3, 5);
-    expect(judgeInputs(evidenceOf((input) => (input.number === 5 ? null : service(input))))).toBeNull();
+    expect(judgeInputs(evidenceOf((input) => (input.number === 30 ? null : service(input))))).toBeNull();
   });
 });
 

@@ -51,7 +51,7 @@ const chanceOfBurstsMax = 0.002;
 /** Returns null if the service cannot be compared. */
 export function judgeInputs(evidence: InputEvidence): InputJudgement | null {
   const { periods, lostRecords, readMs } = evidence;
-  const timed = evidence.partitions.flatMap(timeInputs);
+  const timed = evidence.partitions.flatMap((own) => timeInputs(skipUnread(own, periods)));
   // An input counts only after a later one has a result. Until then, the service may merely be slow.
   const inputs = timed.filter(({ handledByMs }) => handledByMs < Infinity).map((each) => place(each, periods));
   const overtaken = inputs.filter(({ input }) => input.resultMs === null);
@@ -86,6 +86,12 @@ export function judgeInputs(evidence: InputEvidence): InputJudgement | null {
       judged.flatMap(({ burst }) => (burst.distances.length > 0 ? burst : [])),
     );
   return { isCertain, failures: judged.map(({ entry }) => entry), overtaken: overtaken.length };
+}
+
+/** A new consumer starts at the end of its partition by default, and so commits past inputs that it has never read. */
+function skipUnread(inputs: readonly MatchedInput[], periods: readonly FailurePeriod[]): readonly MatchedInput[] {
+  const first = inputs.findIndex(({ resultMs }) => resultMs !== null);
+  return (inputs[first]?.resultMs ?? Infinity) < (periods[0]?.fromMs ?? Infinity) ? inputs.slice(first) : inputs;
 }
 
 function place(timed: TimedInput, periods: readonly FailurePeriod[]): PlacedInput {

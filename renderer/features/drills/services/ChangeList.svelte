@@ -30,7 +30,7 @@
             <p><Sentence text={observation} /></p>
             {#if settings.length > 0}
               <p class="advice settings">
-                Set {#each settings as line, at (at)}<code class="mono">{line}</code>{/each}
+                Use {#each settings as line, at (at)}<code class="mono">{line}</code>{/each}
               </p>
             {/if}
             {#if advice}<p class="advice"><Sentence text={advice} /></p>{/if}

@@ -123,7 +123,7 @@
   }
   button::after {
     content: '▸' / '';
-    margin-left: 2px;
+    margin-left: 4px;
   }
   button[aria-expanded='true']::after {
     content: '▾' / '';
