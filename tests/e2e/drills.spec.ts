@@ -140,6 +140,8 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
 
   // Third drill: stopping the drill manually undoes its faults, and the run is still saved.
   await openScreen(page, 'Drills');
+  // This process has read from the cluster, so Drills may open on the tab of the user's services.
+  await page.getByRole('tab', { name: /^Library/ }).click();
   await page.getByRole('button', { name: 'New drill' }).click();
   await page.getByRole('menuitem', { name: /^Untitled drill/ }).click();
   await page.getByRole('button', { name: 'Show YAML' }).click();
