@@ -107,10 +107,15 @@ test('a cell lists the inputs of its failures, and What to change lists all of t
   expect(await countRows()).toBe(4);
 });
 
-test('Show the fix opens the producer, and the command for CI names the tested services', async () => {
-  const { user } = renderDrills([failedDrill]);
+test('Show the fix opens the producer, and the command for CI names the project file and the tested services', async () => {
+  const { user, page } = renderDrills([failedDrill]);
+  const list = buildTestWorkspaceList({ home: 'running' });
+  const project = { file: '/shop/highwater.yaml', fileName: 'highwater.yaml', folder: '/shop' };
+  page.workspaces.list = { ...list, workspaces: list.workspaces.map((each) => ({ ...each, project })) };
   await user.click(await findButton('Run it in CI'));
-  await screen.findByText(/--service OrderService --service payment_service --service notifier --junit/);
+  await screen.findByText(
+    /--file highwater.yaml --service OrderService --service payment_service --service notifier --junit/,
+  );
   await user.keyboard('{Escape}');
   await user.click(await findButton('Show the fix'));
   expect(location.hash).toBe('#/producers?producer=OrderService&topic=orders');

@@ -2,12 +2,15 @@
 <script lang="ts">
   import type { ServiceDrill } from '../../../../main/contract/service-drill.ts';
   import { formatCiCommand } from '../../../../main/service-drill/common/changes.ts';
+  import { getPage } from '../../../state/context.ts';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import DialogForm from '../../../ui/DialogForm.svelte';
 
   let { drill, open = $bindable() }: { drill: ServiceDrill; open: boolean } = $props();
-  const file = $derived<string | null>(null);
+  const { router, workspaces } = getPage();
+  const project = $derived(workspaces.find(router.route.workspace)?.project);
+  const file = $derived(project?.fileName ?? null);
   const command = $derived(formatCiCommand(drill, file));
 </script>
 
