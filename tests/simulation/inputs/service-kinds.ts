@@ -1,10 +1,10 @@
-// The services that the simulation drills. Each kind defines its inputs, and what it does with each of them.
+// The services that the simulation drills. Each kind defines its inputs and their handling.
 
 import type { Random } from '../../../main/runtime/runtime.ts';
 
 export type Input = { readonly key: string | null; readonly number: number; readonly ageMs: number };
 
-/** What a service can do while it handles an input. */
+/** The actions that are available to a service while it handles an input. */
 export type Actions = {
   readonly elapsedMs: () => number;
   /** Resolves to whether the result was acknowledged. `topic` is appended to the name of the service. */
