@@ -10,6 +10,7 @@ export type RecordPosition = { readonly topic: string; readonly partition: numbe
 const recordCauses: ReadonlySet<GroupStatusCause> = new Set([
   'no-commit',
   'restarting',
+  'restarted',
   'rejoining',
   'refetching',
   'left-group',
@@ -22,9 +23,9 @@ export const isDown = ({ members, areMembersHidden }: GroupView): boolean =>
   areMembersHidden !== true &&
   members.every(({ exitedMs, disconnectedMs }) => (exitedMs ?? disconnectedMs) !== undefined);
 
-/** A consumer that crashes and restarts waits for its own earlier member, whatever made it crash. */
+/** A consumer that crashes and restarts causes rebalances and waits for its earlier member, whatever made it crash. */
 const isCrashing = ({ trouble, diagnosis }: GroupView): boolean =>
-  trouble?.kind === 'exited' || trouble?.kind === 'restarting' || diagnosis?.cause === 'deadMember';
+  ['exited', 'restarting', 'keepsRebalancing'].includes(trouble?.kind ?? '') || diagnosis?.cause === 'deadMember';
 
 const isStuck = (group: GroupView): boolean => group.status === 'stalled' || isDown(group) || isCrashing(group);
 

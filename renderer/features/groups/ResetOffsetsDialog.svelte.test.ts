@@ -32,6 +32,11 @@ test.each<[string, Partial<GroupView>, boolean]>([
     },
     true,
   ],
+  [
+    'keeps rebalancing, as in a crash loop',
+    { trouble: { kind: 'keepsRebalancing', sinceMs: 0 }, diagnosis: { cause: 'rebalances', sentence: '' } },
+    true,
+  ],
   ['has recovered', { status: 'catching-up' }, false],
   ['is held back by a transaction', { judgment: { ...judgment, isHeldBack: true } }, false],
   ['has its commits refused', { judgment: { ...judgment, cause: 'commits-refused' } }, false],

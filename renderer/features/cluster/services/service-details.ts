@@ -39,7 +39,8 @@ export function describeRead(
   const group = groups.find((each) => each.groupId === groupId);
   const partitions = group?.partitions.filter((each) => each.topic === topic) ?? [];
   const lag = sumKnownLag({ partitions }) ?? 0;
-  if (group?.trouble === undefined || lag === 0) return { text: capitalize(figures), tone: null };
+  const isRoutine = group?.trouble?.kind === 'lateCommit' || group?.trouble?.kind === 'rebalancing';
+  if (group?.trouble === undefined || isRoutine || lag === 0) return { text: capitalize(figures), tone: null };
   if (!isDown(group)) return { text: capitalize(figures), tone: 'degraded' };
   const amount = `${partitions.some(hasUnknownLag) ? '≥ ' : ''}${formatCount(lag)}`;
   const hasExited = group.members.every(({ exitedMs }) => exitedMs !== undefined);
