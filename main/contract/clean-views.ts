@@ -58,7 +58,7 @@ export function describeClean({ file, topics, created, seeded, kept }: CleanPrev
     ...topics.flatMap(({ topic, recreation }) =>
       recreation === null
         ? []
-        : `${topic} is deleted and created again, because ${recreation}. Its running clients may need a restart.`,
+        : `${topic} is deleted and created again, because ${recreation}. Restart its running clients afterwards.`,
     ),
     ...(created.length === 0 ? [] : [`${listNames(created)} will be created.`]),
     ...(file === null

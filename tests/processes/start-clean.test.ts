@@ -131,6 +131,14 @@ test('the seeds wait for a lagging consumer that would skip them', async () => {
   expect(received).toEqual(['first', 'new seed', 'later']);
 });
 
+test('a running group is named if its topic must be created again', async () => {
+  const member = await ShareMember.join(cluster.ready.bootstrap, 'workers', 'wide');
+  onTestFinished(() => member.leave());
+  await eventually('the group lists wide', async () => (await findGroup('workers'))?.partitions.length === 2);
+  writeProject('  wide: { partitions: 1 }\n');
+  expect((await resetNow()).warnings).toEqual([expect.stringMatching(/^wide is a new topic.* of group workers,/)]);
+});
+
 test('a transaction that stays open is named, and its producer is not fenced', async () => {
   const producer = kafka().producer({ transactionalId: 'billing', maxInFlightRequests: 1 });
   onTestFinished(() => producer.disconnect());

@@ -55,6 +55,7 @@ export async function startClean(
   const topicsByGroup = new Map(
     context.listGroups().map(({ groupId, partitions }) => [groupId, new Set(partitions.map(({ topic }) => topic))]),
   );
+  const running = context.listGroups().flatMap(({ groupId, members }) => (members.length > 0 ? groupId : []));
   const ranges = await readLogRanges(client, names);
   const filled = ranges.filter(({ start, end }) => start < end);
   const emptied = filled.filter(({ topic }) => inPlace.includes(topic));
@@ -80,13 +81,17 @@ export async function startClean(
     if (!recreated.includes(topic.name)) continue;
     await recreateTopic(context, topic);
     report.changes.push(`created topic ${topic.name} again`);
+    const readers = running.filter((groupId) => topicsByGroup.get(groupId)?.has(topic.name));
+    if (readers.length > 0) report.warnings.push(describeRecreation(topic.name, readers));
   }
   const seeded = new Set(project?.topics.flatMap(({ name, seed }) => (seed === null ? [] : name)));
   const settleClients = async (): Promise<void> => {
     const starts = (await readLogRanges(client, [...inPlace, ...recreated])).map(toStart);
     // A consumer can miss something only where records were deleted, or where seeds are about to be written.
     const changed = new Set([...emptied.map(({ topic }) => topic), ...seeded]);
-    const awaited = starts.filter(({ topic, offset }) => changed.has(topic) && (offset > 0 || seeded.has(topic)));
+    const awaited = starts
+      .filter(({ topic }) => changed.has(topic) && !recreated.includes(topic))
+      .filter(({ topic, offset }) => offset > 0 || seeded.has(topic));
     const [late, open] = await Promise.all([
       waitForGroups(context, awaited, reachStartMs),
       waitForTransactions(context, transactions, inPlace),
@@ -112,6 +117,12 @@ export async function startClean(
   }
   const deletedRecords = filled.reduce((sum, { start, end }) => sum + end - start, 0);
   return { deletedRecords, emptiedTopics: new Set(filled.map(({ topic }) => topic)).size, ...report };
+}
+
+/** A running consumer keeps its offsets in the earlier topic, so neither its fetches nor its commits prove anything. */
+function describeRecreation(topic: string, groupIds: readonly string[]): string {
+  const groups = `${groupIds.length === 1 ? 'group' : 'groups'} ${formatList(groupIds)}`;
+  return `${topic} is a new topic, in which running clients can stall or skip records; restart its producers and the consumers of ${groups}, and then start clean again`;
 }
 
 const toStart = ({ topic, partition, start }: LogRange): NewStart => ({ topic, partition, offset: start });

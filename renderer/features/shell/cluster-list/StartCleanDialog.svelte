@@ -71,7 +71,7 @@
 <Dialog
   bind:open={() => true, () => workspaceActions.close()}
   title="Start clean on {workspace.name}?"
-  description={shown?.file ?? undefined}
+  {...shown?.file ? { description: shown.file } : {}}
   width={540}
 >
   <DialogForm {...action} onclose={() => workspaceActions.close()}>
