@@ -24,7 +24,7 @@ import { isClusterHealthy, isCountingFailure, listWeaknesses } from './cluster-f
 import { describeService, listProducersOf, listUsedTopics, selectServices, withAbsent } from './describe-services.ts';
 import type { Attempt, FailureControl, FailureRunner } from './failure-runner.ts';
 import type { InputComparer } from './inputs/input-comparer.ts';
-import { activeMs, Coverage, listFailureKinds } from './plan-failures.ts';
+import { activeMs, Coverage, listFailureKinds, planConfirmation } from './plan-failures.ts';
 import { ServiceExposure } from './service-exposure.ts';
 import { selectFigures } from './service-figures.ts';
 import { ServiceWatcher, type WatchedService } from './service-watcher.ts';
@@ -78,6 +78,7 @@ export class ServiceDrillRun {
   #drill: ServiceDrill;
   /** The time of the latest view. The last comparison of inputs can take a minute, in which no traffic is observed. */
   #observedMs = 0;
+  #confirmationCount = 0;
 
   constructor(environment: DrillEnvironment, drill: ServiceDrill, onChange: (drill: ServiceDrill) => void) {
     this.#environment = environment;
@@ -198,7 +199,13 @@ export class ServiceDrillRun {
     if (!(await this.#watchUnlessInterrupted(recoveryMsMax, isReady))) this.interrupt('The cluster did not recover.');
     const weaknesses = listWeaknesses(readView(), listUsedTopics(this.#services));
     if (weaknesses.length > 0) this.interrupt(weaknesses.join(' '));
-    const [next = null, ...upcoming] = this.#coverage.plan(this.#services, readView(), this.#nowMs);
+    const planned = this.#coverage.plan(this.#services, readView(), this.#nowMs);
+    const confirmations =
+      planned.length > 0
+        ? []
+        : planConfirmation([...this.#inputs.values()], this.#drill.failures, this.#confirmationCount);
+    this.#confirmationCount += confirmations.length;
+    const [next = null, ...upcoming] = [...planned, ...confirmations];
     this.#drill = { ...this.#drill, upcoming };
     return this.#isInterrupted ? null : next;
   }

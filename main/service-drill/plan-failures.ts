@@ -1,6 +1,7 @@
 // Chooses the brokers that fail, so that every service meets each kind of failure at its leaders and at its coordinators.
 
 import { failureKinds, type FailureKind, type PlannedFailure } from '../contract/service-drill.ts';
+import type { InputComparison } from '../contract/unanswered-inputs.ts';
 import type { ClusterView } from '../contract/views.ts';
 import { partitionName } from '../core/ids.ts';
 import { transactionsTopic } from '../core/partitions/internal-topics.ts';
@@ -177,4 +178,27 @@ function listUnmet(
 ): Dependency[] {
   const brokerIds = listCandidates(kind, view).flat();
   return required.filter((each) => met.every(({ key }) => key !== each.key) && dependsOn(each, brokerIds));
+}
+
+/** Missing inputs in fewer failures than this are rarely enough to rule out a filter. */
+const convincingFailures = 4;
+
+/**
+ * Returns a failure to repeat, because a service left inputs without a result in it, but too rarely to be blamed. `earlier` has
+ * all failures so far, of which the last `repeatCount` are such repetitions. They end as soon as one misses no input.
+ */
+export function planConfirmation(
+  comparisons: readonly (InputComparison | null)[],
+  earlier: readonly PlannedFailure[],
+  repeatCount: number,
+): PlannedFailure[] {
+  for (const comparison of comparisons) {
+    const harmful = (comparison?.failures ?? []).filter(({ count }) => count > 0);
+    const isRefuted = repeatCount > 0 && harmful.at(-1)?.failure !== earlier.length - 1;
+    const [worst] = harmful.toSorted((one, other) => other.count - one.count);
+    const failure = worst && earlier[worst.failure];
+    if (failure && !isRefuted && harmful.length < convincingFailures)
+      return [{ kind: failure.kind, brokerIds: failure.brokerIds }];
+  }
+  return [];
 }

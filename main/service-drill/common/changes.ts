@@ -6,6 +6,7 @@ import { quoteShellWord } from '../../core/text/quote-shell-word.ts';
 import { kindWords, nameFailure } from './failure-words.ts';
 import { listEncounters, sumFigures, type Encounter } from './figures.ts';
 import { findWorstEncounter, wordFinding } from './finding-words.ts';
+import { sortServices } from './table.ts';
 import { isTested, listFindings, weights, type Finding } from './verdict.ts';
 
 export type DrillChange = {
@@ -73,14 +74,18 @@ function describeFinding(service: DrilledService, finding: Finding, encounters: 
 
 /** The worst comes first. */
 export function listChanges(drill: ServiceDrill): DrillChange[] {
-  const entries = drill.services.flatMap((service) => {
+  const entries = sortServices(drill).flatMap((service) => {
     const encounters = listEncounters(drill, service);
     const isFinished = encounters.every(({ failure }) => failure.state === 'finished');
     // An interrupted failure leaves every loss unknown, which is no reason to change the service.
     const findings = listFindings(drill, service, encounters).filter(
       ({ kind, weight }) => (weight === 'fails' || isTested(service)) && (kind !== 'mayHaveLost' || isFinished),
     );
-    const contents = findings.map((each) => ({ weight: each.weight, ...describeFinding(service, each, encounters) }));
+    // The fix for a failed service changes its waits too, so those are left for the next drill.
+    const causes = findings.filter(
+      ({ kind, weight }) => kind !== 'wait' || weight === 'fails' || findings[0]?.weight !== 'fails',
+    );
+    const contents = causes.map((each) => ({ weight: each.weight, ...describeFinding(service, each, encounters) }));
     const wasLucky = isTested(service) && sumFigures(encounters).lost?.most === 0;
     const risk = wasLucky ? describeFix(service, 'loses', 'It lost nothing this time, but it can.') : null;
     return [...contents, ...(risk ? [{ weight: 'amber', ...risk } as const] : [])].map((each) => ({

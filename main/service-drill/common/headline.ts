@@ -6,7 +6,7 @@ import { capitalize, formatList, plural } from '../../core/text/format.ts';
 import { describeTimeLeft, kindWords, nameBrokers } from './failure-words.ts';
 import { listEncounters, sumFigures } from './figures.ts';
 import { wordFinding } from './finding-words.ts';
-import { describeUntested } from './table.ts';
+import { describeUntested, sortServices } from './table.ts';
 import { judgeDrill, judgeService, listFindings, listUnmetKinds, type ServiceVerdict } from './verdict.ts';
 
 export type DrillHeadline = { readonly tone: RunTone; readonly title: string; readonly detail: string };
@@ -17,7 +17,7 @@ export const trafficAdvice =
 const joinSentences = (sentences: readonly (string | false | null)[]): string => sentences.filter(Boolean).join(' ');
 const listNames = (services: readonly DrilledService[]): string => formatList(services.map(({ name }) => name));
 const selectByVerdict = (drill: ServiceDrill, verdict: ServiceVerdict): DrilledService[] =>
-  drill.services.filter((service) => judgeService(drill, service) === verdict);
+  sortServices(drill).filter((service) => judgeService(drill, service) === verdict);
 
 /** Returns one sentence on the reason for a service's verdict. */
 export function explainVerdict(drill: ServiceDrill, service: DrilledService): string {

@@ -59,7 +59,7 @@ export function buildDrillTable({ drill, previous }: ComparedDrill): DrillTable 
     );
     return { kind, title: kindWords[kind].title, detail: brokerIds.length === 0 ? '' : nameBrokers(brokerIds) };
   });
-  const rows = drill.services.map((service): DrillRow => {
+  const rows = sortServices(drill).map((service): DrillRow => {
     const before = previous?.services.find(({ name }) => name === service.name);
     const cells = drill.kinds.map((kind) => {
       const cell = buildCell(drill, service, kind);
@@ -70,10 +70,13 @@ export function buildDrillTable({ drill, previous }: ComparedDrill): DrillTable 
     const detail = (before && describeChange(service, before)) ?? describeTopics(service);
     return { service, detail, verdict: judgeService(drill, service), cells };
   });
-  return { columns, rows: rows.sort((one, other) => rankRow(one.service) - rankRow(other.service)) };
+  return { columns, rows };
 }
 
-/** The rows follow the flow of the records: sources first, then processors, then readers, and idle services last. */
+/** The order follows the flow of the records: sources first, then processors, then readers, and idle services last. */
+export const sortServices = ({ services }: ServiceDrill): DrilledService[] =>
+  services.toSorted((one, other) => rankRow(one) - rankRow(other));
+
 function rankRow({ readTopics, writtenTopics, hadTraffic }: DrilledService): number {
   if (!hadTraffic) return 3;
   return writtenTopics.length === 0 ? 2 : Math.sign(readTopics.length);
