@@ -71,7 +71,7 @@ const layers = {
   'renderer/features/check': 'rehearsal watch *',
   'renderer/features/cluster': 'access connect-client faults quorum connectors brokers services overview',
   'renderer/features/learn': 'labs *',
-  'renderer/features/shell': 'cluster-list * jobs palette',
+  'renderer/features/shell': 'project cluster-list * jobs palette',
 };
 
 const layerRules = Object.entries(layers).flatMap(([parent, list]) => {
@@ -234,6 +234,8 @@ module.exports = {
           '^main/host/(embed|local-cluster/(engine|temporary-cluster))\\.ts$',
           // read-project.ts is exempt because it only uses node:path to resolve the paths in a project file.
           '^main/project/read-project\\.ts$',
+          // These files work with the user's real project folder, which no simulation opens.
+          '^main/host/(workspaces/open-project|local-cluster/project-follower)\\.ts$',
           // project-origin.ts follows symbolic links, which the simulated disk does not have.
           '^main/project/project-origin\\.ts$',
           // These files hash the programs that a file names, which only a real cluster can run.

@@ -1,6 +1,5 @@
 // Compares a project with a running cluster, and predicts the changes of `ProjectFileApplier` and the remaining differences.
 
-import { createHash } from 'node:crypto';
 import { listDefinitionChanges } from '../cluster/supervisor/definition-changes.ts';
 import { buildTopology } from '../cluster/supervisor/cluster-definition.ts';
 import { resolveSettings } from '../cluster/supervisor/resolve-settings.ts';
@@ -162,6 +161,3 @@ export function describeKeptPort(project: Project, { brokers }: Topology): strin
   if (port === 0 || port === current) return null;
   return `the cluster keeps port ${current}, not ${port}; if that port is free, change it in Edit settings`;
 }
-
-export const digestPreview = (parts: readonly unknown[]): string =>
-  createHash('sha256').update(JSON.stringify(parts)).digest('hex');

@@ -7,6 +7,7 @@ import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { listRisks } from '../cluster/risks/list-risks.ts';
 import { describeRisk, type PathResolver, type Risk } from '../cluster/risks/risk.ts';
+import type { ProjectLinkView } from '../contract/project-link.ts';
 import { expandHome } from '../runtime/node/home-path.ts';
 import type { Project, ProjectOrigin } from './project.ts';
 
@@ -18,6 +19,12 @@ export const resolveRiskPath: PathResolver = (path, origin) =>
 
 /** Returns the path that identifies a project file, even if the file is missing. */
 export const locateProjectFile = (path: string): string => join(followLinks(dirname(resolve(path))), basename(path));
+
+export function describeLink(file: string): ProjectLinkView {
+  const [folder, home] = [dirname(file), homedir()];
+  const isInHome = `${folder}${sep}`.startsWith(`${home}${sep}`);
+  return { file, fileName: basename(file), folder: isInHome ? `~${folder.slice(home.length)}` : folder };
+}
 
 /** `resolveTopicPath` returns the absolute path from which a schema or seed file is read. */
 export function findProjectOrigin(

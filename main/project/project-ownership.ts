@@ -2,13 +2,10 @@
 // `highwater/origin.json`, because two projects can have the same name, and one's retention would delete the other's
 // records.
 
-import { homedir } from 'node:os';
-import { basename, dirname, sep } from 'node:path';
 import * as v from 'valibot';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { listLogDirectories } from '../cluster/supervisor/own-files.ts';
-import type { ProjectLinkView } from '../contract/project-link.ts';
 import { findRecordLoss } from '../core/settings/config-losses.ts';
 import { DiskError, type Disk } from '../runtime/runtime.ts';
 import type { Project, ProjectOrigin } from './project.ts';
@@ -155,12 +152,6 @@ export function linkProject(directory: ClusterDirectory, file: string): void {
 export function hasChanged(link: ClusterOwner | null, { origin }: Project): boolean {
   if (link === null || link.file !== origin?.file) return true;
   return link.applied === undefined ? link.checksum !== origin.checksum : link.applied.digest !== origin.digest;
-}
-
-export function describeLink(file: string): ProjectLinkView {
-  const [folder, home] = [dirname(file), homedir()];
-  const isInHome = `${folder}${sep}`.startsWith(`${home}${sep}`);
-  return { file, fileName: basename(file), folder: isInHome ? `~${folder.slice(home.length)}` : folder };
 }
 
 const hasData = (disk: Disk, dataDir: string): boolean => listLogDirectories(disk, dataDir).length > 0;

@@ -184,4 +184,5 @@ async function addKey<Given extends Risk>(risk: Given): Promise<Given & Pick<Key
 }
 
 const keyOf = ({ text, hiddenValue = '' }: Risk, content: string): string => digest([text, hiddenValue, content]);
-const digest = (parts: readonly string[]): string => createHash('sha256').update(JSON.stringify(parts)).digest('hex');
+export const digest = (parts: readonly unknown[]): string =>
+  createHash('sha256').update(JSON.stringify(parts)).digest('hex');

@@ -7,7 +7,7 @@ import { statSync } from 'node:fs';
 import { hasDifferences, type ProjectChanges, type ProjectLinkView } from '../../contract/project-link.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { LinkedProject } from '../../project/linked-project.ts';
-import { describeLink } from '../../project/project-ownership.ts';
+import { describeLink } from '../../project/project-origin.ts';
 import type { Project } from '../../project/project.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { InvalidFileError } from '../../serde/yaml/yaml-file.ts';

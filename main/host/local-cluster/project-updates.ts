@@ -13,12 +13,12 @@ import type { ProjectUpload } from '../../contract/project-source.ts';
 import { brokerEngineNameOf } from '../../core/settings/broker-engine.ts';
 import { loadUpload, readUploadedProject, saveAppliedUpload } from '../../project/dropped-project.ts';
 import { readLinkedProject } from '../../project/linked-project.ts';
-import { compareProject, digestPreview, type ExistingTopic } from '../../project/project-changes.ts';
+import { compareProject, type ExistingTopic } from '../../project/project-changes.ts';
 import type { ClusterOptions, ProjectStartOptions } from '../../project/project-launch.ts';
 import { hasChanged, markUnapplied, readProjectLink, summarizeApplied } from '../../project/project-ownership.ts';
 import type { ProjectReport } from '../../project/project-report.ts';
 import type { Project } from '../../project/project.ts';
-import { reviewStart } from '../../project/risk-review.ts';
+import { digest, reviewStart } from '../../project/risk-review.ts';
 import { openSeedingProgressStore } from '../../project/seed-progress.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { describeRetentionCut } from '../start/retention-plan.ts';
@@ -149,7 +149,7 @@ export class ProjectUpdates {
     const engine = given.engine && brokerEngineNameOf(given.engine);
     const review = upload ? null : await reviewStart(directory, project, engine, topology.advertise !== undefined);
     const preview = { ...comparison, retentionCuts: cuts.map(describeRetentionCut), risks: review?.risks ?? [] };
-    const token = digestPreview([upload ?? project.origin?.digest, review?.token, preview]);
+    const token = digest([upload ?? project.origin?.digest, review?.token, preview]);
     return { changes: { ...preview, token }, review };
   }
 
