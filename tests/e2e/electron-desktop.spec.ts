@@ -240,7 +240,10 @@ test('opening a project’s folder starts its cluster, and a bar offers to apply
     electronApp.emit('open-file', { preventDefault: () => undefined }, path);
   }, folder);
   await expect.poll(hash).toBe('#/@shop/cluster');
-  await expect(page.getByText('created topic coupons')).toBeVisible({ timeout: 60_000 });
+  await eventually('the project’s cluster runs', async () => {
+    const { workspaces } = (await requestThroughBridge(page, 'workspaces.list')) as WorkspaceList;
+    return workspaces.some(({ id, state }) => id === 'shop' && state === 'running');
+  });
   await expect(
     new ClusterPage(page)
       .header()
