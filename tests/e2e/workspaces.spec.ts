@@ -37,7 +37,7 @@ async function endOf(bootstrap: string, topic: string): Promise<number> {
 test('Start clean empties a running cluster, and the open topic shows the reason', async ({ url, page }) => {
   const clusters = new WorkspacesPage(page);
   await clusters.open(url);
-  await produce(await clusters.bootstrapOf('default'), 'invoices', 5);
+  await produce(await clusters.bootstrapOf('Ephemeral cluster'), 'invoices', 5);
   await navigateToHash(page, '#/messages/invoices');
   await page.getByRole('button', { name: 'Offset', exact: true }).click();
   await expect(page.getByText('only these loaded rows are sorted')).toBeVisible();

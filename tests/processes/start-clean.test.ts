@@ -1,6 +1,6 @@
 // Tests `highwater reset` on a real cluster, under running clients and with a kill in the middle.
 
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, watch, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { fetchRunningClusterView, sendRequestToRunningCluster } from '../../app/cli/running.ts';
@@ -151,12 +151,17 @@ test('a transaction that stays open is named, and its producer is not fenced', a
 });
 
 test('the start after a killed reset reports it, and restores the cleanup policy', async () => {
-  // The broker then refuses the deletion, so the reset stays between its two changes of the policy.
-  await request('fault.add', {
-    fault: { kind: 'error', brokerId: 1, api: 'DeleteRecords', code: 'KAFKA_STORAGE_ERROR' },
-  });
+  // The reset waits for an open transaction, so it cannot finish even if the kill is late.
+  const producer = kafka().producer({ transactionalId: 'late', maxInFlightRequests: 1 });
+  await producer.connect();
+  await (await producer.transaction()).send({ topic: 'orders', messages: [{ value: 'open' }] });
+  await producer.disconnect();
+  const watcher = watch(join(dataDir, 'highwater'));
+  const isPolicySaved = new Promise<void>((resolve) =>
+    watcher.on('change', (_, name) => name === 'cleanup-policies.json' && resolve()),
+  );
   const killed = reset('--yes');
-  await eventually('the policy is changed', async () => (await overridesOf('rates')).join().includes('delete'));
+  await isPolicySaved.finally(() => watcher.close());
   await cluster.end('SIGKILL');
   expect((await killed).code).not.toBe(0);
 
@@ -164,6 +169,17 @@ test('the start after a killed reset reports it, and restores the cleanup policy
   expect(cluster.output).toContain('starting clean was interrupted, and is unfinished');
   expect(await overridesOf('rates')).toEqual(['cleanup.policy=compact']);
   expect(existsSync(join(dataDir, 'highwater', 'cleanup-policies.json'))).toBe(false);
+  await request('transactions.fence', { transactionalId: 'late' });
   expect((await resetNow()).warnings).toEqual([]);
   expect(await valuesOf('rates')).toEqual(['new seed']);
+});
+
+test('a start restores a cleanup policy that a reset had left changed', async () => {
+  const topicId = (await fetchRunningClusterView(dataDir)).topics.find(({ topic }) => topic === 'rates')?.topicId;
+  const set = { 'cleanup.policy': 'compact,delete' };
+  await request('topic.alterConfigs', { topic: 'rates', set, unset: [], validateOnly: false });
+  await cluster.down();
+  write('data/highwater/cleanup-policies.json', JSON.stringify([{ topic: 'rates', topicId, policy: 'compact' }]));
+  cluster = await up();
+  expect(await overridesOf('rates')).toEqual(['cleanup.policy=compact']);
 });
