@@ -78,10 +78,16 @@ function describePassed(
   const failures = plural(drill.failures.length, 'failure');
   const subject = passed.length === 1 ? listNames(passed) : `${passed.length} services`;
   const hasWriters = passed.some((service) => sumFigures(listEncounters(drill, service)).lost !== null);
+  const uncompared = passed.filter(
+    (each) => each.readTopics.length > 0 && each.writtenTopics.length > 0 && each.inputs === null,
+  );
   const notable = passed.filter((service) => listFindings(drill, service, listEncounters(drill, service)).length > 0);
   return {
     title: `${subject} survived ${failures}${hasWriters ? ', and no acknowledged record was lost' : ''}.`,
-    detail: joinSentences(notable.map((service) => explainVerdict(drill, service))),
+    detail: joinSentences([
+      ...notable.map((service) => explainVerdict(drill, service)),
+      uncompared.length > 0 && `The inputs of ${listNames(uncompared)} could not be matched with results.`,
+    ]),
   };
 }
 

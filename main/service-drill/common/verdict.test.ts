@@ -63,6 +63,9 @@ test('a drill passes only if a service passed, none is undecided, every named on
     title: 'shop survived 4 failures, and no acknowledged record was lost.',
     detail: 'audit was not tested (no traffic).',
   });
+  expect(describeDrill(buildDrill([{ name: 'filter', readTopics: ['clicks'] }])).detail).toBe(
+    'The inputs of filter could not be matched with results.',
+  );
   const undecided = [
     buildDrill([]),
     buildDrill([idle]),
