@@ -12,6 +12,7 @@
   import RunPage from '../features/drills/runs/RunPage.svelte';
   import ServicesActions from '../features/drills/services/ServicesActions.svelte';
   import ServicesTab from '../features/drills/services/ServicesTab.svelte';
+  import { followDrill } from '../features/drills/services/shown-drill.svelte.ts';
   import ProbeReportPage from '../features/drills/probe/ProbeReportPage.svelte';
   import ProbeTab from '../features/drills/probe/ProbeTab.svelte';
   import OnCallStart from '../features/drills/on-call/OnCallStart.svelte';
@@ -41,7 +42,7 @@
   const uid = $props.id();
   const tab = $derived(firstSegment === 'runs' || firstSegment === 'services' ? firstSegment : 'library');
   const bundled = $derived(library.value?.find(({ name }) => name === firstSegment));
-  let servicesTab = $state<ServicesTab>();
+  const serviceDrill = followDrill(() => (tab === 'services' ? secondSegment : null));
   const running = $derived(feed.isRunning);
 
   onMount(() => {
@@ -119,14 +120,14 @@
           current={tab}
           onchange={(id) => router.go('drills', id === 'library' ? [] : [id])}
         />{/snippet}
-      {#snippet actions()}{#if tab === 'library'}<LibraryActions />{:else if servicesTab}<ServicesActions
-            shown={servicesTab.shown}
+      {#snippet actions()}{#if tab === 'library'}<LibraryActions />{:else if tab === 'services'}<ServicesActions
+            shown={serviceDrill}
           />{/if}{/snippet}
     </PageHead>
     <TabPanel id={uid} current={tab}>
       {#if library.refusal}<RefusalBox refusal={library.refusal} />{/if}
       {#if runs.refusal && tab === 'library'}<RefusalBox refusal={runs.refusal} />{/if}
-      {#if tab === 'services'}<ServicesTab drillId={secondSegment} bind:this={servicesTab} />
+      {#if tab === 'services'}<ServicesTab shown={serviceDrill} />
       {:else if tab === 'runs'}<PageBody><RunList /></PageBody>
       {:else if library.value}<DrillLibrary drills={library.value} runs={runs.value ?? []} />
       {:else if !library.refusal}<EmptyState title="Loading the library…" />{/if}

@@ -151,3 +151,13 @@ test('Runs has one entry for a drill, which is deleted as a whole', async () => 
   await screen.findByText('No runs yet');
   expect(engine.inputsOf('serviceDrill.delete')).toEqual([{ drillId: failedDrill.drillId }]);
 });
+
+test('the tabs lead from a result to Runs and back', async () => {
+  const { user } = renderDrills([failedDrill], { handlers: { 'failure.list': () => [] } });
+  await user.click(await findButton(/^4 without a result/));
+  await user.click(screen.getByRole('tab', { name: 'Runs' }));
+  await screen.findByRole('row', { name: /^Drill of your services/ });
+  expect(screen.queryByRole('button', { name: 'Drill again…' })).toBeNull();
+  await user.click(screen.getByRole('tab', { name: 'Your services' }));
+  await findButton('Drill again…');
+});

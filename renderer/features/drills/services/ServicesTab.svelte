@@ -14,15 +14,13 @@
   import { findList } from './record-lists.ts';
   import RunningStage from './RunningStage.svelte';
   import SetupLinks from './SetupLinks.svelte';
-  import { followDrill } from './shown-drill.svelte.ts';
+  import type { ShownDrill } from './shown-drill.svelte.ts';
 
-  /** `drillId` is empty for the newest drill. */
-  const { drillId }: { drillId: string } = $props();
+  const { shown }: { shown: ShownDrill } = $props();
   const { cluster, router, screen } = getPage();
 
-  export const shown = followDrill(() => drillId);
   const { request, reload, compared, isRunning, isClusterStopped: isStopped } = $derived(shown);
-  const isUndrilled = $derived(request.value?.compared === null && drillId === '');
+  const isUndrilled = $derived(request.value?.compared === null);
   const plan = pollWhileVisible(() => cluster.bridge.request('serviceDrill.plan', {}), {
     isActive: () => isUndrilled && !isStopped,
   });

@@ -15,8 +15,8 @@ export type ShownDrill = {
   readonly reload: () => Promise<void>;
 };
 
-/** Call it while a component initializes. An empty id selects the newest drill. */
-export function followDrill(readDrillId: () => string): ShownDrill {
+/** Call it while a component initializes. An empty id selects the newest drill, and null selects none. */
+export function followDrill(readDrillId: () => string | null): ShownDrill {
   const page = getPage();
   const { cluster } = page;
   const request: ShownDrill['request'] = new RequestState();
@@ -32,19 +32,21 @@ export function followDrill(readDrillId: () => string): ShownDrill {
   const isClusterStopped = $derived(findStoppedWorkspace(page) !== null || cluster.model === null);
   const shownId = $derived(readDrillId());
   $effect(() => {
-    void [isClusterStopped, shownId];
-    if (isConnected) untrack(() => void reload());
-  });
-  $effect(() =>
-    cluster.bridge.subscribe('serviceDrill.progress', (compared) => {
+    if (shownId === null) return;
+    const drillId = shownId;
+    const unsubscribe = cluster.bridge.subscribe('serviceDrill.progress', (compared) => {
       // Passing it through `load` discards an older response that is still in flight.
-      if ([compared.drill.drillId, ''].includes(readDrillId())) void request.load(Promise.resolve({ compared }));
-    }),
-  );
-  const compared = $derived.by(() => {
-    const loaded = request.value?.compared ?? null;
-    return shownId === '' || loaded?.drill.drillId === shownId ? loaded : null;
+      if (drillId === '' || drillId === compared.drill.drillId) void request.load(Promise.resolve({ compared }));
+    });
+    // The result of another drill must not appear while this one loads.
+    [request.value, request.refusal] = [null, null];
+    return unsubscribe;
   });
+  $effect(() => {
+    void isClusterStopped;
+    if (isConnected && shownId !== null) untrack(() => void reload());
+  });
+  const compared = $derived(request.value?.compared ?? null);
   return {
     request,
     reload,
