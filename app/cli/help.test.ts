@@ -80,6 +80,6 @@ testWithBash('bash completion offers commands, subcommands and options', () => {
   expect(complete('highwater', 'broker', 'st')).toEqual(['start', 'stop']);
   expect(complete('highwater', 'up', '--adv')).toEqual(['--advertise']);
   const verbs = complete('highwater', 'drill', '').filter((word) => !word.startsWith('--'));
-  expect(verbs).toEqual(['list', 'run', 'replay', 'explore', 'new', 'incident']);
+  expect(verbs).toEqual(['services', 'list', 'run', 'replay', 'explore', 'new', 'incident']);
   expect(complete('highwater', 'generate', '--pass')).toEqual(['--password-file']);
 });

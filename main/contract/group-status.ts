@@ -93,6 +93,8 @@ export type GroupJudgment = {
    * other partitions, and otherwise `earlier`. Absent if there were none.
    */
   readonly observedCommits?: 'earlier' | 'elsewhere';
+  /** With the cause `no-commit`, set if the brokers saw that member fetch. Otherwise it may never have received a record. */
+  readonly isFetchObserved?: true;
   /** The number of offsets by which a stopped group was moved forward, as by a reset. Present until it next commits. */
   readonly skippedOffsets?: number;
   /** The topics of the group's listed partitions that the login cannot see. Absent if there are none. */

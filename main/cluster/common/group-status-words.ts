@@ -38,7 +38,8 @@ export function explainMissingCommits(judgment: GroupJudgment): string {
   if (observedCommits === 'elsewhere')
     return ` It commits in other partitions, so ${failure}, or it may have paused the partition.`;
   if (observedCommits === 'earlier') return ` It committed earlier, so its handler may be hung, or ${failure}.`;
-  return ` No commit of it has been observed, so its handler may be hung, ${failure}, or its commits may be switched off.`;
+  const unfetched = judgment.isFetchObserved ? '' : 'it may not be fetching at all, ';
+  return ` No commit of it has been observed, so ${unfetched}its handler may be hung, ${failure}, or its commits may be switched off.`;
 }
 
 /** Returns the compressed batch at which the last consumer disconnected, with a leading space, or an empty string. */

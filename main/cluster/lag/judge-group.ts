@@ -187,7 +187,9 @@ export function judgeGroup(group: GroupEvidence): GroupVerdict {
     );
     const subject = nameSubject(named);
     const observedCommits = cause === 'no-commit' && subject.memberId !== null && classifyCommits(deciding[0]);
-    return { status, judgment: { coverage, cause, subject, ...(observedCommits && { observedCommits }) }, partitions };
+    const isFetchObserved = cause === 'no-commit' && deciding[0]?.isFetched === true;
+    const observed = { ...(observedCommits && { observedCommits }), ...(isFetchObserved && { isFetchObserved }) };
+    return { status, judgment: { coverage, cause, subject, ...observed }, partitions };
   }
   if (partitions.length === 0 || group.hasUnlistedPartitions === true)
     return group.isReadWithoutMembership === true ? unnamed('reading', 'no-membership') : unnamed(null, 'unknown-lag');

@@ -33,3 +33,9 @@ test('a coordinator that was cut off explains the missing commits until the grou
   expect(explain(30_000, { coordinator: 2 })).toContain('coordinator');
   expect(explain(40_000, { coordinator: 2, committedOffset: 9 })).toContain('its handler may be hung');
 });
+
+test('a member that was never seen to fetch or commit may not be fetching at all', () => {
+  const uncommitted = { coverage: 'complete', cause: 'no-commit', subject } as const;
+  expect(explainMissingCommits(uncommitted)).toContain('it may not be fetching at all');
+  expect(explainMissingCommits({ ...uncommitted, isFetchObserved: true })).not.toContain('fetching');
+});

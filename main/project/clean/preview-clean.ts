@@ -1,6 +1,5 @@
 // Reads everything that Start clean needs, and refuses whatever would fail after records have been deleted.
 
-import { createHash } from 'node:crypto';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
@@ -11,7 +10,7 @@ import type { ClusterView } from '../../contract/views.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { LinkedProject } from '../linked-project.ts';
 import type { Project, ProjectTopic, ProjectTopicSchema } from '../project.ts';
-import { rejectLeaks, reviewStart } from '../risk-review.ts';
+import { digest, rejectLeaks, reviewStart } from '../risk-review.ts';
 import { openSeedRecordSource } from '../seed-records.ts';
 import { readLogRanges } from './empty-logs.ts';
 import { planClean, type CleanPlan } from './plan-clean.ts';
@@ -72,7 +71,7 @@ export async function prepareClean(context: PreviewContext): Promise<PreparedCle
     seeded: listed.filter(({ name, seed }) => seed !== null && !plan.kept.includes(name)).map(({ name }) => name),
     kept: plan.kept,
     risks,
-    token: createHash('sha256').update(JSON.stringify(shown)).digest('hex'),
+    token: digest([shown]),
   };
   return { preview, plan, project };
 }
