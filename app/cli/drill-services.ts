@@ -99,7 +99,7 @@ async function drillCommand(
   return outcome.exitCode === 2 ? outcome.exitCode : exitCodes.undecided;
 }
 
-/** A command that fails during a failure may be the service itself, so the drill goes on to judge it. */
+/** A command that fails during a failure may be the service itself, so the drill continues and judges it. */
 async function runCommand(setting: CommandSetting, criteria: Criteria, io: CommandConsole): Promise<ComparedDrill> {
   const { cluster, command, env, parentExit } = setting;
   const connection = await connectToRunningCluster(cluster.dataDir);

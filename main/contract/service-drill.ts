@@ -1,4 +1,4 @@
-// A drill of the user's own services: the failures that it caused, and what each of them cost each service.
+// A drill of the user's own services: the failures that it caused, and their effects on each service.
 // `service-drill/common` derives every verdict and sentence from this data.
 
 import type { Interval } from '../core/interval.ts';

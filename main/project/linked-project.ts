@@ -22,7 +22,7 @@ export type LinkedProject =
       readonly error: ClusterError | ProjectFileError | DiskError;
     };
 
-/** Returns what the project file says now. `launchFile` is the file of --file, which precedes the stored link. */
+/** Returns the present content of the project file. `launchFile` is the file of --file, which precedes the stored link. */
 export function readLinkedProject(disk: Disk, directory: ClusterDirectory, launchFile?: string): LinkedProject {
   const file = launchFile ?? readProjectLink(directory)?.file ?? null;
   try {

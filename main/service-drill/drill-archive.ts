@@ -34,7 +34,7 @@ export class ServiceDrillArchive {
     } satisfies Partial<EndpointHandlers>;
   }
 
-  /** Deletes the oldest drills beyond the limit. Those that caused no failure have no result, and go first. */
+  /** Deletes the oldest drills beyond the limit. A drill without a failure has no result, and is deleted first. */
   prune(): void {
     const [, ...earlier] = this.store.list();
     earlier.sort((one, other) => Math.sign(other.failures.length) - Math.sign(one.failures.length));

@@ -331,5 +331,7 @@ function describeAdvice(fix: PauseFix | undefined): string | null {
   if (fix === undefined) return null;
   const { advice } = fix;
   if (advice.kind === 'none') return advice.reason;
-  return `Set ${formatSettings(advice.settings).join(' and ')}. ${advice.effect} ${advice.price}`;
+  // The drill repairs a failure after about the time that the settings promise, so they may not shorten this very wait.
+  const lead = 'It kept waiting for the replaced leader, which matters most in a longer failure.';
+  return `${lead} Set ${formatSettings(advice.settings).join(' and ')}. ${advice.effect} ${advice.price}`;
 }

@@ -37,7 +37,7 @@ export class ServiceDrillStore {
     this.#latest = drill;
   }
 
-  /** The file of a running drill says that it was interrupted, which is all that can be true if no later save follows. */
+  /** A running drill is saved as interrupted, which it is if no later save follows. */
   save(drill: ServiceDrill): void {
     this.#latest = drill;
     const stored = drill.phase === 'over' ? drill : interruptDrill(drill, 'Highwater ended during the drill.');

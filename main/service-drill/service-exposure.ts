@@ -52,7 +52,7 @@ export class ServiceExposure {
       );
   }
 
-  /** Whether the coordinator of this group failed. Null stands for the transactions of the service. */
+  /** Whether the coordinator of this group failed. Null selects the transactions of the service. */
   hasLostCoordinator(groupId: string | null): boolean {
     return this.#exposed.some(({ isCoordinator, group }) => isCoordinator && (group?.view.groupId ?? null) === groupId);
   }

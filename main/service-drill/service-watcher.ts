@@ -125,7 +125,7 @@ export class ServiceWatcher {
     return this.#services;
   }
 
-  /** The first view has no predecessor, so its rates stand for the progress that a comparison would show. */
+  /** The first view has no predecessor, so progress is inferred from its rates. */
   observe(view: ClusterView, nowMs: number): void {
     const growing = this.#findGrowing(view);
     const growingTopics = new Set([...growing].map((name) => name.slice(0, name.lastIndexOf('-'))));
@@ -146,7 +146,7 @@ export class ServiceWatcher {
       service.hadInput ||= !service.isGone && [...service.readTopics].some((topic) => growingTopics.has(topic));
   }
 
-  /** Lets one view stand for a period of observation: a group with members counts as reading the partitions that grow. */
+  /** Infers reads from a single view: a group with members counts as reading the partitions that grow. */
   assumeReads(view: ClusterView, nowMs: number): void {
     const growing = new Set(view.partitions.filter(hasRate).map((each) => partitionName(each.topic, each.partition)));
     for (const { view: group, reads } of this.#services.flatMap(({ groups }) => [...groups.values()]))
@@ -196,7 +196,7 @@ export class ServiceWatcher {
       watched.observe(group, nowMs);
       if (owner.process === null) for (const { topic } of partitions) owner.readTopics.add(topic);
     }
-    // A group stands for its service only until the process behind it has been found.
+    // A group represents its service only until the process behind it has been found.
     const standIn = owners.find((each) => each.process === null && each.writtenTopics.size === 0);
     if (standIn !== undefined && owners.length > 1) this.#services.splice(this.#services.indexOf(standIn), 1);
   }

@@ -14,7 +14,7 @@ export const serviceDrillEndpointInputs = {
     names: v.optional(names),
     maxWaitMs: v.optional(v.pipe(v.number(), v.minValue(0))),
     isStrict: v.optional(v.boolean()),
-    /** The services that the user was told can lose records. If another one can now, the drill does not start. */
+    /** The services whose risk of a loss the user has confirmed. If another one is now at risk, the drill does not start. */
     confirmed: v.optional(names),
   }),
   /** Ends the drill, and responds when its failure has been repaired. */

@@ -64,7 +64,7 @@ export class HostedProject {
     return report;
   }
 
-  /** Returns what the cluster's project file says now. */
+  /** Returns the present content of the cluster's project file. */
   async readLinked(): Promise<LinkedProject> {
     const { readLinkedProject } = await import('../../project/linked-project.ts');
     return readLinkedProject(this.#options.runtime.disk, this.#options.directory, this.#launchFile);

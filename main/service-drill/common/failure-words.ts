@@ -9,7 +9,7 @@ type KindWords = {
   readonly noun: string;
   /** The state of the brokers during the failure. */
   readonly state: string;
-  /** What happened to a coordinator. */
+  /** A predicate for a coordinator that had this failure. */
   readonly event: string;
 };
 

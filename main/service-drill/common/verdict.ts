@@ -1,4 +1,4 @@
-// Decides the verdicts of a drill of the user's services. A service fails only for what certainly happened.
+// Decides the verdicts of a drill of the user's services. A service fails only for an effect that is certain.
 
 import type { DrilledFailure, DrilledService, FailureKind, ServiceDrill } from '../../contract/service-drill.ts';
 import { findLikelyMs } from '../../contract/waits.ts';
