@@ -27,7 +27,25 @@ export const isDown = ({ members, areMembersHidden }: GroupView): boolean =>
 const isCrashing = ({ trouble, diagnosis }: GroupView): boolean =>
   ['exited', 'restarting', 'keepsRebalancing'].includes(trouble?.kind ?? '') || diagnosis?.cause === 'deadMember';
 
-const isStuck = (group: GroupView): boolean => group.status === 'stalled' || isDown(group) || isCrashing(group);
+/** Whether records wait for a member that is not merely slow. This is observed long before the status is "stalled". */
+export const isNotCommitting = ({ trouble }: GroupView): boolean =>
+  (trouble?.kind === 'noCommit' || trouble?.kind === 'lateCommit') && trouble.rates === undefined;
+
+const isStuck = (group: GroupView): boolean =>
+  group.status === 'stalled' || isNotCommitting(group) || isDown(group) || isCrashing(group);
+
+/** Whether the group is stuck, and is not known to continue in the partition, which is named as `topic-partition`. */
+export function isStuckIn(group: GroupView, name: string): boolean {
+  if (isDown(group) || isCrashing(group)) return true;
+  if (!isStuck(group)) return false;
+  const { trouble, judgment } = group;
+  if (trouble?.kind === 'noCommit' || trouble?.kind === 'lateCommit')
+    if (trouble.partition === undefined || trouble.partition === name) return true;
+  const subject = judgment?.subject;
+  if (subject === undefined) return !isNotCommitting(group);
+  const isListComplete = subject.partitions.length === subject.partitionCount && subject.otherPartitionCount === 0;
+  return !isListComplete || subject.partitions.includes(name);
+}
 
 /** Whether one bad record can explain the group's present trouble. A group that was stopped long ago has none. */
 export function mayBeStoppedByRecord(group: GroupView): boolean {
@@ -40,18 +58,16 @@ function hasOtherCause(group: GroupView): boolean {
   const { status, diagnosis, judgment } = group;
   if (isCrashing(group) || (isDown(group) && diagnosis === undefined)) return false;
   if (diagnosis !== undefined && diagnosis.cause !== 'idleMembers') return true;
-  return status === 'stalled' && (judgment === undefined || judgment.isHeldBack || !recordCauses.has(judgment.cause));
+  if (judgment?.isHeldBack === true) return true;
+  return status === 'stalled' && (judgment === undefined || !recordCauses.has(judgment.cause));
 }
 
-/** Returns the parameters that a link from a group to the records of a partition adds, if the group is stuck there. */
+/**
+ * Returns the parameters that a link from a group to the records of a partition adds. They do not depend on the group's
+ * state, because it can become stuck while a record is open.
+ */
 export function queryForStall(group: GroupView, { topic, partition }: Omit<RecordPosition, 'offset'>): RouteQuery {
-  if (!isStuck(group) || group.protocolType === 'share' || hasOtherCause(group)) return {};
-  const name = partitionName(topic, partition);
-  const subject = group.judgment?.subject;
-  const isListComplete = subject?.partitions.length === subject?.partitionCount && subject?.otherPartitionCount === 0;
-  return isListComplete && !isDown(group) && !isCrashing(group) && !subject.partitions.includes(name)
-    ? {}
-    : { group: group.groupId, stalled: name };
+  return group.protocolType === 'share' ? {} : { group: group.groupId, stalled: partitionName(topic, partition) };
 }
 
 /**
@@ -63,11 +79,12 @@ export function findStalledGroup(
   query: RouteQuery,
   { topic, partition, offset }: RecordPosition,
 ): GroupView | null {
-  if (query['stalled'] !== partitionName(topic, partition)) return null;
+  const name = partitionName(topic, partition);
+  if (query['stalled'] !== name) return null;
   const group = groups.find(({ groupId }) => groupId === query['group']);
   if (group === undefined || hasOtherCause(group)) return null;
   const position = group.partitions.find((each) => each.topic === topic && each.partition === partition);
-  return isStuck(group) && offset >= (position?.committedOffset ?? 0) ? group : null;
+  return isStuckIn(group, name) && offset >= (position?.committedOffset ?? 0) ? group : null;
 }
 
 /** The query of a group's page that opens the reset for skipping this record. */

@@ -22,7 +22,7 @@
   type Props = { group: GroupView; rates: GroupRates | undefined; times: GroupLagTimes | undefined };
   const { group, rates, times }: Props = $props();
   const { cluster, router } = getPage();
-  const waiting = $derived(findWaitingRecords(group));
+  const waiting = $derived(findWaitingRecords(group, times));
   const odd = followOddRecord(() => group);
   const waitingTimes = $derived(
     times?.partitions.find(({ topic, partition }) => topic === waiting?.topic && partition === waiting.partition),

@@ -37,6 +37,16 @@ test.each<[string, Partial<GroupView>, boolean]>([
     { trouble: { kind: 'keepsRebalancing', sinceMs: 0 }, diagnosis: { cause: 'rebalances', sentence: '' } },
     true,
   ],
+  ['hangs, and is not stalled yet', { status: 'falling-behind', trouble: { kind: 'noCommit', sinceMs: 0 } }, true],
+  ['is late with its commit', { status: null, trouble: { kind: 'lateCommit', sinceMs: 0 } }, true],
+  [
+    'is slow',
+    {
+      status: 'falling-behind',
+      trouble: { kind: 'noCommit', sinceMs: 0, rates: { readPerSecond: 4, writtenPerSecond: 20 } },
+    },
+    false,
+  ],
   ['has recovered', { status: 'catching-up' }, false],
   ['is held back by a transaction', { judgment: { ...judgment, isHeldBack: true } }, false],
   ['has its commits refused', { judgment: { ...judgment, cause: 'commits-refused' } }, false],
@@ -49,7 +59,13 @@ test.each<[string, Partial<GroupView>, boolean]>([
 
 test('neither a committed record nor a partition that is read offers the skip', () => {
   expect(findStalledGroup([stalled], queryForStall(stalled, record), { ...record, offset: 9 })).toBeNull();
-  expect(queryForStall(stalled, { ...record, partition: 0 })).toEqual({});
+  const other = { ...record, partition: 0 };
+  expect(findStalledGroup([stalled], queryForStall(stalled, other), other)).toBeNull();
+});
+
+test('a record that was opened earlier offers the skip once the consumer is down', () => {
+  const query = queryForStall({ ...stalled, status: 'catching-up' }, record);
+  expect(findStalledGroup([{ ...stalled, status: 'stopped', members: [] }], query, record)).not.toBeNull();
 });
 
 test.each([

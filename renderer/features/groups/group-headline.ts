@@ -1,6 +1,6 @@
 // Words the card at the top of a group's page: a headline with the status, and one sentence with the evidence.
 
-import { listAbandonedTopics, listGroupTopics } from '../../../main/contract/lag-views.ts';
+import { listAbandonedTopics, listGroupTopics, type GroupLagTimes } from '../../../main/contract/lag-views.ts';
 import type { GroupDiagnosis, GroupPartitionView, GroupStatusCause, GroupView } from '../../../main/contract/views.ts';
 import { formatList, plural } from '../../../main/core/text/format.ts';
 import { partitionName } from '../../../main/core/ids.ts';
@@ -11,6 +11,7 @@ import {
   explainMissingCommits,
 } from '../../../main/cluster/common/group-status-words.ts';
 import { lateCommitSentences } from '../../../main/cluster/common/group-trouble-words.ts';
+import { isNotCommitting, isStuckIn, mayBeStoppedByRecord } from '../../state/skip-record.ts';
 import { lagStatusStyles, type StatusStyle } from '../../state/status-styles.ts';
 import {
   describeLagEvidence,
@@ -27,6 +28,16 @@ const plainReasons: Partial<Record<GroupStatusCause, string>> = {
   'no-membership': 'The lag shows only its last commit, and the brokers cannot see whether it processes records.',
   'no-members': 'It has lag, but neither members nor recent commits.',
 };
+
+/** The causes whose explanation names the partition that holds most of the lag. */
+const backlogCauses: ReadonlySet<GroupStatusCause | undefined> = new Set([
+  'growing',
+  'shrinking',
+  'no-members',
+  'rewound',
+  'fetching',
+  'unobserved',
+]);
 
 /** Idle members are left out, because the other members read all partitions. */
 const diagnosisHeadlines: Partial<Record<GroupDiagnosis['cause'], string>> = {
@@ -117,19 +128,36 @@ export function explainLag(group: GroupView, hotKey: HotKey | null, rates?: Grou
   const { cause, coverage } = judgment;
   if (!status || cause === 'unassigned' || coverage !== 'complete') return reason;
   if (cause === 'no-commit') return `Records are waiting, but it is not committing.${explainMissingCommits(judgment)}`;
-  const hasBacklog = ['growing', 'shrinking', 'no-members', 'rewound', 'fetching'].includes(cause);
-  const evidence = hasBacklog ? describeLagEvidence(group, hotKey, rates) : null;
+  const evidence = backlogCauses.has(cause) ? describeLagEvidence(group, hotKey, rates) : null;
   const explanation = evidence ?? describeObservation(judgment) ?? plainReasons[cause];
   return explanation === undefined ? reason : `${explanation}${explainLastFetch(judgment)}`;
 }
 
 /** Returns the partition whose unread records the card links to, with the offset from which they are read. */
-export function findWaitingRecords(group: GroupView): GroupPartitionView | null {
+export function findWaitingRecords(group: GroupView, times?: GroupLagTimes): GroupPartitionView | null {
   const { subject, observation, cause } = group.judgment ?? {};
   const name = subject?.partitions[0];
-  if (name === undefined || cause === 'started-at-end' || group.diagnosis?.cause === 'assignment') return null;
-  if (observation?.offset !== undefined)
+  if (cause === 'started-at-end' || group.diagnosis?.cause === 'assignment') return null;
+  if (name !== undefined && observation?.offset !== undefined)
     return { ...splitName(name), committedOffset: observation.offset, logEndOffset: null, lag: null, memberId: null };
-  const first = group.partitions.find(({ topic, partition, lag }) => lag && partitionName(topic, partition) === name);
-  return findLaggingPartition(group) ?? first ?? null;
+  const lagging = findLaggingPartition(group);
+  if (name !== undefined && lagging !== null && backlogCauses.has(cause) && !isNotCommitting(group)) return lagging;
+  const oldest = mayBeStoppedByRecord(group) ? findOldestWait(group, times) : undefined;
+  if (oldest !== undefined || name === undefined) return oldest ?? null;
+  return lagging ?? findUnread(group, name) ?? null;
+}
+
+const findUnread = ({ partitions }: GroupView, name: string | undefined): GroupPartitionView | undefined =>
+  partitions.find(({ topic, partition, lag }) => lag && partitionName(topic, partition) === name);
+
+/** A consumer that hangs on one record stops in all its partitions, and the others get their unread records later. */
+function findOldestWait(group: GroupView, times: GroupLagTimes | undefined): GroupPartitionView | undefined {
+  const [oldest] = (times?.partitions ?? [])
+    .flatMap(({ topic, partition, oldestUnread }) => {
+      const name = partitionName(topic, partition);
+      return oldestUnread !== null && isStuckIn(group, name) ? { name, timestamp: oldestUnread.timestamp } : [];
+    })
+    .toSorted((one, other) => one.timestamp - other.timestamp);
+  const { trouble } = group;
+  return findUnread(group, oldest?.name ?? (trouble && 'partition' in trouble ? trouble.partition : undefined));
 }

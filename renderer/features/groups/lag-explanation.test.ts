@@ -3,7 +3,7 @@ import type { GroupView } from '../../../main/contract/views.ts';
 import { buildHeadline, explainLag, findWaitingRecords } from './group-headline.ts';
 import { findHotKey, planKeySample, queryForFirstUnread, withRecentPeak } from './lag-explanation.ts';
 import { buildGroupPartitionRows } from './group-rows.ts';
-import { listLagWarnings } from '../../../main/contract/lag-views.ts';
+import { listLagWarnings, summarizeLagTimes } from '../../../main/contract/lag-views.ts';
 
 const partitionOf = (lag: number | null, partition = 0, memberId: string | null = null) => {
   return { topic: 'parcels', partition, committedOffset: 5, logEndOffset: null, lag, memberId };
@@ -182,4 +182,19 @@ test('a late commit replaces the headline and the explanation of a caught-up gro
   const group = { ...groupOf([283], 'a'), status: 'caught-up', trouble: { kind: 'lateCommit', sinceMs: 0 } } as const;
   expect(buildHeadline(group)).toBe('Records have waited unusually long for a commit.');
   expect(explainLag(group, null)).toContain('the next one is not overdue yet');
+});
+
+test('links to the oldest uncommitted record of a hung consumer, whichever partition has the most lag', () => {
+  const subject = { memberId: 'a', partitions: ['parcels-0'], partitionCount: 1, otherPartitionCount: 0 };
+  const group: GroupView = {
+    ...groupOf([90, 4, 6], 'aaa'),
+    status: 'falling-behind',
+    judgment: { coverage: 'complete', cause: 'no-commit', subject },
+    trouble: { kind: 'noCommit', sinceMs: 0 },
+  };
+  const rest = { topic: 'parcels', expiresInMs: null, hasSizeLimit: false, problem: null };
+  const partitions = [2000, 3000, 1000].map((timestamp, partition) => {
+    return { ...rest, partition, oldestUnread: { offset: 5, timestamp }, timeBehindMs: 17_000 - timestamp };
+  });
+  expect(findWaitingRecords(group, summarizeLagTimes(group, partitions))).toMatchObject({ partition: 2 });
 });

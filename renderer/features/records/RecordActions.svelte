@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { RecordView } from '../../../main/contract/endpoints/records.ts';
   import { getPage } from '../../state/context.ts';
-  import { findStalledGroup, queryForSkip } from '../../state/skip-record.ts';
+  import { findStalledGroup, isDown, queryForSkip } from '../../state/skip-record.ts';
   import Button from '../../ui/Button.svelte';
   import { readOrigin } from '../../../main/records/common/dead-letter-origin.ts';
   import SendBackDialog from './dead-letters/SendBackDialog.svelte';
@@ -53,6 +53,9 @@
       Send back…
     </Button>
   {/if}
+  {#if stalled !== null && !isDown(stalled)}
+    <p class="caption">To skip this record, first stop the consumers of {stalled.groupId}.</p>
+  {/if}
 </div>
 <SaveRecordDialog bind:open={isSaving} load={loadContent} />
 {#if isSendingBack}<SendBackDialog {topic} messages={[message]} onclose={() => (isSendingBack = false)} />{/if}
@@ -64,5 +67,9 @@
     flex-wrap: wrap;
     gap: 6px;
     padding: 0 8px 4px 16px;
+  }
+  p {
+    flex-basis: 100%;
+    overflow-wrap: anywhere;
   }
 </style>
