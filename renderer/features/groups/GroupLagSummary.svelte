@@ -33,6 +33,7 @@
   const services = $derived(model.current.facts.services);
   const exit = $derived(findExitStyle(group, services));
   const style = $derived(exit ?? chooseGroupStyle(group));
+  const headline = $derived(buildHeadline(group, model.current.facts.monotonicMs));
   const scope = $derived(group.judgment?.coverage === 'partial' ? 'visible topics only' : undefined);
   const expiry: MetricTile = $derived({
     label: 'Expires in',
@@ -66,7 +67,7 @@
       <span data-tip={style?.meaning ?? unknownLagStatusTooltip}>
         <StateGlyph shape={style?.shape ?? 'clock'} tone={style?.tone ?? 'muted'} size={12} />
       </span>
-      {exit === null ? buildHeadline(group) : describeExit(nameGroupServices(group.groupId, services))}
+      {exit === null ? headline : describeExit(nameGroupServices(group.groupId, services))}
     </h2>
     <LagExplanation {group} {rates} {times} />
   </div>

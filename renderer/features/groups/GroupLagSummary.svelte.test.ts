@@ -31,13 +31,26 @@ test.each<[string, string, Partial<GroupView>]>([
     'its handler may be hung',
     { status: 'falling-behind', judgment: { coverage: 'complete', cause: 'no-commit', subject } },
   ],
+  ...(['growing', 'restarted'] as const).map((cause): [string, string, Partial<GroupView>] => [
+    'The group has not committed in orders-2 for 40 s.',
+    cause === 'growing' ? 'Records have waited unusually long' : 'nothing has been committed there since',
+    {
+      status: 'falling-behind',
+      judgment: { coverage: 'complete', cause, subject },
+      trouble: { kind: cause === 'growing' ? 'lateCommit' : 'noCommit', partition: 'orders-2', sinceMs: -40_000 },
+    },
+  ]),
 ])('has the headline “%s”, and the text “%s”', (headline, text, changes) => {
-  renderOnPage(GroupLagSummary, {
-    group: { ...caughtUp, ...changes },
-    rates: undefined,
-    times: undefined,
-    failure: null,
-  });
+  renderOnPage(
+    GroupLagSummary,
+    {
+      group: { ...caughtUp, ...changes },
+      rates: undefined,
+      times: undefined,
+      failure: null,
+    },
+    { handlers: { 'messages.read': () => Promise.reject(new Error('The test has no records')) } },
+  );
   expect(screen.getByRole('heading').textContent.trim()).toBe(headline);
   expect(screen.getByRole('region', { name: 'Group status' }).textContent).toContain(text);
 });

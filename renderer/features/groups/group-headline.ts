@@ -10,7 +10,7 @@ import {
   explainLastFetch,
   explainMissingCommits,
 } from '../../../main/cluster/common/group-status-words.ts';
-import { lateCommitSentences } from '../../../main/cluster/common/group-trouble-words.ts';
+import { describeGroupTrouble, lateCommitSentences } from '../../../main/cluster/common/group-trouble-words.ts';
 import { isNotCommitting, isStuckIn, mayBeStoppedByRecord } from '../../state/skip-record.ts';
 import { lagStatusStyles, type StatusStyle } from '../../state/status-styles.ts';
 import {
@@ -64,9 +64,13 @@ function findDiagnosisHeadline({ status, diagnosis, trouble }: GroupView): strin
     : diagnosisHeadlines[diagnosis.cause];
 }
 
+/** The status follows from earlier commits, so it can still report progress after a consumer has begun to hang. */
+const isStatusOutdated = (group: GroupView): boolean =>
+  isNotCommitting(group) && (backlogCauses.has(group.judgment?.cause) || group.judgment?.cause === 'restarted');
+
 /** Returns the one state that a group's page shows, or null if it is unknown. */
 export function chooseGroupStyle(group: GroupView): StatusStyle | null {
-  const meaning = findDiagnosisHeadline(group);
+  const meaning = findDiagnosisHeadline(group) ?? (isStatusOutdated(group) ? lateCommitSentences.headline : undefined);
   if (meaning !== undefined) return { word: 'Needs attention', shape: 'triangle', tone: 'degraded', meaning };
   const status = group.judgment?.cause === 'caught-up-where-visible' ? 'caught-up' : group.status;
   return status ? lagStatusStyles[status] : null;
@@ -76,10 +80,12 @@ export function chooseGroupStyle(group: GroupView): StatusStyle | null {
 export const describeExit = (names: readonly string[]): string =>
   `${formatList(names) || 'Its consumer'} ${names.length > 1 ? 'have' : 'has'} exited.`;
 
-export function buildHeadline(group: GroupView): string {
-  const { status, judgment } = group;
+/** `nowMs` is the engine's monotonic time. */
+export function buildHeadline(group: GroupView, nowMs: number): string {
+  const { status, judgment, trouble } = group;
   const diagnosed = findDiagnosisHeadline(group);
   if (diagnosed !== undefined) return diagnosed;
+  if (trouble && isStatusOutdated(group)) return `The group ${describeGroupTrouble(trouble, nowMs).clause}.`;
   if (judgment?.cause === 'caught-up-where-visible') return 'The group is caught up on the visible topics.';
   if (judgment?.cause === 'disconnected') return 'A member has disconnected without leaving the group.';
   if (judgment?.cause === 'restarted' && group.members.length === 0) return 'The group has no members.';
@@ -123,6 +129,7 @@ export function explainLag(group: GroupView, hotKey: HotKey | null, rates?: Grou
     return 'The group keeps up with the topics that its members read, but the lag of the others does not drain.';
   if (status === 'caught-up' && group.trouble?.kind === 'lateCommit') return lateCommitSentences.explanation;
   const reason = explainGroupStatus(group);
+  if (isStatusOutdated(group)) return judgment?.cause === 'restarted' ? reason : lateCommitSentences.headline;
   if (judgment === undefined || (judgment.cause === 'unobserved' && judgment.coverage === 'complete'))
     return locateLag(group, hotKey, rates) ?? reason;
   const { cause, coverage } = judgment;

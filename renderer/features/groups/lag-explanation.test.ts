@@ -121,7 +121,7 @@ test('leads with the member that is behind, and lists its partitions after those
     judgment: { coverage: 'complete', cause: 'growing', subject },
   };
   expect(explainLag(group, null)).toBe('It commits, but its lag is not shrinking.');
-  expect(buildHeadline(group)).toBe('One member is falling behind on partition 1.');
+  expect(buildHeadline(group, 0)).toBe('One member is falling behind on partition 1.');
   expect(buildGroupPartitionRows(group).map(({ partition }) => partition)).toEqual([4, 1, 3, 0, 2]);
 });
 
@@ -133,7 +133,7 @@ test('links to the records that a restarting consumer fetches, even if its group
     status: 'stalled',
     judgment: { coverage: 'complete', cause: 'restarting', subject, observation },
   };
-  expect(buildHeadline(group)).toBe('One consumer is stalled on partitions 4 and 5.');
+  expect(buildHeadline(group, 0)).toBe('One consumer is stalled on partitions 4 and 5.');
   expect(explainLag(group, null)).toMatch(/^It fetched the same records and disconnected 7 times/);
   expect(findWaitingRecords(group)).toMatchObject({ topic: 'parcels', partition: 4, committedOffset: 5112 });
 });
@@ -151,7 +151,7 @@ test('the card of a stopped group names the codec at which its last consumer dis
     status: null,
     judgment: { coverage: 'complete', cause: 'unknown-lag', lastFetch },
   };
-  expect(buildHeadline(withoutCommits)).toBe('The last consumer disconnected without a commit.');
+  expect(buildHeadline(withoutCommits, 0)).toBe('The last consumer disconnected without a commit.');
 });
 
 test('does not claim that a consumer without membership is reading', () => {
@@ -160,7 +160,7 @@ test('does not claim that a consumer without membership is reading', () => {
     status: 'reading',
     judgment: { coverage: 'complete', cause: 'no-membership' },
   };
-  expect(buildHeadline(group)).toBe('A consumer is connected without membership.');
+  expect(buildHeadline(group, 0)).toBe('A consumer is connected without membership.');
 });
 
 test('the warning about missing offsets also counts the partitions without new records', () => {
@@ -175,12 +175,12 @@ test('the warning about missing offsets also counts the partitions without new r
 test('a group whose only consumer has crashed is not headed as falling behind', () => {
   const subject = { memberId: null, partitions: ['parcels-0'], partitionCount: 1, otherPartitionCount: 0 };
   const judgment = { coverage: 'complete', cause: 'restarted', subject } as const;
-  expect(buildHeadline({ ...groupOf([40]), status: 'falling-behind', judgment })).toBe('The group has no members.');
+  expect(buildHeadline({ ...groupOf([40]), status: 'falling-behind', judgment }, 0)).toBe('The group has no members.');
 });
 
 test('a late commit replaces the headline and the explanation of a caught-up group', () => {
   const group = { ...groupOf([283], 'a'), status: 'caught-up', trouble: { kind: 'lateCommit', sinceMs: 0 } } as const;
-  expect(buildHeadline(group)).toBe('Records have waited unusually long for a commit.');
+  expect(buildHeadline(group, 0)).toBe('Records have waited unusually long for a commit.');
   expect(explainLag(group, null)).toContain('the next one is not overdue yet');
 });
 
