@@ -19,8 +19,8 @@ export type LastWrite =
 export type TopicGrowth = {
   readonly bytes: number;
   readonly periodMs: number;
-  /** Set if all bytes arrived at one time, which gives no rate. */
-  readonly isSingleBurst?: true;
+  /** The number of bursts, if the bytes arrived in too few of them to give a rate. */
+  readonly isolatedBursts?: number;
 };
 
 export type KeptRecords = Pick<RetentionConfigs, 'deletes' | 'compacts' | 'retentionMs' | 'retentionBytes'>;
@@ -34,14 +34,15 @@ export type TopicActivity = {
   readonly keeps?: ({ readonly kind: 'known' } & KeptRecords) | UnknownFigure;
 };
 
-/** A single burst is not extrapolated. */
-export const bytesPerDay = ({ bytes, periodMs, isSingleBurst }: TopicGrowth): number =>
-  isSingleBurst ? 0 : (bytes / periodMs) * dayMs;
+/** Isolated bursts are not extrapolated. */
+export const bytesPerDay = ({ bytes, periodMs, isolatedBursts }: TopicGrowth): number =>
+  isolatedBursts ? 0 : (bytes / periodMs) * dayMs;
 
 export function formatGrowth(growth: TopicGrowth | null): string {
   if (growth === null) return 'unknown';
-  if (growth.isSingleBurst) return `${formatBytes(growth.bytes)} once`;
-  return growth.bytes === 0 ? 'none' : `${formatBytes(bytesPerDay(growth))} per day`;
+  const { bytes, isolatedBursts } = growth;
+  if (isolatedBursts) return `${formatBytes(bytes)} ${isolatedBursts === 1 ? 'once' : `in ${isolatedBursts} bursts`}`;
+  return bytes === 0 ? 'none' : `${formatBytes(bytesPerDay(growth))} per day`;
 }
 
 export function formatGrowthPeriod(periodMs: number): string {
@@ -52,7 +53,7 @@ export function formatGrowthPeriod(periodMs: number): string {
 /** Returns a phrase that follows the name of a topic. */
 export function describeGrowth(growth: TopicGrowth): string {
   const period = formatGrowthPeriod(growth.periodMs);
-  if (growth.isSingleBurst) return `grew by ${formatGrowth(growth)} in the last ${period}, so its rate is unknown`;
+  if (growth.isolatedBursts) return `grew by ${formatGrowth(growth)} in the last ${period}, so its rate is unknown`;
   return growth.bytes === 0
     ? `did not grow in the last ${period}`
     : `grows by ${formatGrowth(growth)} in each copy, at the rate of the last ${period}`;

@@ -81,6 +81,20 @@ test('one write is not extrapolated to a day, but repeated writes are', () => {
   expect(formatGrowth(writes.growth('orders'))).toContain('per day');
 });
 
+test.each([
+  ['the seeds of three starts', (second: number) => [5, 30, 70].includes(second), 90, /^240 B in 3 bursts$/],
+  ['continuous writes', () => true, 16, /per day/],
+  ['a write in every minute', (second: number) => second % 60 === 0, 600, /per day/],
+])('only frequent writes give a rate (%s)', (_, isWritten, seconds, text) => {
+  const { writes, report } = createReporter();
+  let count = 0;
+  for (let second = 0; second <= seconds; second++) {
+    if (isWritten(second)) count++;
+    report(second * 1000, count, count * 80);
+  }
+  expect(formatGrowth(writes.growth('orders'))).toMatch(text);
+});
+
 test('the end of a replica’s copy is not growth', () => {
   const { writes, report } = createReporter();
   report(0, 2000, 200_000);

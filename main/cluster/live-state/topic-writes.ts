@@ -12,11 +12,13 @@ const growthPeriodMsMin = 15_000;
 const growthPeriodMsMax = 15 * 60_000;
 /** Growth within this time counts as one burst, because the leaders of one write report it at different times. */
 const burstMs = 5000;
+/** Fewer bursts give a rate only if the topic was written during half of the period. */
+const regularBurstsMin = 10;
 const markIntervalMs = 60_000;
 /** A write that is noticed after a longer pause between two reports has no known time. */
 const reportPauseMsMax = 2 * 60_000;
 
-type Mark = { readonly wallMs: number; readonly addedBytes: number; readonly burstCount: number };
+type Mark = Readonly<{ wallMs: number } & Pick<Topic, 'addedBytes' | 'burstCount' | 'activeMs'>>;
 /** A partition's leader and offsets when its size last changed. A connected cluster reports offsets more often than sizes. */
 type SizeReading = { readonly brokerId: number; readonly start: number; readonly end: number };
 type Topic = {
@@ -29,11 +31,19 @@ type Topic = {
   addedBytes: number;
   burstCount: number;
   burstStartWallMs: number;
+  /** The total time during which the topic may have been written, up to `activeUntilWallMs`. */
+  activeMs: number;
+  activeUntilWallMs: number;
   /** Earlier values of `addedBytes`, the oldest first. Every size has been known since the first. */
   marks: Mark[];
 };
 
-const markOf = ({ addedBytes, burstCount }: Topic, wallMs: number): Mark => ({ wallMs, addedBytes, burstCount });
+const markOf = ({ addedBytes, burstCount, activeMs }: Topic, wallMs: number): Mark => ({
+  wallMs,
+  addedBytes,
+  burstCount,
+  activeMs,
+});
 
 function addGrowth(topic: Topic, bytes: number, wallMs: number): void {
   topic.addedBytes += bytes;
@@ -121,9 +131,14 @@ export class TopicWrites {
       }
       const [earlierEnd = Infinity, { addedBytes }] = [topic.readings.get(partition)?.end, topic];
       applySize(topic, brokerId, replica, previous?.sizeBytes ?? null, wallMs);
+      if (topic.addedBytes === addedBytes) continue;
+      // The records can have arrived at any time since the sizes were last read.
+      const fromWallMs = Math.min(this.#sizesReadWallMs, wallMs - burstMs / 2);
+      topic.activeMs += Math.max(0, wallMs - Math.max(fromWallMs, topic.activeUntilWallMs));
+      topic.activeUntilWallMs = wallMs;
       // Several records between two distant readings of the size are not known to be one burst.
       const isSpread = wallMs - this.#sizesReadWallMs > reportPauseMsMax && (logEndOffset ?? 0) - earlierEnd > 1;
-      if (isSpread && topic.addedBytes > addedBytes) topic.burstCount++;
+      if (isSpread) topic.burstCount++;
     }
   }
 
@@ -154,8 +169,9 @@ export class TopicWrites {
     const periodMs = this.#sizesReadWallMs - first.wallMs;
     if (periodMs < growthPeriodMsMin) return null;
     const bytes = topic.addedBytes - first.addedBytes;
-    const isSingleBurst = bytes > 0 && topic.burstCount - first.burstCount < 2;
-    return { bytes, periodMs, ...(isSingleBurst && { isSingleBurst }) };
+    const bursts = Math.max(1, topic.burstCount - first.burstCount);
+    const isSteady = bursts >= regularBurstsMin || (bursts > 1 && topic.activeMs - first.activeMs >= periodMs / 2);
+    return { bytes, periodMs, ...(bytes > 0 && !isSteady && { isolatedBursts: bursts }) };
   }
 
   /** Returns the growth of the topics for which it is known. */
@@ -180,6 +196,8 @@ export class TopicWrites {
       addedBytes: 0,
       burstCount: 0,
       burstStartWallMs: -Infinity,
+      activeMs: 0,
+      activeUntilWallMs: -Infinity,
       marks: [],
     };
     this.#topics.set(name, topic);
