@@ -142,6 +142,11 @@ export class LogDirectory {
       for (const file of this.#checkpoints) if (file.hasUnsyncedLowering) file.writeNow();
     },
   };
+  readonly #syncLogStartOffsets = (): Promise<void> =>
+    this.#logStartFile.sync().catch((error: unknown) => {
+      this.#noteFailure(error);
+      throw error;
+    });
   /** The first error from background work, such as a removal or a checkpoint write. */
   #failure: DiskError | null = null;
   /**
@@ -304,6 +309,8 @@ export class LogDirectory {
     const name = partitionName(topic, partition);
     const future = assertDefined(this.#futures.get(name), `future log of ${name} in ${this.path}`);
     const { logStartOffset, recoveryPoint, config, topicId, highWatermark } = future;
+    // The live log's start offset was saved only in the directory that the replica leaves.
+    if (future.logStartOffsetToCheckpoint !== null) this.#logStartFile.writeNow();
     future.close();
     this.#futures.delete(name);
     const directory = this.#liveDirectory(topic, partition);
@@ -336,6 +343,7 @@ export class LogDirectory {
       hadCleanShutdown: true,
       hasKeptPower: false,
       checkpoints: this.#truncations,
+      syncLogStartOffsets: this.#syncLogStartOffsets,
     });
   }
 
@@ -564,6 +572,7 @@ export class LogDirectory {
         hasSyncedRecords: this.#shutdownMarkers.wasClean,
         hasKeptPower: this.#shutdownMarkers.hasKeptPower,
         checkpoints: this.#truncations,
+        syncLogStartOffsets: this.#syncLogStartOffsets,
       });
     } catch (error) {
       const reason = errorMessage(error);

@@ -51,6 +51,8 @@ export type PartitionLogOptions = {
   readonly isReadWhileFollowing?: boolean;
   /** The checkpoints of the log's directory. The metadata log has no entries in them. */
   readonly checkpoints?: TruncationCheckpoints;
+  /** Resolves once the current log start offsets of the log's directory are durable. Rejects with DiskError. */
+  readonly syncLogStartOffsets?: () => Promise<void>;
 };
 
 /**

@@ -83,6 +83,12 @@ export class OffsetCheckpoint<Log extends CheckpointEntryKey> {
     return (this.#loweredSync ??= this.#writeUntilLowered());
   }
 
+  /** Resolves once the current entries are durable. Callers share their writes, as they do after a lowering. */
+  sync(): Promise<void> {
+    this.noteLowered();
+    return this.syncLowered();
+  }
+
   async #writeUntilLowered(): Promise<void> {
     try {
       do {

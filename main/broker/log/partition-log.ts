@@ -41,6 +41,7 @@ import { computeCleaningRange, type CleaningRange } from './cleaning-range.ts';
 import type { DiscardListener } from './discarded-copy.ts';
 import { infiniteDurationMs, type LogConfig } from './log-config.ts';
 import type { SharedLogResources, PartitionLogOptions } from './log-environment.ts';
+import { DurableLogStart } from './durable-log-start.ts';
 import { LogError, OffsetOutOfRangeError, UnexpectedAppendOffsetError } from './log-error.ts';
 import { openLogParts, type LogParts } from './log-parts.ts';
 import { LogShutdown } from './log-shutdown.ts';
@@ -77,6 +78,7 @@ export class PartitionLog implements BackgroundErrorListener {
   /** The partition's name, such as `topic-3`. */
   readonly name: string;
   readonly shutdown: LogShutdown;
+  readonly durableStart: DurableLogStart;
   readonly #environment: SharedLogResources;
   readonly #parts: LogParts;
   #topicId: TopicId | null;
@@ -102,6 +104,7 @@ export class PartitionLog implements BackgroundErrorListener {
     this.#logEndOffset = loaded.logEndOffset;
     this.#highWatermark = loaded.logStartOffset;
     this.shutdown = new LogShutdown(parts, this);
+    this.durableStart = new DurableLogStart(this, parts.segments, options);
     reportRecovery(environment.journal, this, loaded);
   }
 

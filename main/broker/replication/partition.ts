@@ -501,9 +501,9 @@ export class Partition {
       : ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND;
   }
 
-  /** The lowest log start offset of all live replicas. -1 until every live follower has reported its own. */
+  /** The lowest durable log start offset of all live replicas. -1 until every live follower has reported its own. */
   lowWatermark(role: LeaderRole): number {
-    let lowest: number = this.log.logStartOffset;
+    let lowest: number = this.log.durableStart.offset;
     for (const follower of role.followers) {
       if (this.context.metadata.endpoint(follower.brokerId) === null) continue;
       lowest = Math.min(lowest, follower.logStartOffset);
@@ -512,7 +512,7 @@ export class Partition {
   }
 
   /**
-   * Raises the leader's log start offset, and calls `settle` once all live replicas have raised theirs. `settle`
+   * Raises the leader's log start offset, and calls `settle` once all live replicas have saved theirs. `settle`
    * receives an error code if leadership is lost first. Throws ReplicationError, LogError or DiskError.
    */
   deleteRecordsBefore(offset: number, settle: (errorCode: number, lowWatermark: number) => void): void {
@@ -526,6 +526,9 @@ export class Partition {
     const lowWatermark = this.lowWatermark(role);
     if (lowWatermark >= offset) settle(ErrorCode.NONE, lowWatermark);
     else this.lowWatermarkWaits.push({ offset, settle });
+    if (this.log.durableStart.offset >= offset) return;
+    const fail = (): void => this.failWaits(ErrorCode.KAFKA_STORAGE_ERROR);
+    this.log.durableStart.sync().then(() => this.settleLowWatermarkWaits(), fail);
   }
 
   private notifyLogStartOffsetChanged(): void {

@@ -249,9 +249,10 @@ export class ReplicaFetcher {
         currentLeaderEpoch: partition.leaderEpoch,
         fetchOffset: log.logEndOffset,
         lastFetchedEpoch: log.latestEpoch ?? -1,
-        logStartOffset: log.logStartOffset,
+        logStartOffset: log.durableStart.offset,
         partitionMaxBytes: config.replicaFetchMaxBytes,
       });
+      if (log.durableStart.offset < log.logStartOffset) this.reportLogStartWhenDurable(entry);
     }
     this.changed.clear();
     return {
@@ -267,6 +268,23 @@ export class ReplicaFetcher {
       topics: [...byTopic].map(([topicId, partitions]) => ({ topicId, partitions })),
       forgottenTopicsData: this.forgotten.size === 0 ? [] : this.takeForgotten(),
     };
+  }
+
+  /** The leader acknowledges DeleteRecords once the followers report the new start, so it must survive a kill. */
+  private reportLogStartWhenDurable(entry: FollowedPartition): void {
+    const { partition } = entry;
+    partition.log.durableStart.sync().then(
+      () => {
+        const current = this.followed.get(partition.topicId)?.get(partition.partition);
+        if (current?.state !== 'ready') return;
+        this.changed.add(current);
+        this.fetchIfNeeded();
+      },
+      (error: unknown) => {
+        if (!(error instanceof DiskError)) throw error;
+        if (!this.isClosed && !partition.isClosed) this.options.onStorageError(partition, error);
+      },
+    );
   }
 
   private forget({ topicId, partition }: Partition): void {
