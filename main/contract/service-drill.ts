@@ -36,6 +36,8 @@ export type DrilledService = {
   /** An `absent` service was named, but never connected. One that has `ended` did so while the cluster was healthy. */
   readonly presence: 'present' | 'absent' | 'ended';
   readonly hadTraffic: boolean;
+  /** Set while the cluster has recovered from a failure, and the drill still waits for this service. */
+  readonly isAwaited?: true;
   /** The kinds of failure that it has met at its leaders and at all its coordinators. */
   readonly metKinds: readonly FailureKind[];
   /** Set if it only reads without a group, so that the brokers cannot show whether it continued. */

@@ -79,6 +79,7 @@ export class ServiceDrillRun {
   /** The time of the latest view. The last comparison of inputs can take a minute, in which no traffic is observed. */
   #observedMs = 0;
   #confirmationCount = 0;
+  #awaited: readonly WatchedService[] = [];
 
   constructor(environment: DrillEnvironment, drill: ServiceDrill, onChange: (drill: ServiceDrill) => void) {
     this.#environment = environment;
@@ -162,6 +163,7 @@ export class ServiceDrillRun {
       return describeService(service, {
         presence: hasEnded && !hasFailed && (!isPending || known?.presence === 'ended') ? 'ended' : 'present',
         metKinds: this.#coverage.listMetKinds(service, view, this.#observedMs),
+        ...(this.#awaited.includes(service) && { isAwaited: true }),
         producers: this.#producers.get(service) ?? [],
         inputs: this.#inputs.get(service) ?? null,
       });
@@ -282,9 +284,12 @@ export class ServiceDrillRun {
       absences.clear();
       const found = judged.map((exposure) => ({ exposure, absence: exposure.findAbsence(sinceMs, this.#nowMs) }));
       for (const { exposure, absence } of found) if (absence?.isCertain) absences.set(exposure, absence.kind);
+      if (this.#nowMs > sinceMs + aftermathMs)
+        this.#awaited = found.flatMap(({ exposure, absence }) => (absence ? exposure.service : []));
       const isCounted = this.#environment.runner.listResults(attempt).every(({ isFinal }) => isFinal);
       return isCounted && this.#nowMs > sinceMs && found.every(({ absence }) => absence === null);
     });
+    this.#awaited = [];
     return absences;
   }
 

@@ -49,6 +49,7 @@ export class ServiceDrillService {
     watcher.assumeReads(view, nowMs);
     const watched = selectServices(watcher.services, criteria.names);
     const services = watched.map((each) => describeService(each, { producers: listProducersOf(each, observed) }));
+    const ofHealth = isClusterHealthy(view) ? [] : [`The cluster is not healthy. First ${healingAdvice}.`];
     const upcoming = new Coverage().plan(watched, view, nowMs);
     return {
       drill: {
@@ -56,11 +57,10 @@ export class ServiceDrillService {
         services: withAbsent(services, criteria.names),
         upcoming,
       },
-      obstacles: [
-        // The services that no name selects are not judged, and their topics need not survive.
-        ...listWeaknesses(view, listUsedTopics(watched)),
-        ...(isClusterHealthy(view) ? [] : [`The cluster is not healthy. First ${healingAdvice}.`]),
-      ],
+      // The services that no name selects are not judged, and their topics need not survive.
+      obstacles: this.#options.jobs.isRunning('serviceDrill')
+        ? ['Another drill of your services is running.']
+        : [...listWeaknesses(view, listUsedTopics(watched)), ...ofHealth],
     };
   }
 

@@ -3,7 +3,7 @@
 import type { ClientResult, FailureResultView } from '../contract/episode-views.ts';
 import type { ServiceEffect } from '../contract/service-drill.ts';
 import { findLikelyMs } from '../contract/waits.ts';
-import { atLeast, between, sumIntervals, unknown, type Interval } from '../core/interval.ts';
+import { atLeast, between, mayBePositive, sumIntervals, unknown, type Interval } from '../core/interval.ts';
 import { findLongestWait } from './common/figures.ts';
 import type { ServiceExposure } from './service-exposure.ts';
 import type { WatchedService } from './service-watcher.ts';
@@ -20,7 +20,10 @@ const isRowOf = (service: WatchedService, { role, name }: ClientResult): boolean
 function countRecords(result: FailureResultView, service: WatchedService, measure: 'lost' | 'duplicated'): Interval {
   const sum = (rows: readonly ClientResult[]): Interval => sumIntervals(rows.flatMap((row) => row[measure] ?? []));
   const own = sum(result.clients.filter((row) => isRowOf(service, row)));
-  const [ofRows, total] = [sum(result.clients), result.totals?.[measure] ?? unknown];
+  // A row with one of its client ids can be a connection of the service whose process was not found.
+  const mayBeOwn = (row: ClientResult): boolean =>
+    row.role === 'producer' && !isRowOf(service, row) && service.clientIds.has(row.name);
+  const [ofRows, total] = [sum(result.clients.filter((row) => !mayBeOwn(row))), result.totals?.[measure] ?? unknown];
   if (own.most === null || ofRows.most === null) return own;
   return between(own.least, total.most === null ? null : own.most + Math.max(0, total.most - ofRows.most));
 }
@@ -45,13 +48,14 @@ export function selectFigures(
     .filter(
       ({ measure, subject }) => measure === 'exits' && subject.kind === 'service' && subject.name === service.name,
     );
+  const repeats = [...rows.flatMap((row) => row.fetchedAgain ?? []), ...unmeasured];
+  const fetchedAgain = service.groups.size === 0 ? null : limit(sumIntervals(repeats));
+  const duplicated = count('duplicated');
   return {
     lost: count('lost'),
-    duplicated: count('duplicated'),
-    fetchedAgain:
-      service.groups.size === 0
-        ? null
-        : limit(sumIntervals([...rows.flatMap(({ fetchedAgain }) => fetchedAgain ?? []), ...unmeasured])),
+    // The logs show the copies of a retry. A result that is written again for a repeated input looks like a new record.
+    duplicated: duplicated && fetchedAgain && mayBePositive(fetchedAgain) ? atLeast(duplicated.least) : duplicated,
+    fetchedAgain,
     waitedMs: limit(findLongestWait([...rows.map(({ pauseMs }) => pauseMs), ...unmeasured])),
     hasLostCoordinator: exposure.hasLostCoordinator(longest?.role === 'group' ? longest.name : null),
     exitCount: exits.reduce((sum, { bounds }) => sum + bounds.least, 0),

@@ -74,6 +74,7 @@ export class WatchedService {
   readonly firstSeenMs: number;
   readonly writes = new Activity(steadyWrites);
   readonly groups = new Map<string, WatchedGroup>();
+  readonly clientIds = new Set<string>();
   readonly readTopics = new Set<string>();
   readonly writtenTopics = new Set<string>();
   /** The partitions of `__transaction_state` that hold its transactions. */
@@ -118,6 +119,7 @@ const isUsersClient = (view: ClusterView, clientId: string): boolean =>
 
 export class ServiceWatcher {
   readonly #services: WatchedService[] = [];
+  #nextId = 1;
   #logEnds: ReadonlyMap<string, number> | null = null;
 
   /** The services in the order in which they appeared. */
@@ -131,14 +133,14 @@ export class ServiceWatcher {
     const growingTopics = new Set([...growing].map((name) => name.slice(0, name.lastIndexOf('-'))));
     this.#observeProcesses(view, nowMs);
     for (const writer of listServiceWrites(view)) {
-      const isWriting = (writer.recordsPerSecond ?? 1) > 0;
       if (!isUsersWriter(view, writer) || writer.isFinishedCommand) continue;
-      const service = isWriting ? this.#require(nameWriter(writer), nowMs) : this.#find(nameWriter(writer));
-      if (service === undefined) continue;
-      service.writtenTopics.add(writer.topic);
-      service.transactionPartitions = writer.transactionPartitions ?? service.transactionPartitions;
+      const isWriting = (writer.recordsPerSecond ?? 1) > 0;
       const names = isWriting ? writer.partitions.map((each) => partitionName(writer.topic, each)) : [];
-      for (const name of names) if (growing.has(name)) service.writes.note(name, nowMs);
+      for (const service of this.#findWriters(writer, isWriting, nowMs)) {
+        service.writtenTopics.add(writer.topic);
+        service.transactionPartitions = writer.transactionPartitions ?? service.transactionPartitions;
+        for (const name of names) if (growing.has(name)) service.writes.note(name, nowMs);
+      }
     }
     for (const group of view.groups)
       if (ownerOf(view, 'group', group.groupId) === null) this.#observeGroup(group, nowMs);
@@ -153,6 +155,23 @@ export class ServiceWatcher {
       for (const { topic, partition, memberId } of group.partitions)
         if (memberId !== null && growing.has(partitionName(topic, partition)))
           reads.note(partitionName(topic, partition), nowMs);
+  }
+
+  /** A connection whose process was not found appears by its client id. It counts for the known services with that id and topic. */
+  #findWriters(writer: ProducerView, isWriting: boolean, nowMs: number): WatchedService[] {
+    const named = this.#find(nameWriter(writer));
+    const isUnresolved = writer.service === undefined && !named?.process;
+    const candidates = this.#services.filter(
+      ({ clientIds, writtenTopics }) =>
+        isUnresolved && clientIds.has(writer.clientId) && writtenTopics.has(writer.topic),
+    );
+    if (candidates.length === 0) return named ? [named] : isWriting ? [this.#require(nameWriter(writer), nowMs)] : [];
+    if (named?.writtenTopics.size === 1 && named.writtenTopics.has(writer.topic)) this.#remove(named);
+    return candidates;
+  }
+
+  #remove(service: WatchedService): void {
+    this.#services.splice(this.#services.indexOf(service), 1);
   }
 
   #findGrowing({ partitions }: ClusterView): ReadonlySet<string> {
@@ -178,6 +197,7 @@ export class ServiceWatcher {
       if (service === undefined) continue;
       service.name = process.name;
       service.process = process;
+      for (const { clientId } of process.clients) service.clientIds.add(clientId);
       for (const topic of process.readTopics) service.readTopics.add(topic);
       for (const topic of process.writtenTopics) service.writtenTopics.add(topic);
     }
@@ -198,7 +218,7 @@ export class ServiceWatcher {
     }
     // A group represents its service only until the process behind it has been found.
     const standIn = owners.find((each) => each.process === null && each.writtenTopics.size === 0);
-    if (standIn !== undefined && owners.length > 1) this.#services.splice(this.#services.indexOf(standIn), 1);
+    if (standIn !== undefined && owners.length > 1) this.#remove(standIn);
   }
 
   #find(name: string): WatchedService | undefined {
@@ -206,7 +226,7 @@ export class ServiceWatcher {
   }
 
   #require(name: string, nowMs: number): WatchedService {
-    const service = this.#find(name) ?? new WatchedService((this.#services.at(-1)?.id ?? 0) + 1, name, nowMs);
+    const service = this.#find(name) ?? new WatchedService(this.#nextId++, name, nowMs);
     if (!this.#services.includes(service)) this.#services.push(service);
     return service;
   }

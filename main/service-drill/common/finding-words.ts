@@ -5,6 +5,7 @@ import { findLikelyMs, type Wait } from '../../contract/waits.ts';
 import { formatInterval, isUnknown, none, unknown, type Interval } from '../../core/interval.ts';
 import { formatCount, formatDuration, plural } from '../../core/text/format.ts';
 import { formatDuplicates, formatLoss, formatPause, toStatedDuration } from '../../results/claims/claim-words.ts';
+import { longPauseMsMin } from '../../results/claims/stated-wait.ts';
 import { sumFigures, type Encounter } from './figures.ts';
 import type { Finding } from './verdict.ts';
 
@@ -50,8 +51,14 @@ export function wordFinding(
     }
     case 'duplicated':
       return { label: `${formatNumber(duplicated)} duplicated`, predicate: formatDuplicates(duplicated) };
-    case 'wait':
-      return same(`waited ${formatWait(figures.waitedMs ?? unknown)}`);
+    case 'wait': {
+      // A long wait keeps its own figure, although the wait in another failure may have no upper bound.
+      const all = figures.waitedMs ?? unknown;
+      const longest = findWorstEncounter({ kind }, encounters)?.waitedMs ?? all;
+      return same(
+        `waited ${formatWait(findLikelyMs(longest) > longPauseMsMin && longest.least === all.least ? longest : all)}`,
+      );
+    }
     case 'exits':
       return same(figures.exitCount === 1 ? 'exited once' : `exited ${formatCount(figures.exitCount)} times`);
   }

@@ -28,7 +28,7 @@ export function explainVerdict(drill: ServiceDrill, service: DrilledService): st
   const findings = listFindings(drill, service, encounters);
   const deciding = findings.filter(({ weight }) => weight === findings[0]?.weight);
   const predicates = formatList(deciding.map((each) => wordFinding(each, encounters).predicate));
-  if (verdict !== 'undecided') return `${name} ${predicates || 'came back after every failure'}.`;
+  if (verdict !== 'undecided') return `${name} ${findings.length > 0 ? predicates : 'came back after every failure'}.`;
   if (service.isUnobservable) return `${name} reads without a group, so the brokers cannot show whether it continued.`;
   if (drill.problem === null && findings[0]?.weight === 'doubt') return `${name} ${predicates}.`;
   const unmet = listUnmetKinds(drill, service).map((kind) => kindWords[kind].noun);
@@ -49,6 +49,13 @@ function describeWaiting(drill: ServiceDrill): DrillHeadline {
 
 function describeProgress(drill: ServiceDrill): DrillHeadline {
   const { failures, upcoming, phase, problem } = drill;
+  const awaited = drill.services.filter(({ isAwaited }) => isAwaited);
+  if (awaited.length > 0 && problem === null)
+    return {
+      tone: 'degraded',
+      title: `Waiting for ${listNames(awaited)} to come back.`,
+      detail: 'The drill waits for up to two minutes.',
+    };
   const { kind = 'restart', brokerIds = [] } = failures.at(-1) ?? {};
   const brokers = nameBrokers(brokerIds);
   const failing = `${capitalize(brokers)} ${brokerIds.length === 1 ? 'is' : 'are'} ${kindWords[kind].state}.`;

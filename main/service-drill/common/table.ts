@@ -3,7 +3,7 @@
 import type { ComparedDrill, DrilledService, FailureKind, ServiceDrill } from '../../contract/service-drill.ts';
 import { findLikelyMs } from '../../contract/waits.ts';
 import { announcedPauseMsMin } from '../../core/clients/pauses.ts';
-import { isUnknown } from '../../core/interval.ts';
+import { formatInterval, isUnknown } from '../../core/interval.ts';
 import { capitalize, formatCount, formatList, plural } from '../../core/text/format.ts';
 import { kindWords, nameBrokers } from './failure-words.ts';
 import { isPositive, listEncounters, sumFigures, type Encounter } from './figures.ts';
@@ -143,7 +143,7 @@ function describeUnmet(drill: ServiceDrill, service: DrilledService, encounters:
 
 function describeRepeats(encounters: readonly Encounter[]): string | null {
   const { fetchedAgain } = sumFigures(encounters);
-  return isPositive(fetchedAgain) ? `fetched ${formatCount(fetchedAgain.least)} again` : null;
+  return isPositive(fetchedAgain) ? `fetched ${formatInterval(fetchedAgain, formatCount)} again` : null;
 }
 
 function describeFindings(

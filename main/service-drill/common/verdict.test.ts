@@ -91,6 +91,16 @@ test('the JSON sums the counts, takes the longest wait, and has null for a figur
   ]);
 });
 
+test('an unharmed service has a reason, and a long wait has the same figure in its cell and in the headline', () => {
+  const effects = { restart: { waitedMs: unknown }, cut: { waitedMs: between(41_400, 42_200) } };
+  const drill = buildDrill([{ name: 'fraud', effects }, { name: 'shop' }]);
+  expect(readCut(drill)[2]).toBe('Waited ≈ 41.8 s');
+  expect(summarizeDrill(drill).services.map(({ reason }) => reason)).toEqual([
+    'fraud waited ≈ 41.8 s.',
+    'shop came back after every failure.',
+  ]);
+});
+
 test('an improvement is green only with evidence against the earlier loss', () => {
   const previous = buildDrill([{ name: 'shop', ...inCut({ lost: exactly(99) }) }]);
   const readNext = (sketch: object) => readCut(buildDrill([{ name: 'shop', ...sketch }]), previous).slice(1);
