@@ -49,7 +49,6 @@ import { ListenerRpcServers } from './listeners/listener-rpc-servers.ts';
 import { QuorumMember } from './quorum-member.ts';
 import { AuthFailureReporter } from './listeners/auth-failure-reporter.ts';
 import { RequestMonitor } from './requests/request-watch.ts';
-import type { DiscardedCopy } from './log/discarded-copy.ts';
 import { BrokerServices, type BrokerServicesOptions } from './services.ts';
 import { SessionLease } from './registration/session-lease.ts';
 import { ClientConnections } from './reporting/client-connections.ts';
@@ -91,7 +90,8 @@ export type RunningBroker = {
 };
 
 export type ProcessLogWriter = (text: string) => void;
-type Hosting = { readonly starvation?: StarvationPolicy | undefined; readonly discarded?: DiscardedCopy | undefined };
+type HostedState = Pick<BrokerServicesOptions, 'discarded' | 'creationHolds'>;
+type Hosting = HostedState & { readonly starvation?: StarvationPolicy | undefined };
 
 /**
  * Starts the node and resolves once the broker is unfenced, or once a dedicated controller listens. Throws StartupError
@@ -149,7 +149,7 @@ class BrokerNode implements RunningBroker {
     channel: ControlChannel,
     log: ProcessLogWriter,
     errorFaults: InjectedErrorRegistry | null,
-    { starvation, discarded }: Hosting,
+    { starvation, ...hosted }: Hosting,
   ) {
     this.#config = config;
     this.#runtime = runtime;
@@ -170,7 +170,7 @@ class BrokerNode implements RunningBroker {
     const ofNetwork = { log: this.#loggers.of('network').info };
     this.#authFailures = new AuthFailureReporter({ clock, journal: this.#journal, ...ofNetwork });
     const image = (): MetadataImage => this.#loader.image;
-    if (discarded) discarded.findTopicId = (topic) => image().topics.byName.get(topic)?.id;
+    if (hosted.discarded) hosted.discarded.findTopicId = (topic) => image().topics.byName.get(topic)?.id;
     this.#security = new NodeSecurity({
       settings: this.#settings,
       listeners: this.#listeners,
@@ -214,7 +214,7 @@ class BrokerNode implements RunningBroker {
       log: this.#loggers.of('access'),
     });
     this.#lease = new SessionLease(clock, this.#settings.number('broker.session.timeout.ms'));
-    this.#services = this.#createServices({ topicConfigs, errorFaults, discarded });
+    this.#services = this.#createServices({ topicConfigs, errorFaults, ...hosted });
     this.#lifecycle = this.#createLifecycle();
     const topicNameOf = (topicId: string) => this.#loader.image.topics.byId.get(topicId)?.name ?? null;
     this.#producerTraffic = new ProducerTraffic(clock, topicNameOf, () => this.#telemetry.reportSoon());
@@ -386,7 +386,7 @@ class BrokerNode implements RunningBroker {
     this.#journal.record(entry);
   }
 
-  #createServices(given: Pick<BrokerServicesOptions, 'topicConfigs' | 'errorFaults' | 'discarded'>): BrokerServices {
+  #createServices(given: HostedState & Pick<BrokerServicesOptions, 'topicConfigs' | 'errorFaults'>): BrokerServices {
     return new BrokerServices({
       ...given,
       restoredWallMs: this.#config.restoredWallMs,

@@ -85,6 +85,8 @@ export type BrokerCommand =
   /** Holds all Produce requests until `release-writes`. The broker responds with `writes-held` and the same `number`. */
   | { readonly type: 'hold-writes'; readonly number: number }
   | { readonly type: 'release-writes' }
+  /** Prevents the automatic creation of a topic for the next `forMs` milliseconds. A value of 0 allows it again. */
+  | { readonly type: 'hold-creation'; readonly topic: string; readonly forMs: number }
   /** Replaces the broker's set of active faults. The broker confirms with `faultsApplied` and the same `number`. */
   | { readonly type: 'faults'; readonly number: number; readonly faults: BrokerFaults }
   /**

@@ -6,6 +6,7 @@ import type { BrokerFaults } from '../runtime/faulty/broker-faults.ts';
 import { createFaultyRuntime, type FaultyRuntime } from '../runtime/faulty/faulty-runtime.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { startBroker, type ProcessLogWriter, type RunningBroker } from './broker.ts';
+import { CreationHolds } from './topic-creation/creation-holds.ts';
 import { senderFromClientId, isFrameFromBroker } from './listeners/connection-origin.ts';
 import {
   responseReadMs,
@@ -54,6 +55,7 @@ export class HostedBroker {
   readonly #host: BrokerHost;
   readonly #faulty: FaultyRuntime;
   readonly #errorFaults: InjectedErrorRegistry;
+  readonly #creationHolds: CreationHolds;
   readonly #discarded: DiscardedCopy | undefined;
   readonly #fail: (error: unknown) => void;
   #running: RunningBroker | null = null;
@@ -86,6 +88,7 @@ export class HostedBroker {
         onSenderClosed: (faultId) => channel.send({ type: 'message-given-up', faultId }),
       },
     });
+    this.#creationHolds = new CreationHolds(host.runtime.clock);
     this.#errorFaults = new InjectedErrorRegistry(this.#faulty.runtime.clock, (faultId, failedRequests) =>
       channel.send({ type: 'requests-failed', faultId, failedRequests }),
     );
@@ -96,7 +99,7 @@ export class HostedBroker {
   /** Starts the broker, and calls `onRunning` when it is unfenced. */
   start(onRunning?: (broker: RunningBroker) => void): void {
     const { channel, log, starvation } = this.#host;
-    const hosting = { starvation, discarded: this.#discarded };
+    const hosting = { starvation, discarded: this.#discarded, creationHolds: this.#creationHolds };
     startBroker(this.#config, this.#faulty.runtime, channel, log, this.#errorFaults, hosting).then((broker) => {
       this.#running = broker;
       if (this.#quickRejoin !== undefined) broker.setQuickRejoin(this.#quickRejoin);
@@ -128,6 +131,8 @@ export class HostedBroker {
         return void this.#running?.holdWrites(command.number).catch(this.#fail);
       case 'release-writes':
         return this.#running?.releaseWrites();
+      case 'hold-creation':
+        return this.#creationHolds.hold(command.topic, command.forMs);
       case 'faults':
         this.#applyFaults(command.faults);
         return this.#host.channel.send({ type: 'faultsApplied', number: command.number });

@@ -35,6 +35,7 @@ import { NetworkLeaderConnections } from './replication/node-leader-connections.
 import { ReplicaManager } from './replication/replica-manager.ts';
 import type { DiskError, ProcessUsage, Runtime } from '../runtime/runtime.ts';
 import { AutoTopicCreation } from './topic-creation/auto-topic-creation.ts';
+import type { CreationHolds } from './topic-creation/creation-holds.ts';
 import { ClientMetrics } from './client-metrics/client-metrics.ts';
 import { StreamsTopicCreator } from './topic-creation/streams-topic-creator.ts';
 import type { BrokerLoggers } from './reporting/broker-loggers.ts';
@@ -72,6 +73,7 @@ export type BrokerServicesOptions = {
   readonly access: AccessControl | null;
   readonly errorFaults: InjectedErrorRegistry | null;
   readonly discarded?: DiscardedCopy | undefined;
+  readonly creationHolds?: CreationHolds | undefined;
   readonly restoredWallMs?: number | undefined;
   readonly runtime: Runtime;
   readonly settings: BrokerSettings;
@@ -148,8 +150,11 @@ export class BrokerServices {
       apply: (changes, isMore) => this.#replicas.applyChanges(changes, isMore),
       isUrgent: isInternalTopic,
     });
-    const autoTopicCreation = new AutoTopicCreation(controllerChannel, settings, (text) =>
-      options.loggers.of('broker').log('WARN', text),
+    const autoTopicCreation = new AutoTopicCreation(
+      controllerChannel,
+      settings,
+      (text) => options.loggers.of('broker').log('WARN', text),
+      options.creationHolds,
     );
     const producerIds = new ProducerIdAllocator(controllerChannel, nodeId, () =>
       brokerEpoch() < 0 ? null : brokerEpoch(),

@@ -1,6 +1,6 @@
 // The preview and the result of Start clean, and the sentences that the page and the command line show for them.
 
-import { formatCount, formatList, plural } from '../core/text/format.ts';
+import { capitalize, formatCount, formatList, plural } from '../core/text/format.ts';
 
 export type CleanTopic = {
   readonly topic: string;
@@ -37,6 +37,10 @@ export type CleanResult = {
   readonly durationMs: number;
 };
 
+/** A running consumer can commit its position in the earlier topic, so a restart afterwards is not enough. */
+export const recreationAdvice =
+  'running clients can stall or skip records in it, so stop them, start clean, and then start them again';
+
 const namesMax = 8;
 
 function listNames(names: readonly string[]): string {
@@ -51,6 +55,9 @@ export function describeClean({ file, topics, created, seeded, kept }: CleanPrev
   const filled = topics.filter(({ records }) => records > 0).toSorted((a, b) => b.records - a.records);
   const total = filled.reduce((sum, { records }) => sum + records, 0);
   const settings = 'the settings in the project file';
+  const services = topics.some(({ recreation }) => recreation !== null)
+    ? 'The services’ own state'
+    : 'Services can keep running, but their own state';
   return [
     total === 0
       ? 'The topics have no records to delete.'
@@ -58,7 +65,7 @@ export function describeClean({ file, topics, created, seeded, kept }: CleanPrev
     ...topics.flatMap(({ topic, recreation }) =>
       recreation === null
         ? []
-        : `${topic} is deleted and created again, because ${recreation}. Restart its running clients afterwards.`,
+        : `${topic} is deleted and created again, because ${recreation}. ${capitalize(recreationAdvice)}.`,
     ),
     ...(created.length === 0 ? [] : [`${listNames(created)} will be created.`]),
     ...(file === null
@@ -66,7 +73,7 @@ export function describeClean({ file, topics, created, seeded, kept }: CleanPrev
       : [
           `The topics get ${settings}${seeded.length === 0 ? '' : `, and the seeds are written to ${listNames(seeded)}`}.`,
         ]),
-    'Groups continue at the new start. Services can keep running, but their own state, such as a Streams store, is not cleared.',
+    `Groups continue at the new start. ${services}, such as a Streams store, is not cleared.`,
     `Checkpoints, runs and schemas stay${kept.length === 0 ? '' : `, as do the topics of Kafka Connect (${listNames(kept)})`}.`,
   ];
 }

@@ -136,7 +136,9 @@ test('a running group is named if its topic must be created again', async () => 
   onTestFinished(() => member.leave());
   await eventually('the group lists wide', async () => (await findGroup('workers'))?.partitions.length === 2);
   writeProject('  wide: { partitions: 1 }\n');
-  expect((await resetNow()).warnings).toEqual([expect.stringMatching(/^wide is a new topic.* of group workers,/)]);
+  expect((await resetNow()).warnings).toEqual([
+    expect.stringMatching(/^topic wide was created again.* group workers;/),
+  ]);
 });
 
 test('a transaction that stays open is named, and its producer is not fenced', async () => {

@@ -8,6 +8,7 @@ import { createTopicsApi, type CreateTopicsRequest } from '../../wire/protocol/m
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { findTopicNameError } from '../controller/topic-names.ts';
 import type { ControllerChannel } from '../registration/controller-channel.ts';
+import type { CreationHolds } from './creation-holds.ts';
 
 type CreatableTopic = CreateTopicsRequest['topics'][number];
 
@@ -24,6 +25,7 @@ export class AutoTopicCreation {
   readonly #channel: Pick<ControllerChannel, 'send'>;
   readonly #settings: BrokerSettings;
   readonly #warn: (text: string) => void;
+  readonly #holds: CreationHolds | undefined;
   readonly #inFlight = new Set<string>();
   /** The last logged failure of each topic. Clients retry constantly, so repeats are not logged. */
   readonly #failures = new Map<string, string>();
@@ -32,10 +34,16 @@ export class AutoTopicCreation {
    * `warn` logs why a topic could not be created. The log is the only place that shows the cause, because clients just
    * see an unknown topic or an unavailable coordinator.
    */
-  constructor(channel: Pick<ControllerChannel, 'send'>, settings: BrokerSettings, warn: (text: string) => void) {
+  constructor(
+    channel: Pick<ControllerChannel, 'send'>,
+    settings: BrokerSettings,
+    warn: (text: string) => void,
+    holds?: CreationHolds,
+  ) {
     this.#channel = channel;
     this.#settings = settings;
     this.#warn = warn;
+    this.#holds = holds;
   }
 
   /** Starts creating the topics, and immediately returns the error code to send to the client for each one. */
@@ -46,6 +54,7 @@ export class AutoTopicCreation {
       const isValid = findTopicNameError(name) === null;
       errors.set(name, isValid ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.INVALID_TOPIC_EXCEPTION);
       if (!isValid || this.#inFlight.has(name) || this.#inFlight.size >= inFlightMax) continue;
+      if (this.#holds?.has(name) === true) continue;
       this.#inFlight.add(name);
       wanted.push(name);
     }

@@ -399,6 +399,11 @@ export class Supervisor implements ClusterControlOperations {
     for (const broker of this.#brokers.values()) broker.send({ type: 'watch-requests', forMs, brokers });
   }
 
+  /** Keeps the running brokers from creating a topic automatically for `forMs` milliseconds. 0 ends the hold. */
+  holdTopicCreation(topic: string, forMs: number): void {
+    for (const broker of this.#brokers.values()) broker.send({ type: 'hold-creation', topic, forMs });
+  }
+
   /** Makes a broker write a log's buffered index entries, and returns whether it confirmed that. */
   async writeIndexes(replica: { brokerId: number; topic: string; partition: number }): Promise<boolean> {
     const broker = this.#brokers.get(replica.brokerId);

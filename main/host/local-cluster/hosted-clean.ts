@@ -110,6 +110,7 @@ export class HostedClean {
       view: () => view.view(),
       readLinked: () => project.readLinked(),
       topicIdOf: (topic) => view.topicIdOf(topic),
+      holdCreation: (topic, forMs) => supervisor.holdTopicCreation(topic, forMs),
       listGroups: () => view.view().groups,
       findFetches: (groupId, partition) => view.consumers.find(groupId)?.get(partition)?.run,
       onOwnCommit: (groupId, offsets) =>

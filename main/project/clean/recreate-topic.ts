@@ -9,20 +9,28 @@ import type { EndpointHandlers } from '../../contract/host.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
 const attemptsMax = 10;
+/** The hold ends by itself after this time, in case it is never released. */
+const holdMs = 60_000;
+
+export type RecreationContext = {
+  readonly client: ClusterClient;
+  readonly clock: Clock;
+  readonly handlers: Pick<EndpointHandlers, 'topics.delete'>;
+  readonly topicIdOf: (topic: string) => string | null;
+  readonly holdCreation: (topic: string, forMs: number) => void;
+};
 
 /**
- * A running client can create the topic again first, with the brokers' defaults. It is then deleted once more. Throws
- * ClusterError.
+ * Suspends the topic's automatic creation meanwhile. Otherwise a running client would create it with the brokers'
+ * defaults, and keep that partition count. Throws ClusterError.
  */
-export async function recreateTopic(
-  context: {
-    readonly client: ClusterClient;
-    readonly clock: Clock;
-    readonly handlers: Pick<EndpointHandlers, 'topics.delete'>;
-    readonly topicIdOf: (topic: string) => string | null;
-  },
-  topic: FirstTopic,
-): Promise<void> {
+export async function recreateTopic(context: RecreationContext, topic: FirstTopic): Promise<void> {
+  context.holdCreation(topic.name, holdMs);
+  await deleteAndCreate(context, topic).finally(() => context.holdCreation(topic.name, 0));
+}
+
+/** An admin client, or any client of Apache Kafka, can still create the topic first. It is then deleted once more. */
+async function deleteAndCreate(context: RecreationContext, topic: FirstTopic): Promise<void> {
   const { client, clock, handlers, topicIdOf } = context;
   const { name } = topic;
   const earlierId = topicIdOf(name);

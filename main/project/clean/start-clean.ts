@@ -6,7 +6,7 @@
 import { pollUntil } from '../../cluster/client/poll-until.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { throttledReplicasConfigs } from '../../cluster/topics/move-throttle.ts';
-import type { CleanResult } from '../../contract/clean-views.ts';
+import { recreationAdvice, type CleanResult } from '../../contract/clean-views.ts';
 import { isOpenTransactionState, type TransactionView } from '../../contract/endpoints/transactions.ts';
 import type { GroupView } from '../../contract/views.ts';
 import { errorMessage } from '../../core/error-message.ts';
@@ -21,12 +21,13 @@ import { allowRecordDeletion, restoreCleanupPolicies } from './cleanup-policies.
 import { deleteRanges, readLogRanges, type LogRange } from './empty-logs.ts';
 import { listUnreached, moveGroupToStarts, type FetchLookup, type NewStart } from './group-positions.ts';
 import type { PreparedClean, PreviewContext } from './preview-clean.ts';
-import { recreateTopic } from './recreate-topic.ts';
+import { recreateTopic, type RecreationContext } from './recreate-topic.ts';
 
 export type CleanContext = PreviewContext & {
   readonly clock: Clock;
   readonly signal: AbortSignal;
   readonly topicIdOf: (topic: string) => string | null;
+  readonly holdCreation: RecreationContext['holdCreation'];
   readonly listGroups: () => readonly GroupView[];
   readonly findFetches: FetchLookup;
   readonly onOwnCommit: (groupId: string, offsets: readonly NewStart[]) => void;
@@ -122,7 +123,7 @@ export async function startClean(
 /** A running consumer keeps its offsets in the earlier topic, so neither its fetches nor its commits prove anything. */
 function describeRecreation(topic: string, groupIds: readonly string[]): string {
   const groups = `${groupIds.length === 1 ? 'group' : 'groups'} ${formatList(groupIds)}`;
-  return `${topic} is a new topic, in which running clients can stall or skip records; restart its producers and the consumers of ${groups}, and then start clean again`;
+  return `topic ${topic} was created again under the running ${groups}; ${recreationAdvice}`;
 }
 
 const toStart = ({ topic, partition, start }: LogRange): NewStart => ({ topic, partition, offset: start });

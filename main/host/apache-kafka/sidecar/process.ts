@@ -143,7 +143,8 @@ function dispatch(command: BrokerCommand, proxy: FaultProxy, layout: NodeLayout,
     // Kafka maps its index files into memory, so a reader already sees every entry.
     case 'write-indexes':
       return send({ type: 'indexes-written', number: command.number });
-    // The supervisor refuses a power loss and quick rejoin.
+    // The supervisor refuses a power loss and quick rejoin, and Kafka cannot suspend the creation of a single topic.
+    case 'hold-creation':
     case 'quick-rejoin':
     case 'power-loss':
       return;
