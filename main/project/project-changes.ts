@@ -27,6 +27,8 @@ export type ComparedCluster = {
   readonly hasRegistry: boolean;
   readonly handlers: Pick<EndpointHandlers, 'topic.configs' | 'access.acls' | 'schemas.check'>;
   readonly seeds: Pick<SeedProgressStore, 'get'>;
+  /** Rejects if the topic's seed is invalid. */
+  readonly validateSeed: (topic: ProjectTopic) => Promise<void>;
   readonly hasRecords: (topic: string) => boolean;
   /** The options of the launch, which take precedence over the file. */
   readonly given: Partial<ClusterOptions>;
@@ -47,7 +49,7 @@ export type ProjectComparison = Pick<ProjectChanges, 'actions' | 'restartSetting
 
 type Findings = { readonly actions: string[]; readonly notes: string[]; readonly cuts: TopicSettingChange[] };
 
-/** Throws ClusterError if the cluster cannot be read. */
+/** Throws ClusterError if the cluster cannot be read, or if a new seed is invalid. */
 export async function compareProject(project: Project, cluster: ComparedCluster): Promise<ProjectComparison> {
   const { topics, applied } = cluster;
   const found: Findings = { actions: [], notes: [], cuts: [] };
@@ -63,7 +65,7 @@ export async function compareProject(project: Project, cluster: ComparedCluster)
     }
     for (const schema of [topic.keySchema, topic.schema])
       if (schema !== null) await compareSchema(schema, cluster, found);
-    compareSeed(topic, cluster, found);
+    await compareSeed(topic, cluster, found);
   }
   await compareAcls(project, cluster, found);
   const current = summarizeApplied(project);
@@ -114,13 +116,15 @@ async function compareSchema({ subject, kind, text }: ProjectTopicSchema, cluste
     found.notes.push(`${subject} keeps version ${check.conflict.version}, with which the new schema is incompatible.`);
 }
 
-function compareSeed({ name, seed }: ProjectTopic, cluster: ComparedCluster, { actions, notes }: Findings): void {
+async function compareSeed(topic: ProjectTopic, cluster: ComparedCluster, { actions, notes }: Findings): Promise<void> {
+  const { name, seed } = topic;
   if (seed === null) return;
   const existing = cluster.topics.get(name);
   const progress = existing === undefined ? null : cluster.seeds.get(existing.topicId);
+  if (progress !== null && (progress.state !== 'complete' || progress.source === identifySeed(seed))) return;
+  await cluster.validateSeed(topic);
   if (progress === null && (existing === undefined || !cluster.hasRecords(name))) actions.push(`seeds ${name}`);
-  else if (progress === null || (progress.state === 'complete' && progress.source !== identifySeed(seed)))
-    notes.push(`${name} keeps its records. Start clean writes its new seed.`);
+  else notes.push(`${name} keeps its records. Start clean writes its new seed.`);
 }
 
 async function compareAcls(project: Project, cluster: ComparedCluster, found: Findings): Promise<void> {

@@ -85,6 +85,13 @@ export async function openSeedRecordSource(
   }
 }
 
+/** Throws ClusterError if the topic's seed could not be written. */
+export async function validateSeed(project: Project, topic: ProjectTopic): Promise<void> {
+  // The schemas may not be registered yet, and their ids do not affect the validation.
+  const unregistered = (schema: ProjectTopicSchema | null) => schema && { ...schema, id: 1 };
+  await openSeedRecordSource(project, topic, { key: unregistered(topic.keySchema), value: unregistered(topic.schema) });
+}
+
 function generatedRecords(
   { count, keys = 1000, keyField, skew = 'even' }: GeneratedSeedData,
   schemas: SeedRecordSchemas,

@@ -6,16 +6,18 @@
 
   type Props = {
     refusal: ErrorResponse;
+    /** Replaces the code, where that means nothing to the user. */
+    title?: string;
     /** Adds a "Try again" button, for errors that may be transient. */
     onretry?: () => unknown;
   };
-  const { refusal, onretry }: Props = $props();
+  const { refusal, title, onretry }: Props = $props();
 </script>
 
 <div class="refusal" role="alert">
   <StateGlyph shape="triangle" tone="lost" />
   <div>
-    <strong class="mono">{refusal.code}</strong>
+    <strong class={{ mono: title === undefined }}>{title ?? refusal.code}</strong>
     <p>{refusal.message}</p>
     {#if refusal.advice}<p class="advice">{refusal.advice}</p>{/if}
   </div>

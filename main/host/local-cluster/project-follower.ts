@@ -9,6 +9,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import type { LinkedProject } from '../../project/linked-project.ts';
 import { describeLink } from '../../project/project-origin.ts';
 import type { Project } from '../../project/project.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { InvalidFileError } from '../../serde/yaml/yaml-file.ts';
 
@@ -105,6 +106,7 @@ export class ProjectFollower {
       return changes !== null && hasDifferences(changes) ? { ...link, changes } : link;
     } catch (error) {
       const reason = errorMessage(error);
+      if (error instanceof ClusterError && error.code === 'BAD_SEED') return link && { ...link, problem: `${reason}.` };
       return (
         link && { ...link, problem: `${link.fileName} changed, but cannot be compared with the cluster: ${reason}.` }
       );

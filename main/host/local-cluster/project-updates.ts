@@ -17,11 +17,12 @@ import { compareProject, type ExistingTopic } from '../../project/project-change
 import type { ClusterOptions, ProjectStartOptions } from '../../project/project-launch.ts';
 import { hasChanged, markUnapplied, readProjectLink, summarizeApplied } from '../../project/project-ownership.ts';
 import type { ProjectReport } from '../../project/project-report.ts';
-import type { Project } from '../../project/project.ts';
+import type { Project, ProjectTopic } from '../../project/project.ts';
 import { digest, reviewStart } from '../../project/risk-review.ts';
 import { openSeedingProgressStore } from '../../project/seed-progress.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { describeRetentionCut } from '../start/retention-plan.ts';
+import { validateSeed } from '../../project/seed-records.ts';
 import { hasRecords } from '../start/start-plan.ts';
 import type { HostedSchemaRegistry } from './hosted-schema-registry.ts';
 import { ProjectFollower } from './project-follower.ts';
@@ -42,6 +43,7 @@ const metadataTimeoutMs = 5000;
 
 export class ProjectUpdates {
   readonly #options: ProjectUpdateOptions;
+  readonly #seedChecks = new Map<string, { readonly version: string; readonly result: Promise<void> }>();
   #follower: ProjectFollower | null = null;
   /** Settles when the latest request to apply a file has ended. */
   #lastApply: Promise<unknown> = Promise.resolve();
@@ -141,6 +143,7 @@ export class ProjectUpdates {
       hasRegistry: registry.handlers !== null,
       handlers: handlers(),
       seeds: openSeedingProgressStore(directory),
+      validateSeed: (topic) => this.#validateSeed(project, topic),
       hasRecords: (topic) => hasRecords(runtime.disk, directory, topic),
       given,
       applied: uploaded ? summarizeApplied(uploaded) : readProjectLink(directory)?.applied,
@@ -151,6 +154,16 @@ export class ProjectUpdates {
     const preview = { ...comparison, retentionCuts: cuts.map(describeRetentionCut), risks: review?.risks ?? [] };
     const token = digest([upload ?? project.origin?.digest, review?.token, preview]);
     return { changes: { ...preview, token }, review };
+  }
+
+  /** The preview is renewed every few seconds, so a seed is parsed only once for each version of the files. */
+  #validateSeed(project: Project, topic: ProjectTopic): Promise<void> {
+    const version = project.origin?.digest;
+    if (version === undefined) return validateSeed(project, topic);
+    const known = this.#seedChecks.get(topic.name);
+    const check = known?.version === version ? known : { version, result: validateSeed(project, topic) };
+    this.#seedChecks.set(topic.name, check);
+    return check.result;
   }
 
   async #readTopics(): Promise<Map<string, ExistingTopic>> {

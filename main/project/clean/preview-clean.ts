@@ -9,9 +9,9 @@ import { isExperimentTopic } from '../../contract/ownership.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { LinkedProject } from '../linked-project.ts';
-import type { Project, ProjectTopic, ProjectTopicSchema } from '../project.ts';
+import type { Project, ProjectTopic } from '../project.ts';
 import { digest, rejectLeaks, reviewStart } from '../risk-review.ts';
-import { openSeedRecordSource } from '../seed-records.ts';
+import { validateSeed } from '../seed-records.ts';
 import { readLogRanges } from './empty-logs.ts';
 import { planClean, type CleanPlan } from './plan-clean.ts';
 
@@ -38,7 +38,7 @@ export async function prepareClean(context: PreviewContext): Promise<PreparedCle
   const { client, directory } = context;
   const linked = await context.readLinked();
   if (linked.kind === 'invalid')
-    throw new ClusterError('BAD_PROJECT_FILE', errorMessage(linked.error), 'correct the project file first');
+    throw new ClusterError('BAD_PROJECT_FILE', errorMessage(linked.error), 'correct or restore the project file first');
   const project = linked.kind === 'valid' ? linked.project : null;
   const facts = context.view();
   const existing = (await client.metadata(metadataTimeoutMs)).topics.flatMap(({ name, topicId, partitions }) => {
@@ -93,7 +93,5 @@ async function validateTopic({ handlers, view }: PreviewContext, project: Projec
     if (error instanceof ClusterError) refuse(error.code, error.message);
     throw error;
   }
-  // The schemas may not be registered yet, and their ids do not affect the validation.
-  const unregistered = (schema: ProjectTopicSchema | null) => schema && { ...schema, id: 1 };
-  await openSeedRecordSource(project, topic, { key: unregistered(topic.keySchema), value: unregistered(topic.schema) });
+  await validateSeed(project, topic);
 }

@@ -89,7 +89,7 @@
     {:else if isStopped}
       <p class="note">The cluster is stopped. Start it to see what will be deleted.</p>
     {:else if isRunning && preview.refusal}
-      <RefusalBox refusal={preview.refusal} />
+      <RefusalBox refusal={preview.refusal} title="The topics can’t be emptied" />
     {:else if shown}
       <ul class="consequences">
         {#each describeClean(shown) as line (line)}<li>{line}</li>{/each}
