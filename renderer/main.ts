@@ -16,6 +16,7 @@ import { SavedSchemas } from './state/schemas.svelte.ts';
 import { UserDrills } from './state/user-drills.svelte.ts';
 import { WorkspaceActions } from './state/workspace-actions.svelte.ts';
 import { WorkspacesState } from './state/workspaces.svelte.ts';
+import { withdrawAfterClean } from './state/project-notices.ts';
 import { announceStart } from './state/start-notice.ts';
 
 /**
@@ -47,8 +48,10 @@ addEventListener('pagehide', () => void preferenceStore.flush());
 preferenceStore.follow();
 await Promise.race([preferenceStore.loaded, new Promise((resolve) => setTimeout(resolve, preferencesWaitMs))]);
 const router = new Router();
-const workspaces = new WorkspacesState(link, (workspace) =>
-  announceStart(notices, workspace, () => router.go('workspaces', [], { selected: workspace.id })),
+const workspaces = new WorkspacesState(
+  link,
+  (workspace) => announceStart(notices, workspace, () => router.go('workspaces', [], { selected: workspace.id })),
+  (before, after) => withdrawAfterClean(notices, before, after),
 );
 mount(App, {
   target,

@@ -101,6 +101,8 @@ export type WorkspaceView = {
   readonly progress?: string | undefined;
   /** Present once a local cluster has started, and until it stops. */
   readonly report?: StartReport | undefined;
+  /** How often Start clean has finished since the start. Absent before the first time. */
+  readonly cleanCount?: number | undefined;
   /**
    * Present while a start waits for a confirmation, because it would shorten the retention of existing records. It
    * lists the changes, one per line. `workspaces.start` accepts them, and `workspaces.stop` declines.

@@ -107,6 +107,10 @@ export class Notices {
     this.list = this.list.filter((notice) => notice.id !== id);
   }
 
+  dismissSubjects(subjects: readonly string[]): void {
+    this.list = this.list.filter(({ subject }) => subject === null || !subjects.includes(subject));
+  }
+
   /** Removes the notices that have an action button and for which `isOver` returns true. */
   withdraw(isOver: (notice: Notice) => boolean): void {
     this.list = this.list.filter((notice) => notice.action === null || !isOver(notice));

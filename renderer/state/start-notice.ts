@@ -3,12 +3,17 @@
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { plural } from '../text/format.ts';
 import type { Notifier } from './notices.svelte.ts';
+import { startSubject } from './project-notices.ts';
 
-export function announceStart(notices: Notifier, { id, name, report }: WorkspaceView, showReport: () => void): void {
-  if (report === undefined) return;
+export function announceStart(
+  notices: Notifier,
+  { id, name, report, cleanCount }: WorkspaceView,
+  showReport: () => void,
+): void {
+  if (report === undefined || cleanCount !== undefined) return;
   const { changes, warnings } = report;
   const action = { label: 'Show report', run: showReport };
-  const subject = `start of ${id}`;
+  const subject = startSubject(id);
   const [firstWarning] = warnings;
   if (firstWarning !== undefined) {
     notices.warn(`${name} started with ${plural(warnings.length, 'warning')}`, firstWarning, action, subject);

@@ -1,15 +1,13 @@
 // Actions on workspaces (local clusters and saved connections). This module also tracks which workspace dialog is open.
 
-import { summarizeClean } from '../../main/contract/clean-views.ts';
 import type { EngineTransport, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
 import type { ProjectChanges } from '../../main/contract/project-link.ts';
 import type { ProjectUpload } from '../../main/contract/project-source.ts';
-import { formatList } from '../../main/core/text/format.ts';
 import { losesDataOnStop, type WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { toDisplayableError } from '../engine/engine-link.ts';
-import { capitalize, plural } from '../text/format.ts';
 import { saveFile } from '../ui/save-file.ts';
 import { withErrorNotices, type Notices } from './notices.svelte.ts';
+import { announceApply, announceClean } from './project-notices.ts';
 
 /** A project file that the user opened or dropped on the page, and any other files dropped with it. */
 export type DroppedProjectFiles = {
@@ -135,12 +133,7 @@ export class WorkspaceActions {
 
   /** Applies the upload, or else the cluster's linked project file. Throws on failure. */
   async applyProject(id: string, fileName: string, { token }: ProjectChanges, upload?: ProjectUpload): Promise<void> {
-    const { changes, warnings } = await this.request('project.apply', { token, upload }, id);
-    const title = changes.length === 0 ? `${fileName} changed nothing` : `Applied ${fileName}`;
-    const done = changes.length > 3 ? plural(changes.length, 'change') : formatList(changes);
-    const summary = changes.length === 0 ? title : `${title}: ${done}`;
-    if (warnings.length === 0) this.#notices.done(`${summary}.`, null, 'project');
-    else this.#notices.warn(summary, warnings.join('\n'), null, 'project');
+    announceApply(this.#notices, id, fileName, await this.request('project.apply', { token, upload }, id));
   }
 
   async makeReadOnly({ id, name }: WorkspaceView): Promise<void> {
@@ -235,13 +228,8 @@ export class WorkspaceActions {
     this.#notices.done(`${name} has stopped; its data was removed.`);
   }
 
-  async startClean({ id, name }: WorkspaceView, input: InputOf<'cluster.clean'>): Promise<void> {
-    const result = await this.request('cluster.clean', input, id);
-    const seeds = result.changes.filter((change) => change.startsWith('seeded '));
-    const summary = `${summarizeClean(result)}${seeds.length === 0 ? '' : `, and seeded ${plural(seeds.length, 'topic')}`}.`;
-    if (result.warnings.length === 0) return this.#notices.done(`${name} is clean. ${summary}`, null, `clean ${id}`);
-    const detail = result.warnings.map((warning) => `${capitalize(warning)}.`).join(' ');
-    this.#notices.warn(summary, detail, null, `clean ${id}`);
+  async startClean(workspace: WorkspaceView, input: InputOf<'cluster.clean'>): Promise<void> {
+    announceClean(this.#notices, workspace, await this.request('cluster.clean', input, workspace.id));
   }
 
   /** Removes all data of a local cluster. A running one is stopped first, and started again. */

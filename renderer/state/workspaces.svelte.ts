@@ -5,6 +5,9 @@ import type { ErrorResponse } from '../../main/contract/contract.ts';
 import type { WorkspaceList, WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { type EngineLink, toDisplayableError } from '../engine/engine-link.ts';
 
+/** Receives a workspace's earlier and new row after each update of the list. */
+type RowListener = (before: WorkspaceView, after: WorkspaceView) => void;
+
 export class WorkspacesState {
   /** Null until the list has been loaded. */
   list = $state.raw<WorkspaceList | null>(null);
@@ -13,9 +16,11 @@ export class WorkspacesState {
   #restarts = $state.raw<ReadonlyMap<string, number>>(new Map());
   readonly #link: EngineLink;
   readonly #onReport: (workspace: WorkspaceView) => void;
+  readonly #onRow: RowListener | undefined;
 
   /** `onReport` is called once for each start of a local cluster that has a report. */
-  constructor(link: EngineLink, onReport: (workspace: WorkspaceView) => void) {
+  constructor(link: EngineLink, onReport: (workspace: WorkspaceView) => void, onRow?: RowListener) {
+    this.#onRow = onRow;
     this.#onReport = onReport;
     this.#link = link;
   }
@@ -62,6 +67,7 @@ export class WorkspacesState {
     }
     for (const workspace of list.workspaces) {
       const before = this.find(workspace.id);
+      if (before) this.#onRow?.(before, workspace);
       const isKnown = before?.run === workspace.run && before.report !== undefined;
       // A page that opens later repeats only the warnings.
       const isOldNews = this.list === null && workspace.report?.warnings.length === 0;

@@ -113,6 +113,8 @@ describe('a linked project', { timeout: 120_000 }, () => {
     expect(readRow().project?.changes).toBeUndefined();
     writeFileSync(join(folder, 'orders.jsonl'), '{"id":2}\n');
     expect((await waitForChanges('new seed')).actions).toEqual([]);
+    writeFileSync(join(folder, 'orders.jsonl'), '{"id":2}\n{"id":3}\n{"id":\n');
+    await waitForProblem(/topic orders can't be seeded: .*line 3/i);
     writeFileSync(join(folder, 'orders.jsonl'), '{"id":1}\n');
   });
 
@@ -122,6 +124,7 @@ describe('a linked project', { timeout: 120_000 }, () => {
     await waitForChanges('starts the schema registry');
     const { token } = await handlers()['cluster.previewClean']({});
     await handlers()['cluster.clean']({ token, deletedTopics: ['refunds'] });
+    expect(readRow().cleanCount).toBe(1);
     await eventually('the preview is gone', () => readRow().project?.changes === undefined);
     writeProject(`${orders}, refunds: {}`);
     await apply(await waitForChanges('adds refunds'));

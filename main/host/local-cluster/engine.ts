@@ -416,7 +416,12 @@ export class Engine implements LocalOrExternalCluster {
     return this.#project.link;
   }
 
+  get cleanCount(): number {
+    return this.#clean.count;
+  }
+
   followProject(onChange: () => void): void {
+    this.#clean.onCounted = onChange;
     void this.#project.follow(onChange);
   }
 

@@ -32,6 +32,9 @@ type HostedCleanOptions = {
 };
 
 export class HostedClean {
+  /** The number of times that Start clean has finished since the cluster started. */
+  count = 0;
+  onCounted: (() => void) | null = null;
   readonly #options: HostedCleanOptions;
 
   constructor(options: HostedCleanOptions) {
@@ -90,6 +93,8 @@ export class HostedClean {
     });
     const { deletedRecords, emptiedTopics } = result;
     this.#options.supervisor.record({ kind: 'cluster.cleaned', deletedRecords, emptiedTopics });
+    this.count++;
+    this.onCounted?.();
     return { ...result, durationMs: Math.round(context.clock.monotonicMs() - startMs) };
   }
 

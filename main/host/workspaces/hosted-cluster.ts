@@ -16,13 +16,14 @@ export type LocalOrExternalCluster = {
   /** Set by the stop of a local cluster if acknowledged records may be missing after its next start. */
   readonly stopWarning?: string | null;
   readonly report?: StartReport | undefined;
+  readonly cleanCount?: number;
   /** Set if `start` would shorten the retention of existing records. It lists the topics, one per line. */
   readonly retentionQuestion?: string | null;
   /** Restores the earlier settings of a local cluster that will not be started. */
   discardChanges?(): void;
   /** The link to the project file of a running local cluster, once `followProject` has read it. */
   readonly projectLink?: ProjectLinkView | undefined;
-  /** Follows a local cluster's project file until the cluster stops. */
+  /** Follows a local cluster's project file and `cleanCount` until the cluster stops. */
   followProject?(onChange: () => void): void;
   /** Makes an open connection follow a change of its saved read-only setting. */
   applySavedPermission?(): void;

@@ -76,6 +76,7 @@ export class WorkspaceLifecycle {
     | 'problem'
     | 'progress'
     | 'report'
+    | 'cleanCount'
     | 'retentionQuestion'
     | 'riskQuestion'
     | 'replacement'
@@ -93,6 +94,7 @@ export class WorkspaceLifecycle {
       riskQuestion: this.#riskQuestion,
       replacement: this.#replacement,
       report: this.#cluster?.report,
+      cleanCount: this.#cluster?.cleanCount || undefined,
       run: this.#run,
       drilling: this.#isDrilling,
       figures,

@@ -48,7 +48,9 @@
       <StateGlyph {...glyphs[notice.tone]} />
       <div class="text">
         <p>{notice.title}</p>
-        {#if notice.detail}<p class="detail">{notice.detail}</p>{/if}
+        {#each notice.detail ? notice.detail.split('\n') : [] as line, index (index)}
+          <p class="detail">{line}</p>
+        {/each}
       </div>
       {#if notice.action}
         {const action = $derived(notice.action)}
@@ -105,5 +107,8 @@
   .detail {
     font-weight: 400;
     color: var(--text-2);
+  }
+  .detail + .detail {
+    margin-top: 6px;
   }
 </style>
