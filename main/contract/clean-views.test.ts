@@ -6,7 +6,7 @@ function describe(recreation: string | null): string {
   return describeClean({ file: null, topics, created: [], seeded: [], kept: [], risks: [], token: '' }).join(' ');
 }
 
-test('the preview says that services can keep running only if no topic is created again', () => {
+test('the preview allows services to keep running only if no topic is created again', () => {
   expect(describe(null)).toContain('Services can keep running');
   const recreating = describe('it has 4 partitions instead of 3');
   expect(recreating).not.toContain('can keep running');
