@@ -51,7 +51,8 @@ export class WorkspacesPage {
     await this.details(name)
       .getByRole('button', { name: `More for ${name}` })
       .click();
-    await this.page.getByRole('menuitem', { name: new RegExp(`^${action}`) }).click();
+    // An entry can end with a reason, but "Start" must not match "Start clean…".
+    await this.page.getByRole('menuitem', { name: new RegExp(`^${action}(?! clean)`) }).click();
   }
 
   async bootstrapOf(name: string): Promise<string> {
