@@ -45,6 +45,8 @@ export type DrilledService = {
   readonly producers: readonly DrilledProducer[];
   /** Null if its inputs cannot be compared with its results. */
   readonly inputs: InputComparison | null;
+  /** For each failure, the results that it wrote for inputs that already had one. Null or absent if they cannot be counted. */
+  readonly repeatedResults?: readonly number[] | null;
 };
 
 /** The way in which a service did not come back: its process ended, or it stopped reading or writing. */

@@ -82,7 +82,9 @@ function compareLayout(topic: ProjectTopic, { assignment }: ExistingTopic, { act
   if (partitions !== undefined && partitions > assignment.length)
     actions.push(`gives ${name} ${plural(partitions, 'partition')}`);
   if (partitions !== undefined && partitions < assignment.length)
-    notes.push(`${name} keeps its ${assignment.length} partitions, because Kafka cannot remove any.`);
+    notes.push(
+      `${name} keeps its ${assignment.length} partitions, because Kafka cannot remove any. Start clean creates it again with fewer.`,
+    );
   const factor = assignment[0]?.length;
   if (replicaAssignment?.some((replicas, index) => replicas.join() !== (assignment[index] ?? replicas).join()))
     notes.push(`${name} keeps its replica assignment.`);

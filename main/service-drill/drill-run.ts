@@ -34,7 +34,7 @@ export type DrillEnvironment = Pick<FailureControl, 'clock' | 'view'> & {
   readonly listProducers: () => Promise<readonly ObservedProducer[]>;
   readonly readRun: (runId: string) => FailureRun;
   readonly restoreLeaders: () => Promise<void>;
-  readonly createComparer: () => Pick<InputComparer, 'mark' | 'compare'>;
+  readonly createComparer: () => Pick<InputComparer, 'mark' | 'compare' | 'findRepeatedResults'>;
 };
 
 const pollMs = 400;
@@ -166,6 +166,7 @@ export class ServiceDrillRun {
         ...(this.#awaited.includes(service) && { isAwaited: true }),
         producers: this.#producers.get(service) ?? [],
         inputs: this.#inputs.get(service) ?? null,
+        repeatedResults: this.#comparer.findRepeatedResults(service.name),
       });
     });
     const elapsedMs = Math.round(this.#nowMs - this.#startMs);

@@ -116,6 +116,9 @@ test('a producer with acks=1 fails with the loss that the logs show, and the dri
     expect(new Set(brokersOf(drill, kind)), kind).toEqual(new Set([leader, coordinator]));
   expect(view.partitions.filter((each) => each.leader !== each.replicas[0]?.brokerId)).toEqual([]);
 
+  const restart = app.runs.read(drill.failures[0]?.runIds[0] ?? '').result?.sentences.join(' ');
+  expect(restart).toMatch(/^Broker 1 was shut down\. Brokers? [23][^1]* took over/);
+
   expect(app.handlers['failure.list']()).toEqual([]);
   expect(app.runs.list().map(({ runId }) => runId)).toEqual(
     expect.arrayContaining(drill.failures.flatMap(({ runIds }) => runIds)),

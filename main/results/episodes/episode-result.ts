@@ -141,7 +141,12 @@ function describeTakeover(episode: Episode): readonly string[] {
         each.brokerId === leader && each.kind !== 'fault' && each.atMs > decidedAtMs && each.repairedAtMs === null,
     );
   const sentences: string[] = [];
-  const takeovers = findTakeovers(episode).filter((each) => !isReturn(each, episode) || isFirstTerm(each, episode));
+  // A controlled shutdown causes no outage, by which `isReturn` would recognize its broker's return.
+  const [only, second] = episode.failures;
+  const stoppedId = only?.kind === 'stopped' && second === undefined ? only.brokerId : null;
+  const takeovers = findTakeovers(episode).filter(
+    (each) => each.leader !== stoppedId && (!isReturn(each, episode) || isFirstTerm(each, episode)),
+  );
   if (takeovers.length > 0) {
     const topics = [...new Set(takeovers.map(({ of }) => of.slice(0, of.lastIndexOf('-'))))].sort();
     const count = plural(new Set(takeovers.map(({ of }) => of)).size, 'partition');

@@ -49,7 +49,9 @@ function describeInputs({ inputs }: DrilledService, encounters: readonly Encount
 function describeFinding(service: DrilledService, finding: Finding, encounters: readonly Encounter[]): Content {
   if (finding.kind === 'withoutResult') return describeInputs(service, encounters);
   const { predicate } = wordFinding(finding, encounters);
-  const isOfRecords = finding.kind === 'lost' || finding.kind === 'mayHaveLost' || finding.kind === 'duplicated';
+  // Idempotence prevents only the copies of a retry.
+  const isRepeat = finding.kind === 'duplicated' && encounters.some(({ hasRepeatedResults }) => hasRepeatedResults);
+  const isOfRecords = !isRepeat && ['lost', 'mayHaveLost', 'duplicated'].includes(finding.kind);
   const fix = isOfRecords
     ? describeFix(service, finding.kind === 'duplicated' ? 'duplicates' : 'loses', `It ${predicate}.`)
     : null;
@@ -57,6 +59,10 @@ function describeFinding(service: DrilledService, finding: Finding, encounters: 
   const worst = findWorstEncounter(finding, encounters);
   const [runId] = worst?.failure.runIds ?? [];
   const action = runId === undefined ? null : ({ kind: 'run', runId } as const);
+  if (isRepeat) {
+    const advice = 'These are further results for inputs that already had one, so its readers must tolerate them.';
+    return { observation: `It ${predicate}.`, settings: [], advice, action };
+  }
   // A count covers several failures, whereas a wait or an absence belongs to one.
   if (worst === undefined || (finding.kind !== 'wait' && finding.kind !== 'absence'))
     return { observation: `It ${predicate}.`, settings: [], advice: null, action };

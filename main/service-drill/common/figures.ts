@@ -8,10 +8,15 @@ import type {
   ServiceEffect,
 } from '../../contract/service-drill.ts';
 import { findLikelyMs, withEstimate, type Wait } from '../../contract/waits.ts';
-import { exactly, largestInterval, sumIntervals, type Interval } from '../../core/interval.ts';
+import { atLeast, exactly, largestInterval, sumIntervals, type Interval } from '../../core/interval.ts';
 
 /** The effect of one failure on one service. `withoutResult` is null if the service's inputs were not compared. */
-export type Encounter = ServiceEffect & { readonly failure: DrilledFailure; readonly withoutResult: Interval | null };
+export type Encounter = ServiceEffect & {
+  readonly failure: DrilledFailure;
+  readonly withoutResult: Interval | null;
+  /** Set if `duplicated` counts repeated results, which exceed the copies from retries and have no list of records. */
+  readonly hasRepeatedResults: boolean;
+};
 
 /** A figure is null if it does not apply to the service, or if no failure has been measured. */
 export type Figures = Readonly<Record<'lost' | 'duplicated' | 'fetchedAgain' | 'withoutResult', Interval | null>> & {
@@ -28,7 +33,11 @@ export function listEncounters(drill: ServiceDrill, service: DrilledService, kin
     const effect = failure.effects.find(({ serviceId }) => serviceId === service.id);
     if (effect === undefined || failure.kind !== (kind ?? failure.kind)) return [];
     const compared = service.inputs?.failures.find((each) => each.failure === index);
-    return { ...effect, failure, withoutResult: compared === undefined ? null : exactly(compared.count) };
+    const withoutResult = compared === undefined ? null : exactly(compared.count);
+    const repeatedCount = service.repeatedResults?.[index] ?? 0;
+    const hasRepeatedResults = repeatedCount > (effect.duplicated?.least ?? Infinity);
+    const duplicated = hasRepeatedResults ? atLeast(repeatedCount) : effect.duplicated;
+    return { ...effect, failure, withoutResult, duplicated, hasRepeatedResults };
   });
 }
 

@@ -164,6 +164,7 @@ function describeFindings(
   const cell = toCell(first.weight === 'fails' ? 'lost' : 'degraded', text, detail, worst?.failure.runIds[0]);
   const measure = first.kind;
   if (measure !== 'lost' && measure !== 'duplicated' && measure !== 'withoutResult') return cell;
+  if (measure === 'duplicated' && encounters.some(({ hasRepeatedResults }) => hasRepeatedResults)) return cell;
   const failures = encounters
     .filter((each) => isPositive(each[measure]))
     .map(({ failure }) => drill.failures.indexOf(failure));

@@ -44,6 +44,8 @@ test.each<[Omit<ServiceSketch, 'name'>, Partial<DrillCriteria>, ...string[]]>([
     'unharmed',
     'Unharmed, fetched 17 again',
   ],
+  [{ repeatedResults: [0, 0, 78, 0] }, {}, 'passed', 'degraded', 'At least 78 duplicated'],
+  [{ repeatedResults: [0, 0, 78, 0] }, { isStrict: true }, 'failed', 'lost', 'At least 78 duplicated'],
   [inCut({ exitCount: 1 }), {}, 'passed', 'degraded', 'Exited once'],
   [inCut({ exitCount: 1, absence: 'ended' }), {}, 'failed', 'lost', 'Exited, did not come back'],
   [{ inputs: inputs(true, 7) }, {}, 'failed', 'lost', '7 without a result'],

@@ -9,6 +9,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { RecordCursor } from '../../wire/records/record.ts';
 import { judgeInputs, type FailurePeriod, type InputJudgement, type LostResults } from './judge-inputs.ts';
 import { listLogRanges, partitionName, readCommits, visitRecords, type LogRange } from './read-logs.ts';
+import { countRepeatedResults } from './repeated-results.ts';
 import { ResultMatcher } from './result-matcher.ts';
 
 export type ComparedService = {
@@ -48,6 +49,7 @@ class TooManyBytesError extends Error {}
 export class InputComparer {
   readonly #options: InputComparerOptions;
   readonly #periods: FailurePeriod[] = [];
+  readonly #repeatedResults = new Map<string, readonly number[] | null>();
   #hasStarted = false;
   /** The end offsets at the drill's start, by the partition's name. Null if they could not be read. */
   #startOffsets: ReadonlyMap<string, number> | null = null;
@@ -96,6 +98,11 @@ export class InputComparer {
     if (reading === null) return null;
     const { isCertain, inputTopics, outputTopics, failures } = reading;
     return { isCertain: isCertain && isSettled, inputTopics, outputTopics, failures };
+  }
+
+  /** Returns the results that a service wrote again in each failure, as of its latest comparison. A filter has such counts too. */
+  findRepeatedResults(name: string): readonly number[] | null {
+    return this.#repeatedResults.get(name) ?? null;
   }
 
   async #waitForLateResults(signal: AbortSignal): Promise<void> {
@@ -167,6 +174,7 @@ export class InputComparer {
       if (!isComplete) return null;
     }
     const matches = matcher.finish();
+    this.#repeatedResults.set(service.name, matches && countRepeatedResults(matcher.resultTimes, this.#periods));
     if (matches === null) return null;
     const judgement = judgeInputs({ ...matches, periods: this.#periods, lostRecords: service.lostRecords, readMs });
     return judgement === null ? null : { ...judgement, inputTopics: matches.inputTopics, outputTopics };

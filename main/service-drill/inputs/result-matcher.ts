@@ -18,7 +18,7 @@ export type Matches = Pick<InputEvidence, 'partitions' | 'unmatchedResults' | 'h
   readonly inputTopics: readonly string[];
 };
 
-type KeyUse = { readonly topic: string; isRepeated: boolean; resultMs: number | null };
+type KeyUse = { readonly topic: string; isRepeated: boolean; resultMs: number | null; resultTopics: readonly string[] };
 type KeptInput = Omit<InputRecord, 'key'> & { readonly use: KeyUse | null };
 
 /** A longer key is not kept, so that the number of records limits the memory. */
@@ -32,6 +32,8 @@ export class ResultMatcher {
   readonly #inputs: KeptInput[] = [];
   readonly #unmatched = new Map<string, number[]>();
   #sharesKeysAcrossTopics = false;
+  /** Covers only the results that name exactly one input, whose key no other input has. */
+  readonly resultTimes = { firstMs: [] as number[], repeatedMs: [] as number[] };
 
   addInput({ key, ...input }: InputRecord): void {
     const isUsable = key !== null && key !== '' && key.length <= keyLengthMax;
@@ -42,6 +44,12 @@ export class ResultMatcher {
   addResult(topic: string, parts: readonly string[], atMs: number): void {
     const uses = listPossibleIds(parts).flatMap((id) => this.#keys.get(id) ?? []);
     for (const use of uses) use.resultMs = Math.min(atMs, use.resultMs ?? Infinity);
+    const [named, other] = new Set(uses);
+    if (named !== undefined && other === undefined && !named.isRepeated) {
+      const isRepeated = named.resultTopics.includes(topic);
+      this.resultTimes[isRepeated ? 'repeatedMs' : 'firstMs'].push(atMs);
+      if (!isRepeated) named.resultTopics = [...named.resultTopics, topic];
+    }
     if (uses.length > 0) return;
     const times = this.#unmatched.get(topic) ?? [];
     times.push(atMs);
@@ -73,7 +81,7 @@ export class ResultMatcher {
 
   #useKey(key: string, topic: string): KeyUse {
     const known = this.#keys.get(key);
-    const use = known ?? { topic, isRepeated: false, resultMs: null };
+    const use = known ?? { topic, isRepeated: false, resultMs: null, resultTopics: [] };
     use.isRepeated = known !== undefined;
     this.#sharesKeysAcrossTopics ||= use.topic !== topic;
     this.#keys.set(key, use);
