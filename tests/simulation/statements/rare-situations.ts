@@ -5,10 +5,13 @@ import type { JournalEvent } from '../../../main/contract/views.ts';
 import { findLongestGap } from '../../support/longest-gap.ts';
 import type { Truth } from './act-record.ts';
 import type { ScenarioOutcome } from './run-scenario.ts';
+import type { WriterPlan } from './scenario.ts';
 
 type RareSituation = {
   readonly seed: number;
   readonly situation: string;
+  /** Changes a generated producer, if no seed reaches the situation without that. */
+  readonly adjustWriter?: (plan: WriterPlan) => WriterPlan;
   /** Whether one producer met the situation in one act. */
   readonly occursIn: (truth: Truth, outcome: ScenarioOutcome) => boolean;
 };
@@ -92,6 +95,8 @@ export const rareSituations: readonly RareSituation[] = [
   {
     seed: 973_479,
     situation: 'a relaunch delayed a bystander’s equal records before the failure',
+    // A relaunch takes about half a second, which delays only a fast producer by several of its records.
+    adjustWriter: (plan) => (plan.role === 'bystander' ? { ...plan, intervalMs: 80 } : plan),
     occursIn: (truth, { truths }) => {
       const { role, hasEqualRecords, intervalMs } = truth.plan;
       const relaunchMs = truths[0]?.untilMs ?? NaN;
