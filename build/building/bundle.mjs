@@ -74,7 +74,8 @@ export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
       // Compile `import()` to `require`: the launcher runs the bundle as a `vm.Script`, which has no module loader.
       supported: { 'dynamic-import': false },
     }),
-    build({ ...cjs, entryPoints: { embed: 'main/host/embed.ts' } }),
+    // Short identifiers keep the package within its size limit. Functions and classes keep their names in stack traces.
+    build({ ...cjs, entryPoints: { embed: 'main/host/embed.ts' }, minifyIdentifiers: true, keepNames: true }),
   ];
   if (!isPackage) {
     jobs.push(

@@ -36,7 +36,7 @@ export function describeGroupTrouble(trouble: GroupTrouble, nowMs: number): Grou
     case 'noMembers':
       return words('No members', 'has lag and no members');
     case 'stoppedPolling':
-      return words('Left, but still connected', 'left its group with uncommitted records, but is still connected');
+      return words('Left, but connected', 'left its group with uncommitted records, but is still connected');
     case 'restarting':
       return words('Restarts without a commit', 'has restarted without committing its records');
     case 'repeating':
