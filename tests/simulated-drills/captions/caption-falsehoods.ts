@@ -9,6 +9,7 @@ import { captionRuleNames, checkFrame, gatherEvidence, listFrames, type Frame } 
 type Row = readonly [rule: string, description: string, truth: string | RegExp, falsehood: string];
 
 const rowsByRun: readonly (readonly [RunName, readonly Row[]])[] = [
+  [2, [['candidate', 'another broker', 'broker 1 is requesting', 'broker 2 is requesting']]],
   [
     56,
     [
@@ -22,7 +23,6 @@ const rowsByRun: readonly (readonly [RunName, readonly Row[]])[] = [
       ['starting', 'a power loss', 'Broker 3 is starting again', '$& after a power loss'],
       ['fenced', 'another broker', 'fenced broker 3', 'fenced broker 2'],
       ['fenced', 'another reason', 'its session ended', 'it is shutting down'],
-      ['candidate', 'another broker', 'broker 1 is requesting', 'broker 2 is requesting'],
       ['elected', 'another broker', 'Broker 1 won', 'Broker 2 won'],
       [
         'quorum lost',
