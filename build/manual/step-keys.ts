@@ -53,8 +53,8 @@ function describeColumns({ shape }: DrillField): readonly string[] {
 /** Steps with the same keys share a row. */
 export function listStepKeyRows(): string[][] {
   const steps = fieldsOf(fieldsOf(buildDrillGrammar().file).find(({ key }) => key === 'steps')?.shape);
-  const current = steps.filter(({ key }) => actionNames.includes(key));
-  return [...groupBy(current, (step) => describeColumns(step).join()).values()].map((alike) => [
+  const actions = steps.filter(({ key }) => actionNames.includes(key));
+  return [...groupBy(actions, (step) => describeColumns(step).join()).values()].map((alike) => [
     alike.map(({ key }) => `\`${key}\``).join(' '),
     ...alike.slice(0, 1).flatMap(describeColumns),
   ]);

@@ -27,8 +27,6 @@ export type DrillField = {
   readonly valueLabel?: string | undefined;
   /** True for a field that is shown only on request, or if it has a value. */
   readonly isAdvanced?: boolean | undefined;
-  /** True for a former name, which files may still use but which is not offered. */
-  readonly isLegacy?: boolean | undefined;
   /** True for the optional fields of which at least one must be set. */
   readonly isOneOf?: boolean | undefined;
 };

@@ -274,7 +274,7 @@ test('status reflects a broker being stopped, started, paused and resumed', asyn
   await broker('start', 2, 'started');
   expect(await process(2)).toBe('running');
   await expect.poll(async () => (await status()).state, { timeout: 30_000 }).toBe('ready');
-  await broker('pause', 3, 'paused');
+  await broker('freeze', 3, 'frozen');
   expect(await process(3)).toBe('paused');
   await cluster.until('the frozen broker is fenced', ({ brokers }) => brokers[2]?.registration === 'fenced');
   await broker('resume', 3, 'resumed');

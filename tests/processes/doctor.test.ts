@@ -64,7 +64,7 @@ test('doctor fails at the TCP or ApiVersions step, with advice, if the broker is
   const [first] = cluster.ready.brokers;
   await runHighwaterCli('fault', 'add', 'cut', '--broker', '1', '--peer', 'clients', '--data', cluster.ready.dataDir);
   const { code, report } = await doctor('--bootstrap', `127.0.0.1:${first?.port ?? 0}`, '--timeout', '500');
-  await runHighwaterCli('fault', 'clear', '--all', '--data', cluster.ready.dataDir);
+  await runHighwaterCli('fault', 'heal', '--all', '--data', cluster.ready.dataDir);
   expect(code).toBe(1);
   expect(report.steps.at(-1)).toMatchObject({ stage: expect.stringMatching(/tcp|api-versions/) as string });
   expect(report.steps.at(-1)?.advice).toBeTruthy();

@@ -370,7 +370,7 @@ test('on a user’s cluster, a drill leaves existing faults, stopped brokers and
     steps: [
       { slowDisk: { of: 'leader of orders-0', by: '2ms' } },
       { quota: { of: 'shop', bytesPerSecond: 800_000 } },
-      { pause: 'follower of orders-0' },
+      { freeze: 'follower of orders-0' },
       { heal: null },
       { wait: { acknowledged: { by: 'shop', more: 20 } } },
       { kill: 'follower of orders-0' },

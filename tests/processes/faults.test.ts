@@ -71,7 +71,7 @@ test('an isolated leader acknowledges no acks=all write, is replaced, and later 
   const successor = partitionOf(after)?.leader ?? 1;
   await cluster.untilMetadataPropagated(successor);
   expect(await produce(cluster.brokerAddresses[successor - 1] ?? '', 'kept', -1)).toBe(ErrorCode.NONE);
-  expect(await fault(cluster, 'clear', '--all')).toBe('1 fault cleared\n');
+  expect(await fault(cluster, 'heal', '--all')).toBe('1 fault healed\n');
   await cluster.until('all in sync again', (status) => partitionOf(status)?.isr.length === 3);
   expect(await values(cluster)).toEqual(['kept']);
 });
@@ -131,7 +131,7 @@ test('an injected network delay and clock skew survive a broker restart, and the
   await cluster.broker('start', 1);
   expect(await timed()).toBeGreaterThan(300);
   expect(await fault(cluster, 'list')).toMatch(/fault-1 .*delayed by 150 ms[^]*fault-2 .*3600 s ahead/);
-  await fault(cluster, 'clear', 'fault-1');
+  await fault(cluster, 'heal', 'fault-1');
   // While the delay is active, every request takes over 300 ms, so one faster request proves that the delay has ended.
   // Retry, because a busy machine may slow down any single request.
   await eventually('a request is not delayed', async () => (await timed()) < 300);
@@ -145,7 +145,7 @@ test.each([
   [['add', 'delay', '--broker', '1'], 'fault delay needs --ms'],
   [['add', 'cut', '--broker', '1', '--direction', 'up'], 'both, in or out'],
   [['heal'], 'needs a fault id or --all'],
-  [['clear'], 'needs a fault id or --all'],
+  [['heal'], 'needs a fault id or --all'],
   [['mend'], 'it has add, list, heal, drop'],
 ])('fault %j is refused with an error that names the problem', async (args, message) => {
   const result = await runHighwaterCli('fault', ...args);

@@ -59,7 +59,7 @@ test('a follower leaves the ISR while its Fetch request is held, and rejoins aft
   client.close();
   await cluster.until('the follower is out of the ISR', (status) => !isr(status).includes(follower));
   expect(await fault(cluster, 'list')).toContain(`Fetch from broker ${follower} to broker ${leader} held`);
-  expect(await fault(cluster, 'clear', '--all')).toBe('1 fault cleared\n');
+  expect(await fault(cluster, 'heal', '--all')).toBe('1 fault healed\n');
   await cluster.until('it is in sync again', (status) => isr(status).length === 3);
 });
 
@@ -77,7 +77,7 @@ test('an intercepted Produce request is appended if it is released, but not if i
   expect(await dropped.answer).toMatchObject({ message: expect.stringContaining('closed the connection') as string });
   const late = await hold('late');
   late.client.close();
-  await fault(cluster, 'clear', 'fault-2');
+  await fault(cluster, 'heal', 'fault-2');
   await cluster.until('the log has grown', (status) => status.partitions[0]?.logEndOffset === 1);
   const read = await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), topic);
   expect(read.map((record) => record.value)).toEqual(['late']);

@@ -56,7 +56,7 @@ test('a frozen broker does not survive a SIGKILL of its supervisor', async () =>
   const child = spawn(process.execPath, [cliPath, ...small, '--with-stdin'], { stdio: ['pipe', 'pipe', 'inherit'] });
   const ready = await firstLine(child);
   cleanUps.push(() => rmSync(ready.dataDir, { recursive: true, force: true }));
-  execFileSync(process.execPath, [cliPath, 'broker', 'pause', '1', '--data', ready.dataDir]);
+  execFileSync(process.execPath, [cliPath, 'broker', 'freeze', '1', '--data', ready.dataDir]);
   child.kill('SIGKILL');
   await eventually('the broker is gone', () => ready.brokers.every(({ pid }) => !isAlive(pid)), 10_000);
 });

@@ -19,9 +19,7 @@ export function generateSimulatedDrill(seed: number): string {
     .filter((step) => step.verb !== 'wait' || !/witness|booking/.test(step.until))
     .map((step) => {
       const text = formatStep(step);
-      return step.verb === 'kill' && losesPower && !frozen.has(step.brokerId)
-        ? text.replace('kill', 'powerLoss')
-        : text;
+      return step.verb === 'kill' && losesPower && !frozen.has(step.brokerId) ? text.replace('kill', 'powerOff') : text;
     });
   const steps = [
     'wait: { consumed: { by: billing, more: 20 } }',

@@ -35,7 +35,7 @@ expect: { lost.quick: { atLeast: 1 }, lost.safe: 0 }
 // tests/timing/random-drills.test.ts freezes two real brokers, and also measures the pause of a program.
 test.each([
   ['kill', 'start'],
-  ['pause', 'resume'],
+  ['freeze', 'resume'],
 ])('%s of two brokers for 15 s fails limits of 8 s', async (fail, repair) => {
   const verdict = await simulate(`
 name: two-brokers-down

@@ -104,7 +104,7 @@ test('a what-if in which an earlier fault matches nothing still passes', async (
 });
 
 test('a changed drill marks only the faults that can match nothing as optional', () => {
-  const others = [{ hold: '1s' }, { kill: 'broker 1' }, { hold: { api: 'Fetch' }, ends: true }];
+  const others = [{ wait: '1s' }, { kill: 'broker 1' }, { hold: { api: 'Fetch' }, ends: true }];
   expect(withOptionalFaults({ steps: [{ hold: { api: 'Fetch' } }, ...others] }).steps).toEqual([
     { hold: { api: 'Fetch' }, optional: true },
     ...others,

@@ -125,7 +125,7 @@ test('the wait for a frozen leader is attributed to request.timeout.ms, and only
   const { verdict, labelsOf } = await simulate(`
 topics: { payments: { partitions: 3, rotateLeaders: true } }
 producers: { checkout: { topic: payments, rate: 60, settings: { request.timeout.ms: 30000, delivery.timeout.ms: 60000 } } }
-steps: [wait: 1s, { pause: leader of payments-0, as: frozen }, wait: 5s, resume: frozen, wait: 1s]`);
+steps: [wait: 1s, { freeze: leader of payments-0, as: frozen }, wait: 5s, resume: frozen, wait: 1s]`);
   const phases = findLongestElectionOutage(verdict)?.phases.toSorted((one, other) => other.ms - one.ms);
   expect(phases?.[0]).toMatchObject({ name: 'Waiting for the old leader', setting: 'request.timeout.ms' });
   expect(phases?.find(({ setting }) => setting === 'retry.backoff.ms')?.ms ?? 0).toBeLessThan(200);
@@ -161,7 +161,7 @@ producers: { shop: { topic: events, rate: 25, settings: { request.timeout.ms: 50
 groups: { sink: { topic: events, sessionTimeout: 15s } }
 steps:
   - wait: { consumed: { by: sink, more: 20 } }
-  - pause: leader of events-0
+  - freeze: leader of events-0
   - wait: { consumed: { by: sink, more: 30 }, within: 20s }`);
   expect(verdict.measures['skipped']).toBeGreaterThan(0);
 });

@@ -45,7 +45,7 @@ steps:
 test.each([
   ['the ISR is below its minimum', ofAcksOne(3, 'stop', 'start'), 2500],
   // The high watermark advances again when the follower is removed from the ISR.
-  ['a follower is frozen', ofAcksOne(2, 'pause', 'resume'), 500],
+  ['a follower is frozen', ofAcksOne(2, 'freeze', 'resume'), 500],
   ['a transaction is open', ofOpenTransaction, 2500],
 ])('a group is stalled while %s', { timeout: 120_000 }, async (_, body, stallMs) => {
   const plan = planDrill(

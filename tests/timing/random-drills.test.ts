@@ -45,8 +45,8 @@ programs:
   invoicer: { command: ${JSON.stringify(serviceCommand)}, from: orders, to: invoices }
 steps:
   - wait: 3s
-  - pause: broker 1
-  - pause: broker 2
+  - freeze: broker 1
+  - freeze: broker 2
   - wait: 15s
   - resume: broker 1
   - resume: broker 2

@@ -30,8 +30,6 @@ const resultTextByVerb = {
   kill: 'killed',
   restart: 'restarted',
   freeze: 'frozen',
-  // The former name of `freeze`.
-  pause: 'paused',
   resume: 'resumed',
   'power-off': 'lost power',
   'cut-off': 'cut off',

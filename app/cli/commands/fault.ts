@@ -23,9 +23,7 @@ export async function run(args: string[]): Promise<number> {
     case 'list':
       return list(parsed, rest, asJson);
     case 'heal':
-    // `clear` is an alias of `heal`, kept from Highwater 0.1.0.
-    case 'clear':
-      return heal(parsed, rest, asJson, verb);
+      return heal(parsed, rest, asJson);
     case 'drop':
       return drop(parsed, rest, asJson);
     default: {
@@ -96,24 +94,15 @@ async function list(parsed: ArgumentsOf<'fault'>, rest: readonly string[], asJso
   return 0;
 }
 
-/**
- * Removes the given faults, or all faults except the hidden fault of an incident exercise. For backward compatibility,
- * the alias `fault clear` reports them as "cleared" instead of "healed".
- */
-async function heal(
-  parsed: ArgumentsOf<'fault'>,
-  ids: readonly string[],
-  asJson: boolean,
-  verb: 'heal' | 'clear',
-): Promise<number> {
+/** Removes the given faults, or all faults except the hidden fault of an incident exercise. */
+async function heal(parsed: ArgumentsOf<'fault'>, ids: readonly string[], asJson: boolean): Promise<number> {
   const all = parsed.values.all === true || (ids.length === 1 && ids[0] === 'all');
   if (!all && ids.length === 0) throw new UsageError('fault heal needs a fault id or --all');
   const directory = selectLocalDataDir(parsed);
-  const done = `${verb}ed`;
   let count = ids.length;
   if (all) ({ cleared: count } = await sendRequestToRunningCluster(directory, 'fault.clearAll', {}));
   else for (const faultId of ids) await sendRequestToRunningCluster(directory, 'fault.clear', { faultId });
-  console.log(asJson ? JSON.stringify({ [done]: count }) : `${count} fault${count === 1 ? '' : 's'} ${done}`);
+  console.log(asJson ? JSON.stringify({ healed: count }) : `${count} fault${count === 1 ? '' : 's'} healed`);
   return 0;
 }
 

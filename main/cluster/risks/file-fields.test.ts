@@ -111,9 +111,9 @@ type HarmlessDrillField =
   | In<'addPartitions', 'of to'>
   | In<'answered', 'by within'>
   | In<'answers', 'say upTo'>
-  | In<'bandwidth clockSkew cut cutClientsOff cutOff delay diskError', 'amounts brokers direction from kind'>
-  | In<'diskFull error failRequests flap fullDisk hold holdMessage loss', 'amounts brokers direction from kind'>
-  | In<'refuse skewClock slowDisk slowDown', 'amounts brokers direction from kind'>
+  | In<'bandwidth clockSkew cutClientsOff cutOff delay diskError', 'amounts brokers direction from kind'>
+  | In<'diskFull failRequests flap hold loss', 'amounts brokers direction from kind'>
+  | In<'refuse slowDisk slowDown', 'amounts brokers direction from kind'>
   | In<'cause', 'at kind'>
   | In<'change', 'cluster copiers groups presets producers steps topics'>
   | In<'cluster', 'activeController brokers controllerRacks controllers deadHosts eligibleLeaderReplicas linkDelay'>
@@ -148,12 +148,12 @@ type HarmlessDrillField =
   | In<'restartMembers', 'downtime of'>
   | In<'rollingRestart', 'between downtime'>
   | In<'signals', 'command metric screen sees when'>
-  | In<'steps', 'addMember addPartitions after as bandwidth clockSkew config crashCopier crashMember cut'>
+  | In<'steps', 'addMember addPartitions after as bandwidth clockSkew config crashCopier crashMember'>
   | In<'steps', 'cutClientsOff cutOff delay diskError diskFull disturb dropMessages electPreferred electUnclean ends'>
-  | In<'steps', 'error failRequests flap freeze freezeCopier fullDisk hangMember heal hold holdMessage keys kill'>
-  | In<'steps', 'killProgram loss note optional pause poison powerLoss powerOff programWorks quota rate reassign'>
+  | In<'steps', 'failRequests flap freeze freezeCopier hangMember heal hold keys kill'>
+  | In<'steps', 'killProgram loss note optional poison powerOff programWorks quota rate reassign'>
   | In<'steps', 'recreateTopic refuse resetOffsets restart restartClient resume rollBackClient rollingRestart'>
-  | In<'steps', 'sendDeadLetters skewClock skip slowDisk slowDown start startCopier startProducer stop stopMember'>
+  | In<'steps', 'sendDeadLetters skip slowDisk slowDown start startCopier startProducer stop stopMember'>
   | In<'steps', 'stopProducer thawCopier upgrade upgradeFeatures wait wipe work addBroker crashProducer restartMembers'>
   | In<'top', 'chart cluster copiers expect groups incident level name original outage predict presets producers'>
   | In<'top', 'programs question registrars remedy situation steps story tags teaches title topics'>

@@ -20,7 +20,7 @@ import { presetDefinitionsSchema } from '../clients/preset-definition.ts';
 import { presets, producerPropertyNames } from '../clients/producer-presets.ts';
 import type { DrillReference } from '../../contract/drill-grammar.ts';
 import { advanced, choice, commonErrors, field, withWords } from './form-words.ts';
-import { faultSteps, legacyFaultStepSchemas, presetFaultSteps } from './fault-steps.ts';
+import { faultSteps, presetFaultSteps } from './fault-steps.ts';
 import { operatorSteps, outageSchema } from './operator-step-schemas.ts';
 import { disturbStepSchema, programUnderTestSchema } from './program-schema.ts';
 import { incidentCauseKinds } from '../../contract/incident-views.ts';
@@ -325,13 +325,6 @@ const actions = {
   upgradeFeatures: choice('Cluster', 'Upgrade the feature versions', v.literal(true)),
   ...faultSteps,
   ...presetFaultSteps,
-  /**
-   * Makes a broker hold back a protocol message. The form `hold: 10s` is different: it is a legacy spelling of `wait:
-   * 10s`.
-   */
-  hold: choice('Network', 'Hold a message', scalarOrObjectSchema(durationSchema, faultSteps.hold), {
-    valueLabel: 'Form',
-  }),
   /** Drops the messages that are being held back by a `hold` step. */
   dropMessages: choice('Network', 'Drop the held messages', v.literal(true)),
   heal: choice('Faults', 'Heal', v.optional(v.nullable(brokerOrRackSchema)), { valueLabel: 'Target', words: ['all'] }),
@@ -404,17 +397,9 @@ const actions = {
   ...operatorSteps,
 } as const;
 
-const allActions = {
-  ...actions,
-  ...legacyFaultStepSchemas,
-  pause: choice('Broker', 'Freeze', v.pipe(brokers, v.description('Former name of freeze')), { isLegacy: true }),
-  powerLoss: choice('Broker', 'Power off', v.pipe(brokers, v.description('Former name of powerOff')), {
-    isLegacy: true,
-  }),
-};
 const optionalActions = Object.fromEntries(
-  Object.entries(allActions).map(([key, schema]) => [key, v.optional(schema as v.GenericSchema)]),
-) as { [Key in keyof typeof allActions]: v.OptionalSchema<(typeof allActions)[Key], undefined> };
+  Object.entries(actions).map(([key, schema]) => [key, v.optional(schema as v.GenericSchema)]),
+) as { [Key in keyof typeof actions]: v.OptionalSchema<(typeof actions)[Key], undefined> };
 
 const step = v.strictObject({
   ...optionalActions,
@@ -566,9 +551,8 @@ export type DrillFile = v.InferOutput<typeof drillFileSchema>;
 export type DrillFileStep = DrillFile['steps'][number];
 export type DrillFileWaitCondition = v.InferOutput<typeof wait>;
 
-/** The names of all step actions, except legacy ones. */
 export const actionNames = Object.keys(actions);
-export const isActionName = (key: string): boolean => Object.hasOwn(allActions, key);
+export const isActionName = (key: string): boolean => Object.hasOwn(actions, key);
 
 /** The location of a value in a drill file, such as `['steps', 3, 'kill']`. */
 export type DrillFileValuePath = YamlPath;

@@ -119,7 +119,7 @@ function textShape({ refersTo = [], suggestions = [], optionLabels, startsWithLa
 }
 
 function fieldOf([key, schema]: readonly [string, Schema]): DrillField {
-  const { label = key, hint, group, valueLabel, fallback, isAdvanced, isLegacy, isOneOf } = wordsOf(schema);
+  const { label = key, hint, group, valueLabel, fallback, isAdvanced, isOneOf } = wordsOf(schema);
   return {
     key,
     label,
@@ -130,7 +130,6 @@ function fieldOf([key, schema]: readonly [string, Schema]): DrillField {
     isRequired: schema.type !== 'optional',
     fallback: /string|number|boolean/.test(typeof schema.default) ? String(schema.default) : fallback,
     isAdvanced,
-    isLegacy,
     isOneOf,
   };
 }

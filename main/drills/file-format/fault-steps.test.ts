@@ -16,38 +16,30 @@ steps: [{ ${step} }]
     'mine.yaml',
   ).steps[0]?.action;
 
-test.each([
-  ['hold: 2s', 'wait: 2s'],
-  ['hold: 250', 'wait: 250ms'],
-  ['fullDisk: broker 1', 'diskFull: broker 1'],
-  ['fullDisk: leader of payments-0', 'diskFull: { of: leader of payments-0 }'],
-  ['skewClock: { of: broker 1, by: -120m }', 'clockSkew: { of: broker 1, by: -120m }'],
-  ['skewClock: { of: broker 1, by: -5000 }', 'clockSkew: { of: broker 1, by: -5s }'],
-  ['holdMessage: { api: Fetch, from: broker 2, to: broker 1 }', 'hold: { api: Fetch, from: broker 2, to: broker 1 }'],
-  [
-    'holdMessage: { api: Produce, from: checkout, to: broker 1, answer: true, for: 5s }',
-    'hold: { api: Produce, from: checkout, to: broker 1, message: answer, for: 5s }',
-  ],
-])('the legacy step %s is equivalent to %s', (old, today) => {
-  expect(actionOf(old)).toEqual(actionOf(today));
+test.each(['pause', 'powerLoss', 'cut', 'error', 'fullDisk', 'skewClock', 'holdMessage'])('%s is no step', (name) => {
+  expect(() => actionOf(`${name}: broker 1`)).toThrow(name);
+});
+
+test('hold takes no time', () => {
+  expect(() => actionOf('hold: 2s')).toThrow('hold');
 });
 
 const links = { of: { kind: 'id', id: 1 }, from: [], direction: 'both' };
 
 test.each([
-  ['cut: { of: broker 1 }', 'cut', {}],
+  ['cutOff: { of: broker 1 }', 'cut', {}],
   ['delay: { of: broker 1, by: 150ms, jitter: 20 }', 'delay', { delayMs: 150, jitterMs: 20 }],
   ['loss: { of: broker 1, percent: 5 }', 'loss', { share: 0.05 }],
   ['bandwidth: { of: broker 1, bytesPerSecond: 9000 }', 'bandwidth', { bytesPerSecond: 9000 }],
   ['slowDisk: { of: broker 1, by: 300ms }', 'slow-disk', { syncMs: 300, writeMs: 0 }],
-  ['fullDisk: broker 1', 'disk-full', { freeBytes: 0 }],
-  ['skewClock: { of: broker 1, by: 60m }', 'clock-skew', { offsetMs: 3_600_000, rate: 1 }],
+  ['diskFull: broker 1', 'disk-full', { freeBytes: 0 }],
+  ['clockSkew: { of: broker 1, by: 60m }', 'clock-skew', { offsetMs: 3_600_000, rate: 1 }],
   [
-    'holdMessage: { api: Produce, from: clients, to: broker 1 }',
+    'hold: { api: Produce, from: clients, to: broker 1 }',
     'hold',
     { api: 'Produce', clientId: null, message: 'request', forMs: 30_000 },
   ],
-])('%s produces the same fault as in earlier versions', (step, fault, amounts) => {
+])('%s produces a %s fault', (step, fault, amounts) => {
   const from = fault === 'hold' ? ['clients'] : [];
   expect(actionOf(step)).toEqual({ kind: 'fault', fault, ...links, from, amounts });
 });

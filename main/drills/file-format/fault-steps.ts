@@ -1,5 +1,4 @@
-// The drill steps that inject faults: one per fault kind, with the settings from core/faults/fault-kinds.ts. Step names from
-// earlier versions are still accepted.
+// The drill steps that inject faults: one per fault kind, with the settings from core/faults/fault-kinds.ts.
 
 import * as v from 'valibot';
 import { type FaultParameter, faultKindNames, faultKindDefinition } from '../../core/faults/fault-kinds.ts';
@@ -141,27 +140,6 @@ export const presetFaultSteps: Readonly<Record<'cutClientsOff' | 'slowDown', Ste
         const preset = given['by'] === undefined ? { by: slowDownMs.delayMs, jitter: slowDownMs.jitterMs } : {};
         return toStep('delay', { from: ['brokers', 'clients'], ...preset, ...given });
       },
-    ),
-  ),
-};
-
-const legacyAlias = (schema: StepSchema, currentName: string): StepSchema =>
-  withWords(v.pipe(schema, v.description(`Former name of ${currentName}`)), { isLegacy: true });
-
-export const legacyFaultStepSchemas = {
-  cut: legacyAlias(faultSteps.cutOff, 'cutOff'),
-  error: legacyAlias(faultSteps.failRequests, 'failRequests'),
-  fullDisk: legacyAlias(faultSteps.diskFull, 'diskFull'),
-  skewClock: legacyAlias(faultSteps.clockSkew, 'clockSkew'),
-  holdMessage: choice(
-    'Network',
-    'Hold a message',
-    legacyAlias(
-      v.pipe(
-        v.strictObject({ ...settingsOf('hold'), answer: field('Hold the response', v.optional(v.boolean(), false)) }),
-        v.transform(({ answer, ...given }) => toStep('hold', answer ? { ...given, message: 'answer' } : given)),
-      ),
-      'hold',
     ),
   ),
 };

@@ -33,7 +33,6 @@ export type FormWords = {
   /** A default that is applied after validation, and that the schema therefore does not state. */
   readonly fallback?: string;
   readonly isAdvanced?: boolean;
-  readonly isLegacy?: boolean;
   readonly isOneOf?: boolean;
   /** Overrides the kind of control that follows from the schema's type. */
   readonly kind?: 'duration' | 'role' | 'text';

@@ -60,7 +60,7 @@ ${steps}
     ['  - kill: victim', 'line 8', 'no earlier step has `as`'],
     ['  - wait: 1s\n    as: victim\n  - kill: victim', 'line 10', 'does not act on a single broker'],
     [
-      '  - heal:\n    as: victim\n  - cut: { of: broker 1, from: victim }',
+      '  - heal:\n    as: victim\n  - cutOff: { of: broker 1, from: victim }',
       'line 10',
       'does not act on a single broker',
     ],
@@ -97,8 +97,8 @@ ${steps}
   });
 
   test.each([
-    ['cut: { of: broker 1, from: clients, direction: out }', 'Drop traffic from broker 1 to its clients'],
-    ['cut: { of: broker 1 }', 'Cut broker 1 off from the other brokers'],
+    ['cutOff: { of: broker 1, from: clients, direction: out }', 'Drop traffic from broker 1 to its clients'],
+    ['cutOff: { of: broker 1 }', 'Cut broker 1 off from the other brokers'],
     ['delay: { of: broker 1, by: 2s }', 'Delay traffic between broker 1 and the other brokers by 2 s'],
     [
       'loss: { of: broker 1, from: [broker 2, clients], percent: 5, direction: in }',
@@ -121,10 +121,10 @@ ${steps}
       'Hold the next Fetch from checkout to broker 1 for up to 30 s',
     ],
     [
-      'error: { of: broker 1, api: Produce, code: REQUEST_TIMED_OUT, client: checkout, count: 2, fail: response }',
+      'failRequests: { of: broker 1, api: Produce, code: REQUEST_TIMED_OUT, client: checkout, count: 2, fail: response }',
       'Make broker 1 fail 2 Produce responses to checkout with REQUEST_TIMED_OUT',
     ],
-    ['pause: [broker 1, active controller]', 'Freeze broker 1 and the active controller'],
+    ['freeze: [broker 1, active controller]', 'Freeze broker 1 and the active controller'],
     ['diskFull: broker 1', 'Fill the disk of broker 1'],
     ['slowDisk: { of: broker 1, write: 5ms }', 'Slow the disk of broker 1: each write takes 5 ms more'],
     ['diskError: { of: broker 1, on: [sync] }', 'Fail every sync on the disk of broker 1'],

@@ -57,18 +57,11 @@ test('a drill with racks uses the current cluster only if its racks match', () =
 });
 
 test.each([
-  ['freeze: broker 1', 'pause: broker 1'],
-  ['powerOff: broker 1', 'powerLoss: broker 1'],
-  ['cutOff: broker 1', 'cut: broker 1'],
-  ['cutClientsOff: broker 1', 'cut: { of: broker 1, from: clients }'],
+  ['cutClientsOff: broker 1', 'cutOff: { of: broker 1, from: clients }'],
   ['slowDown: broker 1', 'delay: { of: broker 1, from: [brokers, clients], by: 200ms, jitter: 50ms }'],
   ['slowDown: { of: broker 1, from: brokers, by: 1s }', 'delay: { of: broker 1, from: brokers, by: 1s }'],
-  [
-    'failRequests: { of: broker 1, api: Produce, code: NOT_ENOUGH_REPLICAS }',
-    'error: { of: broker 1, api: Produce, code: NOT_ENOUGH_REPLICAS }',
-  ],
-])('the menu word in "%s" means "%s"', (step, former) => {
-  expect(plan(step).steps).toEqual(plan(former).steps);
+])('the menu word in "%s" means "%s"', (step, spelledOut) => {
+  expect(plan(step).steps).toEqual(plan(spelledOut).steps);
 });
 
 test.each([

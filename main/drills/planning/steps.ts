@@ -6,7 +6,7 @@ import { makeFault, faultKindDefinition } from '../../core/faults/fault-kinds.ts
 import { isActionName, type DrillFileValuePath, type DrillFileStep } from '../file-format/drill-file.ts';
 import type { DrillAction, NetworkFaultPeer, PlannedStep } from './drill-plan.ts';
 import { parseDurationMs } from '../file-format/drill-values.ts';
-import { faultSteps, legacyFaultStepSchemas, presetFaultSteps, type FaultStep } from '../file-format/fault-steps.ts';
+import { faultSteps, presetFaultSteps, type FaultStep } from '../file-format/fault-steps.ts';
 import { listRoles, type BrokerRole } from './roles.ts';
 import { describeStep } from './step-text.ts';
 import { stringifyConfigValues, type DrillPlanningContext } from './planning.ts';
@@ -21,14 +21,12 @@ const brokerSteps = [
   ['start', 'start'],
   ['restart', 'restart'],
   ['freeze', 'pause'],
-  ['pause', 'pause'],
   ['resume', 'resume'],
   ['powerOff', 'powerLoss'],
-  ['powerLoss', 'powerLoss'],
   ['wipe', 'wipe'],
 ] as const;
 
-const allFaultSteps = { ...faultSteps, ...presetFaultSteps, ...legacyFaultStepSchemas };
+const allFaultSteps = { ...faultSteps, ...presetFaultSteps };
 
 /** Actions whose only argument is a group name. */
 const groupActions = ['addMember', 'stopMember', 'crashMember', 'hangMember', 'poison', 'sendDeadLetters'] as const;
@@ -118,9 +116,7 @@ function faultAction(
   const { file, problem } = planning;
   if (step.dropMessages !== undefined) return { kind: 'dropMessages' };
   const given = Object.entries(step).find(([key]) => key in allFaultSteps);
-  // After parsing, the value of a fault step is always an object. This check therefore excludes `hold: 10s`, which is
-  // not a fault but the legacy spelling of `wait: 10s`.
-  if (typeof given?.[1] !== 'object') return null;
+  if (given === undefined) return null;
   const { kind: fault, brokers, from: peers, direction, amounts } = given[1] as FaultStep;
   const { on } = faultKindDefinition(fault);
   // If the fault intercepts a message, `from` may name one of the drill file's producers. The fault then applies only
@@ -175,9 +171,8 @@ function waitOrClusterAction(
   path: DrillFileValuePath,
   planning: DrillPlanningContext,
 ): DrillAction | null {
-  const time = isTime(step.wait) ? step.wait : step.hold;
-  if (isTime(time)) return { kind: 'pause', forMs: parseDurationMs(time) };
-  if (step.wait !== undefined && !isTime(step.wait)) {
+  if (isTime(step.wait)) return { kind: 'pause', forMs: parseDurationMs(step.wait) };
+  if (step.wait !== undefined) {
     const timed = planWaitCondition(step.wait, path, planning);
     return timed === null ? null : { kind: 'wait', ...timed };
   }

@@ -211,10 +211,12 @@ export function formatStep(step: RandomStep): string {
       return 'programWorks: invoicer';
     case 'start':
       return `start: [${step.brokerIds.map(roleOf).join(', ')}]`;
+    case 'pause':
+      return `freeze: ${roleOf(step.brokerId)}`;
     case 'cut': {
       const { brokerId, from, direction } = step;
       const peers = typeof from === 'number' ? roleOf(from) : from === 'everyone' ? '[brokers, clients]' : from;
-      return `cut: { of: ${roleOf(brokerId)}, from: ${peers}, direction: ${direction} }`;
+      return `cutOff: { of: ${roleOf(brokerId)}, from: ${peers}, direction: ${direction} }`;
     }
     default:
       return `${step.verb}: ${roleOf(step.brokerId)}`;

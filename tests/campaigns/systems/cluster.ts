@@ -47,7 +47,7 @@ export class SmokeTestCluster {
     return new SmokeTestCluster(system, directory, JSON.parse(line) as ClusterReadyJson, running);
   }
 
-  broker(verb: 'start' | 'kill' | 'pause' | 'resume', id: number): Promise<string> {
+  broker(verb: 'start' | 'kill' | 'freeze' | 'resume', id: number): Promise<string> {
     return runHighwaterCommand(this.#system, 'broker', verb, String(id), '--data', this.#data);
   }
 

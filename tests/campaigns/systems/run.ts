@@ -55,7 +55,7 @@ async function writeRound(cluster: SmokeTestCluster, round: number): Promise<voi
 /** Checks that a request waits while the broker is frozen and is answered after it resumes. */
 async function freeze(cluster: SmokeTestCluster): Promise<void> {
   const [, { host, port, id } = { host: '', port: 0, id: 0 }] = cluster.ready.brokers;
-  await cluster.broker('pause', id);
+  await cluster.broker('freeze', id);
   const client = await RawClient.connect(`${host}:${port}`);
   let hasResponded = false;
   const pending = client.request(apiVersionsApi, 0, {}).then(() => (hasResponded = true));

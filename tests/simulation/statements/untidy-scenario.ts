@@ -7,7 +7,7 @@ import { generateScenario, type Act, type Scenario, type WriterPlan } from './sc
 const drillFailures = [
   ['kill: broker 1', 'start: broker 1'],
   ['cutOff: broker 1', 'heal: all'],
-  ['pause: broker 1', 'resume: broker 1'],
+  ['freeze: broker 1', 'resume: broker 1'],
 ] as const;
 
 /** The drill's producer has the same client id as some of the user's services. */

@@ -74,7 +74,7 @@
   const isShort = $derived(shape.kind === 'fields' && shape.short !== undefined && !shortField && !isYamlMap(value));
   const fields = $derived(shape.kind === 'fields' ? shape.fields : []);
   const chosen = $derived(fields.find((each) => each.group && each.key in map));
-  const alternatives = $derived(listAlternatives(scope, shape, chosen?.key));
+  const alternatives = $derived(listAlternatives(scope, shape));
   const problemsOf = $derived(assignProblems(fields, map, isShort ? [] : problems));
   /** An advanced field that had a value when the form opened stays visible when it is emptied. */
   const openedWith = untrack(() => map);

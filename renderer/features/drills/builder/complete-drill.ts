@@ -38,9 +38,10 @@ export function completeDrill(grammar: DrillGrammar, text: string, offset: numbe
 
 function listKeys(scope: DrillScope, shape: DrillShape): { key: string; detail: string }[] {
   if (shape.kind === 'map') return listValues(scope, shape.key).map((key) => ({ key, detail: '' }));
-  return (shape.kind === 'fields' ? shape.fields : [])
-    .filter((field) => !field.isLegacy)
-    .map((field) => ({ key: field.key, detail: field.group ? field.label : (field.fallback ?? '') }));
+  return (shape.kind === 'fields' ? shape.fields : []).map((field) => ({
+    key: field.key,
+    detail: field.group ? field.label : (field.fallback ?? ''),
+  }));
 }
 
 /** Returns the path of the marked value, or of the map in which the marker is a key. */

@@ -107,15 +107,13 @@ export function describeLimit(measure: string, limit: unknown): string {
   return isDurationKey(measure) && limit >= 1000 ? `${limit / 1000} s` : formatMeasureValue(measure, limit);
 }
 
-/** Returns the alternatives to offer, such as the actions of a step. A former name is offered only if it is `current`. */
-export function listAlternatives({ grammar }: DrillScope, shape: DrillShape, current?: string): DrillField[] {
+/** Returns the alternatives to offer, such as the actions of a step. */
+export function listAlternatives({ grammar }: DrillScope, shape: DrillShape): DrillField[] {
   const fields = shape.kind === 'fields' ? shape.fields : [];
-  const chosen = fields.find(({ key }) => key === current);
-  const offered = fields.filter((field) => field === chosen || (!field.isLegacy && field.label !== chosen?.label));
-  return grammar.groups.flatMap((group) => offered.filter((field) => field.group === group));
+  return grammar.groups.flatMap((group) => fields.filter((field) => field.group === group));
 }
 
-/** Returns the field that a single value sets, as the role does in `cut: broker 1`. */
+/** Returns the field that a single value sets, as the role does in `cutOff: broker 1`. */
 export function findShortField(shape: DrillShape): DrillField | undefined {
   return shape.kind === 'fields' && shape.short?.kind === 'role' ? findTargetField(shape) : undefined;
 }
@@ -145,7 +143,7 @@ export function initialValue(scope: DrillScope, shape: DrillShape): unknown {
     case 'map':
       return {};
     case 'fields': {
-      // The single value is skipped where it means something else than the fields: `hold: 1s` is a wait.
+      // A form with required fields starts with them, unless its single value names the target.
       const needsFields = !findShortField(shape) && shape.fields.some((field) => field.isRequired);
       if (shape.short !== undefined && !needsFields) return initialValue(scope, shape.short);
       return initialFields(scope, shape);
