@@ -22,7 +22,9 @@ export const steps = {
     'kills a producer without a flush. Its unacknowledged records count as `abandoned`. It stays down until `startProducer` or `restartClient`',
   restartMembers:
     'restarts a group’s members one at a time, oldest first. Each stays down for `downtime`, and the next one stops once the partitions are evenly divided again',
-  'addMember stopMember crashMember': 'add or remove a consumer; the oldest member leaves first',
+  addMember:
+    'adds a consumer. With `{ of, topic, assignor, instanceId }`, it [differs from its group](#consumers-that-differ-or-fail)',
+  'stopMember crashMember': 'remove a consumer; the oldest member leaves first',
   'hangMember work':
     "`hangMember` makes a member stop reading while it still sends heartbeats; `work: { of, perRecord }` sets a group's processing time per record",
   'poison sendDeadLetters':
@@ -41,7 +43,7 @@ export const steps = {
   reassign:
     '`{ of, to, bytesPerSecond }` starts to move a topic or partition to a list of roles, with an optional throttle that ends with the move',
   resetOffsets:
-    '`{ of, to: earliest | latest }` or `{ of, shiftBy }` stops a group, changes the offset of each partition and starts it again',
+    '`{ of, to: earliest | latest }` or `{ of, shiftBy }` changes the offset of each partition. It stops the group meanwhile, because Kafka refuses to reset a running one',
   addPartitions: '`{ of, to }` raises a topic’s partition count. Clients notice it when they refresh their metadata',
   recreateTopic:
     'deletes a topic and creates it as the file declares it. If it cannot be read just before, `lost`, `deleted` and `skipped` are unknown. No copier or program may use it, and Kafka’s guarantees about reading it are not checked',

@@ -45,6 +45,10 @@ export class KafkaNode {
     return this.#jvm.child.pid;
   }
 
+  get hasExited(): boolean {
+    return this.#jvm.child.exitCode !== null;
+  }
+
   /** Throws if the node has exited by itself. */
   check(): void {
     const { exitCode } = this.#jvm.child;

@@ -108,6 +108,7 @@ test.each(Object.entries(riskyExportFields))('%s of an export is listed', (_, gi
 type HarmlessDrillField =
   | PresetField
   | In<'acknowledged consumed copied failed registered', 'by more'>
+  | In<'addMember', 'assignor instanceId of topic'>
   | In<'addPartitions', 'of to'>
   | In<'answered', 'by within'>
   | In<'answers', 'say upTo'>
@@ -117,7 +118,7 @@ type HarmlessDrillField =
   | In<'cause', 'at kind'>
   | In<'change', 'cluster copiers groups presets producers steps topics'>
   | In<'cluster', 'activeController brokers controllerRacks controllers deadHosts eligibleLeaderReplicas linkDelay'>
-  | In<'cluster', 'offsetsReplicas port profile racks schemaRegistry voters'>
+  | In<'cluster', 'logDirs offsetsReplicas port profile racks schemaRegistry voters'>
   | In<'config', 'set topic'>
   | In<'copiers', 'atStart batch from metadataMaxAge mode to transactionTimeout'>
   | In<'disturb', 'atStart by code followedBy program request tries until when'>

@@ -44,11 +44,19 @@ export type ConsumerGroupPlan = {
   readonly workPerRecordMs: number;
   readonly isolation: 'read_uncommitted' | 'read_committed';
   /** auto.offset.reset: where to start when there is no committed offset, or the position is out of range. */
-  readonly offsetReset: 'earliest' | 'latest';
+  readonly offsetReset: 'earliest' | 'latest' | 'none';
   /** Simulates a consumer that hands records to a worker thread, and keeps polling and auto-committing meanwhile. */
   readonly worksInBackground: boolean;
   /** The dead letter topic for records that the consumers cannot process, or null if the group has none. */
   readonly deadLetters: string | null;
+};
+
+/** The settings in which an added member differs from its group. It keeps them when it is restarted. */
+export type MemberOverrides = {
+  readonly topic?: string | undefined;
+  readonly assignor?: ConsumerGroupPlan['assignor'] | undefined;
+  /** The whole group.instance.id, to which no number is appended. */
+  readonly instanceId?: string | undefined;
 };
 
 /** The settings of a copier: a read-process-write program that copies the records of one topic to another. */

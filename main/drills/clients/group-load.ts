@@ -8,6 +8,9 @@ import { OffsetSet } from './offset-set.ts';
 import { ReadProgress } from './read-progress.ts';
 import { GroupMember } from './group-member.ts';
 import type { GroupMemberOptions } from './consumer/group-member-options.ts';
+import type { FatalConsumerError } from './consumer/fatal-consumer-error.ts';
+import { withoutMeasurements } from './consumer/unmeasured-member.ts';
+import type { MemberOverrides } from './client-plans.ts';
 import { areEvenlyDivided, GroupObservations, type StallReason } from './group-observations.ts';
 import { PartitionTraces } from './partition-trace.ts';
 import { PauseMeters } from './pause-meter.ts';
@@ -16,6 +19,7 @@ export type ConsumerGroupWorkloadOptions = Omit<
   GroupMemberOptions,
   | 'name'
   | 'instanceId'
+  | 'sharesInstanceId'
   | 'traces'
   | 'owns'
   | 'read'
@@ -31,6 +35,7 @@ export type ConsumerGroupWorkloadOptions = Omit<
   | 'firstUnhandled'
   | 'deadLetterTopic'
   | 'died'
+  | 'failed'
 > & {
   /** The dead letter topic, used once `sendDeadLetters` has been called. Null if there is none. */
   readonly deadLetters: string | null;
@@ -66,6 +71,7 @@ function isBehind({ highWatermark, acknowledgedEnd, nextOffset }: PartitionProgr
 export class ConsumerGroupWorkload {
   readonly #options: ConsumerGroupWorkloadOptions;
   readonly #members: GroupMember[] = [];
+  readonly #overrides = new WeakMap<GroupMember, MemberOverrides>();
   readonly #partitions = new Map<number, PartitionProgress>();
   readonly #generations = new Set<number>();
   readonly pauses = new PauseMeters();
@@ -128,7 +134,7 @@ export class ConsumerGroupWorkload {
   /** Whether every member has joined, and the members have divided all partitions evenly. */
   get isBalanced(): boolean {
     const owners = [...this.#partitions.values()].map(({ owner }) => owner);
-    return this.#members.every(({ hasJoined }) => hasJoined) && areEvenlyDivided(owners, this.#members.length);
+    return this.#members.every(({ hasJoined }) => hasJoined) && areEvenlyDivided(owners, this.#readers.length);
   }
 
   get consumed(): number {
@@ -170,6 +176,11 @@ export class ConsumerGroupWorkload {
     return this.#members.map((member) => member.name);
   }
 
+  /** The members that subscribe to the group's own topic. */
+  get #readers(): readonly GroupMember[] {
+    return this.#members.filter(({ plan }) => plan.topic === this.plan.topic);
+  }
+
   partitionPositions(): readonly PartitionPosition[] {
     return [...this.#partitions].map(([partition, { nextOffset, owner }]) => ({ partition, nextOffset, owner }));
   }
@@ -177,7 +188,7 @@ export class ConsumerGroupWorkload {
   /** Lists the current members, and the former ones whose partitions have not been released or reassigned yet. */
   describeMembers(): readonly MemberReading[] {
     const owners = [...this.#partitions.keys()].flatMap((partition) => this.describeOwnership(partition).owner ?? []);
-    return [...new Set([...this.memberNames, ...owners])].map((name) => {
+    return [...new Set([...this.#readers.map(({ name }) => name), ...owners])].map((name) => {
       if (this.#crashedMembers.has(name)) return { name, state: 'crashed' };
       if (this.#isStopped) return { name, state: 'finished' };
       return { name, state: this.#members.some((each) => each.name === name && each.isHanging) ? 'hung' : 'running' };
@@ -212,18 +223,25 @@ export class ConsumerGroupWorkload {
     const taken = new Set(this.memberNames);
     if (replaced !== undefined && !taken.has(replaced.name)) return replaced.name;
     let number = 1;
-    while (taken.has(`${name}-${number}`)) number += 1;
+    const ids = new Set(this.#members.map(({ instanceId }) => instanceId));
+    while (taken.has(`${name}-${number}`) || ids.has(`${instanceIdPrefix}-${number}`)) number += 1;
     return `${name}-${number}`;
   }
 
-  addMember(replaced?: GroupMember): string {
+  addMember(replaced?: GroupMember, overrides = (replaced && this.#overrides.get(replaced)) ?? {}): string {
     const name = this.#nameNewMember(replaced);
     const { instanceIdPrefix } = this.plan;
+    const numberedId = instanceIdPrefix && instanceIdPrefix + name.slice(this.plan.name.length);
+    const { topic = this.plan.topic, assignor = this.plan.assignor, instanceId = numberedId } = overrides;
+    const topicPrefix = this.#options.topic.slice(0, -this.plan.topic.length);
     this.#crashedMembers.delete(name);
-    const member: GroupMember = new GroupMember({
+    const options: GroupMemberOptions = {
       ...this.#options,
       name,
-      ...(instanceIdPrefix !== undefined && { instanceId: instanceIdPrefix + name.slice(this.plan.name.length) }),
+      plan: { ...this.plan, topic, assignor },
+      ...(topic !== this.plan.topic && { topic: topicPrefix + topic }),
+      ...(instanceId !== undefined && { instanceId }),
+      sharesInstanceId: instanceId !== undefined && this.#members.some((each) => each.instanceId === instanceId),
       traces: this.traces,
       owns: (partitions, generation) => this.#onAssignment(member, partitions, generation),
       read: (partition, offsets, position, highWatermark, idAt) => {
@@ -261,7 +279,12 @@ export class ConsumerGroupWorkload {
       firstUnhandled: (partition, offsets) => this.#firstUnhandled(partition, offsets),
       deadLetterTopic: () => (this.#sendsDeadLetters ? this.#options.deadLetters : null),
       died: () => this.#replace(member),
-    });
+      failed: (error) => this.#onFailure(member, error),
+    };
+    const member = new GroupMember(topic === this.plan.topic ? options : withoutMeasurements(options));
+    if (topic !== this.plan.topic) this.observations.otherTopics.add(topic);
+    if (options.sharesInstanceId && this.plan.protocol === 'classic') this.observations.takeoversMs.push(this.#nowMs);
+    this.#overrides.set(member, overrides);
     this.#members.push(member);
     member.start();
     return name;
@@ -326,6 +349,13 @@ export class ConsumerGroupWorkload {
       if (!this.#isStopped) this.addMember(member);
     });
     this.#replacements = Promise.all([this.#replacements, replacement]).then(() => undefined);
+  }
+
+  /** The member is not restarted, because its successor would fail in the same way or fence another member. */
+  #onFailure(member: GroupMember, error: FatalConsumerError): void {
+    this.observations.failures.push({ member, error, atMs: this.#nowMs });
+    this.removeMember(member.name);
+    this.#replacements = Promise.all([this.#replacements, member.stop()]).then(() => undefined);
   }
 
   /** Makes the oldest member stop processing records, and returns its name. */
@@ -433,7 +463,7 @@ export class ConsumerGroupWorkload {
       consumed: this.#consumed,
       consumedPerSecond,
       lag: this.lag(),
-      members: this.#members.length,
+      members: this.#readers.length,
       ...(this.redeliveredCount > 0 && { deliveredAgain: this.redeliveredCount }),
     };
   }
@@ -480,14 +510,14 @@ export class ConsumerGroupWorkload {
       else {
         progress.unownedSinceMs = nowMs;
         this.observations.releases.push({ member: member.name, partition, atMs: nowMs });
-        if (this.plan.instanceIdPrefix === undefined || this.#members.includes(member)) continue;
+        if (member.instanceId === undefined || this.#members.includes(member)) continue;
         const generations = this.#generations.size;
         const absence = { member: member.name, partition, fromMs: nowMs, generations, toMs: null, hasReturned: false };
         this.observations.staticAbsences.push(absence);
       }
     }
     const owners = [...this.#partitions.values()].map(({ owner }) => owner);
-    this.observations.addAssignment(owners, this.#members.length, nowMs);
+    this.observations.addAssignment(owners, this.#readers.length, nowMs);
     if (this.isStarting && !owners.includes(null)) this.pauses.start(nowMs);
   }
 

@@ -8,6 +8,7 @@ import { pause, waitAtMost } from '../../runtime/pause.ts';
 import { AssignmentState } from './consumer/assignment.ts';
 import { ClassicMembership } from './consumer/classic-membership.ts';
 import { Kip848Membership } from './consumer/consumer-membership.ts';
+import { FatalConsumerError } from './consumer/fatal-consumer-error.ts';
 import type { GroupMemberOptions } from './consumer/group-member-options.ts';
 import { GroupSession, RejoinRequired } from './consumer/group-session.ts';
 import { errorReason, type TimelineEventCallback } from './consumer/member-marks.ts';
@@ -31,6 +32,8 @@ export class GroupMember {
   #polledMs = 0;
   /** Whether the member has left its group for exceeding max.poll.interval.ms. It rejoins on its next poll. */
   #awaitsPoll = false;
+  /** Whether the group has rejected the member, which therefore has nothing to commit and no membership to end. */
+  #isRejected = false;
   #done: Promise<unknown> = Promise.resolve();
 
   constructor(options: GroupMemberOptions) {
@@ -57,6 +60,7 @@ export class GroupMember {
       control: this.#control,
       assignment: this.#assignment,
       addMark,
+      onFatalError: (error) => this.#fail(error),
       onPoll: () => {
         this.#polledMs = this.#nowMs;
         this.#awaitsPoll = false;
@@ -66,6 +70,14 @@ export class GroupMember {
 
   get name(): string {
     return this.#options.name;
+  }
+
+  get instanceId(): string | undefined {
+    return this.#options.instanceId;
+  }
+
+  get plan(): GroupMemberOptions['plan'] {
+    return this.#options.plan;
   }
 
   get owned(): readonly number[] {
@@ -93,7 +105,7 @@ export class GroupMember {
     // A join can wait for minutes, but Java's close() gives up after its own timeout.
     await waitAtMost(this.#options.runtime.clock, closeTimeoutMs, this.#done);
     await this.#reader.finished;
-    await this.#leave().catch(() => undefined);
+    if (!this.#isRejected) await this.#leave().catch(() => undefined);
     this.#state = 'ended';
     this.#assignment.drop();
     this.#close();
@@ -117,6 +129,16 @@ export class GroupMember {
     this.#options.observed('crash');
     this.#addMark('crashed', 'crashed without leaving the group');
     this.#assignment.drop();
+  }
+
+  #fail(error: FatalConsumerError): void {
+    if (this.#state !== 'running') return;
+    this.#state = 'leaving';
+    this.#reader.finish();
+    this.#isRejected = error.partition === null;
+    this.#addMark('crashed', `crashed: ${error.exception}`);
+    if (this.#isRejected) this.#assignment.drop();
+    this.#options.failed?.(error);
   }
 
   #close(): void {
@@ -143,6 +165,7 @@ export class GroupMember {
         if (!this.#awaitsPoll) await this.#membership.step();
         await this.#assignment.commitWhenDue();
       } catch (error) {
+        if (error instanceof FatalConsumerError) this.#fail(error);
         if (this.#state !== 'running') break;
         if (!(error instanceof RejoinRequired)) {
           failingSinceMs ??= startMs;

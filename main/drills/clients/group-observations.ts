@@ -2,6 +2,8 @@
 
 import { groupBy } from '../../core/collections/group-by.ts';
 import { stallMsMin } from '../../core/clients/pauses.ts';
+import type { FatalConsumerError } from './consumer/fatal-consumer-error.ts';
+import type { GroupMember } from './group-member.ts';
 import type { ConsumerIncident } from './consumer/group-member-options.ts';
 
 /** The obstacle between a group and a partition's unread records. */
@@ -20,6 +22,12 @@ type StaticAbsence = {
   toMs: number | null;
   /** Whether the same member got the partition back without a rebalance. */
   hasReturned: boolean;
+};
+
+export type MemberFailure = {
+  readonly member: Pick<GroupMember, 'name' | 'instanceId' | 'plan'>;
+  readonly error: FatalConsumerError;
+  readonly atMs: number;
 };
 
 /** A reason that is not seen again within this time has ended. The drill samples it ten times per second. */
@@ -53,6 +61,14 @@ export class GroupObservations {
   /** The members that each `restartMembers` step restarted, and the rebalances during it. */
   readonly rollingRestarts: { readonly members: number; readonly rebalances: number }[] = [];
   readonly staticAbsences: StaticAbsence[] = [];
+  /** The number of `resetOffsets` steps that had to stop running members. */
+  stopsForReset = 0;
+  /** The times at which a member of a classic group started with the instance id of a running one. */
+  readonly takeoversMs: number[] = [];
+  /** The members that an exception from poll() has ended. */
+  readonly failures: MemberFailure[] = [];
+  /** The topics, other than the group's own, to which added members subscribed. */
+  readonly otherTopics = new Set<string>();
   readonly #reasons = new Map<number, (Period & { readonly reason: StallReason })[]>();
   readonly #unreplicated = new Map<number, readonly Acknowledgement[]>();
 

@@ -15,13 +15,23 @@ const operations: Readonly<Partial<Record<DrillAction['kind'], string>>> = {
   quota: 'a quota',
 };
 
+function nameOperation(action: DrillAction): string | undefined {
+  if (action.kind === 'elect' && action.isUnclean) return 'an unclean election';
+  if (action.kind !== 'addMember') return operations[action.kind];
+  const { topic, assignor, instanceId } = action.overrides ?? {};
+  const setting =
+    (topic && `topic ${topic}`) ??
+    (assignor && `the ${assignor} assignor`) ??
+    (instanceId && `instance id ${instanceId}`);
+  return setting && `an added consumer with ${setting}`;
+}
+
 export function drawDrill(plan: DrillPlan): DrillDiagram {
   const steps = plan.steps.filter(({ isSkipped }) => !isSkipped);
   const { caption, producers, rows, consumers } = chooseDiagram(plan, steps);
-  const [operation] = steps.flatMap(({ action }) =>
-    action.kind === 'elect' && action.isUnclean ? 'an unclean election' : (operations[action.kind] ?? []),
-  );
-  const text = [caption, operation].filter(Boolean).join(', ') || 'no broker fails';
+  const [operation] = steps.flatMap(({ action }) => nameOperation(action) ?? []);
+  const disks = (plan.logDirs ?? 1) > 1 && `${plan.logDirs} log directories per broker`;
+  const text = [caption, operation, disks].filter(Boolean).join(', ') || 'no broker fails';
   return {
     caption: text.charAt(0).toUpperCase() + text.slice(1),
     producers: foldClients(producers),

@@ -168,6 +168,7 @@ function listPhrases(plan: DrillPlan, topic: TopicPlan, changes: readonly Change
   const hotCount = locateHotKeys(plan, topic).length;
   if (hotCount > 0) phrases.unshift(`${hotCount} hot ${hotCount === 1 ? 'key' : 'keys'}`);
   const starts = new Set(groups.map(({ offsetReset }) => offsetReset));
+  if (starts.delete('none')) phrases.push('no offset reset');
   if (phrases.length === 0 && starts.size > 1) phrases.push(`groups starting at ${[...starts].join(' and at ')}`);
   return phrases;
 }

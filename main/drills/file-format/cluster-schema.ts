@@ -1,6 +1,7 @@
 // The schema of a drill file's `cluster` section.
 
 import * as v from 'valibot';
+import { logDirsMax } from '../../cluster/supervisor/topology.ts';
 import { brokerEngineSchema } from '../../contract/broker-engine-schema.ts';
 import { defaultBrokerCount } from '../../contract/drill-defaults.ts';
 import { portSchema } from '../../contract/program-settings.ts';
@@ -51,6 +52,10 @@ export const clusterSchema = v.strictObject({
     v.optional(v.pipe(v.array(positiveIntegerSchema), v.minLength(1, 'a partition needs a replica'))),
     { valueLabel: 'Broker', hint: 'the coordinator first' },
   ),
+  /** The number of log directories of each broker. The first one also holds the metadata log. */
+  logDirs: advanced('Log directories per broker', v.optional(v.pipe(positiveIntegerSchema, v.maxValue(logDirsMax))), {
+    fallback: '1',
+  }),
   linkDelay: advanced('Delay between nodes', v.optional(durationSchema, 0), { initial: '2ms' }),
   /** `closing` is the default only because files without this key have always run that way. */
   deadHosts: advanced('Connections after a power loss', v.optional(v.picklist(['closing', 'silent']), 'closing'), {

@@ -138,6 +138,8 @@ const producer = v.strictObject({
 /** All members run in one process, each with its own connections to every broker. */
 const membersMax = 1000;
 
+const assignor = v.picklist(['range', 'cooperative-sticky']);
+
 const group = v.strictObject({
   topic: field('Topic', topicReference),
   members: field('Members', v.optional(v.pipe(positiveIntegerSchema, v.maxValue(membersMax)), 1)),
@@ -146,7 +148,7 @@ const group = v.strictObject({
    * comes from the broker's configs.
    */
   protocol: advanced('Protocol', v.optional(v.picklist(['classic', 'consumer']), 'classic')),
-  assignor: advanced('Assignor', v.optional(v.picklist(['range', 'cooperative-sticky']), 'range')),
+  assignor: advanced('Assignor', v.optional(assignor, 'range')),
   sessionTimeout: advanced('Session timeout', v.optional(durationSchema), { fallback: 'as in the profile' }),
   settings: advanced('Consumer settings', v.optional(configsSchema, {}), {
     suggestions: [...Object.values(consumerPropertyNames), instanceIdProperty],
@@ -159,9 +161,9 @@ const group = v.strictObject({
   ),
   /**
    * `auto.offset.reset`: where the group starts reading if it has no committed offset, or if its position is out of
-   * range.
+   * range. With `none`, the consumer ends with an exception instead.
    */
-  offsetReset: advanced('Offset reset', v.optional(v.picklist(['earliest', 'latest']), 'earliest')),
+  offsetReset: advanced('Offset reset', v.optional(v.picklist(['earliest', 'latest', 'none']), 'earliest')),
   /** Processes records on another thread, while polling and auto-commit continue. */
   background: advanced('Processes in the background', v.optional(v.boolean(), false)),
   /**
@@ -284,6 +286,11 @@ const wait = v.strictObject({
   orAfter: advanced('Continue anyway after', v.optional(durationSchema)),
 });
 
+const instanceId = v.pipe(
+  v.string(),
+  v.regex(/^(?!\.{1,2}$)[\w.-]{1,249}$/, 'an instance id must be at most 249 letters, digits, ".", "_" and "-"'),
+);
+
 /** One broker or rack, or a list of them on which a step acts at the same time. */
 const brokers = withWords(brokersSchema, { valueLabel: 'Target' });
 
@@ -343,7 +350,23 @@ const actions = {
     }),
   ),
   keys: choice('Producers', 'Change the keys', v.strictObject({ of: producerName, keys: field('Keys', keys) })),
-  addMember: choice('Consumers', 'Add a consumer', groupName),
+  addMember: choice(
+    'Consumers',
+    'Add a consumer',
+    scalarOrObjectSchema(
+      groupName,
+      field(
+        'Group and own settings',
+        v.strictObject({
+          of: groupName,
+          topic: field('Topic', v.optional(topicReference), { fallback: 'as in the group' }),
+          assignor: field('Assignor', v.optional(assignor), { fallback: 'as in the group' }),
+          instanceId: field('Instance id', v.optional(instanceId), { fallback: 'as in the group' }),
+        }),
+      ),
+    ),
+    { valueLabel: 'Form' },
+  ),
   stopMember: choice('Consumers', 'Stop a consumer', groupName),
   crashMember: choice('Consumers', 'Crash a consumer', groupName),
   hangMember: choice('Consumers', 'Hang a consumer', groupName),

@@ -8,6 +8,7 @@ import type { FaultDirection, FaultKind } from '../../core/faults/faults.ts';
 import type {
   CopierPlan,
   ConsumerGroupPlan,
+  MemberOverrides,
   ProducerKeyPlan,
   ProducerPlan,
   SchemaRegistrationPlan,
@@ -100,8 +101,9 @@ export type DrillAction =
   | { readonly kind: 'startProducer' | 'stopProducer' | 'crashProducer'; readonly producer: string }
   | { readonly kind: 'rate'; readonly producer: string; readonly perSecond: number }
   | { readonly kind: 'keys'; readonly producer: string; readonly keys: ProducerKeyPlan }
+  | { readonly kind: 'addMember'; readonly group: string; readonly overrides?: MemberOverrides }
   | {
-      readonly kind: 'addMember' | 'stopMember' | 'crashMember' | 'hangMember' | 'poison' | 'sendDeadLetters';
+      readonly kind: 'stopMember' | 'crashMember' | 'hangMember' | 'poison' | 'sendDeadLetters';
       readonly group: string;
     }
   | { readonly kind: 'work'; readonly group: string; readonly perRecordMs: number }
@@ -224,6 +226,8 @@ export type DrillPlan = {
   readonly activeController?: number | undefined;
   /** The brokers of the offsets topic's only partition. By default, the cluster creates and places that topic. */
   readonly offsetsReplicas?: readonly number[] | undefined;
+  /** The number of log directories of each broker. By default, there is one. */
+  readonly logDirs?: number | undefined;
   /** The one-way delay between any two nodes. By default, there is none. */
   readonly linkDelayMs?: number | undefined;
   /** Whether the connections of a node that loses power go silent. By default, they close. */

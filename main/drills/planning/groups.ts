@@ -8,8 +8,9 @@ import {
   type ConsumerSettings,
 } from '../clients/consumer-settings.ts';
 import { suggestName } from '../../core/text/closest-name.ts';
-import type { DrillFile, DrillFileValuePath } from '../file-format/drill-file.ts';
+import type { DrillFile, DrillFileStep, DrillFileValuePath } from '../file-format/drill-file.ts';
 import { parseDurationMs } from '../file-format/drill-values.ts';
+import type { DrillAction } from './drill-plan.ts';
 import type { DrillProblemReporter } from './drill-names.ts';
 import type { DrillPlanningContext } from './planning.ts';
 
@@ -41,6 +42,23 @@ export function readPositiveSetting(
 /** Kafka's rule for instance ids, with a lower length limit that leaves room for the member's number. */
 const instanceIdPattern = /^[\w.-]{1,200}$/;
 
+export function planAddedMember(
+  given: NonNullable<DrillFileStep['addMember']>,
+  path: DrillFileValuePath,
+  { file, names, problem }: DrillPlanningContext,
+): DrillAction {
+  if (typeof given === 'string') return { kind: 'addMember', group: names.checkClient('group', given, path) };
+  const { of, ...overrides } = given;
+  if (overrides.topic !== undefined) names.checkTopic(overrides.topic, [...path, 'topic']);
+  const protocol = file.groups[of]?.settings['group.protocol'] ?? file.groups[of]?.protocol;
+  if (overrides.assignor !== undefined && String(protocol).toLowerCase() === 'consumer')
+    problem(
+      [...path, 'assignor'],
+      `group ${of} uses the consumer protocol, in which the brokers assign the partitions`,
+    );
+  return { kind: 'addMember', group: names.checkClient('group', of, [...path, 'of']), overrides };
+}
+
 export function planConsumerGroups({ file, names, problem }: DrillPlanningContext): ConsumerGroupPlan[] {
   return Object.entries(file.groups).map(([name, group]) => {
     const { topic, members, sessionTimeout, maxPollInterval, deadLetters = null } = group;
@@ -54,7 +72,7 @@ export function planConsumerGroups({ file, names, problem }: DrillPlanningContex
       if (value === undefined) problem([...path, key], `must be ${options.join(' or ')}`);
       return value ?? fallback;
     };
-    const offsetReset = choose('auto.offset.reset', ['earliest', 'latest'], group.offsetReset);
+    const offsetReset = choose('auto.offset.reset', ['earliest', 'latest', 'none'], group.offsetReset);
     const isolation = choose('isolation.level', ['read_uncommitted', 'read_committed'], group.isolation);
     const protocol = choose('group.protocol', ['classic', 'consumer'], group.protocol);
     const maxAgeMs = shortenMetadataAge(file, topic)?.consumerMs;

@@ -48,6 +48,7 @@ export function planDrill(text: string, sourceName: string): DrillPlan {
     voters: planBrokerList(planning, 'voters'),
     activeController: planActiveController(planning),
     offsetsReplicas: planBrokerList(planning, 'offsetsReplicas'),
+    logDirs: planLogDirs(planning),
     linkDelayMs: planLinkDelay(planning),
     deadHosts: cluster.deadHosts,
     profile: cluster.profile ?? 'laptop',
@@ -120,6 +121,12 @@ function planBrokerList(
   if (ids?.some((id, index) => id > brokers || ids.indexOf(id) < index))
     problem(['cluster', key], `must list different brokers from 1 to ${brokers}`);
   return ids;
+}
+
+function planLogDirs({ file, problem }: DrillPlanningContext): number | undefined {
+  for (const name of ['log.dirs', 'log.dir'].filter((each) => each in file.cluster.configs))
+    problem(['cluster', 'configs', name], 'a drill chooses the paths itself: set cluster.logDirs to their number');
+  return file.cluster.logDirs;
 }
 
 function planLinkDelay({ file, problem }: DrillPlanningContext): number {

@@ -86,8 +86,15 @@ function loadText(
       return `Set the rate of producer ${action.producer} to ${formatCount(action.perSecond)} records/s`;
     case 'keys':
       return `Change the keys of producer ${action.producer}`;
-    case 'addMember':
-      return `Add a member to group ${action.group}`;
+    case 'addMember': {
+      const { topic, assignor, instanceId } = action.overrides ?? {};
+      const settings = [
+        topic && `topic ${topic}`,
+        assignor && `the ${assignor} assignor`,
+        instanceId && `instance id ${instanceId}`,
+      ].filter((each) => each !== undefined);
+      return `Add a member${settings.length === 0 ? '' : ` with ${roleListFormat.format(settings)}`} to group ${action.group}`;
+    }
     case 'stopMember':
       return `Shut down a member of group ${action.group}`;
     case 'crashMember':

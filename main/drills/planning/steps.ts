@@ -11,6 +11,7 @@ import { listRoles, type BrokerRole } from './roles.ts';
 import { describeStep } from './step-text.ts';
 import { stringifyConfigValues, type DrillPlanningContext } from './planning.ts';
 import { planWaitCondition } from './waits.ts';
+import { planAddedMember } from './groups.ts';
 import { planOperatorAction } from './operator-steps.ts';
 import { planProbeMoment } from './probe-moment.ts';
 
@@ -29,7 +30,7 @@ const brokerSteps = [
 const allFaultSteps = { ...faultSteps, ...presetFaultSteps };
 
 /** Actions whose only argument is a group name. */
-const groupActions = ['addMember', 'stopMember', 'crashMember', 'hangMember', 'poison', 'sendDeadLetters'] as const;
+const groupActions = ['stopMember', 'crashMember', 'hangMember', 'poison', 'sendDeadLetters'] as const;
 
 export function planDrillSteps(
   steps: readonly DrillFileStep[],
@@ -215,6 +216,7 @@ function loadAction(step: DrillFileStep, path: DrillFileValuePath, planning: Dri
   if (sender !== undefined && file.groups[sender]?.deadLetters === undefined) {
     problem(path, `group ${sender} has no dead letter topic: add \`deadLetters: TOPIC\``);
   }
+  if (step.addMember !== undefined) return planAddedMember(step.addMember, path, planning);
   for (const kind of groupActions) {
     const group = step[kind];
     if (group !== undefined) return { kind, group: names.checkClient('group', group, path) };

@@ -6,7 +6,8 @@ import { computeLinkCondition } from '../../core/faults/link-conditions.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { HistoryEvent } from '../guarantees/history.ts';
 import { CopierWorkload } from '../clients/copier-load.ts';
-import { ConsumerGroupWorkload } from '../clients/group-load.ts';
+import { ConsumerGroupWorkload, type ConsumerGroupWorkloadOptions } from '../clients/group-load.ts';
+import { commitStartOffsets } from '../clients/consumer/start-offsets.ts';
 import { PacedProducer } from '../clients/paced-producer.ts';
 import { SchemaRegistrationWorkload } from '../clients/schema-registration-load.ts';
 import { ProgramUnderTest } from '../program-under-test/program-under-test.ts';
@@ -92,23 +93,33 @@ export class DrillClients {
     await producer.start();
   }
 
+  /** Commits the first offsets of the groups with auto.offset.reset=none, which could not start without them. */
+  async prepareGroups(): Promise<void> {
+    for (const plan of this.#plan.groups)
+      if (plan.offsetReset === 'none') await commitStartOffsets(this.#buildGroupOptions(plan));
+  }
+
   startGroup(name: string): void {
     const plan = this.#plan.groups.find((each) => each.name === name);
     if (plan === undefined) return;
+    const group = new ConsumerGroupWorkload(this.#buildGroupOptions(plan));
+    this.groups.set(name, group);
+    for (let count = 0; count < plan.members; count++) group.addMember();
+  }
+
+  #buildGroupOptions(plan: ConsumerGroupWorkloadOptions['plan']): ConsumerGroupWorkloadOptions {
     const { runtime, bootstrap, prefix } = this.#world;
-    const group = new ConsumerGroupWorkload({
+    return {
       runtime,
       bootstrap,
       plan,
       groupId: prefix + plan.name,
       topic: prefix + plan.topic,
       deadLetters: plan.deadLetters === null ? null : prefix + plan.deadLetters,
-      random: seededRandom(this.#seed, 'group', name),
+      random: seededRandom(this.#seed, 'group', plan.name),
       history: this.history,
       addMark: (mark) => this.addMark(mark),
-    });
-    this.groups.set(name, group);
-    for (let count = 0; count < plan.members; count++) group.addMember();
+    };
   }
 
   /**

@@ -307,7 +307,10 @@ async function actOnLoad(
     case 'keys':
       return changeProducerLoad(action, clients);
     case 'addMember':
-      return reportClientChange(action.group, clients.groups.get(action.group)?.addMember() ?? '');
+      return reportClientChange(
+        action.group,
+        clients.groups.get(action.group)?.addMember(undefined, action.overrides) ?? '',
+      );
     case 'stopMember':
     case 'crashMember': {
       const member = clients.groups.get(action.group)?.removeOldestMember() ?? null;
@@ -457,6 +460,7 @@ export async function createDrillTopics(
 }
 
 export async function startDrillClients(plan: DrillPlan, clients: DrillClients, onPoll: () => void): Promise<void> {
+  await clients.prepareGroups();
   for (const { name, atStart } of plan.producers) if (atStart) await clients.startProducer(name);
   for (const { name } of plan.groups) clients.startGroup(name);
   for (const { name, atStart } of plan.copiers) if (atStart) clients.startCopier(name);

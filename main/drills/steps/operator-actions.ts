@@ -128,6 +128,7 @@ export class OperatorActions {
     const admin = new GroupAdmin(client, world.runtime.clock, { read: () => [], write: () => undefined });
     const target = typeof to === 'number' ? ({ to: 'shift', by: to } as const) : { to };
     const input = { groupId: world.prefix + name, target, topic: world.prefix + group.plan.topic, partitions: null };
+    const isRunning = group.memberNames.length > 0;
     let detail = '';
     await clock.pollWhile(
       group.restart(async () => {
@@ -147,7 +148,8 @@ export class OperatorActions {
         detail = `${sum('readAgain')} to read again, ${sum('skipped')} skipped`;
       }),
     );
-    return reportClientChange(name, detail);
+    if (isRunning) group.observations.stopsForReset += 1;
+    return reportClientChange(name, isRunning ? `stopped the group first; ${detail}` : detail);
   }
 
   async #recreateTopic({ topic: name }: Action<'recreateTopic'>): Promise<DrillActionResult> {

@@ -15,7 +15,7 @@ export type ClusterRequirements = Pick<
   DrillPlan,
   'brokers' | 'controllers' | 'racks' | 'profile' | 'configs' | 'schemaRegistry' | 'port' | 'engine'
 > &
-  Partial<Pick<DrillPlan, 'steps' | 'incident' | 'activeController' | 'voters'>>;
+  Partial<Pick<DrillPlan, 'steps' | 'incident' | 'activeController' | 'voters' | 'logDirs'>>;
 
 export type TemporaryCluster = {
   readonly world: DrillEnvironment;
@@ -65,6 +65,7 @@ export function explainTemporaryCluster(plan: DrillPlan, view: ClusterView): str
   if ((plan.controllers ?? 0) !== controllers.length)
     return `it needs ${plural(plan.controllers ?? 0, 'dedicated controller')}, and this cluster has ${controllers.length}`;
   if (plan.voters !== undefined) return 'it chooses the brokers that vote';
+  if ((plan.logDirs ?? 1) > 1) return `it needs ${plan.logDirs} log directories per broker`;
   if ((plan.schemaRegistry || plan.registrars.length > 0) && !schemaRegistryUrl?.startsWith('http:'))
     return 'it needs a schema registry without TLS';
   if (plan.profile === 'kafka' && profile === 'laptop') return 'it needs Kafka’s default timeouts';
@@ -88,13 +89,14 @@ export function explainTemporaryCluster(plan: DrillPlan, view: ClusterView): str
  * cluster. On the current cluster, a drill's topic names get a prefix, and the prefixed topic would not exist. Without
  * the prefix, the drill could write to the user's own `_schemas` topic.
  */
-function hasSchemasTopicClient({ topics, producers, groups, copiers }: DrillPlan): boolean {
+function hasSchemasTopicClient({ topics, producers, groups, copiers, steps }: DrillPlan): boolean {
   // A `_schemas` topic that the drill declares itself is an ordinary topic, and is created with the drill's topic
   // prefix.
   if (topics.some(({ name }) => name === schemasTopic)) return false;
   return [
     ...producers.map(({ topic }) => topic),
     ...groups.flatMap(({ topic, deadLetters }) => [topic, deadLetters]),
+    ...steps.map(({ action }) => action.kind === 'addMember' && action.overrides?.topic),
     ...copiers.flatMap(({ from, to }) => [from, to]),
   ].includes(schemasTopic);
 }

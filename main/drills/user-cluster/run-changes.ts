@@ -6,17 +6,19 @@ import { controllerIdsOf, listNodes, nodeNamerOf } from '../../core/nodes.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterControlOperations } from '../../cluster/supervisor/cluster-control.ts';
-import type { BrokerView, Fault } from '../../contract/views.ts';
+import type { BrokerView, ClusterView, Fault } from '../../contract/views.ts';
 import { QuotaChangeTracker } from './changed-quotas.ts';
 import { setQuota } from '../running/drill-admin.ts';
 import type { DrillEnvironment } from '../running/drill-environment.ts';
 import type { OwnChange } from '../running/outside-changes.ts';
 import { plural } from '../../core/text/format.ts';
 
-type Broker = Pick<BrokerView, 'id' | 'process'>;
+type Broker = Pick<BrokerView, 'id' | 'process'> & Partial<Pick<BrokerView, 'registration'>>;
 type Cluster = {
   readonly control: ClusterControlOperations;
-  view(): { readonly brokers: readonly Broker[]; readonly controllers?: readonly Broker[] };
+  view(): { readonly brokers: readonly Broker[]; readonly controllers?: readonly Broker[] } & Partial<
+    Pick<ClusterView, 'partitions'>
+  >;
 };
 
 export class DrillChangeTracker {
@@ -117,8 +119,11 @@ export class DrillChangeTracker {
     await this.control.clearFaults();
     for (const id of this.frozen) await this.#cluster.resume(this.#expect('process.resumed', id));
     await Promise.allSettled(this.#pendingChanges);
+    const failedIds = this.#withFailedDirectory;
+    for (const id of failedIds) await this.#cluster.stop(this.#expect('process.stopping', id));
+    const ids = [...new Set([...this.#down, ...failedIds])];
     // Start the brokers concurrently, because each start waits until a majority of the voters is up.
-    await Promise.all(this.#down.map((id) => this.#cluster.start(this.#expect('process.started', id))));
+    await Promise.all(ids.map((id) => this.#cluster.start(this.#expect('process.started', id))));
   }
 
   /** Returns a phrase for each thing that `restore` would do now. */
@@ -129,8 +134,23 @@ export class DrillChangeTracker {
       ...(faultCount === 0 ? [] : [`end ${plural(faultCount, 'fault')}`]),
       ...(this.frozen.length === 0 ? [] : [`resume ${nameNodes(this.frozen)}`]),
       ...(this.#down.length === 0 ? [] : [`start ${nameNodes(this.#down)}`]),
+      ...(this.#withFailedDirectory.length === 0 ? [] : [`restart ${nameNodes(this.#withFailedDirectory)}`]),
       ...(this.#limitedClients.size > 0 ? ['restore the quotas'] : []),
     ];
+  }
+
+  /** The running brokers in which a disk fault of the run took a log directory offline. Only a restart brings it back. */
+  get #withFailedDirectory(): readonly number[] {
+    const { brokers, partitions = [] } = this.#view();
+    const hadDiskFault = (id: number): boolean =>
+      [...this.#faults].some(
+        ({ kind, brokerId }) => brokerId === id && (kind === 'disk-error' || kind === 'disk-full'),
+      );
+    const hasOfflineReplica = (id: number): boolean =>
+      partitions.some(({ replicas }) => replicas.some(({ brokerId, state }) => brokerId === id && state === 'offline'));
+    return brokers.flatMap(({ id, process, registration }) =>
+      process === 'running' && registration === 'active' && hadDiskFault(id) && hasOfflineReplica(id) ? id : [],
+    );
   }
 
   get #down(): readonly number[] {

@@ -103,6 +103,8 @@ function describeClients({ plan, clients }: DrillVerdictInput, measures: DrillMe
         group.plan.offsetReset === 'earliest' && group.observations.incidents.some(({ kind }) => kind === 'outOfRange'),
     ) &&
       'A group followed auto.offset.reset=earliest, which is the default of a drill. Java’s default is latest, which skips to the end of the log.',
+    plan.groups.some(({ offsetReset }) => offsetReset === 'none') &&
+      'A group with auto.offset.reset=none cannot start without committed offsets, so the drill first committed offset 0.',
     shortened.length > 0 && `For its consumers, ${formatList([...new Set(shortened)])}.`,
     plan.steps.some(
       ({ action }) => action.kind === 'recreateTopic' && plan.groups.some(({ topic }) => topic === action.topic),

@@ -9,6 +9,7 @@ import type { CopierWorkload } from '../clients/copier-load.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import { lengthOf, listTimesWithin } from '../clients/pause-meter.ts';
 import type { CauseSentence } from './cause-sentence.ts';
+import { explainOfflineFollower } from './failed-directories.ts';
 import type { Findings } from './findings.ts';
 import { findPartitionsAt, formatPartitionName, lacksReplicas, listStates } from './partition-states.ts';
 import {
@@ -102,6 +103,8 @@ function explainCoordinator(
     return `${subject} was offline, and has only one replica (${factor}).`;
   if (during.leader < 0) return `${subject} was offline.`;
   if (lacksReplicas(during)) return `${subject} had fewer in-sync replicas than ${minimum} requires.`;
+  const offlineFollower = explainOfflineFollower(formatPartitionName(during), pause, findings);
+  if (offlineFollower !== false) return offlineFollower;
 
   const before = stateAt(pause.fromMs - pauseMsMin);
   const after = stateAt(pause.toMs + pauseMsMin);

@@ -14,7 +14,9 @@ import {
   describeUncheckedRetention,
 } from './cluster-observations.ts';
 import { describeMemberRestarts } from './deployment-causes.ts';
+import { describeFailedDirectories } from './failed-directories.ts';
 import type { Findings } from './findings.ts';
+import { describeMembers } from './member-observations.ts';
 import { findCoordinatorPartition, listStates } from './partition-states.ts';
 import { findOffsetsRetentionMs, traceGroup } from './repeat-causes.ts';
 import { isStartUpPause, listActingSteps } from './start-up.ts';
@@ -22,6 +24,7 @@ import { isStartUpPause, listActingSteps } from './start-up.ts';
 export function listObservations(findings: Findings): readonly string[] {
   const { copiers, groups, producers } = findings.clients;
   const ofGroups = [...groups.values()].flatMap((group) => [
+    ...describeMembers(group),
     ...describeMemberRestarts(group),
     describeLostReads(group, findings),
     describeExpiry(group, findings),
@@ -30,6 +33,7 @@ export function listObservations(findings: Findings): readonly string[] {
   ]);
   const sentences = [
     ...describeCrashes(findings),
+    ...describeFailedDirectories(findings),
     ...describePendingChanges(findings),
     describeUncheckedRetention(findings),
     ...describeCompaction(findings),

@@ -3,6 +3,7 @@
 
 import { capitalize, formatCount, formatPeriod } from '../../core/text/format.ts';
 import { groupBy } from '../../core/collections/group-by.ts';
+import { announcedPauseMsMin } from '../../core/clients/pauses.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import { ReadProgress } from '../clients/read-progress.ts';
 import type { HistoryEventOfType } from '../guarantees/history.ts';
@@ -17,6 +18,7 @@ type Origin =
   | 'expired'
   | 'forgotten'
   | 'uncommitted'
+  | 'takeover'
   | 'rebalance'
   | 'unknown';
 
@@ -64,7 +66,9 @@ function classifyAssignment(
     return atMs - committedMs >= findOffsetsRetentionMs(findings) ? 'expired' : 'forgotten';
   }
   if (hasStepBetween('resetOffsets', readMs, atMs, group, findings)) return 'reset';
-  const { incidents } = group.observations;
+  const { incidents, takeoversMs } = group.observations;
+  // A static member that replaces a running one is assigned its partitions at once, without a rebalance.
+  if (takeoversMs.some((startMs) => startMs <= atMs && atMs - startMs < announcedPauseMsMin)) return 'takeover';
   const hasTimedOut = incidents.some(
     (each) => each.kind === 'pollTimeout' && each.atMs <= atMs && each.atMs >= (committedMs ?? 0),
   );
@@ -110,6 +114,7 @@ function describeOrigin(origin: Origin, group: ConsumerGroupWorkload, findings: 
     expired: `its committed offsets had expired, ${reset}`,
     forgotten: `its coordinator no longer had its committed offsets, ${reset}`,
     uncommitted: `it had not committed an offset before the partition was assigned again, ${reset}`,
+    takeover: `a consumer with the same instance id took over at the last commit, and ${interval}`,
     rebalance: `after a rebalance it resumed at its last commit, and ${interval}`,
     unknown: 'the run shows no cause',
   };

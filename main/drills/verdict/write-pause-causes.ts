@@ -7,6 +7,7 @@ import { subtractPeriods } from '../../results/episodes/periods.ts';
 import type { PacedProducer } from '../clients/paced-producer.ts';
 import { lengthOf } from '../clients/pause-meter.ts';
 import type { CauseSentence } from './cause-sentence.ts';
+import { explainOfflineFollower } from './failed-directories.ts';
 import type { Findings } from './findings.ts';
 import { lacksReplicas, listStaleAddresses, listStates } from './partition-states.ts';
 import {
@@ -106,6 +107,8 @@ export function explainWritePause(
   gap = findLongestGap(findings, plan.name, 'writes'),
 ): CauseSentence[] {
   if (gap === undefined) return [];
+  const offlineFollower = plan.settings.acks === 'all' && explainOfflineFollower(gap.partition, gap, findings);
+  if (offlineFollower !== false) return [offlineFollower];
   const stated = findStatedPart(gap, findings);
   const { requestTimeoutMs, acks } = plan.settings;
   const waitsFor = (reason: ProducerWait['reason']) => gap.waits?.filter((wait) => wait.reason === reason) ?? [];

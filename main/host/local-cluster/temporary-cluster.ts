@@ -40,6 +40,7 @@ export function openFreshCluster(
       brokers,
       controllers,
       racks: needs.racks ?? [],
+      ...(needs.logDirs !== undefined && { logDirs: needs.logDirs }),
       profile,
       configs,
       schemaRegistry,

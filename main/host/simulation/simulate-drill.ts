@@ -35,6 +35,7 @@ export async function simulateDrill(options: SimulatedDrillOptions): Promise<Dri
     profile,
     configs,
     ...buildVoterOptions(plan),
+    ...(plan.logDirs !== undefined && { logDirs: plan.logDirs }),
   });
   await cluster.settle(cluster.start());
   cluster.publisher.tracksResults = false;

@@ -3,6 +3,7 @@
 //
 //   --only NAMES       runs only these scenarios, separated by commas. `deployments` names those of deployments.ts,
 //                      which take three minutes on Kafka and replace observed-deployments.json.
+//                      `outcomes` names those of outcomes.ts, which take two and replace observed-outcomes.json.
 //   --seeds RANGE      the seeds of the simulation (default: 1..3)
 //   --observe          first runs the scenarios on Apache Kafka, and adds the figures to observed.jsonl. It takes about
 //                      75 minutes, and needs a JDK and a Python with confluent-kafka.
@@ -10,6 +11,7 @@
 //   --kafka-libs DIR   Kafka's jars (default: those of the apache-kafka engine)
 //   --keep             keeps the logs of the brokers and clients, as a failed observation does
 
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { installApacheKafka } from '../../../main/host/apache-kafka/installation.ts';
 import { requireSeedRange } from '../../support/campaign-options.ts';
@@ -18,7 +20,9 @@ import { writeFiguresToReport } from '../../support/reports.ts';
 import { compareScenario, listNewDisagreements, type Comparison } from './compare.ts';
 import { compareDeployment, deploymentNames } from './deployments.ts';
 import { observeDeployments } from './observe-deployments.ts';
+import { observeOutcomes } from './observe-outcomes.ts';
 import { observeOnKafka } from './observe.ts';
+import { compareOutcome, outcomeNames } from './outcomes.ts';
 import { formatComparisons } from './report.ts';
 import { scenarios } from './scenarios.ts';
 import { simulateScenario } from './simulate.ts';
@@ -36,7 +40,7 @@ const { values } = parseArgs({
 
 const { first, last } = requireSeedRange('--seeds', values.seeds);
 const seeds = Array.from({ length: last - first + 1 }, (_, index) => first + index);
-const names = [...scenarios.map(({ name }) => name), 'deployments'];
+const names = [...scenarios.map(({ name }) => name), 'deployments', 'outcomes'];
 const wanted = values.only?.split(',') ?? names;
 if (!wanted.every((name) => names.includes(name))) throw new Error(`--only must name some of ${names.join(', ')}`);
 const selected = scenarios.filter(({ name }) => wanted.includes(name));
@@ -47,6 +51,7 @@ if (values.observe) {
   const libs = values['kafka-libs'] ?? (await installApacheKafka('apache-kafka')).libs;
   const directory = createTemporaryDirectory();
   if (wanted.includes('deployments')) await observeDeployments(libs, directory.path);
+  if (wanted.includes('outcomes')) await observeOutcomes(libs, join(directory.path, 'outcomes'));
   const isComplete = await observeOnKafka(selected, { libs, python: values.python, directory: directory.path });
   if (isComplete && !values.keep) directory.remove();
   else console.log(`The logs are in ${directory.path}.`);
@@ -63,9 +68,13 @@ for (const scenario of selected) {
   if (disagreements.length > 0) process.exitCode = 1;
   all.push(...comparisons);
 }
-for (const name of wanted.includes('deployments') ? deploymentNames : []) {
+const cases = [
+  ...(wanted.includes('deployments') ? deploymentNames : []).map((name) => ({ name, compare: compareDeployment })),
+  ...(wanted.includes('outcomes') ? outcomeNames : []).map((name) => ({ name, compare: compareOutcome })),
+];
+for (const { name, compare } of cases) {
   const differences = [];
-  for (const seed of seeds) differences.push(...(await compareDeployment(name, seed)));
+  for (const seed of seeds) differences.push(...(await compare(name, seed)));
   console.log([`${differences.length === 0 ? 'ok    ' : 'FAILED'} ${name}`, ...differences].join('\n  '));
   if (differences.length > 0) process.exitCode = 1;
 }

@@ -5,6 +5,7 @@ import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { offsetCommitApi } from '../../../wire/protocol/messages/offset-commit.ts';
 import { offsetFetchApi } from '../../../wire/protocol/messages/offset-fetch.ts';
 import { listOffsetForTimestamp } from '../read-topic.ts';
+import { FatalConsumerError } from './fatal-consumer-error.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
 import type { GroupSession } from './group-session.ts';
 import type { TimelineEventCallback } from './member-marks.ts';
@@ -150,6 +151,8 @@ export class AssignmentState {
     )[0]?.partitions ?? []) {
       session.check(errorCode);
       const offset = committedOffset < 0 ? null : committedOffset;
+      if (offset === null && plan.offsetReset === 'none')
+        throw new FatalConsumerError('NoOffsetForPartitionException', partitionIndex);
       const isNew = offset === null && plan.offsetReset === 'latest';
       if (isNew) await metadata.refresh([topic]);
       const start = isNew ? await this.#offsetAt(partitionIndex, latest) : (offset ?? 0);
@@ -204,6 +207,7 @@ export class AssignmentState {
   /** Applies auto.offset.reset when the leader has reported the position as out of range. */
   async reset(partition: number): Promise<void> {
     const { topic, plan, addMark, observed } = this.#options;
+    if (plan.offsetReset === 'none') throw new FatalConsumerError('OffsetOutOfRangeException', partition);
     const before = this.#positions.get(partition);
     const offset = await this.#offsetAt(partition, plan.offsetReset === 'latest' ? latest : earliest);
     if (before === undefined || this.#positions.get(partition) !== before) return;

@@ -1,5 +1,6 @@
 // Encodes and decodes the consumer protocol of classic groups: subscriptions in JoinGroup and assignments in SyncGroup.
 
+import { groupBy } from '../../../core/collections/group-by.ts';
 import {
   consumerProtocolAssignment,
   consumerProtocolSubscription,
@@ -17,29 +18,36 @@ export function encodeSubscription(topic: string, owned: readonly number[]): Buf
   return Buffer.concat([versionHeader, subscription]);
 }
 
-/** Computes the assignments that the group leader sends in SyncGroup. */
+export type Subscriber = AssignorMember & { readonly topic: string };
+
+/** Decodes the subscriptions that the group leader receives. Each member of a drill subscribes to one topic. */
+export function decodeSubscribers({ members }: JoinGroupResponse): Subscriber[] {
+  return members.map(({ memberId, metadata }) => {
+    const version = Math.min(metadata.readInt16BE(0), 3);
+    const { topics, ownedPartitions } = consumerProtocolSubscription.decodeFrom(metadata.subarray(2), version);
+    const [topic = ''] = topics;
+    return { memberId, topic, owned: ownedPartitions.find((each) => each.topic === topic)?.partitions ?? [] };
+  });
+}
+
+/** Computes the assignments that the group leader sends in SyncGroup. Each topic is divided among its subscribers. */
 export function computeAssignments(
-  joined: JoinGroupResponse,
-  topic: string,
-  partitionCount: number,
+  subscribers: readonly Subscriber[],
+  partitionCounts: ReadonlyMap<string, number>,
   isCooperative: boolean,
 ): { memberId: string; assignment: Buffer }[] {
-  const members = joined.members.map(({ memberId, metadata }): AssignorMember => {
-    const version = metadata.readInt16BE(0);
-    const subscription = consumerProtocolSubscription.decodeFrom(metadata.subarray(2), Math.min(version, 3));
-    const owned = subscription.ownedPartitions.find((each) => each.topic === topic)?.partitions ?? [];
-    return { memberId, owned };
-  });
-  const assignment = (isCooperative ? assignCooperatively : assignRange)(members, partitionCount);
-  return [...assignment].map(([memberId, partitions]) => ({
-    memberId,
-    assignment: Buffer.concat([
-      versionHeader,
-      consumerProtocolAssignment.encodeToBuffer(1, {
-        assignedPartitions: partitions.length === 0 ? [] : [{ topic, partitions: [...partitions] }],
-      }),
-    ]),
-  }));
+  const assign = isCooperative ? assignCooperatively : assignRange;
+  return [...groupBy(subscribers, ({ topic }) => topic)].flatMap(([topic, members]) =>
+    [...assign(members, partitionCounts.get(topic) ?? 0)].map(([memberId, partitions]) => ({
+      memberId,
+      assignment: Buffer.concat([
+        versionHeader,
+        consumerProtocolAssignment.encodeToBuffer(1, {
+          assignedPartitions: partitions.length === 0 ? [] : [{ topic, partitions: [...partitions] }],
+        }),
+      ]),
+    })),
+  );
 }
 
 export function decodeAssignedPartitions(assignment: Buffer, topic: string): readonly number[] {

@@ -6,7 +6,12 @@ import { heartbeatApi } from '../../../wire/protocol/messages/heartbeat.ts';
 import { joinGroupApi, type JoinGroupResponse } from '../../../wire/protocol/messages/join-group.ts';
 import { leaveGroupApi } from '../../../wire/protocol/messages/leave-group.ts';
 import { syncGroupApi } from '../../../wire/protocol/messages/sync-group.ts';
-import { decodeAssignedPartitions, computeAssignments, encodeSubscription } from './classic-assignment.ts';
+import {
+  decodeAssignedPartitions,
+  decodeSubscribers,
+  computeAssignments,
+  encodeSubscription,
+} from './classic-assignment.ts';
 import { RejoinRequired } from './group-session.ts';
 import { formatAssignedPartitions } from './member-marks.ts';
 import { refreshTopicMetadata, type GroupMembership, type GroupMembershipOptions } from './membership.ts';
@@ -17,8 +22,9 @@ const joinTimeoutLapseMs = 5000;
 
 export class ClassicMembership implements GroupMembership {
   readonly #options: GroupMembershipOptions;
-  /** The number of partitions that this member distributed as the group's leader, or null if it is not the leader. */
-  #distributedCount: number | null = null;
+  /** The partition count of each topic that this member distributed. It is empty unless the member leads the group. */
+  #distributedCounts: ReadonlyMap<string, number> = new Map();
+  #otherTopicsExpiryMs = 0;
   /** The assignment from SyncGroup, until the next poll applies it. */
   #received: readonly number[] | null = null;
   #nextHeartbeatMs = 0;
@@ -32,7 +38,8 @@ export class ClassicMembership implements GroupMembership {
     const { session, assignment } = this.#options;
     if (session.generation < 0) this.#received = null;
     // The coordinator of a classic group knows nothing about topics, so only the leader's metadata reveals a change.
-    if (this.#distributedCount !== null && this.#distributedCount !== this.#partitionCount && !session.mustRejoin) {
+    const hasChanged = [...this.#distributedCounts].some(([topic, count]) => count !== this.#countPartitions(topic));
+    if (hasChanged && !session.mustRejoin) {
       session.mustRejoin = true;
       return;
     }
@@ -41,10 +48,23 @@ export class ClassicMembership implements GroupMembership {
     if (received !== null) await assignment.runInPoll(() => this.#apply(received));
     await this.#sendHeartbeat();
     if (!session.mustRejoin) await assignment.retryPending();
+    if (this.#distributedCounts.size > 1 && this.#nowMs >= this.#otherTopicsExpiryMs)
+      await this.#refreshTopics([...this.#distributedCounts.keys()]);
   }
 
   get #partitionCount(): number {
-    return this.#options.metadata.topic(this.#options.topic)?.partitions.length ?? 0;
+    return this.#countPartitions(this.#options.topic);
+  }
+
+  #countPartitions(topic: string): number {
+    return this.#options.metadata.topic(topic)?.partitions.length ?? 0;
+  }
+
+  /** The fetcher refreshes only the member's own topic, but a leader must also know those of the other members. */
+  async #refreshTopics(topics: readonly string[]): Promise<void> {
+    const { metadata, plan } = this.#options;
+    this.#otherTopicsExpiryMs = this.#nowMs + plan.settings.metadataMaxAgeMs;
+    await metadata.refresh(topics);
   }
 
   async leave(): Promise<void> {
@@ -113,12 +133,14 @@ export class ClassicMembership implements GroupMembership {
   async #sync(coordinator: number, joined: JoinGroupResponse, timeoutMs: number): Promise<void> {
     const { client, topic, groupId, plan, session } = this.#options;
     const { memberId, generation: generationId } = session;
-    const partitionCount = this.#partitionCount;
     const isLeader = joined.leader === memberId;
-    this.#distributedCount = isLeader ? partitionCount : null;
+    const subscribers = isLeader ? decodeSubscribers(joined) : [];
+    const topics = [...new Set(subscribers.map((each) => each.topic))];
+    if (topics.length > 1) await this.#refreshTopics(topics);
+    this.#distributedCounts = new Map(topics.map((each) => [each, this.#countPartitions(each)]));
     // A static leader that returns to a stable group must keep the assignment that the group has (KIP-814).
     const mustAssign = isLeader && !joined.skipAssignment;
-    const assignments = mustAssign ? computeAssignments(joined, topic, partitionCount, this.#isCooperative) : [];
+    const assignments = mustAssign ? computeAssignments(subscribers, this.#distributedCounts, this.#isCooperative) : [];
     const response = await client.send(
       coordinator,
       syncGroupApi,

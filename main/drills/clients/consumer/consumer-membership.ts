@@ -51,8 +51,9 @@ export class Kip848Membership implements GroupMembership {
     // tells the coordinator that they are unchanged.
     const owned = isJoining || session.mustRejoin ? assignment.partitions : null;
     const response = await this.#heartbeat(isJoining ? joinEpoch : session.generation, owned);
-    if (response.errorCode === ErrorCode.UNRELEASED_INSTANCE_ID) {
-      // This error ends Java's consumer. Joining again represents an application that is restarted until it succeeds.
+    if (response.errorCode === ErrorCode.UNRELEASED_INSTANCE_ID && this.#options.sharesInstanceId !== true) {
+      // This error ends Java's consumer. Joining again represents an application that is restarted until the
+      // session of its predecessor has expired.
       addMark('rebalance', 'could not join: its instance id is still in use (UNRELEASED_INSTANCE_ID)');
       return pause(runtime.clock, restartMs);
     }

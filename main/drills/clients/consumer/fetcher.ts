@@ -15,6 +15,7 @@ import { iterateBatches } from '../../../wire/records/record-batch.ts';
 import { retryBackoffMs } from '../producer/retry-backoff.ts';
 import { readRecordIds } from '../read-topic.ts';
 import type { AssignmentState, FetchPosition } from './assignment.ts';
+import { FatalConsumerError } from './fatal-consumer-error.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
 import { errorReason, type TimelineEventCallback } from './member-marks.ts';
 import { pauseMsMin } from '../../../core/clients/pauses.ts';
@@ -24,6 +25,7 @@ export type FetcherOptions = Omit<GroupMemberOptions, 'addMark'> & {
   readonly client: ClusterClient;
   readonly assignment: AssignmentState;
   readonly addMark: TimelineEventCallback;
+  readonly onFatalError: (error: FatalConsumerError) => void;
 };
 
 /** The records of one partition in a fetch response. */
@@ -131,6 +133,7 @@ export class Fetcher {
       const ready = requests.filter((each) => isValidated(each) && this.#isCurrent(each));
       if (ready.length > 0) await this.#fetch(leader, ready);
     } catch (error) {
+      if (error instanceof FatalConsumerError) return this.#options.onFatalError(error);
       const hasExpired = this.#nowMs - startMs >= this.#options.plan.settings.requestTimeoutMs - 1;
       if (error instanceof NetworkError && hasExpired && requests.some((each) => this.#isAwaited(each)))
         this.#options.observed('fetchTimeout');
@@ -161,7 +164,7 @@ export class Fetcher {
 
   /** Requests the end of each position's leader epoch. A position beyond it was truncated, and moves back to that end. */
   async #validate(leader: number, requests: readonly PartitionRequest[]): Promise<void> {
-    const { client, topic, assignment, addMark, observed } = this.#options;
+    const { client, topic, plan, assignment, addMark, observed } = this.#options;
     const partitions = requests.map(({ partition, currentLeaderEpoch, position: { leaderEpoch } }) => {
       return { partition, currentLeaderEpoch, leaderEpoch };
     });
@@ -176,6 +179,8 @@ export class Fetcher {
         this.#backOff([request], `${errorName(errorCode)} from ${topic}-${partition}`);
         continue;
       }
+      if (plan.offsetReset === 'none' && (leaderEpoch < 0 || endOffset < request.position.offset))
+        throw new FatalConsumerError('LogTruncationException', partition);
       if (endOffset < 0 || leaderEpoch < 0) await assignment.reset(partition);
       else if (endOffset < request.position.offset) {
         addMark('note', `detected a truncation of ${topic}-${partition}: continues at ${endOffset}`);

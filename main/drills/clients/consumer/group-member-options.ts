@@ -7,6 +7,7 @@ import type { NodeEndpoint } from '../../../wire/net/node-connections.ts';
 import type { HistoryEvent, SentRecordId } from '../../guarantees/history.ts';
 import type { ConsumerGroupPlan } from '../client-plans.ts';
 import type { PartitionTraces } from '../partition-trace.ts';
+import type { FatalConsumerError } from './fatal-consumer-error.ts';
 
 /** The events in a consumer that explain why records were skipped, repeated or late. */
 export type ConsumerIncident = 'startedAtEnd' | 'outOfRange' | 'truncated' | 'fetchTimeout' | 'pollTimeout' | 'crash';
@@ -22,6 +23,8 @@ export type GroupMemberOptions = {
   readonly name: string;
   /** The group.instance.id of a static member. */
   readonly instanceId?: string;
+  /** Whether another running member had the same instance id when this one started. */
+  readonly sharesInstanceId?: boolean;
   readonly history: HistoryEvent[];
   readonly traces: PartitionTraces;
   addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void;
@@ -62,4 +65,6 @@ export type GroupMemberOptions = {
   deadLetterTopic(): string | null;
   /** Called when a record has crashed the consumer, which then leaves its group. */
   died(): void;
+  /** Called when poll() has thrown an exception. The member has then begun to stop. */
+  failed?(error: FatalConsumerError): void;
 };

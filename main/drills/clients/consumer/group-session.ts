@@ -1,6 +1,7 @@
 // A member's id and generation, and how the coordinator's error codes change them.
 
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
+import { FatalConsumerError } from './fatal-consumer-error.ts';
 import type { TimelineEventCallback } from './member-marks.ts';
 
 /** Signals that the member must rejoin its group. This is not a failure. */
@@ -27,8 +28,8 @@ export class GroupSession {
   }
 
   /**
-   * Handles a coordinator's error code. Throws RejoinRequired if the member must rejoin, and Error for any other
-   * failure.
+   * Handles a coordinator's error code. Throws RejoinRequired if the member must rejoin, FatalConsumerError if it
+   * cannot continue, and Error for any other failure.
    */
   check(errorCode: number): void {
     switch (errorCode) {
@@ -40,12 +41,17 @@ export class GroupSession {
         throw new RejoinRequired();
       case ErrorCode.UNKNOWN_MEMBER_ID:
       case ErrorCode.ILLEGAL_GENERATION:
-      case ErrorCode.FENCED_INSTANCE_ID:
       case ErrorCode.FENCED_MEMBER_EPOCH:
         this.end(errorCode === ErrorCode.ILLEGAL_GENERATION ? this.memberId : '');
         this.#addMark('rebalance', `lost its membership (${errorName(errorCode)})`);
         this.#onLost();
         throw new RejoinRequired();
+      case ErrorCode.FENCED_INSTANCE_ID:
+        throw new FatalConsumerError('FencedInstanceIdException');
+      case ErrorCode.UNRELEASED_INSTANCE_ID:
+        throw new FatalConsumerError('UnreleasedInstanceIdException');
+      case ErrorCode.INCONSISTENT_GROUP_PROTOCOL:
+        throw new FatalConsumerError('InconsistentGroupProtocolException');
       default:
         throw new Error(errorName(errorCode));
     }

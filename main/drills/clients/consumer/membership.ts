@@ -18,7 +18,7 @@ export type GroupMembership = {
 
 export type GroupMembershipOptions = Pick<
   GroupMemberOptions,
-  'runtime' | 'random' | 'topic' | 'groupId' | 'plan' | 'instanceId'
+  'runtime' | 'random' | 'topic' | 'groupId' | 'plan' | 'instanceId' | 'sharesInstanceId'
 > & {
   readonly client: ClusterClient;
   readonly metadata: ClusterClient;

@@ -36,6 +36,7 @@ const group = v.object({
   protocol: text,
   assignor: text,
   offsetReset: text,
+  settings,
   deadLetters: text,
   background: v.optional(v.boolean()),
   maxPollInterval: v.optional(v.unknown()),

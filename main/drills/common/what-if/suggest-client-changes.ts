@@ -38,8 +38,14 @@ function suggestForGroup(file: EditedDrill, { steps }: DrillRunRecord, { client,
 
   if (measure === 'skipped' && group.background)
     suggestions.push(edit('committed only after processing', { background: false }));
-  if (measure === 'skipped' && group.offsetReset === 'latest' && file.remedy === undefined)
-    suggestions.push(edit('used auto.offset.reset=earliest', { offsetReset: 'earliest' }));
+  // The Kafka setting overrides the key, so an edit must change the one that is in effect.
+  const statedReset = group.settings?.['auto.offset.reset'];
+  const offsetReset = String(statedReset ?? group.offsetReset).toLowerCase();
+  if ((offsetReset === 'none' || (measure === 'skipped' && offsetReset === 'latest')) && file.remedy === undefined) {
+    const values =
+      statedReset === undefined ? { offsetReset: 'earliest' } : { settings: { 'auto.offset.reset': 'earliest' } };
+    suggestions.push(edit('used auto.offset.reset=earliest', values));
+  }
   if (measure === 'deliveredAgain' && group.maxPollInterval !== undefined && group.maxPollInterval !== '5m')
     suggestions.push(edit('had five minutes between polls', { maxPollInterval: '5m' }));
   if (poison && group.deadLetters !== undefined) {
