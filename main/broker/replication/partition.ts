@@ -263,15 +263,16 @@ export class Partition {
     }
     const endBefore = this.log.logEndOffset;
     for (const follower of role.followers) markCaughtUpIfIdle(follower, endBefore);
-    // Copy the fields one by one, because `{ ...options, leaderEpoch }` is slow in V8 and this code runs for every
-    // append.
+    // Copy the fields one by one, because `{ ...options, leaderEpoch }` is slow in V8 and this runs for every append.
     const { origin, verificationGuard = null, transactionVersion = 0 } = options;
     const { leaderEpoch } = this;
     const result = this.log.appendAsLeader(records, { origin, leaderEpoch, verificationGuard, transactionVersion });
-    if (result.isDuplicate) return result;
-    this.context.changed.add(this);
-    if (role.followers.length > 0) this.context.lagging.add(this);
-    this.watchers.notifyFollowers('data');
+    if (!result.isDuplicate) {
+      this.context.changed.add(this);
+      if (role.followers.length > 0) this.context.lagging.add(this);
+      this.watchers.notifyFollowers('data');
+    }
+    // A retry counts too: without new records, nothing else ends the wait for a follower outside the ISR.
     this.raiseHighWatermark();
     return result;
   }
