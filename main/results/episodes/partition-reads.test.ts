@@ -21,6 +21,16 @@ const range = (fromOffset: number, toOffset: number, atMs: number) => ({
   lastMs: atMs,
 });
 
+function claimWait({ waits, repeats }: PartitionReads) {
+  const reader = {
+    reads: { waits, repeats, received: [], isIncomplete: false },
+    isBlocked: false,
+    mayMissResponses: false,
+  } as unknown as ReaderEvidence;
+  const episode = { endMs: 10_000, outages: [], elections: [], failures: [], uncleanElections: 0 };
+  return claimReads(reader, { episode, unmeasured: [] } as unknown as EpisodeEvidence)[0];
+}
+
 test('a wait begins when a record is readable, and not with the last response', () => {
   const reads = waitUntil(4000);
   reads.add(range(100, 131, 4000), 0, false);
@@ -55,14 +65,7 @@ test('a wait may continue while the group takes one record from each response an
   for (const index of [0, 1, 2]) reads.add(range(100 + index, 131, 4000 + 3000 * index), 0, false);
   expect(reads.waits.at(0)).toMatchObject({ proven: { fromMs: 1000, toMs: 4000 } });
   expect(reads.waits.at(-1)).toMatchObject({ fromMs: 1000, toMs: 10_000, proven: null, isRepeated: true });
-  const reader = {
-    reads: { ...reads, received: [], isIncomplete: false },
-    isBlocked: false,
-    mayMissResponses: false,
-  } as unknown as ReaderEvidence;
-  const episode = { endMs: 10_000, outages: [], elections: [], failures: [], uncleanElections: 0 };
-  const [waited] = claimReads(reader, { episode, unmeasured: [] } as unknown as EpisodeEvidence);
-  expect(waited).toMatchObject({ bounds: { least: 3000, most: null }, coverage: 'sentAgain' });
+  expect(claimWait(reads)).toMatchObject({ bounds: { least: 3000, most: null }, coverage: 'sentAgain' });
 });
 
 test('a response with only earlier records does not end the wait of the later ones', () => {
@@ -79,7 +82,24 @@ test('a record that is sent again may have waited since its first response, whic
   expect(reads.waits).toMatchObject([{ fromMs: 700, toMs: 2700, proven: null }]);
 });
 
-test('a wait lasts until the last response if the group fetches all the earlier ones again', () => {
+test('only the longest unbroken part is certain if a group receives records, stalls and fetches them again', () => {
+  const reads = waitUntil(6000);
+  reads.add(range(100, 151, 6000), 0, false);
+  reads.observe({ highWatermark: 152, leaderEpoch: 0 } as PartitionView, 100, false, 6200);
+  reads.add(range(100, 280, 19_200), 0, false);
+  expect(claimWait(reads)).toMatchObject({ bounds: { least: 13_000, most: 18_200 }, coverage: 'complete' });
+});
+
+test('a second return to the same commit is no sign that the group discarded records', () => {
+  const reads = waitUntil(6000);
+  for (const [index, atMs] of [6000, 12_000, 20_000].entries()) {
+    reads.add(range(100, 151 + index, atMs), 0, false);
+    reads.observe({ highWatermark: 152 + index, leaderEpoch: 0 } as PartitionView, 100, false, atMs + 200);
+  }
+  expect(claimWait(reads)?.bounds).toEqual({ least: 7800, most: 19_000 });
+});
+
+test('a wait is certain until the last response if the group was seen to discard the earlier ones', () => {
   const reads = new PartitionReads('payments-2', { toOffset: 35, lastMs: 0 }, 0);
   // KafkaJS handles one record of each response while its coordinator is down, and later rejoins at its commit.
   const responses = [
@@ -94,7 +114,8 @@ test('a wait lasts until the last response if the group fetches all the earlier 
     reads.add({ fromOffset, toOffset, firstMs: atMs, lastMs: atMs }, 0, false);
   }
   expect(reads.waits.filter(({ isRepeated }) => isRepeated)).toEqual([]);
-  expect(reads.waits.map(({ proven }) => proven)).toContainEqual({ fromMs: 1140, toMs: 31_500 });
+  // The records up to offset 40 may have been handled, and the next one was readable at 1,500 ms.
+  expect(claimWait(reads)?.bounds).toEqual({ least: 30_000, most: 30_360 });
 });
 
 test('a group that fetches waiting records again has not recovered until it reads on', () => {

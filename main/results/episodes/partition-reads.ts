@@ -4,9 +4,10 @@
 // that has records. A response is doubtful if it may not have reached the group. It ends the proven part of a wait, but
 // not the wait itself, unless the group later continues after it.
 //
-// A client can discard a response, as KafkaJS does while it has no coordinator. A response therefore does not end a wait if
-// the group stalls again and then fetches all of it once more, because it has got no further. If records that waited are
-// sent again in any other way, no broker can see when their wait began or ended.
+// A group that stalls after a response and then fetches all of it again may have handled that response or discarded it.
+// Only the unbroken parts of such a wait are proven, and its whole span is an upper bound. The span is proven too if the
+// group was seen to discard records, as KafkaJS does while it has no coordinator. If records that waited are sent again in
+// any other way, no broker can see when their wait began or ended.
 
 import type { PartitionView } from '../../contract/views.ts';
 import { pauseMsMin, stallMsMin } from '../../core/clients/pauses.ts';
@@ -51,6 +52,15 @@ type Step = { readonly atMs: number; readonly highWatermark: number; readonly le
 /** Offsets that had waited since `fromMs` when a response ended a wait. */
 type Delayed = { readonly fromOffset: number; readonly toOffset: number; readonly fromMs: number };
 
+/** A proven wait, with the start and the time of the response that ended it, until the group has read on. */
+type Unsettled = {
+  readonly wait: ReadWait;
+  readonly fromOffset: number;
+  readonly endedMs: number;
+  /** The samples at which records have become readable since the wait began. */
+  readonly steps: readonly Step[];
+};
+
 /** Only the first records of a wait can have been sent without a report. */
 const stepsMax = 50;
 const entriesMax = 500;
@@ -75,8 +85,9 @@ export class PartitionReads {
   /** The samples beyond `#position` at which the high watermark had grown. */
   #steps: Step[] = [];
   #delayed: readonly Delayed[] = [];
-  /** The latest proven wait, with the start and the time of the response that ended it, until the group has read on. */
-  #unsettled: { readonly wait: ReadWait; readonly fromOffset: number; readonly endedMs: number } | null = null;
+  #unsettled: Unsettled | null = null;
+  /** The start of the last response if the group had been sent that offset before, and otherwise null. */
+  #refetchedOffset: number | null = null;
   /** The doubtful responses since `#readMs`, and the time of the first. */
   #doubtful: readonly { readonly range: ServedRange; readonly leaderEpoch: number }[] = [];
   #doubtfulMs = Infinity;
@@ -159,7 +170,7 @@ export class PartitionReads {
     if (firstMs - fromMs >= pauseMsMin) {
       const wait = this.#toWait(fromMs, first?.atMs, firstMs, 'read');
       this.waits = [...this.waits, wait].slice(-entriesMax);
-      if (wait.proven !== null) this.#unsettled ??= { wait, fromOffset, endedMs: firstMs };
+      if (wait.proven !== null) this.#unsettled ??= { wait, fromOffset, endedMs: firstMs, steps: [...this.#steps] };
       const endOffset = toOffset > this.#position ? toOffset : (this.#steps.at(-1)?.highWatermark ?? toOffset);
       const waited = { fromOffset: Math.max(fromOffset, this.#position), toOffset: endOffset, fromMs };
       this.#delayed = [...this.#delayed, waited].slice(-stepsMax);
@@ -167,6 +178,7 @@ export class PartitionReads {
     const unread = this.#steps.findLast(({ atMs, highWatermark }) => atMs <= lastMs && highWatermark > toOffset);
     const later = this.#steps.filter(({ atMs, highWatermark }) => atMs > lastMs && highWatermark > toOffset);
     this.#steps = unread === undefined ? later : [{ ...unread, atMs: lastMs, leaderEpoch }, ...later];
+    this.#refetchedOffset = fromOffset < this.#position ? fromOffset : null;
     [this.#position, this.#readMs, this.#readEpoch, this.#doubtfulMs] = [toOffset, lastMs, leaderEpoch, Infinity];
     this.#confirmedOffset = 0;
   }
@@ -179,12 +191,24 @@ export class PartitionReads {
       if (lastMs - endedMs >= stallMsMin) this.#unsettled = null;
       return;
     }
-    this.#unsettled = { ...this.#unsettled, endedMs: firstMs };
+    const steps = [...this.#unsettled.steps, ...this.#steps].slice(0, entriesMax);
+    this.#unsettled = { ...this.#unsettled, endedMs: firstMs, steps };
     if (fromOffset > stalledOffset) return;
     const isJoined = (each: ReadWait): boolean => each.isRepeated === true && each.toMs > wait.fromMs;
     const fromMs = Math.min(wait.fromMs, ...this.waits.filter(isJoined).map((each) => each.fromMs));
-    const whole = this.#toWait(fromMs, wait.proven?.fromMs, firstMs, 'read');
+    const whole = this.#toWait(fromMs, this.#findDiscardedMs(fromOffset, steps), firstMs, 'read');
     this.waits = [...this.waits.filter((each) => !isJoined(each)), whole].slice(-entriesMax);
+  }
+
+  /**
+   * Returns the time at which the first record that the group discarded had become readable, or nothing if it was not seen
+   * to discard any. A group that returns to `fromOffset` had not committed the higher offset of its previous fetch. If that
+   * fetch repeated records, the client was therefore dropping what it received, after at most one record per response.
+   */
+  #findDiscardedMs(fromOffset: number, steps: readonly Step[]): number | undefined {
+    const refetched = this.#refetchedOffset;
+    if (refetched === null || refetched <= fromOffset) return undefined;
+    return steps.find(({ highWatermark }) => highWatermark > refetched + 1)?.atMs;
   }
 
   /** Adds a wait without a proven part for a response with offsets whose wait an earlier response seemed to end. */
