@@ -53,6 +53,8 @@ export type DrillCauses = {
   readonly causesOnOtherPartitions?: Readonly<Record<string, string>>;
   /** The kind of failure that an entry of `causes` names, if it names any. */
   readonly failuresInCauses?: Readonly<Record<string, EpisodeFailure['kind']>>;
+  /** The keys of `causes` whose sentences state only a mechanism, although a step disturbed the run. */
+  readonly causesWithoutStep?: readonly string[];
   /** The keys of the harms for which a cause was sought and not found. */
   readonly unexplainedHarms?: readonly string[];
   /** The suspects of each harm, by the keys of `causes`. The key `*` applies to all other harms. Absent in runs saved by 0.10.0 or earlier. */

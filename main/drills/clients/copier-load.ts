@@ -6,11 +6,12 @@ import { RecordReader } from '../../records/io/record-reader.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { parseRecordIdPrefix } from '../guarantees/history.ts';
 import type { CopierPlan } from './client-plans.ts';
-import { Copier, parseSourcePartitionAndOffset, type CopierOptions } from './copier.ts';
+import { Copier, parseSourcePartitionAndOffset, type CopierIncident, type CopierOptions } from './copier.ts';
 import { CopierProgress } from './copier-progress.ts';
 import type { CopierSample } from '../../contract/drill-views.ts';
 import type { MemberReading, PartitionReading } from '../../contract/reading-views.ts';
 import { PartitionTraces } from './partition-trace.ts';
+import type { FinishedPeriod } from './pause-meter.ts';
 
 /**
  * The numbers of copied, lost and duplicated records. They cover only the input records written by the drill's
@@ -29,10 +30,19 @@ export type InputRecordWithOutputOffsets = {
   readonly copies: readonly number[];
 };
 
+/** A period in which no process was working. Its end is infinite while it lasts. */
+export type CopierDowntime = {
+  readonly state: 'frozen' | 'crashed' | 'fenced';
+  readonly fromMs: number;
+  toMs: number;
+};
+
 type CopierWorkloadOptions = Omit<
   CopierOptions,
-  'name' | 'traces' | 'copied' | 'beganTurn' | 'finishedTurn' | 'fenced' | 'worked'
+  'name' | 'traces' | 'copied' | 'beganTurn' | 'finishedTurn' | 'observed' | 'worked'
 >;
+
+const downtimeStates = { crash: 'crashed', freeze: 'frozen', fenced: 'fenced' } as const;
 
 const readLimit = 1000;
 const scanMax = 100_000;
@@ -41,13 +51,16 @@ const valueBytes = 200;
 export class CopierWorkload {
   readonly progress = new CopierProgress();
   readonly traces = new PartitionTraces();
-  /** The times of the samples at which no process was running. */
-  readonly downAtMs: number[] = [];
+  /** All times are on the monotonic clock. A series of equal incidents has one entry, with the time of the first. */
+  readonly incidents: { readonly kind: CopierIncident; readonly atMs: number }[] = [];
+  readonly downtimes: CopierDowntime[] = [];
+  /** The period of each fenced process, from its first read until it found that it was fenced. */
+  readonly fencings: FinishedPeriod[] = [];
+  lastRepeatMs = -Infinity;
   readonly #options: CopierWorkloadOptions;
   readonly #processes: Copier[] = [];
   #number = 0;
   #copied = 0;
-  #fenced = 0;
   #isStopped = false;
   #isDraining = false;
   /**
@@ -78,7 +91,7 @@ export class CopierWorkload {
   }
 
   get fenced(): number {
-    return this.#fenced;
+    return this.fencings.length;
   }
 
   /**
@@ -89,8 +102,7 @@ export class CopierWorkload {
     return this.#reprocessedCount;
   }
 
-  sample(nowMs: number): CopierSample {
-    if (this.activeProcess === null) this.downAtMs.push(nowMs);
+  sample(): CopierSample {
     return { copied: this.#copied, lag: this.progress.lag };
   }
 
@@ -116,37 +128,69 @@ export class CopierWorkload {
   startProcess(): string {
     this.#number += 1;
     const name = `${this.plan.name}-${this.#number}`;
+    let firstReadMs = Infinity;
     const process: Copier = new Copier({
       ...this.#options,
       name,
       traces: this.traces,
       copied: (count) => (this.#copied += count),
-      beganTurn: (partition) => this.progress.beginTurn(partition, this.#nowMs),
+      beganTurn: (partition) => {
+        firstReadMs = Math.min(firstReadMs, this.#nowMs);
+        this.progress.beginTurn(partition, this.#nowMs);
+      },
       finishedTurn: (partition, nextOffset) => this.progress.finishTurn(partition, nextOffset, this.#nowMs),
-      fenced: () => this.#onFenced(process),
+      observed: (incident) => {
+        this.#observe(incident, process);
+        if (incident === 'fenced') this.#onFenced(process, firstReadMs);
+      },
       worked: (partition, offsets) => {
         for (const offset of offsets) {
           const record = `${partition} ${offset}`;
           if (this.#processedInputs.has(record)) {
             this.#reprocessedCount += 1;
+            this.lastRepeatMs = this.#nowMs;
             this.traces.of(partition).repeat(offset);
           }
           this.#processedInputs.add(record);
         }
       },
     });
+    if (this.activeProcess !== null) this.#addIncident('secondProcess');
+    this.#setDowntime(null);
     this.#processes.push(process);
     process.start();
     return name;
   }
 
+  #observe(incident: Parameters<CopierOptions['observed']>[0], process: Copier): void {
+    const others = this.#processes.filter((each) => each !== process && !each.isEnded);
+    const hasOther = others.some(({ isFrozen }) => !isFrozen);
+    if (incident === 'thaw') {
+      if (hasOther) this.#addIncident('zombie');
+      this.#setDowntime(null);
+      return;
+    }
+    this.#addIncident(incident);
+    if (incident !== 'writeFailed' && !hasOther) this.#setDowntime(downtimeStates[incident]);
+  }
+
+  #addIncident(kind: CopierIncident): void {
+    if (this.incidents.at(-1)?.kind !== kind) this.incidents.push({ kind, atMs: this.#nowMs });
+  }
+
+  #setDowntime(state: CopierDowntime['state'] | null): void {
+    const last = this.downtimes.at(-1);
+    if (last !== undefined) last.toMs = Math.min(last.toMs, this.#nowMs);
+    if (state !== null) this.downtimes.push({ state, fromMs: this.#nowMs, toMs: Infinity });
+  }
+
   /**
-   * Increments the count of fenced processes. If `beginDrain` has been called and no other process is left, starts a
+   * Records a fenced process. If `beginDrain` has been called and no other process is left, starts a
    * replacement, unless `stop` has been called. The last process can be fenced if its transaction timed out while it
    * was frozen.
    */
-  #onFenced(process: Copier): void {
-    this.#fenced += 1;
+  #onFenced(process: Copier, firstReadMs: number): void {
+    this.fencings.push({ fromMs: firstReadMs, toMs: this.#nowMs });
     const isLast = this.#processes.every((each) => each === process || each.isEnded);
     if (isLast && this.#isDraining && !this.#isStopped) this.startProcess();
   }

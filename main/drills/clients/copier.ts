@@ -25,6 +25,12 @@ import { javaClientOptions } from '../../cluster/client/java-client-options.ts';
 import type { OffsetSpan } from '../../contract/reading-views.ts';
 import type { PartitionTraces } from './partition-trace.ts';
 
+/**
+ * The events that can explain a copier's results. A `secondProcess` started beside one that was working, and a `zombie`
+ * resumed beside one.
+ */
+export type CopierIncident = 'crash' | 'freeze' | 'fenced' | 'writeFailed' | 'secondProcess' | 'zombie';
+
 export type CopierOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
   readonly random: Random;
@@ -48,7 +54,7 @@ export type CopierOptions = {
    * card.
    */
   worked(partition: number, offsets: readonly number[]): void;
-  fenced(): void;
+  observed(incident: 'crash' | 'freeze' | 'thaw' | 'fenced' | 'writeFailed'): void;
 };
 
 const retryMs = 50;
@@ -191,7 +197,7 @@ export class Copier {
         if (error instanceof Ended) break;
         if (error instanceof Fenced) {
           this.#addMark('failed', `fenced: ${error.message}`);
-          this.#options.fenced();
+          this.#options.observed('fenced');
           break;
         }
         this.#addMark('error', errorMessage(error));
@@ -377,6 +383,7 @@ export class Copier {
       this.#hasCrashed = true;
       this.#options.traces.of(partition).markFault('crash', next);
       this.#addMark('crashed', `crashed ${point}`);
+      this.#options.observed('crash');
       throw new Ended();
     }
     if (!this.#isFreezeRequested) return;
@@ -384,8 +391,10 @@ export class Copier {
     this.#addMark('frozen', `frozen ${point}`);
     this.#isFrozen = true;
     this.#options.traces.of(partition).markFault('freeze', next);
+    this.#options.observed('freeze');
     await new Promise<void>((resolve) => (this.#thaw = resolve));
     this.#thaw = null;
+    this.#options.observed('thaw');
     this.#addMark('frozen', 'resumed where it had stopped');
   }
 
@@ -410,7 +419,10 @@ export class Copier {
       return code;
     } finally {
       if (code === ErrorCode.NONE) trace.copy(spanOf(copyBatch));
-      else trace.hasUnknownCopies = true;
+      else {
+        trace.hasUnknownCopies = true;
+        this.#options.observed('writeFailed');
+      }
     }
   }
 

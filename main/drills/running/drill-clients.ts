@@ -265,7 +265,7 @@ export class DrillClients {
     }
     const copiers = [...this.copiers].map(([name, copier]) => {
       const { from, mode } = copier.plan;
-      return [name, { ...copier.sample(nowMs), ...this.#readings.sample(copier, from, view, mode) }] as const;
+      return [name, { ...copier.sample(), ...this.#readings.sample(copier, from, view, mode) }] as const;
     });
     const groups = [...this.groups].map(
       ([name, group]) =>

@@ -7,6 +7,7 @@ import { findShorterPause, formatShorterPauseKey } from '../../results/timeline/
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import type { PacedProducer } from '../clients/paced-producer.ts';
 import { lengthOf } from '../clients/pause-meter.ts';
+import type { StatedCause } from './cause-sentence.ts';
 import type { Findings } from './findings.ts';
 import { burstMeasures, divideHarm, isDivided, type HarmShare } from './harm-bursts.ts';
 import {
@@ -84,7 +85,7 @@ function listGroupEntries(
 }
 
 export function blameOperatorChanges(
-  causes: Readonly<Record<string, string>>,
+  causes: ReadonlyMap<string, readonly StatedCause[]>,
   suspects: Readonly<Record<string, SuspectedFailures>>,
   pausesAfterStartUp: readonly ClientOutage[],
   findings: Findings,
@@ -100,8 +101,9 @@ export function blameOperatorChanges(
   for (const [key, cause] of entries) {
     if (cause === null || findings.measures[key] === 0) continue;
     const isCount = burstMeasures.some((measure) => key.startsWith(`${measure}.`));
-    const isNamed =
-      cause !== 'inDoubt' && cause.role !== 'part' && (isCount || (causes[key] ?? '').includes(cause.mechanism ?? ''));
+    const isStated = ({ mechanism }: BlamedChange): boolean =>
+      mechanism === undefined || (causes.get(key) ?? []).some((each) => each.mechanism === mechanism);
+    const isNamed = cause !== 'inDoubt' && cause.role !== 'part' && (isCount || isStated(cause));
     if (isNamed) blamedChanges[key] = { atMs: cause.atMs, clause: cause.clause };
     if (!isNamed || cause.role !== 'withFailure') narrowed[key] = { atMs: [], blame: 'one' };
   }

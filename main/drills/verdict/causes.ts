@@ -5,12 +5,10 @@ import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import type { PacedProducer } from '../clients/paced-producer.ts';
 import { capitalize, formatCount, plural } from '../../core/text/format.ts';
 import { findShorterPause, formatShorterPauseKey } from '../../results/timeline/client-gaps.ts';
-import type { DrillAction } from '../planning/drill-plan.ts';
 import { explainCoordinatorWait, explainCopierPause } from './coordinator-causes.ts';
 import { explainOfflineTime, explainSessionWait, findLongestGap, listInjectedErrors } from './pause-causes.ts';
 import { describeOutOfRange, explainLag, explainReadDelay, explainReadStall } from './read-pause-causes.ts';
 import { explainWritePause } from './write-pause-causes.ts';
-import type { CopierWorkload } from '../clients/copier-load.ts';
 import type { DrillCauses } from '../../contract/drill-causes.ts';
 import type { EpisodeFailure } from '../../contract/episode-views.ts';
 import type { ClientOutage } from '../../contract/drill-views.ts';
@@ -18,7 +16,7 @@ import { formatMeasureKey } from '../../contract/measures.ts';
 import { explainOtherPartitions } from './other-partitions.ts';
 import type { Findings } from './findings.ts';
 import { listSuspectsByHarm } from './harm-suspects.ts';
-import { separateStartUp } from './start-up.ts';
+import { listActingSteps, separateStartUp } from './start-up.ts';
 import { listObservations } from './observations.ts';
 import { explainRepeats } from './repeat-causes.ts';
 import { explainAbandoned } from './deployment-causes.ts';
@@ -29,7 +27,9 @@ import { listDefaultHarms } from './default-minimum-isr.ts';
 import { describeShares, divideHarm, type BurstMeasure } from './harm-bursts.ts';
 import { listOperatorChanges } from './performed-changes.ts';
 import { explainFailures } from './failed-records.ts';
-import type { CauseSentence } from './cause-sentence.ts';
+import { listStated, namingStep, type CauseSentence, type StatedCause } from './cause-sentence.ts';
+import { explainCopies } from './copier-causes.ts';
+import { cite, type RunEventKind } from './run-events.ts';
 
 /** The sentences about each measure. */
 type Explanations = Readonly<Record<string, readonly CauseSentence[]>>;
@@ -40,21 +40,18 @@ const normalMeasures = ['maxLag', 'readDelayMs'];
 /** Returns the causes by measure and client, such as `lost.checkout`. */
 export function explainHarms(findings: Findings): DrillCauses {
   const { clients, measures, episodes } = findings;
-  const causes: Record<string, string> = {};
-  const failuresInCauses: Record<string, EpisodeFailure['kind']> = {};
+  const stated = new Map<string, readonly StatedCause[]>();
   const unexplainedHarms: string[] = [];
   const explain = (key: string, sentences: readonly CauseSentence[]): void => {
-    const stated = withStarvation(key, sentences, findings).filter((each) => each !== false);
-    const text = stated.map((each) => (typeof each === 'string' ? each : each.text)).join(' ');
-    if (text !== '') causes[key] = text;
-    for (const each of stated) if (typeof each !== 'string') failuresInCauses[key] = each.names;
+    const own = listStated(withStarvation(key, sentences, findings));
+    if (own.length > 0) stated.set(key, own);
   };
   const add = (suffix: string, explanations: Explanations): void => {
     for (const [measure, sentences] of Object.entries(explanations)) {
       const key = measure + suffix;
       if ((measures[key] ?? 0) <= 0) continue;
       explain(key, sentences);
-      if (causes[key] === undefined && !normalMeasures.includes(measure)) unexplainedHarms.push(key);
+      if (!stated.has(key) && !normalMeasures.includes(measure)) unexplainedHarms.push(key);
     }
   };
   for (const [name, producer] of clients.producers) add(`.${name}`, explainProducer(producer, findings));
@@ -68,7 +65,8 @@ export function explainHarms(findings: Findings): DrillCauses {
     const pause = pausesAfterStartUp.find(({ client }) => client === name);
     if (pause !== undefined) explain(formatShorterPauseKey(name, 'reads'), explainReadStall(group, findings, pause));
   }
-  for (const [name, copier] of clients.copiers) add(`.${name}`, explainCopier(copier, findings));
+  for (const [name, copier] of clients.copiers)
+    add(`.${name}`, { copiesUnavailableMs: explainCopierPause(copier, findings), ...explainCopies(copier, findings) });
   add('', { offlineMs: [explainOfflineTime(episodes) || explainSessionWait(findings)] });
   const observations = listObservations(findings);
   const elsewhere = listCausesOnOtherPartitions(findings);
@@ -76,10 +74,9 @@ export function explainHarms(findings: Findings): DrillCauses {
   const operatorChanges = listOperatorChanges(findings);
   const defaultHarms = listDefaultHarms(findings);
   return {
-    causes,
+    ...joinSentences(stated, findings),
     ...(elsewhere.length > 0 && { causesOnOtherPartitions: Object.fromEntries(elsewhere) }),
-    failuresInCauses,
-    ...blameOperatorChanges(causes, suspects, pausesAfterStartUp, findings),
+    ...blameOperatorChanges(stated, suspects, pausesAfterStartUp, findings),
     ...(operatorChanges.length > 0 && { operatorChanges }),
     ...(defaultHarms.length > 0 && { defaultHarms }),
     ...(unexplainedHarms.length > 0 && { unexplainedHarms }),
@@ -87,6 +84,25 @@ export function explainHarms(findings: Findings): DrillCauses {
     ...(pausesAfterStartUp.length > 0 && { pausesAfterStartUp }),
     ...(observations.length > 0 && { observations }),
   };
+}
+
+function joinSentences(
+  stated: ReadonlyMap<string, readonly StatedCause[]>,
+  findings: Findings,
+): Pick<DrillCauses, 'causes' | 'failuresInCauses' | 'causesWithoutStep'> {
+  const causes: Record<string, string> = {};
+  const failuresInCauses: Record<string, EpisodeFailure['kind']> = {};
+  const causesWithoutStep: string[] = [];
+  // A drill whose steps only wait or change the load has no step to name.
+  const hasSteps = listActingSteps(findings).some(
+    ({ kind, disruptsClient }) => kind === 'fault' || disruptsClient === true,
+  );
+  for (const [key, sentences] of stated) {
+    causes[key] = sentences.map(({ text }) => text).join(' ');
+    for (const { names } of sentences) if (names !== undefined && names !== 'step') failuresInCauses[key] = names;
+    if (hasSteps && sentences.every(({ names }) => names === undefined)) causesWithoutStep.push(key);
+  }
+  return { causes, failuresInCauses, ...(causesWithoutStep.length > 0 && { causesWithoutStep }) };
 }
 
 function listCausesOnOtherPartitions(findings: Findings): (readonly [key: string, text: string])[] {
@@ -103,8 +119,9 @@ function listCausesOnOtherPartitions(findings: Findings): (readonly [key: string
 }
 
 function explainProducer(producer: PacedProducer, findings: Findings): Explanations {
-  const { settings } = producer.plan;
-  const divide = (measure: BurstMeasure) => describeShares(divideHarm(measure, producer, findings), findings);
+  const { settings, topic } = producer.plan;
+  const divide = (measure: BurstMeasure) =>
+    namingStep(describeShares(divideHarm(measure, producer, findings), findings));
   return {
     lost: [divide('lost'), ...explainLoss(producer, findings)],
     failed: [divide('failed'), ...explainFailures(producer, findings)],
@@ -113,7 +130,7 @@ function explainProducer(producer: PacedProducer, findings: Findings): Explanati
       'The leader had stored the batch, but no acknowledgement reached the producer in time.',
     ],
     abandoned: explainAbandoned(producer, findings),
-    deleted: ['The topic was deleted and created again.'],
+    deleted: [cite('The topic was deleted and created again.', { subject: topic, kinds: ['recreateTopic'] }, findings)],
     unsent: ['Its buffer.memory was full, which blocks an application in send().'],
     duplicated: [
       divide('duplicated'),
@@ -126,45 +143,11 @@ function explainProducer(producer: PacedProducer, findings: Findings): Explanati
   };
 }
 
-function explainCopier(copier: CopierWorkload, findings: Findings): Explanations {
-  const { name, mode } = copier.plan;
-  const steps = findings.plan.steps.flatMap(({ action }) =>
-    'copier' in action && action.copier === name ? action.kind : [],
-  );
-  const hadZombie = steps.join().includes('freezeCopier,startCopier,thawCopier') && mode !== 'exactly-once';
-  const wasInterrupted = steps.includes('crashCopier') || steps.includes('freezeCopier');
-  const zombie =
-    hadZombie && 'A frozen process resumed beside its replacement, and only transactions would have fenced it.';
-  return {
-    copiesUnavailableMs: explainCopierPause(copier, findings),
-    copiesLost: [
-      mode === 'at-most-once' &&
-        'It commits its offsets before it writes the copies, so a crash in between skips records.',
-    ],
-    copiesDuplicated: [
-      zombie ||
-        (mode === 'at-least-once' &&
-          'It writes the copies before it commits its offsets, so a crash in between repeats records.'),
-    ],
-    workedAgain: [
-      copier.fenced > 0 && !wasInterrupted
-        ? 'A process was fenced before it committed their offsets, and Kafka cannot undo work in other systems.'
-        : zombie ||
-          'It was interrupted before it committed their offsets, and Kafka cannot undo work in other systems.',
-    ],
-  };
-}
-
 function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explanations {
   const { name, topic, offsetReset, worksInBackground } = group.plan;
   const { plan, logs, prefix } = findings;
   const saw = (incident: ConsumerIncident) => group.observations.incidents.some(({ kind }) => kind === incident);
-  const hasStep = (kind: DrillAction['kind']) =>
-    plan.steps.some(
-      ({ action }) =>
-        action.kind === kind &&
-        ('group' in action ? action.group === name : 'topic' in action && action.topic === topic),
-    );
+  const after = (kind: RunEventKind, subject: string, text: string) => cite(text, { subject, kinds: [kind] }, findings);
   const splitsKeys = [...plan.producers, ...plan.steps.map(({ action }) => action)].some(
     (each) => 'keys' in each && typeof each.keys === 'object' && (each.keys.suffixes ?? 1) > 1,
   );
@@ -172,12 +155,15 @@ function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explana
     (each) => each.topic === topic && (findings.measures[`reordered.${each.name}`] ?? 0) > 0,
   );
   const isResetInjected = listInjectedErrors(findings, 'OFFSET_OUT_OF_RANGE').length > 0;
-  const partition = hasStep('recreateTopic') ? 'the recreated topic' : 'their partition';
+  const describeLateStart = (partitions: string): string =>
+    `It had no committed offset for ${partitions}, and auto.offset.reset=latest starts at the end.`;
   const skipped = findings.measures[`skipped.${name}`] ?? 0;
   const skippedAtStart = Math.min(skipped, group.observations.skippedAtStart);
   const laterSkips = [
     saw('startedAtEnd') &&
-      `It had no committed offset for ${hasStep('addPartitions') ? 'the new partitions' : partition}, and auto.offset.reset=latest starts at the end.`,
+      (after('addPartitions', topic, describeLateStart('the new partitions')) ||
+        after('recreateTopic', topic, describeLateStart('the recreated topic')) ||
+        describeLateStart('their partition')),
     logs.some((log) => log.topic === prefix + topic && log.logStartOffset > 0) &&
       saw('outOfRange') &&
       // A reset to the start of the log skips only deleted records, even after an injected error.
@@ -185,12 +171,14 @@ function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explana
       'Retention deleted records before the group had read them.',
     saw('outOfRange') && offsetReset === 'latest' && `${capitalize(describeOutOfRange(group, findings))}.`,
     saw('truncated') &&
-      hasStep('recreateTopic') &&
-      'It took the recreated topic for a truncated log, and continued at its end.',
+      after('recreateTopic', topic, 'It took the recreated topic for a truncated log, and continued at its end.'),
     worksInBackground &&
-      hasStep('crashMember') &&
-      'A consumer crashed after auto-commit had committed records that were still waiting for its worker thread.',
-    hasStep('resetOffsets') && 'Its committed offsets were reset.',
+      after(
+        'memberCrash',
+        name,
+        'A consumer crashed after auto-commit had committed records that were still waiting for its worker thread.',
+      ),
+    after('resetOffsets', name, 'Its committed offsets were reset.'),
   ];
   const startUpSkips =
     skippedAtStart > 0 &&
@@ -208,7 +196,7 @@ function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explana
     ],
     deliveredAgain: explainRepeats(group, findings),
     overtaken: [
-      hasStep('addPartitions') && 'The new partition count moved keys to other partitions.',
+      after('addPartitions', topic, 'The new partition count moved keys to other partitions.'),
       hasReorderingProducer && 'A producer wrote records out of order.',
       splitsKeys &&
         'The producer added suffixes to its keys, which spread the records of one key over several partitions.',

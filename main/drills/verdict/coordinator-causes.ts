@@ -7,20 +7,22 @@ import { coordinatorPartition } from '../../core/partitions/partitioning.ts';
 import { pauseMsMin } from '../../core/clients/pauses.ts';
 import type { CopierWorkload } from '../clients/copier-load.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
-import { lengthOf, listTimesWithin } from '../clients/pause-meter.ts';
+import { lengthOf } from '../clients/pause-meter.ts';
 import type { CauseSentence } from './cause-sentence.ts';
 import { explainOfflineFollower } from './failed-directories.ts';
+import { explainDowntime } from './copier-causes.ts';
 import type { Findings } from './findings.ts';
-import { findPartitionsAt, formatPartitionName, lacksReplicas, listStates } from './partition-states.ts';
+import { findPartitionsAt, formatPartitionName, lacksReplicas } from './partition-states.ts';
 import {
   explainOfflinePartition,
   findLongestGap,
+  findStatedPart,
   lacksQuorum,
   explainQuorumLoss,
   orActiveFaults,
-  toMonotonic,
   type Pause,
 } from './pause-causes.ts';
+import { hasOccurred } from './run-events.ts';
 
 export function explainCoordinatorWait(
   { plan, observations }: ConsumerGroupWorkload,
@@ -35,16 +37,12 @@ export function explainCoordinatorWait(
   return orActiveFaults([explainCoordinator(offsetsTopic, client, pause, findings)], pause, findings);
 }
 
-function describeDowntime(copier: string, { plan }: Findings): string {
-  const kinds = plan.steps.flatMap(({ action }) => ('copier' in action && action.copier === copier ? action.kind : []));
-  const states = [kinds.includes('crashCopier') && 'had crashed', kinds.includes('freezeCopier') && 'was frozen'];
-  return states.filter((each) => each !== false).join(' or ') || 'was down';
-}
-
-export function explainCopierPause({ plan, downAtMs }: CopierWorkload, findings: Findings): CauseSentence[] {
+export function explainCopierPause(copier: CopierWorkload, findings: Findings): CauseSentence[] {
+  const { plan } = copier;
   const gap = findLongestGap(findings, plan.name, 'results');
   if (gap === undefined) return [];
-  const wasDown = listTimesWithin(downAtMs, toMonotonic(gap, findings)).length > 0;
+  const downtime = explainDowntime(copier, findStatedPart(gap, findings), findings);
+  const wasDown = downtime.some((each) => each !== false);
   // A copier serves its partitions in turn, so any partition of its input or output can hold up the others.
   const partitions = [plan.from, plan.to].flatMap((topic) => [
     ...findPartitionsAt(findings.prefix + topic, (gap.fromMs + gap.toMs) / 2, findings).values(),
@@ -63,7 +61,7 @@ export function explainCopierPause({ plan, downAtMs }: CopierWorkload, findings:
   const ofOutput = partitions.find((each) => each.topic === findings.prefix + plan.to && lacksReplicas(each));
   return orActiveFaults(
     [
-      wasDown && `Its process ${describeDowntime(plan.name, findings)}.`,
+      ...downtime,
       ...ofCoordinators,
       ofOutput !== undefined &&
         `Partition ${ofOutput.topic}-${ofOutput.partition} had fewer in-sync replicas than min.insync.replicas requires.`,
@@ -114,8 +112,7 @@ function explainCoordinator(
     if (client.requestTimeoutMs === undefined || lengthOf(pause) < client.requestTimeoutMs) return `${move}.`;
     return `${move}, and a silent broker holds a request for its request.timeout.ms of ${formatPeriod(client.requestTimeoutMs)}.`;
   }
-  // The follower may have returned to the ISR by the end of the pause.
-  const states = listStates(formatPartitionName(during), { ...pause, toMs: pause.toMs + pauseMsMin }, findings);
-  const hasShrunk = states.some(({ state }) => state.inSyncReplicas.length < before.inSyncReplicas.length);
+  const period = { fromMs: pause.fromMs - pauseMsMin, toMs: pause.toMs + pauseMsMin };
+  const hasShrunk = hasOccurred({ subject: formatPartitionName(during), kinds: ['isrRemoval'], ...period }, findings);
   return hasShrunk && !lacksQuorum(findings.episodes, pause) && `${subject} waited until a follower left the ISR.`;
 }

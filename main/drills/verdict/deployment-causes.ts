@@ -4,7 +4,7 @@ import type { ClientOutage } from '../../contract/drill-views.ts';
 import { formatCount, formatPeriod, plural } from '../../core/text/format.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import type { PacedProducer } from '../clients/paced-producer.ts';
-import type { CauseSentence } from './cause-sentence.ts';
+import { namingStep, type CauseSentence } from './cause-sentence.ts';
 import type { Findings } from './findings.ts';
 import { buildOffsetsByRecord } from './ledger.ts';
 
@@ -19,7 +19,9 @@ export function explainAbandoned({ plan, sentRecords }: PacedProducer, { logs }:
   const buffered = abandoned.length - sent.length;
   const inLog = logs.length === 0 ? '' : `, and the log has ${stored === 0 ? 'none' : formatCount(stored)} of them`;
   return [
-    'It was killed without flush() or close(), so the application got neither an acknowledgement nor an error.',
+    namingStep(
+      'It was killed without flush() or close(), so the application got neither an acknowledgement nor an error.',
+    ),
     buffered > 0 &&
       `${formatSubject(buffered)} still in its buffer and never sent (linger.ms=${plan.settings.lingerMs}).`,
     sent.length > 0 && `${formatSubject(sent.length)} sent but not acknowledged${inLog}.`,
@@ -41,7 +43,7 @@ export function explainStaticAbsence(
   if (absence === undefined || sessionMs === undefined) return null;
   const rule = `The group keeps the partitions of a static member for its session timeout of ${formatPeriod(sessionMs)}.`;
   return [
-    `The static member ${absence.member} was down.`,
+    namingStep(`The static member ${absence.member} was down.`),
     rule,
     absence.hasReturned && 'It returned in time, and got them back without a rebalance.',
   ];

@@ -8,7 +8,7 @@ import { groupBy } from '../../core/collections/group-by.ts';
 import { pauseMsMin } from '../../core/clients/pauses.ts';
 import { formatBrokers } from '../../results/episodes/episode-words.ts';
 import type { Findings } from './findings.ts';
-import type { CauseSentence } from './cause-sentence.ts';
+import { namingStep, type CauseSentence } from './cause-sentence.ts';
 
 type Acks = PacedProducer['plan']['settings']['acks'];
 
@@ -34,7 +34,8 @@ export function explainLoss({ plan }: PacedProducer, findings: Findings): CauseS
     const cause = describeTraces(part, acks);
     if (cause === null) return false;
     const text = parts.length === 1 ? `${capitalize(cause)}.` : `For ${formatCount(part.length)} of them, ${cause}.`;
-    return part.some(({ powerless }) => powerless.length > 0) ? { text, names: 'powerLost' } : text;
+    if (part.some(({ powerless }) => powerless.length > 0)) return { text, names: 'powerLost' };
+    return part.some(({ wiped }) => wiped.length > 0) ? namingStep(text) : text;
   });
   const aloneCount = acks === 'all' ? traces.filter(({ wasAlone }) => wasAlone).length : 0;
   const share = aloneCount === lost.length ? 'the records' : `at least ${formatCount(aloneCount)} of the records`;

@@ -13,6 +13,7 @@ import {
   describePendingChanges,
   describeUncheckedRetention,
 } from './cluster-observations.ts';
+import { describeFencing } from './copier-causes.ts';
 import { describeMemberRestarts } from './deployment-causes.ts';
 import { describeFailedDirectories } from './failed-directories.ts';
 import type { Findings } from './findings.ts';
@@ -45,19 +46,6 @@ export function listObservations(findings: Findings): readonly string[] {
     comparePauses('group', [...groups.keys()], findings),
   ];
   return [...new Set(sentences.filter((each) => each !== false))];
-}
-
-function describeFencing({ plan, fenced }: CopierWorkload, { events, prefix }: Findings): string | false {
-  if (fenced === 0) return false;
-  const own = events.flatMap(({ entry }) =>
-    'transactionalId' in entry && entry.transactionalId === prefix + plan.name ? entry : [],
-  );
-  const reasons = [
-    own.some(({ kind }) => kind === 'transaction.fenced') && 'another one started with the same transactional id',
-    own.some((entry) => 'by' in entry && entry.by === 'timeout') && 'a transaction timed out',
-  ].filter((each) => each !== false);
-  const subject = `${fenced === 1 ? 'A process' : `${fenced} processes`} of copier “${plan.name}”`;
-  return `${subject} ${fenced === 1 ? 'was' : 'were'} fenced${reasons.length === 0 ? '' : ` after ${formatList(reasons)}`}.`;
 }
 
 function describeAborts({ plan }: CopierWorkload, { events, prefix }: Findings): string | false {

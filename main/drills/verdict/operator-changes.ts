@@ -2,12 +2,13 @@
 // with a failure, it is no evidence that the step came first. What it changed must also have been at work during the harm.
 
 import type { ClientOutage, OperatorChange } from '../../contract/drill-causes.ts';
-import type { Period } from '../../contract/episode-views.ts';
+import type { EpisodeFailure, Period } from '../../contract/episode-views.ts';
 import type { PartitionView } from '../../contract/views.ts';
 import { announcedPauseMsMin, pauseMsMin } from '../../core/clients/pauses.ts';
 import { subtractPeriods } from '../../results/episodes/periods.ts';
 import { lengthOf, type FinishedPeriod } from '../clients/pause-meter.ts';
 import type { DrillAction } from '../planning/drill-plan.ts';
+import type { Mechanism } from './cause-sentence.ts';
 import type { Findings } from './findings.ts';
 import { findPartitionsAt, lacksReplicas, listStaleAddresses, listStates } from './partition-states.ts';
 import {
@@ -17,10 +18,7 @@ import {
   isMainPart,
   lacksQuorum,
   listThrottles,
-  rejectionText,
-  shortageText,
   sumWithin,
-  throttleText,
   wholePauseShareMin,
 } from './pause-causes.ts';
 import { findRefusingConfigs, isRefusal } from './refusals.ts';
@@ -32,6 +30,7 @@ import {
   type PerformedChange,
 } from './performed-changes.ts';
 import { isDown, isSilence, listPartitionSuspects, listStrongFailures } from './suspected-failures.ts';
+import { findThrottledWait } from './throttled-moves.ts';
 
 /** One stretch of harm on one partition, such as a pause or a burst of failed records. */
 export type HarmPeriod = ClientOutage & {
@@ -42,8 +41,8 @@ export type HarmPeriod = ClientOutage & {
 /** A step can have done harm by itself, or only together with a failure. It can also explain only a part of the harm. */
 export type BlamedChange = OperatorChange & {
   readonly role: 'alone' | 'withFailure' | 'part';
-  /** The words for the way in which the step did harm. A pause names the step only if its stated cause has them. */
-  readonly mechanism?: string | undefined;
+  /** The way in which the step did harm. A pause names the step only if its stated cause has this mechanism. */
+  readonly mechanism?: Mechanism | undefined;
 };
 
 type ActionOf<Kind> = Extract<DrillAction, { kind: Kind }>;
@@ -106,7 +105,7 @@ function blameShortage(
     );
   if (short.length === 0) return null;
   if (sumWithin(short, harm) >= lengthOf(harm) * wholePauseShareMin)
-    return { ...change, role: 'withFailure', mechanism: shortageText };
+    return { ...change, role: 'withFailure', mechanism: 'tooFewReplicas' };
   return sumWithin(short, harm) >= pauseMsMin ? { ...change, role: 'part' } : null;
 }
 
@@ -121,7 +120,7 @@ function blameConfig(
   if (error !== undefined) {
     const first = findings.clients.producers.get(harm.client)?.sentRecords.find((record) => record.error === error);
     return (first?.endMs ?? 0) - findings.originMs >= change.atMs
-      ? { ...change, role: 'alone', mechanism: rejectionText }
+      ? { ...change, role: 'alone', mechanism: 'rejection' }
       : null;
   }
   return minimumSetting in set ? blameMinimum(change, harm, findings) : null;
@@ -148,11 +147,14 @@ function blameQuota(
   const throttledMs = sumWithin(own, harm);
   if (throttledMs === 0 || action.bytesPerSecond === null) return null;
   const isAlone = throttledMs >= lengthOf(harm) * wholePauseShareMin && !hasFailure(harm, findings);
-  return { ...change, role: isAlone ? 'alone' : 'part', mechanism: throttleText };
+  return { ...change, role: isAlone ? 'alone' : 'part', mechanism: 'quota' };
 }
 
-function hasFailure(harm: HarmPeriod, findings: Findings): boolean {
-  const suspects = listPartitionSuspects(harm.partition, harm, true, findings);
+function hasFailure(
+  harm: HarmPeriod,
+  findings: Findings,
+  suspects = listPartitionSuspects(harm.partition, harm, true, findings),
+): boolean {
   return suspects.some(({ atMs, repairedAtMs }) => isMainPart([{ fromMs: atMs, toMs: repairedAtMs }], harm));
 }
 
@@ -187,6 +189,14 @@ function blameFewerReplicas(change: PerformedChange, harm: HarmPeriod, findings:
   return blameShortage(change, harm, wouldSuffice, findings);
 }
 
+function blameThrottle(change: PerformedChange, harm: HarmPeriod, findings: Findings): BlamedChange | null {
+  const wait = findThrottledWait(harm, findings);
+  if (wait?.change.atMs !== change.atMs || harm.errors?.some(isRefusal) === true) return null;
+  if (wait.waitedMs >= lengthOf(harm) * wholePauseShareMin)
+    return { ...change, role: 'alone', mechanism: 'throttledMove' };
+  return null;
+}
+
 function isNewPartition({ atMs }: PerformedChange, topic: string, harm: HarmPeriod, findings: Findings): boolean {
   const name = findings.prefix + topic;
   const firstAdded = findPartitionsAt(name, atMs - 1, findings).size;
@@ -205,8 +215,8 @@ function blame(change: PerformedChange, harm: HarmPeriod, findings: Findings): B
   const { action, atMs, endMs } = change;
   const { prefix } = findings;
   // A failure of one of the partition's brokers at that time could explain the harm as well.
-  const holds = (condition: boolean): BlamedChange | null =>
-    condition ? { ...change, role: hasFailure(harm, findings) ? 'part' : 'alone' } : null;
+  const holds = (condition: boolean, suspects?: readonly EpisodeFailure[]): BlamedChange | null =>
+    condition ? { ...change, role: hasFailure(harm, findings, suspects) ? 'part' : 'alone' } : null;
   switch (action.kind) {
     case 'elect':
       return holds(
@@ -217,17 +227,20 @@ function blame(change: PerformedChange, harm: HarmPeriod, findings: Findings): B
       if (!listMovedPartitions(action, findings).includes(harm.partition)) return null;
       return (
         holds(beganWithHandover(harm, findMovePeriod(change, harm.partition, findings), findings)) ??
-        blameFewerReplicas(change, harm, findings)
+        blameFewerReplicas(change, harm, findings) ??
+        blameThrottle(change, harm, findings)
       );
     case 'config':
       return blameConfig(change, action, harm, findings);
     case 'quota':
       return blameQuota(change, action, harm, findings);
     case 'addPartitions':
+      // A client can request its metadata from any broker, so any failure can hide the new partitions from it.
       return holds(
         isNewPartition(change, action.topic, harm, findings) &&
           isFirstUse(harm, findings) &&
           !hasOldPartitionPaused(change, action.topic, harm, findings),
+        listStrongFailures(findings),
       );
     default:
       return null;

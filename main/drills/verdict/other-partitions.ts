@@ -4,7 +4,7 @@ import type { ClientOutage } from '../../contract/drill-views.ts';
 import { formatList, plural } from '../../core/text/format.ts';
 import { groupBy } from '../../core/collections/group-by.ts';
 import { coversMostOf } from '../../results/timeline/client-gaps.ts';
-import type { CauseSentence } from './cause-sentence.ts';
+import { listStated, type CauseSentence } from './cause-sentence.ts';
 
 const comparedPartitionsMax = 24;
 const namedPartitionsMax = 3;
@@ -31,8 +31,7 @@ export function explainOtherPartitions(
     .filter((gap) => coversMostOf(gap, main))
     .slice(0, comparedPartitionsMax);
   if (others.length === 0) return '';
-  const listSentences = (gap: ClientOutage): string[] =>
-    explain(gap).flatMap((each) => (each === false ? [] : typeof each === 'string' ? each : each.text));
+  const listSentences = (gap: ClientOutage): string[] => listStated(explain(gap)).map(({ text }) => text);
   const known = listSentences(main).map((sentence) => toPattern(sentence, main));
   const differences = others.flatMap((gap) => {
     const all = listSentences(gap);

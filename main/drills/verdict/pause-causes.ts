@@ -18,9 +18,10 @@ import { joinCauses, listCauses } from '../../results/episodes/failure-causes.ts
 import { clipPeriods, durationOf, endOf, largestOf, subtractPeriods } from '../../results/episodes/periods.ts';
 import { findMainGap } from '../../results/timeline/client-gaps.ts';
 import { lengthOf } from '../clients/pause-meter.ts';
-import type { CauseSentence } from './cause-sentence.ts';
+import { namingStep, type CauseSentence } from './cause-sentence.ts';
 import type { Findings } from './findings.ts';
 import { findPartitionsAt, lacksReplicas, listStaleAddresses, listStates } from './partition-states.ts';
+import { listCitedEvents } from './run-events.ts';
 import { isDown, limitsBandwidth, listStrongFailures } from './suspected-failures.ts';
 
 export type Pause = Pick<ClientOutage, 'fromMs' | 'toMs'>;
@@ -67,8 +68,6 @@ function explainMainPart(clause: string, periods: readonly Period[], gap: Pause)
 }
 
 export const shortageText = 'had fewer in-sync replicas than min.insync.replicas requires';
-export const throttleText = 'brokers throttled it, because it exceeded its quota';
-export const rejectionText = 'The broker rejected its records.';
 
 /** Divides the part of a pause in which the partition had a working leader by the state of its ISR. */
 export function measureReplication(gap: ClientOutage, findings: Findings): { shortageMs: number; followerMs: number } {
@@ -78,14 +77,9 @@ export function measureReplication(gap: ClientOutage, findings: Findings): { sho
   const states = listStates(gap.partition, gap, findings).flatMap((period) => subtractPeriods(period, elsewhere));
   const shortages = states.filter(({ state }) => lacksReplicas(state));
   // The leader was waiting for a follower only for as long as the ISR still had one that it later removed.
-  const removals = findings.events.flatMap(({ entry, monotonicMs }) => {
-    const isOwn = entry.kind === 'partition.isrShrunk' && `${entry.topic}-${entry.partition}` === gap.partition;
-    const atMs = monotonicMs - findings.originMs;
-    return isOwn && atMs >= gap.fromMs + pauseMsMin && atMs <= gap.toMs + pauseMsMin
-      ? { atMs, removed: entry.changed }
-      : [];
-  });
-  const { atMs: lastRemovalMs = gap.fromMs, removed = [] } = removals.at(-1) ?? {};
+  const period = { fromMs: gap.fromMs + pauseMsMin, toMs: gap.toMs + pauseMsMin };
+  const removals = listCitedEvents({ subject: gap.partition, kinds: ['isrRemoval'], ...period }, findings);
+  const { atMs: lastRemovalMs = gap.fromMs, brokerIds: removed = [] } = removals.at(-1) ?? {};
   const removalMs = Math.min(gap.toMs, lastRemovalMs);
   const earlierOutages = clipPeriods(outages, { fromMs: gap.fromMs, toMs: removalMs });
   const untilRemoval = { fromMs: largestOf(earlierOutages.map(endOf)) ?? gap.fromMs, toMs: removalMs };
@@ -158,7 +152,11 @@ export function orActiveFaults(
   if (downIds.length > 0 && faults.every(({ fault }) => fault.kind === 'bandwidth')) {
     const limited = active.filter(limitsBandwidth).flatMap(({ brokerId }) => brokerId ?? []);
     const survivors = nameNodes(limited.filter((id) => !downIds.includes(id)));
-    return [`${capitalize(survivors)} had limited bandwidth, and also carried the traffic of ${nameNodes(downIds)}.`];
+    return [
+      namingStep(
+        `${capitalize(survivors)} had limited bandwidth, and also carried the traffic of ${nameNodes(downIds)}.`,
+      ),
+    ];
   }
   return [{ text: `${capitalize(joinCauses(listCauses(faults, nameNodes)))} at the time.`, names: 'fault' }];
 }
@@ -204,7 +202,7 @@ function explainElection(gap: ClientOutage, findings: Findings): string | false 
     : `The leadership of ${gap.partition} moved to broker ${leader}.`;
 }
 
-export function explainOfflinePartition(gap: ClientOutage, findings: Findings): string | false {
+export function explainOfflinePartition(gap: ClientOutage, findings: Findings): CauseSentence {
   const { episodes, recreations = [], originMs } = findings;
   const isRecreated = recreations.some(
     ({ topic, atMs }) =>
@@ -212,7 +210,7 @@ export function explainOfflinePartition(gap: ClientOutage, findings: Findings): 
       atMs - originMs >= gap.fromMs - pauseMsMin &&
       atMs - originMs <= gap.toMs,
   );
-  if (isRecreated) return 'The topic was deleted and created again.';
+  if (isRecreated) return namingStep('The topic was deleted and created again.');
   const outages = episodes.flatMap((each) => each.outages).filter(({ partition }) => partition === gap.partition);
   const wait = outages.flatMap(({ waits }) => waits).find((each) => isMainPart([each], gap));
   if (wait?.reason === 'noQuorum' && findStateAt(gap, gap.fromMs, findings)?.replicas.length === 1)

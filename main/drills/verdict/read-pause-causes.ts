@@ -8,7 +8,7 @@ import { largestOf, mergePeriods, subtractPeriods } from '../../results/episodes
 import { formatMeasureValue } from '../../results/words/measure-words.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import { lengthOf } from '../clients/pause-meter.ts';
-import type { CauseSentence } from './cause-sentence.ts';
+import { namingStep, withFacts, type CauseSentence } from './cause-sentence.ts';
 import { explainStaticAbsence } from './deployment-causes.ts';
 import type { Findings } from './findings.ts';
 import { findPartitionsAt, formatPartitionName, lacksReplicas, listStates } from './partition-states.ts';
@@ -52,9 +52,11 @@ const describeHiddenRecords = (partition: string): string =>
 /** Explains a pause in which acknowledged records stayed above the high watermark. */
 function explainHeldBackRecords(gap: ClientOutage, findings: Findings): CauseSentence[] {
   const { shortageMs } = measureReplication(gap, findings);
-  const shortage = describeHiddenRecords(gap.partition);
-  if (shortageMs >= lengthOf(gap) * wholePauseShareMin) return [explainPart(shortage, shortageMs, gap)];
-  return [explainPart(replicationClause, lengthOf(gap) - shortageMs, gap), explainPart(shortage, shortageMs, gap)];
+  const shortage = withFacts(explainPart(describeHiddenRecords(gap.partition), shortageMs, gap), {
+    mechanism: 'tooFewReplicas',
+  });
+  if (shortageMs >= lengthOf(gap) * wholePauseShareMin) return [shortage];
+  return [explainPart(replicationClause, lengthOf(gap) - shortageMs, gap), shortage];
 }
 
 const hadMembers = ({ client, fromMs, toMs }: ClientOutage, { samples, stepsEndMs = Infinity }: Findings): boolean =>
@@ -68,7 +70,7 @@ function wasInRebalance({ client, toMs }: ClientOutage, { clients }: Findings): 
   return assignments.some(({ atMs }) => Math.abs(atMs - toMs) < stallMsMin);
 }
 
-function explainMissingOwner(group: ConsumerGroupWorkload, gap: ClientOutage, findings: Findings): string | false {
+function explainMissingOwner(group: ConsumerGroupWorkload, gap: ClientOutage, findings: Findings): CauseSentence {
   const { plan, observations } = group;
   const period = toMonotonic(gap, findings);
   const partition = partitionIndexOf(gap);
@@ -84,9 +86,12 @@ function explainMissingOwner(group: ConsumerGroupWorkload, gap: ClientOutage, fi
   );
   const hasCrash = crashes.some(({ atMs }) => releases.some((release) => Math.abs(release.atMs - atMs) < pauseMsMin));
   if (hasCrash && sessionMs !== undefined)
-    return `A consumer crashed, and the group waits for its session timeout of ${formatPeriod(sessionMs)} before it reassigns the partitions.`;
+    return namingStep(
+      `A consumer crashed, and the group waits for its session timeout of ${formatPeriod(sessionMs)} before it reassigns the partitions.`,
+    );
   const isAdded = findings.plan.topics.some(({ name, partitions }) => name === plan.topic && partition >= partitions);
-  if (isAdded && releases.length === 0) return `The group had not yet taken on the new partition ${gap.partition}.`;
+  if (isAdded && releases.length === 0)
+    return namingStep(`The group had not yet taken on the new partition ${gap.partition}.`);
   const hasMembers = hadMembers(gap, findings);
   if (hasMembers && wasForming(gap, group, findings))
     return `The group was still forming, and no consumer was assigned ${gap.partition}.`;
@@ -157,7 +162,7 @@ export function explainReadStall(
         'With read_committed, it cannot read past an open transaction until that is committed, aborted or reaches its transaction.timeout.ms.',
       ...(isHeldBack ? explainHeldBackRecords(gap, findings) : []),
       oldLeader !== null && !hasFetchTimeout && `The consumer kept fetching from the old leader, broker ${oldLeader}.`,
-      reason === 'hung' && 'A consumer stopped processing, but kept its partitions.',
+      reason === 'hung' && namingStep('A consumer stopped processing, but kept its partitions.'),
       reason === 'unowned' && explainMissingOwner(group, gap, findings),
       explainPollTimeout(group, findStatedPart(gap, findings), findings),
       hasFetchTimeout &&

@@ -7,7 +7,7 @@ import { announcedPauseMsMin } from '../../core/clients/pauses.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import { ReadProgress } from '../clients/read-progress.ts';
 import type { HistoryEventOfType } from '../guarantees/history.ts';
-import type { CauseSentence } from './cause-sentence.ts';
+import { namingStep, type CauseSentence } from './cause-sentence.ts';
 import type { Findings } from './findings.ts';
 import { describeOutOfRange, describePollTimeout } from './read-pause-causes.ts';
 
@@ -127,7 +127,10 @@ export function explainRepeats(group: ConsumerGroupWorkload, findings: Findings)
     .sort(([, one], [, other]) => other.length - one.length)
     .map(([origin, { length }]) => {
       const clause = describeOrigin(origin, group, findings);
-      if (parts.length > 1) return `For ${formatCount(length)} of them, ${clause}.`;
-      return origin !== 'unknown' && `${capitalize(clause)}.`;
+      const text =
+        parts.length > 1
+          ? `For ${formatCount(length)} of them, ${clause}.`
+          : origin !== 'unknown' && `${capitalize(clause)}.`;
+      return origin === 'reset' ? namingStep(text) : text;
     });
 }

@@ -6,8 +6,8 @@ import { pauseMsMin, stallMsMin } from '../../core/clients/pauses.ts';
 import { subtractPeriods } from '../../results/episodes/periods.ts';
 import type { PacedProducer } from '../clients/paced-producer.ts';
 import { lengthOf } from '../clients/pause-meter.ts';
-import type { CauseSentence } from './cause-sentence.ts';
 import { explainOfflineFollower } from './failed-directories.ts';
+import { namingStep, withFacts, type CauseSentence } from './cause-sentence.ts';
 import type { Findings } from './findings.ts';
 import { lacksReplicas, listStaleAddresses, listStates } from './partition-states.ts';
 import {
@@ -22,9 +22,7 @@ import {
   listInjectedErrors,
   measureReplication,
   orActiveFaults,
-  rejectionText,
   shortageText,
-  throttleText,
   sumWithin,
   listThrottles,
   type Pause,
@@ -33,6 +31,9 @@ import {
 import { listPerformedChanges } from './performed-changes.ts';
 import { listRecordsEndedIn } from './refusals.ts';
 import { findOldLeader, limitsBandwidth, listPauseSuspects } from './suspected-failures.ts';
+import { explainThrottledMove } from './throttled-moves.ts';
+
+const ofShortage = { mechanism: 'tooFewReplicas' } as const;
 
 /** A wait is rounded, and is measured from slightly after its request's timer was set. */
 const timerErrorMs = 10;
@@ -79,14 +80,14 @@ function explainReplicationWait(
   const followerMs = lacksQuorum(findings.episodes, gap) ? 0 : Math.min(measured.followerMs, sumWithin(responses, gap));
   const wait = `with acks=all, the leader of ${gap.partition} waited until a follower left the ISR`;
   if (followerMs >= lengthOf(gap) / 6 && shortageMs >= pauseMsMin)
-    return [explainPart(`${wait}, and then ${shortageText}`, followerMs + shortageMs, gap)];
+    return [withFacts(explainPart(`${wait}, and then ${shortageText}`, followerMs + shortageMs, gap), ofShortage)];
   const shortage =
     refusedMs > 0
       ? `the leader refused writes while it ${shortageText}`
       : `the leader of ${gap.partition} ${shortageText}, so it could not acknowledge writes with acks=all`;
-  const shortageSentence = explainPart(shortage, shortageMs, gap);
+  const shortageSentence = withFacts(explainPart(shortage, shortageMs, gap), ofShortage);
   const isOnlyShortage = shortageMs >= lengthOf(gap) * wholePauseShareMin;
-  return [!isOnlyShortage && explainPart(wait, followerMs, gap), shortageSentence];
+  return [!isOnlyShortage && explainPart(wait, followerMs, gap), shortageSentence, explainThrottledMove(gap, findings)];
 }
 
 /** Returns a sentence if a pause below the minimum ISR ended because a step lowered that minimum. */
@@ -146,13 +147,21 @@ export function explainWritePause(
   const sentences = orActiveFaults(
     [
       isInjected &&
-        `An injected error made the leader refuse writes, although ${gap.partition} had enough in-sync replicas.`,
+        namingStep(
+          `An injected error made the leader refuse writes, although ${gap.partition} had enough in-sync replicas.`,
+        ),
       ...replication,
       offline,
-      offline === false && explainPart(`the ${throttleText}`, sumWithin(throttles, stated), stated),
       offline === false &&
-        listRecordsEndedIn(gap, findings).some(({ failureReason }) => failureReason === 'rejected') &&
-        rejectionText,
+        withFacts(
+          explainPart('the brokers throttled it, because it exceeded its quota', sumWithin(throttles, stated), stated),
+          { mechanism: 'quota' },
+        ),
+      offline === false &&
+        listRecordsEndedIn(gap, findings).some(({ failureReason }) => failureReason === 'rejected') && {
+          text: 'The broker rejected its records.',
+          mechanism: 'rejection',
+        },
       timedOut !== undefined &&
         !(offline === false && hasAwaitedReplicas) &&
         !lacksQuorum(findings.episodes, gap) &&
@@ -168,6 +177,6 @@ export function explainWritePause(
   return [
     ...sentences,
     hasAwaitedReplicas && describeLoweredMinimum(gap, findings),
-    competes && moved !== undefined && `A reassignment was copying the topic ${moved.topic}.`,
+    competes && moved !== undefined && namingStep(`A reassignment was copying the topic ${moved.topic}.`),
   ];
 }

@@ -19,6 +19,7 @@ import {
   coversMostOf,
   findShorterPause,
   findForShorterPause,
+  formatShorterPauseKey,
   listReportedGaps,
 } from './client-gaps.ts';
 import type { StatusColor } from './lane-types.ts';
@@ -49,6 +50,8 @@ export type Harm = {
   readonly cause: string | null;
   /** Whether a cause was sought and not found. */
   readonly isUnexplained?: boolean;
+  /** Whether `cause` leaves open which step led to the harm. */
+  readonly namesNoStep?: boolean;
   /** Whether it arose while the clients started, and is no effect of a step. */
   readonly isStartUp?: boolean;
   /** Whether it comes from a default of Highwater that Apache Kafka lacks. */
@@ -66,6 +69,7 @@ export type HarmEvidence = Pick<
       | 'episodes'
       | 'stepsEndMs'
       | 'unexplainedHarms'
+      | 'causesWithoutStep'
       | 'startUpHarms'
       | 'defaultHarms'
       | 'pausesAfterStartUp'
@@ -162,7 +166,9 @@ export function listStatedHarms(evidence: HarmEvidence): readonly Harm[] {
     const predicate = `was paused on ${formatPartitions(listLongestAffected(pauses))} for ${formatDuration(value)}`;
     const cause = findForShorterPause(evidence.causes, shorterPause) ?? null;
     const isUnexplained = cause === null && evidence.causes !== undefined;
-    const origin = { cause, isUnexplained, isStartUp: false, isFromDefault: false };
+    const key = formatShorterPauseKey(shorterPause.client, shorterPause.kind);
+    const namesNoStep = evidence.causesWithoutStep?.includes(key) === true;
+    const origin = { cause, isUnexplained, namesNoStep, isStartUp: false, isFromDefault: false };
     return [{ ...each, ...origin, kind: 'pause', tone: 'degraded', value, shorterPause, predicate }];
   });
   const harms = [...listHarms(evidence)];
@@ -221,6 +227,7 @@ function listMeasured(evidence: HarmEvidence, measure: HarmMeasure): Measured[] 
       value,
       cause: causes[name] ?? null,
       ...(unexplainedHarms.includes(name) && { isUnexplained: true }),
+      ...(evidence.causesWithoutStep?.includes(name) === true && { namesNoStep: true }),
       ...(startUpHarms.includes(name) && { isStartUp: true }),
       ...(defaultHarms.includes(name) && { isFromDefault: true }),
     };
@@ -271,7 +278,7 @@ function listOutages(evidence: HarmEvidence): Harm[] {
           sequel: isLongest ? others : '',
           hasSecondClause: true,
           cause,
-          ...(!isLongest && { isUnexplained: false, isStartUp: false, isFromDefault: false }),
+          ...(!isLongest && { isUnexplained: false, namesNoStep: true, isStartUp: false, isFromDefault: false }),
         });
       }
       if (lastedMs === undefined || hadLongerOutage.includes(each.name)) {

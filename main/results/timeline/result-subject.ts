@@ -66,6 +66,10 @@ export function chooseResultSubject(evidence: SubjectEvidence, options: SubjectO
   };
 }
 
+/** Returns the failure that led to any harm, as `chooseResultSubject` does for the one that leads. */
+export const findFailureBehind = (harm: Harm, evidence: SubjectEvidence): EpisodeFailure | null =>
+  findFailure(harm, findPause(harm, evidence, []), evidence) ?? null;
+
 const isTie = (one: Harm, other: Harm): boolean =>
   one.client !== other.client &&
   one.measure === other.measure &&

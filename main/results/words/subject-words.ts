@@ -10,11 +10,12 @@ import type { StatusColor } from '../timeline/lane-types.ts';
 import {
   chooseResultSubject,
   findBlamedChange,
+  findFailureBehind,
   findSuspects,
   isSuspected,
   type ResultSubject,
 } from '../timeline/result-subject.ts';
-import { describeHarm, explainHarm, type Harm } from './harms.ts';
+import { describeHarm, explainHarm, isIncidental, type Harm } from './harms.ts';
 import { unverifiedText } from './measure-words.ts';
 import { groupBy } from '../../core/collections/group-by.ts';
 import { findStatedValue } from '../claims/drill-claims.ts';
@@ -56,10 +57,33 @@ export function describeLengthOnly(verdict: DrillVerdict, { name, value, lastedM
 }
 
 export function describeSubject(verdict: DrillVerdict, { harm, failure }: ResultSubject): Statement {
-  if (harm === null) return describeUneventfulRun(verdict);
+  return harm === null
+    ? describeUneventfulRun(verdict)
+    : describeWithTrigger(harm, findTrigger(verdict, harm, failure));
+}
+
+/** States the harms that do not lead. Each names its step too, unless that is the one that was named last. */
+export function describeOtherHarms(verdict: DrillVerdict, { harm, failure, others }: ResultSubject): Statement[] {
+  let named = harm && findTrigger(verdict, harm, failure);
+  return others.map((other) => {
+    const trigger = findTrigger(verdict, other, findFailureBehind(other, verdict));
+    if (trigger !== null && trigger === named) return toStatement(other);
+    named = trigger ?? named;
+    return describeWithTrigger(other, trigger);
+  });
+}
+
+function findTrigger(verdict: DrillVerdict, harm: Harm, failure: ResultSubject['failure']): string | null {
   const causes = hasMechanism(harm, verdict) ? listTriggers(verdict, harm, failure) : [];
-  if (causes.length === 0) return toStatement(harm);
-  const trigger = joinInOrder(causes);
+  return causes.length === 0 ? null : joinInOrder(causes);
+}
+
+function describeWithTrigger(harm: Harm, trigger: string | null): Statement {
+  if (trigger === null) {
+    if (harm.namesNoStep !== true || isIncidental(harm)) return toStatement(harm);
+    const cause = `${harm.cause ?? ''} The run does not link this to a step.`.trim();
+    return { ...toStatement(harm), cause: explainHarm({ ...harm, cause }) };
+  }
   // A predicate that has a second clause, such as "until the clean-up", cannot take another at its end.
   const sentence = harm.hasSecondClause
     ? `After ${trigger}, ${harm.subject} ${harm.predicate}.`

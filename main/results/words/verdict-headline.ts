@@ -23,6 +23,7 @@ import {
   describeLatency,
   describeLengthOnly,
   describeObservations,
+  describeOtherHarms,
   describeSafeRecords,
   describeSubject,
   listKeyNotes,
@@ -150,7 +151,7 @@ function describeRun(verdict: DrillVerdict, lead: ResultLead | null): Statement 
   const subject = chooseResultSubject(verdict, { measure: lead?.measure });
   const statement = describeSubject(verdict, subject);
   const { harm } = subject;
-  const rest = [...subject.others.map(toStatement), ...describeObservations(verdict), ...describeLatency(verdict)];
+  const rest = [...describeOtherHarms(verdict, subject), ...describeObservations(verdict), ...describeLatency(verdict)];
   if (harm === null) {
     if (verdict.passed) return { ...statement, others: rest };
     // Good news must not hide that the drill failed.

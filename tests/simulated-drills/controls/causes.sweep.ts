@@ -16,3 +16,13 @@ test.each([
   expect(statements.filter(({ isTrue }) => !isTrue)).toEqual([]);
   expect(statements.map(({ kind }) => kind)).toContain('harm with a cause');
 });
+
+// The check is known to reject a true statement of these drills. Move a seed to the list above once it passes.
+test.each([[170_048, 'share of a count', 'its control run fails more records for another reason']])(
+  'the check of casual drill %i rejects only a true %s, because %s',
+  async (seed, rule) => {
+    const rejected: string[] = [];
+    await checkCauses(seed, (kind, isTrue) => isTrue || rejected.push(kind));
+    expect(rejected).toEqual([rule]);
+  },
+);

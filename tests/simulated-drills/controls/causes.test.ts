@@ -23,7 +23,9 @@ test('a pause at the end of the steps is not blamed on an earlier failure that i
   const statements: { isTrue: boolean; text: string }[] = [];
   await checkCauses(70163, (_kind, isTrue, text) => statements.push({ isTrue, text }));
   expect(statements.filter(({ isTrue }) => !isTrue)).toEqual([]);
-  expect(statements.map(({ text }) => text)).toContain('Producer “shop” was paused for 420 ms, until the clean-up.');
+  expect(statements.map(({ text }) => text)).toContain(
+    'Producer “shop” was paused for 420 ms, until the clean-up. The run does not link this to a step.',
+  );
 });
 
 const listStatements = async (seed: number): Promise<readonly string[]> =>

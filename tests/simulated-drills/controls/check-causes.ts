@@ -164,20 +164,9 @@ async function isCause(
 ): Promise<boolean> {
   const { controls, verdict } = checked;
   if (steps.length === 0) return false;
-  if (steps.every(({ verb }) => verb === 'addPartitions') && isOnlyOnAddedPartitions(subject, checked)) return true;
   const others = controls.faults.filter((each) => !steps.includes(each));
   if (measureShare(subject, verdict, await controls.keep(others)) <= shrunkShareMax) return true;
   return others.length > 0 && measureShare(subject, verdict, await controls.keep(steps)) >= reproducedShareMin;
-}
-
-/** Whether every partition of a stated pause was added by a step. A control run can pause on another at the same time. */
-function isOnlyOnAddedPartitions({ harm, pause }: ResultSubject, { verdict, plan }: CheckedRun): boolean {
-  if (harm === null || pause === null) return false;
-  const paused = verdict.gaps
-    .filter(({ client, kind }) => client === harm.client && kind === pauseKinds.get(harm.measure))
-    .filter(({ fromMs, toMs }) => fromMs < (pause.toMs ?? Infinity) && (toMs ?? Infinity) > pause.fromMs);
-  const initialCount = Math.max(...plan.topics.map(({ partitions }) => partitions));
-  return paused.length > 0 && paused.every(({ partition }) => Number(partition.split('-').at(-1)) >= initialCount);
 }
 
 /**
