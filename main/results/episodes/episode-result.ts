@@ -10,7 +10,14 @@ import { createNodeNamer } from '../../core/nodes.ts';
 import { maxObservedProducers } from '../../core/clients/own-clients.ts';
 import { blindSpotTexts, describeClaim, type LiveClaim } from '../claims/claim-words.ts';
 import type { EpisodeEvidence } from './episode-evidence.ts';
-import { findTakeovers, formatBrokers, findUncleanReturns, isFirstTerm, isReturn } from './episode-words.ts';
+import {
+  findDeposition,
+  findTakeovers,
+  formatBrokers,
+  findUncleanReturns,
+  isFirstTerm,
+  isReturn,
+} from './episode-words.ts';
 import { joinCauses, listCauses } from './failure-causes.ts';
 import { describeGaps } from './gap-sentences.ts';
 import { describeUnanswered, findUnanswered, writeConclusion } from './result-conclusion.ts';
@@ -144,9 +151,10 @@ function describeTakeover(episode: Episode): readonly string[] {
   // A controlled shutdown causes no outage, by which `isReturn` would recognize its broker's return.
   const [only, second] = episode.failures;
   const stoppedId = only?.kind === 'stopped' && second === undefined ? only.brokerId : null;
-  const takeovers = findTakeovers(episode).filter(
-    (each) => each.leader !== stoppedId && (!isReturn(each, episode) || isFirstTerm(each, episode)),
-  );
+  const takeovers = findTakeovers(episode)
+    .filter((each) => each.leader !== stoppedId && (!isReturn(each, episode) || isFirstTerm(each, episode)))
+    // A broker also returns if the only successor that was elected in between was down, and so never led.
+    .filter((each) => findDeposition(each, episode).previousLeader !== each.leader);
   if (takeovers.length > 0) {
     const topics = [...new Set(takeovers.map(({ of }) => of.slice(0, of.lastIndexOf('-'))))].sort();
     const count = plural(new Set(takeovers.map(({ of }) => of)).size, 'partition');

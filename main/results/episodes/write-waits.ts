@@ -126,7 +126,8 @@ function narrow(
   const sender = isUnread ? { ...record, usualGapMsMax: 0 } : record;
   const expiryMsMin = findExpiryMsMin(instance.software, timeoutMs);
   // A late report can have shortened the gap. This record has then waited for all the rest of it, but may not be the oldest.
-  const isOldest = record.acknowledgedMs === gap.toMs;
+  // Nor is it the oldest if it was created after a doubtful response, whose records may have waited until then.
+  const isOldest = record.acknowledgedMs === gap.toMs && record.createdMs <= gap.certain.toMs;
   const isIdle = isOldest && isIdleHole(gap, sender, exposedFromMs, expiryMsMin, timeoutMs);
 
   const { obstacle } = gap;

@@ -28,6 +28,7 @@ test('a rare producer that exits while it waits for a frozen leader has a row', 
 });
 
 test.each([
+  [9209, 'a leader acknowledges the requests that it had held, and then shuts down'],
   [1_360_037, 'a producer gets a new producer id during the next failure'],
   [1_360_063, 'a transactional producer fails on only one of its partitions'],
   [1_361_125, 'a leader whose input is cut delivers the responses that it had held'],

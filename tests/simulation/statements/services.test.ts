@@ -11,7 +11,8 @@ import { withServices } from './with-services.ts';
 // The lookups are prompt in seeds 10 and 45, late in seed 38, and fail in seed 9. A script exits too soon in seed 40.
 // In seed 7010, a producer closes a connection that a frozen broker has not reported yet.
 // In seed 93023, a slow broker acknowledges earlier requests while it holds a later one.
-test.each([9, 10, 38, 40, 45, 7010, 93_023])(
+// In seed 9155, a leader gets its partition back from a successor that was elected while it was down.
+test.each([9, 10, 38, 40, 45, 7010, 9155, 93_023])(
   'the results of the services in untidy world %i are true',
   async (seed) => {
     const { problems, results } = await runScenario(seed, withServices(generateUntidyScenario(seed), seed));
