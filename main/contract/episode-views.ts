@@ -330,6 +330,8 @@ export type UserImpact = {
   readonly summary: string;
   /** The acknowledged records that were lost. Only an upper bound of 0 shows that there were none. */
   readonly lost: Interval;
+  /** A sentence about the longest wait of each service, in the words of the results. Absent if none waited. */
+  readonly waits?: readonly string[];
   /** The user's topics, with the greatest loss first. */
   readonly topics: readonly { readonly topic: string; readonly lost: Interval }[];
   /** The client ids and groups that its failures affected, with the worst effect first. */

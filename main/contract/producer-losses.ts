@@ -28,6 +28,8 @@ const costSchema = v.object({
   lost: claimSchema,
   duplicated: claimSchema,
   pause: claimSchema,
+  /** The time without a usable leader. Absent if the producer never lacked one. */
+  leaderUnusable: v.optional(claimSchema),
   /** Whether producers with other settings or libraries used the client id. The counts of records include theirs. */
   isIdShared: v.boolean(),
   isFinal: v.boolean(),

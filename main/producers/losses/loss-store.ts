@@ -32,6 +32,7 @@ function conclude(cost: FailureCost): FailureCost {
     lost: widen(cost.lost),
     duplicated: widen(cost.duplicated),
     pause: widen(cost.pause),
+    ...(cost.leaderUnusable && { leaderUnusable: widen(cost.leaderUnusable) }),
     isFinal: true,
   };
 }

@@ -73,9 +73,18 @@ export function toStatedDuration(bounds: Wait): { readonly sign?: '≈' | '≥' 
   return areClose(least, most) ? { sign: '≈', valueMs: Math.round((least + most) / 2) } : { sign: '≤', valueMs: most };
 }
 
+/** A proven part of a wait is worth stating from this length on. */
+const provenMsMin = 1000;
+
+/** Returns the text before the figure of a duration. An upper bound alone would hide a long part that is proven. */
+export function formatDurationBound(bounds: Wait): string | undefined {
+  const { sign } = toStatedDuration(bounds);
+  return sign === '≤' && bounds.least >= provenMsMin ? `${formatDuration(bounds.least)} to` : sign;
+}
+
 export function formatPause(bounds: Wait): string {
-  const { sign, valueMs } = toStatedDuration(bounds);
-  return sign === undefined ? formatDuration(valueMs) : `${sign} ${formatDuration(valueMs)}`;
+  const [bound, figure] = [formatDurationBound(bounds), formatDuration(toStatedDuration(bounds).valueMs)];
+  return bound === undefined ? figure : `${bound} ${figure}`;
 }
 
 const formatAmount = (count: Interval, noun: string): string =>

@@ -3,8 +3,8 @@
 import type { ClientResult, FailureResultView, UserImpact } from '../../contract/episode-views.ts';
 import type { ProducerAccount } from '../../contract/producer-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
-import { withEstimate } from '../../contract/waits.ts';
-import { formatList, plural } from '../../core/text/format.ts';
+import { findLikelyMs, withEstimate } from '../../contract/waits.ts';
+import { capitalize, formatList, plural } from '../../core/text/format.ts';
 import { groupBy } from '../../core/collections/group-by.ts';
 import {
   largestInterval,
@@ -16,8 +16,9 @@ import {
   type Interval,
 } from '../../core/interval.ts';
 import { isExperimentTopic } from '../../contract/ownership.ts';
-import { formatLoss } from '../claims/claim-words.ts';
+import { describeClaim, formatLoss, formatSubject, isLiveClaim, type LiveClaim } from '../claims/claim-words.ts';
 import { hasLostStorage } from '../claims/loss-cause.ts';
+import { isUnmeasuredStay, isWait } from '../claims/stated-wait.ts';
 import { nameGroupServices } from '../../cluster/common/group-services.ts';
 import { compareHarm } from './client-results.ts';
 import { userTopicsOf, type ClusterState } from './episode-journal.ts';
@@ -29,6 +30,7 @@ export class UserImpactObserver {
   readonly #before: ClusterState;
   readonly #rows: ClientResult[] = [];
   readonly #serviceRows: ClientResult[] = [];
+  readonly #waits: LiveClaim[] = [];
   /** The topics that had a producer with acks=0. The brokers cannot count the records that never reached them. */
   readonly #unverifiable = new Set<string>();
   #hasFailure = false;
@@ -54,6 +56,8 @@ export class UserImpactObserver {
     const { uncleanElections } = result.episode;
     this.#rows.push(...(result.byClientId ?? result).clients);
     this.#serviceRows.push(...result.clients);
+    const claims = (result.claims ?? []).filter(isLiveClaim);
+    this.#waits.push(...claims.filter((claim) => isWait(claim) || isUnmeasuredStay(claim, claims)));
     this.#hasFailure = true;
     this.#mayLoseCommitted ||= uncleanElections !== 0 || hasLostStorage(result.episode);
   }
@@ -80,9 +84,11 @@ export class UserImpactObserver {
       const [name = row.name, other] = row.role === 'group' ? nameGroupServices(row.name, after.facts.services) : [];
       return other === undefined ? { ...row, name } : row;
     });
+    const waits = describeWaits(this.#waits);
     return {
       summary: summarize(topics, lost),
       lost,
+      ...(waits.length > 0 && { waits }),
       topics,
       clients: sumByName(this.#rows),
       services: sumByName(services),
@@ -98,6 +104,16 @@ export class UserImpactObserver {
     });
     return sumIntervals(counts);
   }
+}
+
+/** States the longest wait of each service's writes and reads, longest first. The demo is not the user's. */
+function describeWaits(claims: readonly LiveClaim[]): readonly string[] {
+  const waits = claims
+    .filter(({ subject, bounds }) => subject.kind !== 'demo' && findLikelyMs(bounds) > 0)
+    .sort((one, other) => findLikelyMs(other.bounds) - findLikelyMs(one.bounds));
+  return [...groupBy(waits, ({ subject }) => `${subject.kind} ${formatSubject(subject)}`).values()].flatMap(
+    ([longest]) => (longest === undefined ? [] : `${capitalize(describeClaim(longest))}.`),
+  );
 }
 
 const sumByName = (rows: readonly ClientResult[]): ClientResult[] =>

@@ -67,11 +67,10 @@ export function findWriterCost(
   const writer = selectProcesses(all, producer);
   const { failures, controllerIds, startMs } = result.episode;
   const claims = makeEpisodeClaims({ ...evidence, writers: [writer], readers: [], exits: [] });
-  const select = (measure: Claim['measure']): Claim =>
-    assertDefined(
-      claims.find((each) => each.subject === writer.subject && each.measure === measure),
-      measure,
-    );
+  const find = (measure: Claim['measure']): Claim | undefined =>
+    claims.find((each) => each.subject === writer.subject && each.measure === measure);
+  const select = (measure: Claim['measure']): Claim => assertDefined(find(measure), measure);
+  const leaderUnusable = find('leaderUnusableMs');
   const repairMs = Math.max(...failures.map(({ repairedAtMs }) => repairedAtMs ?? Infinity));
   return {
     startWallMs: result.startWallMs,
@@ -80,6 +79,7 @@ export function findWriterCost(
     lost: select('lost'),
     duplicated: select('duplicated'),
     pause: select('writesWaitedMs'),
+    ...(leaderUnusable !== undefined && leaderUnusable.bounds.most !== 0 && { leaderUnusable }),
     isIdShared: writer !== all,
     isFinal: result.isFinal,
   };

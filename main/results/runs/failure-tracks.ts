@@ -11,9 +11,10 @@ import type { CardFigure, CardTable } from '../words/result-card.ts';
 import type { ClientTrack } from './service-rows.ts';
 
 const fetchedAgainColumn = {
+  measure: 'fetchedAgain',
   label: 'Fetched again',
   tip: 'Records that the brokers sent to the group again, counted each time. Its application may have got far fewer again, because clients discard what they prefetched',
-};
+} as const;
 
 /** `nowMs` is on the clock of the histories, and extends the waits that continue. */
 export function listFailureTracks(
@@ -49,7 +50,7 @@ export function listFailureTracks(
       return text !== '0' || bound !== undefined;
     });
   const columns = [
-    ...counts.filter((column) => column.label === 'Lost' || isNeeded(column)),
+    ...counts.filter((column) => column.measure === 'lost' || isNeeded(column)),
     ...tables.flatMap((table) => table.columns.slice(-1)),
   ];
   return { tracks, columns };

@@ -1,10 +1,12 @@
 // Compares the run of a repeated failure with the run that it repeats, in one table and one timeline.
 
+import type { ClientResult } from '../../contract/episode-views.ts';
 import type { FailureRun } from '../../contract/failure-runs.ts';
 import type { ScrubberLane } from '../timeline/scrubber-lanes.ts';
 import {
   formatFigure,
   spellFigure,
+  type CardColumn,
   type CardFigure,
   type CardRow,
   type CardTable,
@@ -12,7 +14,7 @@ import {
 } from '../words/result-card.ts';
 import { compareTimelines } from './compared-timeline.ts';
 import { buildFailurePage, withoutUnknownColumns, type FailurePage } from './failure-page.ts';
-import { concludeRepetition } from './repetition-conclusion.ts';
+import { concludeRepetition, type CreditedFigure } from './repetition-conclusion.ts';
 import {
   describeChanges,
   hasMetFailure,
@@ -41,20 +43,20 @@ function shiftLanes(lanes: readonly ScrubberLane[], byMs: number): readonly Scru
 const omittedZero: CardFigure = { text: '0', tone: 'muted' };
 
 const notTested: CardFigure = { text: 'not tested', tone: 'muted' };
-const readColumns = ['Reads waited', 'Fetched again'];
+
+const isWaitColumn = ({ measure }: CardColumn): boolean => measure === 'writesWaitedMs' || measure === 'readsWaitedMs';
 
 /** A figure can be compared only if the failure reached the service's reads or writes that it is about. */
-const wasTestedIn = (run: RecordedRun, service: string, column: string): boolean =>
-  run.result.clients.some(
-    (row) =>
-      nameRowService(run, row) === service &&
-      (row.role === 'group') === readColumns.includes(column) &&
-      hasMetFailure(run, row),
+function findTestedRow(run: RecordedRun, service: string, { measure }: CardColumn): ClientResult | undefined {
+  const isOfReads = measure === 'readsWaitedMs' || measure === 'fetchedAgain';
+  return run.result.clients.find(
+    (row) => nameRowService(run, row) === service && (row.role === 'group') === isOfReads && hasMetFailure(run, row),
   );
+}
 
-function readFigure(table: CardTable | undefined, service: string, label: string): CardFigure | undefined {
+function readFigure(table: CardTable | undefined, service: string, { measure }: CardColumn): CardFigure | undefined {
   const row = table?.rows.find(({ client }) => client === service);
-  const index = table?.columns.findIndex((column) => column.label === label) ?? -1;
+  const index = table?.columns.findIndex((column) => column.measure === measure) ?? -1;
   const figure = index < 0 && row !== undefined ? omittedZero : row?.figures[index];
   return figure?.text === '' ? undefined : figure;
 }
@@ -63,28 +65,29 @@ function compareTables(
   [before, now]: readonly [CardTable | undefined, CardTable | undefined],
   runs: readonly [RecordedRun, RecordedRun],
   describe: (service: string) => string,
-  creditedNames: readonly string[],
+  credited: readonly CreditedFigure[],
 ): CardTable {
   const all = [...(before?.columns ?? []), ...(now?.columns ?? [])];
-  const columns = [...new Map(all.map((column) => [column.label, column])).values()].sort(
-    (one, other) => Number(one.label.endsWith('waited')) - Number(other.label.endsWith('waited')),
+  const columns = [...new Map(all.map((column) => [column.measure, column])).values()].sort(
+    (one, other) => Number(isWaitColumn(one)) - Number(isWaitColumn(other)),
   );
   const allRows = [...(before?.rows ?? []), ...(now?.rows ?? [])];
   const services = [...new Set(allRows.map(({ client }) => client))];
   const rows = services.map((client): CardRow => {
-    const figures = columns.map(({ label }): CardFigure => {
-      const [earlier, later] = [before, now].map((table) => readFigure(table, client, label));
+    const figures = columns.map((column): CardFigure => {
+      const [earlier, later] = [before, now].map((table) => readFigure(table, client, column));
       if ([earlier, later].every((each) => each === undefined || each === omittedZero))
         return { text: '', tone: 'muted' };
-      const [wasTested, isTested] = runs.map((run) => wasTestedIn(run, client, label));
-      const figure = spellFigure(later !== undefined && isTested ? later : notTested);
-      const text = formatFigure(spellFigure(earlier !== undefined && wasTested ? earlier : notTested));
-      if (text === formatFigure(figure) || text === notTested.text) return figure;
+      const [earlierRow, laterRow] = runs.map((run) => findTestedRow(run, client, column));
+      const figure = spellFigure(later !== undefined && laterRow !== undefined ? later : notTested);
+      if (earlier === undefined || earlierRow === undefined) return figure;
+      const text = formatFigure(spellFigure(earlier));
       // An earlier figure of zero adds nothing to a service that was not tested.
-      if (figure === notTested && earlier?.tone === 'muted') return figure;
-      const isFixed = creditedNames.includes(`${client} ${label}`);
-      const words = label === 'Lost' && figure.text === '0' ? { text: 'Nothing lost' } : {};
-      return { ...figure, ...words, before: text === 'none' ? '0 s' : text, tone: isFixed ? 'ok' : figure.tone };
+      if (text === formatFigure(figure) || (figure === notTested && earlier.tone === 'muted')) return figure;
+      const isFixed = credited.some(({ service, measure }) => service === client && measure === column.measure);
+      const words = column.measure === 'lost' && laterRow?.lost?.most === 0 ? { text: 'Nothing lost' } : {};
+      const hadNoWait = isWaitColumn(column) && earlierRow.pauseMs.most === 0;
+      return { ...figure, ...words, before: hadNoWait ? '0 s' : text, tone: isFixed ? 'ok' : figure.tone };
     });
     const groupId = allRows.findLast((row) => row.client === client && row.groupId !== undefined)?.groupId;
     return { client, ...describeService(groupId, [describe(client)]), bar: null, figures, isUnaffected: false };

@@ -1,5 +1,6 @@
 // Words the result of a repeated failure. A change gets credit for a difference only if chance does not explain it.
 
+import type { ClaimMeasure } from '../../contract/claims.ts';
 import type { ClientResult } from '../../contract/episode-views.ts';
 import { findLikelyMs, type Wait } from '../../contract/waits.ts';
 import { formatCount, formatList, plural } from '../../core/text/format.ts';
@@ -22,7 +23,7 @@ type Pair = { readonly service: string; readonly before: ClientResult; readonly 
 /** A figure that is clearly better than before. `doubt` is the reason why no change gets credit for it. */
 type Improvement = {
   readonly service: string;
-  readonly column: string;
+  readonly measure: ClaimMeasure;
   readonly sentence: string;
   readonly doubt: string | null;
 };
@@ -69,13 +70,13 @@ function listImprovements(
   };
   const ofLosses = pairs
     .filter((pair) => (pair.before.lost?.least ?? 0) > 0 && pair.now.lost?.most === 0)
-    .map((pair) => ({
+    .map((pair): Improvement => ({
       service: pair.service,
-      column: 'Lost',
+      measure: 'lost',
       sentence: `${pair.service} lost no acknowledged record, instead of ${formatCount(pair.before.lost?.least ?? 0)}.`,
       doubt: findDoubt(pair, changes.get(pair.service)?.nowWaitsForReplicas === true),
     }));
-  const ofWaits = pairs.filter(hasShorterWait).map((pair) => {
+  const ofWaits = pairs.filter(hasShorterWait).map((pair): Improvement => {
     const activity = pair.now.role === 'group' ? 'reads' : 'writes';
     const lucky = pairs.find(
       (each) => each.now.role === pair.now.role && !hasOwnChange(each, changes) && hasShorterWait(each),
@@ -83,7 +84,7 @@ function listImprovements(
     const luck = lucky && `The unchanged ${lucky.service} also waited less, so it may be chance.`;
     return {
       service: pair.service,
-      column: pair.now.role === 'group' ? 'Reads waited' : 'Writes waited',
+      measure: pair.now.role === 'group' ? 'readsWaitedMs' : 'writesWaitedMs',
       sentence: `The ${activity} of ${pair.service} waited ${formatPause(pair.now.pauseMs)} instead of ${formatPause(pair.before.pauseMs)}.`,
       doubt: findDoubt(pair, hasOwnChange(pair, changes)) ?? luck ?? null,
     };
@@ -119,15 +120,17 @@ function describeUntested(before: RecordedRun, now: RecordedRun): string | false
   );
 }
 
-/** `credited` lists the figures that a change improved, as the service's name followed by the column's label. */
+export type CreditedFigure = Pick<Improvement, 'service' | 'measure'>;
+
+/** `credited` lists the figures that a change improved. */
 export function concludeRepetition(
   before: RecordedRun,
   now: RecordedRun,
   changes: ReadonlyMap<string, ServiceChanges>,
-): Pick<ResultCard, 'headline' | 'cause' | 'remarks' | 'tone'> & { readonly credited: readonly string[] } {
+): Pick<ResultCard, 'headline' | 'cause' | 'remarks' | 'tone'> & { readonly credited: readonly CreditedFigure[] } {
   const own = buildFailureCard(now.result);
   const improvements = listImprovements(before, now, changes);
-  const credited = improvements.flatMap(({ service, column, doubt }) => (doubt === null ? `${service} ${column}` : []));
+  const credited = improvements.filter(({ doubt }) => doubt === null);
   const circumstances = describeCircumstances(before, now, [...changes.keys()]).join(' ');
   const remarks = [
     ...(circumstances === '' ? [] : [{ sentence: circumstances, tone: 'muted' } as const]),
@@ -157,7 +160,7 @@ export function concludeRepetition(
     best.doubt,
     untested,
     describeLosses(before, now),
-    describeLongWaits(now, best.column === 'Lost' ? '' : best.service),
+    describeLongWaits(now, best.measure === 'lost' ? '' : best.service),
   ]);
   return { headline: best.sentence, cause: cause || null, remarks, tone, credited };
 }

@@ -4,7 +4,7 @@ import type { Claim } from '../../contract/claims.ts';
 import { isDurationKey } from '../../contract/measures.ts';
 import { formatCount, formatDuration, unknownValueText } from '../../core/text/format.ts';
 import { isUnknown } from '../../core/interval.ts';
-import { blindSpotTexts, toStatedDuration } from '../claims/claim-words.ts';
+import { blindSpotTexts, formatDurationBound, toStatedDuration } from '../claims/claim-words.ts';
 import { findStatedValue, selectClaim, type DrillEvidence } from '../claims/drill-claims.ts';
 import { formatMeasureValue } from './measure-words.ts';
 import { unknownFigure, type CardFigure } from './result-card.ts';
@@ -15,9 +15,9 @@ export function toFigure(claim: Pick<Claim, 'measure' | 'bounds' | 'coverage'>, 
   const cause = coverage === 'complete' ? undefined : blindSpotTexts[coverage];
   if (isUnknown(bounds) && bounds.estimate === undefined) return unknownFigure(cause);
   if (isDurationKey(measure)) {
-    const { sign, valueMs } = toStatedDuration(bounds);
+    const [bound, { valueMs }] = [formatDurationBound(bounds), toStatedDuration(bounds)];
     const figure = { text: formatDuration(valueMs), tone: bounds.most === 0 ? 'muted' : tone } as const;
-    return sign === undefined ? figure : { ...figure, bound: sign, cause };
+    return bound === undefined ? figure : { ...figure, bound, cause };
   }
   const { least, most } = bounds;
   if (most === null) return { bound: '≥', text: formatCount(least), tone, cause };

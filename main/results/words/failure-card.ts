@@ -23,19 +23,29 @@ import { buildMethodTable, nameClient } from './method-table.ts';
 import type { CardFigure, CardRow, CardTable, ResultCard } from './result-card.ts';
 
 const columns = {
-  lost: { label: 'Lost', tip: 'Records that were acknowledged, and are not in the log' },
-  duplicated: { label: 'Duplicated', tip: 'Additional copies of a record in the log' },
-  rejected: { label: 'Rejected', tip: 'Records that got an error from a broker, and are not in the log' },
+  lost: { measure: 'lost', label: 'Lost', tip: 'Records that were acknowledged, and are not in the log' },
+  duplicated: { measure: 'duplicated', label: 'Duplicated', tip: 'Additional copies of a record in the log' },
+  rejected: {
+    measure: 'rejected',
+    label: 'Rejected',
+    tip: 'Records that got an error from a broker, and are not in the log',
+  },
   failed: {
+    measure: 'failed',
     label: 'Failed sends',
     tip: 'Records that a broker rejected, or that the producer gave up on while it waited',
   },
   paused: {
+    measure: 'writesWaitedMs',
     label: 'Writes waited',
     tip: 'The longest period in which records waited for a partition without an acknowledgement',
   },
-  unfetched: { label: 'Reads waited', tip: 'The longest period in which a failure kept records from the group' },
-};
+  unfetched: {
+    measure: 'readsWaitedMs',
+    label: 'Reads waited',
+    tip: 'The longest period in which a failure kept records from the group',
+  },
+} as const;
 
 /** The results of earlier versions have only a summary and its notes. */
 export function buildFailureCard(result: StoredResult): ResultCard {

@@ -1,6 +1,7 @@
 // The model of the result card: a headline, one cause, and a row of figures for each client. Drills, what-ifs, proofs
 // and live failures each build one, and both the app and the HTML report draw it.
 
+import type { ClaimMeasure } from '../../contract/claims.ts';
 import { formatCount } from '../../core/text/format.ts';
 import type { StatusColor } from '../timeline/lane-types.ts';
 
@@ -36,7 +37,13 @@ export type CardRow = {
   readonly isUnaffected: boolean;
 };
 
-type CardColumn = { readonly label: string; readonly isLoss?: boolean; readonly tip?: string | undefined };
+export type CardColumn = {
+  readonly label: string;
+  /** Set on the columns of a failure's result. */
+  readonly measure?: ClaimMeasure;
+  readonly isLoss?: boolean;
+  readonly tip?: string | undefined;
+};
 
 export type CardTable = {
   /** The kind of client, such as `Producer`. */

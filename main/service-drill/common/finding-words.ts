@@ -1,10 +1,10 @@
 // Words the findings about a service, as the label of a cell and as the predicate of a sentence.
 
 import type { Absence } from '../../contract/service-drill.ts';
-import { findLikelyMs, type Wait } from '../../contract/waits.ts';
+import { findLikelyMs } from '../../contract/waits.ts';
 import { formatInterval, isUnknown, none, unknown, type Interval } from '../../core/interval.ts';
-import { formatCount, formatDuration, plural } from '../../core/text/format.ts';
-import { formatDuplicates, formatLoss, formatPause, toStatedDuration } from '../../results/claims/claim-words.ts';
+import { formatCount, plural } from '../../core/text/format.ts';
+import { formatDuplicates, formatLoss, formatPause } from '../../results/claims/claim-words.ts';
 import { longPauseMsMin } from '../../results/claims/stated-wait.ts';
 import { sumFigures, type Encounter } from './figures.ts';
 import type { Finding } from './verdict.ts';
@@ -16,12 +16,6 @@ const absenceWords: Readonly<Record<Absence, string>> = {
 };
 
 const formatNumber = (count: Interval): string => formatInterval(count, formatCount);
-
-/** An upper bound alone would hide the part of a wait that is proven. */
-export function formatWait(wait: Wait): string {
-  const hidesProvenPart = toStatedDuration(wait).sign === '≤' && findLikelyMs(wait) >= 1000;
-  return hidesProvenPart ? formatInterval({ ...wait, least: findLikelyMs(wait) }, formatDuration) : formatPause(wait);
-}
 
 /** Both texts begin in lower case. The subject of `predicate` is the service. */
 export function wordFinding(
@@ -56,7 +50,7 @@ export function wordFinding(
       const all = figures.waitedMs ?? unknown;
       const longest = findWorstEncounter({ kind }, encounters)?.waitedMs ?? all;
       return same(
-        `waited ${formatWait(findLikelyMs(longest) > longPauseMsMin && longest.least === all.least ? longest : all)}`,
+        `waited ${formatPause(findLikelyMs(longest) > longPauseMsMin && longest.least === all.least ? longest : all)}`,
       );
     }
     case 'exits':

@@ -1,18 +1,11 @@
 <!-- States what a lab or a preset trial on the user's cluster did to the user's own topics and clients. -->
 <script lang="ts">
   import type { UserImpact } from '../../../main/contract/episode-views.ts';
-  import { findLikelyMs } from '../../../main/contract/waits.ts';
-  import { formatPause } from '../../../main/results/claims/claim-words.ts';
 
   const { impact }: { impact: UserImpact } = $props();
-  const pauses = $derived(
-    (impact.services ?? impact.clients)
-      .filter(({ pauseMs }) => findLikelyMs(pauseMs) > 0)
-      .map(({ name, pauseMs }) => `“${name}” paused for ${formatPause(pauseMs)}.`),
-  );
 </script>
 
-<p class={{ lost: impact.lost.most !== 0 }}>{impact.summary} {pauses.join(' ')}</p>
+<p class={{ lost: impact.lost.most !== 0 }}>{impact.summary} {impact.waits?.join(' ')}</p>
 
 <style>
   p {

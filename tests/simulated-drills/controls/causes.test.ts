@@ -137,7 +137,9 @@ topics: { mail: {} }
 producers: { shop: { topic: mail, rate: 50 } }
 groups: { mailer: { topic: mail } }
 steps: [wait: 2s, stopProducer: shop, wait: 1s, stopMember: mailer, wait: 64s, addMember: mailer, wait: 2s]`);
-  expect(cause).toBe('Its committed offsets had expired, so it followed auto.offset.reset=earliest.');
+  expect(cause).toBe(
+    'Its committed offsets had expired, so it followed auto.offset.reset=earliest. The run does not link this to a step.',
+  );
   expect(lines).toContainEqual(expect.stringContaining('expired, because it had no members for 1 min'));
 });
 

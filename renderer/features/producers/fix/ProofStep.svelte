@@ -1,6 +1,7 @@
 <!-- The third panel: a failure's cost without and with the fix. It is simulated until the producer has had a real loss. -->
 <script lang="ts">
   import type { FailureCost } from '../../../../main/contract/producer-losses.ts';
+  import { isUnmeasuredStay } from '../../../../main/results/claims/stated-wait.ts';
   import { toFigure } from '../../../../main/results/words/claim-figures.ts';
   import { toDisplayableError } from '../../../engine/engine-link.ts';
   import { getPage } from '../../../state/context.ts';
@@ -36,13 +37,15 @@
     { id: 'duplicated', label: 'Duplicated', tone: 'degraded' },
     { id: 'failed', label: 'Failed sends', tone: 'degraded' },
     { id: 'pause', label: 'Longest pause', tone: undefined },
+    { id: 'leaderUnusable', label: 'No usable leader', tone: undefined },
   ] as const);
   type Cell = { text: string; bound?: string | undefined; cause?: string | undefined };
   type Column = Partial<Record<(typeof rows)[number]['id'], Cell>> | null;
-  const toColumn = ({ lost, duplicated, pause }: FailureCost): Column => ({
+  const toColumn = ({ lost, duplicated, pause, leaderUnusable }: FailureCost): Column => ({
     lost: toFigure(lost, 'plain'),
     duplicated: toFigure(duplicated, 'plain'),
     pause: pause.bounds.most === 0 ? { text: 'none' } : toFigure(pause, 'plain'),
+    leaderUnusable: leaderUnusable ? toFigure(leaderUnusable, 'plain') : { text: 'none' },
   });
   const repetition = $derived(selectRepetition(shown));
   /** The zeros of a repetition that proved nothing would look like a pass. */
@@ -54,6 +57,13 @@
     return names.map((name) => readSimulatedFigures(simulation.measures ?? {}, name));
   });
   const hasFailedSends = $derived(columns.some((each) => (each?.failed?.text ?? '0') !== '0'));
+  /** The headline of a result states the time without a leader under the same condition. */
+  const hasUnmeasuredStay = $derived(
+    [loss?.cost, repeated].some((cost) => cost?.leaderUnusable && isUnmeasuredStay(cost.leaderUnusable, [cost.pause])),
+  );
+  const shownRows = $derived(
+    rows.filter(({ id }) => (id !== 'failed' || hasFailedSends) && (id !== 'leaderUnusable' || hasUnmeasuredStay)),
+  );
 
   const note = $derived.by(() => {
     if (loss === null) {
@@ -107,7 +117,7 @@
       </tr>
     </thead>
     <tbody>
-      {#each rows.filter(({ id }) => id !== 'failed' || hasFailedSends) as { id, label, tone } (id)}
+      {#each shownRows as { id, label, tone } (id)}
         <tr>
           <th scope="row">{label}</th>
           {#each columns as column, index (index)}
