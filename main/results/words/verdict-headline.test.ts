@@ -124,7 +124,7 @@ test('a later slowdown neither hides the pause after a kill nor is attributed to
   const safe = 'No acknowledged record was lost.';
   expect(headline(run)).toBe(`Finished | degraded | ${paused} after broker 1 was killed. | ${safe} | ${slowed}`);
   expect(headline({ ...run, ...fails('writesUnavailableMs', 'at most 1,500 ms', 1600) })).toContain(
-    `Failed | degraded | ${slowed} | ${safe} | ${paused}.`,
+    `Failed | degraded | ${slowed} | ${safe} | ${paused} after broker 1 was killed.`,
   );
 });
 
