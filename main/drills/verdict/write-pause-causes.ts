@@ -109,7 +109,7 @@ export function explainWritePause(
 ): CauseSentence[] {
   if (gap === undefined) return [];
   const offlineFollower = plan.settings.acks === 'all' && explainOfflineFollower(gap.partition, gap, findings);
-  if (offlineFollower !== false) return [offlineFollower];
+  if (offlineFollower !== false) return [namingStep(offlineFollower)];
   const stated = findStatedPart(gap, findings);
   const { requestTimeoutMs, acks } = plan.settings;
   const waitsFor = (reason: ProducerWait['reason']) => gap.waits?.filter((wait) => wait.reason === reason) ?? [];

@@ -59,7 +59,7 @@ steps:
   );
 });
 
-test('a cause that names no step says so', async () => {
+test('a cause without a step states that the run links it to none', async () => {
   const [headline] = await listLines(`
 cluster: { brokers: 1 }
 topics: { users: {} }
