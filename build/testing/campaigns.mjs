@@ -56,7 +56,6 @@ export const campaigns = {
     file: 'tests/campaigns/compatibility/answers/run.ts',
     summary: "responses compared with Kafka's, field by field",
   },
-  drills: { file: 'tests/simulated-drills/run-library.ts', summary: 'the former name of simulated-library' },
   engines: {
     file: 'tests/campaigns/engines/run.ts',
     summary: 'the drill library on Highwater and on Apache Kafka, side by side',

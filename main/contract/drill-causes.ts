@@ -14,7 +14,7 @@ export type ClientOutage = {
   readonly toMs: number;
   /**
    * Whether acknowledgements kept arriving, so that writes were slow and not blocked. This field and `waits` are set
-   * only for the writes of a drill's producer, and are absent in runs saved by earlier versions.
+   * only for the writes of a drill's producer.
    */
   readonly isSlow?: boolean;
   readonly waits?: readonly ProducerWait[];
@@ -57,7 +57,7 @@ export type DrillCauses = {
   readonly causesWithoutStep?: readonly string[];
   /** The keys of the harms for which a cause was sought and not found. */
   readonly unexplainedHarms?: readonly string[];
-  /** The suspects of each harm, by the keys of `causes`. The key `*` applies to all other harms. Absent in runs saved by 0.10.0 or earlier. */
+  /** The suspects of each harm, by the keys of `causes`. The key `*` applies to all other harms. */
   readonly suspects?: Readonly<Record<string, SuspectedFailures>>;
   /** The elections, configs, quotas, reassignments and new partitions of the run, oldest first. */
   readonly operatorChanges?: readonly OperatorChange[];

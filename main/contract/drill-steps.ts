@@ -14,7 +14,7 @@ export type DrillStepRecord = {
   readonly disruptsClient?: true;
   /** The name of the client that the step acts on. */
   readonly client?: string;
-  /** Absent while the step runs, if it failed, on the clean-up, and in runs saved by earlier versions. */
+  /** Absent while the step runs, if it failed, on the clean-up, and if it is unknown. */
   readonly effect?: StepEffect;
   /** Set if the step succeeded but changed nothing. `detail` gives the reason. */
   readonly hasNoEffect?: true;
@@ -40,8 +40,7 @@ export type DrillStepRecord = {
   readonly brokerId: number | null;
 };
 
-/** The kind of a drill step. `hold` is an old name for a fixed-time wait, and appears only in older saved runs. */
-export type DrillStepKind = 'fault' | 'repair' | 'load' | 'wait' | 'hold';
+export type DrillStepKind = 'fault' | 'repair' | 'load' | 'wait';
 
 /** The change that a step was observed to make. A `reason` is a clause, such as "no fault was active". */
 export type StepEffect =

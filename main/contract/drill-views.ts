@@ -55,7 +55,7 @@ export type DrillQuestion = {
 export type { DrillStepKind, DrillStepRecord, StepMiss } from './drill-steps.ts';
 
 export function isWaitStep({ kind }: DrillStepRecord): boolean {
-  return kind === 'wait' || kind === 'hold';
+  return kind === 'wait';
 }
 
 /** The state of a drill's producers, groups and topics at one moment. Samples are taken ten times per second. */
@@ -63,13 +63,13 @@ export type DrillSample = {
   readonly atMs: number;
   readonly producers: Readonly<Record<string, ProducerSample>>;
   readonly groups: Readonly<Record<string, GroupSample>>;
-  /** Absent if the drill has no copier, and in runs saved by earlier versions. */
+  /** Absent if the drill has no copier. */
   readonly copiers?: Readonly<Record<string, CopierSample>>;
-  /** The progress of each program under test. Absent if there is none, and in runs saved by earlier versions. */
+  /** The progress of each program under test. Absent if there is none. */
   readonly programs?: Readonly<Record<string, ProgramSample>>;
   /**
    * The offsets of each topic, keyed by the topic's name in the drill file. Absent in probe runs (fault tests of a
-   * user's program) and in runs saved by earlier Highwater versions.
+   * user's program).
    */
   readonly topics?: Readonly<Record<string, TopicSample>>;
   /**
@@ -105,10 +105,7 @@ export type ProducerSample = {
   readonly latencyP99Ms: number | null;
   /** Age of the oldest record that is awaiting a response, or 0 if there is none. */
   readonly unansweredMs: number;
-  /**
-   * The number of records awaiting a response. This field and the following ones are absent in runs saved by earlier
-   * Highwater versions.
-   */
+  /** The number of records awaiting a response. This field, `topic` and `acks` are absent if they are unknown. */
   readonly pending?: number;
   /** The name of the producer's topic in the cluster. */
   readonly topic?: string;
@@ -125,7 +122,7 @@ export type ProducerTarget = { readonly partition: number; readonly brokerId: nu
 export type GroupSample = {
   readonly consumed: number;
   readonly consumedPerSecond: number;
-  /** The records read again so far. Absent if there are none, and in runs saved by earlier versions. */
+  /** The records read again so far. Absent if there are none. */
   readonly deliveredAgain?: number;
   /**
    * The high watermark minus the group's position, summed over all partitions. In a probe run (a fault test of a user's
@@ -135,7 +132,7 @@ export type GroupSample = {
   readonly members: number;
   /**
    * The progress in each partition. With many partitions or in a long run, only some samples have it, and the latest one
-   * applies. Absent in probe runs, in watches and in runs saved by earlier versions.
+   * applies. Absent in probe runs and in watches.
    */
   readonly reading?: GroupReading;
 };
@@ -171,7 +168,7 @@ export type ClientTimelineEvent = {
     | 'note';
   /** The affected `topic-partition`. Set only for a producer's events. */
   readonly partition?: string;
-  /** The broker that a `leader` event names, or that took the write of a `recovered` event. Absent in earlier runs. */
+  /** The broker that a `leader` event names, or that took the write of a `recovered` event. */
   readonly brokerId?: number;
   /** The name of the error that a producer retried or gave up on. */
   readonly error?: string;
@@ -187,7 +184,7 @@ export type OriginalFailure = {
   readonly producers: Readonly<
     Record<string, Partial<Record<'lost' | 'pauseMs' | 'pauseAtLeastMs', number | undefined>>>
   >;
-  /** Absent in drills that earlier versions saved, as is `leftOut`. */
+  /** Absent if the drill file lists none, as is `leftOut`. */
   readonly harms?: readonly OriginalHarm[] | undefined;
   /** One sentence for each way in which the drill differs from the failure. */
   readonly leftOut?: readonly string[] | undefined;
@@ -216,18 +213,18 @@ export type ProducerVerdict = {
   /** The number of records that are in the log although the producer reported them as failed. */
   readonly failedButWritten: number;
   readonly lost: number;
-  /** How many lost records had been acknowledged by each time. Absent if none was lost, and in older runs. */
+  /** How many lost records had been acknowledged by each time. Absent if none was lost, or if the times are unknown. */
   readonly lostByTime?: readonly (readonly [atMs: number, records: number])[];
   readonly duplicated: number;
-  /** How many duplicates are known to have been written by each time. Absent without any, and in older runs. */
+  /** How many duplicates are known to have been written by each time. Absent without any. */
   readonly duplicatedByTime?: readonly (readonly [atMs: number, records: number])[];
   readonly reordered: number;
   readonly latencyP50Ms: number | null;
   readonly latencyP99Ms: number | null;
   readonly latencyMaxMs: number | null;
   readonly unavailableMs: number;
-  /** Whether writes were only slow during `unavailableMs`. Absent in runs saved by earlier versions. */
-  readonly isSlow?: boolean;
+  /** Whether writes were only slow during `unavailableMs`. */
+  readonly isSlow: boolean;
   /**
    * The number of records whose copies could not be counted, because retention had deleted the part of the log that may
    * have held them. The other counts leave them out. Absent if there are none.
@@ -239,7 +236,7 @@ export type ProducerVerdict = {
 
 export type GroupVerdict = {
   readonly group: string;
-  /** The group id used in Kafka, which is `group` with a prefix. Absent in runs saved by earlier versions. */
+  /** The group id used in Kafka, which is `group` with a prefix. Absent if it is unknown. */
   readonly groupId?: string;
   readonly assignor: string;
   readonly consumed: number;
@@ -385,8 +382,8 @@ export type DrillVerdict = StepFindings &
     /** Set if a bundled drill ran with its own clients and steps, passed, and has the evidence for an answer. */
     readonly answer?: DrillAnswer;
     /**
-     * The lesson stated in the drill file. Absent in probe runs (fault tests of a user's program), in outage rehearsals
-     * and in runs saved by earlier Highwater versions.
+     * The lesson stated in the drill file. Absent in probe runs (fault tests of a user's program) and in outage
+     * rehearsals.
      */
     readonly teaches?: string;
     /** Set if the drill was saved from a failure on the Cluster screen. */
@@ -395,7 +392,7 @@ export type DrillVerdict = StepFindings &
     readonly chart?: DrillChartKind;
     /** Why the run could not finish, or null if it finished. */
     readonly failure: string | null;
-    /** Whether `failure` is only a stop by the user. Absent without a failure, and in runs saved by 0.8.0 or earlier. */
+    /** Whether `failure` is only a stop by the user. Absent without a failure. */
     readonly isStopped?: boolean;
     /** Set if something other than the drill changed a node or a fault during the run, which then does not pass. */
     readonly disturbance?: string;
@@ -408,7 +405,7 @@ export type DrillVerdict = StepFindings &
     readonly claims?: readonly Claim[];
     /** How long each outage had lasted that was still in progress after the last step, by the name of its measure. */
     readonly unresolvedMs?: Readonly<Record<string, number>>;
-    /** The time up to which `unresolvedMs` counts. Absent if that is empty, and in runs saved by earlier versions. */
+    /** The time up to which `unresolvedMs` counts. Absent if that is empty. */
     readonly stepsEndMs?: number;
     /** The keys of `unresolvedMs` whose measure is the length of an earlier outage, which was longer and did end. */
     readonly hadLongerOutage?: readonly string[];
@@ -418,11 +415,11 @@ export type DrillVerdict = StepFindings &
     readonly repairs?: readonly string[];
     /** Sentences about the assumptions and limits of the drill that bear on this result. */
     readonly assumptions?: readonly string[];
-    /** The assumptions that change the meaning of this result. Absent in runs saved by earlier versions. */
+    /** The assumptions that change the meaning of this result. Set together with `assumptions`. */
     readonly keyAssumptions?: readonly string[];
     readonly producers: readonly ProducerVerdict[];
     readonly groups: readonly GroupVerdict[];
-    /** The first 200 episodes of the run. Absent in runs saved by earlier Highwater versions. */
+    /** The first 200 episodes of the run. Absent if they are unknown. */
     readonly episodes?: readonly Episode[];
     readonly elections: readonly ElectionRecord[];
     readonly gaps: readonly ClientOutage[];
@@ -430,21 +427,19 @@ export type DrillVerdict = StepFindings &
     readonly lostRecords: readonly LostRecord[];
     /**
      * The counts of records that were written once, duplicated or lost. There is one entry per producer and per copier (a
-     * client that copies one topic to another). Empty if the logs could not be read back. Absent in probe runs and in
-     * runs saved by earlier Highwater versions.
+     * client that copies one topic to another). Empty if the logs could not be read back. Absent in probe runs.
      */
     readonly ledgers?: readonly Ledger[];
     /** One message for each of the first 100 violations of Kafka's guarantees. */
     readonly violations: readonly string[];
     readonly questions: readonly AnsweredQuestion[];
     /**
-     * The timeouts that were shorter than Kafka's defaults and probably affected the run. Absent in probe runs and in
-     * runs saved by earlier Highwater versions.
+     * The timeouts that were shorter than Kafka's defaults and probably affected the run. Absent in probe runs.
      */
     readonly shortTimeouts?: readonly ShortenedTimeout[];
     /**
      * The report of an incident (a drill with a fault to diagnose and fix), whether a user or a script handled it. Null
-     * for other drills. Absent in probe runs and in runs saved by earlier Highwater versions.
+     * for other drills. Absent in probe runs.
      */
     readonly incident?: IncidentReport | null;
     /**

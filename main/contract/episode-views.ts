@@ -73,9 +73,9 @@ export type ElectionRecord = {
   readonly leader: number;
   readonly previousLeader: number | null;
   readonly isUnclean: boolean;
-  /** Absent in quorum elections, and in runs that earlier Highwater versions saved. */
+  /** Absent in quorum elections, and if it is unknown. */
   readonly trigger?: ElectionTrigger;
-  /** Whether a quorum election began because the previous leader resigned. Earlier versions did not record it. */
+  /** Whether a quorum election began because the previous leader resigned. */
   readonly isAfterResignation?: boolean;
   /**
    * Time of the failure that cost the previous leader its leadership, or of the request for the election. Null if there
@@ -217,7 +217,7 @@ export type ClientPeriod = Period & {
     | 'noRecords'
     | 'losing';
   readonly brokerId?: number | undefined;
-  /** Set if no record is known to have waited in this period. Earlier versions did not record it. */
+  /** Set if no record is known to have waited in this period. */
   readonly mayBeIdle?: true | undefined;
 };
 
@@ -232,14 +232,14 @@ export type ClientResult = {
   readonly pauseMs: Wait;
   /** The evidence for a producer's wait. Absent if it is neither known nor estimated to have waited. */
   readonly waitBasis?: 'timestamps' | 'rhythm' | 'requests' | undefined;
-  /** The records that a group fetched more than once. Absent for a producer, and in results of earlier versions. */
+  /** The records that a group fetched more than once. Absent for a producer, and if it is unknown. */
   readonly fetchedAgain?: Interval | undefined;
   /**
    * When the pause began, counted from the start of the episode. It is negative for a write that was already in flight.
-   * Absent if no pause was measured, and in results that earlier versions stored.
+   * Absent if no pause was measured, or if its start is unknown.
    */
   readonly pauseStartMs?: number | undefined;
-  /** In the order of their starts. Only `losing` can overlap another kind. Absent in results that earlier versions stored. */
+  /** In the order of their starts. Only `losing` can overlap another kind. Absent if they are unknown. */
   readonly periods?: readonly ClientPeriod[] | undefined;
   /** The gap between two acknowledgements that a producer's pause was measured from. */
   readonly gap?: (GapStart & { readonly durationMs: number }) | undefined;
@@ -255,9 +255,9 @@ export type ClientResult = {
   readonly retried: number | null;
   /** The records that were acknowledged, and of which the logs hold no copy. */
   readonly lost: Interval | null;
-  /** The parts of `lost` that may be above zero, by topic. Absent in results that earlier versions stored. */
+  /** The parts of `lost` that may be above zero, by topic. Absent if they are unknown. */
   readonly lostByTopic?: readonly { readonly topic: string; readonly lost: Interval }[] | undefined;
-  /** The copies of records beyond the first. Null in results that earlier versions stored. */
+  /** The copies of records beyond the first. Null if they were not counted. */
   readonly duplicated: Interval | null;
 };
 
@@ -276,9 +276,9 @@ export type PublicClientResult = Omit<ClientResult, IntervalName | 'lostByTopic'
   };
 
 export type EpisodeResult = {
-  /** The conclusion about the records and the clients. Absent in results that earlier versions stored. */
+  /** The conclusion about the records and the clients. Without it, `summary` is shown. */
   readonly headline?: string | undefined;
-  /** The cause of the headline, and any warning about failed sends. Absent in results that earlier versions stored. */
+  /** The cause of the headline, and any warning about failed sends. */
   readonly cause?: string | undefined;
   /** One sentence: the worst fact about one subject, and the failure. `sentences` has the whole account. */
   readonly summary: string;
@@ -287,7 +287,7 @@ export type EpisodeResult = {
   readonly lossNote?: string | undefined;
   /** A long pause that the summary leaves out because it counts records, and sends that may have failed unseen. */
   readonly pauseNote?: string | undefined;
-  /** The outage and the takeover that explain the summary. Absent in results that earlier versions stored. */
+  /** The outage and the takeover that explain the summary. */
   readonly explanation?: string | undefined;
   /** Set if the summary states only that no acknowledged record was lost. */
   readonly isUneventful?: true | undefined;
@@ -304,13 +304,13 @@ export type EpisodeResult = {
 export type FailureResultView = EpisodeResult & {
   readonly episode: Episode;
   readonly startWallMs: number;
-  /** Absent in results that earlier versions stored. */
+  /** Absent if the evidence for the figures is unknown. */
   readonly claims?: readonly Claim[] | undefined;
   /** The producers appear by the names of their services, as they do in `claims` and in the sentences. */
   readonly clients: readonly ClientResult[];
   /** The rows and the claims by client id. Absent if every producer's name is its client id. */
   readonly byClientId?: { readonly clients: readonly ClientResult[]; readonly claims: readonly Claim[] } | undefined;
-  /** These totals include the records of unknown clients. Absent in recordings of earlier versions. */
+  /** These totals include the records of unknown clients. Absent if they are unknown. */
   readonly totals?: { readonly lost: Interval; readonly duplicated: Interval };
   /** Set if a result that is not final has all its counts of records, and only follows a service that is not back. */
   readonly isCounted?: true | undefined;
@@ -336,6 +336,6 @@ export type UserImpact = {
   readonly topics: readonly { readonly topic: string; readonly lost: Interval }[];
   /** The client ids and groups that its failures affected, with the worst effect first. */
   readonly clients: readonly ClientResult[];
-  /** The same effects under the names of the services. Absent in the runs of earlier versions. */
+  /** The same effects under the names of the services. Absent if those are unknown. */
   readonly services?: readonly ClientResult[];
 };

@@ -52,7 +52,7 @@ export type FailureRun = {
   /** Null for the failure of a consumer alone. */
   readonly result: StoredResult | null;
   readonly consumerFailure: ConsumerFailureAccount | null;
-  /** Null if an earlier version stored only the result, or if the recording could not be saved. Its first topic matters most. */
+  /** Null if only the result was saved. Its first topic matters most. */
   readonly recording: FailureRecording | null;
 };
 

@@ -72,17 +72,14 @@ export type ApiUsageSummary = {
 
 export type RecordOutcome = {
   readonly id: string;
-  /** The input topic. Absent in older reports. */
-  readonly topic?: string;
+  /** The input topic. */
+  readonly topic: string;
   readonly partition: number;
   readonly offset: number | null;
   /** The number of outputs that the program produced for this input record. */
   readonly copies: number;
-  /**
-   * The number of outputs that the program produces for this record without faults. If absent (in older reports), it is
-   * 1.
-   */
-  readonly expected?: number;
+  /** The number of outputs that the program produces for this record without faults. */
+  readonly expected: number;
   /** The time from writing the input record to its first output, or null if there is no output. */
   readonly handledMs: number | null;
 };
@@ -128,14 +125,14 @@ export type ProbeFaultResult = {
   readonly notes?: readonly ProbeWarning[];
   /** True if the guarantee did not hold at a moment whose findings are only warnings. The outcome is still `sound`. */
   readonly isGuaranteeMissed?: boolean;
-  /** The number of times that fault injection was attempted. Absent in older reports. */
-  readonly attempts?: number;
+  /** The number of times that fault injection was attempted. */
+  readonly attempts: number;
   readonly failedAttempts?: number;
   readonly elapsedMs: number;
   /** The number of input records sent to the program under test, summed over all attempts to inject this fault. */
   readonly records: number;
   readonly lost: number;
-  /** How long after the fault the results of the `lost` records were still missing. Absent in older reports. */
+  /** How long after the fault the results of the `lost` records were still missing. Absent if that is unknown. */
   readonly missingAfterMs?: number;
   readonly twice: number;
   readonly outOfOrder: number;
@@ -157,9 +154,7 @@ export type ProbeFaultResult = {
   readonly trace?: RequestTrace;
   /** Up to 20 records that were lost or processed twice. */
   readonly examples: readonly RecordOutcome[];
-  /**
-   * The history of one lost record, chosen as an example. Absent if no record was lost. Older reports never have it.
-   */
+  /** The history of one lost record, chosen as an example. Absent if none is known. */
   readonly story?: LostRecordHistory;
   /**
    * The id of the diagnosed cause of the failure, such as `not-idempotent`, or null if `outcome` is not `broken`.
@@ -190,24 +185,23 @@ export type ProbeReport = {
   readonly from: string;
   readonly to: string | null;
   readonly promise: DeliveryGuarantee;
-  /** Whether results were counted by id, judged by the `verify` command, or both. Absent in older reports. */
+  /** Whether results were counted by id, judged by the `verify` command, or both. Absent if that is unknown. */
   readonly judgedBy?: 'ids' | 'verify' | 'both';
-  /** The program that the brokers ran. Absent in older reports. */
+  /** The program that the brokers ran. Absent if it is unknown. */
   readonly engine?: BrokerEngineView;
   /**
    * All input topics of the probe. `from` names only the first. Likewise, `outputs` lists all output topics and `to`
-   * names only the first. `inputs` and `outputs` are absent in older reports.
+   * names only the first.
    */
-  readonly inputs?: readonly string[];
-  readonly outputs?: readonly string[];
+  readonly inputs: readonly string[];
+  readonly outputs: readonly string[];
   /**
    * The client software that the program reported, for example `librdkafka 2.16.0`. If it reported none, this may be a
    * guess based on its command line.
    */
   readonly clients: readonly string[];
   readonly passed: boolean;
-  /** Absent in older reports. Use `probeOutcome()`, which handles those too. */
-  readonly outcome?: ProbeOutcome;
+  readonly outcome: ProbeOutcome;
   /** The reason why the test run was inconclusive. Set only if `outcome` is `undecided` and `failure` is null. */
   readonly undecided?: string;
   /**
@@ -226,10 +220,10 @@ export type ProbeReport = {
   /** A time limit that would probably have been enough for `notTried` too. Absent if every moment was tried. */
   readonly suggestedForMs?: number;
   readonly findings: readonly ProbeFinding[];
-  /** One entry for each kind of `ProbeWarning`, which is its `cause`. Absent in older reports. */
-  readonly warnings?: readonly ProbeFinding[];
-  /** Remarks that change no exit code, even with `--strict`. Absent in older reports. */
-  readonly notes?: readonly ProbeFinding[];
+  /** One entry for each kind of `ProbeWarning`, which is its `cause`. */
+  readonly warnings: readonly ProbeFinding[];
+  /** Remarks that change no exit code, even with `--strict`. */
+  readonly notes: readonly ProbeFinding[];
 };
 
 /**

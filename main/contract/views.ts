@@ -367,7 +367,7 @@ export type ProducerView = {
   readonly isIdempotent?: boolean;
   /** The number of Produce requests that returned an error. A request that never reaches a broker is not counted. */
   readonly failedRequests: number;
-  /** The records that were rejected and have not been accepted since. Absent in older recordings. */
+  /** The records that were rejected and have not been accepted since. Absent if that is unknown. */
   readonly rejectedRecords?: number;
   /** The part of `rejectedRecords` that may have been accepted in a retry that was not recognized. Absent if it is 0. */
   readonly unconfirmedRecords?: number;
@@ -474,7 +474,7 @@ export type ClusterView = {
   /** `dataDir` and `profile` are null for an external cluster. */
   readonly dataDir: string | null;
   readonly profile: 'laptop' | 'kafka' | null;
-  /** The program that the brokers run. Absent for an external cluster, and in runs saved by earlier versions. */
+  /** The program that the brokers run. Absent for an external cluster, and if it is unknown. */
   readonly engine?: BrokerEngineView;
   /**
    * The timeouts that the brokers run with, including the user's overrides of the profile. Absent for an external
@@ -509,7 +509,7 @@ export type ClusterView = {
   readonly owned?: readonly OwnedResource[];
   /**
    * The recently active producers, except for Highwater's own. Only Highwater's brokers report them, so the field is
-   * absent for other clusters, and in drill runs saved by earlier versions.
+   * absent for other clusters.
    */
   readonly producers?: readonly ProducerView[];
   /** The same writes as in `producers`, by service. Absent until a producer has had a name other than its client id. */

@@ -331,7 +331,7 @@ export type JournalEntry =
       readonly lostBytes: number | null;
       /**
        * The replicas that lost records, with their log end offsets before and after. A large cluster lists only some of
-       * them, and the recordings of earlier versions list none.
+       * them.
        */
       readonly discarded?: readonly {
         readonly topic: string;

@@ -6,7 +6,7 @@ import { buildFindings, diagnoseCause, type ProgramFailureEvidence } from './dia
 
 const killed: ProbeMoment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };
 const evidence: ProgramFailureEvidence = { commitsEarly: false, commits: [], producers: [], lastMs: 100 };
-const missing = { id: 'r5', topic: 'orders', partition: 0, offset: 5, copies: 0, handledMs: null };
+const missing = { id: 'r5', topic: 'orders', partition: 0, offset: 5, copies: 0, expected: 1, handledMs: null };
 const diagnoseLoss = (moment: ProbeMoment, change: Partial<ProgramFailureEvidence>) =>
   diagnoseCause({ moment, stoodStill: false, lost: [missing] }, { ...evidence, ...change });
 const diagnoseDuplicates = (moment: ProbeMoment, change: Partial<ProgramFailureEvidence>) =>

@@ -119,7 +119,7 @@ export function buildFindings(
     byCause.set(name, [...(byCause.get(name) ?? []), index]);
   });
   if (hasUnsafeOrder && !byCause.has('commits-first')) byCause.set('commits-first', []);
-  const rate = (index: number): number => estimateFailureRate(moments[index] ?? {});
+  const rate = (index: number): number => estimateFailureRate(moments[index] ?? { attempts: 1 });
   const found = [...byCause].map(([cause, all]): ProbeFinding => {
     const indexes = all.toSorted((a, b) => compareByLength(moments[a], moments[b]) || rate(b) - rate(a));
     const first = moments[indexes[0] ?? -1];
@@ -154,7 +154,7 @@ export function compareByLength(
  * deliberately low: a bug seen in 1 of 1 attempts gives 1/3, and in 2 of 2 gives 1/2.
  */
 export function estimateFailureRate({
-  attempts = 1,
+  attempts,
   failedAttempts = 1,
 }: Pick<ProbeFaultResult, 'attempts' | 'failedAttempts'>): number {
   return failedAttempts / (attempts + 2);

@@ -33,7 +33,7 @@ const passed: FaultTrialResult = {
   lastOutputLine: null,
   count: () => counts,
 };
-const lost = [{ id: 'r1', partition: 0, offset: 1, copies: 0, handledMs: null }];
+const lost = [{ id: 'r1', topic: 'orders', partition: 0, offset: 1, copies: 0, expected: 1, handledMs: null }];
 const withLoss = { ...passed, count: () => ({ ...counts, lost }) };
 const stalled = { ...passed, hasStalled: true };
 const outcomeOf = (...attempts: FaultTrialResult[]) => combineFaultAttempts(killed, attempts, context, 0).outcome;

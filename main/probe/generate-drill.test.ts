@@ -25,6 +25,7 @@ const plan = createProgramPlan('program', {
 
 const result = {
   outcome: 'sound',
+  attempts: 1,
   elapsedMs: 900,
   records: 30,
   lost: 0,
@@ -44,7 +45,12 @@ const report: ProbeReport = {
   to: plan.to,
   promise: 'at-least-once',
   clients: ['kafkajs'],
+  inputs: plan.inputs,
+  outputs: plan.outputs,
   passed: false,
+  outcome: 'broken',
+  warnings: [],
+  notes: [],
   failure: null,
   startedWallMs: 0,
   elapsedMs: 20_000,
@@ -60,7 +66,9 @@ const report: ProbeReport = {
       outcome: 'broken',
       lost: 2,
       cause: 'commits-first',
-      examples: [{ id: '<record-7>', partition: 1, offset: 3, copies: 0, handledMs: null }],
+      examples: [
+        { id: '<record-7>', topic: plan.from, partition: 1, offset: 3, copies: 0, expected: 1, handledMs: null },
+      ],
     },
   ],
   notTried: [{ disturbance: 'late', api: 'OffsetCommit', when: 'before' }],

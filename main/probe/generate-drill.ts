@@ -94,7 +94,7 @@ export function generateDrillForFault(
   });
 }
 
-function listTestableFindings({ findings, warnings = [], notes = [] }: ProbeReport): readonly ProbeFinding[] {
+function listTestableFindings({ findings, warnings, notes }: ProbeReport): readonly ProbeFinding[] {
   return [...findings, ...warnings, ...notes.filter(({ moments }) => moments.length > 0)];
 }
 

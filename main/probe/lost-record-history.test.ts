@@ -9,7 +9,7 @@ import { renderLostRecordHistory } from './lost-record-history-html.ts';
 function stepsOf(committedMs: number | null, copies = 0): readonly string[] {
   const record = { id: 'r1', number: 1, topic: 'orders', partition: 0, offset: 4, sentMs: 1000 };
   const history = buildLostRecordHistory({
-    lost: [{ ...record, copies, handledMs: null }],
+    lost: [{ ...record, copies, expected: 1, handledMs: null }],
     records: new Map([['r1', record]]),
     committedMs: () => committedMs,
     disturbedMs: 1050,

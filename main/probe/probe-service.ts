@@ -171,9 +171,7 @@ export class ProbeService {
     form: 'html' | 'json' | 'drill',
     index: number | null,
   ): { readonly fileName: string; readonly text: string } {
-    const { report, plan: saved, partitions } = this.#store.read(probeId);
-    // Fill in defaults, because a plan saved by an earlier version lacks the newer settings.
-    const plan = { ...createProgramPlan(saved.name, saved), ...saved };
+    const { report, plan, partitions } = this.#store.read(probeId);
     switch (form) {
       case 'html':
         return { fileName: `probe-${probeId}.html`, text: renderProbeReportHtml(report) };

@@ -13,7 +13,9 @@ test('keeps the ten newest probe reports and their recordings, and does not dele
   const kept = new ProbeStore(disk, '/probes');
   const plan = createProgramPlan('program', { command: ['node'], from: 'orders' });
   const report = {
+    outcome: 'undecided',
     findings: [],
+    warnings: [],
     command: ['node'],
     moments: [],
     notTried: [],
@@ -41,7 +43,7 @@ test('if the disk is full, keeps the unsaved report in memory until the next rep
   const kept = new ProbeStore(disk, '/probes');
   const plan = createProgramPlan('program', { command: ['node'], from: 'orders' });
   const reportOf = (failure: string) =>
-    ({ findings: [], command: ['node'], moments: [], notTried: [], failure }) as unknown as ProbeReport;
+    ({ findings: [], warnings: [], command: ['node'], moments: [], notTried: [], failure }) as unknown as ProbeReport;
   const keep = (probeId: string) => kept.save(probeId, { report: reportOf(`of ${probeId}`), plan, partitions: 2 });
   keep('b1');
   const originalCapacity = world.disk(1).capacityBytes;
@@ -54,4 +56,29 @@ test('if the disk is full, keeps the unsaved report in memory until the next rep
   world.disk(1).capacityBytes = originalCapacity;
   keep('b3');
   expect(kept.list().map(({ probeId }) => probeId)).toEqual(['b3', 'b1']);
+});
+
+test.each([
+  [{ passed: true, findings: [] }, 'passed'],
+  [{ passed: false, findings: [{}] }, 'broken'],
+  [{ passed: false, findings: [] }, 'undecided'],
+])('completes a report of the first versions: %j', (verdict, outcome) => {
+  const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
+  disk.makeDirectory('/probes');
+  const plan = { name: 'program', command: ['node'], from: 'orders', to: null };
+  const report = { ...verdict, from: 'orders', to: null, moments: [{ examples: [{ id: 'r1' }] }] };
+  const text = JSON.stringify({ format: 'highwater-probe/1', report, plan, partitions: 2 });
+  disk.writeFileAtomic('/probes/a.hwprobe.json', Buffer.from(text));
+  const saved = new ProbeStore(disk, '/probes').read('a');
+  expect(saved.plan).toEqual(createProgramPlan('program', plan));
+  const moments = [{ attempts: 1, examples: [{ id: 'r1', topic: 'orders', expected: 1 }] }];
+  expect(saved.report).toEqual({
+    ...report,
+    outcome,
+    inputs: ['orders'],
+    outputs: [],
+    warnings: [],
+    notes: [],
+    moments,
+  });
 });

@@ -8,14 +8,8 @@ import type { ProbeReport, ProbeSummary } from '../contract/probe-views.ts';
 import type { Disk } from '../runtime/runtime.ts';
 import { drillRunFormat } from '../drills/saved-runs/run-file.ts';
 import { RunStore } from '../drills/saved-runs/run-store.ts';
-import { probeOutcome, formatProbeVerdict } from '../results/words/probe-words.ts';
-import type { ProgramPlan } from '../drills/program-under-test/program-plan.ts';
-
-export type SavedProbeResult = {
-  readonly report: ProbeReport;
-  readonly plan: ProgramPlan;
-  readonly partitions: number;
-};
+import { formatProbeVerdict } from '../results/words/probe-words.ts';
+import { upgradeProbe, type SavedProbeResult } from './upgrade-probe.ts';
 
 const format = 'highwater-probe/1';
 const fileSchema = v.looseObject({ format: v.literal(format) });
@@ -32,7 +26,7 @@ export class ProbeStore extends RunStore<SavedProbeResult, ProbeSummary> {
       parse: (text, path) => {
         const parsed = v.safeParse(fileSchema, parse(text));
         if (!parsed.success) throw new ClusterError('BAD_PROBE', `${path} is not the report of a probe`);
-        return parsed.output as unknown as SavedProbeResult;
+        return upgradeProbe(parsed.output as unknown as SavedProbeResult);
       },
       summarize: ({ report }, probeId) => summaryOf(probeId, report),
     });
@@ -68,8 +62,8 @@ function summaryOf(probeId: string, report: ProbeReport): ProbeSummary {
     to,
     promise,
     passed,
-    outcome: probeOutcome(report),
-    ...(report.warnings?.length ? { hasWarnings: true } : {}),
+    outcome: report.outcome,
+    ...(report.warnings.length > 0 ? { hasWarnings: true } : {}),
     startedWallMs,
     elapsedMs,
     summary,

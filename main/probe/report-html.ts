@@ -40,14 +40,14 @@ const marksByStatus = {
 } as const;
 
 export function renderProbeReportHtml(report: ProbeReport): string {
-  const { command, conversation, findings, warnings = [], passed, failure, startedWallMs, elapsedMs } = report;
+  const { command, conversation, findings, warnings, passed, failure, startedWallMs, elapsedMs } = report;
   const verdictStyle = !passed ? '' : warnings.length > 0 ? 'warning' : 'sound';
   const title = formatProbeReportTitle(report);
   const body = `<p class="soft"><code>${text(command.join(' '))}</code><br>${text(describeProgramTopics(report))} · ${formatReportTime(startedWallMs)} · ${formatDuration(elapsedMs)} · ${text(formatBrokerEngine(report.engine))} · recorded by Highwater</p>
 ${failure === null ? '' : `<div class="finding"><pre>${text(failure)}</pre></div>`}
 ${findings.map((finding) => findingHtml(finding, report, '')).join('\n')}
 ${warnings.map((warning) => findingHtml(warning, report, 'Warning: ')).join('\n')}
-${(report.notes ?? []).map((note) => findingHtml(note, report, 'Note: ')).join('\n')}
+${report.notes.map((note) => findingHtml(note, report, 'Note: ')).join('\n')}
 ${report.moments.length === 0 ? '' : `<div class="finding ${verdictStyle}">${text(formatProbeVerdict(report))}</div>`}
 ${lostRecordHistoryHtml(report)}
 ${conversation.length === 0 ? '' : sequenceDiagramHtml(report)}

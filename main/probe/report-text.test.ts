@@ -12,6 +12,7 @@ const sound: ProbeFaultResult = {
   outOfOrder: 0,
   slowestMs: null,
   stoodStill: false,
+  attempts: 1,
   ended: 0,
   lastWords: null,
   examples: [],
@@ -20,7 +21,15 @@ const sound: ProbeFaultResult = {
 const broken: ProbeFaultResult = { ...sound, outcome: 'broken', lost: 1, cause: 'commits-first' };
 const finding = { cause: 'commits-first', title: 'It commits early', why: 'Why.', advice: 'Advice.', moments: [2] };
 const moments = [sound, sound, broken];
-const report = { moments, conversation: [], notTried: [sound.moment], failure: null, promise: 'at-least-once' };
+const report = {
+  moments,
+  conversation: [],
+  warnings: [],
+  notes: [],
+  notTried: [sound.moment],
+  failure: null,
+  promise: 'at-least-once',
+};
 
 function printUntilFinding() {
   const lines: string[] = [];

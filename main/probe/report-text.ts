@@ -76,7 +76,7 @@ export class ProbePrinter {
 }
 
 export function probeReportText(report: ProbeReport, findings = report.findings): string {
-  const { conversation, failure, warnings = [], notes = [], moments } = report;
+  const { conversation, failure, warnings, notes, moments } = report;
   const parts: string[] = [];
   if (report.engine !== undefined) parts.push(`Engine: ${formatBrokerEngine(report.engine)}`);
   if (conversation.length > 0) parts.push(apiUsageText(conversation));

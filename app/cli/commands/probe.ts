@@ -14,7 +14,6 @@ import {
 } from '../../../main/drills/program-under-test/program-plan.ts';
 import { renderProbeReportHtml } from '../../../main/probe/report-html.ts';
 import { ProbePrinter } from '../../../main/probe/report-text.ts';
-import { probeOutcome } from '../../../main/results/words/probe-words.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { readProject } from '../../../main/project/read-project.ts';
 import { confirmOnTerminal } from '../confirm-risks.ts';
@@ -78,8 +77,8 @@ export async function run(args: string[]): Promise<number> {
   const [save, html] = [parsed.values.save, parsed.values.report];
   if (save !== undefined && found !== null) writeFile(save, found);
   if (html !== undefined) writeFile(html, renderProbeReportHtml(report));
-  const failsStrictly = parsed.values.strict === true && (report.warnings ?? []).length > 0;
-  return exitCodes[failsStrictly ? 'broken' : probeOutcome(report)];
+  const failsStrictly = parsed.values.strict === true && report.warnings.length > 0;
+  return exitCodes[failsStrictly ? 'broken' : report.outcome];
 }
 
 function planOf(parsed: ArgumentsOf<'probe'>, command: readonly string[]): ProgramPlan {

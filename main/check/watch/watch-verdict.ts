@@ -265,6 +265,7 @@ function toProducerVerdict(
     latencyP99Ms: null,
     latencyMaxMs: null,
     unavailableMs: measures['writesUnavailableMs'] ?? 0,
+    isSlow: false,
   };
 }
 

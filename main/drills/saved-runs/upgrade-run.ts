@@ -1,4 +1,6 @@
-// Adds the typed facts that runs of earlier versions have only in their sentences and names. No other code may read those.
+// Brings a saved run to today's form. Every run that is read from a disk passes through here. It adds the typed facts that
+// runs of earlier versions have only in their sentences and names, which no other code may read. A fact that such a run
+// neither recorded nor implies stays absent, which means that it is unknown.
 
 import type {
   ClientTimelineEvent,
@@ -6,8 +8,11 @@ import type {
   DrillStepRecord,
   ExpectationResult,
   DrillVerdict,
+  ProducerVerdict,
 } from '../../contract/drill-views.ts';
 import { schemasTopic } from '../../core/partitions/internal-topics.ts';
+import { formatShorterPauseKey, slowWriteThresholdMs } from '../../results/timeline/client-gaps.ts';
+import { upgradeDrillSource } from '../common/upgrade-drill.ts';
 import { listDrillResources } from '../user-cluster/drill-resources.ts';
 
 export function upgradeSavedRun(run: DrillRunRecord): DrillRunRecord {
@@ -17,14 +22,51 @@ export function upgradeSavedRun(run: DrillRunRecord): DrillRunRecord {
   return {
     ...run,
     ...inferOwnership(run),
+    source: upgradeDrillSource(run.source),
     steps: steps.map((step) => upgradeStep(hasStepFacts ? step : addStepFacts(inferLeaders(step)))),
     marks: marks.map(upgradeMark),
-    verdict: verdict && {
-      ...findFailuresInCauses(verdict),
-      ...verdict,
-      expectations: verdict.expectations.map(upgradeExpectation),
-    },
+    verdict: verdict && upgradeVerdict(moveGroupPauses(verdict)),
   };
+}
+
+function upgradeVerdict(verdict: DrillVerdict): DrillVerdict {
+  const { failure, assumptions, expectations, producers } = verdict;
+  return {
+    ...findFailuresInCauses(verdict),
+    // Up to version 0.8.0, only this text recorded a stop by the user.
+    ...(failure === 'the run was stopped' && { isStopped: true }),
+    // All assumptions were shown before some were marked as key ones.
+    ...(assumptions && { keyAssumptions: assumptions }),
+    ...verdict,
+    expectations: expectations.map(upgradeExpectation),
+    producers: producers.map(upgradeProducer),
+  };
+}
+
+/** A group's pause after its start-up used to be stored under the key of a producer's shorter pause. */
+function moveGroupPauses(verdict: DrillVerdict): DrillVerdict {
+  const { pausesAfterStartUp = [], producers, causes, suspects, blamedChanges } = verdict;
+  const groups = pausesAfterStartUp.filter(({ client }) => !producers.some(({ producer }) => producer === client));
+  const keys = new Map(
+    groups.map(({ client }) => [formatShorterPauseKey(client), formatShorterPauseKey(client, 'reads')]),
+  );
+  const move = <Value>(entries: Readonly<Record<string, Value>>) =>
+    Object.fromEntries(Object.entries(entries).map(([key, value]) => [keys.get(key) ?? key, value]));
+  return {
+    ...verdict,
+    ...(causes && { causes: move(causes) }),
+    ...(suspects && { suspects: move(suspects) }),
+    ...(blamedChanges && { blamedChanges: move(blamedChanges) }),
+  };
+}
+
+/** Writes were only slow if no record waited for even half of the period. */
+function upgradeProducer(producer: ProducerVerdict): ProducerVerdict {
+  const { failed, latencyMaxMs, unavailableMs } = producer;
+  const {
+    isSlow = failed === 0 && unavailableMs >= slowWriteThresholdMs && (latencyMaxMs ?? Infinity) < unavailableMs / 2,
+  }: Partial<ProducerVerdict> = producer;
+  return { ...producer, isSlow };
 }
 
 const sharedPrefix = 'drill-';
@@ -64,7 +106,10 @@ function addStepFacts(step: DrillStepRecord): DrillStepRecord {
   };
 }
 
-function upgradeStep(step: DrillStepRecord): DrillStepRecord {
+function upgradeStep(stored: DrillStepRecord): DrillStepRecord {
+  // A wait for a fixed time used to have a kind of its own.
+  const kind: string = stored.kind;
+  const step: DrillStepRecord = kind === 'hold' ? { ...stored, kind: 'wait' } : stored;
   if (step.miss !== undefined) return step;
   const reason = /^this did not succeed: (.*)/s.exec(step.detail)?.[1];
   if (reason !== undefined) return { ...step, miss: { kind: 'failedAction', reason } };

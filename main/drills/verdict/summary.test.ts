@@ -7,6 +7,7 @@ const producer: ProducerVerdict = {
   producer: 'shop',
   preset: 'durable',
   acks: 'all',
+  isSlow: false,
   sent: 705,
   acknowledged: 705,
   failed: 0,

@@ -105,3 +105,12 @@ test('a denied save names the folder and the cause instead of the lock file', as
   const message = `the folder ${dirname(folder)}/_drills cannot be changed, because Highwater is not allowed to write there`;
   await expect(write('a.yaml', 'one')).rejects.toMatchObject({ code: 'REQUEST_FAILED', message });
 });
+
+test('a drill with a former name of a step is listed with the current one, and is then edited in place', async () => {
+  const { folder, write, read } = openHome();
+  await write('a.yaml', 'steps: [cut: broker 1]');
+  expect(await write('a.yaml', 'steps: [cut: broker 2]', 'steps: [cut: broker 1]')).toBe('a.yaml');
+  expect(await read()).toEqual({ 'a.yaml': 'steps: [{ cutOff: broker 2 }]' });
+  expect(readFileSync(join(folder, 'a.yaml'), 'utf8')).toBe('steps: [cut: broker 2]');
+  expect(await write('a.yaml', 'steps: [{ cutOff: broker 3 }]', 'steps: [{ cutOff: broker 2 }]')).toBe('a.yaml');
+});

@@ -5,6 +5,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { PreferenceEndpointOutputs, PreferenceScope } from '../../contract/endpoints/preferences.ts';
 import type { UserDrillEndpointOutputs } from '../../contract/endpoints/user-drills.ts';
 import type { AppHandlers } from '../../contract/host.ts';
+import { upgradeDrillSource } from '../../drills/common/upgrade-drill.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import type { PreferenceFiles, PreferenceLocation } from './preference-files.ts';
 import { UserDrillFiles } from './user-drill-files.ts';
@@ -37,7 +38,7 @@ export function createUserDataHandlers(
       const drafts = v.safeParse(draftsSchema, new Map(preferences.read(app).entries).get(draftsPreference));
       if (!drafts.success) return [];
       const { drills, keyList } = drafts.output;
-      for (const { name, source } of drills) files.save(name, source, null);
+      for (const { name, source } of drills) files.save(name, upgradeDrillSource(source), null);
       if (keyList !== undefined) preferences.write(app, 'form:keyList', JSON.stringify({ keyList }));
       preferences.write(app, draftsPreference, null);
       return [];

@@ -5,6 +5,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import { findFreeDrillFileName, isDrillFile } from '../../contract/drill-source.ts';
 import type { UserDrill, UserDrillEndpointOutputs } from '../../contract/endpoints/user-drills.ts';
 import { errorMessage } from '../../core/error-message.ts';
+import { upgradeDrillSource } from '../../drills/common/upgrade-drill.ts';
 import { DiskError, type Disk, type DiskErrorCode } from '../../runtime/runtime.ts';
 
 /** The folder is beside those of the workspaces, whose derived ids never contain an underscore. */
@@ -37,7 +38,7 @@ export class UserDrillFiles {
     const problems: string[] = [];
     for (const name of this.#listNames()) {
       try {
-        drills.push({ name, source: this.#read(name) });
+        drills.push({ name, source: upgradeDrillSource(this.#read(name)) });
       } catch (error) {
         if (!(error instanceof DiskError)) throw error;
         problems.push(errorMessage(error));
@@ -110,7 +111,10 @@ export class UserDrillFiles {
   /** A file that cannot be read holds an unknown text, which must not be replaced. */
   #holds(name: string, text: string | null): boolean {
     try {
-      return text !== null && this.#read(name) === Buffer.from(text).toString('utf8');
+      if (text === null) return false;
+      const [stored, expected] = [this.#read(name), Buffer.from(text).toString('utf8')];
+      // The caller has either written the text, or got it upgraded from `list`.
+      return stored === expected || upgradeDrillSource(stored) === expected;
     } catch (error) {
       if (error instanceof DiskError) return false;
       throw error;

@@ -24,9 +24,6 @@ export type DrillEvidence = Pick<
 > &
   Partial<Pick<DrillVerdict, 'gaps' | 'episodes'>>;
 
-/** A shorter outage has too few records to show whether writes were merely slow. */
-export const slowWriteThresholdMs = 2000;
-
 const obstacles: Readonly<Record<ProducerWait['reason'], ClaimCause>> = {
   response: { kind: 'heldRequest' },
   connection: { kind: 'unusableLeader' },
@@ -35,7 +32,7 @@ const obstacles: Readonly<Record<ProducerWait['reason'], ClaimCause>> = {
   refused: { kind: 'error', error: 'NOT_ENOUGH_REPLICAS' },
 };
 
-/** Runs that earlier versions saved have no claims, and neither has a verdict that is still being built. */
+/** The claims of the verdicts that have none of their own, such as one that is still being built. */
 const derivedClaims = new WeakMap<DrillEvidence, readonly Claim[]>();
 
 const isMeasureName = (name: string): name is MeasureName => measureTable.has(name);
@@ -80,20 +77,13 @@ function findProducerCause(
   if (measure === 'lost') return findLossCause(episodes, producer.acks === 'all');
   if (measure === 'duplicated') return { kind: 'retry' };
   if (measure !== 'writesUnavailableMs') return null;
-  if (wasSlow(producer)) return { kind: 'slowResponses' };
+  if (producer.isSlow) return { kind: 'slowResponses' };
   const pause = gaps.find(
     ({ client, kind, fromMs, toMs }) =>
       client === producer.producer && kind === 'writes' && toMs - fromMs === producer.unavailableMs,
   );
   const [longest] = (pause?.waits ?? []).toSorted((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs));
   return longest === undefined ? null : obstacles[longest.reason];
-}
-
-/** For a run that an earlier version saved, this is estimated from the longest wait of any record. */
-function wasSlow({ isSlow, failed, latencyMaxMs, unavailableMs }: ProducerVerdict): boolean {
-  return (
-    isSlow ?? (failed === 0 && unavailableMs >= slowWriteThresholdMs && (latencyMaxMs ?? Infinity) < unavailableMs / 2)
-  );
 }
 
 /** Returns the claim for a key such as `lost.checkout`. For a key without a client, it is that of the worst client. */

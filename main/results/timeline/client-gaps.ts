@@ -5,7 +5,9 @@ import type { ClientOutage, DrillSample, DrillStepRecord, DrillVerdict } from '.
 import { aftermathMs, pauseMsMin, stallMsMin } from '../../core/clients/pauses.ts';
 import { formatDuration, plural } from '../../core/text/format.ts';
 import { formatMeasureKey } from '../../contract/measures.ts';
-import { slowWriteThresholdMs } from '../claims/drill-claims.ts';
+
+/** A shorter outage has too few records to show whether writes were merely slow. */
+export const slowWriteThresholdMs = 2000;
 
 export type ClientInterruption = {
   readonly fromMs: number;
@@ -241,10 +243,9 @@ export function findShorterPause(client: string, gaps: readonly ClientOutage[]):
 export const formatShorterPauseKey = (client: string, kind: ClientOutage['kind'] = 'writes'): string =>
   `${kind === 'reads' ? 'pauseAfterStartUp' : 'shorterWritePause'}.${client}`;
 
-/** Returns the entry of a shorter pause. Earlier versions stored a group's under the key of a producer's. */
 export function findForShorterPause<Value>(
   entries: Readonly<Record<string, Value>> | undefined,
   { client, kind }: ClientOutage,
 ): Value | undefined {
-  return entries?.[formatShorterPauseKey(client, kind)] ?? entries?.[formatShorterPauseKey(client)];
+  return entries?.[formatShorterPauseKey(client, kind)];
 }

@@ -67,7 +67,9 @@ test('a client whose losses are unknown has a gray bar, and is not folded with t
 });
 
 test('a stopped run is shown as neither passed nor failed', () => {
-  const { headline, tone, status } = buildDrillCard(verdictOf({ passed: false, failure: 'the run was stopped' }));
+  const { headline, tone, status } = buildDrillCard(
+    verdictOf({ passed: false, failure: 'the run was stopped', isStopped: true }),
+  );
   expect([headline, tone, status]).toEqual(['The run was stopped before it finished.', 'degraded', undefined]);
   expect(buildDrillCard(verdictOf({ passed: false, failure: 'any text', isStopped: true })).headline).toBe(headline);
   expect(buildDrillCard(verdictOf({ passed: false, failure: 'no leader within 30 s' })).status?.text).toBe('Failed');

@@ -25,9 +25,7 @@ export const passLabels: Readonly<Record<PassOutcome, string>> = {
   fixed: 'Fixed',
 };
 
-/** Runs saved by 0.8.0 or earlier record a stop only through this fixed text. */
-export const wasStopped = ({ isStopped, failure }: DrillVerdict): boolean =>
-  isStopped ?? failure === 'the run was stopped';
+export const wasStopped = ({ isStopped }: DrillVerdict): boolean => isStopped === true;
 
 /** Returns the outcome of a run whose expectations all held. A loss is as expected only if an expectation covers it. */
 export function classifyPass(

@@ -110,7 +110,7 @@ export const listLessons = ({ passed, incident, teaches }: DrillVerdict): readon
 
 /** Returns the notes on how far a result applies to production, except those that are shown without being requested. */
 export function listGeneralNotes(verdict: DrillVerdict): readonly string[] {
-  const { assumptions = [], keyAssumptions = assumptions, shortTimeouts, isSimulated } = verdict;
+  const { assumptions = [], keyAssumptions = [], shortTimeouts, isSimulated } = verdict;
   return [
     assumptions.filter((each) => !keyAssumptions.includes(each)),
     describeShortenedTimeouts(shortTimeouts) ?? [],

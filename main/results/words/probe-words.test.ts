@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import type { ProbeFaultResult, ProbeReport } from '../../contract/probe-views.ts';
-import { probeOutcome, formatProbeVerdict, formatProbeReportTitle, matchesMomentFilter } from './probe-words.ts';
+import { formatProbeVerdict, formatProbeReportTitle, matchesMomentFilter } from './probe-words.ts';
 
 const report = (change: Partial<ProbeReport>, ...outcomes: ProbeFaultResult['outcome'][]): ProbeReport =>
   ({
     moments: outcomes.map((outcome) => ({ outcome, moment: { disturbance: 'kill' } })),
     notTried: [],
     findings: [],
+    warnings: [],
     failure: null,
     promise: 'exactly-once',
     ...change,
@@ -29,13 +30,6 @@ test('an inconclusive probe is reported as "Undecided" even if the program never
   const undecided = report({ outcome: 'undecided', undecided: 'time ran out' }, 'sound', 'sound');
   expect(formatProbeReportTitle(undecided)).toBe('Undecided');
   expect(formatProbeVerdict(undecided)).toBe('Undecided: time ran out. No violation was found at 2 moments.');
-});
-
-test('probeOutcome falls back to `passed` and `findings` if a saved report has no `outcome` field', () => {
-  const finding = { cause: 'commits-first', title: '', why: '', advice: '', moments: [0] };
-  expect(probeOutcome(report({ passed: true }))).toBe('passed');
-  expect(probeOutcome(report({ passed: false, findings: [finding] }))).toBe('broken');
-  expect(probeOutcome(report({ passed: false, failure: 'the program keeps exiting' }))).toBe('undecided');
 });
 
 test('the summary of a passed probe mentions that --only limited which faults were injected', () => {

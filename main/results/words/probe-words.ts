@@ -8,7 +8,6 @@ import {
   writeHoldMsMin,
   type ProbeMoment,
   type ProbeFaultResult,
-  type ProbeOutcome,
   type ProbeReport,
   type ProbeWarning,
   type RecordOutcome,
@@ -113,7 +112,7 @@ export function describeFaultImpact({
   outOfOrder,
   ended,
   note = '',
-  attempts = 1,
+  attempts,
   failedAttempts = 0,
   warnings = [],
   notes = [],
@@ -172,27 +171,22 @@ function describeWriteHold(moments: readonly ProbeFaultResult[]): string {
   return `A write was held back for ${writeHoldMsMin / 1000} s. If the program has a longer timeout, such as flush(30), check that it does not continue after it.`;
 }
 
-function describeWarnings({ warnings = [] }: ProbeReport): readonly string[] {
+function describeWarnings({ warnings }: ProbeReport): readonly string[] {
   return warnings.map(({ title }) => `Warning: ${title.replace(/^It/, 'it')}.`);
 }
 
 /**
  * Describes how many output records the program wrote for one input record, such as `no result` or `1 of 2 results`.
  */
-export function describeOutputRecordCount({ copies, expected = 1 }: RecordOutcome): string {
+export function describeOutputRecordCount({ copies, expected }: RecordOutcome): string {
   if (copies === 0) return 'no result';
   if (copies < expected) return `${copies} of ${expected} results`;
   return `${plural(copies, 'result')}${expected === 1 ? '' : ` instead of ${expected}`}`;
 }
 
-export function probeOutcome({ outcome, passed, findings }: ProbeReport): ProbeOutcome {
-  return outcome ?? (passed ? 'passed' : findings.length > 0 ? 'broken' : 'undecided');
-}
-
 /** Returns the report's heading, which states whether the tested program keeps its delivery guarantee. */
 export function formatProbeReportTitle(report: ProbeReport): string {
-  const outcome = probeOutcome(report);
-  const { promise, judgedBy, warnings = [] } = report;
+  const { outcome, promise, judgedBy, warnings } = report;
   if (outcome === 'broken')
     return isBrokenByVerify(report)
       ? 'It fails its verify command'
@@ -239,7 +233,7 @@ export function splitProbeVerdict(report: ProbeReport): {
     describeSlowRecovery(moments),
   ];
   const split = (verdict: string, remarks = left) => ({ verdict, remarks: remarks.filter((each) => each !== '') });
-  switch (probeOutcome(report)) {
+  switch (report.outcome) {
     case 'passed': {
       const scope = only === undefined ? '' : `The probe was limited to moments that match "${only}".`;
       const kept = tried - moments.filter(({ isGuaranteeMissed }) => isGuaranteeMissed === true).length;

@@ -201,7 +201,7 @@ export function describeLatency({ chart, measures, isSimulated }: DrillVerdict):
 
 /** Returns the notes without which a reader could draw a wrong conclusion from this result. */
 export function listKeyNotes(verdict: DrillVerdict, harms: readonly Harm[]): readonly string[] {
-  const { producers, shortTimeouts = [], assumptions = [], keyAssumptions = assumptions } = verdict;
+  const { producers, shortTimeouts = [], keyAssumptions = [] } = verdict;
   const unverified = producers.reduce((sum, each) => sum + (each.unverified ?? 0), 0);
   const hasShortTimeouts = shortTimeouts.length > 0 || producers.some((each) => each.shortenedTimeouts !== undefined);
   const hasPause = harms.some(({ measure }) => isDurationKey(measure));

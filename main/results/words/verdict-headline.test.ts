@@ -51,7 +51,7 @@ test('a headline states only the longest pause, and late acknowledgements are no
     'Finished | degraded | Producer “quick” was paused on payments-0 for 39.5 s. | No acknowledged record was lost.',
   );
   expect(headline({ ...paused, gaps: [gap, { ...gap, partition: 'payments-1' }] })).toContain('on 2 partitions');
-  expect(headline({ ...paused, producers: [{ ...producer, latencyMaxMs: 900 }] })).toContain('slowed down for 39.5 s');
+  expect(headline({ ...paused, producers: [{ ...producer, isSlow: true }] })).toContain('slowed down for 39.5 s');
 });
 
 test('unmeasured losses are not reported as zero', () => {

@@ -1,6 +1,7 @@
 // The stored form of a what-if. Its drill, seed and changes repeat it, and the other fields list it among the runs.
 
 import * as v from 'valibot';
+import { upgradeDrillSource, upgradeStepName, upgradeStepSource } from '../upgrade-drill.ts';
 import type { WhatIfChange } from './what-ifs.ts';
 
 // The simulator refuses a change that does not suit the drill.
@@ -12,17 +13,22 @@ export function parseChanges(json: string): readonly WhatIfChange[] {
   return result.success ? [result.output] : [];
 }
 
+function upgradeChange(change: WhatIfChange): WhatIfChange {
+  if (change.kind === 'act') return { ...change, step: upgradeStepSource(change.step) };
+  return change.kind === 'replace' ? { ...change, verb: upgradeStepName(change.verb) } : change;
+}
+
 export const savedWhatIfSchema = v.object({
   session: v.object({
     title: v.string(),
-    source: v.string(),
+    source: v.pipe(v.string(), v.transform(upgradeDrillSource)),
     seed: v.number(),
-    changes: v.pipe(v.array(changeSchema), v.readonly()),
+    changes: v.pipe(v.array(v.pipe(changeSchema, v.transform(upgradeChange))), v.readonly()),
   }),
   state: v.picklist(['passed', 'failed']),
   status: v.string(),
   summary: v.string(),
-  /** This field and `bar` are absent in what-ifs that earlier versions saved. */
+  /** This field and `bar` are absent if they are unknown. */
   tone: v.optional(v.picklist(['ok', 'degraded', 'lost', 'muted'])),
   bar: v.optional(
     v.pipe(

@@ -8,7 +8,6 @@
   import type { ProbeReport } from '../../../../main/contract/probe-views.ts';
   import {
     describeOutputRecordCount,
-    probeOutcome,
     formatProbeVerdict,
     formatProbeReportTitle,
   } from '../../../../main/results/words/probe-words.ts';
@@ -99,7 +98,7 @@
         {describeProgramTopics(report)} · {formatBrokerEngine(report.engine)}
       </p>
       {#if report.failure !== null}<pre class="finding failure">{report.failure}</pre>{/if}
-      {#each [...report.findings, ...warnings, ...(report.notes ?? [])] as finding (finding)}
+      {#each [...report.findings, ...warnings, ...report.notes] as finding (finding)}
         {const isWarning = $derived(!report.findings.includes(finding))}
         {const trace = $derived(findRequestTrace(finding, report))}
         {const example = $derived(report.moments[finding.moments[0] ?? 0]?.examples[0])}
@@ -117,7 +116,7 @@
       {/each}
       {#if report.moments.length > 0}
         <p class="verdict">
-          <StateGlyph {...chooseProbeGlyph(probeOutcome(report), warnings.length > 0)} />{formatProbeVerdict(report)}
+          <StateGlyph {...chooseProbeGlyph(report.outcome, warnings.length > 0)} />{formatProbeVerdict(report)}
         </p>
         <ProbeMoments {probeId} conversation={report.conversation} moments={report.moments} />
       {/if}

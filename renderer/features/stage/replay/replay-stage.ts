@@ -104,8 +104,8 @@ export class ReplayStageBuilder {
   #build(atMs: number, topic: string, chosenPartition: number | null, countedMs: number): StageState {
     const { samples, marks, verdict, elapsedMs } = this.#run;
     const cluster = this.clusterAt(atMs);
-    // Lost records can be counted only if the logs were read back. Probe runs and runs saved by earlier versions have
-    // no `ledgers` field, so assume that their logs were read unless the run failed.
+    // Lost records can be counted only if the logs were read back. A run without `ledgers`, such as a probe's,
+    // has read its logs unless it failed.
     const isCounted = verdict?.ledgers === undefined ? verdict?.failure === null : verdict.ledgers.length > 0;
     const verdictOf = (name: string) => {
       const producerResult = verdict?.producers.find(({ producer }) => producer === name);
