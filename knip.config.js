@@ -29,7 +29,7 @@ export default {
     'tests/campaigns/producer-fixes/clients/*.mjs',
     'tests/campaigns/random-drills/{worker.ts,*.cjs}',
     'tests/campaigns/results/kafkajs-writers.mjs',
-    'tests/campaigns/screenshots/programs/*.ts',
+    'tests/campaigns/screenshots/programs/**/*.ts',
     'tests/support/electron-double/host.ts',
     'tests/campaigns/transitions/clients/client.mjs',
     '**/*.{test,sweep}.ts',

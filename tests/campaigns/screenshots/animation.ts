@@ -2,16 +2,14 @@
 // records that one of them lost. Every frame is a screenshot of the app. The recording fails unless the app's count and
 // its list agree with the acknowledgements that the program received.
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { type Browser, expect, type Page } from '@playwright/test';
 import { assertDefined } from '../../../main/core/assert.ts';
 import { ClusterPage } from '../../e2e/pages/cluster-page.ts';
 import type { TestCluster } from '../../support/cluster.ts';
 import { createKafkaJsClient, readAllRecords } from '../../support/kafkajs.ts';
 import { animatePngs, type AnimationFrame } from './small-png.ts';
+import { startScript } from './start-program.ts';
 
 /** The window is just wide enough to show the list of records beside the stage. */
 const viewport = { width: 1280, height: 752 };
@@ -25,8 +23,8 @@ type Scene = { readonly frames: AnimationFrame[]; readonly lostCount: number; re
 export async function recordAnimation(browser: Browser, app: TestCluster): Promise<Buffer> {
   const { bootstrap } = app.ready;
   const leader = await createOrders(app);
-  const checkout = startProgram('checkout', bootstrap);
-  const programs = [checkout, startProgram('billing', bootstrap), startProgram('shipping', bootstrap)];
+  const checkout = startScript('checkout', bootstrap);
+  const programs = [checkout, startScript('billing', bootstrap), startScript('shipping', bootstrap)];
   const page = await browser.newPage({ viewport, deviceScaleFactor: 1.5, colorScheme: 'dark' });
   let scene: Scene;
   try {
@@ -40,7 +38,8 @@ export async function recordAnimation(browser: Browser, app: TestCluster): Promi
   // Only the rows in view are rendered.
   expect(scene.listedKeys).toEqual(lostKeys.slice(0, Math.max(1, scene.listedKeys.length)));
   console.log(`checkout and the app both count ${lostKeys.length} lost records`);
-  const png = animatePngs(scene.frames);
+  // A still preview shows only the first frame, so the loop begins with the list of lost records.
+  const png = animatePngs([...scene.frames.slice(-1), ...scene.frames.slice(0, -1)]);
   expect(png.length).toBeLessThan(bytesMax);
   return png;
 }
@@ -55,25 +54,6 @@ async function createOrders(app: TestCluster): Promise<number> {
   await admin.createTopics({ topics: [{ topic: 'orders', replicaAssignment: [{ partition: 0, replicas }] }] });
   await admin.disconnect();
   return leader;
-}
-
-function startProgram(name: string, bootstrap: string) {
-  const script = fileURLToPath(new URL(`programs/${name}.ts`, import.meta.url));
-  const child = spawn(process.execPath, [...process.execArgv, script], {
-    env: { ...process.env, BROKERS: bootstrap, KAFKAJS_NO_PARTITIONER_WARNING: '1' },
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  const closed = once(child, 'close');
-  let output = '';
-  child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
-  return {
-    lines: () => output.split('\n').slice(0, -1),
-    nextLine: () => once(child.stdout, 'data'),
-    stop: async () => {
-      child.kill();
-      await closed;
-    },
-  };
 }
 
 async function playScene(

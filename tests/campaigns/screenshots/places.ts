@@ -15,9 +15,9 @@ export type ScreenshotTarget = {
   readonly after?: (page: Page) => Promise<void>;
   /**
    * The cluster that the screen needs instead of the one with sample content: one as a new user gets it, one with a
-   * chain of services, one with SASL and ACLs, or one of Apache Kafka.
+   * chain of services, one whose services are drilled, one with SASL and ACLs, or one of Apache Kafka.
    */
-  readonly cluster?: 'fresh' | 'services' | 'secured' | 'apache-kafka';
+  readonly cluster?: 'fresh' | 'services' | 'drilled' | 'secured' | 'apache-kafka';
   /** Selects the part of the page to capture. The default is the whole window. */
   readonly part?: (page: Page) => Locator;
   /** The window's size, if the screen needs a different one. */
@@ -103,6 +103,23 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     }),
     cluster: 'services',
     height: 690,
+  },
+  {
+    name: 'drill-services',
+    cluster: 'drilled',
+    show: async (page) => {
+      await navigateToHash(page, '#/services');
+      await expect(page.getByRole('button', { name: /^(payments|shipping).*Caught up/ })).toHaveCount(2, {
+        timeout: 60_000,
+      });
+      await text(page, /^(19|2\d) records\/s/);
+      await page.getByRole('button', { name: 'Drill my services…' }).click();
+      await page.getByRole('button', { name: 'Start the drill' }).click();
+      await page.getByRole('button', { name: 'Drill again…' }).waitFor({ timeout: 900_000 });
+      await page.getByRole('region', { name: 'What to change' }).waitFor();
+    },
+    width: 1160,
+    height: 780,
   },
   targetAt('quorum', '#/quorum', (page) => page.getByRole('tab', { name: 'Metadata log' }).waitFor()),
   targetAt('topics', '#/topics', (page) => row(page, /balances/)),

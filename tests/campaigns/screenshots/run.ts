@@ -50,7 +50,10 @@ const browser = await chromium.launch(chromiumLaunchOptions());
 try {
   await takeAll('fresh', []);
   await takeAll(undefined, [], ({ ready }) => populateScreenshotCluster(ready.bootstrap));
-  await takeAll('services', ['--no-demo'], ({ ready }) => startShopServices(ready.bootstrap));
+  await takeAll('services', ['--no-demo'], ({ ready }) =>
+    startShopServices(ready.bootstrap, ['payments', 'shipping', 'audit']),
+  );
+  await takeAll('drilled', ['--no-demo'], ({ ready }) => startShopServices(ready.bootstrap, ['payments', 'shipping']));
   await takeAll('secured', ['--sasl', '--user', 'checkout:secret', '--config', authorizerConfig], async ({ uiUrl }) => {
     const client = await WebSocketApiClient.connect(uiUrl);
     await populateSecuredCluster(client);

@@ -1,64 +1,28 @@
-// The clients in the pictures of the Overview, Services and Producers: three services, a retry topic, and a consumer of a
-// misspelled topic. The service with acks=1 is a Java client, so that its fix is shown as code.
+// The clients in the pictures of Services, Producers and the drill of services. The service with acks=1 is a Java
+// client, so that its fix is shown as code.
 
+import { execFileSync } from 'node:child_process';
+import { delimiter, join } from 'node:path';
+import { installApacheKafka } from '../../../main/host/apache-kafka/installation.ts';
+import { createTemporaryDirectory } from '../../support/cluster.ts';
 import { createKafkaJsClient, createTopic } from '../../support/kafkajs.ts';
-import { prepareLibrary } from '../results/libraries.ts';
-import { RealProducer } from '../untidy/real-producer.ts';
+import { programPath, startProgram, startScript } from './start-program.ts';
 
-type Stop = () => Promise<void>;
-
-/** Returns a function that stops the services. */
-export async function startShopServices(bootstrap: string): Promise<Stop> {
-  const kafka = createKafkaJsClient(bootstrap, 'checkout');
+/** Starts `checkout` and the named scripts of programs/shop. Returns a function that stops them. */
+export async function startShopServices(bootstrap: string, scripts: readonly string[]): Promise<() => Promise<void>> {
+  const kafka = createKafkaJsClient(bootstrap);
   for (const topic of ['shop.orders', 'shop.payments', 'shop.shipments']) await createTopic(kafka, topic, 3);
   for (const topic of ['shop.retry', 'shop.order']) await createTopic(kafka, topic, 1);
-  const stops = await Promise.all([
-    startService(bootstrap, 'payments', ['shop.orders', 'shop.retry'], (topic, order) =>
-      topic === 'shop.orders' && order % 3 === 0 ? 'shop.retry' : 'shop.payments',
-    ),
-    startService(bootstrap, 'shipping', ['shop.payments'], () => 'shop.shipments'),
-  ]);
-  const audit = createKafkaJsClient(bootstrap, 'audit').consumer({ groupId: 'audit', maxWaitTimeInMs: 200 });
-  await audit.subscribe({ topics: ['shop.order'] });
-  await audit.run({ eachMessage: () => Promise.resolve() });
-
-  const checkout = new RealProducer(
-    {
-      application: 'checkout',
-      clientId: 'checkout',
-      library: 'java',
-      topic: 'shop.orders',
-      acks: 1,
-      isIdempotent: false,
-      rhythm: 'steady',
-      intervalMs: 50,
-      hasShortTimeouts: false,
-    },
-    await prepareLibrary('java', { python: 'python3' }),
-    bootstrap,
-  );
-  const sending = checkout.run(1);
+  const jars = join(process.env['KAFKA_LIBS'] ?? (await installApacheKafka('apache-kafka')).libs, '*');
+  const classes = createTemporaryDirectory();
+  execFileSync('javac', ['-proc:none', '-cp', jars, '-d', classes.path, programPath('shop/Checkout.java')]);
+  const flags = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', classes.path + delimiter + jars];
+  const programs = [
+    startProgram('java', [...flags, 'Checkout'], bootstrap),
+    ...scripts.map((name) => startScript(`shop/${name}`, bootstrap)),
+  ];
   return async () => {
-    checkout.stop();
-    await sending;
-    await Promise.all([audit.disconnect(), ...stops.map((stop) => stop())]);
+    await Promise.all(programs.map(({ stop }) => stop()));
+    classes.remove();
   };
-}
-
-async function startService(
-  bootstrap: string,
-  name: string,
-  topics: string[],
-  chooseOutput: (topic: string, order: number) => string,
-): Promise<Stop> {
-  const kafka = createKafkaJsClient(bootstrap, name);
-  const [producer, consumer] = [kafka.producer(), kafka.consumer({ groupId: name, maxWaitTimeInMs: 200 })];
-  await Promise.all([producer.connect(), consumer.connect()]);
-  await consumer.subscribe({ topics, fromBeginning: true });
-  await consumer.run({
-    eachMessage: async ({ topic, message: { value } }) => {
-      await producer.send({ topic: chooseOutput(topic, Number(/\d+/.exec(String(value)))), messages: [{ value }] });
-    },
-  });
-  return () => consumer.disconnect().then(() => producer.disconnect());
 }

@@ -1,3 +1,3 @@
-import { readOrders } from './connect.ts';
+import { readTopic } from './connect.ts';
 
-await readOrders('billing');
+await readTopic('billing', 'orders');

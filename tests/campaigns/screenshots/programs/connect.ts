@@ -1,4 +1,4 @@
-// The client of the programs in the README's animation. It sets no client id, so the app names each after its script.
+// The client of the programs in the pictures. It sets no client id, so the app names each after its script.
 
 import { Kafka, logLevel } from 'kafkajs';
 
@@ -8,8 +8,8 @@ export const kafka = new Kafka({
   retry: { retries: 100, initialRetryTime: 50, maxRetryTime: 300 },
 });
 
-export async function readOrders(groupId: string): Promise<void> {
+export async function readTopic(groupId: string, topic: string): Promise<void> {
   const consumer = kafka.consumer({ groupId, maxWaitTimeInMs: 200 });
-  await consumer.subscribe({ topic: 'orders', fromBeginning: true });
+  await consumer.subscribe({ topic, fromBeginning: true });
   await consumer.run({ eachMessage: () => Promise.resolve() });
 }

@@ -1,0 +1,3 @@
+import { forward } from './forward.ts';
+
+await forward('shipping', ['shop.payments'], () => 'shop.shipments');
