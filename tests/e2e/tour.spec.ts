@@ -49,7 +49,7 @@ test('the tour leads from a failover to a loss, its fix and the proof', async ({
     await button(/^Cut off broker/).click();
     await expectStep('waiting', /acknowledges none of the records.* Broker \d took over/);
     await button(/^Heal broker/).click();
-    await expectStep('proof', /lost [^.]*[1-9][\d,]* records? with acks=1, and none with acks=all/);
+    await expectStep('proof', /lost [^.]*[1-9][\d,]* records? with acks=1, and none with acks=all.*Your services/);
 
     await button('Finish the tour').click();
     await expect(button('Dismiss the result')).toBeVisible();

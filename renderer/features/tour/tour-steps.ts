@@ -128,7 +128,7 @@ function describeProof(tour: TourView, result: FailureResultView | undefined, mo
   const lost = before === null ? 'records' : formatInterval(before, (count) => plural(count, 'record'), formatCount);
   return {
     lead: 'Done.',
-    text: `This failure lost ${lost} with acks=1, and none with acks=all. Now connect your own producer.`,
+    text: `This failure lost ${lost} with acks=1, and none with acks=all. Now point your own services at the address in the header, and choose Drills › Your services to drill them.`,
     exitLabel: 'Finish the tour',
   };
 }
