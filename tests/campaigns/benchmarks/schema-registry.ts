@@ -1,5 +1,5 @@
 // Measures how much startup time and memory `--schema-registry` adds to `highwater up`, alternating between clusters
-// with and without it. See docs/measurements.md.
+// with and without it. See tests/campaigns/figures/other-benchmarks.md.
 
 import { TestCluster } from '../../support/cluster.ts';
 import { pause } from './clusters/cluster.ts';
