@@ -42,7 +42,7 @@ test('the duplicates of a second process are not blamed on a crash', async () =>
   expect(lines.join(' ')).not.toMatch(/crash|interrupted/);
 });
 
-test('a pause during a throttled move names the throttle, and not the replica that the finished move removed', async () => {
+test('a pause during a throttled move names the throttle, and not a follower that left the ISR', async () => {
   const [headline] = await listLines(`
 cluster: { brokers: 4 }
 topics: { orders: { replicas: [[1, 2, 3]] } }
@@ -53,9 +53,9 @@ steps:
   - stop: broker 2
   - wait: 4s
   - start: broker 2
-  - wait: 9s`);
+  - wait: 1s`);
   expect(headline).toMatch(
-    /after orders was reassigned\. With acks=all, the leader of orders-0 waited for a new replica, whose copy was throttled to 2,000 bytes\/s\.$/,
+    /after a reassignment of orders began\. With acks=all, the leader of orders-0 waited for a new replica, whose copy was throttled to 2,000 bytes\/s\.$/,
   );
 });
 
