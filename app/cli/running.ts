@@ -8,6 +8,7 @@ import type { ClusterView } from '../../main/contract/views.ts';
 import { nodeProcesses } from '../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { operationKinds, type OperationKind } from '../../main/cluster/operations/operation-kinds.ts';
+import { errorMessage } from '../../main/core/error-message.ts';
 import { nodeNamerOf, type NodeNamer } from '../../main/core/nodes.ts';
 import { runBeforeTermination } from './end-signal.ts';
 import { quotePath } from './output/quote-path.ts';
@@ -57,6 +58,28 @@ export async function sendOperationToRunningCluster<Name extends ClusterEndpoint
     ),
   );
   return connection.request(endpoint, input).finally(connection.close).finally(release);
+}
+
+/**
+ * Waits for a short operation of a running cluster whose result must not be missed. After Ctrl-C, the command still
+ * waits for it and calls `report`. A second Ctrl-C ends the command at once.
+ */
+export async function completeOperation<Result>(
+  kind: OperationKind,
+  operation: Promise<Result>,
+  report: (result: Result) => void,
+): Promise<void> {
+  const reported = operation.then(report);
+  const release = runBeforeTermination(async () => {
+    console.error(
+      `highwater: ${operationKinds[kind].subject} cannot be cancelled, so this command waits for its result; another Ctrl-C ends only the command`,
+    );
+    await reported.catch((error: unknown) => {
+      const advice = error instanceof ClusterError && error.advice ? `\n  ${error.advice}` : '';
+      console.error(`highwater: ${errorMessage(error)}${advice}`);
+    });
+  });
+  await reported.finally(release);
 }
 
 export async function fetchRunningClusterView(dataDir: string): Promise<ClusterView> {

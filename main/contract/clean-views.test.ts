@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeClean, recreationAdvice } from './clean-views.ts';
+import { describeClean } from './clean-views.ts';
 
 function describe(recreation: string | null): string {
   const topics = [{ topic: 'orders', records: 1, isListed: true, recreation }];
@@ -10,5 +10,5 @@ test('the preview allows services to keep running only if no topic is created ag
   expect(describe(null)).toContain('Services can keep running');
   const recreating = describe('it has 4 partitions instead of 3');
   expect(recreating).not.toContain('can keep running');
-  expect(recreating.toLowerCase()).toContain(recreationAdvice);
+  expect(recreating).toContain('Stop its consumers first');
 });

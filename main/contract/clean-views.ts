@@ -1,6 +1,6 @@
 // The preview and the result of Start clean, and the sentences that the page and the command line show for them.
 
-import { capitalize, formatCount, formatList, plural } from '../core/text/format.ts';
+import { formatCount, formatList, plural } from '../core/text/format.ts';
 
 export type CleanTopic = {
   readonly topic: string;
@@ -37,10 +37,6 @@ export type CleanResult = {
   readonly durationMs: number;
 };
 
-/** A running consumer can commit its position in the earlier topic, so a restart afterwards is not enough. */
-export const recreationAdvice =
-  'running clients can stall or skip records in it, so stop them, start clean, and then start them again';
-
 const namesMax = 8;
 
 function listNames(names: readonly string[]): string {
@@ -65,7 +61,7 @@ export function describeClean({ file, topics, created, seeded, kept }: CleanPrev
     ...topics.flatMap(({ topic, recreation }) =>
       recreation === null
         ? []
-        : `${topic} is deleted and created again, because ${recreation}. ${capitalize(recreationAdvice)}.`,
+        : `${topic} is deleted and created again, because ${recreation}. Stop its consumers first, because a running one can stall or skip records in the new topic.`,
     ),
     ...(created.length === 0 ? [] : [`${listNames(created)} will be created.`]),
     ...(file === null

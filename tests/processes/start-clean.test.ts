@@ -137,7 +137,7 @@ test('a running group is named if its topic must be created again', async () => 
   await eventually('the group lists wide', async () => (await findGroup('workers'))?.partitions.length === 2);
   writeProject('  wide: { partitions: 1 }\n');
   expect((await resetNow()).warnings).toEqual([
-    expect.stringMatching(/^topic wide was created again.* group workers;/),
+    expect.stringMatching(/^topic wide was created again.* group workers were running;/),
   ]);
 });
 

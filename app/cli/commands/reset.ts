@@ -5,7 +5,7 @@ import { capitalize, formatList } from '../../../main/core/text/format.ts';
 import { commands } from '../command-table.ts';
 import { confirmChange, createStdioConsole, printResult } from '../console.ts';
 import { parseArguments } from '../parse-options.ts';
-import { sendOperationToRunningCluster, sendRequestToRunningCluster } from '../running.ts';
+import { completeOperation, sendRequestToRunningCluster } from '../running.ts';
 import { selectProjectCluster } from '../target/project-cluster.ts';
 import { UsageError } from '../usage.ts';
 
@@ -31,9 +31,10 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   const json = { cluster, ...preview, token: undefined };
   if (!(await confirmChange(io, parsed, target, { text, json, question: `Reset ${target.name}?` }))) return 0;
   const input = { token: preview.token, deletedTopics: deletesUnlisted ? unlisted : [] };
-  const result = await sendOperationToRunningCluster('clean', target.dataDir, 'cluster.clean', input);
-  const lines = [`${summarizeClean(result)}.`, ...result.changes.map((change) => `${capitalize(change)}.`)];
-  printResult(io, parsed, { cluster, ...result }, lines.join('\n'));
-  for (const warning of result.warnings) io.note(`highwater: warning: ${warning}`);
+  await completeOperation('clean', sendRequestToRunningCluster(target.dataDir, 'cluster.clean', input), (result) => {
+    const lines = [`${summarizeClean(result)}.`, ...result.changes.map((change) => `${capitalize(change)}.`)];
+    printResult(io, parsed, { cluster, ...result }, lines.join('\n'));
+    for (const warning of result.warnings) io.note(`highwater: warning: ${warning}`);
+  });
   return 0;
 }

@@ -6,7 +6,7 @@
 import { pollUntil } from '../../cluster/client/poll-until.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { throttledReplicasConfigs } from '../../cluster/topics/move-throttle.ts';
-import { recreationAdvice, type CleanResult } from '../../contract/clean-views.ts';
+import type { CleanResult } from '../../contract/clean-views.ts';
 import { isOpenTransactionState, type TransactionView } from '../../contract/endpoints/transactions.ts';
 import type { GroupView } from '../../contract/views.ts';
 import { errorMessage } from '../../core/error-message.ts';
@@ -120,10 +120,13 @@ export async function startClean(
   return { deletedRecords, emptiedTopics: new Set(filled.map(({ topic }) => topic)).size, ...report };
 }
 
-/** A running consumer keeps its offsets in the earlier topic, so neither its fetches nor its commits prove anything. */
+/**
+ * A running consumer keeps its offsets in the earlier topic, so neither its fetches nor its commits prove anything. It
+ * can also commit those offsets, so a restart alone is not enough.
+ */
 function describeRecreation(topic: string, groupIds: readonly string[]): string {
   const groups = `${groupIds.length === 1 ? 'group' : 'groups'} ${formatList(groupIds)}`;
-  return `topic ${topic} was created again under the running ${groups}; ${recreationAdvice}`;
+  return `topic ${topic} was created again while consumers of ${groups} were running; they may now stall or skip records, so stop them, repeat Start clean or "highwater reset", and then start them`;
 }
 
 const toStart = ({ topic, partition, start }: LogRange): NewStart => ({ topic, partition, offset: start });
