@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
-import { findConsumerFailure, isAfterEpisode } from './consumer-failure.ts';
+import { findConsumerFailure, isAfterEpisode, isFollowedByReset } from './consumer-failure.ts';
 
 const buildTestJournalEvent = (sequence: number, atMs: number, entry: JournalEntry): JournalEvent => ({
   id: `broker-1:${sequence}`,
@@ -34,6 +34,16 @@ function findAfter(cause: { reason?: string; expiredSessionMs?: number }, ...lat
   ];
   return findConsumerFailure(entries.map((entry, index) => buildTestJournalEvent(index, index * 500, entry)));
 }
+
+test.each([
+  [groupId, 0, true],
+  [groupId, -10_000, false],
+  ['audit', 0, false],
+])('a reset of group %s at %i ms settles the failure: %s', (resetGroupId, atMs, expected) => {
+  const failure = findAfter({ expiredSessionMs: 6000 });
+  const reset = buildTestJournalEvent(9, atMs, { kind: 'group.offsetsReset', groupId: resetGroupId, partitions: 1 });
+  expect(failure && isFollowedByReset(failure, [reset])).toBe(expected);
+});
 
 test('names the consumer whose session expired, its successor and the pause', () => {
   expect(findAfter({ expiredSessionMs: 6000 }, holds('a', [0, 1, 2]))?.sentences).toEqual([

@@ -50,6 +50,14 @@ export function isAfterEpisode(consumer: ConsumerFailure | null, endMs: number |
   return consumer !== null && endMs !== null && consumer.silentMs > endMs + reconnectMs;
 }
 
+/** Whether the user has reset the group's offsets since the failure, for example to skip a record, and so knows of it. */
+export function isFollowedByReset({ groupId, silentMs }: ConsumerFailure, events: readonly JournalEvent[]): boolean {
+  return events.some(
+    ({ entry, monotonicMs }) =>
+      entry.kind === 'group.offsetsReset' && entry.groupId === groupId && monotonicMs > silentMs,
+  );
+}
+
 /**
  * Returns the account for the run of a broker failure. The consumer may have been healthy, and its partitions may have
  * gone unread for the whole outage, so this states only that its session expired.

@@ -29,7 +29,7 @@
   type Props = {
     open: boolean;
     group: GroupView;
-    /** Fills in the form so that the group continues after this record. */
+    /** Replaces the form with a confirmation that the group continues after this record. */
     skip?: RecordPosition | null;
   };
   let { open = $bindable(), group, skip: givenSkip = null }: Props = $props();
@@ -145,12 +145,7 @@
    */
   const isPreviewed = $derived(input !== null && plan.value?.request === input && partitionsError === null);
 
-  /** The preview of the skip, or undefined if the user has changed the form to another reset. */
-  const skipRow = $derived(
-    isPreviewed && skip !== null && strategy === 'offset' && offset === skip.offset + 1 && rows.length === 1
-      ? rows.find((row) => row.topic === skip.topic && row.partition === skip.partition)
-      : undefined,
-  );
+  const skipRow = $derived(skip === null ? undefined : rows[0]);
   /** A group that has moved past the record in the meantime must not be rewound to it. */
   const isSkipOutdated = $derived(skip !== null && skipRow !== undefined && !skipsRecord(skip.offset, skipRow));
 
@@ -173,88 +168,105 @@
   }
 </script>
 
-<Dialog changesCluster bind:open title="Reset offsets of {group.groupId}" width={760}>
+<Dialog
+  changesCluster
+  bind:open
+  title={skip === null
+    ? `Reset offsets of ${groupId}`
+    : `Skip a record of ${skip.topic}-${skip.partition} in group ${groupId}?`}
+  width={skip === null ? 760 : 520}
+>
   <DialogForm
     columns={2}
     onsubmit={apply}
     onclose={() => (open = false)}
-    submit="Reset {plural(plan.value?.rows.length ?? 0, 'partition')}"
+    submit={skip === null ? `Reset ${plural(rows.length, 'partition')}` : 'Skip the record'}
     danger={plan.value !== null && plan.value.skipped > 0}
     disabled={!isPreviewed || isSkipOutdated || plan.value?.blocked !== null || plan.value.rows.length === 0}
     bind:refusal={plan.refusal}
   >
-    <Field label="Position">
-      {#snippet control(props)}
-        <select {...props} bind:value={strategy}>
-          {#each choices as choice (choice)}<option value={choice}>{strategyLabels[choice]}</option>{/each}
-        </select>
-      {/snippet}
-    </Field>
-    {#if strategy === 'shift'}
-      <NumberField label="Records" hint="negative to rewind" required bind:value={shiftAmount} />
-    {:else if strategy === 'offset'}
-      <NumberField label="Offset" min={0} required bind:value={offset} />
-    {:else if strategy === 'timestamp'}
-      <Field label="Time" hint="in {timeZoneLabel()}" error={dateTimeText === '' ? 'Choose a time.' : null}>
+    {#if skip === null}
+      <Field label="Position">
+        {#snippet control(props)}
+          <select {...props} bind:value={strategy}>
+            {#each choices as choice (choice)}<option value={choice}>{strategyLabels[choice]}</option>{/each}
+          </select>
+        {/snippet}
+      </Field>
+      {#if strategy === 'shift'}
+        <NumberField label="Records" hint="negative to rewind" required bind:value={shiftAmount} />
+      {:else if strategy === 'offset'}
+        <NumberField label="Offset" min={0} required bind:value={offset} />
+      {:else if strategy === 'timestamp'}
+        <Field label="Time" hint="in {timeZoneLabel()}" error={dateTimeText === '' ? 'Choose a time.' : null}>
+          {#snippet control(props)}<input
+              {...props}
+              type="datetime-local"
+              step="1"
+              required
+              bind:value={dateTimeText}
+            />{/snippet}
+        </Field>
+      {:else if strategy === 'duration'}
+        <NumberField label="Minutes ago" min={0} step="any" required bind:value={minutes} />
+      {/if}
+      <Field label="Topic">
+        {#snippet control(props)}
+          <select {...props} bind:value={topic}>
+            <option value="">All consumed topics</option>
+            {#each topics as each (each)}<option value={each}>{each}</option>{/each}
+          </select>
+        {/snippet}
+      </Field>
+      <Field label="Partitions" hint="empty: all" error={partitionsError}>
         {#snippet control(props)}<input
             {...props}
-            type="datetime-local"
-            step="1"
-            required
-            bind:value={dateTimeText}
+            type="text"
+            placeholder="0, 3, 4"
+            bind:value={partitions}
           />{/snippet}
       </Field>
-    {:else if strategy === 'duration'}
-      <NumberField label="Minutes ago" min={0} step="any" required bind:value={minutes} />
+      <div class="preview wide">
+        <DataTable
+          label="Reset preview"
+          rows={input === null ? [] : rows}
+          keyOf={nameOf}
+          columns={[
+            {
+              id: 'partition',
+              label: 'Partition',
+              width: 160,
+              grow: true,
+              keepsEnd: true,
+              text: nameOf,
+            },
+            { id: 'before', label: 'Committed', width: 110, align: 'end', text: (row) => formatCount(row.before) },
+            { id: 'after', label: 'New offset', width: 110, align: 'end', text: (row) => formatCount(row.after) },
+            { id: 'again', label: 'Read again', width: 100, align: 'end', text: (row) => formatCount(row.readAgain) },
+            {
+              id: 'skipped',
+              label: 'Skipped',
+              tip: 'Counted from the start of the log if there is no committed offset',
+              width: 100,
+              align: 'end',
+              text: (row) => formatCount(row.skipped),
+            },
+          ] satisfies Column<OffsetResetRow>[]}
+        >
+          {#snippet empty()}<p class="none">
+              {plan.loading ? 'Loading the preview…' : 'No partition is affected.'}
+            </p>{/snippet}
+        </DataTable>
+      </div>
+    {:else if skipRow !== undefined}<p class="wide">{describeSkip(skip.offset, skipRow)}</p>
+    {:else if plan.refusal === null}<p class="wide">
+        {plan.value === null ? 'Loading the preview…' : 'The partition no longer exists.'}
+      </p>
     {/if}
-    <Field label="Topic">
-      {#snippet control(props)}
-        <select {...props} bind:value={topic}>
-          <option value="">All consumed topics</option>
-          {#each topics as each (each)}<option value={each}>{each}</option>{/each}
-        </select>
-      {/snippet}
-    </Field>
-    <Field label="Partitions" hint="empty: all" error={partitionsError}>
-      {#snippet control(props)}<input {...props} type="text" placeholder="0, 3, 4" bind:value={partitions} />{/snippet}
-    </Field>
-    <div class="preview wide">
-      <DataTable
-        label="Reset preview"
-        rows={input === null ? [] : rows}
-        keyOf={nameOf}
-        columns={[
-          {
-            id: 'partition',
-            label: 'Partition',
-            width: 160,
-            grow: true,
-            keepsEnd: true,
-            text: nameOf,
-          },
-          { id: 'before', label: 'Committed', width: 110, align: 'end', text: (row) => formatCount(row.before) },
-          { id: 'after', label: 'New offset', width: 110, align: 'end', text: (row) => formatCount(row.after) },
-          { id: 'again', label: 'Read again', width: 100, align: 'end', text: (row) => formatCount(row.readAgain) },
-          {
-            id: 'skipped',
-            label: 'Skipped',
-            tip: 'Counted from the start of the log if there is no committed offset',
-            width: 100,
-            align: 'end',
-            text: (row) => formatCount(row.skipped),
-          },
-        ] satisfies Column<OffsetResetRow>[]}
-      >
-        {#snippet empty()}<p class="none">
-            {plan.loading ? 'Loading the preview…' : 'No partition is affected.'}
-          </p>{/snippet}
-      </DataTable>
-    </div>
-    {#if skip !== null && skipRow !== undefined}<p class="wide">{describeSkip(skip.offset, skipRow)}</p>{/if}
     {#if plan.value?.blocked}
       <p class="blocked wide" role="status">
         <StateGlyph shape="triangle" tone="degraded" />
-        <span>{plan.value.blocked}. Stop its members, then reset.</span>
+        <span>{plan.value.blocked}. Stop its members, then {skip === null ? 'reset' : 'skip'}.</span>
         {#if isDemo}<Button size="small" onclick={() => void actions.stopDemo()}>Stop the demo workload</Button>{/if}
       </p>
     {:else if plan.value?.exitedMembers !== undefined}
@@ -269,7 +281,7 @@
       </p>
     {/if}
     {#snippet before()}
-      {#if plan.value}
+      {#if plan.value && skip === null}
         {const firstRead = $derived(describeFirstRead(plan.value.rows))}
         <p>
           Will read <b>{formatCount(plan.value.readAgain)}</b> again and skip <b>{formatCount(plan.value.skipped)}</b>.

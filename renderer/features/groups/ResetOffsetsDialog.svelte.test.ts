@@ -84,5 +84,6 @@ test.each([
   expect(engine.inputsOf('groups.previewReset')).toMatchObject([
     { topic: 'orders', partitions: [1], target: { to: 'offset', offset: 14 } },
   ]);
-  expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Reset 1 partition' }).disabled).toBe(isDisabled);
+  expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Skip the record' }).disabled).toBe(isDisabled);
+  expect(screen.queryByLabelText('Position')).toBeNull();
 });

@@ -8,6 +8,7 @@ import {
   type ConsumerFailure,
   findConsumerFailure,
   isAfterEpisode,
+  isFollowedByReset,
 } from '../../../../main/results/recording/consumer-failure.ts';
 import { getModel, getPage } from '../../../state/context.ts';
 import { findDisplayedAgeMs, isSteady } from '../../stage/model/live-stage.ts';
@@ -67,6 +68,7 @@ export function followClusterNews(): ClusterNews {
     const latestConsumer = findConsumerFailure(events, facts);
     const consumer = (latestConsumer?.atMs ?? 0) >= (latest?.episode.startMs ?? 0) ? latestConsumer : null;
     const brokers = isAfterEpisode(consumer, latest?.episode.endMs ?? null) ? null : latest;
+    if (brokers === null && consumer !== null && isFollowedByReset(consumer, events)) return null;
     const latestMs = Math.max(brokers?.latestMs ?? -1, consumer?.atMs ?? -1);
     if (latestMs < 0 || latestMs === dismissedMs) return null;
     const isOver = (brokers?.isFinal ?? true) && consumer?.isRepaired !== false;
