@@ -41,6 +41,7 @@
   import { JobTracker } from './state/job-feed.svelte.ts';
   import { PreferenceStore } from './state/preference-store.svelte.ts';
   import { ProbeProgressTracker } from './state/probe-feed.svelte.ts';
+  import { chooseScreenPath } from './state/sidebar.ts';
   import { ProductionClusterGuard } from './state/production-cluster-guard.svelte.ts';
   import { promptForDiskLoss } from './state/data-loss-prompts.ts';
   import { ClusterUiState } from './state/screen.svelte.ts';
@@ -220,7 +221,7 @@
     if (target) {
       goPressedAtMs = -Infinity;
       event.preventDefault();
-      router.go(target.name);
+      router.go(target.name, chooseScreenPath(target.name, cluster.model?.facts.services));
       return;
     }
     // When no control has focus, ArrowDown moves focus into the screen's list.

@@ -1,6 +1,7 @@
 // The sidebar's entries. An entry with tabs combines several screens, each of which keeps its own URL and shortcut.
 
 import type { Route, RouteQuery, ScreenName } from './route.ts';
+import type { ServiceView } from '../../main/contract/service-views.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 
 export type ScreenTab = {
@@ -75,6 +76,11 @@ export function listSidebarEntries(cluster: ClusterKind): Readonly<Record<'main'
   const more: ScreenName[] = ['events', 'check', 'producers', 'schemas', 'connectors', 'access', 'settings'];
   const isInMenu = (name: ScreenName): boolean => !main.includes(name) && (name !== 'connectors' || cluster.hasConnect);
   return { main: main.map(entryOf), more: more.filter(isInMenu).map(entryOf) };
+}
+
+/** Drills opens on the user's services while any is running, and otherwise on the library. */
+export function chooseScreenPath(screen: ScreenName, services: readonly ServiceView[] = []): string[] {
+  return screen === 'drills' && services.some(({ processIds }) => processIds.length > 0) ? ['services'] : [];
 }
 
 /** Returns the screen to open in another cluster: the current one if that cluster's sidebar has it too. */

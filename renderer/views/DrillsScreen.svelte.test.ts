@@ -74,6 +74,7 @@ test('progress fills the cells, compares them with the previous drill, and can b
   await findButton('Drill again…');
   engine.push('serviceDrill.progress', { drill: runningDrill, previous: failedDrill });
   await screen.findByRole('region', { name: 'Brokers and partitions' });
+  expect(readVerdict()).toMatch(/failure \d+ of about \d+\..*The total can change/s);
   expect((await readCells('OrderService')).slice(2)).toEqual(['Nothing lost, was 99 waited 15.6 s', 'Running…']);
   await user.click(await findButton('Stop and repair'));
   await waitFor(() => expect(readVerdict()).toContain('The drill was stopped.'));
@@ -118,7 +119,7 @@ test('Show the fix opens the producer, and the command for CI names the project 
   );
   await user.keyboard('{Escape}');
   await user.click(await findButton('Show the fix'));
-  expect(location.hash).toBe('#/producers?producer=OrderService&topic=orders');
+  expect(location.hash).toBe('#/producers?producer=OrderService&topic=orders&losses=3');
 });
 
 test('a drill that cannot be read is an error, and not an empty table', async () => {

@@ -1,4 +1,4 @@
-// States which consumers an exception has ended, and what the drill did to a group beyond the text of its steps.
+// Describes the consumers that an exception has ended, the stop of a group for a reset, and members with another topic.
 
 import { formatList } from '../../core/text/format.ts';
 import { groupBy } from '../../core/collections/group-by.ts';

@@ -4,7 +4,7 @@ import type { DrilledService, ServiceDrill } from '../../contract/service-drill.
 import { formatList, plural } from '../../core/text/format.ts';
 import { quoteShellWord } from '../../core/text/quote-shell-word.ts';
 import { kindWords, nameFailure } from './failure-words.ts';
-import { listEncounters, sumFigures, type Encounter } from './figures.ts';
+import { isPositive, listEncounters, sumFigures, type Encounter } from './figures.ts';
 import { findWorstEncounter, wordFinding } from './finding-words.ts';
 import { sortServices } from './table.ts';
 import { isTested, listFindings, weights, type Finding } from './verdict.ts';
@@ -17,7 +17,8 @@ export type DrillChange = {
   readonly settings: readonly string[];
   readonly advice: string | null;
   readonly action:
-    | { readonly kind: 'fix'; readonly producerKey: string }
+    /** `lossCount` is the number of failures in which the service lost records. */
+    | { readonly kind: 'fix'; readonly producerKey: string; readonly lossCount: number }
     | { readonly kind: 'inputs'; readonly count: number }
     | { readonly kind: 'run'; readonly runId: string }
     | null;
@@ -26,10 +27,15 @@ export type DrillChange = {
 type Content = Omit<DrillChange, 'service' | 'tone'>;
 
 /** Returns the fix of a producer that Producers judges to have this outcome, or null if the service has none. */
-function describeFix({ producers }: DrilledService, outcome: 'loses' | 'duplicates', lead: string): Content | null {
+function describeFix(
+  { producers }: DrilledService,
+  outcome: 'loses' | 'duplicates',
+  lead: string,
+  lossCount = 0,
+): Content | null {
   const producer = producers.find((each) => each.outcome === outcome);
   if (producer === undefined) return null;
-  const action = { kind: 'fix', producerKey: producer.key } as const;
+  const action = { kind: 'fix', producerKey: producer.key, lossCount } as const;
   return { observation: `${lead} ${producer.reason}`, settings: producer.fixLines, advice: null, action };
 }
 
@@ -53,7 +59,12 @@ function describeFinding(service: DrilledService, finding: Finding, encounters: 
   const isRepeat = finding.kind === 'duplicated' && encounters.some(({ hasRepeatedResults }) => hasRepeatedResults);
   const isOfRecords = !isRepeat && ['lost', 'mayHaveLost', 'duplicated'].includes(finding.kind);
   const fix = isOfRecords
-    ? describeFix(service, finding.kind === 'duplicated' ? 'duplicates' : 'loses', `It ${predicate}.`)
+    ? describeFix(
+        service,
+        finding.kind === 'duplicated' ? 'duplicates' : 'loses',
+        `It ${predicate}.`,
+        encounters.filter(({ lost }) => isPositive(lost)).length,
+      )
     : null;
   if (fix !== null) return fix;
   const worst = findWorstEncounter(finding, encounters);

@@ -47,6 +47,8 @@ function describeWaiting(drill: ServiceDrill): DrillHeadline {
   return { tone: 'muted', title: `Watching ${listNames(drill.services)}.`, detail };
 }
 
+const planNote = 'The total can change, because each failure is chosen from the results so far.';
+
 function describeProgress(drill: ServiceDrill): DrillHeadline {
   const { failures, upcoming, phase, problem } = drill;
   const awaited = drill.services.filter(({ isAwaited }) => isAwaited);
@@ -59,11 +61,11 @@ function describeProgress(drill: ServiceDrill): DrillHeadline {
   const { kind = 'restart', brokerIds = [] } = failures.at(-1) ?? {};
   const brokers = nameBrokers(brokerIds);
   const failing = `${capitalize(brokers)} ${brokerIds.length === 1 ? 'is' : 'are'} ${kindWords[kind].state}.`;
-  const count = `This is failure ${failures.length} of ${failures.length + upcoming.length}.`;
+  const count = `This is failure ${failures.length} of about ${failures.length + upcoming.length}.`;
   return {
     tone: 'degraded',
     title: phase === 'failing' ? failing : `Waiting for ${brokers} and your services to recover.`,
-    detail: problem ?? `${count} ${capitalize(describeTimeLeft(drill))} left.`,
+    detail: problem ?? `${count} ${capitalize(describeTimeLeft(drill))} left. ${planNote}`,
   };
 }
 

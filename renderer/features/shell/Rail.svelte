@@ -8,7 +8,13 @@
   import Monitor from '@lucide/svelte/icons/monitor';
   import Sun from '@lucide/svelte/icons/sun';
   import { getPage } from '../../state/context.ts';
-  import { clusterKindOf, findSidebarEntry, listSidebarEntries, type SidebarEntry } from '../../state/sidebar.ts';
+  import {
+    chooseScreenPath,
+    clusterKindOf,
+    findSidebarEntry,
+    listSidebarEntries,
+    type SidebarEntry,
+  } from '../../state/sidebar.ts';
   import Menu from '../../ui/Menu.svelte';
   import RailClusters from './RailClusters.svelte';
   import { screens } from '../navigation/screens.ts';
@@ -26,8 +32,6 @@
     router.route.screen === 'drills' && router.route.path[0] === 'run' && drills.run?.onCall,
   );
   const current = $derived(showsOnCall ? 'learn' : findSidebarEntry(router.route).screen);
-  /** Drills opens on the user's services while any is running, and otherwise on the library. */
-  const hasServices = $derived(cluster.model?.facts.services?.some(({ processIds }) => processIds.length > 0));
   let moreButton = $state<HTMLElement>();
   let hasChosenScreen = false;
   const moreItems = $derived(
@@ -69,7 +73,7 @@
     {#each entries.main.flatMap(withDefinition) as { name, label, hint, key, icon: Icon } (name)}
       <a
         class={['item', { current: current === name }]}
-        href={router.href(name, name === 'drills' && hasServices ? ['services'] : [])}
+        href={router.href(name, chooseScreenPath(name, cluster.model?.facts.services))}
         aria-current={current === name ? 'page' : undefined}
         data-tip="{hint} (G {key.toUpperCase()})"
       >

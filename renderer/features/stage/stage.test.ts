@@ -340,6 +340,11 @@ test('the default topic stays the same while its writes stop, and changes when i
   expect(choose(clusterWith({ audit: 5, orders: null }))).toBe('orders');
   expect(choose(clusterWith({ audit: 5, orders: 0, __consumer_offsets: 9 }))).toBe('orders');
   expect(choose(clusterWith({ audit: 5 }))).toBe('audit');
+  // A drill of the user's services offers only their topics, although the demo is running.
+  const all = clusterWith({ orders: 5, demo: 100 });
+  const facts = { ...all.facts, workload: { ...all.facts.workload, running: true, topic: 'demo' } };
+  expect(choose({ ...all, facts })).toBe('demo');
+  expect(choose({ ...all, facts, topics: all.topics.filter(({ topic }) => topic !== 'demo') })).toBe('orders');
 });
 
 test('after a fully isolated broker is reconnected, the caption mentions both the other brokers and the clients', () => {

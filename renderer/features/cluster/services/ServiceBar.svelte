@@ -5,12 +5,12 @@
   import { getModel, getPage } from '../../../state/context.ts';
   import { pollWhileVisible } from '../../../state/polled.svelte.ts';
   import { outcomeTones } from '../../../state/status-styles.ts';
-  import { formatTime } from '../../../text/date-time.ts';
+  import { formatTime, isToday } from '../../../text/date-time.ts';
   import { capitalize } from '../../../text/format.ts';
   import IconButton from '../../../ui/IconButton.svelte';
   import { formatAcks } from '../../topics/active-producers/producer-totals.ts';
   import type { MapClient } from './map-nodes.ts';
-  import { describeOrigin, describeRead, findLastFailure } from './service-details.ts';
+  import { describeOrigin, describeRead, findLastDrill, findLastFailure } from './service-details.ts';
 
   const { client, onclose }: { client: MapClient; onclose: () => void } = $props();
   const { cluster, router } = getPage();
@@ -35,6 +35,11 @@
     return [program ?? [], describeOrigin(client), exit].flat();
   });
   const failure = $derived(findLastFailure(client, model.current));
+  const drills = pollWhileVisible(() => cluster.bridge.request('serviceDrill.list', {}), {
+    isActive: () => model.current.facts.external === null,
+    intervalMs: 10_000,
+  });
+  const lastDrill = $derived(findLastDrill(client.name, drills.value ?? []));
 </script>
 
 {#snippet topicLink(topic: string)}<a href={router.href('topics', [topic])}>{topic}</a>{/snippet}
@@ -86,6 +91,20 @@
         <dt>Last failure</dt>
         <dd><a href={router.href('drills', ['runs', failure.runId])}>{failure.title}</a></dd>
         <dd class="state">{capitalize(failure.effects.join(' · '))}</dd>
+      {/if}
+      {#if lastDrill}
+        {const { drillId, startedWallMs } = $derived(lastDrill.drill)}
+        <dt>Last drill</dt>
+        <dd>
+          <a href={router.href('drills', ['services', drillId])}>
+            {isToday(startedWallMs) ? 'Today ' : ''}{formatTime(startedWallMs)}
+          </a>
+        </dd>
+        <dd class={['state', lastDrill.tone]}>{lastDrill.text}</dd>
+      {:else if drills.refusal}
+        <dt>Last drill</dt>
+        <dd>Unknown</dd>
+        <dd class="state">{capitalize(drills.refusal.message)}</dd>
       {/if}
     </dl>
   </div>

@@ -3,12 +3,15 @@
 import { toFailureRunId } from '../../../../main/contract/failure-runs.ts';
 import type { ClientResult } from '../../../../main/contract/episode-views.ts';
 import { hasUnknownLag, sumKnownLag } from '../../../../main/contract/lag-views.ts';
+import type { ServiceDrill } from '../../../../main/contract/service-drill.ts';
 import type { GroupView } from '../../../../main/contract/views.ts';
 import { formatInterval, isUnknown } from '../../../../main/core/interval.ts';
 import { nodeNamerOf } from '../../../../main/core/nodes.ts';
 import { formatPause } from '../../../../main/results/claims/claim-words.ts';
 import { joinCauses, listCauses } from '../../../../main/results/episodes/failure-causes.ts';
 import { findConsumerFailure, isAfterEpisode } from '../../../../main/results/recording/consumer-failure.ts';
+import { explainVerdict } from '../../../../main/service-drill/common/headline.ts';
+import { judgeService } from '../../../../main/service-drill/common/verdict.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
 import { isDown } from '../../../state/skip-record.ts';
 import { capitalize, formatCount } from '../../../text/format.ts';
@@ -60,6 +63,24 @@ export function findLastFailure({ writers, groupIds }: MapClient, cluster: Clust
   const cause = joinCauses(listCauses(result.episode.failures, nodeNamerOf(facts))) || 'a leader changed';
   const effects = result.clients.filter(isOwn).flatMap(listEffects);
   return { runId: toFailureRunId(result.startWallMs), title: capitalize(cause), effects: [...new Set(effects)] };
+}
+
+export type LastDrill = {
+  readonly drill: ServiceDrill;
+  readonly text: string;
+  readonly tone: 'ok' | 'lost' | null;
+};
+
+/** Returns the service's verdict in the latest finished drill that included it. `drills` start with the newest. */
+export function findLastDrill(name: string, drills: readonly ServiceDrill[]): LastDrill | null {
+  for (const drill of drills) {
+    const service = drill.services.find((each) => each.name === name);
+    if (service === undefined || drill.phase !== 'over' || drill.failures.length === 0) continue;
+    const verdict = judgeService(drill, service);
+    const tone = verdict === 'failed' ? 'lost' : verdict === 'passed' ? 'ok' : null;
+    return { drill, text: explainVerdict(drill, service), tone };
+  }
+  return null;
 }
 
 function listEffects(row: ClientResult): string[] {

@@ -12,10 +12,11 @@
   const { changes, onlist }: { changes: readonly DrillChange[]; onlist: (listKey: string) => void } = $props();
   const { router } = getPage();
 
-  function showFix({ name, producers }: DrillChange['service'], producerKey: string): void {
+  function showFix({ name, producers }: DrillChange['service'], producerKey: string, lossCount: number): void {
     router.go('producers', [], {
       producer: name,
       topic: producers.find(({ key }) => key === producerKey)?.topic ?? '',
+      ...(lossCount > 1 && { losses: String(lossCount) }),
     });
   }
 </script>
@@ -36,7 +37,7 @@
             {#if advice}<p class="advice"><Sentence text={advice} /></p>{/if}
           </div>
           {#if action?.kind === 'fix'}
-            <Button onclick={() => showFix(service, action.producerKey)}>Show the fix</Button>
+            <Button onclick={() => showFix(service, action.producerKey, action.lossCount)}>Show the fix</Button>
           {:else if action?.kind === 'inputs'}
             <Button onclick={() => onlist(toListKey(service.id, 'withoutResult'))}>
               Show the {plural(action.count, 'input')}

@@ -15,6 +15,8 @@
   const isLinked = $derived(router.query('producer') !== '' || router.query('topic') !== '');
   const linked = $derived(isLinked ? findCase(cases, router.query('producer'), router.query('topic')) : undefined);
   const hasLaterLoss = $derived((linked?.loss?.cost.startWallMs ?? 0) > Number(router.query('failure') || Infinity));
+  /** A link from a drill of the services counts the failures whose losses the drill has added up. */
+  const drillLossCount = $derived(linked?.loss ? Number(router.query('losses')) : 0);
   const storedKey = $derived(clusterPreferences.get('selectedProducer', v.string(), ''));
   const selected = $derived(linked ?? (storedKey === '' ? undefined : findCase(cases, storedKey)) ?? cases[0]);
   const select = (key: string): void => clusterPreferences.set('selectedProducer', key);
@@ -27,7 +29,7 @@
 
   function choose(key: string): void {
     select(key);
-    router.setQuery({ producer: null, topic: null, failure: null });
+    router.setQuery({ producer: null, topic: null, failure: null, losses: null });
   }
 </script>
 
@@ -37,6 +39,9 @@
   </p>{/if}
 {#if hasLaterLoss}<p role="status">
     This producer has lost records again since the failure that you came from. Its latest loss is shown.
+  </p>{/if}
+{#if drillLossCount > 1}<p role="status">
+    The drill adds up the losses of {drillLossCount} failures. This page shows only the latest loss in this topic.
   </p>{/if}
 {#if selected}
   {#key `${selected.producer.topic} ${nameWriter(selected.producer)}`}<FixPath

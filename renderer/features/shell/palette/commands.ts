@@ -30,6 +30,7 @@ import type { ClusterPageState } from '../../../state/context.ts';
 import { preferredLeader } from '../../../state/replica-rows.ts';
 import { drillPreviewText } from '../../../text/drill-preview.ts';
 import { plural } from '../../../text/format.ts';
+import { chooseScreenPath } from '../../../state/sidebar.ts';
 import { screenIcons, screens } from '../../navigation/screens.ts';
 import { flattenMenu } from '../../../ui/menu-items.ts';
 import { buildBrokerMenu } from '../../cluster/brokers/broker-menu.ts';
@@ -73,7 +74,7 @@ export function buildPaletteCommands(
   ]);
 }
 
-function screenCommands({ router }: ClusterPageState): PaletteCommand[] {
+function screenCommands({ cluster, router }: ClusterPageState): PaletteCommand[] {
   return screens.map((entry): PaletteCommand => ({
     id: `screen-${entry.name}`,
     group: 'Screens',
@@ -82,7 +83,7 @@ function screenCommands({ router }: ClusterPageState): PaletteCommand[] {
     ...(entry.words === undefined ? {} : { words: entry.words }),
     keys: `G ${entry.key.toUpperCase()}`,
     icon: entry.icon,
-    run: () => router.go(entry.name),
+    run: () => router.go(entry.name, chooseScreenPath(entry.name, cluster.model?.facts.services)),
   }));
 }
 

@@ -126,9 +126,10 @@ export function createDefaultTopicChooser(): (cluster: ClusterModel) => string {
   };
 }
 
-/** Returns the running workload's topic, or else the busiest non-internal topic. */
+/** Returns the running workload's topic if `topics` has it, or else the busiest non-internal topic. */
 function findDefaultStageTopic({ topics, partitions, facts }: ClusterModel): string {
-  if (facts.workload.running && partitions.has(facts.workload.topic)) return facts.workload.topic;
+  const { running, topic: demoTopic } = facts.workload;
+  if (running && partitions.has(demoTopic) && topics.some(({ topic }) => topic === demoTopic)) return demoTopic;
   let best = { topic: '', rate: -1 };
   for (const { topic, internal } of topics) {
     if (internal) continue;
