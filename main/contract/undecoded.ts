@@ -3,11 +3,19 @@
 
 export type DecodeFailureCount = { readonly reason: string; readonly count: number };
 
-export type LineDecodeCounts = {
+/** Counts of the records that a read has formatted as lines. */
+export type LineCounts = {
+  readonly count: number;
+  /** The number of records with a null value. */
+  readonly tombstones: number;
+  /** The number of records of aborted and open transactions. */
+  readonly uncommitted: number;
+  /** The number of records that were decoded to JSON from a guessed format. */
+  readonly guessed: number;
   /** The number of records that were not decoded because a schema lookup failed. */
   readonly failedLookups: number;
-  /** The printed records that have a `flaw`. Absent if the cluster runs an earlier version. */
-  readonly flawed?: readonly DecodeFailureCount[];
+  /** The records that have a `flaw`. */
+  readonly flawed: readonly DecodeFailureCount[];
 };
 
 /** The maximum number of distinct failure reasons that are listed. Further reasons are counted in one shared entry. */

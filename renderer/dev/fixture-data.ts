@@ -3,6 +3,8 @@
 // `SegmentInspector`, so the byte-level pages show Kafka's actual format.
 
 import { parseRetentionConfigs } from '../../main/contract/retention-configs.ts';
+import type { InputOf } from '../../main/contract/contract.ts';
+import { createExportEncoder } from '../../main/records/common/export-records.ts';
 import type { DecoderChoices, RecordEndpointOutputs } from '../../main/contract/endpoints/records.ts';
 import type { ReassignmentEndpointOutputs } from '../../main/contract/endpoints/moves.ts';
 import type { SegmentEndpointOutputs } from '../../main/contract/endpoints/segments.ts';
@@ -99,6 +101,8 @@ export class FixtureTopicEndpoints {
         return this.#positions(topic, input);
       case 'messages.read':
         return this.#read(topic, input);
+      case 'messages.lines':
+        return this.#readLines(topic, input);
       case 'messages.one':
         return this.#message(
           this.#partition(topic, Number(input['partition'])),
@@ -341,6 +345,21 @@ export class FixtureTopicEndpoints {
       gaps: [],
       throttledMs: 0,
     };
+  }
+
+  async #readLines(topic: string, input: Input): Promise<RecordEndpointOutputs['messages.lines']> {
+    const { format, csvColumns } = input as InputOf<'messages.lines'>;
+    const { messages, ...read } = await this.#read(topic, {
+      ...input,
+      limit: 1000,
+      scanMax: 20_000,
+      previewBytes: Infinity,
+    });
+    const exportFormat = ({ json: 'ndjson', csv: 'csv', values: 'raw', raw: 'raw' } as const)[format];
+    const parts = createExportEncoder(exportFormat, csvColumns?.decoded === true).encodeChunk(messages);
+    const lines = Buffer.concat(parts.map((part) => Buffer.from(part)));
+    const counts = { count: messages.length, tombstones: 0, uncommitted: 0, guessed: 0, failedLookups: 0, flawed: [] };
+    return { ...read, ...counts, lines };
   }
 
   #produce(topic: string, input: Input): RecordEndpointOutputs['messages.produce'] {

@@ -12,6 +12,7 @@ import {
 import { describeFlawedRecords } from '../../../main/records/common/undecoded-text.ts';
 import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../../main/contract/undecoded.ts';
 import { formatCount, formatPercent, plural } from '../../../main/core/text/format.ts';
+import { keepUsualHeapGrowth } from '../../../main/runtime/node/idle-memory.ts';
 import { commands } from '../command-table.ts';
 import { createStdioConsole, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
@@ -52,6 +53,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     count: positiveIntegerOption(parsed, 'count') ?? null,
     follows: parsed.values.follow !== undefined,
   };
+  keepUsualHeapGrowth();
   return withCluster(selectTarget(parsed), { readOnly: true, needsView: false }, async ({ client }) => {
     const { problem } = await client.request('messages.checkExpression', { expression: query.expression });
     if (problem !== null) throw new UsageError(`--filter: ${problem}`);
@@ -102,14 +104,12 @@ async function print(
   io: CommandConsole,
 ): Promise<number> {
   const report = new ReadReport(query, io);
-  // One buffer serves all writes, because each write completes before the next begins.
-  let buffer = Buffer.alloc(0);
   try {
     for await (const read of readRecordLines(client, query, range)) {
-      if (buffer.length < read.lines.length) buffer = Buffer.alloc(2 * read.lines.length);
-      const bytes = buffer.subarray(0, buffer.write(read.lines, 'latin1'));
       // Escape control characters on a terminal, so that a record's content cannot control the terminal.
-      const shown = io.isOutputTerminal ? Buffer.from(escapeControlCharacters(bytes.toString())) : bytes;
+      const shown = io.isOutputTerminal
+        ? Buffer.from(escapeControlCharacters(Buffer.from(read.lines).toString()))
+        : read.lines;
       if (shown.length > 0 && !(await io.write(shown))) return 0;
       report.add(read);
       if (!query.follows)
@@ -161,7 +161,7 @@ class ReadReport {
   add(read: RecordLinesResponse): void {
     this.count += read.count;
     this.#undecoded = mergeDecodeFailureCounts(this.#undecoded, read.undecoded);
-    this.#flawed = mergeDecodeFailureCounts(this.#flawed, read.flawed ?? []);
+    this.#flawed = mergeDecodeFailureCounts(this.#flawed, read.flawed);
     this.#readWarnings = accumulateTopicReadWarnings(this.#readWarnings, read);
     this.#tombstones += read.tombstones;
     if (this.#query.format !== 'json' && !this.#io.isOutputTerminal) {

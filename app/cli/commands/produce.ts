@@ -18,6 +18,7 @@ import type { FileImportChoices } from '../../../main/serde/import/read-file.ts'
 import { UnreadableFile } from '../../../main/serde/import/unreadable-file.ts';
 import type { ImportRow } from '../../../main/serde/import/rows.ts';
 import type { RecordToProduce } from '../../../main/serde/records/packed-records.ts';
+import { keepUsualHeapGrowth } from '../../../main/runtime/node/idle-memory.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
 import { printResult, createStdioConsole, type CommandConsole } from '../console.ts';
 import { runBeforeTermination } from '../end-signal.ts';
@@ -111,6 +112,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     value: positiveIntegerOption(parsed, 'schema-version'),
   };
   const target = selectTarget(parsed, 'cert-key');
+  keepUsualHeapGrowth();
   return withCluster(target, { readOnly: false, needsView: false }, async (opened) => {
     const { client } = opened;
     // Fail for a missing topic or partition before any input rows are read.

@@ -16,6 +16,7 @@ import type { GroupView } from '../../../main/contract/views.ts';
 import { formatPercent, plural } from '../../../main/core/text/format.ts';
 import { formatIsoTime } from '../../../main/core/time/iso-time.ts';
 import { formatRecordAsJson } from '../../../main/serde/records/record-text.ts';
+import { keepUsualHeapGrowth } from '../../../main/runtime/node/idle-memory.ts';
 import { commands } from '../command-table.ts';
 import { createStdioConsole } from '../console.ts';
 import { runBeforeTermination } from '../end-signal.ts';
@@ -46,6 +47,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   const previewBytes = isJson ? previewBytesForWholeRecord : tablePreviewBytes;
   const query = { topics: chosen.length === 0 ? null : chosen, text, expression, sinceMs, previewBytes };
 
+  keepUsualHeapGrowth();
   return withCluster(selectTarget(parsed), { readOnly: true }, async ({ client, cluster, target }) => {
     const { problem } = await client.request('messages.checkExpression', { expression });
     if (problem !== null) throw new UsageError(`--filter: ${problem}`);

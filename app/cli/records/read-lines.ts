@@ -28,7 +28,7 @@ const stallRetryMs = 200;
 
 /**
  * Reads the range and yields each `messages.lines` response. Throws ClusterError if access is denied or, unless
- * `follows` is set, if the read stalls.
+ * `follows` is set, if the read stalls or only corrupt batches are left.
  */
 export async function* readRecordLines(
   client: EngineTransport,
@@ -61,7 +61,8 @@ export async function* readRecordLines(
     positions = read.positions.filter(isOpen);
     if (countMax !== null) countMax -= read.count;
     const isDenied = read.problems.some(({ message }) => isAuthorizationError(message));
-    if (isDenied || (!follows && performance.now() - lastProgressMs > stallTimeoutMs)) {
+    const isAtCorruptBatch = !hasMoved && read.problems.some(({ isCorrupt }) => isCorrupt);
+    if (isDenied || (!follows && (isAtCorruptBatch || performance.now() - lastProgressMs > stallTimeoutMs))) {
       yield read;
       throw readStalledError(topic, read, positions);
     }

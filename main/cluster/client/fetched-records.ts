@@ -4,7 +4,8 @@
 import type { PartitionBounds } from '../../contract/endpoints/records.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { FetchResponse } from '../../wire/protocol/messages/fetch.ts';
-import { iterateBatches } from '../../wire/records/record-batch.ts';
+import { RecordsError } from '../../wire/records/errors.ts';
+import { forEachBatch, iterateBatches } from '../../wire/records/record-batch.ts';
 import type { RecordCursor } from '../../wire/records/record.ts';
 
 type PartitionResponse = FetchResponse['responses'][number]['partitions'][number];
@@ -41,14 +42,36 @@ const cursorBytesOf = (fetched: FetchedRecords | null): number => fetched?.curso
  * partial batch is dropped.
  */
 export function sliceCompleteBatches({ records }: Pick<PartitionResponse, 'records'>, untilOffset = Infinity): Buffer {
-  if (records === null) return Buffer.alloc(0);
-  const bytes = Buffer.isBuffer(records) ? records : Buffer.concat(records as Buffer[]);
+  const bytes = joinRecords(records);
   let end = 0;
   for (const batch of iterateBatches(bytes)) {
     if (batch.lastOffset >= untilOffset) break;
     end = batch.endPosition;
   }
   return bytes.subarray(0, end);
+}
+
+/** Returns the response's complete batches up to the first corrupt one, and whether there is such a batch. */
+export function sliceValidBatches({ records }: Pick<PartitionResponse, 'records'>): {
+  readonly records: Buffer;
+  readonly isCorrupt: boolean;
+} {
+  const bytes = joinRecords(records);
+  let [end, isCorrupt] = [0, false];
+  try {
+    forEachBatch(bytes, (batch) => {
+      batch.ensureValid();
+      end = batch.endPosition;
+    });
+  } catch (error) {
+    if (!(error instanceof RecordsError)) throw error;
+    isCorrupt = true;
+  }
+  return { records: bytes.subarray(0, end), isCorrupt };
+}
+
+function joinRecords(records: PartitionResponse['records']): Buffer {
+  return Buffer.isBuffer(records) ? records : Buffer.concat((records ?? []) as Buffer[]);
 }
 
 /** Returns the offset after the last batch, or −1 if there is no batch. */

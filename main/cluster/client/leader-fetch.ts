@@ -10,7 +10,12 @@ import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { ClusterClient } from './cluster-client.ts';
 import { listLeaderOffsets } from './partition-leaders.ts';
 import { chooseTopicIdOrName } from './topic-address.ts';
-import { type FetchedRecords, offsetAfterLastBatch, sliceCompleteBatches } from './fetched-records.ts';
+import {
+  type FetchedRecords,
+  offsetAfterLastBatch,
+  sliceCompleteBatches,
+  sliceValidBatches,
+} from './fetched-records.ts';
 
 export type IsolationLevel = 'read_uncommitted' | 'read_committed';
 type FetchedRange = { readonly partition: number; readonly offset: number; readonly maxBytes: number };
@@ -82,14 +87,17 @@ export async function fetchFromLeader(
       const { logStartOffset, lastStableOffset, abortedTransactions } = partitionResponse;
       const endOffset = isolation === 'read_committed' ? lastStableOffset : partitionResponse.highWatermark;
       const bounds = { partition, logStartOffset, endOffset };
-      const fetched = {
+      const { records, isCorrupt } = sliceValidBatches(partitionResponse);
+      // The batches before a corrupt one are returned first. The next fetch then starts at the corrupt batch.
+      if (isCorrupt && offsetAfterLastBatch(records) <= offset) {
+        const message = `the batch at offset ${offset} is corrupt (its length or its checksum is wrong)`;
+        return { partition, kind: 'failed', errorCode: ErrorCode.CORRUPT_MESSAGE, message };
+      }
+      return {
         partition,
-        records: sliceCompleteBatches(partitionResponse),
-        bounds,
-        lastStableOffset,
-        abortedTransactions,
+        kind: 'records',
+        fetched: { partition, records, bounds, lastStableOffset, abortedTransactions },
       };
-      return { partition, kind: 'records', fetched };
     });
   } catch (error) {
     if (error instanceof NetworkError) return ranges.map(({ partition }) => unreachableLeaderOutcome(partition));

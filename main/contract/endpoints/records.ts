@@ -8,7 +8,7 @@ import { batchSizeMax } from '../../serde/generator/generation-run.ts';
 import { keyDistributions } from '../../serde/generator/key-skews.ts';
 import { schemaFileBytesMax, schemaFileLimitMessage } from '../../serde/schemas/schema-files.ts';
 import { type Timestamp, parseRecordTimestamp } from '../../core/time/timestamp.ts';
-import type { DecodeFailureCount, LineDecodeCounts } from '../undecoded.ts';
+import type { DecodeFailureCount, LineCounts } from '../undecoded.ts';
 import { type Partitioner, partitioners, type TopicKeyPlacement } from '../../serde/records/key-placement.ts';
 import { type PlannedReturn, sendBackRisks } from '../planned-return.ts';
 import { deliveryIdSchema, deliverySchema } from '../delivery.ts';
@@ -96,10 +96,10 @@ const recordPlan = v.object({
 });
 
 /**
- * The formats of one line of output: `json` is a whole record as in an export, `values` is the decoded value, and `raw`
- * is the value's bytes.
+ * The formats of one line of output: `json` and `csv` are a whole record as in an export, `values` is the decoded value,
+ * and `raw` is the value's bytes.
  */
-const lineFormats = ['json', 'values', 'raw'] as const;
+const lineFormats = ['json', 'csv', 'values', 'raw'] as const;
 export type LineFormat = (typeof lineFormats)[number];
 
 export const recordsPerReadMax = 1000;
@@ -165,11 +165,6 @@ export const recordEndpointInputs = {
     timeZone: v.optional(timeZone),
     /** The key and value decoders. Both default to `auto`. */
     decoders: v.optional(decoderChoices),
-    /**
-     * If true, `decoded` omits keys and values that failed to decode or needed no decoding, such as plain text. Their
-     * raw bytes are already in the response. This makes responses much smaller during an export.
-     */
-    omitVerbatim: v.optional(v.boolean()),
     /** Adds `leaderEpochs` to the response. */
     reportsEpochs: v.optional(v.boolean()),
     control: v.boolean(),
@@ -187,8 +182,14 @@ export const recordEndpointInputs = {
     /** The maximum number of records in the response, or null to apply only the built-in limit. */
     countMax: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1))),
     waitMs: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(10_000)),
+    text: v.optional(v.string()),
     expression: v.string(),
+    timeZone: v.optional(timeZone),
+    decoders: v.optional(decoderChoices),
+    control: v.optional(v.boolean()),
     format: v.picklist(lineFormats),
+    /** The optional columns of the format `csv`. */
+    csvColumns: v.optional(v.object({ decoded: v.boolean(), transaction: v.boolean() })),
   }),
   /**
    * Runs one step of a scan for the latest value of each key. On the client, `LatestPerKeyScan` builds up the result
@@ -379,10 +380,7 @@ export type DecodedKeyOrValue = {
 
 export type RecordView = RawRecordView & {
   readonly decoded: {
-    /**
-     * The decoded key and value. Each is null if the record lacks it or is a control record. If the request sets
-     * `omitVerbatim`, each is also null if it needed no decoding or could not be decoded.
-     */
+    /** The decoded key and value. Each is null if the record lacks it or is a control record. */
     readonly key: DecodedKeyOrValue | null;
     readonly value: DecodedKeyOrValue | null;
     /**
@@ -500,8 +498,8 @@ export type RecordEndpointOutputs = {
     readonly undecoded: readonly DecodeFailureCount[];
     /** True if every partition was read to its end or to its `until` offset. */
     readonly atEnd: boolean;
-    /** The partitions that could not be read, each with the reason. */
-    readonly problems: readonly { readonly partition: number; readonly message: string }[];
+    /** The partitions that could not be read, each with the reason. A corrupt batch is not worth waiting for. */
+    readonly problems: readonly { readonly partition: number; readonly message: string; readonly isCorrupt?: true }[];
     readonly gaps: readonly RemovedOffsetRange[];
     /** The longest time for which a broker withheld records because of a quota, or 0 if none did. */
     readonly throttledMs: number;
@@ -512,14 +510,11 @@ export type RecordEndpointOutputs = {
   'messages.epochEnds': readonly EpochEnd[];
   'messages.lines': Omit<RecordEndpointOutputs['messages.read'], 'messages'> & {
     /**
-     * The formatted records, as a string with one character per byte. Each record is followed by a line feed. Records
-     * of one partition are in offset order, and partitions are interleaved by timestamp.
+     * The formatted records, each followed by a line feed. Records of one partition are in offset order, and partitions
+     * are interleaved by timestamp. Only a caller in the same process can receive these bytes.
      */
-    readonly lines: string;
-    readonly count: number;
-    /** The number of records with a null value. */
-    readonly tombstones: number;
-  } & LineDecodeCounts;
+    readonly lines: Uint8Array;
+  } & LineCounts;
   'messages.latest': Pick<
     RecordEndpointOutputs['messages.read'],
     'positions' | 'bounds' | 'problems' | 'scanned' | 'failed' | 'failedReason' | 'undecoded' | 'gaps' | 'throttledMs'

@@ -37,3 +37,8 @@ export function decodedKeyAndValueText({ decoded }: Pick<RecordView, 'decoded'>)
   };
   return { key: textOf(decoded.key), value: textOf(decoded.value) };
 }
+
+/** Whether the key or value was decoded to JSON from a format that had to be guessed. */
+export function hasGuessedDecoding({ decoded: { key, value } }: Pick<RecordView, 'decoded'>): boolean {
+  return (key?.kind === 'json' && key.guess !== null) || (value?.kind === 'json' && value.guess !== null);
+}

@@ -13,7 +13,8 @@ import {
   type PartitionOffset,
   type RemovedOffsetRange,
 } from '../../contract/endpoints/records.ts';
-import { encodeBase64 } from '../../core/encoding/bytes.ts';
+import { type BatchCursor, RecordCursor } from '../../wire/records/record.ts';
+import { assertDefined } from '../../core/assert.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { RecordReader } from './record-reader.ts';
 import type { RecordSearch } from './record-search.ts';
@@ -21,8 +22,17 @@ import type { RecordSearch } from './record-search.ts';
 type Input = InputOf<'messages.latest'>;
 type LastRecord = PartitionOffset & { readonly isTombstone: boolean };
 
-/** Keys of up to this size are identified by their Base64 text, and longer keys by their SHA-256 hash. */
-const verbatimKeyBytesMax = 32;
+type PartitionScan = {
+  /** The offsets of the scanned records, in order. */
+  readonly offsets: number[];
+  readonly keylessOffsets: number[];
+  /** The offset of the last record of each key, which is a byte string. */
+  readonly lastOffsets: Map<string, number>;
+  readonly tombstoneOffsets: Set<number>;
+};
+
+/** Keys of up to this size, which include UUIDs, are identified by their bytes, and longer keys by their SHA-256 hash. */
+const verbatimKeyBytesMax = 48;
 const fixedInput = { isolation: 'read_committed', waitMs: 0, control: false } as const;
 
 export async function readLatestValues(
@@ -30,7 +40,8 @@ export async function readLatestValues(
   reader: RecordReader,
   search: RecordSearch,
 ): Promise<RecordEndpointOutputs['messages.latest']> {
-  const { stretch: firstPass, lastRecords, scanned } = await findLastRecords(input, reader);
+  const { firstPass, scans } = await scanKeys(input, reader);
+  const lastRecords = listLastRecords(scans);
   const superseded = input.heldKeyIds.filter((keyId) => lastRecords.has(keyId));
   const remainingKeys = Math.max(0, input.keysMax - input.heldKeyIds.length + superseded.length);
 
@@ -64,7 +75,8 @@ export async function readLatestValues(
   const reached = new Map(
     [...firstPass.positions, ...(isLimited ? [] : found.positions)].map(({ partition, offset }) => [partition, offset]),
   );
-  const passed = scanned.filter(({ partition, offset }) => offset < (reached.get(partition) ?? 0));
+  const countPassed = (offsetsOf: (scan: PartitionScan) => readonly number[]): number =>
+    [...scans].reduce((sum, [partition, scan]) => sum + countBelow(offsetsOf(scan), reached.get(partition) ?? 0), 0);
   return {
     values: found.messages.slice(0, remainingKeys).flatMap((message) => {
       const keyId = candidates.get(message.partition)?.get(message.offset);
@@ -75,8 +87,8 @@ export async function readLatestValues(
     positions: [...reached].map(([partition, offset]) => ({ partition, offset })),
     bounds: firstPass.bounds,
     problems: [...new Map([...firstPass.problems, ...found.problems].map((each) => [each.partition, each])).values()],
-    scanned: passed.length,
-    keyless: passed.filter(({ hasKey }) => !hasKey).length,
+    scanned: countPassed(({ offsets }) => offsets),
+    keyless: countPassed(({ keylessOffsets }) => keylessOffsets),
     failed: found.failed,
     failedReason: found.failedReason,
     undecoded: found.undecoded,
@@ -91,30 +103,53 @@ export async function readLatestValues(
  * Finds the last record of each key. The scan has no fixed end offset and follows the log as it grows. With a fixed
  * end, compaction could remove a record in favor of a newer one beyond that end, and the scan would miss both.
  */
-async function findLastRecords({ topic, positions, scanMax }: Input, reader: RecordReader) {
-  const lastRecords = new Map<string, LastRecord>();
-  const scanned: (PartitionOffset & { readonly hasKey: boolean })[] = [];
+async function scanKeys({ topic, positions, scanMax }: Input, reader: RecordReader) {
+  const scans = new Map<number, PartitionScan>();
+  for (const { partition } of positions)
+    scans.set(partition, { offsets: [], keylessOffsets: [], lastOffsets: new Map(), tombstoneOffsets: new Set() });
   const firstPass = await reader.read(
     { ...fixedInput, topic, positions, until: [], limit: 1, scanMax, previewBytes: 0 },
     {
       isFiltering: true,
       evaluateFilter: () => Promise.resolve(),
       onCollected: () => undefined,
-      selects(partition, offset, cursor) {
-        const { key, value } = cursor.toRecord();
-        scanned.push({ partition, offset, hasKey: key !== null });
-        if (key !== null) lastRecords.set(keyIdOf(partition, key), { partition, offset, isTombstone: value === null });
+      selects(partition, _offset, cursor) {
+        addRecord(assertDefined(scans.get(partition), 'a requested partition'), cursor);
         return false;
       },
     },
   );
-  return { stretch: firstPass, lastRecords, scanned };
+  return { firstPass, scans };
 }
 
-/** Identifies a key by its partition and bytes, as compaction does. */
-function keyIdOf(partition: number, key: Uint8Array): string {
-  if (key.length <= verbatimKeyBytesMax) return `${partition}:${encodeBase64(key)}`;
-  return `${partition}#${createHash('sha256').update(key).digest('base64')}`;
+function addRecord(scan: PartitionScan, cursor: BatchCursor): void {
+  const isInPlace = cursor instanceof RecordCursor;
+  const key = isInPlace ? cursor.keyByteString() : (cursor.toRecord().key?.toString('latin1') ?? null);
+  const isTombstone = isInPlace ? cursor.valueLength < 0 : cursor.toRecord().value === null;
+  scan.offsets.push(cursor.offset);
+  if (key === null) scan.keylessOffsets.push(cursor.offset);
+  else scan.lastOffsets.set(key, cursor.offset);
+  if (isTombstone) scan.tombstoneOffsets.add(cursor.offset);
+}
+
+function listLastRecords(scans: ReadonlyMap<number, PartitionScan>): ReadonlyMap<string, LastRecord> {
+  const lastRecords = new Map<string, LastRecord>();
+  for (const [partition, { lastOffsets, tombstoneOffsets }] of scans) {
+    for (const [key, offset] of lastOffsets)
+      lastRecords.set(keyIdOf(partition, key), { partition, offset, isTombstone: tombstoneOffsets.has(offset) });
+  }
+  return lastRecords;
+}
+
+/** Counts the ascending offsets that are below `end`. */
+function countBelow(offsets: readonly number[], end: number): number {
+  return offsets.findLastIndex((offset) => offset < end) + 1;
+}
+
+/** Identifies a key by its partition and bytes, as compaction does. `key` is a byte string. */
+function keyIdOf(partition: number, key: string): string {
+  if (key.length <= verbatimKeyBytesMax) return `${partition}:${key}`;
+  return `${partition}#${createHash('sha256').update(key, 'latin1').digest('base64')}`;
 }
 
 /**

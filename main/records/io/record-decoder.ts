@@ -52,9 +52,14 @@ export function createNoRegistrySchemaTable(): SchemaLookupTable {
   return { key: { known: new Map(), others: noRegistry }, value: { known: new Map(), others: noRegistry } };
 }
 
-/** A quick check before `usesSchema`. A schema id is either in a header or after a leading zero byte. */
+/**
+ * A quick check before `usesSchema`. A schema id follows a zero byte at the start of a key, a value or a header's value.
+ * A schema's GUID follows the byte 1 in a header.
+ */
 export function mayUseSchema(cursor: RecordCursor): boolean {
-  return cursor.headerCount > 0 || cursor.hasLeadingZero;
+  if (cursor.hasLeadingZero) return true;
+  if (cursor.headerCount === 0) return false;
+  return !cursor.everyHeader((_nameAt, _nameLength, at, length) => length <= 0 || (cursor.recordBytes[at] ?? 0) > 1);
 }
 
 export class RecordDecoder {
@@ -89,6 +94,11 @@ export class RecordDecoder {
   /** Whether `decode` returns the value unchanged if it is readable text and refers to no schema. */
   get keepsTextValues(): boolean {
     return this.#decoders.value.id === 'auto' && !this.#isInternalTopic;
+  }
+
+  /** Like `keepsTextValues`, for both the key and the value. */
+  get keepsText(): boolean {
+    return this.keepsTextValues && this.#decoders.key.id === 'auto';
   }
 
   /**

@@ -1,137 +1,195 @@
-// Formats records as lines for `messages.lines`. Lines are byte strings, which have one character per byte. Plain text is
-// formatted straight from the batch, because decoding each record would cost several times as much as fetching it.
+// Collects the lines of one `messages.lines` response. Plain text is written straight from its batch, because decoding
+// each record would cost several times as much as fetching it. The module does no I/O.
 
-import { isUtf8 } from 'node:buffer';
-import { decodedKeyAndValueText } from '../common/decoded-parts.ts';
-import { findRecordFlaw } from '../common/undecoded-text.ts';
-import type { LineFormat, RecordView } from '../../contract/endpoints/records.ts';
-import { previewBytesForWholeRecord } from '../../contract/endpoints/records.ts';
-import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../contract/undecoded.ts';
-import { isPlainText } from '../../serde/json/byte-patterns.ts';
-import { formatRecordAsJson, formatTextRecordAsJson, isUncommitted } from '../../serde/records/record-text.ts';
+import type { RecordEndpointOutputs, PartitionOffset } from '../../contract/endpoints/records.ts';
+import { mergeDecodeFailureCounts, type DecodeFailureCount, type LineCounts } from '../../contract/undecoded.ts';
+import { mergeRecordsByTimestamp } from '../../core/collections/merge-by-time.ts';
+import { findSpecialByte } from '../../core/encoding/byte-scan.ts';
+import { formatTextRecordAsJson, isUncommitted, type TextHeader } from '../../serde/records/record-text.ts';
+import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import { type BatchCursor, RecordCursor, type StoredRecord } from '../../wire/records/record.ts';
+import {
+  formatDecodedLine,
+  hasDecodedText,
+  isPrintedAsIs,
+  type DecodedLine,
+  type LineOptions,
+  type RecordForLine,
+} from './decoded-lines.ts';
+import type { LineBuffer } from './line-buffer.ts';
 import { mayUseSchema, type RecordDecoder } from './record-decoder.ts';
+import type { RecordViewContext } from './record-view.ts';
 
-type Position = { readonly partition: number; readonly offset: number; readonly timestamp: number };
-type UnformattedRecord = Position & {
-  readonly timestampType: string;
-  readonly record: StoredRecord;
-  readonly transaction: RecordView['transaction'];
-};
-/** A finished line, or a record that can be formatted only after its schemas have been looked up. */
-export type RecordLine = (Position & { readonly line: string; readonly isTombstone: boolean }) | UnformattedRecord;
-
-export type FormattedRecordLines = {
-  readonly lines: string;
-  readonly tombstones: number;
-  readonly failedLookups: number;
-  readonly undecoded: readonly DecodeFailureCount[];
-  readonly flawed: readonly DecodeFailureCount[];
-};
-
-type DecodedLine = {
-  readonly line: string;
-  readonly failure: string | null;
-  readonly hasFailedLookup: boolean;
-  readonly flaw?: string | undefined;
+/** Consecutive lines of one partition that stay together when the partitions are interleaved. */
+type LineRun = PartitionOffset & {
+  readonly timestamp: number;
+  readonly isUncommitted: boolean;
+  /** The range of the lines in the buffer. */
+  from: number;
+  to: number;
+  count: number;
+  tombstones: number;
+  /** Set if the run is a single record that can be formatted only after its schemas have been looked up. */
+  waiting: RecordForLine | null;
+  /** Set if the run is a single record whose decoding must be reported. */
+  report: DecodedLine | null;
 };
 
-/** Formats the record at the cursor if it needs no decoder. Otherwise keeps the record for `formatRecordLines`. */
-export function takeRecordLine(
-  partition: number,
-  timestampType: string,
-  cursor: BatchCursor,
-  format: LineFormat,
-  decoder: RecordDecoder,
-  transaction: RecordView['transaction'] = 'none',
-): RecordLine {
-  const { offset } = cursor;
-  let record: StoredRecord | undefined;
-  if (cursor instanceof RecordCursor && !isUncommitted({ transaction })) {
-    const usesSchema = format !== 'raw' && mayUseSchema(cursor) && decoder.usesSchema((record = cursor.toRecord()));
-    const line = usesSchema ? null : formatPlainLine(partition, timestampType, cursor, format, record);
-    if (line !== null)
-      return { partition, offset, timestamp: cursor.timestamp, line, isTombstone: cursor.valueLength < 0 };
-  }
-  record ??= cursor.toRecord();
-  return { partition, offset, timestamp: record.timestamp, timestampType, record, transaction };
-}
-
-function formatPlainLine(
-  partition: number,
-  timestampType: string,
-  cursor: RecordCursor,
-  format: LineFormat,
-  record: StoredRecord | undefined,
-): string | null {
-  if (format === 'json') {
-    const { offset, exactTimestamp: timestamp } = cursor;
-    const rest = { partition, offset, timestamp, timestampType, headers: record?.headers ?? cursor.headers() };
-    return formatTextRecordAsJson(rest, cursor.keyByteString(), cursor.valueByteString());
-  }
-  const value = cursor.valueByteString() ?? '';
-  return format === 'raw' || isPlainText(value) ? value : null;
-}
-
-/**
- * Formats the remaining records and joins all lines. Unless the format is `raw`, `decoder` must already have the registry
- * schemas of those records.
- */
-export function formatRecordLines(
-  records: readonly RecordLine[],
-  format: LineFormat,
-  decoder: RecordDecoder,
-): FormattedRecordLines {
-  let undecoded: readonly DecodeFailureCount[] = [];
-  let flawed: readonly DecodeFailureCount[] = [];
-  let [tombstones, failedLookups] = [0, 0];
-  const lines = records.map((each) => {
-    if ('line' in each ? each.isTombstone : each.record.value === null) tombstones += 1;
-    if ('line' in each) return each.line;
-    const { line, failure, hasFailedLookup, flaw } =
-      format === 'json' ? formatJsonLine(each, decoder) : formatValueLine(each.record, format, decoder);
-    if (failure !== null) undecoded = mergeDecodeFailureCounts(undecoded, [{ reason: failure, count: 1 }]);
-    if (flaw !== undefined) flawed = mergeDecodeFailureCounts(flawed, [{ reason: flaw, count: 1 }]);
-    if (hasFailedLookup) failedLookups += 1;
-    return line;
-  });
-  // The empty last item gives the last line its line feed.
-  lines.push('');
-  return { lines: lines.join('\n'), tombstones, failedLookups, undecoded, flawed };
-}
-
-function formatValueLine(record: StoredRecord, format: LineFormat, decoder: RecordDecoder): DecodedLine {
-  const isPlain = format === 'raw' || (!decoder.usesSchema(record) && isText(record.value));
-  const decoded = isPlain ? null : decoder.decodeWholeValue(record);
-  if (decoded === null) return { line: record.value?.toString('latin1') ?? '', failure: null, hasFailedLookup: false };
-  const failure = decoder.failureOf('value', decoded);
-  const hasFailedLookup = failure !== null && decoder.hasFailedLookup('value', record);
-  return { line: toByteString(decoded.exactText?.() ?? decoded.text), failure, hasFailedLookup, flaw: decoded.flaw };
-}
-
-function formatJsonLine(
-  { partition, timestampType, record, transaction }: UnformattedRecord,
-  decoder: RecordDecoder,
-): DecodedLine {
-  const { offset, exactTimestamp: timestamp, key, value, headers } = record;
-  const isPlain = !decoder.usesSchema(record) && isText(value) && isText(key);
-  const decoded = isPlain ? null : decoder.view(record, previewBytesForWholeRecord, false);
-  const line = formatRecordAsJson(
-    { partition, offset, timestamp, timestampType, key, value, headers, transaction },
-    decoded === null ? undefined : decodedKeyAndValueText({ decoded }),
-  );
-  return {
-    line: toByteString(line),
-    failure: decoded?.failure ?? null,
-    hasFailedLookup: decoded?.hasFailedLookup ?? false,
-    flaw: decoded === null ? undefined : findRecordFlaw(decoded),
+type FinishedLines = Pick<RecordEndpointOutputs['messages.lines'], 'lines' | 'undecoded'> &
+  LineCounts & {
+    /** The first record of each run that exceeded `countMax`, in offset order within each partition. */
+    readonly excess: readonly PartitionOffset[];
   };
+
+const lineFeed = 0x0a;
+const noHeaders: readonly TextHeader[] = [];
+
+export class RecordLines {
+  readonly #options: LineOptions;
+  readonly #countMax: number | null;
+  readonly #decoder: RecordDecoder;
+  readonly #buffer: LineBuffer;
+  readonly #runs: LineRun[] = [];
+  /** The run that the next line may join. */
+  #openRun: LineRun | null = null;
+
+  /** `buffer` is overwritten, and may be reused after `finish`. */
+  constructor(options: LineOptions & { readonly countMax: number | null }, decoder: RecordDecoder, buffer: LineBuffer) {
+    this.#options = options;
+    this.#countMax = options.countMax;
+    this.#decoder = decoder;
+    this.#buffer = buffer;
+    buffer.length = 0;
+  }
+
+  /** Adds the record at the cursor. The records of a partition must be added in offset order. */
+  add(context: RecordViewContext, batch: RecordBatch, cursor: BatchCursor): void {
+    const from = this.#buffer.length;
+    if (cursor instanceof RecordCursor && this.#writePlainLine(context, batch, cursor)) {
+      this.#buffer.writeByte(lineFeed);
+      this.#addToRun(context, cursor, cursor.valueLength < 0, from);
+      return;
+    }
+    const { partition, transaction } = context;
+    const record = cursor.toRecord();
+    const source = { partition, transaction, record, timestampType: batch.timestampType, isControl: batch.isControl };
+    const isReady = source.isControl || !hasDecodedText(this.#options) || this.#decoder.isReady(record);
+    const report = isReady ? this.#writeDecodedLine(source) : null;
+    if (isReady && report === null) return void this.#addToRun(context, record, record.value === null, from);
+    this.#openRun = null;
+    const run = this.#addToRun(context, record, record.value === null, from);
+    [run.report, run.waiting, this.#openRun] = [report, isReady ? null : source, null];
+  }
+
+  /** The records whose schemas the decoder must have before `finish` is called. */
+  get waitingRecords(): readonly StoredRecord[] {
+    return this.#runs.flatMap(({ waiting }) => waiting?.record ?? []);
+  }
+
+  /** Interleaves the partitions by timestamp, and returns up to `countMax` lines. */
+  finish(): FinishedLines {
+    // The merge is stable, so sorting first makes the partition number break ties between equal timestamps.
+    const merged = mergeRecordsByTimestamp(this.#runs.sort((a, b) => a.partition - b.partition));
+    const runs = merged.slice(0, this.#countMax ?? Infinity);
+    const counts = { count: 0, tombstones: 0, uncommitted: 0, guessed: 0, failedLookups: 0 };
+    let undecoded: readonly DecodeFailureCount[] = [];
+    let flawed: readonly DecodeFailureCount[] = [];
+    for (const run of runs) {
+      if (run.waiting !== null) {
+        run.from = this.#buffer.length;
+        run.report = this.#writeDecodedLine(run.waiting);
+        run.to = this.#buffer.length;
+      }
+      counts.count += run.count;
+      counts.tombstones += run.tombstones;
+      if (run.isUncommitted) counts.uncommitted += run.count;
+      if (run.report === null) continue;
+      const { failure, flaw, hasFailedLookup, isGuessed } = run.report;
+      if (failure !== null) undecoded = mergeDecodeFailureCounts(undecoded, [{ reason: failure, count: 1 }]);
+      if (flaw !== undefined) flawed = mergeDecodeFailureCounts(flawed, [{ reason: flaw, count: 1 }]);
+      if (hasFailedLookup) counts.failedLookups += 1;
+      if (isGuessed) counts.guessed += 1;
+    }
+    return { ...counts, undecoded, flawed, lines: this.#buffer.gather(runs), excess: merged.slice(runs.length) };
+  }
+
+  /** Accounts for the line that was just written from position `from`. */
+  #addToRun(
+    context: RecordViewContext,
+    { offset, timestamp }: Pick<StoredRecord, 'offset' | 'timestamp'>,
+    isTombstone: boolean,
+    from: number,
+  ): LineRun {
+    const { partition } = context;
+    let run = this.#openRun;
+    if (run?.partition !== partition || timestamp > run.timestamp || run.isUncommitted !== isUncommitted(context)) {
+      run = {
+        partition,
+        offset,
+        timestamp,
+        isUncommitted: isUncommitted(context),
+        from,
+        to: from,
+        count: 0,
+        tombstones: 0,
+        waiting: null,
+        report: null,
+      };
+      this.#runs.push(run);
+      // A response with a limit can end after any record, so each of its records needs a run of its own.
+      this.#openRun = this.#countMax === null ? run : null;
+    }
+    run.to = this.#buffer.length;
+    run.count += 1;
+    if (isTombstone) run.tombstones += 1;
+    return run;
+  }
+
+  /** Writes a line without its line feed. Returns false, and writes nothing, if the record must be decoded. */
+  #writePlainLine({ partition, transaction }: RecordViewContext, batch: RecordBatch, cursor: RecordCursor): boolean {
+    const { format } = this.#options;
+    if (format === 'json') {
+      if (!this.#decoder.keepsText) return false;
+      const { offset, exactTimestamp: timestamp } = cursor;
+      const position = { partition, offset, timestamp, timestampType: batch.timestampType, transaction };
+      const line = formatTextRecordAsJson(
+        position,
+        cursor.keyByteString(),
+        cursor.valueByteString(),
+        headersOf(cursor),
+      );
+      if (line !== null) this.#buffer.writeByteString(line);
+      return line !== null;
+    }
+    const isPlain = format === 'raw' || (format === 'values' && !mayUseSchema(cursor) && hasTextValue(cursor));
+    if (isPlain) this.#buffer.writeValue(cursor);
+    return isPlain;
+  }
+
+  /** Returns the result of decoding if the response must report it, and null otherwise. */
+  #writeDecodedLine(source: RecordForLine): DecodedLine | null {
+    const decoded = formatDecodedLine(source, this.#options, this.#decoder);
+    const { line, failure, flaw, isGuessed } = decoded;
+    if (typeof line === 'string') this.#buffer.writeText(line);
+    else this.#buffer.writeBytes(line);
+    this.#buffer.writeByte(lineFeed);
+    return failure !== null || flaw !== undefined || isGuessed ? { ...decoded, line: '' } : null;
+  }
 }
 
-function isText(bytes: Buffer | null): boolean {
-  return bytes === null || (isUtf8(bytes) && !bytes.includes(0));
+function headersOf(cursor: RecordCursor): readonly TextHeader[] {
+  if (cursor.headerCount === 0) return noHeaders;
+  const headers: TextHeader[] = [];
+  cursor.everyHeader((nameAt, nameLength, valueAt, valueLength) => {
+    const key = cursor.sliceByteString(nameAt, nameAt + nameLength);
+    headers.push({ key, value: valueLength < 0 ? null : cursor.sliceByteString(valueAt, valueAt + valueLength) });
+    return true;
+  });
+  return headers;
 }
 
-function toByteString(text: string): string {
-  return Buffer.byteLength(text) === text.length ? text : Buffer.from(text).toString('latin1');
+function hasTextValue({ recordBytes, recordView, valueAt, valueLength }: RecordCursor): boolean {
+  const end = valueAt + Math.max(0, valueLength);
+  const specialAt = findSpecialByte(recordView, valueAt, end);
+  return specialAt === end || isPrintedAsIs(recordBytes.subarray(specialAt, end));
 }

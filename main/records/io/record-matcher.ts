@@ -25,6 +25,9 @@ const recordTimeoutMs = 5000;
 const startTimeoutMs = 60_000;
 /** An idle worker thread is stopped after this time, to free its memory. */
 const idleMs = 60_000;
+/** Shared memory is allocated with this much room, so that it also fits later requests. */
+const memoryMargin = 1.5;
+const wordBytes = 8;
 
 type PendingMatch = {
   readonly onBegun: () => void;
@@ -41,6 +44,8 @@ export class RecordMatcher {
   #thread: Worker | null = null;
   #idleTimer: Timer | null = null;
   #lastRequestId = 0;
+  /** The shared memory of the last finished request. Reusing it saves the page faults of a new buffer. */
+  #spareMemory: SharedArrayBuffer | null = null;
 
   constructor(clock: Clock, script = threadScript()) {
     this.#clock = clock;
@@ -68,10 +73,14 @@ export class RecordMatcher {
       );
     };
     try {
-      return await new Promise<MatchResult>((resolve, reject) => {
+      const { pieces, memory } = this.#share(request.pieces);
+      const result = await new Promise<MatchResult>((resolve, reject) => {
         this.#pendingRequests.set(id, { onBegun, resolve, reject });
-        thread.postMessage({ ...request, id, budgetMs: workerBudgetMs } satisfies MatchRequest);
+        thread.postMessage({ ...request, id, budgetMs: workerBudgetMs, pieces } satisfies MatchRequest);
       });
+      // After a failure, the worker may still be reading the buffer, so it is not used again.
+      this.#spareMemory = memory;
+      return result;
     } catch (error) {
       if (this.#script !== null) throw error;
       return await matchOnMainThread();
@@ -80,6 +89,25 @@ export class RecordMatcher {
       this.#pendingRequests.delete(id);
       if (this.#pendingRequests.size === 0) this.#scheduleIdleStop();
     }
+  }
+
+  /** Copies the batches into shared memory. Posting them as they are would copy each whole fetch response twice. */
+  #share(sources: MatchRequest['pieces']): Pick<MatchRequest, 'pieces'> & { readonly memory: SharedArrayBuffer } {
+    const bytes = sources.reduce((sum, { records }) => sum + records.length + wordBytes, 0);
+    const spare = this.#spareMemory;
+    this.#spareMemory = null;
+    const memory =
+      spare !== null && spare.byteLength >= bytes ? spare : new SharedArrayBuffer(Math.ceil(bytes * memoryMargin));
+    let end = 0;
+    const pieces = sources.map((piece) => {
+      // A copy into shared memory is fast only if its source and its target are aligned alike.
+      const start = end + ((piece.records.byteOffset - end) & (wordBytes - 1));
+      const records = new Uint8Array(memory, start, piece.records.length);
+      records.set(piece.records);
+      end = start + records.length;
+      return { ...piece, records };
+    });
+    return { pieces, memory };
   }
 
   #start(script: string): Worker {
@@ -114,6 +142,7 @@ export class RecordMatcher {
     this.#idleTimer = this.#clock.at(this.#clock.monotonicMs() + idleMs, () => {
       void this.#thread?.terminate();
       this.#thread = null;
+      this.#spareMemory = null;
     });
   }
 }

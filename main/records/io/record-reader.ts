@@ -12,6 +12,7 @@ import {
   type RemovedOffsetRange,
 } from '../../contract/endpoints/records.ts';
 import { mergeRecordsByTimestamp } from '../../core/collections/merge-by-time.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
 import { openBatchCursor, RecordCursor, type BatchCursor, type StoredRecord } from '../../wire/records/record.ts';
@@ -56,15 +57,6 @@ export type StoredRecordWithPartition = {
   readonly record: StoredRecord;
 };
 
-export function takeStoredRecord(
-  partition: number,
-  timestampType: string,
-  cursor: BatchCursor,
-): StoredRecordWithPartition {
-  const record = cursor.toRecord();
-  return { partition, timestamp: record.timestamp, timestampType, record };
-}
-
 type ScanResult = Omit<ReadResult, 'messages'>;
 /** Takes the record at the cursor, and returns the number of bytes that it adds to the response. */
 type RecordCollector = (context: RecordViewContext, batch: RecordBatch, cursor: BatchCursor) => number;
@@ -82,7 +74,12 @@ export type RecordSelector = {
    * Returns whether the read should include this data record, or null if `evaluateFilter` has not evaluated the filter
    * for it yet.
    */
-  selects(partition: number, offset: number, cursor: Pick<BatchCursor, 'toRecord'>): boolean | null;
+  selects(partition: number, offset: number, cursor: BatchCursor): boolean | null;
+  /**
+   * If `selects` would return false for every record of the batch and count none of them as a failure, this may return
+   * the size of the records after decompression. The reader then skips the batch without opening it.
+   */
+  sizeOfUnmatchedBatch?(partition: number, batch: RecordBatch): number | undefined;
   onCollected(view: RawRecordView, record: StoredRecord): void;
 };
 
@@ -116,7 +113,7 @@ type ReadState = {
   readonly positions: Map<number, number>;
   readonly until: ReadonlyMap<number, number>;
   readonly bounds: Map<number, PartitionBounds>;
-  readonly problems: Map<number, string>;
+  readonly problems: Map<number, ScanResult['problems'][number]>;
   /** The leader epoch of the last batch that was read in each partition. */
   readonly batchEpochs: Map<number, number>;
   readonly run: FetchState;
@@ -158,25 +155,18 @@ export class RecordReader {
   }
 
   /**
-   * Like {@link read}, but returns what `take` makes of each whole record, instead of a view for display. The records of
-   * each partition are in offset order.
+   * Like {@link read}, but passes each record to `take` in place, instead of building a view for display. The records of
+   * each partition arrive in offset order.
    */
-  async readRecords<Taken>(
+  visitRecords(
     input: RecordReadOptions,
     selector: RecordSelector,
-    take: (
-      partition: number,
-      timestampType: string,
-      cursor: BatchCursor,
-      transaction: RawRecordView['transaction'],
-    ) => Taken,
-  ): Promise<ScanResult & { readonly records: readonly Taken[] }> {
-    const records: Taken[] = [];
-    const result = await this.#scan(input, selector, ({ partition, transaction }, { timestampType }, cursor) => {
-      records.push(take(partition, timestampType, cursor, transaction));
+    take: (...record: Parameters<RecordCollector>) => void,
+  ): Promise<ScanResult> {
+    return this.#scan(input, selector, (context, batch, cursor) => {
+      take(context, batch, cursor);
       return cursor.sizeInBytes;
     });
-    return { ...result, records };
   }
 
   async #scan(input: RecordReadOptions, selector: RecordSelector, collect: RecordCollector): Promise<ScanResult> {
@@ -221,7 +211,10 @@ export class RecordReader {
         const pauseMs = stalled.length < requested.length ? 0 : this.#retryDelayMs(stalled);
         if (hasMoved && elapsedMs + pauseMs > readBudgetMs) break;
         if (elapsedMs + pauseMs > stalledReadTimeoutMs) {
-          for (const outcome of stalled) readState.problems.set(outcome.partition, describeFetchStall(outcome));
+          for (const outcome of stalled) {
+            const { partition } = outcome;
+            readState.problems.set(partition, { partition, message: describeFetchStall(outcome) });
+          }
           break;
         }
         if (pauseMs > 0) await pause(this.#clock, pauseMs);
@@ -270,7 +263,7 @@ export class RecordReader {
     const outcomes = await this.#fetcher.fetch(run, partitions, selector.isFiltering ? input.scanMax : missing, waitMs);
     const responses: FetchedRecords[] = [];
     for (const outcome of outcomes) {
-      if (outcome.kind === 'failed') readState.problems.set(outcome.partition, outcome.message);
+      if (outcome.kind === 'failed') readState.problems.set(outcome.partition, toProblem(outcome));
       else readState.problems.delete(outcome.partition);
       if (outcome.kind === 'records') responses.push(outcome.fetched);
       else if (outcome.kind === 'out-of-range') skipToRange(readState, outcome.bounds);
@@ -285,12 +278,7 @@ export class RecordReader {
     // Rotate the partition order each round, because the time budget may run out before the last partition is searched.
     const first = readState.rounds++ % Math.max(1, responses.length);
     const rotated = [...responses.slice(first), ...responses.slice(0, first)];
-    const pieces = rotated.map(({ partition, records }) => ({
-      partition,
-      fromOffset: readState.positions.get(partition) ?? 0,
-      records,
-    }));
-    await selector.evaluateFilter(pieces, share);
+    await selector.evaluateFilter(selector.isFiltering ? sliceScannedBatches(readState, rotated) : [], share);
     for (const response of rotated) {
       const cursor = collectMatches(readState, response, share);
       this.#fetcher.cacheUnconsumed(run, { ...response, cursor });
@@ -325,6 +313,7 @@ function collectMatches(readState: ReadState, response: FetchedRecords, share: n
       resumed = undefined;
       continue;
     }
+    if (resumed === undefined && matched < share && skipUnmatchedBatch(readState, partition, batch)) continue;
     const { isControl } = batch;
     const context = { topic: input.topic, partition, transaction: state };
     const cursor = resumed ?? openBatchCursor(batch);
@@ -356,6 +345,44 @@ function collectMatches(readState: ReadState, response: FetchedRecords, share: n
     readState.positions.set(partition, Math.min(until, batch.nextOffset));
   }
   return undefined;
+}
+
+/** Skips a batch in which the filter found nothing, if the read may scan all of it. Returns whether it did. */
+function skipUnmatchedBatch(readState: ReadState, partition: number, batch: RecordBatch): boolean {
+  const bytes = readState.selector.sizeOfUnmatchedBatch?.(partition, batch);
+  if (bytes === undefined || isFull(readState)) return false;
+  const scanned = readState.scanned + (batch.recordCount ?? 0);
+  if (scanned > readState.input.scanMax || batch.nextOffset > (readState.until.get(partition) ?? Infinity))
+    return false;
+  readState.scanned = scanned;
+  readState.scannedBytes += bytes;
+  readState.positions.set(partition, batch.nextOffset);
+  return true;
+}
+
+/** Returns the batches that the read can reach within `scanMax`, so that the filter does not evaluate the others twice. */
+function sliceScannedBatches(readState: ReadState, responses: readonly FetchedRecords[]): readonly PartitionBatches[] {
+  let recordsLeft = readState.input.scanMax - readState.scanned;
+  return responses.map(({ partition, records }) => {
+    const fromOffset = readState.positions.get(partition) ?? 0;
+    const until = readState.until.get(partition) ?? Infinity;
+    let end = 0;
+    for (const batch of iterateBatches(records)) {
+      if (recordsLeft <= 0) break;
+      end = batch.endPosition;
+      recordsLeft -= Math.max(0, Math.min(batch.recordCount ?? 1, batch.nextOffset - fromOffset));
+      if (batch.nextOffset >= until) break;
+    }
+    return { partition, fromOffset, records: records.subarray(0, end) };
+  });
+}
+
+function toProblem({
+  partition,
+  message,
+  errorCode,
+}: FetchOutcome & { kind: 'failed' }): ScanResult['problems'][number] {
+  return errorCode === ErrorCode.CORRUPT_MESSAGE ? { partition, message, isCorrupt: true } : { partition, message };
 }
 
 function isFull({ scanned, responseBytes, input }: ReadState): boolean {
@@ -397,7 +424,7 @@ function toScanResult(readState: ReadState): ScanResult {
     scanned: readState.scanned,
     scannedBytes: readState.scannedBytes,
     atEnd: [...readState.positions.keys()].every((partition) => isAtEnd(readState, partition)),
-    problems: [...readState.problems].map(([partition, message]) => ({ partition, message })).sort(byPartition),
+    problems: [...readState.problems.values()].sort(byPartition),
     gaps: readState.gaps,
     throttledMs: readState.throttledMs,
   };

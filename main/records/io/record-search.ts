@@ -3,7 +3,6 @@
 
 import type { InputOf } from '../../contract/contract.ts';
 import {
-  type DecodedKeyOrValue,
   type RecordEndpointOutputs,
   type RecordView,
   type RawRecordView,
@@ -11,30 +10,30 @@ import {
 } from '../../contract/endpoints/records.ts';
 import { mergeFilterPaths, type FilterPathPresence } from '../common/search/read-obstacles.ts';
 import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../contract/undecoded.ts';
-import { mergeRecordsByTimestamp } from '../../core/collections/merge-by-time.ts';
 import type { Clock } from '../../runtime/runtime.ts';
+import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { compileRecordMatcher } from './match.ts';
-import { type RecordReader, type RecordReadOptions, type RecordSelector, takeStoredRecord } from './record-reader.ts';
+import type { RecordReader, RecordReadOptions, RecordSelector, StoredRecordWithPartition } from './record-reader.ts';
 import { buildRecordView } from './record-view.ts';
 import { emptyDecodedKeyAndValue, RecordDecoder, type SchemaLookupTable } from './record-decoder.ts';
 import { RecordMatcher } from './record-matcher.ts';
-import { formatRecordLines, takeRecordLine } from './record-lines.ts';
+import { LineBuffer } from './line-buffer.ts';
+import { RecordLines } from './record-lines.ts';
 import { SchemaCache, type SchemaRegistryProvider } from './schema-cache.ts';
 import type { PartitionBatches, MatchVerdictsByPartition } from './verdicts.ts';
 
-type Query = Pick<
-  InputOf<'messages.read'>,
-  'topic' | 'text' | 'expression' | 'timeZone' | 'decoders' | 'previewBytes' | 'omitVerbatim'
->;
+type Query = Pick<InputOf<'messages.read'>, 'topic' | 'text' | 'expression' | 'timeZone' | 'decoders' | 'previewBytes'>;
 
-const linesPerRead = 4000;
+const linesPerRead = 10_000;
 const linesScanMax = 100_000;
 
 export class RecordSearch {
   readonly #reader: RecordReader;
   readonly #matcher: RecordMatcher;
   readonly #schemas: SchemaCache;
+  /** The buffer of the last read of lines. Reusing it saves the page faults of a new one. */
+  #spareLineBuffer: WeakRef<LineBuffer> | null = null;
 
   constructor(reader: RecordReader, clock: Clock, registry: SchemaRegistryProvider) {
     this.#reader = reader;
@@ -81,34 +80,31 @@ export class RecordSearch {
    * expression is invalid.
    */
   async readLines(input: InputOf<'messages.lines'>): Promise<RecordEndpointOutputs['messages.lines']> {
-    const query = { ...input, text: '', previewBytes: previewBytesForWholeRecord };
+    const { text = '', control = false, countMax } = input;
+    const query = { ...input, text, control, previewBytes: previewBytesForWholeRecord };
     compileRecordMatcher(query);
     const search = new Search(query, this.#matcher, this.#schemas);
-    const countMax = input.countMax ?? Infinity;
-    const limits = { limit: Math.min(countMax, linesPerRead), scanMax: linesScanMax, control: false };
-    const { records: collected, ...result } = await this.#reader.readRecords(
-      { ...query, ...limits },
-      search,
-      (partition, timestampType, cursor, transaction) =>
-        takeRecordLine(partition, timestampType, cursor, input.format, search.decoder, transaction),
+    const buffer = this.#spareLineBuffer?.deref() ?? new LineBuffer();
+    this.#spareLineBuffer = null;
+    const lines = new RecordLines(input, search.decoder, buffer);
+    const limits = { limit: Math.min(countMax ?? Infinity, linesPerRead), scanMax: linesScanMax };
+    const result = await this.#reader.visitRecords({ ...query, ...limits }, search, (context, batch, cursor) =>
+      lines.add(context, batch, cursor),
     );
-    const merged = mergeRecordsByTimestamp(collected);
+    await search.decoderFor(lines.waitingRecords);
+    const { excess, ...formatted } = lines.finish();
+    this.#spareLineBuffer = new WeakRef(buffer);
     // The reader can return more than `countMax` records, because it divides the limit among the partitions and rounds
     // up. Leave the excess records for the next read.
-    const [records, excess] = [merged.slice(0, countMax), merged.slice(countMax)];
     const positions = result.positions.map(({ partition, offset }) => ({
       partition,
       offset: excess.find((each) => each.partition === partition)?.offset ?? offset,
     }));
-    const unformatted = records.filter((each) => 'record' in each).map(({ record }) => record);
-    const decoder = await search.decoderFor(input.format === 'raw' ? [] : unformatted);
-    const formatted = formatRecordLines(records, input.format, decoder);
     return {
       ...result,
       ...formatted,
       positions,
       atEnd: result.atEnd && excess.length === 0,
-      count: records.length,
       failed: search.failed,
       failedReason: search.failedReason,
       filterPaths: search.filterPaths,
@@ -131,9 +127,13 @@ export class RecordSearch {
     // Limit the records scanned, not just the records returned. Otherwise a filter that rarely matches would read far
     // more than the caller's rate limit allows.
     const limits = { isolation: 'read_committed', scanMax: input.limit, waitMs: 0, control: false } as const;
-    const result = await this.#reader.readRecords({ ...query, ...limits }, search, takeStoredRecord);
+    const records: StoredRecordWithPartition[] = [];
+    const result = await this.#reader.visitRecords({ ...query, ...limits }, search, ({ partition }, batch, cursor) => {
+      const record = cursor.toRecord();
+      records.push({ partition, timestamp: record.timestamp, timestampType: batch.timestampType, record });
+    });
     const { included, excluded } = search.failedLookups;
-    return { ...result, unfiltered: search.unfiltered, failedLookups: included + excluded };
+    return { ...result, records, unfiltered: search.unfiltered, failedLookups: included + excluded };
   }
 
   /** Looks up the registry schemas that the records refer to, and returns a decoder that can decode the records. */
@@ -233,6 +233,10 @@ class Search implements RecordSelector {
     return outcome.verdict === 'yes';
   }
 
+  sizeOfUnmatchedBatch(partition: number, batch: RecordBatch): number | undefined {
+    return this.#verdicts.get(partition)?.unmatchedBatches.get(batch.lastOffset);
+  }
+
   onCollected(view: RawRecordView, record: StoredRecord): void {
     if (view.control === null) this.#pending.set(view, record);
   }
@@ -252,15 +256,10 @@ class Search implements RecordSelector {
   }
 
   async #decodePending(): Promise<void> {
-    const { previewBytes, omitVerbatim = false } = this.#query;
     const decoder = await this.decoderFor([...this.#pending.values()]);
     for (const [view, record] of this.#pending) {
-      const decoded = decoder.view(record, previewBytes, !omitVerbatim);
-      const { key, value } = decoded;
-      this.#decoded.set(
-        view,
-        omitVerbatim ? { ...decoded, key: unlessVerbatim(key), value: unlessVerbatim(value) } : decoded,
-      );
+      const decoded = decoder.view(record, this.#query.previewBytes);
+      this.#decoded.set(view, decoded);
       this.#countUndecoded(decoded.failure);
     }
     this.#pending.clear();
@@ -269,8 +268,4 @@ class Search implements RecordSelector {
   #countUndecoded(reason: string | null): void {
     if (reason !== null) this.undecoded = mergeDecodeFailureCounts(this.undecoded, [{ reason, count: 1 }]);
   }
-}
-
-function unlessVerbatim(part: DecodedKeyOrValue | null): DecodedKeyOrValue | null {
-  return part === null || part.isVerbatim || part.problem !== null ? null : part;
 }

@@ -6,6 +6,7 @@ import { parseHexText } from '../../serde/schemas/byte-text.ts';
 const escapeLevelsMax = 5;
 const nonAscii = /[\u0080-\uffff]/;
 const jsonEscape = /\\(?:u[\da-fA-F]{4}|["\\/bfnrt])/g;
+const leadingJsonEscape = new RegExp(`^${jsonEscape.source}`);
 const escapedControls: Readonly<Record<string, string>> = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' };
 const lenientUtf8 = new TextDecoder();
 
@@ -33,9 +34,14 @@ export function containsText(text: string, wanted: string): boolean {
   return true;
 }
 
+/** Returns the character of the JSON escape with which the text starts, or null if it starts with none. */
+export function resolveEscapeAtStart(text: string): string | null {
+  return leadingJsonEscape.test(text) ? resolveEscape(text) : null;
+}
+
 function resolveEscape(escape: string): string {
   const kind = escape.charAt(1);
-  return kind === 'u' ? String.fromCharCode(parseInt(escape.slice(2), 16)) : (escapedControls[kind] ?? kind);
+  return kind === 'u' ? String.fromCharCode(parseInt(escape.slice(2, 6), 16)) : (escapedControls[kind] ?? kind);
 }
 
 /** Whether a bytes field contains `wanted` as UTF-8. `json` is a decoded value, which shows such fields as "0x…". */

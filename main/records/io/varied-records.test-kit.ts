@@ -1,5 +1,6 @@
 // Generates records for the tests that compare a fast path with the general one. Most values are JSON, or nearly so.
 
+import { encode as encodeMessagePack } from '@msgpack/msgpack';
 import type { Random } from '../../runtime/runtime.ts';
 import type { NewRecord } from '../../wire/records/batch-builder.ts';
 
@@ -57,5 +58,74 @@ export function generateVariedRecords(random: Random, count: number): readonly N
     value: random.below(10) === 0 ? rare() : damaged(json(6, pick(['', '', '', ' ', '\n ']), pick([0, 4, 5, 5, 5]))),
     headers: Array.from({ length: pick([0, 0, 0, 1, 2]) }, header),
     timestamp: pick(timestamps),
+  }));
+}
+
+/** Words whose spellings a search treats alike, and characters that join their neighbors or fold to ASCII. */
+export const wordsForSearch = [
+  ...['needle', 'NEEDLE', 'ne', 'edle', 'İstanbul', 'ISTANBUL', 'ıi', 'I', 'Straße', 'STRASSE', 'ẞ', 'Müller'],
+  ...['MU\u0308LLER', '\u0308', '\u0307', 'ΟΔΟΣ', 'οδος', '\u212a', 'k', 'ｎｅｅｄｌｅ', 'ﬁ', 'fi', '½', '\u00a0', ' '],
+  ...[
+    '\u1100',
+    '\u1161',
+    '가',
+    '😀',
+    '𝐍',
+    '北',
+    'e',
+    'é',
+    '"',
+    '/',
+    '\\',
+    'u',
+    '006e',
+    '5c',
+    '\n',
+    '\t',
+    '<',
+    '0a',
+    '7',
+  ],
+];
+export const avroTextSchema = '{"type":"record","name":"Note","fields":[{"name":"text","type":"string"}]}';
+
+/** Generates records whose words are hidden by escapes, by a schema, by MessagePack or by other binary formats. */
+export function generateDisguisedRecords(random: Random, count: number): readonly NewRecord[] {
+  const pick = <Item>(items: readonly Item[]): Item => items[random.below(items.length)] as Item;
+  const escapeUnit = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  const escape = (text: string): string =>
+    text.replaceAll(/[^]/g, (unit) => {
+      if (random.below(8) === 0) return escapeUnit(unit);
+      return unit === '/'
+        ? pick(['/', '\\/'])
+        : JSON.stringify(unit)
+            .slice(1, -1)
+            .replace(/^\\ud.*/, unit);
+    });
+  const phrase = (): string => {
+    let text = Array.from({ length: 1 + random.below(3) }, () => pick(wordsForSearch)).join('');
+    for (let level = pick([0, 0, 0, 1, 1, 2, 3]); level > 0; level--) text = escape(text);
+    return '.'.repeat(random.below(20)) + text + '.'.repeat(random.below(20));
+  };
+  const part = (): Uint8Array | null => {
+    const text = phrase();
+    const short = Buffer.from(text).subarray(0, 60);
+    const binary = [
+      () => null,
+      () => encodeMessagePack({ text }),
+      () => Buffer.concat([Buffer.from([0, 0, 0, 0, pick([1, 1, 2]), 2 * short.length]), short]),
+      () => Buffer.from(text, 'utf16le'),
+      () => Buffer.from(text, 'latin1'),
+      () => Buffer.from([0, 0, 0, 7]),
+      () => Buffer.from([0xff, 0x0a, 0x5c]),
+    ];
+    return random.below(12) === 0 ? pick(binary)() : Buffer.from(text);
+  };
+  const rarely = (): Uint8Array | null => (random.below(4) === 0 ? part() : Buffer.from('-'));
+  return Array.from({ length: count }, () => ({
+    key: rarely(),
+    value: part(),
+    headers: Array.from({ length: pick([0, 0, 0, 1, 2]) }, () => ({ key: rarely() ?? '-', value: rarely() })),
+    timestamp: random.below(1000),
   }));
 }

@@ -4,12 +4,14 @@
 import type { DecoderChoices } from '../../contract/endpoints/records.ts';
 import type { FilterPathPresence } from '../common/search/read-obstacles.ts';
 import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
-import { iterateBatches } from '../../wire/records/record-batch.ts';
-import { type BatchCursor, openBatchCursor, RecordCursor, type StoredRecord } from '../../wire/records/record.ts';
+import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
+import { openBatchCursor, readBatchRecords, RecordCursor, type StoredRecord } from '../../wire/records/record.ts';
 import { compileFilterPaths, type RecordFilter } from './filter-expression.ts';
 import { compileRecordMatcher, type RecordSearchQuery, type MatchVerdict } from './match.ts';
 import { type MissingSchemas, RecordDecoder, type SchemaLookupTable } from './record-decoder.ts';
 import { SearchableRecord } from './record-scope.ts';
+import { TextScreen } from './text-screen.ts';
+import { foldText } from './text-search.ts';
 
 /** Whole batches of one partition. Records before `fromOffset` are skipped. */
 export type PartitionBatches = {
@@ -42,6 +44,11 @@ type PartitionVerdicts = {
     number,
     { readonly verdict: MatchVerdict; readonly failure: string | null; readonly hasFailedLookup: boolean }
   >;
+  /**
+   * The batches that were examined in full and have no outcome, so that the reader need not open them. The map goes from
+   * a batch's last offset to the size of its records after decompression.
+   */
+  readonly unmatchedBatches: Map<number, number>;
 };
 
 export type MatchVerdictsByPartition = ReadonlyMap<number, PartitionVerdicts>;
@@ -61,6 +68,9 @@ export type MatchResult = {
 /** A response with neither a result nor an error reports that the worker thread has begun the request. */
 export type MatchResponse = { readonly id: number; readonly result: MatchResult | null; readonly error: string | null };
 
+/** The time budget is checked after this many records that the screen has ruled out. */
+const screenedPerTimeCheck = 256;
+
 /** Throws FilterError if the expression is invalid. */
 export async function matchRecords(request: MatchRequest, nowMs: () => number): Promise<MatchResult> {
   const { topic, decoders, schemas, pieces, wantedMax, budgetMs } = request;
@@ -73,32 +83,42 @@ export async function matchRecords(request: MatchRequest, nowMs: () => number): 
   const unseenPaths =
     request.expression.trim() === '' ? new Map<string, RecordFilter>() : compileFilterPaths(request.expression);
   const filterPaths: Record<string, boolean> = {};
+  const wanted = foldText(request.text);
+  const screen = wanted !== '' && decoder.keepsText ? new TextScreen(wanted) : null;
+  const toResult = (missing: MissingSchemas | null): MatchResult => ({ verdicts, examined, filterPaths, missing });
   for (const piece of pieces) {
-    const partitionVerdicts: PartitionVerdicts = { endOffset: piece.fromOffset, outcomes: new Map() };
-    verdicts.set(piece.partition, partitionVerdicts);
+    const { partition, fromOffset } = piece;
+    const result: PartitionVerdicts = { endOffset: fromOffset, outcomes: new Map(), unmatchedBatches: new Map() };
+    verdicts.set(partition, result);
     let found = 0;
-    for (const cursor of dataBatchCursors(piece)) {
+    for (const batch of dataBatches(piece)) {
+      const cursor = openBatchCursor(batch);
+      const inPlace = cursor instanceof RecordCursor ? cursor : null;
+      const outcomesBefore = result.outcomes.size;
       while (found < wantedMax && cursor.next()) {
         const { offset } = cursor;
-        if (offset < piece.fromOffset) continue;
-        if (examined > 0 && nowMs() >= endMs) return { verdicts, examined, filterPaths, missing: null };
-        const source = cursor instanceof RecordCursor ? cursor : cursor.toRecord();
-        const searchable = new SearchableRecord(piece.partition, source, decoder);
-        if (!searchable.isReady)
-          return { verdicts, examined, filterPaths, missing: decoder.missingSchemas(dataRecords(pieces)) };
-        const verdict = match(searchable);
-        const { failure, hasFailedLookup } = searchable;
-        if (verdict !== 'no' || failure !== null)
-          partitionVerdicts.outcomes.set(offset, { verdict, failure, hasFailedLookup });
-        if (unseenPaths.size > 0) lookForPaths(searchable, unseenPaths, filterPaths);
-        partitionVerdicts.endOffset = offset + 1;
+        if (offset < fromOffset) continue;
+        const isRuledOut = inPlace !== null && unseenPaths.size === 0 && screen !== null && screen.rulesOut(inPlace);
+        const checksTime = examined > 0 && (!isRuledOut || examined % screenedPerTimeCheck === 0);
+        if (checksTime && nowMs() >= endMs) return toResult(null);
+        if (!isRuledOut) {
+          const searchable = new SearchableRecord(partition, inPlace ?? cursor.toRecord(), decoder);
+          if (!searchable.isReady) return toResult(decoder.missingSchemas(dataRecords(pieces)));
+          const verdict = match(searchable);
+          const { failure, hasFailedLookup } = searchable;
+          if (verdict !== 'no' || failure !== null) result.outcomes.set(offset, { verdict, failure, hasFailedLookup });
+          if (unseenPaths.size > 0) lookForPaths(searchable, unseenPaths, filterPaths);
+          if (verdict === 'yes') found++;
+        }
+        result.endOffset = offset + 1;
         examined++;
-        if (verdict === 'yes') found++;
       }
       if (found >= wantedMax) break;
+      if (inPlace !== null && batch.baseOffset >= fromOffset && result.outcomes.size === outcomesBefore)
+        result.unmatchedBatches.set(batch.lastOffset, inPlace.recordsSizeInBytes);
     }
   }
-  return { verdicts, examined, filterPaths, missing: null };
+  return toResult(null);
 }
 
 /** Notes in `presence` whether the record has each of the `unseen` paths, and removes those that it has. */
@@ -118,16 +138,14 @@ function lookForPaths(
   }
 }
 
-function* dataBatchCursors({ fromOffset, records }: PartitionBatches): Generator<BatchCursor> {
+function* dataBatches({ fromOffset, records }: PartitionBatches): Generator<RecordBatch> {
   for (const batch of iterateBatches(Buffer.from(records.buffer, records.byteOffset, records.byteLength))) {
-    if (batch.lastOffset >= fromOffset && !batch.isControl) yield openBatchCursor(batch);
+    if (batch.lastOffset >= fromOffset && !batch.isControl) yield batch;
   }
 }
 
 function* dataRecords(pieces: readonly PartitionBatches[]): Generator<StoredRecord> {
   for (const piece of pieces) {
-    for (const cursor of dataBatchCursors(piece)) {
-      while (cursor.next()) if (cursor.offset >= piece.fromOffset) yield cursor.toRecord();
-    }
+    for (const batch of dataBatches(piece)) yield* readBatchRecords(batch, { fromOffset: piece.fromOffset });
   }
 }

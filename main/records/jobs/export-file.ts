@@ -1,20 +1,15 @@
 // Writes one file of an export from batches of records, and counts what it holds.
 
 import { mergeDecodeFailureCounts } from '../../contract/undecoded.ts';
-import type { RecordView } from '../../contract/endpoints/records.ts';
 import {
   accumulateTopicReadWarnings,
   noReadWarnings,
   type TopicReadWarnings,
 } from '../common/search/read-obstacles.ts';
-import { isUncommitted } from '../../serde/records/record-text.ts';
 import type { ExportEncoder } from '../common/export-records.ts';
 import type { ExportBatch } from './export-batches.ts';
 import type { ExportTarget, SavedFile } from './files/export-target.ts';
 import type { ExportCounts } from '../../contract/record-job-views.ts';
-
-/** A batch is encoded in pieces of about this size, so that the engine can handle other events between them. */
-const pieceBytes = 512 * 1024;
 
 export class ExportFile {
   progress: ExportCounts & { readonly warnings: TopicReadWarnings } = {
@@ -36,22 +31,20 @@ export class ExportFile {
 
   async add(batch: ExportBatch): Promise<void> {
     const { progress } = this;
-    const { messages } = batch;
     const { before, between } = this.#form;
-    for (const [at, piece] of splitBySize(messages).entries()) {
-      const parts = [progress.messages > 0 || at > 0 ? between : before, ...this.#form.encodeChunk(piece)];
-      await this.#target.write(
-        Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part) : part))),
-      );
+    const separator = progress.messages > 0 ? between : before;
+    if (batch.count > 0) {
+      if (separator !== '') await this.#target.write(Buffer.from(separator));
+      await this.#target.write(batch.chunk);
     }
     this.progress = {
-      messages: progress.messages + messages.length,
+      messages: progress.messages + batch.count,
       scanned: progress.scanned + batch.scanned,
-      uncommitted: progress.uncommitted + messages.filter(isUncommitted).length,
+      uncommitted: progress.uncommitted + batch.uncommitted,
       failed: progress.failed + batch.failed,
       failedReason: progress.failedReason ?? batch.failedReason,
       undecoded: mergeDecodeFailureCounts(progress.undecoded, batch.undecoded),
-      guessed: progress.guessed + messages.filter(hasGuessedDecoding).length,
+      guessed: progress.guessed + batch.guessed,
       warnings: accumulateTopicReadWarnings(progress.warnings, batch),
     };
   }
@@ -61,22 +54,4 @@ export class ExportFile {
     await this.#target.write(Buffer.from(this.progress.messages > 0 ? after : before + after));
     return this.#target.commit(part);
   }
-}
-
-function splitBySize(messages: readonly RecordView[]): RecordView[][] {
-  const pieces: RecordView[][] = [];
-  let bytes = pieceBytes;
-  for (const message of messages) {
-    if (bytes >= pieceBytes) {
-      pieces.push([]);
-      bytes = 0;
-    }
-    pieces.at(-1)?.push(message);
-    bytes += message.keyBytes + message.valueBytes;
-  }
-  return pieces;
-}
-
-function hasGuessedDecoding({ decoded }: RecordView): boolean {
-  return [decoded.key, decoded.value].some((part) => part?.kind === 'json' && part.guess !== null);
 }

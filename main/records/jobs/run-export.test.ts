@@ -31,23 +31,13 @@ const plan: PlanOf<'export'> = {
   unanswered: [],
   savedFiles: 0,
 };
-const empty = { messages: [], scanned: 0, failed: 0, undecoded: [], problems: [], gaps: [], throttledMs: 0 };
+const counts = { count: 0, scanned: 0, failed: 0, uncommitted: 0, guessed: 0, throttledMs: 0 };
+const empty = { ...counts, lines: Buffer.alloc(0), undecoded: [], problems: [], gaps: [] };
 const at = (offset: number) => [{ partition: 0, offset }];
 
-const decoded = { key: null, value: null, failure: null };
-const record = {
-  partition: 0,
-  key: null,
-  keyBytes: 0,
-  valueBytes: 1,
-  timestamp: 0,
-  timestampType: 'CreateTime',
-  headers: [],
-  transaction: null,
-  decoded,
-};
-const readOne = (offset: number, facts = {}) => ({
-  messages: [{ ...record, offset, value: btoa(String(offset)), ...facts }],
+const readOne = (offset: number) => ({
+  lines: Buffer.from(`${offset}\n`),
+  count: 1,
   scanned: 200,
   positions: at(offset + 200),
 });
@@ -57,8 +47,8 @@ function setUp(read: (offset: number) => object) {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-export-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   writeFileSync(join(directory, 'orders.txt'), 'older');
-  const cluster = createClusterWithJobs(async (endpoint: string, { positions }: InputOf<'messages.read'>) =>
-    endpoint === 'messages.read' ? { ...empty, ...(await read(positions[0]?.offset ?? 0)) } : { topicId: 'id' },
+  const cluster = createClusterWithJobs(async (endpoint: string, { positions }: InputOf<'messages.lines'>) =>
+    endpoint === 'messages.lines' ? { ...empty, ...(await read(positions[0]?.offset ?? 0)) } : { topicId: 'id' },
   );
   const readFolder = () =>
     Object.fromEntries(readdirSync(directory).map((name) => [name, readFileSync(join(directory, name), 'utf8')]));
@@ -121,15 +111,26 @@ test('a stopped export saves a part without replacing any file, and continuing s
   });
 });
 
-test('a JSON list stays valid when its batches are written in several pieces', async () => {
-  const jobs = setUp((offset) => ({
-    ...readOne(offset),
-    messages: [offset, offset + 1].flatMap((each) => readOne(each, { valueBytes: 1_000_000 }).messages),
-  }));
+test('a JSON list stays valid across batches, including an empty one', async () => {
+  const jobs = setUp((offset) =>
+    offset === 200
+      ? { positions: at(400) }
+      : { ...readOne(offset), count: 2, lines: Buffer.from(`{"offset":${offset}}\n{"offset":${offset + 1}}\n`) },
+  );
   await jobs.run({ plan: { ...plan, format: 'json' }, total: 600 });
   expect(JSON.parse(jobs.readFolder()['orders.json'] ?? '')).toMatchObject(
-    [0, 1, 200, 201, 400, 401].map((offset) => ({ offset })),
+    [0, 1, 400, 401].map((offset) => ({ offset })),
   );
+});
+
+test('an export stops at once at a corrupt batch, and saves the records before it', async () => {
+  const problems = [{ partition: 0, message: 'the batch at offset 200 is corrupt', isCorrupt: true }];
+  const jobs = setUp((offset) => (offset === 200 ? { positions: at(200), problems } : readOne(offset)));
+  expect(await jobs.run({ plan, total: 600 })).toMatchObject({
+    state: 'stopped',
+    problem: { message: 'orders-0: the batch at offset 200 is corrupt' },
+  });
+  expect(jobs.readFolder()['orders-part-1.txt']).toBe('0\n');
 });
 
 test('a cancelled Save dialog starts no job', async () => {
@@ -161,9 +162,9 @@ test('a download works once, and is not called saved', async () => {
 });
 
 test('a cancelled download stops its export, which then counts no record', async () => {
-  const value = btoa('x'.repeat(500_000));
+  const lines = Buffer.alloc(500_000, 'x');
   const { url, ended } = await startDownload(
-    setUp((offset) => ({ ...readOne(offset, { value }), positions: at(offset + 1) })),
+    setUp((offset) => ({ ...readOne(offset), lines, positions: at(offset + 1) })),
   );
   await (await fetch(url)).body?.cancel();
   expect(await ended).toMatchObject({
@@ -174,7 +175,7 @@ test('a cancelled download stops its export, which then counts no record', async
 });
 
 test('a downloaded table has each row once, although a late record adds a column', async () => {
-  const jobs = setUp((offset) => readOne(offset, { transaction: offset === 400 ? 'aborted' : null }));
+  const jobs = setUp((offset) => ({ ...readOne(offset), uncommitted: offset === 400 ? 1 : 0 }));
   const lines = (await (await fetch((await startDownload(jobs, 'csv')).url)).text()).trim().split('\n');
   expect(lines).toHaveLength(4);
   expect(lines[0]).toContain('transaction');

@@ -6,7 +6,6 @@ import type { PlanOf } from '../../contract/record-job-views.ts';
 import { plural } from '../../core/text/format.ts';
 import { createExportEncoder } from '../common/export-records.ts';
 import { formatReadWarnings } from '../common/search/read-obstacles.ts';
-import { isUncommitted } from '../../serde/records/record-text.ts';
 import { describeFilterFailures } from '../common/undecoded-text.ts';
 import { type ListedRecords, readExportBatches } from './export-batches.ts';
 import { ExportFile } from './export-file.ts';
@@ -69,7 +68,7 @@ async function exportRest(
 ): Promise<void> {
   const { plan, target, listed } = output;
   const file = new ExportFile(createExportEncoder(plan.format, plan.hasDecodedColumns, hasTransactionColumn), target);
-  const batches = readExportBatches(context, job, plan, listed);
+  const batches = readExportBatches(context, job, { plan, hasTransactionColumn }, listed);
   let { ranges } = plan;
   let reportedMs = -Infinity;
   // Only a failed read leaves a file that is worth keeping. After a failed write, it may end within a record.
@@ -80,7 +79,7 @@ async function exportRest(
   for (;;) {
     const { done, value: batch } = await batches.next().catch(savePart);
     if (done === true) return saveFile(job, { ...plan, ranges }, file, false);
-    if (plan.format === 'csv' && !hasTransactionColumn && batch.messages.some(isUncommitted)) {
+    if (plan.format === 'csv' && !hasTransactionColumn && batch.uncommitted > 0) {
       // A table gets this column only if it needs one, and all of its rows must have it, so the file is begun again.
       await target.restart();
       return exportRest(context, job, output, true);

@@ -79,3 +79,11 @@ export function limitHeapGrowth(): void {
   setFlagsFromString('--heap-growing-percent=30');
   setFlagsFromString('--semi-space-growth-factor=1');
 }
+
+/**
+ * Keeps V8's usual limit of four times the live heap in a command that streams large buffers. V8 otherwise takes those
+ * buffers for memory pressure and collects the whole heap after every 15 MB, which can take a third of the CPU time.
+ */
+export function keepUsualHeapGrowth(): void {
+  setFlagsFromString('--heap-growing-percent=300');
+}

@@ -59,6 +59,11 @@ export type RecordWithPosition = RecordWithoutPosition & {
   readonly transaction?: 'none' | 'open' | 'committed' | 'aborted';
 };
 
+type RecordPosition = Omit<RecordWithPosition, 'key' | 'value' | 'headers'>;
+
+/** A header whose name and value are byte strings, which have one character per byte. */
+export type TextHeader = { readonly key: string; readonly value: string | null };
+
 /** Whether a read_committed consumer does not receive the record. */
 export function isUncommitted({ transaction }: Pick<RecordWithPosition, 'transaction'>): boolean {
   return transaction === 'aborted' || transaction === 'open';
@@ -88,25 +93,27 @@ const createTime = 'CreateTime';
 export function formatRecordAsJson(record: RecordWithPosition, decoded: DecodedKeyAndValue = {}): string {
   const key = jsonOfBytes(record.key, decoded.key ?? null, false);
   const value = jsonOfBytes(record.value, decoded.value ?? null, true);
-  return jsonLine(record, key, value, jsonOfHeaders(record.headers));
+  return jsonLine(record, key, value, jsonOfHeaders(record.headers, jsonOfHeaderBytes));
 }
 
 /**
- * Like `formatRecordAsJson`, but the key, the value and the result are byte strings, which saves decoding and encoding
- * them. Returns null unless the key and value are plain text and the headers are ASCII.
+ * Like `formatRecordAsJson`, but the key, the value, the headers and the result are byte strings, which saves decoding
+ * and encoding them. Returns null unless all of them are plain text.
  */
 export function formatTextRecordAsJson(
-  record: Omit<RecordWithPosition, 'key' | 'value'>,
+  position: RecordPosition,
   key: string | null,
   value: string | null,
+  headers: readonly TextHeader[],
 ): string | null {
   if (key !== null && !isPlainText(key)) return null;
   const valueJson = value === null ? 'null' : jsonOfTextValue(value);
   if (valueJson === null) return null;
-  const headers = jsonOfHeaders(record.headers);
-  if (record.headers.length > 0 && /[^\0-\x7f]/.test(headers)) return null;
-  return jsonLine(record, key === null ? 'null' : quoteJsonString(key), valueJson, headers);
+  if (!headers.every((header) => isPlainText(header.key) && isPlainText(header.value ?? ''))) return null;
+  return jsonLine(position, jsonOfText(key), valueJson, jsonOfHeaders(headers, jsonOfText));
 }
+
+const jsonOfText = (text: string | null): string => (text === null ? 'null' : quoteJsonString(text));
 
 function jsonOfTextValue(bytes: string): string | null {
   if (isCompactJsonContainer(bytes) && !startsLikeBase64Wrapper(bytes)) return bytes;
@@ -114,28 +121,12 @@ function jsonOfTextValue(bytes: string): string | null {
   return canEmbedAsJson(bytes) ? bytes : quoteJsonString(bytes);
 }
 
-function jsonLine(
-  record: Omit<RecordWithPosition, 'key' | 'value'>,
-  key: string,
-  value: string,
-  headers: string,
-): string {
+function jsonLine(record: RecordPosition, key: string, value: string, headers: string): string {
   const { partition, offset, timestamp, timestampType } = record;
   const type = timestampType === createTime ? '' : `,"timestampType":${JSON.stringify(timestampType)}`;
-  const position = `{"partition":${partition},"offset":${offset}`;
-  // Joining makes one flat string. Concatenation would keep a tree of its parts alive until the line is written.
-  return [
-    position,
-    timestampMember(timestamp),
-    type,
-    ',"key":',
-    key,
-    ',"value":',
-    value,
-    ',"headers":',
-    headers,
-    isUncommitted(record) ? `,"transaction":"${record.transaction}"}` : '}',
-  ].join('');
+  const position = `"partition":${partition},"offset":${offset}${timestampMember(timestamp)}${type}`;
+  const transaction = isUncommitted(record) ? `,"transaction":"${record.transaction}"` : '';
+  return `{${position},"key":${key},"value":${value},"headers":${headers}${transaction}}`;
 }
 
 /** The last timestamp that was formatted as JSON. Records that were written together mostly share it. */
@@ -195,7 +186,7 @@ export function formatRecordAsCsv(
     record.timestampType,
     cellOfBytes(record.key),
     cellOfBytes(record.value),
-    jsonOfHeaders(record.headers),
+    jsonOfHeaders(record.headers, jsonOfHeaderBytes),
     ...(decoded === undefined ? [] : [escapeCell(decoded.key ?? ''), escapeCell(decoded.value ?? '')]),
     ...(withTransaction ? [transaction ?? ''] : []),
   ]);
@@ -286,13 +277,17 @@ function bytesIfBase64(text: string): Uint8Array | null {
   }
 }
 
-function jsonOfHeaders(headers: readonly RecordHeader[]): string {
+const jsonOfHeaderBytes = (bytes: Uint8Array | null): string => jsonOfBytes(bytes, null, false);
+
+function jsonOfHeaders<Value>(
+  headers: readonly { readonly key: string; readonly value: Value }[],
+  jsonOfValue: (value: Value) => string,
+): string {
   if (headers.length === 0) return '{}';
-  const values = headers.map(({ key, value }) => [JSON.stringify(key), jsonOfBytes(value, null, false)] as const);
-  const isUnique = new Set(headers.map(({ key }) => key)).size === headers.length;
+  const isUnique = headers.length === 1 || new Set(headers.map(({ key }) => key)).size === headers.length;
   return isUnique
-    ? `{${values.map(([key, value]) => `${key}:${value}`).join(',')}}`
-    : `[${values.map(([key, value]) => `{"key":${key},"value":${value}}`).join(',')}]`;
+    ? `{${headers.map(({ key, value }) => `${quoteJsonString(key)}:${jsonOfValue(value)}`).join(',')}}`
+    : `[${headers.map(({ key, value }) => `{"key":${quoteJsonString(key)},"value":${jsonOfValue(value)}}`).join(',')}]`;
 }
 
 export function parseJsonHeaders(text: string): readonly RecordHeader[] {

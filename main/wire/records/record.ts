@@ -56,6 +56,7 @@ export class RecordCursor {
   /** The part of `bytes` from `windowAt` that was last converted to a byte string. */
   private window = '';
   private windowAt = 0;
+  private view: DataView | null = null;
 
   offset = 0;
   offsetDelta = 0;
@@ -68,8 +69,9 @@ export class RecordCursor {
   keyLength = -1;
   valueLength = -1;
   headerCount = 0;
-  private keyAt = 0;
-  private valueAt = 0;
+  /** The positions of the key and value in `recordBytes`. */
+  keyAt = 0;
+  valueAt = 0;
   private headersAt = 0;
   /** Position of the record's first byte (its length prefix) in `recordBytes`. */
   position = 0;
@@ -105,6 +107,7 @@ export class RecordCursor {
       this.end = batch.endPosition;
     }
     this.window = '';
+    this.view = null;
     this.count = count;
     this.baseOffset = batch.baseOffset;
     this.baseTimestamp = batch.baseTimestamp;
@@ -124,6 +127,21 @@ export class RecordCursor {
   /** The buffer that holds the records: the batch's own buffer, or its decompressed contents. */
   get recordBytes(): Buffer {
     return this.bytes;
+  }
+
+  /** The same bytes as `recordBytes`, for reading several at once. */
+  get recordView(): DataView {
+    return (this.view ??= new DataView(this.bytes.buffer, this.bytes.byteOffset, this.bytes.length));
+  }
+
+  /** The end of the batch's last record in `recordBytes`. */
+  get recordsEndPosition(): number {
+    return this.end;
+  }
+
+  /** The size of all records of the batch, after decompression. */
+  get recordsSizeInBytes(): number {
+    return this.end - this.startAt;
   }
 
   get endPosition(): number {
@@ -202,23 +220,33 @@ export class RecordCursor {
 
   headers(): readonly RecordHeader[] {
     if (this.headerCount === 0) return noHeaders;
-    const resumeAt = this.at;
-    this.at = this.headersAt;
     const headers: RecordHeader[] = [];
-    for (let index = 0; index < this.headerCount; index++) {
-      const keyLength = this.readVarint();
-      const text = this.bytes.toString('utf8', this.at, this.at + keyLength);
+    this.everyHeader((nameAt, nameLength, valueAt, valueLength) => {
+      const text = this.bytes.toString('utf8', nameAt, nameAt + nameLength);
       // If the text contains the Unicode replacement character, the header key may not be valid UTF-8, so decode it
       // again without losing bytes.
-      const key = text.includes('\ufffd') ? decodeHeaderName(this.bytes.subarray(this.at, this.at + keyLength)) : text;
-      this.at += keyLength;
+      const key = text.includes('\ufffd') ? decodeHeaderName(this.bytes.subarray(nameAt, nameAt + nameLength)) : text;
+      headers.push({ key, value: valueLength < 0 ? null : this.bytes.subarray(valueAt, valueAt + valueLength) });
+      return true;
+    });
+    return headers;
+  }
+
+  /** Whether `accepts` returns true for the positions of each header in `recordBytes`. A negative length means null. */
+  everyHeader(accepts: (nameAt: number, nameLength: number, valueAt: number, valueLength: number) => boolean): boolean {
+    const resumeAt = this.at;
+    this.at = this.headersAt;
+    let isAccepted = true;
+    for (let index = 0; isAccepted && index < this.headerCount; index++) {
+      const nameLength = this.readVarint();
+      const nameAt = this.at;
+      this.at += nameLength;
       const valueLength = this.readVarint();
-      const value = valueLength < 0 ? null : this.bytes.subarray(this.at, this.at + valueLength);
+      isAccepted = accepts(nameAt, nameLength, this.at, valueLength);
       this.at += Math.max(0, valueLength);
-      headers.push({ key, value });
     }
     this.at = resumeAt;
-    return headers;
+    return isAccepted;
   }
 
   /** Returns the current record as an object that stays valid after the cursor moves. */
@@ -236,7 +264,7 @@ export class RecordCursor {
   }
 
   /** Converts many records at once, because slicing a string costs a fraction of creating a Buffer or decoding one. */
-  private sliceByteString(from: number, to: number): string {
+  sliceByteString(from: number, to: number): string {
     if (from < this.windowAt || to > this.windowAt + this.window.length) {
       this.window = this.bytes.toString('latin1', from, Math.max(to, Math.min(this.end, from + windowBytes)));
       this.windowAt = from;

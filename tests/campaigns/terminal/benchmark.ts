@@ -1,6 +1,6 @@
-// Compares `highwater produce` and `highwater consume` with kcat on a new one-broker cluster, in alternating rounds. It
-// checks what every command wrote or printed. Needs Linux, kcat, jq, a build, and 0.6 GB of temporary space per million
-// records.
+// Compares the CPU time of `highwater produce`, `consume` and `search` with kcat's on a new one-broker cluster, in
+// alternating rounds. It checks how many records every command wrote or printed. Needs Linux, kcat, jq, a build, and
+// 0.6 GB of temporary space per million records.
 //
 // npm run campaign -- bench-terminal [--records N]… [--rounds N] [--only TITLE | --write-docs]
 
@@ -18,7 +18,7 @@ import { orderSchema, writeOrders } from './benchmark-files.ts';
 
 const { values: options } = parseArgs({
   options: {
-    records: { type: 'string', multiple: true, default: ['1000000', '10000000'] },
+    records: { type: 'string', multiple: true, default: ['1000', '300000', '3000000'] },
     /** The title of one write, such as `produce JSON lines`. */
     only: { type: 'string' },
     rounds: { type: 'string', default: '3' },
@@ -37,14 +37,14 @@ type Case = {
   readonly reads?: 'json' | 'avro';
   /** The name under which later cases read what Highwater wrote. */
   readonly keptAs?: 'json' | 'avro';
+  /** Infinity means that one record is printed. */
   readonly printsOneIn?: number;
 };
 
-const kcatWrite = (file: string): string => `-P -z lz4 -t {topic} -l ${file}`;
+const kcatWrite = (file: string): string => `-P -X enable.idempotence=true -t {topic} -l ${file}`;
 const kcatRead = '-C -e -q -t {topic}';
-/** By default, librdkafka pauses for a second whenever its queue is full, and waits 500 ms in its last fetch. */
-const withoutPauses = '-X queued.max.messages.kbytes=2000000 -X queued.min.messages=10000000 -X fetch.wait.max.ms=10';
 const filter = { highwater: "consume {topic} --filter 'value.amount == 7'", printsOneIn: 1000 };
+const wantedOrder = 'ORDER-00000777';
 const cases: readonly Case[] = [
   {
     title: 'produce JSON lines',
@@ -60,12 +60,6 @@ const cases: readonly Case[] = [
   { title: 'produce CSV as JSON', highwater: 'produce {topic} --file in.csv', kcat: kcatWrite('<(tail -n +2 in.csv)') },
   { title: 'produce JSON lines as Avro', highwater: 'produce {topic} --file in.jsonl', keptAs: 'avro' },
   { title: 'consume', highwater: 'consume {topic}', kcat: kcatRead, reads: 'json' },
-  {
-    title: 'consume, kcat without its pauses',
-    highwater: 'consume {topic}',
-    kcat: `${kcatRead} ${withoutPauses}`,
-    reads: 'json',
-  },
   { title: 'consume --json', highwater: 'consume {topic} --json', kcat: `${kcatRead} -J`, reads: 'json' },
   {
     title: 'consume --filter, kcat with jq',
@@ -73,10 +67,23 @@ const cases: readonly Case[] = [
     kcat: `${kcatRead} | jq -c 'select(.amount == 7)'`,
     reads: 'json',
   },
+  {
+    title: 'search, kcat with grep -i',
+    highwater: `search ${wantedOrder} --topic {topic} --json`,
+    kcat: `${kcatRead} | grep -i ${wantedOrder}`,
+    reads: 'json',
+    printsOneIn: Infinity,
+  },
   { title: 'consume Avro as JSON', highwater: 'consume {topic}', reads: 'avro' },
+  {
+    title: 'search Avro',
+    highwater: `search ${wantedOrder} --topic {topic} --json`,
+    reads: 'avro',
+    printsOneIn: Infinity,
+  },
 ];
 
-type Measurement = { readonly seconds: number; readonly peakMegabytes: number; readonly lines: number };
+type Measurement = { readonly cpuSeconds: number; readonly peakMegabytes: number; readonly lines: number };
 
 const folder = createTemporaryDirectory();
 const cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--profile', 'kafka', '--schema-registry');
@@ -84,11 +91,11 @@ const highwater = (args: string): string =>
   `"${process.execPath}" "${cliPath}" ${args} --data "${cluster.ready.dataDir}"`;
 const kcat = (args: string): string => `kcat -b ${cluster.ready.bootstrap} ${args}`;
 
-/** Runs a command with its output piped to `count`. The memory is that of the pipeline's first process. */
+/** Runs a command with its output piped to `count`. The CPU time excludes `count`, and the memory is that of the pipeline's first process. */
 async function measure(command: string, count = 'wc -l'): Promise<Measurement> {
   const [first, ...filters] = command.split(' | ');
-  const script = [`set -o pipefail; { echo "$BASHPID" >&2; exec ${first}; }`, ...filters, count].join(' | ');
-  const startedMs = performance.now();
+  const pipeline = [`{ echo "$BASHPID" >&2; exec ${first}; }`, ...filters].join(' | ');
+  const script = `set -o pipefail; TIMEFORMAT='CPU %U %S'; ( time ( ${pipeline} ) ) | ${count}`;
   const shell = spawn('bash', ['-c', script], { cwd: folder.path, stdio: ['ignore', 'pipe', 'pipe'] });
   let [stdout, stderr, peakKilobytes] = ['', '', 0];
   shell.stdout.on('data', (chunk: Buffer) => (stdout += chunk.toString()));
@@ -103,8 +110,9 @@ async function measure(command: string, count = 'wc -l'): Promise<Measurement> {
   }, memoryPollMs);
   await once(shell, 'close').finally(() => clearInterval(timer));
   if (shell.exitCode !== 0) throw new Error(`${command} failed: ${stderr}`);
+  const [, user, system] = /^CPU (\S+) (\S+)$/m.exec(stderr) ?? [];
   return {
-    seconds: (performance.now() - startedMs) / 1000,
+    cpuSeconds: Number(user) + Number(system),
     peakMegabytes: peakKilobytes / 1024,
     lines: Number(stdout),
   };
@@ -126,7 +134,7 @@ async function measureWrite(command: string, topic: string, records: number): Pr
 async function measureCase(each: Case, command: string, topic: string, records: number): Promise<Measurement> {
   if (each.reads === undefined) return measureWrite(command, topic, records);
   const result = await measure(command.replace('{topic}', each.reads));
-  requireCount(command, result.lines, Math.ceil(records / (each.printsOneIn ?? 1)));
+  requireCount(command, result.lines, Math.max(1, Math.ceil(records / (each.printsOneIn ?? 1))));
   return result;
 }
 
@@ -140,12 +148,12 @@ async function measureSize(records: number): Promise<readonly string[]> {
       ours.push(await measureCase(each, highwater(each.highwater), each.keptAs ?? 'scratch', records));
       if (each.kcat !== undefined) theirs.push(await measureCase(each, kcat(each.kcat), 'scratch', records));
       console.error(
-        `${each.title}: ${ours.at(-1)?.seconds.toFixed(1)} s, kcat ${theirs.at(-1)?.seconds.toFixed(1) ?? 'not run'}`,
+        `${each.title}: ${ours.at(-1)?.cpuSeconds.toFixed(1)} s, kcat ${theirs.at(-1)?.cpuSeconds.toFixed(1) ?? 'not run'}`,
       );
     }
   }
   return results.map(({ each, ours, theirs }) => {
-    const [ourTimes = [], theirTimes = []] = [ours, theirs].map((all) => all.map(({ seconds }) => seconds));
+    const [ourTimes = [], theirTimes = []] = [ours, theirs].map((all) => all.map(({ cpuSeconds }) => cpuSeconds));
     const comparison =
       theirs.length === 0 ? ['', ''] : [formatSamples(theirTimes), (median(ourTimes) / median(theirTimes)).toFixed(2)];
     const peak = Math.max(...ours.map(({ peakMegabytes }) => peakMegabytes)).toFixed(0);
@@ -156,7 +164,10 @@ async function measureSize(records: number): Promise<readonly string[]> {
 try {
   writeFileSync(join(folder.path, 'order.avsc'), JSON.stringify(orderSchema));
   await measure(highwater('schema register avro-value order.avsc'));
-  const rows = ['| command | records | Highwater, s | kcat, s | ratio | peak MB |', '| - | -: | -: | -: | -: | -: |'];
+  const rows = [
+    '| command | records | Highwater, CPU s | kcat, CPU s | ratio | peak MB |',
+    '| - | -: | -: | -: | -: | -: |',
+  ];
   for (const records of options.records) rows.push(...(await measureSize(Number(records))));
   console.log(rows.join('\n'));
   const args = process.argv.slice(2).filter((arg) => arg !== '--write-docs');
