@@ -26,8 +26,15 @@ test('a saved freeze loses records as the original did, because its producer has
   // The freeze outlasts the 1.5 s after which a drill's own producers give up on a request, and so lose nothing.
   const placement = { brokers: 3, orders: [[2, 1, 3]], archive: [[1]], inSyncMin: 2 };
   const { source } = await causeLiveFailure(1, { ...placement, kind: 'freeze', victims: [2], forMs: 6000 });
-  const verdict = await run(source.replace(/activeController: \d/, 'activeController: 3'));
+  expect(source).toMatch(/replicas: \[\[2, 1, 3\]\][^]*freeze: broker 2,[^]*resume: broker 2,/);
+  // A stall of the disk can move the leadership away from broker 2 before the freeze, and a frozen follower loses nothing.
+  const verdict = await run(
+    source
+      .replace(/activeController: \d/, 'activeController: 3')
+      .replace('freeze: broker 2', 'freeze: leader of orders-0, as: frozen')
+      .replace('resume: broker 2', 'resume: frozen'),
+  );
   expect(verdict.assumptions?.join(' ')).not.toContain('was not the active controller');
-  expect(verdict).toMatchObject({ passed: false, failure: null });
+  expect(verdict, verdictText(verdict)).toMatchObject({ passed: false, failure: null });
   expect(verdictText(verdict)).toMatch(/Lost records of clicks: [1-9]\d* originally, [1-9]\d* in this drill/);
 });
