@@ -106,7 +106,6 @@ export type ElectionRecord = {
   /**
    * How long the new leader rejected writes because the partition had too few in-sync replicas. Measured from the first
    * rejection to the first acknowledgement, and null unless both occurred. Recorded only for partition elections.
-   * Earlier Highwater versions did not record it.
    */
   readonly refusedMs?: number | null;
   /**

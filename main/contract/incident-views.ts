@@ -202,7 +202,7 @@ export type IncidentReport = {
   readonly feltAtMs: number | null;
   readonly wellAtMs: number | null;
   readonly signals: readonly IncidentSymptom[];
-  /** Absent if a script handled the incident, if it was stopped, or if Highwater 0.9.0 or earlier saved it. */
+  /** Absent if a script handled the incident, if it was stopped, or if this is unknown. */
   readonly finalState?: IncidentFinalState;
   /** The user's diagnoses and repairs, or null if a script handled the incident instead of a user. */
   readonly onCall:

@@ -478,7 +478,7 @@ export type ClusterView = {
   readonly engine?: BrokerEngineView;
   /**
    * The timeouts that the brokers run with, including the user's overrides of the profile. Absent for an external
-   * cluster, and in drill runs saved by earlier Highwater versions.
+   * cluster, and if they are unknown.
    */
   readonly timeoutsMs?: BrokerTimeouts;
   /** Absent for an external cluster and on Apache Kafka, which have no quick rejoin. */
@@ -572,7 +572,6 @@ export type ClusterDelta = {
   readonly number: number;
   readonly cluster?: Partial<Omit<ClusterView, 'brokers' | 'topics' | 'partitions' | 'groups' | 'events'>>;
   readonly brokers?: readonly BrokerView[];
-  /** Absent in drill runs saved by earlier Highwater versions. */
   readonly removedBrokers?: readonly number[];
   readonly topics?: readonly TopicView[];
   readonly removedTopics?: readonly string[];

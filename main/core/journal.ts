@@ -22,8 +22,8 @@ export type FencingTrigger = 'sessionTimeout' | 'controlledShutdown' | 'unregist
 export type CpuStarvation = { readonly waitedMs: number; readonly silentMs: number };
 
 /**
- * The payload of an event. A `reason` is text for display, and code must use the `trigger` instead. Events saved by
- * earlier Highwater versions have no `trigger`.
+ * The payload of an event. A `reason` is text for display, and code must use the `trigger` instead. That is absent
+ * if it is unknown.
  */
 export type JournalEntry =
   // Events of the metadata quorum (Raft).
