@@ -57,6 +57,7 @@ test('with auto.offset.reset=none, a consumer ends when retention has passed its
   expect(verdict.observations).toContain(
     'Consumer billing-2 ended with OffsetOutOfRangeException, because an offset was out of range in orders, and auto.offset.reset is none.',
   );
+  expect(verdict.causes?.['skipped.billing']).toBe('Retention deleted records before the group had read them.');
   expect(suggestClientChanges(run, listHarms(verdict)[0] ?? null)).toMatchObject([
     { change: { patch: { groups: { billing: { settings: { 'auto.offset.reset': 'earliest' } } } } } },
   ]);

@@ -155,6 +155,9 @@ function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explana
     (each) => each.topic === topic && (findings.measures[`reordered.${each.name}`] ?? 0) > 0,
   );
   const isResetInjected = listInjectedErrors(findings, 'OFFSET_OUT_OF_RANGE').length > 0;
+  const hasEndedOutOfRange = group.observations.failures.some(
+    ({ member, error }) => member.plan.topic === topic && error.exception === 'OffsetOutOfRangeException',
+  );
   const describeLateStart = (partitions: string): string =>
     `It had no committed offset for ${partitions}, and auto.offset.reset=latest starts at the end.`;
   const skipped = findings.measures[`skipped.${name}`] ?? 0;
@@ -165,9 +168,9 @@ function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explana
         after('recreateTopic', topic, describeLateStart('the recreated topic')) ||
         describeLateStart('their partition')),
     logs.some((log) => log.topic === prefix + topic && log.logStartOffset > 0) &&
-      saw('outOfRange') &&
-      // A reset to the start of the log skips only deleted records, even after an injected error.
-      (!isResetInjected || offsetReset === 'earliest') &&
+      (saw('outOfRange') || hasEndedOutOfRange) &&
+      // Only a reset to the end skips more than the deleted records after an injected error.
+      (!isResetInjected || offsetReset !== 'latest') &&
       'Retention deleted records before the group had read them.',
     saw('outOfRange') && offsetReset === 'latest' && `${capitalize(describeOutOfRange(group, findings))}.`,
     saw('truncated') &&
