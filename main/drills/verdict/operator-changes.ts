@@ -13,6 +13,7 @@ import type { Findings } from './findings.ts';
 import { findPartitionsAt, lacksReplicas, listStaleAddresses, listStates } from './partition-states.ts';
 import {
   findStateAt,
+  findStatedPart,
   handoverMsMax,
   isHandover,
   isMainPart,
@@ -150,13 +151,11 @@ function blameQuota(
   return { ...change, role: isAlone ? 'alone' : 'part', mechanism: 'quota' };
 }
 
-function hasFailure(
-  harm: HarmPeriod,
-  findings: Findings,
-  suspects = listPartitionSuspects(harm.partition, harm, true, findings),
-): boolean {
-  return suspects.some(({ atMs, repairedAtMs }) => isMainPart([{ fromMs: atMs, toMs: repairedAtMs }], harm));
-}
+const lastsThrough = (failures: readonly EpisodeFailure[], harm: HarmPeriod): boolean =>
+  failures.some(({ atMs, repairedAtMs }) => isMainPart([{ fromMs: atMs, toMs: repairedAtMs }], harm));
+
+const hasFailure = (harm: HarmPeriod, findings: Findings): boolean =>
+  lastsThrough(listPartitionSuspects(harm.partition, harm, true, findings), harm);
 
 /** Returns the period from a reassignment's step until the partition has settled on its new replicas. */
 function findMovePeriod(change: PerformedChange, partition: string, findings: Findings): FinishedPeriod {
@@ -215,8 +214,8 @@ function blame(change: PerformedChange, harm: HarmPeriod, findings: Findings): B
   const { action, atMs, endMs } = change;
   const { prefix } = findings;
   // A failure of one of the partition's brokers at that time could explain the harm as well.
-  const holds = (condition: boolean, suspects?: readonly EpisodeFailure[]): BlamedChange | null =>
-    condition ? { ...change, role: hasFailure(harm, findings, suspects) ? 'part' : 'alone' } : null;
+  const holds = (condition: boolean, isInDoubt = false): BlamedChange | null =>
+    condition ? { ...change, role: isInDoubt || hasFailure(harm, findings) ? 'part' : 'alone' } : null;
   switch (action.kind) {
     case 'elect':
       return holds(
@@ -240,7 +239,7 @@ function blame(change: PerformedChange, harm: HarmPeriod, findings: Findings): B
         isNewPartition(change, action.topic, harm, findings) &&
           isFirstUse(harm, findings) &&
           !hasOldPartitionPaused(change, action.topic, harm, findings),
-        listStrongFailures(findings),
+        lastsThrough(listStrongFailures(findings), findStatedPart(harm, findings)),
       );
     default:
       return null;
