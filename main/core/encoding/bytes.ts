@@ -18,7 +18,8 @@ export function encodeBase64(bytes: Uint8Array & WithNativeBase64): string {
   if (bytes.toBase64 !== undefined) return bytes.toBase64();
   const parts: string[] = [];
   for (let at = 0; at < bytes.length; at += charactersPerCall) {
-    parts.push(String.fromCharCode(...bytes.subarray(at, at + charactersPerCall)));
+    // A spread would use the array's iterator, which is several times slower.
+    parts.push(Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + charactersPerCall)) as string);
   }
   return btoa(parts.join(''));
 }

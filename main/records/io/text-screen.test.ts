@@ -20,6 +20,7 @@ test.each([
   ['{"name":"Jürgen 北 😀"}', 'order'],
   [String.raw`{"note":"a \"quote\"\n\u00fc\u003c"}`, 'order'],
   ['only ASCII', 'müller'],
+  ['भारत', 'order'],
 ])('%s is ruled out for %s without decoding', (value, text) => {
   expect(rulesOut(value, text)).toBe(true);
 });
@@ -32,6 +33,8 @@ test.each([
   [String.raw`\\\u0075006frder`, 'order'],
   [String.raw`a\/b`, 'a/b'],
   ['İSTANBUL', 'istanbul'],
+  ['I\u0307STANBUL', 'istanbul'],
+  [String.raw`\ud835\udc0d`, 'n'],
   ['STRAẞE', 'straße'],
   ['MU\u0308LLER', 'müller'],
   ['\u1100\u1161', '가'],

@@ -20,9 +20,15 @@ const escapeBytesMax = 6;
  * consonant, half of a surrogate pair, or a letter of the scripts that Unicode added after its first plane.
  */
 const combinesBackwards = /^(?:[\p{M}\u1160-\u11ff\p{Cs}]|(?=\p{L})[\u{10000}-\u{10ffff}])/u;
+/**
+ * Joined characters are never ASCII, so they cannot add a match of an ASCII text. Only the dot that folding removes from
+ * an i can do so, and a surrogate pair whose character folds to ASCII.
+ */
+const combinesToAscii = /^[\u0307\p{Cs}]/u;
 
 export class TextScreen {
   readonly #wanted: string;
+  readonly #combiningPattern: RegExp;
   readonly #inertByCodePoint = new Map<number, boolean>();
   /** The bytes from `#windowAt` on, in lower case. Their high bits are cleared, which can only add candidates. */
   #window = '';
@@ -34,6 +40,7 @@ export class TextScreen {
   /** `wanted` must be the result of `foldText`. The keys and values must use the decoder `auto`. */
   constructor(wanted: string) {
     this.#wanted = wanted;
+    this.#combiningPattern = /^[\0-\x7f]*$/.test(wanted) ? combinesToAscii : combinesBackwards;
   }
 
   /** The records of one cursor must be passed in order. */
@@ -113,7 +120,8 @@ export class TextScreen {
       const character = String.fromCodePoint(codePoint);
       const codeUnits = foldText(character).split('');
       isInert =
-        !combinesBackwards.test(character.normalize('NFKD')) && !codeUnits.some((unit) => this.#wanted.includes(unit));
+        !this.#combiningPattern.test(character.normalize('NFKD')) &&
+        !codeUnits.some((unit) => this.#wanted.includes(unit));
       this.#inertByCodePoint.set(codePoint, isInert);
     }
     return isInert;

@@ -63,6 +63,7 @@ export function generateVariedRecords(random: Random, count: number): readonly N
 
 /** Words whose spellings a search treats alike, and characters that join their neighbors or fold to ASCII. */
 export const wordsForSearch = [
+  ...['\u0301', '\u0323', '\u0345', 'į', 'ï', 'भारत'],
   ...['needle', 'NEEDLE', 'ne', 'edle', 'İstanbul', 'ISTANBUL', 'ıi', 'I', 'Straße', 'STRASSE', 'ẞ', 'Müller'],
   ...['MU\u0308LLER', '\u0308', '\u0307', 'ΟΔΟΣ', 'οδος', '\u212a', 'k', 'ｎｅｅｄｌｅ', 'ﬁ', 'fi', '½', '\u00a0', ' '],
   ...[

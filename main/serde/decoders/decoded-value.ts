@@ -47,6 +47,7 @@ class LazyDecoded implements DecodeResult {
   readonly value: unknown;
   readonly typed: (() => string) | undefined;
   readonly exactText: (() => string) | undefined;
+  #printed: string | undefined;
 
   constructor({ value, format, note, flaw, typed, exact }: DecodedValue) {
     this.format = format;
@@ -57,11 +58,15 @@ class LazyDecoded implements DecodeResult {
     this.exactText = exact && (() => printDecodedValue(exact()));
     Object.defineProperty(this, 'text', lazyText);
   }
+
+  print(): string {
+    return (this.#printed ??= printDecodedValue(this.value));
+  }
 }
 
 const lazyText = {
   enumerable: true,
   get(this: LazyDecoded): string {
-    return printDecodedValue(this.value);
+    return this.print();
   },
 };

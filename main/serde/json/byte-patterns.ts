@@ -14,6 +14,7 @@ import {
 } from './json-grammar.ts';
 
 const depthMax = 4;
+const tailBytesMax = 3;
 
 const tail = String.raw`[\x80-\xbf]`;
 /** A valid UTF-8 sequence of two to four bytes (RFC 3629), other than the line separators U+2028 and U+2029. */
@@ -38,7 +39,11 @@ const containerPattern = new RegExp(`^(?:${containerSource(tokens, depthMax)})$`
 
 /** Whether the bytes are UTF-8 text without control characters other than whitespace. */
 export function isPlainText(bytes: string): boolean {
-  return bytes.length <= patternInputLengthMax && readableTextPattern.test(bytes);
+  if (bytes.length <= patternInputLengthMax) return readableTextPattern.test(bytes);
+  // Longer input is split between two characters, and tested in halves.
+  let middle = bytes.length >> 1;
+  for (let step = 0; step < tailBytesMax && (bytes.charCodeAt(middle) & 0xc0) === 0x80; step++) middle -= 1;
+  return isPlainText(bytes.slice(0, middle)) && isPlainText(bytes.slice(middle));
 }
 
 /** Whether the bytes are a JSON object or array whose only whitespace is one space after a comma or colon. */

@@ -223,8 +223,7 @@ function jsonOfBytes(bytes: Uint8Array | null, decoded: string | null, asJson: b
   if (bytes === null) return 'null';
   const text = decoded === null ? decodeIfReadableText(bytes) : null;
   if (text === null) {
-    const decodedMember =
-      decoded === null ? '' : `,"decoded":${isJson(decoded) ? oneLine(decoded) : JSON.stringify(decoded)}`;
+    const decodedMember = decoded === null ? '' : `,"decoded":${jsonOfDecodedText(decoded)}`;
     return `{"base64":"${encodeBase64(bytes)}"${decodedMember}}`;
   }
   return asJson && canEmbedAsJson(text) ? text : quoteJsonString(text);
@@ -240,9 +239,10 @@ function canEmbedAsJson(text: string): boolean {
 
 const startsLikeBase64Wrapper = (text: string): boolean => text.startsWith('{') && /^\{\s*"base64"/.test(text);
 
-function oneLine(json: string): string {
+function jsonOfDecodedText(text: string): string {
+  if (isCompactJsonContainer(text)) return text;
   // Replacing line breaks is safe: inside a JSON string they are always escaped, so no string is changed.
-  return json.replace(/[\r\n]+/g, ' ');
+  return isJson(text) ? text.replace(/[\r\n]+/g, ' ') : JSON.stringify(text);
 }
 
 export function jsonFieldToBytes(text: string): Uint8Array | null {
