@@ -87,6 +87,12 @@ export function formatPause(bounds: Wait): string {
   return bound === undefined ? figure : `${bound} ${figure}`;
 }
 
+/** A sentence of a result has a single figure, so that its headline stays short. The client's row has the range. */
+export function formatStatedPause(bounds: Wait): string {
+  const { sign, valueMs } = toStatedDuration(bounds);
+  return sign === undefined ? formatDuration(valueMs) : `${sign} ${formatDuration(valueMs)}`;
+}
+
 const formatAmount = (count: Interval, noun: string): string =>
   formatInterval(count, (value) => plural(value, noun), formatCount);
 
@@ -120,13 +126,13 @@ function describeWritePause({ subject, bounds, coverage }: Claim): string {
   if (coverage === 'interrupted')
     return `${name} ${bounds.least > 0 ? 'was still paused' : 'had not resumed all its writes'} at the stop`;
   const producer = coverage === 'sharedIdentity' ? `one of the producers named ${name}` : name;
-  return `${producer} paused for ${formatPause(bounds)}`;
+  return `${producer} paused for ${formatStatedPause(bounds)}`;
 }
 
 function describeReadPause({ subject, bounds, coverage }: Claim): string {
   const name = formatSubject(subject);
   if (coverage === 'notRecovered') return `${name} did not resume reading within two minutes of the repair`;
-  return `${name} ${coverage === 'inProgress' ? 'has left' : 'left'} records unread for ${formatPause(bounds)}`;
+  return `${name} ${coverage === 'inProgress' ? 'has left' : 'left'} records unread for ${formatStatedPause(bounds)}`;
 }
 
 function describeExits({ subject, bounds, coverage }: Claim): string {
@@ -139,7 +145,7 @@ function describeOutage({ subject, bounds, coverage, cause }: Claim): string {
   const name = formatSubject(subject);
   if (subject.kind !== 'partitions') {
     if (coverage === 'interrupted') return `${name} was still lost at the stop`;
-    return coverage === 'inProgress' ? `${name} is lost` : `${name} was lost for ${formatPause(bounds)}`;
+    return coverage === 'inProgress' ? `${name} is lost` : `${name} was lost for ${formatStatedPause(bounds)}`;
   }
   const [is, was, leader] = subject.count === 1 ? ['is', 'was', 'leader'] : ['are', 'were', 'leaders'];
   const isUnreachable = cause?.kind === 'leaderUnreachable';
@@ -162,7 +168,7 @@ const clauses = {
   failedButWritten: ({ bounds }) => `${formatAmount(bounds, 'write')} ${chooseVerb(bounds)} stored despite an error`,
   writesWaitedMs: describeWritePause,
   leaderUnusableMs: ({ subject, bounds }) =>
-    `${formatSubject(subject)} had no usable leader for ${formatPause(bounds)}`,
+    `${formatSubject(subject)} had no usable leader for ${formatStatedPause(bounds)}`,
   failed: ({ subject }) => `the failed sends of ${formatSubject(subject)} are unknown`,
   readsWaitedMs: describeReadPause,
   fetchedAgain: ({ subject, bounds }) =>

@@ -7,7 +7,7 @@ import { capitalize } from '../../core/text/format.ts';
 import { isUnknown } from '../../core/interval.ts';
 import {
   describeClaim,
-  formatPause,
+  formatStatedPause,
   isOngoing,
   noLossYetText,
   toStatedDuration,
@@ -132,7 +132,7 @@ export function warnOfLongerWaits(stated: LiveClaim | undefined, claims: readonl
 export function writePauseNote(ranked: readonly LiveClaim[]): string | undefined {
   const pause = findNotedPause(ranked);
   if (pause?.measure === 'readsWaitedMs') return `${capitalize(describeClaim(pause))}.`;
-  return pause && `A producer paused for ${formatPause(pause.bounds)}.`;
+  return pause && `A producer paused for ${formatStatedPause(pause.bounds)}.`;
 }
 
 const sentencesPerMeasureMax = 3;

@@ -56,10 +56,9 @@ const listTruths = ({ act }: Clause, name?: string): Truth[] => act.truths.filte
 
 const listWrites = (truths: readonly Truth[]) => truths.flatMap(({ writes }) => writes);
 
-function statesDuration({ sign, least: statedLeast, duration }: Parts, bounds: Wait | undefined): boolean {
+function statesDuration({ sign, duration }: Parts, bounds: Wait | undefined): boolean {
   if (bounds === undefined) return false;
   const { least, most, estimate } = bounds;
-  if (statedLeast !== undefined) return most !== null && isRounded(statedLeast, least) && isRounded(duration, most);
   // An estimate always needs its sign.
   if (estimate !== undefined && sign !== '≤')
     return sign === '≈' && (isRounded(duration, estimate) || isRounded(duration, (estimate + (most ?? NaN)) / 2));

@@ -33,7 +33,7 @@ const placeholders = {
   BROKERS: String.raw`brokers? (?<brokers>\d+(?:(?:, | and )\d+)*)`,
   OTHERS: String.raw`brokers? (?<others>\d+(?:(?:, | and )\d+)*)`,
   COUNT: String.raw`(?<count>(?:at least |up to |[\d,]+ to )?[\d,]+)`,
-  DURATION: `(?:(?<sign>[≈≥≤]) |(?<least>${duration}) to )?(?<duration>${duration})`,
+  DURATION: `(?:(?<sign>[≈≥≤]) )?(?<duration>${duration})`,
   INTERVAL: `(?<interval>${duration})`,
 };
 
