@@ -72,7 +72,7 @@ export class TextScreen {
     return this.#foundAt < to;
   }
 
-  /** A negative `length` stands for null. */
+  /** A negative `length` means null. */
   #isInertText(cursor: RecordCursor, from: number, length: number): boolean {
     if (length <= 0) return true;
     const to = from + length;
