@@ -40,13 +40,11 @@ test('the summary of a passed probe mentions that --only limited which faults we
 
 test.each([
   ['kill', 'OffsetFetch', 'killed after it fetched its stored offsets', true],
-  ['kill', 'OffsetFetch', 'killed after it asked where to go on', true],
-  ['kill', 'ListOffsets', 'ends of the log', true],
+  ['kill', 'ListOffsets', 'start or end offsets', true],
   ['drop', 'Produce', 'the response to its Produce', true],
-  ['drop', 'Produce', 'answer', true],
-  ['kill', 'Produce', 'answer', false],
+  ['kill', 'Produce', 'response', false],
   ['kill', 'OffsetFetch', 'commit', false],
-] as const)('--only matches current and former wordings (%s at %s, "%s")', (disturbance, api, only, expected) => {
+] as const)('--only matches a part of the fault’s description (%s at %s, "%s")', (disturbance, api, only, expected) => {
   expect(matchesMomentFilter({ disturbance, api, when: 'after' }, only)).toBe(expected);
 });
 

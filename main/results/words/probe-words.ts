@@ -72,20 +72,9 @@ function wordsOf({ api, when, code }: ProbeMoment): MomentWords {
   return { when, code, role, clause: requestClause(api, when), request: nameRequest(api) };
 }
 
-/** Pairs of a current phrase and the phrase that earlier versions printed in its place. */
-const formerWordings = [
-  ['fetches its stored offsets', 'asks where to go on'],
-  ['fetched its stored offsets', 'asked where to go on'],
-  ['looks up the start or end offsets', 'asks for the ends of the log'],
-  ['looked up the start or end offsets', 'asked for the ends of the log'],
-  ['the response to its', 'the answer to its'],
-] as const;
-
-/** Whether the text of `--only` selects this fault. Former wordings match too, so existing scripts keep working. */
+/** Whether the text of `--only` selects this fault. */
 export function matchesMomentFilter(moment: ProbeMoment, only: string): boolean {
-  const description = describeInjectedFault(moment);
-  const formerDescriptions = formerWordings.map(([current, former]) => description.replace(current, former));
-  return [description, ...formerDescriptions].some((text) => text.includes(only.replaceAll("'", '’')));
+  return describeInjectedFault(moment).includes(only.replaceAll("'", '’'));
 }
 
 /** Formats a time limit as a value of `--for`, in whole minutes. */
