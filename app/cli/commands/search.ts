@@ -55,8 +55,8 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     const search = new CrossTopicSearch(query, { request: client.request, listTopics: () => view.topics, pause });
     const controller = new AbortController();
     const onProgress = (): void => {
-      const { hits, fraction } = search.report();
-      io.progress(`${plural(hits.length, 'match', 'matches')}, ${formatPercent(fraction)} searched`);
+      const { hitCount, fraction } = search.progress();
+      io.progress(`${plural(hitCount, 'match', 'matches')}, ${formatPercent(fraction)} searched`);
     };
     const searchAndPrint = async (): Promise<number> => {
       await search.run({ hitsMax, signal: controller.signal, onProgress });

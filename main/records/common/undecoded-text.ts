@@ -1,8 +1,15 @@
 // Builds the warnings about records that could not be decoded, have a defect, or made the filter expression fail.
 
 import type { RecordView } from '../../contract/endpoints/records.ts';
-import { type DecodeFailureCount, sumDecodeFailureCounts } from '../../contract/undecoded.ts';
+import { type DecodeFailureCount, mergeDecodeFailureCounts, sumDecodeFailureCounts } from '../../contract/undecoded.ts';
 import { formatCount, plural } from '../../core/text/format.ts';
+
+export function countUndecodedRecords(records: readonly Pick<RecordView, 'decoded'>[]): readonly DecodeFailureCount[] {
+  const failures = records.flatMap(({ decoded: { failure } }) =>
+    failure === null ? [] : [{ reason: failure, count: 1 }],
+  );
+  return mergeDecodeFailureCounts([], failures);
+}
 
 /** Describes how many records could not be decoded and why. Returns an empty string if there are none. */
 export function describeUndecodedRecords(counts: readonly DecodeFailureCount[]): string {

@@ -105,8 +105,8 @@ describe.each([
         undecoded: sum(responses, ({ undecoded }) => sumDecodeFailureCounts(undecoded)),
       }).toEqual({
         places: judged.flatMap(({ place, isMatch }) => (isMatch ? [place] : [])).sort(),
-        scanned: all.length + countMarkers(log).count,
-        scannedBytes: sum(all, ({ record }) => record.sizeInBytes) + countMarkers(log).bytes,
+        scanned: all.length,
+        scannedBytes: sum(all, ({ record }) => record.sizeInBytes),
         undecoded: judged.filter(({ failure }) => failure !== null).length,
       });
       expect(Math.max(...responses.map(({ scanned }) => scanned))).toBeLessThanOrEqual(limits.scanMax);
@@ -165,11 +165,6 @@ describe.each([
     expect(responses.at(-1)).toMatchObject({ atEnd: false, problems: [{ partition: 1, message, isCorrupt: true }] });
   });
 });
-
-function countMarkers(log: readonly GeneratedPartition[]) {
-  const markers = log.flat().flatMap(({ batch }) => (batch.isControl ? [...readBatchRecords(batch)] : []));
-  return { count: markers.length, bytes: sum(markers, ({ sizeInBytes }) => sizeInBytes) };
-}
 
 /** `consume` prints text as it is, unless a header names its schema. It decodes every other value. */
 function valueLineOf({ value, headers, decoded }: RecordView): string | Uint8Array {

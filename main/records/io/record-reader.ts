@@ -333,6 +333,8 @@ function collectMatches(readState: ReadState, response: FetchedRecords, share: n
         readState.positions.set(partition, offset);
         return batch.isCompressed && cursor instanceof RecordCursor ? cursor : undefined;
       }
+      // A transaction marker that the read leaves out is no record for the user, so it is not counted.
+      if (isControl && !isSelected) continue;
       readState.scanned += 1;
       readState.scannedBytes += cursor.sizeInBytes;
       if (!isSelected) continue;

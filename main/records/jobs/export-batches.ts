@@ -9,6 +9,7 @@ import { toErrorResponse } from '../../contract/host.ts';
 import { isUncommitted } from '../../serde/records/record-text.ts';
 import { hasGuessedDecoding } from '../common/decoded-parts.ts';
 import { createExportEncoder } from '../common/export-records.ts';
+import { countUndecodedRecords } from '../common/undecoded-text.ts';
 import { type JobContext, pauseJob, type RecordJob } from './record-job.ts';
 
 /** The records of a selection, with null for those that must be read from the log. */
@@ -63,9 +64,6 @@ async function* readSelection(
     const messages = await readWithRetries(context, job, () =>
       Promise.all(selection.slice(from, from + concurrentRequestsMax).map(load)),
     );
-    const undecoded = messages.flatMap(({ decoded: { failure } }) =>
-      failure === null ? [] : [{ reason: failure, count: 1 }],
-    );
     yield {
       chunk: Buffer.concat(encodeChunk(messages).map((part) => (typeof part === 'string' ? Buffer.from(part) : part))),
       count: messages.length,
@@ -73,7 +71,7 @@ async function* readSelection(
       guessed: messages.filter(hasGuessedDecoding).length,
       scanned: messages.length,
       failed: 0,
-      undecoded,
+      undecoded: countUndecodedRecords(messages),
       gaps: [],
       throttledMs: 0,
       ranges: [],

@@ -11,13 +11,19 @@
   import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
   import type { RecordFeed } from './record-feed.svelte.ts';
-  import { describeFilterFailures, describeUndecodedRecords } from '../../../main/records/common/undecoded-text.ts';
+  import {
+    countUndecodedRecords,
+    describeFilterFailures,
+    describeUndecodedRecords,
+  } from '../../../main/records/common/undecoded-text.ts';
 
   type Props = { feed: RecordFeed; searching: boolean; onagain: () => void };
   const { feed, searching, onagain }: Props = $props();
   const { cluster } = getPage();
   const checkIntervalMs = 2000;
   const warningsText = $derived(formatReadWarnings(feed.warnings));
+  // A plain list can read more records than it shows, so it counts only its rows.
+  const undecoded = $derived(searching ? feed.undecoded : countUndecodedRecords(feed.messages));
 
   const awaitsRegistry = ({ decoded }: RecordView): boolean => decoded.hasFailedLookup;
   // A record whose schema lookup failed. The effect below fetches it periodically and reloads the list once the lookup
@@ -51,10 +57,10 @@
     {describeFilterFailures(feed.failed, feed.failedReason)}
   </p>
 {/if}
-{#if feed.undecoded.length > 0}
+{#if undecoded.length > 0}
   <p class="notice" role="status" aria-live={feed.query?.live ? 'off' : 'polite'}>
     <span>
-      {describeUndecodedRecords(feed.undecoded)}{searching ? ' The search may have missed matches among them.' : ''}
+      {describeUndecodedRecords(undecoded)}{searching ? ' The search may have missed matches among them.' : ''}
     </span>
     <Button size="small" onclick={onagain}>Try again</Button>
   </p>

@@ -407,7 +407,6 @@
     <RecordFoot
       {feed}
       live={startKind === 'live'}
-      {searching}
       waiting={unloadedCount}
       {deletedCount}
       onagain={() => (reloadCount += 1)}
@@ -415,7 +414,7 @@
       onolder={rows.length < retainedRecordsMax && (feed.older > 0 || (olderOffsetCount > 0 && !searching))
         ? showOlder
         : undefined}
-      onfurther={searching && olderOffsetCount > 0 && rows.length > 0 ? searchFurtherBack : undefined}
+      onfurther={searching && olderOffsetCount > 0 && (rows.length > 0 || feed.stopped) ? searchFurtherBack : undefined}
       onunsort={sort === null ? undefined : () => (sort = null)}
       onnewest={startKind === 'live' && sort === null && firstSeen !== undefined && firstSeen !== rows[0]
         ? follow

@@ -19,7 +19,6 @@
   type Props = {
     feed: RecordFeed;
     live: boolean;
-    searching: boolean;
     waiting: number;
     deletedCount: number;
     /** The approximate number of older records that the "Newest" view does not show. Null for other start positions. */
@@ -33,19 +32,9 @@
     /** Returns to the order of the log. It is undefined unless the user has sorted the rows. */
     onunsort: (() => void) | undefined;
   };
-  const {
-    feed,
-    live,
-    searching,
-    waiting,
-    deletedCount,
-    older,
-    onolder,
-    onagain,
-    onfurther,
-    onnewest,
-    onunsort,
-  }: Props = $props();
+  const { feed, live, waiting, deletedCount, older, onolder, onagain, onfurther, onnewest, onunsort }: Props = $props();
+  /** While the user types, the rows are still those of the previous query, so the feed's query decides. */
+  const searching = $derived(feed.query !== null && (feed.query.text !== '' || feed.query.expression !== ''));
   const formatPartitionList = (partitionIds: readonly number[]): string =>
     partitionIds.length > 6
       ? plural(partitionIds.length, 'partition')

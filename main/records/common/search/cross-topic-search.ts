@@ -6,7 +6,7 @@ import { formatList, plural } from '../../../core/text/format.ts';
 import { groupBy } from '../../../core/collections/group-by.ts';
 import { isLaterTimestamp } from '../../../core/time/timestamp.ts';
 import type { EngineTransport } from '../../../contract/contract.ts';
-import type { RecordEndpointOutputs, RecordView } from '../../../contract/endpoints/records.ts';
+import { type RecordEndpointOutputs, recordsPerReadMax, type RecordView } from '../../../contract/endpoints/records.ts';
 import {
   accumulateTopicReadWarnings,
   describeMissingOffsets,
@@ -77,7 +77,7 @@ type TopicScan = {
 export const defaultHitsMax = 1000;
 const concurrentRequestsMax = 4;
 /** Reads are small and the topics take turns, so that one busy topic does not use up the limit on matches. */
-const hitsPerRead = 100;
+const [hitShareOfRead, hitsPerReadMin] = [0.01, 100];
 const recordsScannedPerRead = 50_000;
 /** A topic with an error is tried again, because a leader may be changing. */
 const attemptsMax = 3;
@@ -185,7 +185,7 @@ export class CrossTopicSearch {
       positions: open.map(([partition, { position }]) => ({ partition, offset: position })),
       until: open.map(([partition, { end }]) => ({ partition, offset: end })),
       isolation,
-      limit: hitsPerRead,
+      limit: Math.min(recordsPerReadMax, Math.max(hitsPerReadMin, Math.floor(this.#hitsMax * hitShareOfRead))),
       scanMax: recordsScannedPerRead,
       waitMs: 0,
       text,
@@ -201,18 +201,24 @@ export class CrossTopicSearch {
     return canRead(scan);
   }
 
-  report(): SearchReport {
-    const scans = [...this.#scans.values()];
-    const partitions = scans.flatMap((scan) => [...scan.partitions.values()]);
+  /** Unlike `report`, this does not sort the matches, so it stays cheap however many there are. */
+  progress(): Pick<SearchReport, 'fraction'> & { readonly hitCount: number } {
+    const partitions = [...this.#scans.values()].flatMap((scan) => [...scan.partitions.values()]);
     const total = partitions.reduce((sum, { start, end }) => sum + Math.max(0, end - start), 0);
     const left = partitions.reduce((sum, { position, end }) => sum + Math.max(0, end - position), 0);
+    const fraction = total === 0 ? 0 : Math.max(0, 1 - left / total);
+    return { hitCount: Math.min(this.#hits.length, this.#hitsMax), fraction };
+  }
+
+  report(): SearchReport {
+    const scans = [...this.#scans.values()];
     return {
       hits: this.#hits.sort(compareHits).slice(0, this.#hitsMax),
       topicCount: scans.length,
       finishedTopicCount: scans.filter((scan) => !isPending(scan) && scan.failure === null && scan.problems.size === 0)
         .length,
       scanned: this.#scanned,
-      fraction: total === 0 ? 0 : Math.max(0, 1 - left / total),
+      fraction: this.progress().fraction,
       omissions: [...this.#describeEarlyEnd(scans), ...describeUnreadable(scans), ...scans.flatMap(describeUnreliable)],
       notes: this.#describeNotes(scans),
     };
