@@ -6,6 +6,8 @@ export type UnansweredInputs = {
   readonly failure: number;
   /** Leaves out as many inputs as the brokers lost results of the service, because those already count as lost. */
   readonly count: number;
+  /** The further inputs without a result, which are not counted because their results may still arrive. */
+  readonly awaited: number;
   /** The first inputs without a result. It can be longer than `count`, because a lost result does not name its input. */
   readonly places: readonly InputPlace[];
 };

@@ -76,7 +76,7 @@ export class ServiceDrillRun {
   readonly #producers = new Map<WatchedService, readonly DrilledProducer[]>();
   readonly #inputs = new Map<WatchedService, InputComparison | null>();
   #drill: ServiceDrill;
-  /** The time of the latest view. The last comparison of inputs can take a minute, in which no traffic is observed. */
+  /** The time of the latest view. The last comparison of inputs can take two minutes, in which no traffic is observed. */
   #observedMs = 0;
   #confirmationCount = 0;
   #awaited: readonly WatchedService[] = [];

@@ -12,7 +12,7 @@ test.each([
 ])(
   'with $missing missing inputs after $repeatCount repetitions, the drill repeats $kinds',
   ({ missing, repeatCount, kinds }) => {
-    const counts = missing.map((count, failure) => ({ failure, count, places: [] }));
+    const counts = missing.map((count, failure) => ({ failure, count, awaited: 0, places: [] }));
     const comparison = { isCertain: false, inputTopics: [], outputTopics: [], failures: counts };
     const planned = planConfirmation([null, comparison], failures.slice(0, missing.length), repeatCount);
     expect(planned.map(({ kind }) => kind)).toEqual(kinds);

@@ -8,7 +8,7 @@ import type {
   ServiceEffect,
 } from '../../contract/service-drill.ts';
 import { findLikelyMs, withEstimate, type Wait } from '../../contract/waits.ts';
-import { atLeast, exactly, largestInterval, sumIntervals, type Interval } from '../../core/interval.ts';
+import { atLeast, between, largestInterval, sumIntervals, type Interval } from '../../core/interval.ts';
 
 /** The effect of one failure on one service. `withoutResult` is null if the service's inputs were not compared. */
 export type Encounter = ServiceEffect & {
@@ -33,7 +33,7 @@ export function listEncounters(drill: ServiceDrill, service: DrilledService, kin
     const effect = failure.effects.find(({ serviceId }) => serviceId === service.id);
     if (effect === undefined || failure.kind !== (kind ?? failure.kind)) return [];
     const compared = service.inputs?.failures.find((each) => each.failure === index);
-    const withoutResult = compared === undefined ? null : exactly(compared.count);
+    const withoutResult = compared === undefined ? null : between(compared.count, compared.count + compared.awaited);
     const repeatedCount = service.repeatedResults?.[index] ?? 0;
     const hasRepeatedResults = repeatedCount > (effect.duplicated?.least ?? Infinity);
     const duplicated = hasRepeatedResults ? atLeast(repeatedCount) : effect.duplicated;

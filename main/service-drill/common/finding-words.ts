@@ -33,10 +33,18 @@ export function wordFinding(
         ? { label: 'losses unknown', predicate: 'may have lost records' }
         : { label: `may have lost ${formatNumber(lost)}`, predicate: formatLoss(lost, true) };
     case 'withoutResult': {
-      const count = figures.withoutResult?.least ?? 0;
+      const { least, most } = figures.withoutResult ?? none;
+      const bound = least === most ? '' : 'at least ';
       return {
-        label: `${formatCount(count)} without a result`,
-        predicate: `left ${plural(count, 'input')} without a result`,
+        label: `${bound}${formatCount(least)} without a result`,
+        predicate: `left ${bound}${plural(least, 'input')} without a result`,
+      };
+    }
+    case 'awaitedResult': {
+      const count = figures.withoutResult?.most ?? 0;
+      return {
+        label: `${formatCount(count)} without a result so far`,
+        predicate: `had no result yet for ${plural(count, 'committed input')}`,
       };
     }
     case 'absence': {
@@ -67,6 +75,7 @@ export function findWorstEncounter(
     if (kind === 'wait') return findLikelyMs(each.waitedMs);
     if (kind === 'absence') return Number(each.absence !== null);
     if (kind === 'mayHaveLost') return each.lost === null ? 0 : (each.lost.most ?? Number.MAX_VALUE);
+    if (kind === 'awaitedResult') return each.withoutResult?.most ?? 0;
     return kind === 'exits' ? each.exitCount : (each[kind]?.least ?? 0);
   };
   return encounters.toSorted((one, other) => measure(other) - measure(one))[0];

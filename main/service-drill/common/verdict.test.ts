@@ -11,11 +11,15 @@ import { interruptDrill, judgeDrill } from './verdict.ts';
 const withCriteria = (criteria: Partial<DrillCriteria>) => ({
   criteria: { names: [], maxWaitMs: null, isStrict: false, ...criteria },
 });
-const inputs = (isCertain: boolean, count: number) => ({
+const inputs = (isCertain: boolean, count: number, awaited = 0) => ({
   isCertain,
   inputTopics: ['orders'],
   outputTopics: ['payments'],
-  failures: [0, 1, 2, 3].map((failure) => ({ failure, count: failure === 2 ? count : 0, places: [] })),
+  failures: [0, 1, 2, 3].map((failure) => ({
+    failure,
+    places: [],
+    ...(failure === 2 ? { count, awaited } : { count: 0, awaited: 0 }),
+  })),
 });
 const inCut = (effect: object) => ({ effects: { cut: effect } });
 
@@ -44,6 +48,8 @@ test.each<[Omit<ServiceSketch, 'name'>, Partial<DrillCriteria>, ...string[]]>([
     'unharmed',
     'Unharmed, fetched 17 again',
   ],
+  [{ inputs: inputs(false, 0, 6) }, {}, 'passed', 'degraded', '6 without a result so far'],
+  [{ inputs: inputs(true, 10, 6) }, {}, 'failed', 'lost', 'At least 10 without a result'],
   [{ repeatedResults: [0, 0, 78, 0] }, {}, 'passed', 'degraded', 'At least 78 duplicated'],
   [{ repeatedResults: [0, 0, 78, 0] }, { isStrict: true }, 'failed', 'lost', 'At least 78 duplicated'],
   [inCut({ exitCount: 1 }), {}, 'passed', 'degraded', 'Exited once'],

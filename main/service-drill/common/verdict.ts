@@ -11,7 +11,15 @@ export type DrillVerdict = Exclude<ServiceVerdict, 'notTested'>;
 
 /** `fails` fails the service, `doubt` leaves it undecided, and `amber` lets it pass. */
 export type Finding = {
-  readonly kind: 'lost' | 'withoutResult' | 'absence' | 'mayHaveLost' | 'duplicated' | 'wait' | 'exits';
+  readonly kind:
+    | 'lost'
+    | 'withoutResult'
+    | 'awaitedResult'
+    | 'absence'
+    | 'mayHaveLost'
+    | 'duplicated'
+    | 'wait'
+    | 'exits';
   readonly weight: 'fails' | 'doubt' | 'amber';
 };
 
@@ -27,9 +35,11 @@ export function listFindings(
   const isTooLong = (waitedMs?.least ?? 0) > (criteria.maxWaitMs ?? Infinity);
   const isLong = waitedMs !== null && findLikelyMs(waitedMs) > longPauseMsMin;
   const isLossUnknown = lost !== null && lost.least === 0 && mayBePositive(lost);
+  const isResultAwaited = withoutResult?.least === 0 && mayBePositive(withoutResult);
   const findings: (Finding | false)[] = [
     isPositive(lost) && { kind: 'lost', weight: 'fails' },
     isPositive(withoutResult) && { kind: 'withoutResult', weight: service.inputs?.isCertain ? 'fails' : 'amber' },
+    isResultAwaited && { kind: 'awaitedResult', weight: 'amber' },
     encounters.some(({ absence }) => absence !== null) && { kind: 'absence', weight: 'fails' },
     isLossUnknown && { kind: 'mayHaveLost', weight: 'doubt' },
     isPositive(duplicated) && { kind: 'duplicated', weight: criteria.isStrict ? 'fails' : 'amber' },

@@ -37,9 +37,9 @@ const bytesMax = 128 * 1024 * 1024;
 const earlierInputsMax = 500;
 const attemptsMax = 4;
 const retryMs = 500;
-/** The last comparison waits for late results in steps of this length, for as long as each step brings any. */
+/** The last comparison waits for late results in steps of this length, until none arrives and the rest are overdue. */
 const lateResultsMs = 12_000;
-const lateResultStepsMax = 5;
+const lateResultStepsMax = 10;
 
 /** Kafka Streams keeps its own state in these topics. */
 const isStreamsTopic = (topic: string): boolean => /-(changelog|repartition)$/.test(topic);
@@ -88,8 +88,9 @@ export class InputComparer {
     const read = (): Promise<Reading | null> => this.#retry(signal, () => this.#read(service, signal));
     let reading = await read();
     let isSettled = false;
-    for (let step = 0; isLast && !isSettled && step < lateResultStepsMax; step++) {
+    for (let step = 0; isLast && step < lateResultStepsMax; step++) {
       if (reading === null || reading.overtaken === 0) break;
+      if (isSettled && reading.failures.every(({ awaited }) => awaited === 0)) break;
       const before = reading.overtaken;
       await this.#waitForLateResults(signal);
       reading = await read();

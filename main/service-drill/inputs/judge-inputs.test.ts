@@ -71,11 +71,24 @@ describe('a service that drops results as failures begin', () => {
     expect(new Set(listed)).toEqual(new Set(dropped.map(({ offset }) => offset)));
   });
 
+  test('has its latest drops awaited, and not forgotten, if an earlier result was written 30 s late', () => {
+    const drops = dropsIn(1, 8);
+    const late = evidenceOf((input) => (input.number === 100 ? input.atMs + 30_000 : drops(input)));
+    const dropped = late.partitions.flat().filter(({ resultMs }) => resultMs === null).length;
+    const { 1: first, 8: last } = judgeInputs(late)?.failures ?? [];
+    expect(last).toMatchObject({ count: 0, awaited: dropped - (first?.count ?? 0) });
+    expect(last?.awaited).toBeGreaterThan(0);
+    expect(judgeInputs({ ...late, readMs: late.readMs + 60_000 })?.failures[8]).toMatchObject({
+      count: last?.awaited,
+      awaited: 0,
+    });
+  });
+
   test('is not accused of results that the brokers lost', () => {
     const lostRecords = counts.map((count, failure) => ({ failure, least: count, most: count }));
     const judgement = judgeInputs({ ...evidence, lostRecords });
     expect(judgement?.isCertain).toBe(false);
-    expect(judgement?.failures).toEqual(periods.map(({ failure }) => ({ failure, count: 0, places: [] })));
+    expect(judgement?.failures).toEqual(periods.map(({ failure }) => ({ failure, count: 0, awaited: 0, places: [] })));
   });
 
   test('is not accused while the number of its lost results has no upper bound', () => {

@@ -67,16 +67,18 @@ export function judgeInputs(evidence: InputEvidence): InputJudgement | null {
 
   const mayBeSkipped = createBacklogTest(inputs, healthy);
   const byPeriod = groupBy(missing, ({ period }) => period);
+  const overtakenByPeriod = groupBy(overtaken, ({ period }) => period);
   const judged = periods.map((period) => {
     const { failure } = period;
     const own = byPeriod.get(period) ?? [];
     const { least, most } = lostRecords.find((each) => each.failure === failure) ?? { least: 0, most: 0 };
     const count = Math.max(0, own.length - (most ?? least));
+    const awaited = Math.max(0, (overtakenByPeriod.get(period)?.length ?? 0) - (most ?? least)) - count;
     const listed = count === 0 ? [] : own.slice(0, inputPlacesMax);
     const places = listed.map(({ input: { topic, partition, offset } }) => ({ topic, partition, offset }));
     const distances = own.flatMap((each) => (mayBeSkipped(each) ? [] : each.distanceMs)).sort((a, b) => a - b);
     const burst = { startMs: findStartDistance(own), distances: distances.slice(most ?? Infinity) };
-    return { entry: { failure, count, places }, burst };
+    return { entry: { failure, count, awaited, places }, burst };
   });
   const isCertain =
     !evidence.hasOtherInputs &&

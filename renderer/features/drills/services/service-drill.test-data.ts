@@ -51,7 +51,12 @@ const services = [
       isCertain: true,
       inputTopics: ['orders'],
       outputTopics: ['payments'],
-      failures: [0, 0, 7, 0, 4].map((count, failure) => ({ failure, count, places: listPlaces(failure * 100, count) })),
+      failures: [0, 0, 7, 0, 4].map((count, failure) => ({
+        failure,
+        count,
+        awaited: 0,
+        places: listPlaces(failure * 100, count),
+      })),
     },
   }),
   buildService(2, 'notifier', { readTopics: ['payments'] }),
