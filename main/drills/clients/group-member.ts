@@ -18,6 +18,8 @@ import { ConsumerPollLoop } from './consumer/record-reader.ts';
 const stepMs = 25;
 const closeTimeoutMs = 30_000;
 const retryMs = 100;
+/** A request that fails after this time was held by the coordinator, rather than refused. */
+const heldRequestMsMin = 1000;
 
 export class GroupMember {
   readonly #options: GroupMemberOptions;
@@ -157,12 +159,17 @@ export class GroupMember {
     const { runtime, groupId, waitedForCoordinator } = this.#options;
     let failingSinceMs: number | null = null;
     let isFailing = false;
+    let commitsFirst = false;
     while (this.#state === 'running') {
       // A join waits for the other members, so its duration is no sign of a slow coordinator.
       const [startMs, isJoining] = [this.#nowMs, this.#session.mustRejoin];
+      let isInHeartbeat = false;
       try {
         if (this.#isPollLate) await this.#leaveAfterPollTimeout();
+        if (commitsFirst) await this.#assignment.commitWhenDue();
+        isInHeartbeat = !isJoining;
         if (!this.#awaitsPoll) await this.#membership.step();
+        isInHeartbeat = false;
         await this.#assignment.commitWhenDue();
       } catch (error) {
         if (error instanceof FatalConsumerError) this.#fail(error);
@@ -170,6 +177,9 @@ export class GroupMember {
         if (!(error instanceof RejoinRequired)) {
           failingSinceMs ??= startMs;
           isFailing = true;
+          // Java's consumer keeps committing while its heartbeats time out. A heartbeat waits for the coordinator's high
+          // watermark, which may advance only with the next write, so it must not keep the commit from being sent.
+          commitsFirst = isInHeartbeat && this.#nowMs - startMs >= heldRequestMsMin;
           // An isolated coordinator would name itself again, so the lookup must be able to ask any broker, as Java's does.
           this.#control.learnBrokersFrom(this.#fetcher);
           this.#control.forgetCoordinator(groupId);
@@ -180,6 +190,7 @@ export class GroupMember {
       }
       if (isFailing || !isJoining) waitedForCoordinator(failingSinceMs ?? startMs);
       isFailing = false;
+      commitsFirst = false;
       // A member cannot commit until it has rejoined, so another failure before that continues the same wait.
       if (!this.#session.mustRejoin) failingSinceMs = null;
       await pause(runtime.clock, stepMs);

@@ -35,6 +35,6 @@ export function explainOfflineFollower(partition: string, pause: FinishedPeriod,
   );
   return (
     failure !== undefined &&
-    `The follower of ${partition} on broker ${failure.brokerId} lost its log directory. While its broker is up, a leader waits for such a follower until replica.lag.time.max.ms has passed, even outside the ISR.`
+    `The follower of ${partition} on broker ${failure.brokerId} lost its log directory. While its broker is up, a leader waits for such a follower, even outside the ISR, until the first write after replica.lag.time.max.ms has passed.`
   );
 }
