@@ -6,6 +6,7 @@ import { drawDrill } from '../../main/drills/diagram/draw-drill.ts';
 import { planDrill } from '../../main/drills/planning/plan-drill.ts';
 import { explainTemporaryCluster } from '../../main/drills/user-cluster/fresh-cluster.ts';
 import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
+import { describeEpisodes } from '../../main/results/episodes/episode-words.ts';
 import { listHarms } from '../../main/results/timeline/rank-harms.ts';
 import { compareOutcome, outcomeNames } from '../campaigns/witness/outcomes.ts';
 
@@ -80,6 +81,42 @@ test('the verdict explains the wait for a follower in a failed directory, and th
   expect(verdict?.observations?.join()).toContain('A log directory of broker 2 failed. The broker kept running');
   expect(verdict?.repairs).toEqual(['end 1 fault', 'restart broker 2']);
   expect(explainTemporaryCluster(drill, snapshot)).toBe('it needs 2 log directories per broker');
+});
+
+// With the same timeouts, Java's consumer on Apache Kafka 4.3.1 committed again after 5.3 s.
+test('a group commits again while the directory of its coordinator’s follower is still offline', async () => {
+  const { measures, causes, unresolvedMs } = await simulate(
+    'wait: 1s, diskError: { of: broker 2, path: disk-2 }, wait: 10s',
+    {
+      brokers: 3,
+      cluster: 'logDirs: 2, configs: { replica.lag.time.max.ms: 3000 }',
+    },
+  );
+  expect(causes?.['commitsUnavailableMs.billing']).toMatch(/^The follower of __consumer_offsets-9 on broker 2/);
+  expect(measures['commitsUnavailableMs']).toBeLessThan(6000);
+  expect(unresolvedMs).toEqual({});
+});
+
+test('a rejected static member keeps its name, and the pause of a reset is blamed on the reset', async () => {
+  const { run, causes } = await simulate(
+    `wait: 1s, addMember: { of: billing, assignor: cooperative-sticky }, wait: 1s, addMember: billing, wait: 2s,
+    resetOffsets: { of: billing, to: earliest }, wait: 2s`,
+    { group: 'settings: { group.instance.id: pod }' },
+  );
+  expect([run.steps[1]?.detail, run.steps[3]?.detail]).toEqual(['billing-2', 'billing-3']);
+  expect(causes?.['readsUnavailableMs.billing']).toMatch(/^The drill stopped the group to reset its offsets\. Static/);
+});
+
+test('a pause names the exception that ended the last consumer, and has only one duration', async () => {
+  const verdict = await simulate('wait: 1s, addPartitions: { of: orders, to: 3 }, wait: 8s', {
+    group: 'settings: { auto.offset.reset: none, metadata.max.age.ms: 5000 }',
+  });
+  expect(verdict.causes?.['readsUnavailableMs.billing']).toMatch(
+    /^The group had not yet .* After \S+ s, its last consumer, billing-1, ended with NoOffsetForPartitionException/,
+  );
+  expect(describeEpisodes(verdict.episodes, verdict)[0]?.clients).toMatchObject([
+    { text: '“billing” had reads paused until the drill ended.' },
+  ]);
 });
 
 test.each([

@@ -215,13 +215,17 @@ export class ConsumerGroupWorkload {
 
   /**
    * A static member has the name and the instance id of the one that it replaces, or else the first that is free, like
-   * a pod of a StatefulSet. A dynamic member always gets a new name.
+   * a pod of a StatefulSet. A dynamic member always gets a new name. The name of a failed member is free only for its
+   * restart, because the verdict would otherwise report the exception for another consumer.
    */
-  #nameNewMember(replaced: GroupMember | undefined): string {
+  #nameNewMember(replaced: GroupMember | undefined, overrides: MemberOverrides): string {
     const { name, instanceIdPrefix } = this.plan;
     if (instanceIdPrefix === undefined) return `${name}-${++this.#number}`;
     const taken = new Set(this.memberNames);
     if (replaced !== undefined && !taken.has(replaced.name)) return replaced.name;
+    const differs = Object.values(overrides).some((each) => each !== undefined);
+    for (const { member, error } of this.observations.failures)
+      if (differs || error.partition === null) taken.add(member.name);
     let number = 1;
     const ids = new Set(this.#members.map(({ instanceId }) => instanceId));
     while (taken.has(`${name}-${number}`) || ids.has(`${instanceIdPrefix}-${number}`)) number += 1;
@@ -229,7 +233,7 @@ export class ConsumerGroupWorkload {
   }
 
   addMember(replaced?: GroupMember, overrides = (replaced && this.#overrides.get(replaced)) ?? {}): string {
-    const name = this.#nameNewMember(replaced);
+    const name = this.#nameNewMember(replaced, overrides);
     const { instanceIdPrefix } = this.plan;
     const numberedId = instanceIdPrefix && instanceIdPrefix + name.slice(this.plan.name.length);
     const { topic = this.plan.topic, assignor = this.plan.assignor, instanceId = numberedId } = overrides;
@@ -353,7 +357,8 @@ export class ConsumerGroupWorkload {
 
   /** The member is not restarted, because its successor would fail in the same way or fence another member. */
   #onFailure(member: GroupMember, error: FatalConsumerError): void {
-    this.observations.failures.push({ member, error, atMs: this.#nowMs });
+    const wasLast = this.#readers.length === 1 && this.#readers[0] === member;
+    this.observations.failures.push({ member, error, atMs: this.#nowMs, wasLast });
     this.removeMember(member.name);
     this.#replacements = Promise.all([this.#replacements, member.stop()]).then(() => undefined);
   }

@@ -28,6 +28,8 @@ export type MemberFailure = {
   readonly member: Pick<GroupMember, 'name' | 'instanceId' | 'plan'>;
   readonly error: FatalConsumerError;
   readonly atMs: number;
+  /** Whether it was the only running member that read the group's topic. */
+  readonly wasLast: boolean;
 };
 
 /** A reason that is not seen again within this time has ended. The drill samples it ten times per second. */
@@ -61,8 +63,8 @@ export class GroupObservations {
   /** The members that each `restartMembers` step restarted, and the rebalances during it. */
   readonly rollingRestarts: { readonly members: number; readonly rebalances: number }[] = [];
   readonly staticAbsences: StaticAbsence[] = [];
-  /** The number of `resetOffsets` steps that had to stop running members. */
-  stopsForReset = 0;
+  /** The periods in which a `resetOffsets` step had stopped the running members. */
+  readonly stopsForReset: Period[] = [];
   /** The times at which a member of a classic group started with the instance id of a running one. */
   readonly takeoversMs: number[] = [];
   /** The members that an exception from poll() has ended. */

@@ -35,7 +35,7 @@ export function verdictDetailsHtml(verdict: DrillVerdict): string {
 }
 
 function episodesHtml({ episodes, repairs, stepsEndMs }: DrillVerdict): string {
-  const items = describeEpisodes(episodes, repairs && stepsEndMs).map(({ period, cluster, clients }) => {
+  const items = describeEpisodes(episodes, { repairs, stepsEndMs }).map(({ period, cluster, clients }) => {
     const costs = clients.map((each) => `<p class="is-${each.tone}">${text(each.text)}</p>`);
     return `<li><p><span class="soft">${text(period)}:</span> ${text(cluster.join(' '))}</p>${costs.join('')}</li>`;
   });

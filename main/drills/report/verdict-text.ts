@@ -45,9 +45,10 @@ export function briefVerdictText(verdict: DrillVerdict): string {
 
 export function verdictText(verdict: DrillVerdict): string {
   if (verdict.watch) return renderWatchText(verdict, verdict.watch);
-  const episodes = describeEpisodes(verdict.episodes, verdict.repairs && verdict.stepsEndMs).map(
-    ({ period, cluster, clients }) => [`${period}: ${cluster.join(' ')}`, ...clients.map(({ text }) => `  ${text}`)],
-  );
+  const episodes = describeEpisodes(verdict.episodes, verdict).map(({ period, cluster, clients }) => [
+    `${period}: ${cluster.join(' ')}`,
+    ...clients.map(({ text }) => `  ${text}`),
+  ]);
   const questions = verdict.questions.map(({ ask, actual, because, predicted }) => {
     const prediction = predicted === null ? '' : ` Your prediction: ${predicted}.`;
     return `  ? ${ask} ${actual} (${because}).${prediction}`;

@@ -129,6 +129,7 @@ export class OperatorActions {
     const target = typeof to === 'number' ? ({ to: 'shift', by: to } as const) : { to };
     const input = { groupId: world.prefix + name, target, topic: world.prefix + group.plan.topic, partitions: null };
     const isRunning = group.memberNames.length > 0;
+    const fromMs = world.runtime.clock.monotonicMs();
     let detail = '';
     await clock.pollWhile(
       group.restart(async () => {
@@ -148,7 +149,7 @@ export class OperatorActions {
         detail = `${sum('readAgain')} to read again, ${sum('skipped')} skipped`;
       }),
     );
-    if (isRunning) group.observations.stopsForReset += 1;
+    if (isRunning) group.observations.stopsForReset.push({ fromMs, toMs: world.runtime.clock.monotonicMs() });
     return reportClientChange(name, isRunning ? `stopped the group first; ${detail}` : detail);
   }
 

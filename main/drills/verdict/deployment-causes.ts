@@ -41,6 +41,11 @@ export function explainStaticAbsence(
   const sessionMs =
     plan.protocol === 'classic' ? plan.settings.sessionTimeoutMs : timeoutsMs?.['group.consumer.session.timeout.ms'];
   if (absence === undefined || sessionMs === undefined) return null;
+  if (observations.stopsForReset.some(({ fromMs, toMs }) => absence.fromMs >= fromMs && absence.fromMs <= toMs))
+    return [
+      namingStep('The drill stopped the group to reset its offsets.'),
+      `Static members stay in a group for their session timeout of ${formatPeriod(sessionMs)}, and Kafka refuses the reset until then.`,
+    ];
   const rule = `The group keeps the partitions of a static member for its session timeout of ${formatPeriod(sessionMs)}.`;
   return [
     namingStep(`The static member ${absence.member} was down.`),

@@ -23,8 +23,11 @@ function explainException({ member: { plan, instanceId }, error }: MemberFailure
   }
 }
 
+export const describeException = (failure: MemberFailure): string =>
+  `${failure.error.exception}, because ${explainException(failure)}`;
+
 export function describeMemberFailures(failures: readonly MemberFailure[]): string[] {
-  const byReason = groupBy(failures, (each) => `${each.error.exception}, because ${explainException(each)}`);
+  const byReason = groupBy(failures, describeException);
   return [...byReason].map(([reason, own]) => {
     const names = [...new Set(own.map(({ member }) => member.name))];
     return `${names.length === 1 ? 'Consumer' : 'Consumers'} ${formatList(names)} ended with ${reason}.`;
@@ -35,7 +38,7 @@ export function describeMembers({ plan, observations }: ConsumerGroupWorkload): 
   const { failures, otherTopics, stopsForReset } = observations;
   return [
     ...describeMemberFailures(failures),
-    stopsForReset > 0 &&
+    stopsForReset.length > 0 &&
       `The drill stopped group “${plan.name}” for the reset and started it again, because Kafka refuses to reset the offsets of a running group.`,
     ...[...otherTopics].map(
       (topic) => `Group “${plan.name}” also subscribed to ${topic}, but its figures count only ${plan.topic}.`,

@@ -11,6 +11,7 @@ import { lengthOf } from '../clients/pause-meter.ts';
 import { namingStep, withFacts, type CauseSentence } from './cause-sentence.ts';
 import { explainStaticAbsence } from './deployment-causes.ts';
 import type { Findings } from './findings.ts';
+import { describeException } from './member-observations.ts';
 import { findPartitionsAt, formatPartitionName, lacksReplicas, listStates } from './partition-states.ts';
 import {
   explainOfflinePartition,
@@ -135,6 +136,28 @@ function explainPollTimeout(
   return explainedMs >= stallMsMin && `${event}, which explains ${formatDuration(explainedMs)} of the pause.`;
 }
 
+/** Returns null unless an exception left the group without a consumer during the pause. */
+function explainLastFailure(
+  group: ConsumerGroupWorkload,
+  gap: ClientOutage,
+  findings: Findings,
+): CauseSentence[] | null {
+  const { originMs, samples, stepsEndMs = Infinity } = findings;
+  const failure = group.observations.failures.findLast(
+    ({ wasLast, atMs }) => wasLast && atMs - originMs < Math.min(gap.toMs, stepsEndMs),
+  );
+  if (failure === undefined) return null;
+  const failedMs = Math.floor(failure.atMs - originMs);
+  const wasReplaced = samples.some(
+    ({ atMs, groups }) => atMs > failedMs + 1 && atMs <= gap.fromMs && (groups[gap.client]?.members ?? 0) > 0,
+  );
+  if (wasReplaced) return null;
+  const event = `its last consumer, ${failure.member.name}, ended with ${describeException(failure)}.`;
+  if (failedMs - gap.fromMs < announcedPauseMsMin) return [capitalize(event)];
+  const earlier = explainReadStall(group, findings, { ...gap, toMs: failedMs });
+  return [...earlier, `After ${formatDuration(failedMs - gap.fromMs)}, ${event}`];
+}
+
 export function explainReadStall(
   group: ConsumerGroupWorkload,
   findings: Findings,
@@ -143,8 +166,8 @@ export function explainReadStall(
   if (gap === undefined) return [];
   if (isStartUpPause(gap, group, findings))
     return ['The partitions changed owners while the group formed, which was no effect of a step.'];
-  const staticAbsence = explainStaticAbsence(group, gap, findings);
-  if (staticAbsence !== null) return staticAbsence;
+  const absence = explainLastFailure(group, gap, findings) ?? explainStaticAbsence(group, gap, findings);
+  if (absence !== null) return absence;
   const { plan, observations } = group;
   const period = toMonotonic(gap, findings);
   const partition = partitionIndexOf(gap);

@@ -82,14 +82,25 @@ const repeatVerbs: Readonly<Record<ClientActivity, string>> = { writes: 'wrote',
 /** Names nodes that cannot be dedicated controllers, such as the leaders of partitions. */
 export const formatBrokers = createNodeNamer();
 
+type DrillEnd = { readonly repairs?: readonly string[] | undefined; readonly stepsEndMs?: number | undefined };
+
+/** A pause that lasts until `atMs` has no duration of its own, so `text` takes the place of one. */
+type PauseCutoff = { readonly atMs: number; readonly text: string };
+
 /** Describes the episodes that had a failure, an outage or an effect on a client. Times count from the origin. */
 export function describeEpisodes(
   episodes: readonly Episode[] = [],
-  cleanUpAtMs = Infinity,
+  { repairs, stepsEndMs = Infinity }: DrillEnd = {},
 ): readonly EpisodeDescription[] {
+  const cleanUpAtMs = repairs === undefined ? Infinity : stepsEndMs;
+  // Without a clean-up, a client that recovers a moment after the last step has done so by itself.
+  const end =
+    repairs === undefined
+      ? { atMs: stepsEndMs + aftermathMs, text: 'until the drill ended' }
+      : { atMs: stepsEndMs, text: 'until the clean-up' };
   return episodes.flatMap((episode) => {
     const { startMs, endMs, failures, outages } = episode;
-    const clients = episode.clients.flatMap((cost) => describeCost(cost, endMs, cleanUpAtMs) ?? []);
+    const clients = episode.clients.flatMap((cost) => describeCost(cost, endMs, end) ?? []);
     if (failures.length + outages.length + clients.length === 0) return [];
     const period = `${seconds(startMs)} to ${endMs === null ? 'the end of the run' : seconds(endMs)}`;
     const sentences = [
@@ -291,13 +302,13 @@ function formatInputPartition({ activity, longestPause }: ClientCost): string {
   return activity === 'results' && longestPause?.partition ? ` from ${longestPause.partition}` : '';
 }
 
-function describePause(cost: ClientCost, episodeEndMs: number | null, cleanUpAtMs: number): readonly string[] {
+function describePause(cost: ClientCost, episodeEndMs: number | null, end: PauseCutoff): readonly string[] {
   const { activity, pauseMs, longestPause, isPauseContinued } = cost;
   if (pauseMs === null || pauseMs === 0) return [];
   const text = pauseTexts[activity] + formatInputPartition(cost);
   // An earlier episode has reported the duration of this pause, and a second figure would read as a second pause.
   if (isPauseContinued === true) return [`still ${text}`];
-  if (longestPause !== null && lastsUntil(longestPause, cleanUpAtMs)) return [`${text} until the clean-up`];
+  if (longestPause !== null && lastsUntil(longestPause, end.atMs)) return [`${text} ${end.text}`];
   const toMs = longestPause?.toMs ?? null;
   const isLate = toMs !== null && episodeEndMs !== null && toMs > episodeEndMs + lateRecoveryMs;
   return [`${text} for ${formatDuration(pauseMs)}${isLate ? ` (until ${seconds(toMs)})` : ''}`];
@@ -306,12 +317,12 @@ function describePause(cost: ClientCost, episodeEndMs: number | null, cleanUpAtM
 function describeCost(
   cost: ClientCost,
   episodeEndMs: number | null,
-  cleanUpAtMs: number,
+  end: PauseCutoff,
 ): EpisodeDescription['clients'][number] | null {
   const { client, activity, lost, repeated } = cost;
   const hasLost = lost !== null && lost.count > 0;
   const effects = [
-    ...describePause(cost, episodeEndMs, cleanUpAtMs),
+    ...describePause(cost, episodeEndMs, end),
     ...(hasLost ? [`lost ${plural(lost.count, 'record')} (${formatIds(lost)})`] : []),
     ...(repeated === null || repeated.count === 0
       ? []

@@ -17,7 +17,7 @@
 
   const { verdict }: { verdict: DrillVerdict } = $props();
 
-  const episodes = $derived(describeEpisodes(verdict.episodes, verdict.repairs && verdict.stepsEndMs));
+  const episodes = $derived(describeEpisodes(verdict.episodes, verdict));
   const outage = $derived(findLongestElectionOutage(verdict));
   const notes = $derived([...listLessons(verdict), ...listGeneralNotes(verdict)].join(' '));
   const hasPredicted = $derived(verdict.questions.some(({ predicted }) => predicted !== null));
