@@ -28,10 +28,12 @@ async function launch(seed: number, topicNames = ['orders']) {
   const unsubscribe = pushes.subscribe('tour.changed', (changed) => (tour = changed));
   const handlers = hosted.handlers();
   const settle = (response: null | Promise<null>) => cluster.settle(Promise.resolve(response));
-  function read(): TourStep | null {
+  function read(ownGroups: readonly object[] = []): TourStep | null {
     const view = cluster.view();
     const model = buildClusterModel({ ...view, workload: { ...view.workload, running: true, topic: 'orders' } });
-    return tour === null ? offerTour(model) : findTourStep(tour, model);
+    return tour === null
+      ? offerTour(model)
+      : findTourStep(tour, { ...model, groups: [...model.groups, ...ownGroups] as typeof model.groups });
   }
   async function waitFor(pattern: RegExp): Promise<TourStep> {
     for (let polls = 0; polls < 300; polls++) {
@@ -85,6 +87,7 @@ test.each([1, 2])('the tour shows a loss, its fix and the proof (seed %i)', asyn
   for (const label of [/Heal/, /Apply the fix/, /Cut off broker/, /Heal/]) await click(label);
   await waitFor(/lost [1-9]\d* records with acks=1, and none with acks=all/);
   expect(cluster.supervisor.view.producers.seen.list(0, 0)).toEqual([]);
+  expect(read([{ groupId: 'billing', members: [] }])).toMatchObject({ lead: 'Done.' });
 });
 
 test('a cut that is healed before an election is offered again', async () => {

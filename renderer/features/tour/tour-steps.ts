@@ -53,9 +53,12 @@ export function findTourStep(tour: TourView, model: ClusterModel): TourStep {
   const during =
     failure && (step === 'failover' ? describeKill(tour, failure, model) : describeCut(tour, failure, model));
   if (during) return during;
+  const result = failure && findResult(failure, model);
+  // The ending invites the user to connect services, so it must stay when they appear.
+  if (step === 'proof' && result?.isFinal && hasNewLeader(tour, result) && findLost(result)?.most === 0)
+    return describeEnding(tour, model);
   if (!suitsTour(model))
     return buildStep(step, 'This cluster now has more than the demo, so the tour causes no more faults.');
-  const result = failure && findResult(failure, model);
   if (!isHealthy(model) || (failure && !result?.isFinal))
     return buildStep(step, 'The tour continues when the cluster is healthy again.');
   if (step === 'failover') {
@@ -115,15 +118,19 @@ function describeLoss(tour: TourView, result: FailureResultView | undefined, mod
 function describeProof(tour: TourView, result: FailureResultView | undefined, model: ClusterModel): TourStep {
   if (result === undefined)
     return buildStep('proof', `${tourClientId} now uses acks=all. Repeat the same failure.`, offerCut(tour, model));
-  const name = partitionName(tour.topic, tourPartition);
-  if (!result.episode.elections.some(({ of }) => of === name))
+  if (!hasNewLeader(tour, result))
     return buildStep(
       'proof',
       'The cut ended before another broker took over, so it proves nothing.',
       offerCut(tour, model),
     );
-  if (findLost(result)?.most !== 0)
-    return buildStep('proof', 'The brokers could not rule out a loss. Repeat the failure.', offerCut(tour, model));
+  return buildStep('proof', 'The brokers could not rule out a loss. Repeat the failure.', offerCut(tour, model));
+}
+
+const hasNewLeader = ({ topic }: TourView, { episode }: FailureResultView): boolean =>
+  episode.elections.some(({ of }) => of === partitionName(topic, tourPartition));
+
+function describeEnding(tour: TourView, model: ClusterModel): TourStep {
   const before = findLost(tour.failures.loss && findResult(tour.failures.loss, model));
   const lost = before === null ? 'records' : formatInterval(before, (count) => plural(count, 'record'), formatCount);
   return {
