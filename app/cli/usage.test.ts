@@ -9,7 +9,7 @@ test.each([
   ['isolate 9', 'did you mean "cut-off"?'],
   ['kill --zone a', 'did you mean --rack?'],
   ['cutOff', 'broker cut-off needs the id of one broker'],
-  ['explode 1', 'it has add, replicate, start, stop, kill, restart, freeze, pause, resume'],
+  ['explode 1', 'it has add, replicate, start, stop, kill, restart, freeze, resume'],
 ])('"broker %s" is rejected with the advice: %s', async (args, advice) => {
   await expect(runBroker(args.split(' '))).rejects.toThrow(advice);
 });
