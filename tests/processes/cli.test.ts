@@ -249,7 +249,7 @@ test.each([
   [['up', '--brokers', '0'], '--brokers'],
   [['up', '--profile', 'fast'], '--profile'],
   [['up', '--nonsense'], '--nonsense'],
-  [['broker', 'explode', '1'], 'it has add, replicate, start, stop, kill, restart, freeze, pause, resume'],
+  [['broker', 'explode', '1'], 'it has add, replicate, start, stop, kill, restart, freeze, resume'],
   [['fly'], 'fly'],
 ])('%j is refused with an error that names the problem', async (args, expectedText) => {
   const result = await runHighwaterCli(...args, ...(args[0] === 'up' ? ['--data', directory(), '--port', '0'] : []));

@@ -108,8 +108,11 @@ export class InputComparer {
 
   async #waitForLateResults(signal: AbortSignal): Promise<void> {
     if (signal.aborted) return;
-    const aborted = new Promise((resolve) => signal.addEventListener('abort', resolve, { once: true }));
+    let onAbort = (): void => undefined;
+    const aborted = new Promise<void>((resolve) => (onAbort = () => resolve()));
+    signal.addEventListener('abort', onAbort);
     await waitAtMost(this.#options.clock, lateResultsMs, aborted);
+    signal.removeEventListener('abort', onAbort);
   }
 
   async #retry<Result>(signal: AbortSignal | null, attempt: () => Promise<Result>): Promise<Result | null> {
