@@ -64,6 +64,8 @@
    * not truncated its log yet.
    */
   const isAhead = $derived((replica.logEndOffset ?? 0) > (partition.logEndOffset ?? Infinity));
+  /** The accessible name must contain the visible text in one piece, so the explanation follows both figures. */
+  const figuresLabel = $derived(lagText === '' ? '(log end)' : `${lagText} (log end, and records behind the leader)`);
   const tip = $derived(
     [
       `${partition.topic}-${partition.partition} on broker ${replica.brokerId}: ${statusStyle.word}${preferred ? ', preferred leader' : ''}`,
@@ -92,8 +94,7 @@
   {id}
   role="gridcell"
   aria-colindex={columnIndex}
-  aria-label="Broker {replica.brokerId}: {statusStyle.word}, {formatCount(replica.logEndOffset)} (log end){lagText &&
-    `, ${lagText} (behind the leader)`}"
+  aria-label="Broker {replica.brokerId}: {statusStyle.word}, {formatCount(replica.logEndOffset)} {figuresLabel}"
   class={['cell', kind, { active }]}
   data-tip={tip}
   onclick={(event) => onopen(event.currentTarget)}
