@@ -95,7 +95,7 @@ const kcat = (args: string): string => `kcat -b ${cluster.ready.bootstrap} ${arg
 async function measure(command: string, count = 'wc -l'): Promise<Measurement> {
   const [first, ...filters] = command.split(' | ');
   const pipeline = [`{ echo "$BASHPID" >&2; exec ${first}; }`, ...filters].join(' | ');
-  const script = `set -o pipefail; TIMEFORMAT='CPU %U %S'; ( time ( ${pipeline} ) ) | ${count}`;
+  const script = `set -o pipefail; TIMEFORMAT='CPU %U %S'; { time { ( ${pipeline} ); }; } | ${count}`;
   const shell = spawn('bash', ['-c', script], { cwd: folder.path, stdio: ['ignore', 'pipe', 'pipe'] });
   let [stdout, stderr, peakKilobytes] = ['', '', 0];
   shell.stdout.on('data', (chunk: Buffer) => (stdout += chunk.toString()));
@@ -111,6 +111,7 @@ async function measure(command: string, count = 'wc -l'): Promise<Measurement> {
   await once(shell, 'close').finally(() => clearInterval(timer));
   if (shell.exitCode !== 0) throw new Error(`${command} failed: ${stderr}`);
   const [, user, system] = /^CPU (\S+) (\S+)$/m.exec(stderr) ?? [];
+  if (user === undefined) throw new Error(`the shell reported no CPU time for ${command}`);
   return {
     cpuSeconds: Number(user) + Number(system),
     peakMegabytes: peakKilobytes / 1024,
