@@ -1,5 +1,5 @@
 # Starts a cluster for the following steps of a GitHub workflow. With Highwater checked out in the folder `highwater`,
-# write `uses: ./highwater`.
+# write `uses: ./highwater` after a step that sets up Node.js 26.
 name: Highwater
 description: Starts a Kafka-compatible cluster of real broker processes
 inputs:

@@ -40,7 +40,6 @@ asarUnpack:
   - node_modules/lz4-wasm-nodejs/**
   - node_modules/re2js/**
   - node_modules/@antoniomuso/**
-  - node_modules/@bokuweb/**
 electronFuses:
   # Brokers run in Electron's executable as plain Node (ELECTRON_RUN_AS_NODE), so that they are real processes that
   # receive SIGKILL, SIGSTOP and SIGTERM. A utilityProcess takes no signals. The cost is that any program running as

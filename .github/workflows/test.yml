@@ -20,11 +20,9 @@ jobs:
       fail-fast: false
       matrix:
         host:
-          - { system: ubuntu-24.04, node: '24' }
-          - { system: ubuntu-24.04, node: '20' }
           - { system: ubuntu-24.04, node: '26' }
-          - { system: macos-15, node: '24' }
-          - { system: windows-2025, node: '24' }
+          - { system: macos-15, node: '26' }
+          - { system: windows-2025, node: '26' }
         # Together with the build, these are all the stages of `npm run test:all`.
         stages:
           - format types renderer-types lint imports unused unit renderer components
@@ -53,7 +51,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
-        with: { node-version: 24, cache: npm }
+        with: { node-version: 26, cache: npm }
       - run: npm ci
       - run: npx playwright install --with-deps chromium
       - run: npm run build

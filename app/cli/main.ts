@@ -2,7 +2,6 @@
 // are loaded lazily, so that `highwater up` starts quickly.
 
 import { highwaterVersion } from '../../main/core/version.ts';
-import { raiseOptimizationThreshold } from '../../main/runtime/node/optimizer-flags.ts';
 import { silenceLibraryWarnings } from '../library-warnings.ts';
 import { escapeConsoleOutput, isClosedPipe } from './output/terminal.ts';
 import { commands, isCommandName, type CommandName } from './command-table.ts';
@@ -53,7 +52,6 @@ if (process.versions['electron'] !== undefined) delete process.env['ELECTRON_RUN
 
 silenceLibraryWarnings();
 escapeConsoleOutput(console);
-raiseOptimizationThreshold();
 
 async function main(argv: string[]): Promise<void> {
   process.exitCode = await runCommand(argv);

@@ -5,10 +5,17 @@ import { appendFileSync, closeSync, existsSync, mkdtempSync, openSync, readFileS
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { splitActionOptions } from './action-options.mjs';
+import { checkNodeVersion } from '../starting/install.mjs';
 import { root } from '../root.mjs';
 
 const cli = join(root, 'dist/cli/main.js');
 const pollIntervalMs = 50;
+
+const versionProblem = checkNodeVersion();
+if (versionProblem !== null) {
+  console.error(`${versionProblem} Run actions/setup-node before this step.`);
+  process.exit(1);
+}
 
 if (!existsSync(cli)) {
   const env = { ...process.env, npm_lifecycle_event: 'prepack' };

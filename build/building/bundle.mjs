@@ -13,22 +13,14 @@ import { bundleSimulator } from './simulator.mjs';
 import { root } from '../root.mjs';
 
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-const external = [
-  'electron',
-  '@node-rs/crc32',
-  'lz4-napi',
-  'lz4-wasm-nodejs',
-  '@bokuweb/zstd-wasm',
-  'kafkajs',
-  're2js',
-];
+const external = ['electron', '@node-rs/crc32', 'lz4-napi', 'lz4-wasm-nodejs', 'kafkajs', 're2js'];
 
 /** @type {import('esbuild').BuildOptions} */
 const commonOptions = {
   absWorkingDir: root,
   bundle: true,
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   minifySyntax: true,
   // Minify whitespace and drop comments, because V8 keeps the bundle's source in each process's memory. Identifiers are
   // kept and lines are short, so stack traces stay useful.

@@ -8,7 +8,6 @@ const portable = (/** @type {string} */ name) => join(root, 'app/simulator/porta
 const replacements = {
   'node:module': portable('module.ts'),
   'node:zlib': portable('zlib.ts'),
-  '@bokuweb/zstd-wasm': portable('zstd.ts'),
   'node:path': join(root, 'node_modules/pathe/dist/index.mjs'),
   'main/runtime/node/macrotasks.ts': portable('macrotasks.ts'),
   'main/wire/protocol/struct-functions.ts': portable('struct-functions.ts'),
@@ -25,7 +24,7 @@ const unusedModule = `module.exports = Object.create(new Proxy({}, { get: (_, na
 const withoutNode = {
   name: 'without-node',
   setup(bundler) {
-    bundler.onResolve({ filter: /^(node:|@bokuweb)|\.ts$/ }, ({ path, importer, kind }) => {
+    bundler.onResolve({ filter: /^node:|\.ts$/ }, ({ path, importer, kind }) => {
       if (kind === 'entry-point' || dirname(importer) === portable('')) return null;
       const name = path.startsWith('.') ? relative(root, join(dirname(importer), path)).replaceAll(sep, '/') : path;
       if (name in replacements) return { path: replacements[name] };

@@ -1,7 +1,6 @@
 // Lists the value and the keys of every drill step, from the grammar that the builder's forms use.
 
 import type { DrillField, DrillShape } from '../../main/contract/drill-grammar.ts';
-import { groupBy } from '../../main/core/collections/group-by.ts';
 import { actionNames } from '../../main/drills/file-format/drill-file.ts';
 import { buildDrillGrammar } from '../../main/drills/file-format/drill-grammar.ts';
 
@@ -54,7 +53,7 @@ function describeColumns({ shape }: DrillField): readonly string[] {
 export function listStepKeyRows(): string[][] {
   const steps = fieldsOf(fieldsOf(buildDrillGrammar().file).find(({ key }) => key === 'steps')?.shape);
   const actions = steps.filter(({ key }) => actionNames.includes(key));
-  return [...groupBy(actions, (step) => describeColumns(step).join()).values()].map((alike) => [
+  return [...Map.groupBy(actions, (step) => describeColumns(step).join()).values()].map((alike) => [
     alike.map(({ key }) => `\`${key}\``).join(' '),
     ...alike.slice(0, 1).flatMap(describeColumns),
   ]);

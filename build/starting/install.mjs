@@ -12,7 +12,7 @@ const installFlags = [
   '--include=dev',
   '--include=optional',
   '--include=peer',
-  // Electron's packages declare Node.js 22, but work with every version that `checkNodeVersion` accepts.
+  // A package that has not declared the newest Node.js yet must not stop the installation.
   '--no-engine-strict',
   // No dependency needs its install script, so the installation satisfies any policy on scripts.
   '--ignore-scripts',
@@ -23,14 +23,10 @@ const installFlags = [
   '--no-fund',
 ];
 
-/**
- * Returns an error message if this version of Node.js cannot build Highwater, and null otherwise. Vite and Electron's
- * installer `require()` ES modules, and fail with an unhelpful stack trace in the other versions.
- */
+/** Returns an error message if this version of Node.js is too old for Highwater, and null otherwise. */
 export function checkNodeVersion(version = process.versions.node) {
-  const [major, minor] = version.split('.').map(Number);
-  if (major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19)) return null;
-  return `Highwater needs Node.js 22.12 or later, or Node.js 20 from 20.19. This is ${version}. Get it at https://nodejs.org.`;
+  if (Number.parseInt(version) >= 26) return null;
+  return `Highwater needs Node.js 26 or later. This is ${version}. Get it at https://nodejs.org.`;
 }
 
 /**

@@ -87,9 +87,8 @@ test('keeps the installed packages and prints a message when updating dependenci
   });
 });
 
-test('rejects the Node.js versions that cannot require an ES module, and names those that can', () => {
-  for (const version of ['9.0.0', '18.19.1', '20.18.3', '21.7.3', '22.0.0', '22.11.0'])
-    expect(checkNodeVersion(version)).toMatch(/needs Node\.js 22\.12 .* 20\.19/);
-  for (const version of ['20.19.0', '22.12.0', '23.0.0', process.versions.node])
-    expect(checkNodeVersion(version)).toBeNull();
+test('rejects the Node.js versions before 26, and names that one', () => {
+  for (const version of ['9.0.0', '20.20.2', '24.14.0', '25.9.0'])
+    expect(checkNodeVersion(version)).toMatch(/needs Node\.js 26 or later/);
+  for (const version of ['26.0.0', '100.0.0', process.versions.node]) expect(checkNodeVersion(version)).toBeNull();
 });

@@ -1,5 +1,5 @@
-// Module hooks that compile TypeScript for Node. The output is cached in node_modules/.cache for later processes. The
-// hooks are synchronous, so that they work with both `module.registerHooks` and `module.register`.
+// Module hooks that compile TypeScript for Node. The output is cached in node_modules/.cache for later processes. Node's
+// own type stripping would compile every file again in each process.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import nodeModule from 'node:module';
@@ -14,15 +14,8 @@ let folders = null;
 
 /** Makes this thread compile the TypeScript files in the given folders, or in all folders. */
 export function registerTypeScript(/** @type {readonly string[] | null} */ folderUrls = null) {
-  // Node 26 deprecates `register`. Its replacement is missing from Node 20 and from its type declarations.
-  const registerHooks = Reflect.get(nodeModule, 'registerHooks');
-  if (Number.parseInt(process.versions.node) < 26) return nodeModule.register(import.meta.url, { data: folderUrls });
-  initialize(folderUrls);
-  registerHooks({ resolve, load });
-}
-
-export function initialize(/** @type {readonly string[] | null} */ folderUrls) {
   folders = folderUrls;
+  nodeModule.registerHooks({ resolve, load });
 }
 
 function isCompiled(/** @type {string} */ url) {
@@ -32,16 +25,16 @@ function isCompiled(/** @type {string} */ url) {
 /**
  * The engine has over ten thousand relative imports, each of which names its file exactly. Node's own resolution would
  * inspect the file system for each of them.
- * @type {import('node:module').ResolveHook}
+ * @type {import('node:module').ResolveHookSync}
  */
-export function resolve(specifier, context, nextResolve) {
+function resolve(specifier, context, nextResolve) {
   if (!specifier.startsWith('.') || !context.parentURL?.endsWith('.ts')) return nextResolve(specifier, context);
   const url = new URL(specifier, context.parentURL).href;
   return isCompiled(url) ? { url, format: 'module', shortCircuit: true } : nextResolve(specifier, context);
 }
 
-/** @type {import('node:module').LoadHook} */
-export function load(url, context, nextLoad) {
+/** @type {import('node:module').LoadHookSync} */
+function load(url, context, nextLoad) {
   const [file = url] = url.split('?', 1);
   if (!isCompiled(file)) return nextLoad(url, context);
   const path = fileURLToPath(file);
@@ -55,7 +48,7 @@ export function load(url, context, nextLoad) {
 function compile(/** @type {string} */ path, /** @type {string} */ text) {
   /** @type {typeof import('rolldown/utils')} */
   const { transformSync } = require('rolldown/utils');
-  const { code, map, errors } = transformSync(path, text, { target: 'node20', sourcemap: true, tsconfig: false });
+  const { code, map, errors } = transformSync(path, text, { target: 'node26', sourcemap: true, tsconfig: false });
   if (errors.length > 0) throw new SyntaxError(errors.map(({ message }) => message).join('\n'));
   const encodedMap = Buffer.from(JSON.stringify({ ...map, sourcesContent: undefined })).toString('base64');
   return `${code}\n//# sourceMappingURL=data:application/json;base64,${encodedMap}\n`;

@@ -12,11 +12,8 @@ import type { AccessControl } from './access/access.ts';
 import { wrapRoutesWithAuthorization } from './access/guarded-routes.ts';
 import { toBrokerId, type BrokerId } from '../core/ids.ts';
 import type { QuickRejoinState } from '../core/settings/quick-rejoin.ts';
-import { merge } from '../core/collections/merge.ts';
 import { createControllerRoutes } from './controller/controller-routes.ts';
 import type { StarvationPolicy } from './controller/starvation-watch.ts';
-import { readGroupCoordinatorConfig } from './coordinators/group/group-config.ts';
-import { readShareCoordinatorConfig } from './coordinators/share/share-coordinator-config.ts';
 import type { LogDirectories } from './log/log-directories.ts';
 import type { LogDirectory } from './log/log-directory.ts';
 import type { BrokerSettings } from './metadata/configs/broker-settings.ts';
@@ -27,7 +24,6 @@ import type { HttpServer } from '../wire/net/http-server.ts';
 import type { AdvertisedVersions, Route } from '../wire/net/route.ts';
 import type { ConnectionProblem } from '../wire/net/server-connection.ts';
 import { randomUuid } from '../wire/protocol/uuid.ts';
-import { loadCompressionCodec } from '../wire/records/compression/compression.ts';
 import type { DiskError, Runtime } from '../runtime/runtime.ts';
 import { setUpAccessControl } from './listeners/access-startup.ts';
 import { readRaftConfig, parseBrokerSettings } from './broker-config.ts';
@@ -273,10 +269,6 @@ class BrokerNode implements RunningBroker {
     await this.#lifecycle.start();
     await this.#lifecycle.waitUntilCaughtUp();
     if (this.#isStopping) return;
-    // Coordinators compress their records synchronously, so the codec must be loaded before they start.
-    const { offsetsTopicCompression } = readGroupCoordinatorConfig(this.#settings);
-    const { stateTopicCompression } = readShareCoordinatorConfig(this.#settings);
-    if (offsetsTopicCompression === 'zstd' || stateTopicCompression === 'zstd') await loadCompressionCodec();
     // Publish metadata to the replicas only after this broker has read its own new registration. Older metadata may
     // still list the broker as a partition leader from before it crashed. If the broker lost the tail of a log (for
     // example in a power loss), leading even briefly would make its followers truncate their logs.
@@ -520,10 +512,11 @@ class BrokerNode implements RunningBroker {
         consumerActivity: () => this.#services.consumerSignals.activity.takeReport(),
         producers: (isLast) => this.#producerTraffic.takeReports(isLast),
         quorum: () => this.#quorum.raft.report(),
-        counters: () =>
-          merge(merge(this.#services.counters(), this.#runtime.usage()), {
-            connections: this.#servers.clients.reduce((sum, { counters }) => sum + counters.connectionsOpen, 0),
-          }),
+        counters: () => ({
+          ...this.#services.counters(),
+          ...this.#runtime.usage(),
+          connections: this.#servers.clients.reduce((sum, { counters }) => sum + counters.connectionsOpen, 0),
+        }),
         isActiveController: () => this.#quorum.controller.isActive,
         image: () => this.#loader.image,
       },

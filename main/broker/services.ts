@@ -22,7 +22,6 @@ import type { MetadataImage } from './metadata/metadata-image.ts';
 import type { MetadataLoader } from './metadata/metadata-loader.ts';
 import { ConfigResourceType } from './metadata/settings-image.ts';
 import { isInternalTopic } from '../core/partitions/internal-topics.ts';
-import { merge } from '../core/collections/merge.ts';
 import type { AdvertisedVersions, Route } from '../wire/net/route.ts';
 import { alterPartitionApi } from '../wire/protocol/messages/alter-partition.ts';
 import { getTelemetrySubscriptionsApi } from '../wire/protocol/messages/get-telemetry-subscriptions.ts';
@@ -414,7 +413,7 @@ export class BrokerServices {
   }
 
   counters(): Omit<BrokerCounters, 'connections' | keyof ProcessUsage> {
-    return merge(this.#replicas.counters, this.#counters);
+    return { ...this.#replicas.counters, ...this.#counters };
   }
 
   /**

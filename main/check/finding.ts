@@ -3,7 +3,6 @@
 import { offsetsTopic } from '../core/partitions/internal-topics.ts';
 import type { ClusterShape, ConfigValues } from '../contract/cluster-shape.ts';
 import type { AffectedResources, CheckId, CheckFinding, CheckFindingFix, FixAction } from '../contract/findings.ts';
-import { groupBy } from '../core/collections/group-by.ts';
 import { partitionName } from '../core/ids.ts';
 import { describeSideEffect } from '../core/settings/setting-effects.ts';
 import { quoteShellWord } from '../core/text/quote-shell-word.ts';
@@ -83,8 +82,8 @@ export function formatPartitionLines<Item extends PartitionWithTopic>(
   located: readonly Item[],
   describe: (item: Item) => string,
 ): string[] {
-  return [...groupBy(located, ({ topic }) => topic)].flatMap(([topic, topicPartitions]) =>
-    [...groupBy(topicPartitions, describe)].map(([description, same]) => {
+  return [...Map.groupBy(located, ({ topic }) => topic)].flatMap(([topic, topicPartitions]) =>
+    [...Map.groupBy(topicPartitions, describe)].map(([description, same]) => {
       const numbers = distinct(same.map(({ partition }) => partition.partition));
       if (numbers.length === topic.partitions.length) return `${topic.name}: ${description}`;
       return `${topic.name}, partition${numbers.length === 1 ? '' : 's'} ${formatPartitionRanges(numbers)}: ${description}`;

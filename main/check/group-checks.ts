@@ -5,7 +5,6 @@ import { judgeGroup, type PartitionEvidence } from '../cluster/lag/judge-group.t
 import type { CheckFinding } from '../contract/findings.ts';
 import type { DiagnosedGroup } from '../contract/stuck-clients.ts';
 import type { GroupStatus } from '../contract/views.ts';
-import { groupBy } from '../core/collections/group-by.ts';
 import { partitionName } from '../core/ids.ts';
 import { formatCount, formatDuration, formatList, formatPeriod, plural } from '../core/text/format.ts';
 import { commitStallMsMin } from '../core/clients/pauses.ts';
@@ -73,8 +72,8 @@ function groupFields<Item extends GroupPartition>(
   items: readonly Item[],
   describe: (topicItems: readonly Item[]) => string,
 ) {
-  const details = [...groupBy(items, ({ group }) => group.groupId)].flatMap(([groupId, ofGroup]) =>
-    [...groupBy(ofGroup, ({ topic }) => topic).values()].flatMap((topicItems) => {
+  const details = [...Map.groupBy(items, ({ group }) => group.groupId)].flatMap(([groupId, ofGroup]) =>
+    [...Map.groupBy(ofGroup, ({ topic }) => topic).values()].flatMap((topicItems) => {
       const description = describe(topicItems);
       return formatPartitionLines(topicItems, () => description).map((line) => `${groupId} on ${line}`);
     }),
@@ -178,8 +177,8 @@ function isNearSizeLimit({ topic, partition, before, next, logStartOffset, highW
  * offsets and stop the consumers first.
  */
 function resetFix(advice: string, positions: readonly GroupPosition[]): CheckFinding['fix'] {
-  const commands = [...groupBy(positions, ({ group }) => group)].map(([{ groupId, type }, groupPositions]) => {
-    const topics = [...groupBy(groupPositions, ({ topic }) => topic.name)].flatMap(([name, same]) => [
+  const commands = [...Map.groupBy(positions, ({ group }) => group)].map(([{ groupId, type }, groupPositions]) => {
+    const topics = [...Map.groupBy(groupPositions, ({ topic }) => topic.name)].flatMap(([name, same]) => [
       '--topic',
       `${name}:${same
         .map(({ partition }) => partition.partition)
@@ -248,7 +247,7 @@ function checkProgress(evidence: Evidence<ProgressData>): CheckFinding[] {
   const all = trackGroupPositions(evidence);
   const committing = findCommittingGroups(all);
   const { readGroups } = evidence;
-  const byGroup = groupBy(all, ({ group }) => group);
+  const byGroup = Map.groupBy(all, ({ group }) => group);
   const judged = [...byGroup.values()].flatMap((each) => judgePositions(evidence, each));
   const withStatus = (wanted: GroupStatus) => judged.filter(({ status }) => status === wanted);
   const [read, stopped] = [withStatus('reading'), withStatus('stopped')];

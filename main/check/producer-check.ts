@@ -2,7 +2,6 @@
 
 import type { CheckedProducer } from '../contract/observed-producers.ts';
 import { nameWriter } from '../contract/service-views.ts';
-import { groupBy } from '../core/collections/group-by.ts';
 import { formatList } from '../core/text/format.ts';
 import { describeFix, fixProducer } from '../producers/fixes/fix-producer.ts';
 import { recognizeLibrary } from '../producers/fixes/library-table.ts';
@@ -47,7 +46,7 @@ function describeFixes(producers: readonly CheckedProducer[]): string {
   });
   const effects = distinct(fixes.map(({ effect }) => effect));
   const sharedEffects = effects.length === 1 ? effects : [];
-  const byAdvice = groupBy(fixes, ({ text, effect }) => (effects.length === 1 ? text : `${text} ${effect}`));
+  const byAdvice = Map.groupBy(fixes, ({ text, effect }) => (effects.length === 1 ? text : `${text} ${effect}`));
   const advice = [...byAdvice].map(
     ([text, own]) => `For ${formatList(distinct(own.map(({ name }) => name)))}: ${text}`,
   );
@@ -66,7 +65,7 @@ function nameWithRelease(producer: CheckedProducer): string {
 
 /** Returns a function that adds the release only to a name that several different producers have. */
 function createProducerNamer(producers: readonly CheckedProducer[]): (producer: CheckedProducer) => string {
-  const byName = [...groupBy(producers, nameProducer)];
+  const byName = [...Map.groupBy(producers, nameProducer)];
   const shared = new Set(byName.flatMap(([name, own]) => (distinct(own.map(nameWithRelease)).length > 1 ? name : [])));
   return (producer) => (shared.has(nameProducer(producer)) ? nameWithRelease(producer) : nameProducer(producer));
 }

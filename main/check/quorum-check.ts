@@ -3,7 +3,6 @@
 
 import type { CheckFinding } from '../contract/findings.ts';
 import { listPlacedNodes } from '../cluster/common/predictions/outage-targets.ts';
-import { groupBy } from '../core/collections/group-by.ts';
 import { formatList } from '../core/text/format.ts';
 import { defineCheck, type ShapeWith } from './define-check.ts';
 import { buildFindingsFromDraft } from './finding.ts';
@@ -55,7 +54,7 @@ function checkQuorum({ quorum, brokers, isQuorumUnreachable }: ShapeWith<(typeof
           : `Start or repair voter${behind.length === 1 ? '' : 's'} ${formatList(behind)} before you stop another one.`,
     });
   }
-  return [...groupBy(listPlacedNodes({ brokers, voters }), ({ rack }) => rack)].flatMap(([rack, nodes]) => {
+  return [...Map.groupBy(listPlacedNodes({ brokers, voters }), ({ rack }) => rack)].flatMap(([rack, nodes]) => {
     const ids = nodes.map(({ id }) => id);
     const remaining = caughtUp.filter((id) => !ids.includes(id)).length;
     // Skip a rack that contains all brokers, because the rack check already reports such a cluster.

@@ -13,7 +13,6 @@ import { readOffsets } from '../cluster/inventory/read-offsets.ts';
 import { readClusterSnapshot, refreshClusterSnapshot } from '../cluster/inventory/read-shape.ts';
 import { describeErrorCode, MissingClusterDataCollector } from '../cluster/inventory/shape-gaps.ts';
 import { splitIntoChunks } from '../core/collections/chunks.ts';
-import { groupBy } from '../core/collections/group-by.ts';
 import { partitionName } from '../core/ids.ts';
 import { commitStallMsMin } from '../core/clients/pauses.ts';
 import type { Clock } from '../runtime/runtime.ts';
@@ -284,13 +283,13 @@ async function countProducers(
   partitions: readonly TopicPartition[],
 ): Promise<ReadonlyMap<string, number>> {
   const counts = new Map<string, number>();
-  const byLeader = groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
+  const byLeader = Map.groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
   await Promise.all(
     [...byLeader.values()].map(async (leaderPartitions) => {
       for (const chunk of splitIntoChunks(leaderPartitions, producerPartitionsPerRequest)) {
         const { producers, problems } = await describeProducers(client, chunk);
         noteProblems(gaps, 'producers', chunk, problems);
-        for (const [name, partitionProducers] of groupBy(producers, nameOf))
+        for (const [name, partitionProducers] of Map.groupBy(producers, nameOf))
           counts.set(name, partitionProducers.length);
       }
     }),

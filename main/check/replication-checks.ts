@@ -7,7 +7,6 @@ import { judgePartition } from '../contract/partition-health.ts';
 import { isBooleanSettingTrue } from '../core/settings/boolean-setting.ts';
 import type { CheckFinding, CheckFindingFix } from '../contract/findings.ts';
 import { mayPredateKafka37 } from '../cluster/common/predictions/partition-outcome.ts';
-import { groupBy } from '../core/collections/group-by.ts';
 import { formatList, plural } from '../core/text/format.ts';
 import {
   defineCheck,
@@ -107,7 +106,7 @@ export const weakInternalTopicCheck = defineCheck({
       (each) => each.topic.isInternal && (hasSingleReplica(each) || hasNoSpareReplica(each)),
     );
     return [
-      ...[...groupBy(weak, ({ topic }) => topic.name)].flatMap(([name, topicPartitions]) =>
+      ...[...Map.groupBy(weak, ({ topic }) => topic.name)].flatMap(([name, topicPartitions]) =>
         checkWeakInternalTopic(shape, helpers, name, topicPartitions),
       ),
       ...uncreatable,
@@ -143,7 +142,7 @@ const placementText = ({ replicas, topic }: PartitionWithReplicas): string =>
  */
 function worstOutage({ brokers }: ShapeWith<never>, ids: readonly number[]): CheckFinding['outage'] {
   const live = new Set(brokers.filter(({ isFenced }) => !isFenced).map(({ id }) => id));
-  const [worst] = [...groupBy(ids, (id) => id)]
+  const [worst] = [...Map.groupBy(ids, (id) => id)]
     .filter(([id]) => live.has(id))
     .sort(([a, ofA], [b, ofB]) => ofB.length - ofA.length || a - b);
   return worst === undefined ? null : { brokers: [worst[0]], rack: null };
@@ -363,7 +362,7 @@ function checkUnreachableMinimum(
   const lowerMinimum = (): CheckFindingFix =>
     buildFix(
       'Lower min.insync.replicas to the number of replicas, or add brokers and replicas. With a lower minimum, an acknowledged record has fewer copies.',
-      [...groupBy(placed, ({ topic }) => topic.name)].map(([name, topicPartitions]) => {
+      [...Map.groupBy(placed, ({ topic }) => topic.name)].map(([name, topicPartitions]) => {
         const fewest = topicPartitions.reduce((min, { replicas }) => Math.min(min, replicas.length), Infinity);
         return buildTopicSettingsFixAction(name, { 'min.insync.replicas': String(fewest) });
       }),
@@ -388,7 +387,7 @@ function checkUnreachableMinimum(
 
 function checkRackLoss(shape: ShapeWith<MinimumData | 'racks'>, helpers: FindingHelpers): CheckFinding[] {
   const placed = listRedundantPartitions(shape);
-  const racks = groupBy(
+  const racks = Map.groupBy(
     shape.brokers.filter(({ isRackKnown }) => isRackKnown),
     ({ rack }) => rack,
   );

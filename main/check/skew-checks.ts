@@ -3,7 +3,6 @@
 
 import type { CheckFinding, CheckFindingFix, ReplicaMove } from '../contract/findings.ts';
 import { formatCount, formatPercent, plural } from '../core/text/format.ts';
-import { groupBy } from '../core/collections/group-by.ts';
 import { defineCheck, type FindingHelpers, type PartitionWithTopic, type ShapeWith } from './define-check.ts';
 import { buildFindingsFromDraft, buildFix, distinct, formatCountWithPlural, kafkaCommand } from './finding.ts';
 import { positionData, trackGroupPositions, type GroupPosition } from './group-positions.ts';
@@ -31,7 +30,7 @@ export const lagSkewCheck = defineCheck({
   needs: [...positionData, 'progress'],
   worstLevel: 'info',
   run(evidence) {
-    const subscriptions = groupBy(
+    const subscriptions = Map.groupBy(
       trackGroupPositions(evidence),
       ({ group, topic }) => `${topic.name} ${group.groupId}`,
     );
@@ -83,7 +82,7 @@ function checkLeaders({ brokers, topics }: ShapeWith<LeaderData>, helpers: Findi
     );
   // Try the user's topics alone first, because the 50 partitions of an internal topic can hide their imbalance.
   for (const counted of [all.filter(({ topic }) => !topic.isInternal), all]) {
-    const byLeader = groupBy(counted, ({ partition }) => partition.leader);
+    const byLeader = Map.groupBy(counted, ({ partition }) => partition.leader);
     const busiest = [...byLeader].find(([, led]) => led.length >= counted.length * skewedLeaderShareMin);
     if (busiest === undefined || counted.length < skewedPartitionsMin) continue;
     const [id, led] = busiest;

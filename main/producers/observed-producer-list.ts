@@ -10,7 +10,6 @@ import type { ObservedProducer, SeenProducer } from '../contract/observed-produc
 import { producerOutcomes } from '../contract/producer-fix.ts';
 import type { PartitionView } from '../contract/views.ts';
 import { isBooleanSettingTrue } from '../core/settings/boolean-setting.ts';
-import { groupBy } from '../core/collections/group-by.ts';
 import { waitAtMost } from '../runtime/pause.ts';
 import type { Clock } from '../runtime/runtime.ts';
 import { fixProducer } from './fixes/fix-producer.ts';
@@ -36,7 +35,7 @@ export async function listObservedProducers(
   });
   await waitAtMost(clock, settingsWaitMs, reading);
   if (settings.size < names.length) client.passOverPreferred();
-  const byTopic = groupBy(partitions, ({ topic }) => topic);
+  const byTopic = Map.groupBy(partitions, ({ topic }) => topic);
   return seen
     .map((each) =>
       describeProducer(each, findDurability(byTopic.get(each.topic) ?? [], settings.get(each.topic) ?? {})),

@@ -11,18 +11,6 @@ export type TextEncoding = (typeof textEncodings)[number];
 const sampleBytes = 4096;
 
 /**
- * Returns a decoder for an encoding label. Node.js 20 decodes Windows-1252 as Latin-1 unless it streams, which loses
- * `€` and curly quotes. That encoding has one byte per character, so streaming never holds a byte back.
- */
-export function createTextDecoder(label: string): {
-  decode(bytes: Uint8Array, options?: { readonly stream: boolean }): string;
-} {
-  const decoder = new TextDecoder(label);
-  if (decoder.encoding !== 'windows-1252') return decoder;
-  return { decode: (bytes) => decoder.decode(bytes, { stream: true }) };
-}
-
-/**
  * Returns a file's text without its byte-order mark. Invalid UTF-8 is decoded as Windows-1252, which accepts any bytes.
  */
 export function decodeTextFile(bytes: Uint8Array): string {
@@ -32,7 +20,7 @@ export function decodeTextFile(bytes: Uint8Array): string {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
     const hasUtf8Mark = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
-    return createTextDecoder('windows-1252').decode(bytes.subarray(hasUtf8Mark ? 3 : 0));
+    return new TextDecoder('windows-1252').decode(bytes.subarray(hasUtf8Mark ? 3 : 0));
   }
 }
 

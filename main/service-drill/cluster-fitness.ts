@@ -2,7 +2,6 @@
 
 import { isBrokerUp } from '../contract/broker-status.ts';
 import type { ClusterView, PartitionView } from '../contract/views.ts';
-import { groupBy } from '../core/collections/group-by.ts';
 import { listNodes } from '../core/nodes.ts';
 import { formatList, plural } from '../core/text/format.ts';
 
@@ -29,7 +28,7 @@ export function isCountingFailure({ results }: ClusterView): boolean {
 
 /** Returns the brokers of each rack that has several. If all brokers share a rack, its loss would be that of the cluster. */
 export function listSharedRacks({ brokers }: ClusterView): { readonly rack: string; readonly brokerIds: number[] }[] {
-  return [...groupBy(brokers, ({ rack }) => rack)].flatMap(([rack, own]) =>
+  return [...Map.groupBy(brokers, ({ rack }) => rack)].flatMap(([rack, own]) =>
     rack === null || own.length < 2 || own.length === brokers.length
       ? []
       : { rack, brokerIds: own.map(({ id }) => id) },

@@ -9,7 +9,6 @@ import { logConfigFromSettings } from '../../main/broker/log/log-config.ts';
 import { LogDirectoryError, LogError } from '../../main/broker/log/log-error.ts';
 import type { PartitionLog } from '../../main/broker/log/partition-log.ts';
 import { buildBatch, type NewRecord } from '../../main/wire/records/batch-builder.ts';
-import { loadCompressionCodec } from '../../main/wire/records/compression/compression.ts';
 import { buildEndTransactionMarker } from '../../main/wire/records/control-records.ts';
 import { RecordsError } from '../../main/wire/records/errors.ts';
 import { iterateBatches } from '../../main/wire/records/record-batch.ts';
@@ -352,7 +351,6 @@ function openAndExamine(
 export const logRecoveryFuzzTarget: FuzzTarget = {
   name: 'recovery:log-directory',
   run: async (random) => {
-    await loadCompressionCodec('zstd');
     return runOnce(random);
   },
 };

@@ -1,19 +1,14 @@
 // Fuzzes record batches in all formats and codecs. Reading corrupted bytes may throw only RecordsError or
 // ProtocolError. Decompression must stop at its output limit.
 
-import { loadCompressionCodec, compress, decompress } from '../../main/wire/records/compression/compression.ts';
+import { compress, decompress } from '../../main/wire/records/compression/compression.ts';
 import { buildBatch, type NewRecord } from '../../main/wire/records/batch-builder.ts';
 import { buildEndTransactionMarker, readControlRecord } from '../../main/wire/records/control-records.ts';
 import { RecordsError } from '../../main/wire/records/errors.ts';
 import { iterateBatches, RecordBatch } from '../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../main/wire/records/record.ts';
 import { computeLegacyChecksum } from '../../main/wire/records/legacy.ts';
-import {
-  checkProduceRecords,
-  findCodecToLoad,
-  validateForFollower,
-  validateForLeader,
-} from '../../main/wire/records/validation.ts';
+import { checkProduceRecords, validateForFollower, validateForLeader } from '../../main/wire/records/validation.ts';
 import { describeBatchFields } from '../../main/cluster/inspection/batch-fields.ts';
 import { ProtocolError } from '../../main/wire/protocol/protocol-error.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
@@ -128,7 +123,6 @@ function readEverything(bytes: Buffer): void {
   });
   for (const version of [2, 3, 7, 13])
     checkSafe('produce check', bytes, () => void checkProduceRecords(bytes, version));
-  checkSafe('needed codec', bytes, () => void findCodecToLoad(bytes));
   checkSafe('follower', bytes, () => {
     validateForFollower(Buffer.from(bytes), { topicPartition: 'fuzz-0', segmentBytesMax: 1 << 30 });
   });
@@ -174,7 +168,6 @@ function countStoredRecords(stored: Buffer): number {
 const batches: FuzzTarget = {
   name: 'records:batches',
   run: async (random) => {
-    await loadCompressionCodec('zstd');
     for (let count = 0; count < 40; count++) {
       const original = randomRecordBytes(random);
       const corrupted = count === 0 ? original : mutateBytes(original, random, randomRecordBytes(random));
@@ -191,7 +184,6 @@ const batches: FuzzTarget = {
 const compression: FuzzTarget = {
   name: 'records:compression',
   run: async (random) => {
-    await loadCompressionCodec('zstd');
     const plain = Buffer.concat(
       Array.from({ length: random.below(40) }, () =>
         random.below(2) === 0
@@ -220,7 +212,6 @@ const compression: FuzzTarget = {
 const bombs: FuzzTarget = {
   name: 'records:bombs',
   run: async (random) => {
-    await loadCompressionCodec('zstd');
     const plain = Buffer.alloc(8 * 1024 * 1024, random.below(256));
     for (const codec of ['gzip', 'snappy', 'lz4', 'zstd'] as const) {
       const packed = compress(codec, plain);

@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Topology } from '../../main/cluster/supervisor/topology.ts';
 import { runLife } from '../campaigns/settings/cluster-life.ts';

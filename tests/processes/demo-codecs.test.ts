@@ -10,7 +10,6 @@ import { presets } from '../../main/drills/clients/producer-presets.ts';
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { buildBatch, type NewRecord } from '../../main/wire/records/batch-builder.ts';
 import type { CompressionType } from '../../main/wire/records/compression-type.ts';
-import { loadCompressionCodec } from '../../main/wire/records/compression/compression.ts';
 import { generateConsumerSnippet } from '../../renderer/features/cluster/connect-client/consumer-snippets.ts';
 import { brokerScript, createTemporaryDirectory, eventually } from '../support/cluster.ts';
 import { RawClient } from '../support/raw-client.ts';
@@ -24,7 +23,6 @@ beforeAll(async () => {
   const firstTopics = { topics: [{ name: 'greetings' }] };
   engine = await Engine.prepare({ dataDir, ephemeral: true, port: 0, brokers: 1, brokerScript, firstTopics });
   await engine.start();
-  await loadCompressionCodec('zstd');
   client = await RawClient.connect(engine.view().bootstrap);
 });
 

@@ -9,7 +9,6 @@ import { fetchApi } from '../../main/wire/protocol/messages/fetch.ts';
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import type { CompressionType } from '../../main/wire/records/compression-type.ts';
-import { loadCompressionCodec } from '../../main/wire/records/compression/compression.ts';
 import { RecordBatch } from '../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../main/wire/records/record.ts';
 import { longTimeouts, TestCluster } from '../support/cluster.ts';
@@ -33,7 +32,6 @@ beforeAll(async () => {
   if (before === undefined) delete process.env['NODE_OPTIONS'];
   else process.env['NODE_OPTIONS'] = before;
   client = await RawClient.connect(cluster.ready.bootstrap);
-  await loadCompressionCodec();
 });
 
 afterAll(async () => {

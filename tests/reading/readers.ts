@@ -16,7 +16,6 @@ import { createLocalSchemaHandlers } from '../../main/cluster/registry/server/sc
 import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
 import { createMessageWriter, encodeJsonText } from '../../main/serde/schemas/message-writer.ts';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
-import { loadCompressionCodec } from '../../main/wire/records/compression/compression.ts';
 import { RecordFeed } from '../../renderer/features/records/record-feed.svelte.ts';
 import { ResponseCache } from '../../renderer/state/response-cache.ts';
 import type { RecordFeedQuery } from '../../renderer/features/records/feed-query.ts';
@@ -45,8 +44,6 @@ const auto = { id: 'auto', schema: null };
 const base64 = (bytes?: Uint8Array | null): string | null => (bytes ? Buffer.from(bytes).toString('base64') : null);
 
 export async function startMessageSearchHarness() {
-  // Load the zstd codec first. Loading takes real time, during which the virtual clock would otherwise run ahead.
-  await loadCompressionCodec();
   const cluster = new SimulatedCluster(1, 1, { 'min.insync.replicas': '1', 'default.replication.factor': '1' });
   await cluster.startAll();
   const { world } = cluster;

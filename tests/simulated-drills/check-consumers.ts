@@ -3,7 +3,6 @@
 
 import { expect } from 'vitest';
 import type { DrillRunRecord } from '../../main/contract/drill-views.ts';
-import { groupBy } from '../../main/core/collections/group-by.ts';
 import { countOffsets } from '../../main/core/collections/offset-spans.ts';
 import {
   type ConsumerPicture,
@@ -15,7 +14,7 @@ import type { SeenOffset } from './offset-witness.ts';
 
 export function checkConsumers(run: DrillRunRecord, offsets: readonly SeenOffset[]): void {
   const recorded = new RecordedConsumers(run.samples);
-  const seen = groupBy(
+  const seen = Map.groupBy(
     offsets.map((each) => ({ ...each, atMs: each.atMs - run.originMs })),
     ({ group, partition }) => `${group} ${partition}`,
   );
@@ -86,7 +85,7 @@ function findFalseFields(
       fetched === null ||
       positions.includes(fetched) ||
       (isCopier &&
-        [...groupBy(fetches, ({ client }) => client).values()].flatMap(current).some((end) => fetched <= end)),
+        [...Map.groupBy(fetches, ({ client }) => client).values()].flatMap(current).some((end) => fetched <= end)),
     owner: owner === null || isCopier || requests.every(({ client }) => client === owner),
   };
   return Object.entries(checks).flatMap(([field, isTrue]) => (isTrue ? [] : field));

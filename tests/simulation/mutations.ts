@@ -63,7 +63,7 @@ async function bundle(mutation: SourceMutation): Promise<string> {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     packages: 'external',
     logLevel: 'error',
     plugins: [mutationPlugin(mutation)],

@@ -13,7 +13,6 @@ import { initProducerIdApi } from '../../main/wire/protocol/messages/init-produc
 import { offsetCommitApi } from '../../main/wire/protocol/messages/offset-commit.ts';
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
-import { loadCompressionCodec } from '../../main/wire/records/compression/compression.ts';
 import type { OutageScenario } from './outage-layout.ts';
 
 /**
@@ -56,7 +55,6 @@ export class OutageSimulation {
    */
   async start(): Promise<void> {
     const cluster = this.#cluster;
-    await loadCompressionCodec();
     const starts = this.#live.map((id) => {
       cluster.wrapRuntime = this.#layout.lagging.includes(id) ? withoutReplication : (runtime) => runtime;
       return cluster.launch(id);

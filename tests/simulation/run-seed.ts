@@ -2,7 +2,6 @@
 // deterministic: the same random seed and plan always produce the same sequence of events.
 
 import { coordinatorPartition } from '../../main/core/partitions/partitioning.ts';
-import { loadCompressionCodec } from '../../main/wire/records/compression/compression.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { checkHistory } from '../../main/drills/guarantees/check-history.ts';
@@ -220,9 +219,6 @@ class SeedRun {
 
   async run(): Promise<SimulationOutcome> {
     const world = this.#world;
-    // Load the zstd codec before the run. On Node before 22.15, it is loaded asynchronously, and the virtual clock
-    // would not wait for it.
-    await loadCompressionCodec();
     try {
       for (const id of this.#brokers.ids) this.#brokers.ensureStarted(id);
       await this.#settle('start', () => this.#clients.begin(), startMsMax);

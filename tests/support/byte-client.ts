@@ -32,7 +32,7 @@ export function connectRawTcpClient(port: number): Promise<RawTcpClient> {
         watch();
       });
     const socket = connect({ host: '127.0.0.1', port });
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       received.push(chunk);
       splitter.push(chunk, (frame) => frames.push(frame));
       changed();

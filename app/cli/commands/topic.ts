@@ -5,7 +5,6 @@ import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { pollUntil } from '../../../main/cluster/client/poll-until.ts';
 import { findMoveObstacle, isUnderReplicated } from '../../../main/contract/partition-health.ts';
 import type { ClusterView } from '../../../main/contract/views.ts';
-import { groupBy } from '../../../main/core/collections/group-by.ts';
 import { isInternalOrSchemasTopic } from '../../../main/core/partitions/internal-topics.ts';
 import { formatBytes, formatCount, plural } from '../../../main/core/text/format.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
@@ -41,7 +40,7 @@ const fetchView = async ({ client }: CliClusterConnection): Promise<ClusterView>
  * over the partitions. It is null if either value is unknown for any partition.
  */
 function summarize({ topics, partitions }: ClusterView) {
-  const byTopic = groupBy(partitions, ({ topic }) => topic);
+  const byTopic = Map.groupBy(partitions, ({ topic }) => topic);
   return topics
     .map(({ topic, partitionCount, replicationFactor, internal }) => {
       const topicPartitions = byTopic.get(topic) ?? [];

@@ -1,6 +1,5 @@
 // Decodes text from a pipe as it arrives, with the encoding that a file of the same bytes would get.
 
-import { createTextDecoder } from '../../../main/serde/file-text.ts';
 import { guessEncodingOfInvalidText, type TextChunk } from '../../../main/serde/import/decode-file.ts';
 
 export class PipeDecoder {
@@ -10,7 +9,7 @@ export class PipeDecoder {
   readonly #note: (text: string) => void;
   readonly #strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
   readonly #lenient = new TextDecoder('utf-8');
-  #windows1252: ReturnType<typeof createTextDecoder> | null = null;
+  #windows1252: InstanceType<typeof TextDecoder> | null = null;
   #hasNonAscii = false;
   /** The bytes of an unfinished character that follow pure ASCII. They may turn out to be Windows-1252. */
   #held: Uint8Array = new Uint8Array();
@@ -39,7 +38,7 @@ export class PipeDecoder {
       // ASCII is the same in both encodings, so the rows that were already written stay right.
       if (this.#mayGuess && guessEncodingOfInvalidText(block, this.#hasNonAscii) === 'windows-1252') {
         this.#note('the input is read as Windows-1252 (Western) and converted to UTF-8. --encoding names another one.');
-        this.#windows1252 = createTextDecoder('windows-1252');
+        this.#windows1252 = new TextDecoder('windows-1252');
         return this.#windows1252.decode(block);
       }
       this.isDamaged = true;

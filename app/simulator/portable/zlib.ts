@@ -15,3 +15,9 @@ export const gunzipSync = (source: Uint8Array): Buffer => Buffer.from(fflate.gun
 export function crc32(): never {
   throw new Error('the simulation has no records in the formats from before Kafka 0.11');
 }
+
+function refuseZstd(): never {
+  throw new Error('zstd is not available in the simulation');
+}
+
+export { refuseZstd as zstdCompressSync, refuseZstd as zstdDecompressSync };

@@ -1,7 +1,7 @@
 // Tests client telemetry against complete brokers. Subscriptions are created with the config APIs, clients fetch them
 // and push metrics over the wire, and the results are read from the metrics endpoint.
 
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { parsePrometheusText } from '../../../tests/support/prometheus-text.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
@@ -11,7 +11,7 @@ import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/increme
 import { listConfigResourcesApi } from '../../wire/protocol/messages/list-config-resources.ts';
 import { pushTelemetryApi } from '../../wire/protocol/messages/push-telemetry.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
-import { compress, loadCompressionCodec } from '../../wire/records/compression/compression.ts';
+import { compress } from '../../wire/records/compression/compression.ts';
 import { compressionIdOf, type CompressionType } from '../../wire/records/compression-type.ts';
 import { SimulatedCluster } from '../simulated/simulated-cluster.test-kit.ts';
 import { telemetryReceiverName } from './client-metrics.ts';
@@ -92,8 +92,6 @@ function push(
     metrics: bytes,
   });
 }
-
-beforeAll(() => loadCompressionCodec('zstd'));
 
 describe('client telemetry', () => {
   it('is advertised only when a receiver is configured, as in Kafka', async () => {

@@ -6,7 +6,7 @@
 // they are not listed.
 
 import { crc32c } from '../../wire/records/crc32c.ts';
-import { decompress, isCompressionReady, loadCompressionCodec } from '../../wire/records/compression/compression.ts';
+import { decompress } from '../../wire/records/compression/compression.ts';
 import { compressionTypeFromId, type CompressionType } from '../../wire/records/compression-type.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -142,10 +142,7 @@ export class ClientMetrics {
     };
   }
 
-  push(
-    context: RequestContext,
-    request: PushTelemetryRequest,
-  ): Encodable<PushTelemetryResponse> | Promise<Encodable<PushTelemetryResponse>> {
+  push(context: RequestContext, request: PushTelemetryRequest): Encodable<PushTelemetryResponse> {
     if (reservedInstanceIds.has(request.clientInstanceId)) return { errorCode: ErrorCode.INVALID_REQUEST };
     const instance = this.#getOrCreateInstance(request.clientInstanceId, context);
     const refusal = this.#validatePush(instance, request);
@@ -155,10 +152,7 @@ export class ClientMetrics {
       return { errorCode: refusal };
     }
     if (request.metrics.length === 0) return this.#completePush(instance, ErrorCode.NONE);
-    const type = compressionTypeFromId(request.compressionType);
-    if (isCompressionReady(type)) return this.#export(instance, type, request.metrics);
-    const owned = Buffer.from(request.metrics);
-    return loadCompressionCodec(type).then(() => this.#export(instance, type, owned));
+    return this.#export(instance, compressionTypeFromId(request.compressionType), request.metrics);
   }
 
   #validatePush(instance: Instance, request: PushTelemetryRequest): number {

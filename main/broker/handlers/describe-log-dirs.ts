@@ -12,7 +12,6 @@ import type { Encodable } from '../../wire/protocol/schema.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import type { DescribedLog } from '../replication/replica-directories.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 
 export type DescribeLogDirsDependencies = { readonly replicas: ReplicaManager };
 
@@ -35,7 +34,7 @@ export function createDescribeLogDirsHandler(
 }
 
 function describe(directory: LogDirectory, logs: readonly DescribedLog[]): Result {
-  const topics = [...groupBy(logs, ({ log }) => log.topic)].map(([name, ofTopic]) => ({
+  const topics = [...Map.groupBy(logs, ({ log }) => log.topic)].map(([name, ofTopic]) => ({
     name,
     partitions: ofTopic.map(({ log, isFuture, offsetLag }) => ({
       partitionIndex: log.partition,

@@ -9,7 +9,6 @@ import type {
   DescribeUserScramCredentialsResponse,
 } from '../../wire/protocol/messages/describe-user-scram-credentials.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 
 type Result = Encodable<DescribeUserScramCredentialsResponse['results'][number]>;
 
@@ -22,8 +21,8 @@ export function createDescribeUserScramCredentialsHandler({ image }: { readonly 
     // A null or empty list selects all users.
     const requested = users === null || users.length === 0 ? [...new Set(credentials.map(({ name }) => name))] : null;
     const names = requested ?? (users ?? []).map(({ name }) => name);
-    const known = groupBy(credentials, ({ name }) => name);
-    const results = [...groupBy(names, (name) => name)].map(([user, occurrences]): Result => {
+    const known = Map.groupBy(credentials, ({ name }) => name);
+    const results = [...Map.groupBy(names, (name) => name)].map(([user, occurrences]): Result => {
       if (occurrences.length > 1) {
         const prefix = 'Cannot describe SCRAM credentials for the same user twice in a single request: ';
         return { user, errorCode: ErrorCode.DUPLICATE_RESOURCE, errorMessage: prefix + user };

@@ -8,8 +8,6 @@ import { LogError } from '../log/log-error.ts';
 import type { TimestampAndOffset } from '../log/log-types.ts';
 import type { ListOffsetsRequest, ListOffsetsResponse } from '../../wire/protocol/messages/list-offsets.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
-import { CodecNotLoadedError } from '../../wire/records/compression/codec-not-loaded.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import type { Partition } from '../replication/partition.ts';
@@ -59,7 +57,7 @@ function errorResult(errorCode: number): PartitionResult {
 export function createListOffsetsHandler(
   dependencies: ListOffsetsDependencies,
 ): Handler<ListOffsetsRequest, Encodable<ListOffsetsResponse>> {
-  const listOffsets: Handler<ListOffsetsRequest, Encodable<ListOffsetsResponse>> = (context, request) => {
+  return (context, request) => {
     const requested = countRequested(request);
     const topics = request.topics.map(({ name, partitions }) => ({
       name,
@@ -79,15 +77,6 @@ export function createListOffsetsHandler(
       }),
     }));
     return { topics };
-  };
-  return (context, request) => {
-    try {
-      return listOffsets(context, request);
-    } catch (error) {
-      // A search by timestamp may need a compression codec that is not loaded yet. Load the codec and retry.
-      if (!(error instanceof CodecNotLoadedError)) throw error;
-      return loadCompressionCodec(error.codec).then(() => listOffsets(context, request));
-    }
   };
 }
 

@@ -1,7 +1,6 @@
 // OffsetCommit, versions 2 to 10. Version 5 removes the retention time (KIP-211), and version 10 uses topic ids
 // (KIP-516). Supports leader epochs (KIP-320), static membership (KIP-345) and member epochs (KIP-848).
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Handler } from '../../wire/net/handler.ts';
@@ -80,7 +79,7 @@ export function mergeOffsetCommitResults<Topic extends CommittedTopic>(
   const keyOf = ({ name, topicId }: CommittedTopic): string => `${topicId ?? ''}/${name ?? ''}`;
   // A topic may be listed more than once. The list is reversed so that `pop` returns that topic's entries in their
   // original order.
-  const same = groupBy(committed.toReversed(), keyOf);
+  const same = Map.groupBy(committed.toReversed(), keyOf);
   const merged = new Set<Topic>();
   const topics = refused.map((topic) => {
     const other = same.get(keyOf(topic))?.pop();

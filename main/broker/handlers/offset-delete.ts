@@ -1,6 +1,5 @@
 // OffsetDelete, version 0 (KIP-496). Only partitions that exist are passed to the group coordinator.
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Handler } from '../../wire/net/handler.ts';
@@ -36,7 +35,7 @@ function inRequestOrder(
   deleted: TopicResponses,
   exists: (topic: string, index: number) => boolean,
 ): TopicResponses {
-  const byName = groupBy(deleted, ({ name }) => name);
+  const byName = Map.groupBy(deleted, ({ name }) => name);
   return request.topics.map(({ name, partitions }) => {
     const errors = new Map(
       (byName.get(name) ?? [])

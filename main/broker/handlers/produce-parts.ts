@@ -6,10 +6,9 @@ import { toTopicId, zeroTopicId } from '../../core/ids.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { ProduceRequest } from '../../wire/protocol/messages/produce.ts';
-import { isCompressionReady } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import { RecordBatch, recordBatchOverheadBytes, sizeOfCompleteBatch } from '../../wire/records/record-batch.ts';
-import { checkProduceRecords, findCodecToLoad } from '../../wire/records/validation.ts';
+import { checkProduceRecords } from '../../wire/records/validation.ts';
 import { isInternalTopic } from '../../core/partitions/internal-topics.ts';
 import { failedAppendOutcome, type AppendOutcome, type PartitionAppendRequest } from '../replication/appends.ts';
 import type { Partition } from '../replication/partition.ts';
@@ -126,20 +125,4 @@ function findPartition(
   if (typeof found === 'number') return found;
   if (context.clientId !== adminClientId && isInternalTopic(found.topic)) return ErrorCode.INVALID_TOPIC_EXCEPTION;
   return found;
-}
-
-/**
- * Whether the zstd codec must be loaded first, either to validate a compressed batch or because the topic compresses
- * with zstd.
- */
-export function mustLoadZstdCodec(replicas: ReplicaManager, context: RequestContext, request: ProduceRequest): boolean {
-  if (isCompressionReady('zstd')) return false;
-  return request.topicData.some(({ name, topicId, partitionData }) =>
-    partitionData.some(({ index, records }) => {
-      if (records === null) return false;
-      const found = findPartition(replicas, context, name, topicId, index);
-      const topicCompression = typeof found === 'number' ? 'producer' : found.log.config.compressionType;
-      return findCodecToLoad(records, topicCompression) !== null;
-    }),
-  );
 }

@@ -13,13 +13,12 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { ProduceRequest, ProduceResponse } from '../../wire/protocol/messages/produce.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import type { AppendOutcome, PartitionAppendRequest, AppendOptions } from '../replication/appends.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { TransactionVerifier } from '../transaction-verifier.ts';
 import { ProduceRequestQueue, toInFlightAppend, type InFlightProduceRequest } from './append-order.ts';
 import { LeaderHints } from './leader-hints.ts';
-import { mustLoadZstdCodec, splitProduceRequest, type ProduceTopicEntry } from './produce-parts.ts';
+import { splitProduceRequest, type ProduceTopicEntry } from './produce-parts.ts';
 import { verifyTransaction } from './produce-transaction.ts';
 
 export type ProduceCounters = { produceRequests: number; failedProduceRequests: number };
@@ -48,27 +47,9 @@ const stepsPerIteration = 16;
 export function createProduceHandler(
   dependencies: ProduceDependencies,
 ): Handler<ProduceRequest, Encodable<ProduceResponse>> {
-  const { replicas } = dependencies;
   const requests = new ProduceRequests(dependencies);
   const order = new ProduceRequestQueue<Response>();
-  const serve = (context: RequestContext, request: ProduceRequest) =>
-    order.enqueue(context.connectionId, () => requests.begin(context, request));
-  /**
-   * Set while the zstd codec is loading. All later Produce requests wait for this promise, so that they cannot overtake
-   * the request that needs the codec.
-   */
-  let preparing: Promise<void> | null = null;
-  return (context, request) => {
-    const needed = preparing === null && mustLoadZstdCodec(replicas, context, request);
-    if (preparing === null && !needed) return serve(context, request);
-    if (preparing === null) {
-      const done = loadCompressionCodec('zstd').finally(() => {
-        if (preparing === done) preparing = null;
-      });
-      preparing = done;
-    }
-    return preparing.then(() => serve(context, request));
-  };
+  return (context, request) => order.enqueue(context.connectionId, () => requests.begin(context, request));
 }
 
 class ProduceRequests {

@@ -14,7 +14,6 @@ import { buildEndTransactionMarker } from '../../wire/records/control-records.ts
 import type { PartitionAppendRequest } from '../replication/appends.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 
 export type WriteTxnMarkersDependencies = {
   readonly replicas: ReplicaManager;
@@ -109,7 +108,7 @@ function typeOf({ transactionResult }: Marker): 'COMMIT' | 'ABORT' {
 }
 
 function groupByTopic(rows: readonly Row[]) {
-  return [...groupBy(rows, ({ topic }) => topic)].map(([name, ofTopic]) => ({
+  return [...Map.groupBy(rows, ({ topic }) => topic)].map(([name, ofTopic]) => ({
     name,
     partitions: ofTopic.map(({ partitionIndex, errorCode }) => ({ partitionIndex, errorCode })),
   }));

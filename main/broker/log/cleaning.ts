@@ -10,8 +10,6 @@
 // generator yields a promise. A sync can take a second, and a blocking one would stall every request to the broker.
 
 import type { Offset } from '../../core/ids.ts';
-import { isCompressionReady } from '../../wire/records/compression/compression.ts';
-import { CodecNotLoadedError } from '../../wire/records/compression/codec-not-loaded.ts';
 import { createCorruptRecordError } from '../../wire/records/errors.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
@@ -129,7 +127,6 @@ function mapBatch(
   start: number,
 ): boolean {
   if (transactions.canDiscard(batch) || batch.isControl || batch.isLegacy) return true;
-  if (!isCompressionReady(batch.compression)) throw new CodecNotLoadedError(batch.compression);
   const cursor = new RecordCursor(batch);
   while (cursor.next()) {
     const key = cursor.offset < start ? null : cursor.key();
@@ -201,7 +198,6 @@ class CleanerFilter implements RecordFilter {
   }
 
   decide(batch: RecordBatch): BatchCompactionDecision {
-    if (!isCompressionReady(batch.compression)) throw new CodecNotLoadedError(batch.compression);
     const canDiscard = this.#cleaning.transactionTracker.canDiscard(batch);
     const horizonMs = batch.deleteHorizonMs;
     this.#discardsRecords = canDiscard && (!batch.isControl || (horizonMs !== null && horizonMs <= this.nowMs));

@@ -3,7 +3,6 @@
 // The copy must never change what the broker does. It therefore uses the disk and the clock without injected faults,
 // opens the segments itself, syncs nothing, sets no timer and ignores every disk error. The broker never serves it.
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import { int32At } from '../../core/encoding/big-endian.ts';
 import {
   discardedMax,
@@ -98,7 +97,7 @@ export class DiscardedCopy {
       const names = this.#list();
       for (const name of this.#timestamps.keys()) if (!names.includes(name)) this.#timestamps.delete(name);
       const files = parseDiscardedFiles(names).sort((one, other) => one.to - other.to);
-      const filesByPartition = groupBy(files, ({ topicId, partition }) => `${topicId} ${partition}`);
+      const filesByPartition = Map.groupBy(files, ({ topicId, partition }) => `${topicId} ${partition}`);
       for (const { topicId, partition, log } of files.length === 0 ? [] : partitions) {
         const { hasDeletePolicy, retentionMs } = log.config;
         let endOffset = 0;

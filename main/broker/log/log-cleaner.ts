@@ -2,9 +2,7 @@
 // a few chunks per call to `work`. Between compaction passes, the cleaner also applies retention to compacted logs.
 // LogDirectory applies retention to non-compacted logs on a separate schedule.
 
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
-import { CodecNotLoadedError } from '../../wire/records/compression/codec-not-loaded.ts';
 import type { RunningCompactionPass } from './cleaning.ts';
 import type { CleaningRange } from './cleaning-range.ts';
 import { taskPollMs, type Housekeeping } from './housekeeping.ts';
@@ -135,13 +133,6 @@ export class LogCleaner {
       }
     } catch (error) {
       this.#work = null;
-      if (error instanceof CodecNotLoadedError) {
-        // Load the missing compression codec, so that the compaction pass can be retried. If the codec cannot be
-        // loaded, mark the log as uncleanable.
-        loadCompressionCodec(error.codec).catch(() => this.#uncleanable.add(log.name));
-        this.#idleSinceMs = Number.NEGATIVE_INFINITY;
-        return bytes;
-      }
       if (!(error instanceof RecordsError)) throw error;
       this.#uncleanable.add(log.name);
     }

@@ -8,10 +8,7 @@ import type { LeaderEpochs } from './leader-epochs.ts';
 import type { TimestampAndOffset, TimestampQuery } from './log-types.ts';
 import type { Segment } from './segment.ts';
 
-/**
- * Resolves a ListOffsets query, or returns null if no record matches. Throws CodecNotLoadedError if a batch needs a
- * compression codec that is not loaded yet.
- */
+/** Resolves a ListOffsets query, or returns null if no record matches. */
 export function findOffsetForTimestamp(
   query: TimestampQuery,
   segments: readonly Segment[],

@@ -3,7 +3,6 @@
 // Kafka.
 
 import { metadataTopicName } from '../../core/ids.ts';
-import { merge } from '../../core/collections/merge.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { AddRaftVoterRequest, AddRaftVoterResponse } from '../../wire/protocol/messages/add-raft-voter.ts';
 import type {
@@ -122,7 +121,7 @@ export class RaftRequestHandlers {
       buildFetchResponse(wire, log.startOffset, { ...this.#errorResponse(code), ...emptyFields });
     return this.#handle(parsed, refused, (response) => {
       if (response.api !== 'fetch') return null;
-      return buildFetchResponse(wire, log.startOffset, merge(response, { bytes: response.records?.bytes ?? null }));
+      return buildFetchResponse(wire, log.startOffset, { ...response, bytes: response.records?.bytes ?? null });
     });
   }
 

@@ -4,7 +4,6 @@
 // request is rejected here with Kafka's error code.
 
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
-import { merge } from '../../core/collections/merge.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
   BeginQuorumEpochRequest,
@@ -157,7 +156,7 @@ export function parseFetchRequest(
 ): ParsedRaftRequest<QuorumFetchRequest> {
   const byName = request.topics.map(({ topic, topicId, partitions }) => ({
     topicName: topic === '' && topicId === metadataTopicId ? metadataTopicName : topic,
-    partitions: partitions.map((partition) => merge(partition, { partitionIndex: partition.partition })),
+    partitions: partitions.map((partition) => ({ ...partition, partitionIndex: partition.partition })),
   }));
   const found = onlyPartition(context, request.clusterId, byName);
   if (!('partition' in found)) {

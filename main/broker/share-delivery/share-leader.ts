@@ -6,8 +6,6 @@ import { resolveShareGroupSettings, type ShareGroupConfig } from '../coordinator
 import type { ShareStateStore } from '../coordinators/share/share-state-store.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
-import { CodecNotLoadedError } from '../../wire/records/compression/codec-not-loaded.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { LogError } from '../log/log-error.ts';
 import type { Partition } from '../replication/partition.ts';
 import type { PartitionChangeKind, PartitionWatcher } from '../replication/partition-watchers.ts';
@@ -161,7 +159,7 @@ export class SharePartitionManager {
       clock,
       state,
       settings: () => this.settings(groupId),
-      firstOffset: () => this.#firstOffset(groupId, leaderPartition),
+      firstOffset: () => Promise.try(() => this.#firstOffset(groupId, leaderPartition)),
       onProgress: (each) => this.#reads.wake(each),
       onUnusable: (each) => this.#evict(each),
     });
@@ -204,18 +202,13 @@ export class SharePartitionManager {
     for (const { share } of [...this.#cached.values()]) if (share.groupId === groupId) this.#evict(share);
   }
 
-  async #firstOffset(groupId: string, leaderPartition: Partition): Promise<number | SharePartitionError> {
-    const { autoOffsetReset } = this.settings(groupId);
-    for (;;) {
-      try {
-        return this.#resetOffset(autoOffsetReset, leaderPartition);
-      } catch (error) {
-        if (error instanceof DiskError) return errorOf(ErrorCode.KAFKA_STORAGE_ERROR);
-        if (error instanceof LogError) return errorOf(error.errorCode);
-        // A timestamp lookup may need a compression codec that is not loaded yet. Load it and retry.
-        if (!(error instanceof CodecNotLoadedError)) throw error;
-        await loadCompressionCodec(error.codec);
-      }
+  #firstOffset(groupId: string, leaderPartition: Partition): number | SharePartitionError {
+    try {
+      return this.#resetOffset(this.settings(groupId).autoOffsetReset, leaderPartition);
+    } catch (error) {
+      if (error instanceof DiskError) return errorOf(ErrorCode.KAFKA_STORAGE_ERROR);
+      if (error instanceof LogError) return errorOf(error.errorCode);
+      throw error;
     }
   }
 

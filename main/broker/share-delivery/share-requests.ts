@@ -2,7 +2,6 @@
 // (KIP-1206). It validates requests, applies their acknowledgements and builds the responses, as Kafka's KafkaApis
 // does.
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import { isValidShareMemberId } from '../coordinators/group/share/share-group-member.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -214,7 +213,7 @@ type TopicRow = { readonly topicId: string; readonly row: FetchRow };
 function byTopic<Row>(
   rows: readonly { readonly topicId: string; readonly row: Row }[],
 ): { topicId: string; partitions: Row[] }[] {
-  const topics = groupBy(rows, ({ topicId }) => topicId);
+  const topics = Map.groupBy(rows, ({ topicId }) => topicId);
   return [...topics].map(([topicId, topicRows]) => ({ topicId, partitions: topicRows.map(({ row }) => row) }));
 }
 

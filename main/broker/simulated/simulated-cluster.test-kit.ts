@@ -11,7 +11,6 @@ import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { startBroker, type RunningBroker } from '../broker.ts';
 import type { BrokerReport, ProducerObservation, ReplicaReport } from '../contract.ts';
 import type { InjectedErrorRegistry } from '../error-faults/error-faults.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import {
   SimulatedTransactionalCopier,
   type SimulatedTransactionalCopierOptions,
@@ -100,8 +99,6 @@ export class SimulatedCluster {
    * majority.
    */
   async start(...ids: readonly number[]): Promise<void> {
-    // Load the zstd codec first. Loading takes real time, during which simulated timeouts would expire.
-    await loadCompressionCodec();
     await this.world.settle(Promise.all(ids.map((id) => this.#start(id))), 30_000);
   }
 

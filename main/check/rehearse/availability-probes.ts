@@ -3,7 +3,6 @@
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { errorName } from '../../wire/protocol/errors.ts';
 import { findCoordinatorApi } from '../../wire/protocol/messages/find-coordinator.ts';
@@ -126,7 +125,7 @@ export function probeTransactionCoordinator(client: ClusterClient, transactional
 }
 
 function byTopic({ partitions }: PartitionsOfLeader): [string, number[]][] {
-  const topics = groupBy(partitions, ({ topic }) => topic);
+  const topics = Map.groupBy(partitions, ({ topic }) => topic);
   return [...topics].map(([topic, topicPartitions]) => [topic, topicPartitions.map(({ partition }) => partition)]);
 }
 

@@ -7,7 +7,6 @@
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { describeQuorum } from '../../cluster/quorum/quorum-admin.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../../core/partitions/internal-topics.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
@@ -234,7 +233,7 @@ export class OutageObserver {
   ): Promise<Responses> {
     return this.#withClient(async (client) => {
       if (!(await refreshMetadata(client))) return new Map(partitions.map((each) => [nameOf(each), 'UNREACHABLE']));
-      const byLeader = groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
+      const byLeader = Map.groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
       const responses = await Promise.all(
         [...byLeader].map(([leader, ledPartitions]) => probe(client, { leader, partitions: ledPartitions })),
       );

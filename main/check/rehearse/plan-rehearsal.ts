@@ -17,7 +17,6 @@ import {
 import { predictOutage, type OutagePrediction } from '../../cluster/common/predictions/predict-outage.ts';
 import type { UnreproducedElections } from '../../contract/rehearsal-result.ts';
 import { explainWhyRehearsalUnavailable, type OutageToRehearse } from '../../contract/rehearsal-views.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { offsetsTopic } from '../../core/partitions/internal-topics.ts';
 import { planClone } from '../../project/clone/plan-clone.ts';
@@ -228,7 +227,7 @@ function chooseGroups(
     ({ type, coordinatorPartition }) =>
       type !== 'share' && !unreproduced.has(partitionName(offsetsTopic, coordinatorPartition ?? -1)),
   );
-  return [...groupBy(candidates, ({ groupId }) => causes.get(groupId)).values()]
+  return [...Map.groupBy(candidates, ({ groupId }) => causes.get(groupId)).values()]
     .flatMap((groups) => groups.map((group, rank) => ({ group, rank })))
     .toSorted((a, b) => a.rank - b.rank)
     .slice(0, groupsMax)

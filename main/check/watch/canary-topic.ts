@@ -5,7 +5,6 @@ import type { ClusterShape, ClusterShapeTopic } from '../../contract/cluster-sha
 import type { CanaryPlan, WatchPlan } from '../../contract/watch-views.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError, clusterErrorFromCode, requireOk } from '../../cluster/cluster-error.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { isInternalOrSchemasTopic } from '../../core/partitions/internal-topics.ts';
 import { listOffsetForTimestamp, readTopic, recordIdBytesMax } from '../../drills/clients/read-topic.ts';
 import { parseRecordIdPrefix } from '../../drills/guarantees/history.ts';
@@ -50,7 +49,7 @@ const intervalMsFor = (partitionCount: number): number =>
 /** Gives each live broker one partition to lead. Neighboring replicas are in different racks where possible. */
 export function placeCanaryReplicas({ brokers }: Pick<ClusterShape, 'brokers'>): number[][] {
   const live = brokers.filter(({ isFenced, isUnreachable }) => !isFenced && isUnreachable !== true);
-  const ids = [...groupBy(live, ({ rack }) => rack ?? '').values()]
+  const ids = [...Map.groupBy(live, ({ rack }) => rack ?? '').values()]
     .flatMap((inRack) => inRack.map(({ id }, position) => ({ id, position })))
     .sort((one, other) => one.position - other.position)
     .map(({ id }) => id);
@@ -67,7 +66,9 @@ export function planExistingTopic(shape: Pick<ClusterShape, 'topics'>, name: str
   if (topic === undefined)
     throw new ClusterError('UNKNOWN_TOPIC', `there is no topic ${name}, or this user may not describe it`);
   const led = topic.partitions.filter(({ leader }) => leader >= 0);
-  const partitions = [...groupBy(led, ({ leader }) => leader).values()].flatMap(([first]) => first?.partition ?? []);
+  const partitions = [...Map.groupBy(led, ({ leader }) => leader).values()].flatMap(
+    ([first]) => first?.partition ?? [],
+  );
   if (partitions.length === 0) throw new ClusterError('LEADER_NOT_AVAILABLE', `no partition of ${name} has a leader`);
   return { topic: name, replicas: null, partitions, intervalMs: intervalMsFor(partitions.length), leftovers: [] };
 }

@@ -15,7 +15,6 @@ import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { buildTestClusterShape } from '../../contract/cluster-shape.test-kit.ts';
 import { createCanaryTopic, planNewTopic } from './canary-topic.ts';
 import { Canary } from './canary.ts';
@@ -25,8 +24,6 @@ type ErrorCodes = { readonly initProducerId?: number; readonly fetch?: number };
 
 /** The broker assigns no topic ids, and its creation policy requires a replication factor. */
 async function startBroker(codes: ErrorCodes = {}) {
-  // Loading the codecs takes real time, which the simulated clock would not wait for.
-  await loadCompressionCodec();
   const world = new SimulatedWorld({ seed: 1 });
   const [address, name] = [{ host: 'node-1', port: 9092 }, 'orders'];
   const created: unknown[] = [];

@@ -6,7 +6,6 @@ import type { LogRewind } from '../../contract/watch-views.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { mayBeSameTopic } from '../../cluster/client/topic-address.ts';
 import type { ClusterObservation } from '../../cluster/external/observation.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { offsetForLeaderEpochApi } from '../../wire/protocol/messages/offset-for-leader-epoch.ts';
@@ -72,7 +71,7 @@ export class RewindDetector {
 
   /** Sends one request to each new leader, unless the previous requests are still in flight. Never rejects. */
   async check(client: Pick<ClusterClient, 'send'>): Promise<void> {
-    const byLeader = groupBy(
+    const byLeader = Map.groupBy(
       [...this.#checks.values()].filter(({ leader }) => leader >= 0),
       ({ leader }) => leader,
     );
@@ -83,7 +82,7 @@ export class RewindDetector {
   }
 
   async #checkOn(client: Pick<ClusterClient, 'send'>, leader: number, checks: readonly Check[]): Promise<void> {
-    const topics = [...groupBy(checks, ({ topic }) => topic)].map(([topic, own]) => ({
+    const topics = [...Map.groupBy(checks, ({ topic }) => topic)].map(([topic, own]) => ({
       topic,
       partitions: own.map(({ partition, currentLeaderEpoch, known }) => {
         return { partition, currentLeaderEpoch, leaderEpoch: known.epoch };

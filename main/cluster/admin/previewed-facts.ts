@@ -5,7 +5,6 @@
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { Previewed, PreviewedFact } from '../../contract/previewed.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError, outdatedPreviewError } from '../cluster-error.ts';
@@ -40,7 +39,7 @@ const factChecks: Readonly<Record<Exclude<PreviewedFact, 'offsets'>, FactCheck>>
   },
 
   async configs({ configs = [] }, { handlers }) {
-    for (const [topic, edited] of groupBy(configs, (each) => each.topic)) {
+    for (const [topic, edited] of Map.groupBy(configs, (each) => each.topic)) {
       const current = await handlers['topic.configs']({ topic });
       for (const { name, value } of edited) {
         const currentValue = current.configs.find((each) => each.name === name)?.value ?? null;
@@ -51,7 +50,7 @@ const factChecks: Readonly<Record<Exclude<PreviewedFact, 'offsets'>, FactCheck>>
   },
 
   async brokerConfigs({ brokerConfigs = [] }, { handlers }) {
-    for (const [brokerId, edited] of groupBy(brokerConfigs, (each) => each.brokerId)) {
+    for (const [brokerId, edited] of Map.groupBy(brokerConfigs, (each) => each.brokerId)) {
       const current = await handlers['broker.configs']({ brokerId });
       for (const { name, value } of edited) {
         const currentValue = current.configs.find((each) => each.name === name)?.value ?? null;
@@ -76,7 +75,7 @@ const factChecks: Readonly<Record<Exclude<PreviewedFact, 'offsets'>, FactCheck>>
   },
 
   async candidates({ candidates = [] }, { handlers }) {
-    for (const [topic, chosen] of groupBy(candidates, (each) => each.topic)) {
+    for (const [topic, chosen] of Map.groupBy(candidates, (each) => each.topic)) {
       const { losses } = await handlers['topic.electionLosses']({ topic });
       for (const { partition, brokerId } of chosen) {
         const current = losses.find((each) => each.partition === partition);

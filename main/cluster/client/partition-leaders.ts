@@ -1,7 +1,6 @@
 // Helpers for requests that go to partition leaders, such as ListOffsets. They split a request about many partitions
 // into one request per leader.
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
@@ -63,7 +62,7 @@ export async function sendToLeaders<Result>(
   partitions: readonly TopicPartition[],
   send: (leader: number, topics: readonly TopicPartitionNumbers[]) => Promise<Result>,
 ): Promise<readonly Result[]> {
-  const byLeader = groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
+  const byLeader = Map.groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
   const leaderless = byLeader.get(-1)?.[0];
   if (leaderless !== undefined) {
     throw new ClusterError(
@@ -111,7 +110,7 @@ export async function listLeaderOffsets(
 }
 
 export function groupPartitionsByTopic(partitions: readonly TopicPartition[]): readonly TopicPartitionNumbers[] {
-  return [...groupBy(partitions, ({ topic }) => topic)].map(([name, topicPartitions]) => ({
+  return [...Map.groupBy(partitions, ({ topic }) => topic)].map(([name, topicPartitions]) => ({
     name,
     partitions: topicPartitions.map(({ partition }) => partition),
   }));

@@ -3,7 +3,6 @@
 import type { JobOf } from '../../contract/job-views.ts';
 import { isCopying, isFinishedStep, type SettingStep, type StepStatus } from '../../contract/move-views.ts';
 import { formatByteRate, formatBytes, formatList, plural } from '../../core/text/format.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { formatPartitions } from './predictions/predict-change.ts';
 import type { JobSummary } from './job-summary.ts';
@@ -106,7 +105,7 @@ function describeState(job: MoveJob): string {
 
 /** A minimum ISR can change twice, so its sentence is about the first unfinished change, or else the last one. */
 function describeSettings({ lowered, settings }: MoveJob): string[] {
-  return [...groupBy([...lowered, ...settings], ({ topic, name }) => `${name} of ${topic}`)].flatMap(
+  return [...Map.groupBy([...lowered, ...settings], ({ topic, name }) => `${name} of ${topic}`)].flatMap(
     ([setting, steps]) => {
       const step = steps.find(({ status }) => status !== 'done') ?? steps.at(-1);
       return step === undefined ? [] : `${setting} ${describeValue(step, steps)}.`;
@@ -127,7 +126,7 @@ function describeValue(step: SettingStep, steps: readonly SettingStep[]): string
 
 function describeMoves({ state, moves, isRestoring, bytesPerSecond, limitedBefore }: MoveJob): string[] {
   const ownSentences = state === 'running' ? moveSentences : stoppedMoveSentences;
-  const sentences = [...groupBy(moves, ({ status }) => status)].map(([status, each]) =>
+  const sentences = [...Map.groupBy(moves, ({ status }) => status)].map(([status, each]) =>
     (isRestoring ? cancellationSentences : ownSentences)[status](
       formatPartitions(each.map(({ topic, partition }) => partitionName(topic, partition))),
     ),

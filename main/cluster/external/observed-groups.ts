@@ -2,7 +2,6 @@
 
 import type { GroupDetail } from '../../contract/group-views.ts';
 import { splitIntoChunks } from '../../core/collections/chunks.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { ObservedGroup } from '../live-state/cluster-report.ts';
 import {
@@ -114,7 +113,7 @@ async function findUnconfirmedDeletions(
   unlisted: readonly { readonly coordinator: number; readonly report: ObservedGroup }[],
 ): Promise<ReadonlySet<string>> {
   const unconfirmed = new Set<string>();
-  for (const [coordinator, groups] of groupBy(unlisted, (group) => group.coordinator)) {
+  for (const [coordinator, groups] of Map.groupBy(unlisted, (group) => group.coordinator)) {
     const reports = groups.map(({ report }) => report);
     for (const chunk of splitIntoChunks(reports, groupsPerRequest)) {
       const responses = await fetchOffsetsOfListedGroups(client, coordinator, chunk).catch(() => null);

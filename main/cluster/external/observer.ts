@@ -10,7 +10,6 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { groupPartitionsByTopic } from '../client/partition-leaders.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { describeQuorum, listVoters } from '../quorum/quorum-admin.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { isInternalOrSchemasTopic } from '../../core/partitions/internal-topics.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -237,7 +236,7 @@ export class ExternalClusterPoller {
     gaps: MissingDataReasons,
   ): Promise<ReadonlyMap<string, ListedOffset>> {
     const offsets = new Map<string, ListedOffset>();
-    const byLeader = groupBy(partitions, ({ leader }) => leader);
+    const byLeader = Map.groupBy(partitions, ({ leader }) => leader);
     await Promise.all(
       [...byLeader]
         .map(async ([leader, leaderPartitions]) => {

@@ -1,6 +1,5 @@
 // Fetches the log end offsets of an external cluster's replicas, with at most one request per broker and poll.
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { fetchReplicaOffsets } from '../client/replica-offsets.ts';
 import type { MissingDataReasons } from './missing-data-reasons.ts';
@@ -22,7 +21,7 @@ export async function fetchReplicaLogEnds(
   );
   const logEnds = new Map<number, ReadonlyMap<string, number>>();
   await Promise.all(
-    [...groupBy(replicas, ({ brokerId }) => brokerId)].map(async ([brokerId, hosted]) => {
+    [...Map.groupBy(replicas, ({ brokerId }) => brokerId)].map(async ([brokerId, hosted]) => {
       if (!client.nodeIds.includes(brokerId) || client.isUnresponsive(brokerId)) return;
       const wanted = hosted.sort((one, other) => other.missing - one.missing).slice(0, replicasPerBrokerMax);
       try {

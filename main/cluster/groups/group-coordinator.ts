@@ -10,7 +10,6 @@ import { offsetCommitApi } from '../../wire/protocol/messages/offset-commit.ts';
 import { offsetDeleteApi } from '../../wire/protocol/messages/offset-delete.ts';
 import { offsetFetchApi, type OffsetFetchResponse } from '../../wire/protocol/messages/offset-fetch.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { TopicPartition } from '../client/partition-leaders.ts';
 import { findTopicInResponse } from '../client/topic-in-response.ts';
@@ -113,7 +112,7 @@ export class GroupCoordinatorClient {
   async commit(groupId: string, offsets: readonly CommittedOffset[]): Promise<readonly number[]> {
     // Read the ids once, because a concurrent metadata refresh can remove a topic before the response arrives.
     const topicIds = new Map(offsets.map(({ topic }) => [topic, this.#client.topic(topic)?.topicId]));
-    const topics = [...groupBy(offsets, ({ topic }) => topic)].map(([name, topicOffsets]) => ({
+    const topics = [...Map.groupBy(offsets, ({ topic }) => topic)].map(([name, topicOffsets]) => ({
       name,
       topicId: topicIds.get(name) ?? '',
       partitions: topicOffsets.map(({ partition, committedOffset, committedLeaderEpoch, metadata }) => {
@@ -140,7 +139,7 @@ export class GroupCoordinatorClient {
 
   /** Returns one error code per partition, in input order. */
   async deleteOffsets(groupId: string, partitions: readonly TopicPartition[]): Promise<readonly number[]> {
-    const topics = [...groupBy(partitions, ({ topic }) => topic)].map(([name, topicPartitions]) => ({
+    const topics = [...Map.groupBy(partitions, ({ topic }) => topic)].map(([name, topicPartitions]) => ({
       name,
       partitions: topicPartitions.map(({ partition }) => ({ partitionIndex: partition })),
     }));

@@ -1,7 +1,6 @@
 // Deletes groups in batches, with one DeleteGroups request for each coordinator, and saves their offsets for an undo.
 
 import { errorMessage } from '../../core/error-message.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { deleteGroupsApi } from '../../wire/protocol/messages/delete-groups.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
@@ -113,7 +112,7 @@ async function sendToCoordinators(
   );
   const results = new Map<string, number | 'no-response'>();
   await Promise.all(
-    [...groupBy(located, ({ nodeId }) => nodeId)].map(async ([nodeId, groups]) => {
+    [...Map.groupBy(located, ({ nodeId }) => nodeId)].map(async ([nodeId, groups]) => {
       if (nodeId === null) return;
       const groupsNames = groups.map(({ groupId }) => groupId);
       const response = await client.send(nodeId, deleteGroupsApi, { groupsNames }).catch(() => null);

@@ -1,6 +1,5 @@
 // Previews what compaction would keep and remove in the closed segments of a replica, without changing the log.
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { SegmentEndpointOutputs } from '../../contract/endpoints/segments.ts';
 import { type RecordBatch, iterateBatches } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
@@ -94,7 +93,7 @@ function readBeginning(
  * abort marker, and the marker may be in a later segment than the data.
  */
 function createAbortedBatchPredicate(transactions: readonly AbortedTransaction[]): (batch: RecordBatch) => boolean {
-  const byProducer = groupBy(transactions, ({ producerId }) => producerId);
+  const byProducer = Map.groupBy(transactions, ({ producerId }) => producerId);
   return ({ isTransactional, producerId, baseOffset }) => {
     const producerTransactions = isTransactional ? (byProducer.get(producerId) ?? []) : [];
     return producerTransactions.some(

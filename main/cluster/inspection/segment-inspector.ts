@@ -8,7 +8,6 @@ import {
   type SegmentEndpointOutputs,
   type StoredRecordView,
 } from '../../contract/endpoints/segments.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import { assertDefined } from '../../core/assert.ts';
@@ -73,7 +72,6 @@ export class SegmentInspector {
   }
 
   async compaction(location: ReplicaLocation): Promise<SegmentEndpointOutputs['partition.compaction']> {
-    await loadCompressionCodec();
     const files = this.#files(location);
     return this.#translateDiskErrors(() => previewCompaction(this.#disk, files, files.cleanerCheckpointOffset()));
   }
@@ -84,7 +82,6 @@ export class SegmentInspector {
   }
 
   async picture(query: ReplicaLocation & LogQuery): Promise<SegmentEndpointOutputs['partition.picture']> {
-    if (query.lookup !== null || query.withKeys) await loadCompressionCodec();
     const reader = new LogLookupReader(this.#disk, this.#files(query));
     return this.#translateDiskErrors(() => reader.read(query));
   }
@@ -116,7 +113,6 @@ export class SegmentInspector {
   }
 
   async #batchAt(location: BatchLocation): Promise<RecordBatch> {
-    await loadCompressionCodec();
     const path = this.#files(location).path(location.baseOffset, 'log');
     const batch = this.#translateDiskErrors(() => readBatch(this.#disk, path, location.position));
     if (typeof batch === 'string') throw new InspectionError('NO_BATCH', batch, 'load the batches again');

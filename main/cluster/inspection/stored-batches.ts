@@ -1,7 +1,6 @@
 // Reads a replica's batches by offset, so that the responses to producers can be compared with the logs.
 
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
-import { isCompressionReady, loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import { identifyRecords } from '../../wire/records/record-ids.ts';
 import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
@@ -92,8 +91,6 @@ function readFrom(disk: Disk, files: PartitionFiles, offset: number, bytesMax: n
 }
 
 function toStoredBatch(batch: RecordBatch): StoredBatch {
-  // A later read succeeds once the codec has loaded. If it cannot load, the records stay unidentified.
-  if (!isCompressionReady(batch.compression)) loadCompressionCodec(batch.compression).catch(() => undefined);
   return {
     from: batch.baseOffset,
     to: batch.nextOffset,

@@ -7,7 +7,6 @@ import type { ClusterShapeGroup, ClusterShapeGroupOffset } from '../../contract/
 import type { GroupMemberDetail } from '../../contract/group-views.ts';
 import { splitIntoChunks } from '../../core/collections/chunks.ts';
 import { partitionName } from '../../core/ids.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { listGroupsApi, type ListGroupsResponse } from '../../wire/protocol/messages/list-groups.ts';
 import { coordinatorPartition } from '../../core/partitions/partitioning.ts';
@@ -85,7 +84,7 @@ function listPartitionNames({ assignment }: GroupMemberDetail): string[] {
 
 function mergeAssignments(members: readonly GroupMemberDetail[]): ClusterShapeGroup['assignment'] {
   const assigned = members.flatMap(({ assignment }) => assignment);
-  return [...groupBy(assigned, ({ topic }) => topic)].map(([topic, topicAssignments]) => ({
+  return [...Map.groupBy(assigned, ({ topic }) => topic)].map(([topic, topicAssignments]) => ({
     topic,
     partitions: [...new Set(topicAssignments.flatMap(({ partitions }) => partitions))].sort((a, b) => a - b),
   }));

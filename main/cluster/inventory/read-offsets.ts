@@ -1,7 +1,6 @@
 // Looks up offsets for many partitions at once, with batched ListOffsets requests to each leader.
 
 import { splitIntoChunks } from '../../core/collections/chunks.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { listOffsetsApi, listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import { UnsupportedVersionError } from '../../wire/protocol/protocol-error.ts';
@@ -39,7 +38,7 @@ export async function readOffsets<Part extends string>(
 ): Promise<ListedOffsetsByPartition> {
   const found = new Map<string, { offset: number; timestamp: number }>();
   const request = async (leader: number, chunk: readonly OffsetQuery[]): Promise<void> => {
-    const byTopic = groupBy(chunk, ({ topic }) => topic);
+    const byTopic = Map.groupBy(chunk, ({ topic }) => topic);
     if (leader < 0) return gaps.add(part, 'a partition has no leader', byTopic.keys());
     const topics = [...byTopic].map(([name, topicPartitions]) => ({
       name,
@@ -62,7 +61,7 @@ export async function readOffsets<Part extends string>(
       }
     }
   };
-  const byLeader = groupBy(queries, ({ topic, partition }) => client.leaderOf(topic, partition));
+  const byLeader = Map.groupBy(queries, ({ topic, partition }) => client.leaderOf(topic, partition));
   await Promise.all(
     [...byLeader].map(async ([leader, leaderPartitions]) => {
       for (const chunk of splitIntoChunks(leaderPartitions, partitionsPerRequest)) await request(leader, chunk);

@@ -8,7 +8,6 @@ import type { ClusterView, GroupDiagnosis } from '../../contract/views.ts';
 import type { ConsumerSignal } from '../../core/clients/consumer-signals.ts';
 import type { LatestDeliveries } from '../../core/clients/deliveries.ts';
 import { formatList, plural } from '../../core/text/format.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { setBounded } from '../../core/collections/set-bounded.ts';
 import { findLikelyTopic } from './group-diagnoser.ts';
@@ -63,7 +62,7 @@ export class ClientProblems {
     for (const { topic } of view.topics) this.#everExisted.add(topic);
     for (const { topic, highWatermark } of view.partitions) if ((highWatermark ?? 0) > 0) this.#everWritten.add(topic);
     const logs = new Map(view.partitions.map((each) => [partitionName(each.topic, each.partition), each]));
-    for (const own of groupBy(signals, clientOf).values()) {
+    for (const own of Map.groupBy(signals, clientOf).values()) {
       for (const signal of own) {
         if (signal.kind === 'startedAtEnd') this.#addStart(signal, own, logs);
         else if (signal.kind === 'topicMissing') this.#addMissingTopic(signal.topic, signal.sinceMs);

@@ -3,7 +3,6 @@
 import type { GroupView, JournalEvent, ReaderView } from '../../contract/views.ts';
 import { findClosestName } from '../../core/text/closest-name.ts';
 import type { ConsumerSignal } from '../../core/clients/consumer-signals.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { ClusterViewBuilder } from '../live-state/cluster-view.ts';
 import { isExperimentGroup } from '../../contract/ownership.ts';
 import { findCutOffProducers } from './cut-off-producers.ts';
@@ -67,7 +66,7 @@ export class GroupDiagnoser {
         !refused.some((each) => each.clientId === clientId && each.subject.name === subject.name),
     );
     const stuckClients = [...refused, ...cutOff];
-    const refusedByGroup = groupBy(
+    const refusedByGroup = Map.groupBy(
       stuckClients.filter(({ subject }) => subject.kind === 'group'),
       ({ subject }) => subject.name,
     );
@@ -80,7 +79,7 @@ export class GroupDiagnoser {
     const unmatchedDenials = signals.flatMap((each) =>
       each.kind === 'topicDenied' && each.closedMs === null && !matched.has(each) ? each : [],
     );
-    const byPartition = groupBy(signals, (each) =>
+    const byPartition = Map.groupBy(signals, (each) =>
       'partition' in each && each.closedMs === null ? `${each.partition} ${each.clientId}` : '',
     );
     const evidenceOf = (groupId: string): DiagnosisEvidence => ({
@@ -153,7 +152,7 @@ export class GroupDiagnoser {
     const all = this.#view.rareEvents('group');
     const added = all.slice(all.findLastIndex((event) => event === this.#lastEvent) + 1);
     const groupIdOf = ({ entry }: JournalEvent): string => ('groupId' in entry ? entry.groupId : '');
-    if (added.length > 0) this.#events = groupBy(all, groupIdOf);
+    if (added.length > 0) this.#events = Map.groupBy(all, groupIdOf);
     this.#lastEvent = all.at(-1);
     return added.map(groupIdOf);
   }

@@ -4,7 +4,6 @@
 import type { GroupJudgment } from '../../contract/views.ts';
 import type { GroupDetail } from '../../contract/group-views.ts';
 import { closedSignalRetentionMs, type ConsumerSignal } from '../../core/clients/consumer-signals.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 
 type GroupSignal = Extract<ConsumerSignal, { groupId: string }>;
 type TopicLookup = Extract<ConsumerSignal, { kind: 'topicMissing' | 'topicDenied' }>;
@@ -38,7 +37,7 @@ export function matchSignalsWithGroups(
       nowMs - (closedMs ?? nowMs) < closedSignalRetentionMs,
   );
   const named = signals.filter((signal): signal is GroupSignal => 'groupId' in signal);
-  const namedByClient = groupBy(named, clientOf);
+  const namedByClient = Map.groupBy(named, clientOf);
   const lastLookupMs = new Map<string, number>();
   for (const { groupId, sinceMs } of named)
     lastLookupMs.set(groupId, Math.max(sinceMs, lastLookupMs.get(groupId) ?? 0));
@@ -123,13 +122,13 @@ function findOwnersOfLookups(
   const owners = new Map<ConsumerSignal, string>();
   const lookups = signals.filter(isTopicLookup);
   if (lookups.length === 0) return owners;
-  const startsByGroup = groupBy(
+  const startsByGroup = Map.groupBy(
     all.filter((each): each is GroupSignal => each.kind === 'joined' || each.kind === 'offsetsRead'),
     ({ groupId }) => groupId,
   );
   const isWaiting = ({ groupId, sinceMs }: GroupSignal): boolean =>
     !startsByGroup.get(groupId)?.some(({ closedMs }) => (closedMs ?? Infinity) >= sinceMs);
-  for (const [client, own] of groupBy(lookups, clientOf)) {
+  for (const [client, own] of Map.groupBy(lookups, clientOf)) {
     const named = namedByClient.get(client) ?? [];
     const groupByConnection = new Map(named.map(({ connectionId, groupId }) => [connectionId, groupId]));
     const explainedIds = new Set(own.map(({ connectionId }) => groupByConnection.get(connectionId)));

@@ -20,7 +20,6 @@ import { explainGroupStatus } from '../common/group-status-words.ts';
 import { findReader } from '../common/reader-words.ts';
 import type { ClusterView, GroupPartitionView, GroupView } from '../../contract/views.ts';
 import type { ConsumerSignal } from '../../core/clients/consumer-signals.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { fetchShareOffsets } from '../groups/share-offsets.ts';
@@ -373,7 +372,7 @@ export class LagMonitor {
     const shareGroups = groups.filter(({ protocolType }) => protocolType === 'share');
     if (view.facts.external !== null || shareGroups.length === 0) return;
     await Promise.all(
-      [...groupBy(shareGroups, ({ coordinator }) => coordinator)].map(async ([coordinator, coordinatorGroups]) => {
+      [...Map.groupBy(shareGroups, ({ coordinator }) => coordinator)].map(async ([coordinator, coordinatorGroups]) => {
         const groupIds = coordinatorGroups.map(({ groupId }) => groupId);
         const fetch = async () => {
           if (!client.nodeIds.includes(coordinator)) await client.refresh([]);

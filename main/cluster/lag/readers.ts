@@ -3,7 +3,6 @@
 import { listGroupTopics } from '../../contract/lag-views.ts';
 import type { GroupView, ReaderView } from '../../contract/views.ts';
 import type { ConsumerSignal } from '../../core/clients/consumer-signals.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { isDemoProducer, isExperimentTopic, type Ownership } from '../../contract/ownership.ts';
 import { isHighwaterClientId, readingToolClientIds } from '../../core/clients/own-clients.ts';
 import { clientOf } from './group-signals.ts';
@@ -21,15 +20,15 @@ export function findReaders(
   const groups = all.filter(({ groupId, members }) => members.length > 0 || named.has(groupId));
   const groupsById = new Map(groups.map((group) => [group.groupId, group]));
   const members = groups.flatMap(({ groupId, members: own }) => own.map(({ clientId }) => ({ groupId, clientId })));
-  const memberships = groupBy(members, ({ clientId }) => clientId);
+  const memberships = Map.groupBy(members, ({ clientId }) => clientId);
   const open = ofFetchers.filter(
     ({ closedMs, clientId }) =>
       closedMs === null && !isHighwaterClientId(clientId) && !readingToolClientIds.has(clientId),
   );
-  const found = [...groupBy(open, clientOf).values()].flatMap((own) =>
+  const found = [...Map.groupBy(open, clientOf).values()].flatMap((own) =>
     findReadersOfClient(own, groupsById, memberships, facts),
   );
-  return [...groupBy(found, ({ groupId, clientIds }) => JSON.stringify([groupId, groupId === null && clientIds]))]
+  return [...Map.groupBy(found, ({ groupId, clientIds }) => JSON.stringify([groupId, groupId === null && clientIds]))]
     .sort(([one], [other]) => (one < other ? -1 : 1))
     .map(([, same]) => {
       const commitsMs = same.flatMap(({ lastCommitMs }) => lastCommitMs ?? []);
@@ -70,7 +69,7 @@ function findReadersOfClient(
   // After its last member has left, a group no longer shows the subscription that explains that member's last fetches.
   const hasLeft = [...joined].some((groupId) => groups.get(groupId)?.members.length === 0);
   const ofMembers = new Set(hasLeft ? fetched : [...joined].flatMap(topicsOf));
-  const named = groupBy(signals, (signal) => ('groupId' in signal ? signal.groupId : ''));
+  const named = Map.groupBy(signals, (signal) => ('groupId' in signal ? signal.groupId : ''));
   const readers = [...named].flatMap(([groupId, own]): readonly ReaderView[] => {
     if (groupId === '' || joined.has(groupId) || (groups.get(groupId)?.members.length ?? 0) > 0) return [];
     const commitsMs = own.flatMap((signal) => (signal.kind === 'committed' ? signal.sinceMs : []));

@@ -4,11 +4,10 @@
 import { getGroupPosition } from '../../contract/lag-views.ts';
 import type { GroupPartitionView } from '../../contract/views.ts';
 import { errorMessage } from '../../core/error-message.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
-import { loadCodecsForBatches, readBatchRecords } from '../../wire/records/record.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { offsetAfterLastBatch, type FetchedRecords } from '../client/fetched-records.ts';
 import { fetchWithAbortedTransactionList, type FetchOutcome } from '../client/leader-fetch.ts';
@@ -95,7 +94,9 @@ export class OldestUnreadRecordCache {
     const searches = new Map(
       due.map((partition) => this.#buildSearch(partition)).map((search) => [search.key, search]),
     );
-    const byLeader = groupBy([...searches.values()], ({ topic, partition }) => this.#client.leaderOf(topic, partition));
+    const byLeader = Map.groupBy([...searches.values()], ({ topic, partition }) =>
+      this.#client.leaderOf(topic, partition),
+    );
     await Promise.all(
       [...byLeader].map(async ([leader, leaderSearches]) => {
         if (problem !== null || leader < 0) {
@@ -103,7 +104,7 @@ export class OldestUnreadRecordCache {
             this.#cacheResult(search, failure(problem ?? 'the partition has no leader'));
           return;
         }
-        for (const [topic, topicSearches] of groupBy(leaderSearches, (search) => search.topic)) {
+        for (const [topic, topicSearches] of Map.groupBy(leaderSearches, (search) => search.topic)) {
           await this.#searchTopic(leader, topic, topicSearches, startedMs + lookupMsMax);
         }
       }),
@@ -191,7 +192,6 @@ async function nextStep(outcome: FetchOutcome, offset: number): Promise<UnreadRe
   }
   const { fetched } = outcome;
   try {
-    await loadCodecsForBatches(fetched.records);
     const record = firstRecord(fetched, offset);
     if (record !== null) return record;
   } catch (error) {

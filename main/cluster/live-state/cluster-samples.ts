@@ -9,7 +9,6 @@ import {
   type GroupMetricsSample,
 } from '../../contract/sample-views.ts';
 import { getGroupPosition } from '../../contract/lag-views.ts';
-import { merge } from '../../core/collections/merge.ts';
 import { SteppedCounterRateEstimator } from './step-rate.ts';
 
 const groupsMax = 500;
@@ -156,7 +155,7 @@ function packSample(
   const names = Object.keys(partitionLags);
   const isSame = names.length === earlierNames.length && names.every((name, index) => name === earlierNames[index]);
   const lags = names.map((name) => partitionLags[name] ?? NaN);
-  return merge(totals, { wallMs, names: isSame ? earlierNames : names, lags });
+  return { ...totals, wallMs, names: isSame ? earlierNames : names, lags };
 }
 
 function unpackSample({ names, lags, ...totals }: StoredGroupSample): GroupMetricsSample & { readonly wallMs: number } {

@@ -49,7 +49,6 @@ import { countReplicas, type ReplicaCounts } from './replica-counts.ts';
 import { buildTopicView } from './topic-view.ts';
 import { areSizesKnown, TopicWrites } from './topic-writes.ts';
 import { lookUpValues } from '../../core/collections/look-up-values.ts';
-import { merge } from '../../core/collections/merge.ts';
 import { ownerOf } from '../../contract/ownership.ts';
 import type { PersistedListLocation } from '../persisted-list.ts';
 import { OwnershipRecord } from './ownership-record.ts';
@@ -452,7 +451,8 @@ export class ClusterViewBuilder {
 
   view(): ClusterView {
     const producers = this.#producerUpdates.published;
-    return merge(producers ? merge(this.#facts, producers) : this.#facts, {
+    return {
+      ...(producers ? { ...this.#facts, ...producers } : this.#facts),
       monotonicMs: this.#monotonicMs,
       wallMs: this.#wallMs,
       brokers: this.brokerViews(),
@@ -462,7 +462,7 @@ export class ClusterViewBuilder {
       partitions: [...this.#partitions.values()].map((partition) => buildPartitionView(partition, this.#brokers)),
       quorum: this.#quorumView(),
       events: [...this.#events.newest],
-    });
+    };
   }
 
   /** Returns the given partitions and the groups that read them. On a large cluster it costs far less than `view`. */

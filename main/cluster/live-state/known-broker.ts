@@ -2,7 +2,6 @@
 
 import type { QuorumReport } from '../../broker/contract.ts';
 import type { BrokerView } from '../../contract/views.ts';
-import { merge } from '../../core/collections/merge.ts';
 import type { ObservedBrokerTelemetry, ObservedReplica } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
 import type { ReplicaCounts } from './replica-counts.ts';
@@ -123,7 +122,9 @@ export class KnownBroker {
     const idle = this.isUnreachable ? null : 0;
     const rate = (name: string) => (this.isWorking ? this.#rates.perSecond(name) : idle);
     const cpuMs = rate('cpuMs');
-    return merge(merge(this.#identity, this.#status), {
+    return {
+      ...this.#identity,
+      ...this.#status,
       registration: this.#registration,
       isController,
       brokerEpoch: this.#brokerEpoch,
@@ -135,6 +136,6 @@ export class KnownBroker {
       messagesInPerSecond: rate('messagesIn'),
       leaderCount: counts?.leaders ?? 0,
       replicaCount: counts?.replicas ?? 0,
-    });
+    };
   }
 }

@@ -2,7 +2,6 @@
 
 import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
-import { merge } from '../../core/collections/merge.ts';
 import type { ObservedGroup } from './cluster-report.ts';
 
 export type KnownOffsetCommit = {
@@ -71,7 +70,7 @@ export function mergeGroupReport(
   return {
     topics,
     isSettled,
-    report: merge(report, { shareOffsets: shareOffsets ?? [] }),
+    report: { ...report, shareOffsets: shareOffsets ?? [] },
     coordinator,
     commits,
     partitions:

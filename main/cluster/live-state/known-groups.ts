@@ -7,7 +7,6 @@ import type { MemberService } from '../../contract/service-views.ts';
 import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import { offsetsTopic } from '../../core/partitions/internal-topics.ts';
-import { merge } from '../../core/collections/merge.ts';
 import { coordinatorPartition } from '../../core/partitions/partitioning.ts';
 import { ChangedKeys } from './changed-keys.ts';
 import type { ObservedGroup, SharePartitionOffsets } from './cluster-report.ts';
@@ -135,8 +134,8 @@ export class KnownGroups {
     const isSame = ([name, value]: [string, unknown]): boolean =>
       value === before[name] || JSON.stringify(value) === JSON.stringify(before[name]);
     if (Object.entries(change).every(isSame)) return false;
-    entry.group.assessment = merge(entry.group.assessment, change);
-    entry.view &&= merge(entry.view, change);
+    entry.group.assessment = { ...entry.group.assessment, ...change };
+    entry.view &&= { ...entry.view, ...change };
     this.changes.touch(groupId);
     return true;
   }

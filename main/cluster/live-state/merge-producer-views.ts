@@ -1,7 +1,6 @@
 // Combines the views of the processes that write to one topic, into one row for each client id or for each service.
 
 import type { ProducerView } from '../../contract/views.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 
 /** The writes of one process, or of all connections without a known process, with one client id to one topic. */
 export type ProcessWrites = {
@@ -15,7 +14,7 @@ export function mergeProducerViews(
   all: readonly ProcessWrites[],
   nameOf: (view: ProducerView) => string,
 ): ProducerView[] {
-  return [...groupBy(all, ({ view }) => `${view.topic} ${nameOf(view)}`).values()]
+  return [...Map.groupBy(all, ({ view }) => `${view.topic} ${nameOf(view)}`).values()]
     .flatMap(merge)
     .sort((one, other) => nameOf(one).localeCompare(nameOf(other), 'en'));
 }

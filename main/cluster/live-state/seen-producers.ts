@@ -4,7 +4,6 @@ import type { ProducerConnection, ProducerReport } from '../../broker/contract.t
 import { disconnectedProducerListedMs, toProducerKey, type SeenProducer } from '../../contract/observed-producers.ts';
 import { maxRememberedProducers } from '../../contract/producer-views.ts';
 import { isDefaultClientId, namesOnlyFirstConnection } from '../../core/clients/client-libraries.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { isInternalTopic } from '../../core/partitions/internal-topics.ts';
 import { isOwnToolClientId } from '../../core/clients/own-clients.ts';
 import { setBounded } from '../../core/collections/set-bounded.ts';
@@ -79,7 +78,7 @@ export class SeenProducers {
 
   /** `nowMs` is on the clock of the reports, and `wallMs` is the same moment on the wall clock. */
   list(nowMs: number, wallMs: number): readonly SeenProducer[] {
-    const listed = [...groupBy([...this.#entries.values()], toClientName).values()]
+    const listed = [...Map.groupBy([...this.#entries.values()], toClientName).values()]
       .flatMap((namesakes) =>
         namesakes.filter((entry) => isListed(entry, namesakes, nowMs)).map((entry) => ({ entry, namesakes })),
       )

@@ -1,7 +1,6 @@
 // Divides a broker's report about one client id and topic among the processes behind its connections.
 
 import type { ProducerReport } from '../../broker/contract.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { findProcessClient, type ProcessClient, type Sender } from '../services/senders.ts';
 
 /** `client` is null for the connections whose process is unknown. */
@@ -14,10 +13,10 @@ export function splitByProcess(
 ): readonly ReportPart[] {
   const clientOf = (connectionId: number | undefined): ProcessClient | null =>
     findProcessClient(senderOf(connectionId));
-  const connections = groupBy(report.connections, ({ id }) => clientOf(id));
+  const connections = Map.groupBy(report.connections, ({ id }) => clientOf(id));
   if (connections.size === 0 || (connections.size === 1 && connections.has(null))) return [{ client: null, report }];
-  const outcomes = groupBy(report.outcomes, ({ connectionId }) => clientOf(connectionId));
-  const receipts = groupBy(report.receipts, ({ connectionId }) => clientOf(connectionId));
+  const outcomes = Map.groupBy(report.outcomes, ({ connectionId }) => clientOf(connectionId));
+  const receipts = Map.groupBy(report.receipts, ({ connectionId }) => clientOf(connectionId));
   return [...connections].map(([client, own]) => {
     const latest = own.reduce((one, other) => (other.lastRequestMs > one.lastRequestMs ? other : one));
     const ownOutcomes = outcomes.get(client) ?? [];

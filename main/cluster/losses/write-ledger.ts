@@ -6,7 +6,6 @@
 
 import type { ProducerReport, ReplicaReport } from '../../broker/contract.ts';
 import { comparedBytesMax, receiptsMax, type HarmCounts, type HarmQuery } from '../../contract/producer-views.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { sumIntervals } from '../../core/interval.ts';
 import type { JournalEntry, JournalEvent } from '../../core/journal.ts';
 import { maxObservedProducers } from '../../core/clients/own-clients.ts';
@@ -219,7 +218,7 @@ export class WriteLedger {
           );
       return known.harm;
     }
-    const topics = [...groupBy(entries, ({ topic }) => topic)].map(([topic, each]) =>
+    const topics = [...Map.groupBy(entries, ({ topic }) => topic)].map(([topic, each]) =>
       this.#compare(topic, each, query, bytesMax),
     );
     const harm: HarmCounts = {

@@ -1,7 +1,6 @@
 // Notices that a move is falling behind, as it does when its topics are written faster than its throttle allows to copy.
 
 import type { BacklogGrowth, MoveStep } from '../../contract/move-views.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { listAddedReplicas, type TopicReading } from '../common/predictions/move-steps.ts';
 import { describeLogDirsApi } from '../../wire/protocol/messages/describe-log-dirs.ts';
@@ -49,7 +48,7 @@ export async function measureBacklog(
     const followers = listAddedReplicas(move).filter((id) => !inSyncReplicas.includes(id));
     return followers.map((follower) => ({ name: partitionName(move.topic, move.partition), leader, follower }));
   });
-  const topics = [...groupBy(moves, ({ topic }) => topic)].map(([topic, ofTopic]) => ({
+  const topics = [...Map.groupBy(moves, ({ topic }) => topic)].map(([topic, ofTopic]) => ({
     topic,
     partitions: ofTopic.map(({ partition }) => partition),
   }));

@@ -13,7 +13,6 @@ import {
   type SettingStep,
   type StepStatus,
 } from '../../contract/move-views.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { isUnderWay, observeSteps } from '../common/predictions/move-steps.ts';
 import { reviewMoves } from '../common/predictions/review-moves.ts';
@@ -149,7 +148,7 @@ export class MoveRun {
   }
 
   async #sendSettings(phase: 'lowered' | 'settings'): Promise<void> {
-    for (const [topic, sent] of groupBy(this.#job.record[phase].filter(needsRequest), (step) => step.topic)) {
+    for (const [topic, sent] of Map.groupBy(this.#job.record[phase].filter(needsRequest), (step) => step.topic)) {
       const values = sent.flatMap(({ name, after, isInherited }) =>
         isInherited || after === null ? [] : [[name, after] as const],
       );

@@ -1,7 +1,6 @@
 // Decides which part of a client id the user chose.
 
 import { isDefaultClientId } from '../../core/clients/client-libraries.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { ProcessClient } from './senders.ts';
 
 type Client = Pick<ProcessClient, 'clientId' | 'software' | 'groupIds' | 'transactionalIds'>;
@@ -41,7 +40,7 @@ export function interpretClientIds<Each extends Client>(clients: readonly Each[]
     const isChosenInJava = meaning.kind === 'chosen' && client.software?.name === javaLibrary;
     return { client, meaning, stem: isChosenInJava ? /^(.+)-\d+$/.exec(client.clientId)?.[1] : undefined };
   });
-  const byStem = groupBy(all, ({ stem }) => stem);
+  const byStem = Map.groupBy(all, ({ stem }) => stem);
   return all.map(({ client, meaning, stem }): { readonly client: Each; readonly meaning: ClientIdMeaning } => {
     const isNumbered = stem !== undefined && (byStem.get(stem)?.length ?? 0) > 1;
     return { client, meaning: isNumbered ? { kind: 'derived', name: stem } : meaning };

@@ -4,7 +4,6 @@
 // they run the same program and do the same work with the same `acks`, or if one has taken the place of another that had exited. Everything
 // else is kept apart, because a figure under the wrong name is worse than a service that appears twice.
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import { interpretClientIds } from './client-id-meaning.ts';
 import type { KnownProcess, ProcessClient } from './senders.ts';
 
@@ -32,7 +31,7 @@ export function formServices(
   earlierName: (client: ProcessClient) => string | undefined,
 ): readonly FormedService[] {
   const instances = processes.flatMap(listInstances).filter(({ work }) => work.size > 0);
-  const byProgram = groupBy(instances, ({ process, name }) => JSON.stringify([process.program?.identity, name]));
+  const byProgram = Map.groupBy(instances, ({ process, name }) => JSON.stringify([process.program?.identity, name]));
   const groups = [...byProgram.values()].flatMap(groupInstances).sort((one, other) => startOf(one) - startOf(other));
   const takenNames = new Set(reservedNames);
   // A service keeps its name for as long as that name is still valid for it, so earlier names are handed out first.
@@ -59,7 +58,7 @@ function listInstances(process: KnownProcess): readonly Instance[] {
     clients.flatMap(({ meaning }) => (meaning.kind === 'derived' ? meaning.name : [])),
   );
   const defaultName = (others.length === 0 ? application : undefined) ?? process.program?.name;
-  const byName = groupBy(clients, ({ client, meaning }) =>
+  const byName = Map.groupBy(clients, ({ client, meaning }) =>
     meaning.kind === 'default' ? (defaultName ?? client.clientId) : meaning.name,
   );
   return [...byName].map(([name, own]) => {

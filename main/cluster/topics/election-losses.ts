@@ -2,7 +2,6 @@
 // would be elected, that replica's log end offset, and the last observed high watermark.
 
 import type { UncleanElectionPrediction } from '../../contract/endpoints/topics.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { listOffsetsApi, listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
@@ -40,7 +39,7 @@ export async function estimateUncleanElectionLosses(
   });
   const ends = new Map<number, number>();
   await Promise.all(
-    [...groupBy(candidates, ({ brokerId }) => brokerId)].map(async ([brokerId, brokerCandidates]) => {
+    [...Map.groupBy(candidates, ({ brokerId }) => brokerId)].map(async ([brokerId, brokerCandidates]) => {
       if (brokerId === null) return;
       const partitions = brokerCandidates.map(({ partition }) => ({
         partitionIndex: partition,

@@ -1,6 +1,5 @@
 // Starts, cancels and lists partition reassignments (KIP-455).
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import { alterPartitionReassignmentsApi } from '../../wire/protocol/messages/alter-partition-reassignments.ts';
 import {
   listPartitionReassignmentsApi,
@@ -34,7 +33,7 @@ export async function alterReassignments(
   wanted: readonly ReassignmentTarget[],
   { allowReplicationFactorChange = true } = {},
 ): Promise<readonly ReassignmentResult[]> {
-  const topics = [...groupBy(wanted, ({ topic }) => topic)].map(([name, partitions]) => ({
+  const topics = [...Map.groupBy(wanted, ({ topic }) => topic)].map(([name, partitions]) => ({
     name,
     partitions: partitions.map(({ partition, replicas }) => ({
       partitionIndex: partition,

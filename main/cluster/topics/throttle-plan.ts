@@ -1,6 +1,5 @@
 // Chooses the replicas that a reassignment throttles, as kafka-reassign-partitions does. The module does no I/O.
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { PartitionPlacement } from '../../core/partitions/replica-spread.ts';
 
@@ -32,7 +31,7 @@ export function planThrottle(current: readonly CurrentPlacement[], moves: readon
       .join(',');
   return {
     topics: new Map(
-      [...groupBy(copies, ({ topic }) => topic)].map(([topic, each]) => [
+      [...Map.groupBy(copies, ({ topic }) => topic)].map(([topic, each]) => [
         topic,
         [format(each, 'sources'), format(each, 'destinations')],
       ]),

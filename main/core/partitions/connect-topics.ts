@@ -1,7 +1,5 @@
 // Finds Kafka Connect's config, offset and status topics by name, because brokers do not know which topics a worker uses.
 
-import { groupBy } from '../collections/group-by.ts';
-
 const connectTopicPattern =
   /^(.*(?:^|[-_.])(?:connect|mm2)(?:[-_.].*)?[-_.]|(?:connect|mm2)[-_.])(config|offset|status)(?:e?s)?([-_.].*)?$/;
 
@@ -11,7 +9,7 @@ const connectTopicPattern =
  */
 export function findConnectTopics(names: readonly string[]): readonly string[] {
   const matches = names.map((name) => connectTopicPattern.exec(name)).filter((match) => match !== null);
-  return [...groupBy(matches, ([, prefix, , suffix]) => `${prefix} ${suffix ?? ''}`)]
+  return [...Map.groupBy(matches, ([, prefix, , suffix]) => `${prefix} ${suffix ?? ''}`)]
     .filter(([family, familyMatches]) => family === 'connect- ' || familyMatches.length > 1)
     .flatMap(([, familyMatches]) => familyMatches.map(([name]) => name));
 }

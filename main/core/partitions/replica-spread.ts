@@ -1,8 +1,6 @@
 // Plans the replica moves for adding or removing a broker, aiming for an even share on every broker. The module does no
 // I/O.
 
-import { groupBy } from '../collections/group-by.ts';
-
 /** A partition and its replicas. The first replica is the preferred leader. */
 export type PartitionPlacement = {
   readonly topic: string;
@@ -125,7 +123,7 @@ export function planBrokerAddition(
   // zero for small topics.
   const total = { replicas: 0, preferredLeaderships: 0 };
   const given = { replicas: 0, preferredLeaderships: 0 };
-  for (const ofTopic of groupBy(partitions, ({ topic }) => topic).values()) {
+  for (const ofTopic of Map.groupBy(partitions, ({ topic }) => topic).values()) {
     total.preferredLeaderships += ofTopic.length;
     total.replicas += ofTopic.reduce((sum, { replicas }) => sum + replicas.length, 0);
     for (const { replicas } of ofTopic) if (replicas.includes(joining.id)) given.replicas++;

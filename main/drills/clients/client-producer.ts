@@ -7,7 +7,6 @@ import { javaClientOptions } from '../../cluster/client/java-client-options.ts';
 import { pollUntil } from '../../cluster/client/poll-until.ts';
 import { partitionOfKey } from '../../core/partitions/partitioning.ts';
 import { BatchBuilder, type NewRecord, type NewRecordHeader } from '../../wire/records/batch-builder.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { waitAtMost } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { ProducerSettings } from './producer-presets.ts';
@@ -109,7 +108,6 @@ export class BatchingProducer {
 
   /** Fetches the metadata of the topics. Throws if no broker responds or a topic does not exist. */
   async start(topics: readonly string[]): Promise<void> {
-    await loadCompressionCodec(this.#options.settings.compressionType);
     // Poll, because the metadata of a new topic takes a moment to reach every broker.
     await pollUntil(this.#options.runtime.clock, async () => {
       await this.#client.refresh(topics);

@@ -1,6 +1,5 @@
 // Collects the evidence from which a verdict explains a consumer group's stalls, repeated reads and skipped records.
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import { stallMsMin } from '../../core/clients/pauses.ts';
 import type { FatalConsumerError } from './consumer/fatal-consumer-error.ts';
 import type { GroupMember } from './group-member.ts';
@@ -39,7 +38,7 @@ const acknowledgementsMax = 100;
 /** `owners` has the owner of each partition, or null for a partition without one. */
 export function areEvenlyDivided(owners: readonly (string | null)[], memberCount: number): boolean {
   if (owners.includes(null)) return false;
-  const shares = [...groupBy(owners, (owner) => owner).values()].map(({ length }) => length);
+  const shares = [...Map.groupBy(owners, (owner) => owner).values()].map(({ length }) => length);
   return Math.max(...shares) - Math.min(...shares) <= 1 && shares.length >= Math.min(memberCount, owners.length);
 }
 

@@ -3,7 +3,7 @@
 import type { ICustomPartitioner, ISocketFactory, Kafka, LogEntry, Message } from 'kafkajs';
 import { errorMessage } from '../../core/error-message.ts';
 import { findUnixSocketPath } from '../../runtime/node/private-sockets.ts';
-import { compress, decompress, loadCompressionCodec } from '../../wire/records/compression/compression.ts';
+import { compress, decompress } from '../../wire/records/compression/compression.ts';
 import type { AddressResolver } from './broker-sockets.ts';
 
 /**
@@ -107,14 +107,8 @@ export async function countAcknowledged(messages: readonly Message[]): Promise<n
 /** Adapts one of the broker's codecs. kafkajs's codec table is global, so the codec must work in both directions. */
 function createCodec(type: 'snappy' | 'lz4' | 'zstd') {
   return {
-    async compress(encoder: { readonly buffer: Buffer }): Promise<Buffer> {
-      await loadCompressionCodec(type);
-      return compress(type, encoder.buffer);
-    },
-    async decompress(source: Buffer): Promise<Buffer> {
-      await loadCompressionCodec(type);
-      return decompress(type, source);
-    },
+    compress: (encoder: { readonly buffer: Buffer }): Buffer => compress(type, encoder.buffer),
+    decompress: (source: Buffer): Buffer => decompress(type, source),
   };
 }
 

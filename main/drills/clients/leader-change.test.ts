@@ -6,7 +6,6 @@ import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { RecordProducer } from '../../records/io/record-producer.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { BatchingProducer, type SendOutcome } from './client-producer.ts';
 import { findProducerPreset, type ProducerSettings } from './producer-presets.ts';
 import { scriptedBrokerAddress, startScriptedBroker } from './scripted-broker.test-kit.ts';
@@ -45,7 +44,6 @@ test.each([
   'RecordProducer writes a record only once across a leader change (old leader appended it: %s)',
   async (appended, outcome) => {
     const { world, log, options } = await start(appended);
-    await loadCompressionCodec();
     const client = new ClusterClient(options);
     await world.settle(client.refresh(['orders']));
     const record = { topic: 'orders', partition: 0, key: null, value: 'YQ==', headers: [], count: 1 };

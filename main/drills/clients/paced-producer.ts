@@ -7,7 +7,6 @@ import type { Random, Runtime, Timer } from '../../runtime/runtime.ts';
 import { BatchingProducer, type ProducerEvent, type ProducerTimeoutName } from './client-producer.ts';
 import { formatRecordIdPrefix, type HistoryEvent } from '../guarantees/history.ts';
 import { plural } from '../../core/text/format.ts';
-import { merge } from '../../core/collections/merge.ts';
 import { pauseMsMin } from '../../core/clients/pauses.ts';
 import type { ProducerKeyPlan, ProducerPlan } from './client-plans.ts';
 import { createKeyGenerator, type KeyGenerator, stripHotKeySuffix } from './keys.ts';
@@ -344,7 +343,7 @@ export class PacedProducer {
       sentRecord.partition = outcome.partition;
       sentRecord.outcome = outcome.type;
       sentRecord.attempts = outcome.attempts;
-      const eventFields = merge(name, { topic, partition: outcome.partition, atMs });
+      const eventFields = { ...name, topic, partition: outcome.partition, atMs };
       if (outcome.type === 'acknowledged') {
         this.#acknowledged += 1;
         this.#recentLatencies.push(atMs - sentMs);

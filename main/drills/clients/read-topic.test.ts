@@ -7,12 +7,9 @@ import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { readTopic } from './read-topic.ts';
 
 test('starts at the log start offset after records were deleted', async () => {
-  // Loading the codecs takes real time, which the simulated clock would not wait for.
-  await loadCompressionCodec();
   const cluster = new SimulatedCluster(1, 1, singleBrokerSettings);
   await cluster.startAll();
   const { world } = cluster;

@@ -6,12 +6,11 @@ import { chooseTopicIdOrName } from '../../cluster/client/topic-address.ts';
 import { ClusterError, requireOk } from '../../cluster/cluster-error.ts';
 import type { TransactionTracker } from '../../cluster/client/transactions.ts';
 import { errorMessage } from '../../core/error-message.ts';
-import { merge } from '../../core/collections/merge.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
-import { loadCodecsForBatches, RecordCursor } from '../../wire/records/record.ts';
+import { RecordCursor } from '../../wire/records/record.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { AbortedOffsets } from './aborted-offsets.ts';
@@ -43,7 +42,6 @@ export async function readRecordIds(
   fromOffset: number,
   { transactions, withKeys = false }: RecordIdOptions,
 ): Promise<{ offsets: number[]; names: StoredRecord[]; nextOffset: number }> {
-  await loadCodecsForBatches(records);
   const names: StoredRecord[] = [];
   const offsets: number[] = [];
   let nextOffset = fromOffset;
@@ -56,9 +54,9 @@ export async function readRecordIds(
       offsets.push(cursor.offset);
       const name = parseRecordIdPrefix(cursor.value()?.toString('latin1', 0, recordIdBytesMax) ?? '');
       if (name === null) continue;
-      const stored = merge(name, { offset: cursor.offset, leaderEpoch: batch.partitionLeaderEpoch });
+      const stored = { ...name, offset: cursor.offset, leaderEpoch: batch.partitionLeaderEpoch };
       const key = withKeys ? cursor.key() : null;
-      names.push(key === null ? stored : merge(stored, { key: key.toString('latin1') }));
+      names.push(key === null ? stored : { ...stored, key: key.toString('latin1') });
     }
   }
   return { offsets, names, nextOffset };
@@ -119,7 +117,6 @@ export async function readTopic(
   for (const partition of (client.topic(topic)?.partitions ?? []).keys()) {
     const read = { client, clock, topic, partition, deadlineMs: () => clock.monotonicMs() + retryTimeoutMs };
     const { highWatermark } = await readPartition(read, async (bytes, offset) => {
-      await loadCodecsForBatches(bytes);
       let nextOffset = offset;
       for (const batch of iterateBatches(bytes)) {
         nextOffset = batch.nextOffset;

@@ -4,7 +4,6 @@ import type { DiagramMark } from '../../contract/drill-diagram.ts';
 import type { FaultKind } from '../../core/faults/faults.ts';
 import type { BrokerActionKind, DrillAction, PlannedStep } from '../planning/drill-plan.ts';
 import { listRoles, type BrokerRole } from '../planning/roles.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 
 export type BrokerFault = {
   readonly target: BrokerRole;
@@ -100,7 +99,7 @@ export type FaultPhrase = { readonly subject: string; readonly plural?: string; 
 export function captionFaults(faults: readonly FaultPhrase[]): string {
   const phrases = [...new Set(faults.map(({ words }) => words))].map((words) => {
     const alike = faults.filter((fault) => fault.words === words);
-    const counted = [...groupBy(alike, ({ subject }) => subject)].map(([subject, same]) => {
+    const counted = [...Map.groupBy(alike, ({ subject }) => subject)].map(([subject, same]) => {
       const plural = same[0]?.plural;
       return same.length === 1 || plural === undefined ? subject : `${same.length} ${plural}`;
     });

@@ -4,7 +4,6 @@
 // The checker assumes that a topic name identifies one topic, so a run that recreates a topic must use a new name.
 
 import { offsetsTopic } from '../../core/partitions/internal-topics.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import {
   recordIdToString,
   formatTopicPartition,
@@ -141,9 +140,9 @@ class HistoryCheck {
     const sendOutcomes = this.#history.events.filter(
       (event) => event.type === 'acknowledged' || event.type === 'failed',
     );
-    for (const [key, events] of groupBy(sendOutcomes, formatTopicPartition)) {
+    for (const [key, events] of Map.groupBy(sendOutcomes, formatTopicPartition)) {
       const log = this.#logs.get(key) ?? null;
-      const byName = groupBy(log?.records ?? [], recordIdToString);
+      const byName = Map.groupBy(log?.records ?? [], recordIdToString);
       const acknowledged: HistoryEventOfType<'acknowledged'>[] = [];
       for (const event of events) {
         if (event.type === 'acknowledged') acknowledged.push(event);
@@ -250,7 +249,7 @@ class HistoryCheck {
 
   #checkReads(): void {
     const reads = this.#history.events.filter((event) => event.type === 'read');
-    for (const [key, events] of groupBy(reads, formatTopicPartition)) {
+    for (const [key, events] of Map.groupBy(reads, formatTopicPartition)) {
       const seen = new Map<number, FirstRead>();
       const log = this.#logs.get(key);
       const final = new Map((log?.records ?? []).map((record) => [record.offset, recordIdToString(record)]));
@@ -343,8 +342,8 @@ class HistoryCheck {
       (event) => event.type === 'committed' || event.type === 'committedRead',
     );
     const reads = this.#history.events.filter((event) => event.type === 'read');
-    const readsByGroup = groupBy(reads, (event) => `${event.group ?? ''} ${formatTopicPartition(event)}`);
-    for (const [key, events] of groupBy(commits, (event) => `${event.group} ${formatTopicPartition(event)}`)) {
+    const readsByGroup = Map.groupBy(reads, (event) => `${event.group ?? ''} ${formatTopicPartition(event)}`);
+    for (const [key, events] of Map.groupBy(commits, (event) => `${event.group} ${formatTopicPartition(event)}`)) {
       // Each OffsetCommit or OffsetFetch is compared only with commits that were acknowledged before it was sent.
       // Concurrent requests have no defined order.
       const acknowledged: HistoryEventOfType<'committed'>[] = [];

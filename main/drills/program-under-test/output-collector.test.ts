@@ -3,7 +3,6 @@ import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { RecordProducer } from '../../records/io/record-producer.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { ProgramOutputCollector } from './output-collector.ts';
 
 const decimalType = { type: 'bytes', logicalType: 'decimal', precision: 12, scale: 2 };
@@ -18,8 +17,6 @@ test.each([
   ['a JSON number with a zero fraction', Buffer.from('{"orderId":300001.0}')],
   ['a JSON number with an exponent', Buffer.from('{"orderId":3.00001E5}')],
 ])('matches an output record to its input when the id is %s', async (_title, value) => {
-  // Load the codecs first, because the virtual clock would advance during the real time that this takes.
-  await loadCompressionCodec();
   const cluster = new SimulatedCluster(1, 3);
   await cluster.startAll();
   const { world } = cluster;

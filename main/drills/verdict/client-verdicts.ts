@@ -8,7 +8,6 @@ import { findLongestPauseMs } from '../../results/episodes/episodes.ts';
 import { listDeletedRecords, type UnverifiedRecords } from './deleted-records.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import type { OffsetsByRecord } from './ledger.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 
 /** A group's backlog counts as drained when its lag has fallen to this fraction of the peak lag. */
 const drainedShare = 0.02;
@@ -83,7 +82,7 @@ export function computeProducerVerdict(
 function listDuplicateTimes({ plan, sentRecords }: PacedProducer, stored: OffsetsByRecord, originMs: number): number[] {
   const offsetsOf = (number: number) => stored.get(`${plan.name}#${number}`) ?? [];
   const timesMs: number[] = [];
-  for (const records of groupBy(sentRecords, ({ partition }) => partition).values()) {
+  for (const records of Map.groupBy(sentRecords, ({ partition }) => partition).values()) {
     const pending = records.flatMap(({ number }) => offsetsOf(number).slice(1)).sort((one, other) => other - one);
     const inResponseOrder = records.toSorted((one, other) => (one.endMs ?? 0) - (other.endMs ?? 0));
     for (const { number, offset, endMs } of inResponseOrder) {

@@ -3,7 +3,6 @@
 import type { EpisodeFailure } from '../../contract/episode-views.ts';
 import { createNodeNamer } from '../../core/nodes.ts';
 import { capitalize, formatList, formatPeriod, plural } from '../../core/text/format.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { findCleanedRecords } from './cleaned-records.ts';
 import type { Findings } from './findings.ts';
 import { listStates } from './partition-states.ts';
@@ -30,7 +29,7 @@ export function describeCrashes({ episodes }: Findings): readonly string[] {
     return active.includes('disk-error') ? ' on a failing disk' : '';
   };
   const crashes = failures.filter(({ kind }) => kind === 'crashed');
-  return [...groupBy(crashes, describeDisk)].map(([disk, own]) => {
+  return [...Map.groupBy(crashes, describeDisk)].map(([disk, own]) => {
     const ids = [...new Set(own.flatMap(({ brokerId }) => brokerId ?? []))];
     return `${capitalize(nameNodes(ids))} crashed${disk}.`;
   });
@@ -79,7 +78,7 @@ export function describeUncheckedRetention(findings: Findings): string | false {
 
 export function describeCompaction({ logs, clients }: Findings): readonly string[] {
   const compacted = logs.filter(({ isCompacted, logStartOffset }) => isCompacted && logStartOffset === 0);
-  return [...groupBy(compacted, ({ topic }) => topic)].flatMap(([topic, own]) => {
+  return [...Map.groupBy(compacted, ({ topic }) => topic)].flatMap(([topic, own]) => {
     const { size } = findCleanedRecords(own, clients.history);
     return size === 0
       ? []

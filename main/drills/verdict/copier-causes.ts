@@ -1,7 +1,6 @@
 // Explains the records that a copier skipped or repeated, the time for which it was down, and why it was fenced.
 
 import { formatDuration, formatList } from '../../core/text/format.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { stallMsMin } from '../../core/clients/pauses.ts';
 import type { CopierDowntime, CopierWorkload } from '../clients/copier-load.ts';
 import { namingStep, type CauseSentence } from './cause-sentence.ts';
@@ -71,7 +70,7 @@ const downtimeClauses: Readonly<Record<CopierDowntime['state'], string>> = {
 
 /** Returns a sentence for each state in which the copier had no working process during a pause. */
 export function explainDowntime({ downtimes }: CopierWorkload, gap: Pause, findings: Findings): CauseSentence[] {
-  const parts = [...groupBy(downtimes, ({ state }) => state)]
+  const parts = [...Map.groupBy(downtimes, ({ state }) => state)]
     .map(([state, periods]) => ({ state, partMs: sumWithin(periods, toMonotonic(gap, findings)) }))
     .filter(({ partMs }) => partMs > 0);
   const areSeveral = parts.filter(({ partMs }) => partMs >= stallMsMin).length > 1;

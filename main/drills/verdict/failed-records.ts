@@ -1,6 +1,5 @@
 // Explains why a producer gave up on records.
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import { capitalize, formatCount, formatPeriod } from '../../core/text/format.ts';
 import { maxBlockMs } from '../clients/client-producer.ts';
 import type { PacedProducer } from '../clients/paced-producer.ts';
@@ -10,7 +9,7 @@ import { describeErrors } from './refusals.ts';
 
 /** Returns one sentence for each reason, in the order of their first records. Each of several has its count. */
 export function explainFailures({ plan: { settings }, sentRecords }: PacedProducer, findings: Findings): string[] {
-  const byReason = groupBy(sentRecords, ({ failureReason }) => failureReason);
+  const byReason = Map.groupBy(sentRecords, ({ failureReason }) => failureReason);
   byReason.delete(undefined);
   return [...byReason].flatMap(([reason, records]) => {
     const errors = describeErrors(records, findings);

@@ -1,7 +1,6 @@
 // Divides the records that a producer lost, duplicated or gave up on into bursts, and finds the step behind each burst.
 
 import type { EpisodeFailure } from '../../contract/episode-views.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { announcedPauseMsMin, fewRecordsMax } from '../../core/clients/pauses.ts';
 import { createNodeNamer } from '../../core/nodes.ts';
 import { formatCount, formatList } from '../../core/text/format.ts';
@@ -49,7 +48,7 @@ export function listBursts(measure: BurstMeasure, { plan, sentRecords }: PacedPr
   const { originMs, prefix } = findings;
   const countOf = createCounter(measure, plan.name, findings);
   const affected = sentRecords.filter((record) => countOf(record) > 0);
-  return [...groupBy(affected, ({ partition, error }) => `${partition} ${error}`).values()].flatMap((records) => {
+  return [...Map.groupBy(affected, ({ partition, error }) => `${partition} ${error}`).values()].flatMap((records) => {
     const bursts: Burst[] = [];
     for (const record of records) {
       const [fromMs, toMs] = [record.sentMs - originMs, (record.endMs ?? record.sentMs) - originMs + 1];
@@ -119,7 +118,7 @@ export function divideHarm(measure: BurstMeasure, producer: PacedProducer, findi
   );
   const findStartMs = ({ change, failures: [first] }: HarmShare): number =>
     change?.atMs ?? (first === undefined ? Infinity : (findStepOf(first, findings)?.startMs ?? first.atMs));
-  return [...groupBy(shares, findStartMs)]
+  return [...Map.groupBy(shares, findStartMs)]
     .sort(([one], [other]) => one - other)
     .map(([, own]) => ({
       count: sumCounts(own),

@@ -4,7 +4,6 @@
 import type { PacedProducer } from '../clients/paced-producer.ts';
 import type { LostRecord } from '../../contract/drill-views.ts';
 import { capitalize, formatCount, formatList } from '../../core/text/format.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { pauseMsMin } from '../../core/clients/pauses.ts';
 import { formatBrokers } from '../../results/episodes/episode-words.ts';
 import type { Findings } from './findings.ts';
@@ -25,11 +24,11 @@ type Trace = {
 export function explainLoss({ plan }: PacedProducer, findings: Findings): CauseSentence[] {
   const { acks } = plan.settings;
   const lost = findings.lostRecords.filter(({ producer }) => producer === plan.name);
-  const traces = [...groupBy(lost, ({ partition }) => partition)].flatMap(([partition, records]) => {
+  const traces = [...Map.groupBy(lost, ({ partition }) => partition)].flatMap(([partition, records]) => {
     const history = readPartitionHistory(findings.prefix + plan.topic, partition, findings);
     return records.map((record) => traceRecord(record, history, acks));
   });
-  const parts = [...groupBy(traces, classifyTrace).values()].sort((one, other) => other.length - one.length);
+  const parts = [...Map.groupBy(traces, classifyTrace).values()].sort((one, other) => other.length - one.length);
   const sentences = parts.map((part): CauseSentence => {
     const cause = describeTraces(part, acks);
     if (cause === null) return false;

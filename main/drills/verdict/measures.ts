@@ -17,7 +17,6 @@ import { countSkippedRecords, type UnverifiedRecords } from './deleted-records.t
 import { hasUnreadDeletion } from './deleted-topics.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import { countKeyOrderViolations } from './key-order.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 
 /** Measure values by name. Null means not measured. */
 export type DrillMeasures = Readonly<Record<string, number | null>>;
@@ -170,7 +169,7 @@ function producerMeasures(
 /** An expectation covers a pause together with the slow writes around it, because a record can wait through both. */
 function findLongestWriteOutageMs(producer: string, gaps: readonly ClientOutage[]): number {
   const own = gaps.filter(({ client, kind }) => client === producer && kind === 'writes');
-  const outages = [...groupBy(own, ({ partition }) => partition).values()].flatMap(mergePeriods);
+  const outages = [...Map.groupBy(own, ({ partition }) => partition).values()].flatMap(mergePeriods);
   return largestOf(outages.map((outage) => durationOf(outage, outage.fromMs))) ?? 0;
 }
 

@@ -1,7 +1,6 @@
 // Describes the consumers that an exception has ended, the stop of a group for a reset, and members with another topic.
 
 import { formatList } from '../../core/text/format.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import type { MemberFailure } from '../clients/group-observations.ts';
 
@@ -27,7 +26,7 @@ export const describeException = (failure: MemberFailure): string =>
   `${failure.error.exception}, because ${explainException(failure)}`;
 
 export function describeMemberFailures(failures: readonly MemberFailure[]): string[] {
-  const byReason = groupBy(failures, describeException);
+  const byReason = Map.groupBy(failures, describeException);
   return [...byReason].map(([reason, own]) => {
     const names = [...new Set(own.map(({ member }) => member.name))];
     return `${names.length === 1 ? 'Consumer' : 'Consumers'} ${formatList(names)} ended with ${reason}.`;

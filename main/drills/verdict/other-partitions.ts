@@ -2,7 +2,6 @@
 
 import type { ClientOutage } from '../../contract/drill-views.ts';
 import { formatList, plural } from '../../core/text/format.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { coversMostOf } from '../../results/timeline/client-gaps.ts';
 import { listStated, type CauseSentence } from './cause-sentence.ts';
 
@@ -39,7 +38,9 @@ export function explainOtherPartitions(
     const isSame = all.length === 0 ? known.length === 0 : sentences.length === 0;
     return isSame ? [] : { gap, sentences };
   });
-  const byCause = groupBy(differences, ({ gap, sentences }) => sentences.map((each) => toPattern(each, gap)).join());
+  const byCause = Map.groupBy(differences, ({ gap, sentences }) =>
+    sentences.map((each) => toPattern(each, gap)).join(),
+  );
   return [...byCause.values()]
     .slice(0, statedCausesMax)
     .map((alike) =>

@@ -10,7 +10,6 @@ import type { DrillPlan } from '../planning/drill-plan.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import { lacksReplicas, listStates } from './partition-states.ts';
 import { lengthOf, splitAtProgress, type FinishedPeriod, type PauseMeters } from '../clients/pause-meter.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { clientDisruptionActions, clientFailureActions } from '../../contract/drill-steps.ts';
 
 export type PartitionPeriod = Pick<ClientOutage, 'partition' | 'fromMs' | 'toMs'>;
@@ -129,7 +128,7 @@ export function findWriteOutages(
   waitTracker?: ProducerWaitTracker,
 ): ClientOutage[] {
   const outages: ClientOutage[] = [];
-  for (const [partition, records] of groupBy(sentRecords, (record) => record.partition)) {
+  for (const [partition, records] of Map.groupBy(sentRecords, (record) => record.partition)) {
     const progressMs = listAcknowledgementTimes(records);
     const batchWaits = waitTracker?.waitsOf(partition).map((wait) => ({ ...wait, ...toRunTime(wait, originMs) }));
     for (const part of mergeRecordWaits(records).flatMap((wait) => separatePauses(wait, progressMs))) {

@@ -7,7 +7,6 @@
 import { listTimesWithin, overlapOf, type FinishedPeriod } from '../clients/pause-meter.ts';
 import type { ClientOutage, DrillSample } from '../../contract/drill-views.ts';
 import type { Episode } from '../../contract/episode-views.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { announcedPauseMsMin } from '../../core/clients/pauses.ts';
 import { findLongestPauseMs } from '../../results/episodes/episodes.ts';
 import type { DrillVerdictInput } from './evidence.ts';
@@ -56,7 +55,7 @@ export function findPauseViolation(
 
 function listProducerAccounts({ clients, prefix }: DrillVerdictInput): ClientAccount[] {
   return [...clients.producers].map(([client, { plan, sentRecords }]) => {
-    const byPartition = groupBy(sentRecords, ({ partition }) => `${prefix}${plan.topic}-${partition}`);
+    const byPartition = Map.groupBy(sentRecords, ({ partition }) => `${prefix}${plan.topic}-${partition}`);
     const progressMs = new Map([...byPartition].map(([name, records]) => [name, listAcknowledgementTimes(records)]));
     const standstills = sentRecords.flatMap(({ sentMs, endMs }) =>
       endMs !== null && endMs - sentMs >= announcedPauseMsMin ? { fromMs: sentMs, toMs: endMs } : [],

@@ -2,7 +2,6 @@
 // in its partition, so that a cause covers only the records that it explains.
 
 import { capitalize, formatCount, formatPeriod } from '../../core/text/format.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { announcedPauseMsMin } from '../../core/clients/pauses.ts';
 import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import { ReadProgress } from '../clients/read-progress.ts';
@@ -122,7 +121,7 @@ function describeOrigin(origin: Origin, group: ConsumerGroupWorkload, findings: 
 }
 
 export function explainRepeats(group: ConsumerGroupWorkload, findings: Findings): CauseSentence[] {
-  const parts = [...groupBy(traceGroup(group, findings).repeats, (origin) => origin)];
+  const parts = [...Map.groupBy(traceGroup(group, findings).repeats, (origin) => origin)];
   return parts
     .sort(([, one], [, other]) => other.length - one.length)
     .map(([origin, { length }]) => {

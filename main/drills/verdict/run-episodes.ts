@@ -18,7 +18,6 @@ import type { UnverifiedRecords } from './deleted-records.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import type { OffsetsByRecord } from './ledger.ts';
 import { listClientDisruptions, type PartitionPeriod } from './outages.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 
 /** Returns the observations of the cluster, including its responses to the drill's producers. */
 function observeCluster(evidence: DrillVerdictInput): EpisodeInput {
@@ -208,5 +207,10 @@ function collectWriteEvidence({ prefix, originMs, clients }: DrillVerdictInput):
   const notLeaderErrors = clients.marks
     .filter((mark) => reportsKafkaError(mark, 'NOT_LEADER_OR_FOLLOWER'))
     .map(({ client, partition = '', untilMs }) => ({ client, partition, untilMs }));
-  return { acknowledgements, replicated: groupBy(replicated, ({ partition }) => partition), refusals, notLeaderErrors };
+  return {
+    acknowledgements,
+    replicated: Map.groupBy(replicated, ({ partition }) => partition),
+    refusals,
+    notLeaderErrors,
+  };
 }

@@ -4,7 +4,6 @@
 import type { ClientOutage, DrillStepRecord } from '../../contract/drill-views.ts';
 import type { EpisodeFailure } from '../../contract/episode-views.ts';
 import type { Fault } from '../../core/faults/faults.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { aftermathMs, pauseMsMin, stallMsMin } from '../../core/clients/pauses.ts';
 import { clipPeriods, mergePeriods } from '../../results/episodes/periods.ts';
 import { lengthOf, type FinishedPeriod } from '../clients/pause-meter.ts';
@@ -142,7 +141,7 @@ export function listPauseSuspects(
 /** Returns the replaced leader on which a client spent most of its pause, while that broker was frozen or cut off. */
 export function findOldLeader(gap: ClientOutage, findings: Findings): number | null {
   const silent = listStrongFailures(findings).filter(isSilence);
-  for (const [brokerId, periods] of groupBy(listStaleAddresses(gap, findings), (each) => each.brokerId)) {
+  for (const [brokerId, periods] of Map.groupBy(listStaleAddresses(gap, findings), (each) => each.brokerId)) {
     const failures = silent.filter((each) => each.brokerId === brokerId);
     const silences = mergePeriods(failures.map(({ atMs, repairedAtMs }) => ({ fromMs: atMs, toMs: repairedAtMs })));
     const parts = silences.flatMap((silence) => clipPeriods(periods, silence));

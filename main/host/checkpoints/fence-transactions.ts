@@ -14,7 +14,7 @@ import { logSuffix, offsetIndexSuffix } from '../../broker/log/segment-names.ts'
 import type { Disk } from '../../runtime/runtime.ts';
 import { BatchBuilder } from '../../wire/records/batch-builder.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
-import { loadCodecsForBatches, RecordCursor } from '../../wire/records/record.ts';
+import { RecordCursor } from '../../wire/records/record.ts';
 import { listReplicaDirectories, listReplicaFiles, readValidBatches } from './stored-batches.ts';
 
 /** The positions of two fixed-size fields in all versions of TransactionLogValue, including its version prefix. */
@@ -29,10 +29,9 @@ export async function fenceTransactions(disk: Disk, root: string): Promise<void>
     for (const path of listReplicaFiles(disk, directory)) {
       const batches = readValidBatches(disk, path);
       if (batches.length === 0) continue;
-      const compressed = batches.filter((batch) => batch.isCompressed);
-      for (const batch of compressed) await loadCodecsForBatches(batch.bytes);
       // Decompression moves the batches. Both engines rebuild a missing index when they load the segment.
-      if (compressed.length > 0) disk.remove(path.slice(0, -logSuffix.length) + offsetIndexSuffix);
+      if (batches.some((batch) => batch.isCompressed))
+        disk.remove(path.slice(0, -logSuffix.length) + offsetIndexSuffix);
       const modifiedMs = disk.modifiedMs(path);
       disk.writeFileAtomic(path, Buffer.concat(batches.map(fenceBatch)));
       disk.setModifiedMs(path, modifiedMs);

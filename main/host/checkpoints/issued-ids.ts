@@ -7,7 +7,7 @@ import { parseRegistryRecord } from '../../cluster/registry/server/state/records
 import { subjectContext } from '../../cluster/registry/subjects.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { decodeMetadataRecord } from '../../wire/protocol/metadata-record-frame.ts';
-import { loadCodecsForBatches, readBatchRecords } from '../../wire/records/record.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import type { IssuedIds } from '../../cluster/supervisor/issued-ids-file.ts';
 import { listReplicaDirectories, listReplicaFiles, readValidBatches } from './stored-batches.ts';
 
@@ -68,7 +68,6 @@ async function* scanSchemaLog(disk: Disk, directory: string): AsyncGenerator<rea
   for (const path of listReplicaFiles(disk, directory)) {
     for (const batch of readValidBatches(disk, path)) {
       if (batch.isControl) continue;
-      await loadCodecsForBatches(batch.bytes);
       for (const { key, value } of readBatchRecords(batch)) {
         const record = key && parseRegistryRecord({ key: key.toString(), value: value?.toString() ?? null });
         if (record?.type === 'max-id') yield [record.context, record.maxId];

@@ -15,7 +15,6 @@ import {
   startTestRegistry,
   stopTestRegistries,
 } from '../../cluster/registry/client/registry.test-kit.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { ExternalCluster, type ExternalClusterOptions } from './external-cluster.ts';
 import { SavedConnectionGuard } from './saved-connection.ts';
 import { serializeWorkspaceFile } from '../workspaces/workspace-file.ts';
@@ -260,7 +259,6 @@ test('a read that finds its topic recreated updates the view before it returns',
     const { view } = await api.handlers['cluster.snapshot']({});
     return view.topics.find((each) => each.topic === topic)?.topicId;
   };
-  await loadCompressionCodec();
   await world.settle(readTopicId());
   await request('topics.delete', { topics: [topic] });
   const newId = await createTopic(topic);

@@ -10,12 +10,10 @@ import {
   type CountedRecordView,
   type RecordPlace,
 } from '../../contract/counted-records.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { RecordDecoder } from '../../records/io/record-decoder.ts';
 import { buildRecordView } from '../../records/io/record-view.ts';
 import { SchemaCache, type SchemaRegistryProvider } from '../../records/io/schema-cache.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { isCompressionReady, loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
 import { readBatchRecords, type StoredRecord } from '../../wire/records/record.ts';
@@ -64,7 +62,7 @@ export class CountedRecordReader {
       counted.sort((one, other) => one.offset - other.offset);
       const table = this.#schemas.tableFor(topic);
       const decoder = new RecordDecoder(topic, decoders, table);
-      for (const [partition, wanted] of groupBy(counted, (each) => each.partition)) {
+      for (const [partition, wanted] of Map.groupBy(counted, (each) => each.partition)) {
         const { findCopy, findInLogs } = this.#openPartition(topic, topicId, partition);
         let opened: { batch: RecordBatch; records: ReadonlyMap<number, StoredRecord> } | undefined;
         for (const place of wanted) {
@@ -106,7 +104,7 @@ export class CountedRecordReader {
   #addLaterRecords(topicId: string, saved: RunPlaces['lists'][number]['records']) {
     const all = [...saved];
     const files = this.folder.listBatchFiles().filter((each) => each.topicId === topicId);
-    for (const [partition, places] of groupBy(saved, (each) => each.partition)) {
+    for (const [partition, places] of Map.groupBy(saved, (each) => each.partition)) {
       const last = places.reduce((one, other) => (other.offset > one.offset ? other : one));
       let next = last.offset + 1;
       for (const file of files
@@ -179,7 +177,6 @@ function parseBatches(bytes: Buffer): RecordBatch[] {
 async function readRecords(batch: RecordBatch): Promise<ReadonlyMap<number, StoredRecord>> {
   try {
     if (batch.isControl || !batch.isValid) return new Map();
-    if (!isCompressionReady(batch.compression)) await loadCompressionCodec(batch.compression);
     return new Map(Array.from(readBatchRecords(batch), (record) => [record.offset, record]));
   } catch (error) {
     if (error instanceof RecordsError) return new Map();

@@ -11,7 +11,7 @@ export function readProcessOptions(
 ): Pick<LaunchOptions, 'eventsMax' | 'loadApacheKafka'> {
   // Under Bun, brokers start but never form a quorum, which would be reported only after the start timeout.
   if (process.versions['bun'] !== undefined) {
-    throw new ClusterError('UNSUPPORTED_RUNTIME', 'brokers cannot run on Bun', 'use Node.js 20.19 or later');
+    throw new ClusterError('UNSUPPORTED_RUNTIME', 'brokers cannot run on Bun', 'use Node.js 26 or later');
   }
   return {
     eventsMax: Number(process.env['HIGHWATER_EVENTS_MAX']),

@@ -22,7 +22,6 @@ import { highwaterVersion } from '../../core/version.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { SimulatedWorld, type NodeFailure } from '../../runtime/simulated/simulated-world.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { ClusterViewPublisher } from '../local-cluster/cluster-view-publisher.ts';
 import { retireIdentities } from '../checkpoints/retire-identities.ts';
 import { runAllSteps } from '../local-cluster/run-all-steps.ts';
@@ -127,9 +126,6 @@ export class SimulatedCluster {
   async settle<Result>(promise: Promise<Result>, timeoutMs = settleMsMax): Promise<Result> {
     // The world reports a rejection below. Until then it must not count as unhandled.
     promise.catch(() => undefined);
-    // Loading zstd takes real time. If a reader loaded it during the run, the virtual time that passes meanwhile would
-    // depend on the machine's speed.
-    await loadCompressionCodec('zstd');
     return this.world.settle(promise, timeoutMs);
   }
 

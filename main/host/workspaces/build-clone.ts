@@ -23,7 +23,6 @@ import type {
   CloneReport,
 } from '../../contract/clone-views.ts';
 import { assertDefined } from '../../core/assert.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { importSchemas } from '../../cluster/registry/server/import-schemas.ts';
 import { formatCount, plural } from '../../core/text/format.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
@@ -194,7 +193,7 @@ function describeCopy({ phase, topic, copied, skipped }: CopyProgress): string {
  * were copied.
  */
 function translateGroups({ groups }: ClonePlan, copy: CopyResult | null): PlannedCloneGroup[] {
-  const translated = groupBy(copy?.groupOffsets ?? [], ({ groupId }) => groupId);
+  const translated = Map.groupBy(copy?.groupOffsets ?? [], ({ groupId }) => groupId);
   return groups.map(({ groupId, offsets }) => {
     const known = new Map(translated.get(groupId)?.map((each) => [`${each.topic} ${each.partition}`, each.offset]));
     const offsetOf = (topic: string, partition: number) => known.get(`${topic} ${partition}`) ?? 0;

@@ -7,7 +7,6 @@ import { listDedicatedControllers } from '../../contract/controller-racks.ts';
 import { controllersMax } from '../../core/nodes.ts';
 import type { ClonePlan, PlannedCloneBroker } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapeBroker } from '../../contract/cluster-shape.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { CloneDifferenceCollector } from './clone-difference-collector.ts';
 
 export type PlanBrokersForCloneOptions = {
@@ -48,7 +47,7 @@ const brokerName = ({ id }: { readonly id: number }): string => `broker ${id}`;
 
 /** Orders brokers round-robin across racks: one broker from each rack, then a second from each, and so on. */
 function interleaveByRack<Broker extends Pick<ClusterShapeBroker, 'rack'>>(brokers: readonly Broker[]): Broker[] {
-  const racks = [...groupBy(brokers, ({ rack }) => rack).values()];
+  const racks = [...Map.groupBy(brokers, ({ rack }) => rack).values()];
   const ranked = racks.flatMap((members) => members.map((broker, rank) => ({ broker, rank })));
   return ranked.toSorted((a, b) => a.rank - b.rank).map(({ broker }) => broker);
 }

@@ -8,7 +8,6 @@ import {
   topicConfigs,
 } from '../../broker/metadata/configs/config-schema.ts';
 import type { ClusterShape, ConfigValues, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { checkBrokerConfigs } from '../../cluster/supervisor/check-broker-configs.ts';
 import type { CloneDifferenceCollector } from './clone-difference-collector.ts';
 
@@ -47,7 +46,7 @@ function exclusionReason(name: string, value: string): string | null {
 }
 
 function mostCommon(values: readonly string[]): string | undefined {
-  return [...groupBy(values, (value) => value)].toSorted(([, a], [, b]) => b.length - a.length)[0]?.[0];
+  return [...Map.groupBy(values, (value) => value)].toSorted(([, a], [, b]) => b.length - a.length)[0]?.[0];
 }
 
 function inheritedSettings({ explicitSettings, effectiveSettings }: ClusterShapeTopic): [string, string][] {
@@ -71,7 +70,7 @@ export function chooseDefaultConfigsForClone(
 ): DefaultConfigsForClone {
   const brokerSettings = commonBrokerSettings(shape, brokerCount, notes);
   const topicDefaults = new Map<string, string>();
-  for (const [name, entries] of groupBy(shape.topics.flatMap(inheritedSettings), ([setting]) => setting)) {
+  for (const [name, entries] of Map.groupBy(shape.topics.flatMap(inheritedSettings), ([setting]) => setting)) {
     const definition = topicConfigs.get(name);
     const value = mostCommon(entries.map(([, each]) => each)) ?? '';
     const fallback = definition === undefined ? null : findInheritedBrokerConfigName(definition);
@@ -88,7 +87,7 @@ export function chooseDefaultConfigsForClone(
 function commonBrokerSettings({ brokers }: ClusterShape, brokerCount: number, notes: CloneDifferenceCollector) {
   const settings: Record<string, string> = {};
   const all = brokers.flatMap((broker) => Object.entries(broker.settings ?? {}));
-  for (const [name, entries] of groupBy(all, ([setting]) => setting)) {
+  for (const [name, entries] of Map.groupBy(all, ([setting]) => setting)) {
     // The matching minimum of in-sync replicas is not read, so the clone keeps its own pair of settings.
     if (name === 'share.coordinator.state.topic.replication.factor') continue;
     const values = entries.map(([, value]) => value);

@@ -5,7 +5,6 @@
 
 import type { PlannedCloneTopic } from '../../contract/clone-views.ts';
 import type { ClusterShapeTopic } from '../../contract/cluster-shape.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { CloneDifferenceCollector } from './clone-difference-collector.ts';
 
 export type TopicWithAssignment = {
@@ -23,7 +22,7 @@ function risksOf(topic: ClusterShapeTopic, replicas: readonly number[], racks: R
   const minimum = Math.min(topic.minInSyncReplicas ?? 1, replicas.length);
   const policy = topic.effectiveSettings?.['cleanup.policy'];
   const kind = [replicas.length, topic.minInSyncReplicas, topic.allowsUncleanElection, policy].join(' ');
-  const byRack = [...groupBy(replicas, (id) => racks.get(id) ?? null)].filter(([rack]) => rack !== null);
+  const byRack = [...Map.groupBy(replicas, (id) => racks.get(id) ?? null)].filter(([rack]) => rack !== null);
   const losses = [
     ...replicas.map((id) => ({ lost: `broker ${id}`, left: replicas.length - 1 })),
     ...byRack.map(([rack, members]) => ({ lost: `rack ${rack}`, left: replicas.length - members.length })),

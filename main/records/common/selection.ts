@@ -2,7 +2,6 @@
 
 import { copiedRecordsMax, type RecordView, type PartitionOffset } from '../../contract/endpoints/records.ts';
 import type { Previewed } from '../../contract/previewed.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { RecordSelection } from '../../contract/record-job-views.ts';
 import { selectPending, type WriteAccount } from '../../contract/write-account.ts';
 
@@ -49,6 +48,6 @@ export function identifyRecords(topic: string, messages: readonly RecordView[]):
     leaderEpoch: batch.leaderEpoch,
   }));
   records.sort((a, b) => a.offset - b.offset);
-  const runs = groupBy(records, ({ partition, leaderEpoch }) => `${partition} ${leaderEpoch}`);
+  const runs = Map.groupBy(records, ({ partition, leaderEpoch }) => `${partition} ${leaderEpoch}`);
   return [...runs.values()].flatMap((run) => run.filter((_, index) => index === 0 || index === run.length - 1));
 }

@@ -3,7 +3,6 @@
 // Records keep their partition, order and timestamp, but not their offsets, so group offsets are translated. The source
 // is only read: the copy joins no group, commits no offset and creates no topic there.
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import { findMaskRulesProblem, maskingSecretLengthMin, type ShownNames } from '../../serde/masking/mask-rules.ts';
 import { mergeShownNames } from '../../serde/masking/shown-names.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -103,7 +102,7 @@ async function locateTopics(
   reader: SourceReader,
   onTopic: (topic: string) => void,
 ): Promise<TopicCopyState[]> {
-  const groupOffsets = groupBy(options.groupOffsets, ({ topic, partition }) => `${topic} ${partition}`);
+  const groupOffsets = Map.groupBy(options.groupOffsets, ({ topic, partition }) => `${topic} ${partition}`);
   const states: TopicCopyState[] = [];
   for (const topic of new Set(options.topics)) {
     onTopic(topic);

@@ -4,7 +4,6 @@ import type { ConfigView } from '../../contract/endpoints/topics.ts';
 import { parseRetentionConfigs } from '../../contract/retention-configs.ts';
 import { SchemaIdTranslator } from '../common/schema-id-translator.ts';
 import { encodeBase64 } from '../../core/encoding/bytes.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { pause } from '../../runtime/pause.ts';
 import { RecordPacker, unpackRecords, type RecordToProduce } from '../../serde/records/packed-records.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -108,7 +107,7 @@ export class TopicWriter {
 
   async #writeEntries(entries: readonly Entry[]): Promise<void> {
     const state = this.#state;
-    const byPartition = groupBy(entries, ({ partition }) => partition);
+    const byPartition = Map.groupBy(entries, ({ partition }) => partition);
     const after = state.partitions.map((before) => advance(before, byPartition.get(before.partition) ?? []));
     const records = entries.flatMap(({ record }) => (typeof record === 'string' ? [] : [record]));
     if (records.length > 0) {

@@ -6,7 +6,6 @@ import { type DeadLetterOrigin, readOrigin } from '../common/dead-letter-origin.
 import type { PartitionOffset } from '../../contract/endpoints/records.ts';
 import { mergeRecordsByTimestamp } from '../../core/collections/merge-by-time.ts';
 import { encodeBase64 } from '../../core/encoding/bytes.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { isInternalOrSchemasTopic } from '../../core/partitions/internal-topics.ts';
 import { choosePartitionByKey, type Partitioner } from '../../serde/records/key-placement.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
@@ -135,11 +134,11 @@ function isBase64Wrapped(record: StoredRecord, part: 'key' | 'value'): boolean {
  * original offsets, because that order determines the latest value of a key.
  */
 export function mergeDeadLetters(letters: readonly DeadLetter[]): readonly (readonly MergedLetters[])[] {
-  const merged = [...groupBy(mergeRecordsByTimestamp([...letters]), ({ id }) => id).values()].flatMap((all) => {
+  const merged = [...Map.groupBy(mergeRecordsByTimestamp([...letters]), ({ id }) => id).values()].flatMap((all) => {
     const letter = all.find(({ isBase64 }) => !isBase64) ?? all[0];
     return letter === undefined ? [] : [{ letter, all }];
   });
-  const destinations = groupBy(merged, ({ letter }) => `${letter.origin.topic}:${letter.targetPartition}`);
+  const destinations = Map.groupBy(merged, ({ letter }) => `${letter.origin.topic}:${letter.targetPartition}`);
   return [...destinations.values()].map((each) =>
     each.every(({ letter }) => letter.targetPartition !== null && letter.origin.offset !== null)
       ? each.toSorted((a, b) => (a.letter.origin.offset ?? 0) - (b.letter.origin.offset ?? 0))

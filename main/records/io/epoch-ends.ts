@@ -3,7 +3,6 @@
 
 import type { InputOf } from '../../contract/contract.ts';
 import type { EpochEnd, PartitionEpoch } from '../../contract/endpoints/records.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { offsetForLeaderEpochApi } from '../../wire/protocol/messages/offset-for-leader-epoch.ts';
@@ -25,7 +24,7 @@ export async function fetchEpochEnds(
   await client.refresh([topic]);
   if (!client.supportsApi(offsetForLeaderEpochApi as Api))
     return epochs.map(({ partition }) => ({ partition, end: null }));
-  const byLeader = groupBy(epochs, ({ partition }) => client.leaderOf(topic, partition));
+  const byLeader = Map.groupBy(epochs, ({ partition }) => client.leaderOf(topic, partition));
   const requests = [...byLeader].map(([leader, partitions]) => requestFromLeader(client, leader, topic, partitions));
   return (await Promise.all(requests)).flat();
 }

@@ -22,7 +22,6 @@ import { produceApi, type ProduceRequest } from '../../wire/protocol/messages/pr
 import type { Api } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
 import { ClusterClient, type TopicMetadata } from '../../cluster/client/cluster-client.ts';
 import { RecordEndpointHandlers } from './record-handlers.ts';
@@ -50,7 +49,6 @@ class InterceptedClient extends ClusterClient {
 
 /** Starts a broker with a topic of 1 KB records. */
 async function setUp({ partitions = 1, batches = 40, batchRecords = 15, isCompressed = false } = {}) {
-  await loadCompressionCodec();
   const cluster = new SimulatedCluster(1, 1, { 'min.insync.replicas': '1', 'default.replication.factor': '1' });
   await cluster.startAll();
   const { world } = cluster;

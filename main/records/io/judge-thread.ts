@@ -2,13 +2,11 @@
 
 import { parentPort } from 'node:worker_threads';
 import { errorMessage } from '../../core/error-message.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { matchRecords, type MatchResponse, type MatchRequest } from './verdicts.ts';
 
 parentPort?.on('message', (request: MatchRequest) => {
   const respond = (rest: Omit<MatchResponse, 'id'>): void => parentPort?.postMessage({ id: request.id, ...rest });
   const match = async () => {
-    await loadCompressionCodec();
     respond({ result: null, error: null });
     return matchRecords(request, () => performance.now());
   };

@@ -9,7 +9,6 @@ import { RecordPacker } from '../../serde/records/packed-records.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { RecordEndpointHandlers } from './record-handlers.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -24,8 +23,6 @@ const leader = 3;
  * is set.
  */
 async function clusterWithBlockableLeader(seed: number) {
-  // Load the codecs first: loading takes real time, during which the virtual clock would advance.
-  await loadCompressionCodec();
   const cluster = new SimulatedCluster(seed, 3, { 'min.insync.replicas': '1' });
   await cluster.startAll();
   const { world } = cluster;

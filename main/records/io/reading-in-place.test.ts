@@ -1,13 +1,12 @@
 // Compares the search and the lines that work on a batch's bytes with a plain decode of every record.
 
 import { isUtf8 } from 'node:buffer';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { InputOf } from '../../contract/contract.ts';
 import type { PartitionOffset, RecordView } from '../../contract/endpoints/records.ts';
 import { sumDecodeFailureCounts } from '../../contract/undecoded.ts';
 import { assertDefined } from '../../core/assert.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { readBatchRecords } from '../../wire/records/record.ts';
 import { hasGuessedDecoding } from '../common/decoded-parts.ts';
 import { createExportEncoder } from '../common/export-records.ts';
@@ -29,8 +28,6 @@ const registry = () => ({
       : null,
 });
 type Isolation = InputOf<'messages.read'>['isolation'];
-
-beforeAll(() => loadCompressionCodec());
 
 function generateLog(seed: number) {
   const random = seededRandom(seed, 'log');

@@ -1,7 +1,6 @@
 // Fetches record batches for the message reader and for record lookups. It sizes each request by the number of records
 // that the caller wants, and caches the batches that the caller did not consume.
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -128,7 +127,7 @@ export class RecordFetcher {
       maxBytes,
     }));
     const startedMs = this.#clock.monotonicMs();
-    const byLeader = groupBy(all, ({ partition }) => this.#client.leaderOf(topic, partition));
+    const byLeader = Map.groupBy(all, ({ partition }) => this.#client.leaderOf(topic, partition));
     const responses = await Promise.all(
       [...byLeader].map(async ([leader, ranges]) => {
         if (leader < 0) return ranges.map(({ partition }) => unreachableLeaderOutcome(partition));

@@ -1,11 +1,9 @@
 // Looks up records by partition and offset. Records that are close together are fetched together.
 
 import type { PartitionOffset } from '../../contract/endpoints/records.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
 import { readBatchRecords, type StoredRecord } from '../../wire/records/record.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -54,7 +52,7 @@ export class RecordLookup {
     this.#clock = clock;
     this.#topic = topic;
     this.#fetcher = new RecordFetcher(client, clock);
-    for (const [partition, partitionPositions] of groupBy(wantedPositions, (position) => position.partition)) {
+    for (const [partition, partitionPositions] of Map.groupBy(wantedPositions, (position) => position.partition)) {
       this.#offsets.set(partition, new Set(partitionPositions.map(({ offset }) => offset).sort((a, b) => a - b)));
     }
   }
@@ -102,7 +100,6 @@ export class RecordLookup {
    */
   async #fetch(partition: number, offset: number): Promise<FetchedRecords | null> {
     const topic = this.#topic;
-    await loadCompressionCodec();
     if (this.#client.topic(topic) === null) await this.#client.refresh([topic]);
     let lastOffset = offset;
     for (const next of this.#offsets.get(partition) ?? []) {

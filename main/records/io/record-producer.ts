@@ -22,7 +22,6 @@ import { mayHaveAppended, producerSequenceErrorCodes } from '../../wire/protocol
 import type { SendOptions } from '../../wire/net/rpc-client.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { BatchBuilder, buildBatch, type BatchOptions, type NewRecord } from '../../wire/records/batch-builder.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { pause } from '../../runtime/pause.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -110,7 +109,6 @@ export class RecordProducer {
     input: ProduceInput,
     partitions: readonly number[],
   ): Promise<RecordEndpointOutputs['messages.produce']> {
-    await loadCompressionCodec();
     const { clock } = this.#runtime;
     const typed = decodeBase64RecordFields({ ...input, timestamp: null });
     const partition =
@@ -134,7 +132,6 @@ export class RecordProducer {
     records: OutgoingRecords,
     partitions: readonly number[],
   ): Promise<readonly PerRecordProduceResult[]> {
-    await loadCompressionCodec();
     const { clock } = this.#runtime;
     // Records with neither a key nor a partition all go to the same randomly chosen partition. Kafka's sticky
     // partitioner instead switches partitions after about `batch.size` bytes.

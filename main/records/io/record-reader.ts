@@ -13,7 +13,6 @@ import {
 } from '../../contract/endpoints/records.ts';
 import { mergeRecordsByTimestamp } from '../../core/collections/merge-by-time.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
 import { openBatchCursor, RecordCursor, type BatchCursor, type StoredRecord } from '../../wire/records/record.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -170,7 +169,6 @@ export class RecordReader {
   }
 
   async #scan(input: RecordReadOptions, selector: RecordSelector, collect: RecordCollector): Promise<ScanResult> {
-    await loadCompressionCodec();
     const positions = new Map(input.positions.map(({ partition, offset }) => [partition, offset]));
     const until = new Map(input.until.map(({ partition, offset }) => [partition, offset]));
     const readState: ReadState = {

@@ -1,7 +1,6 @@
 // Exposes a record to text search and filter expressions. A filter decodes the key or value on first use, and reuses
 // the result. The module does no I/O.
 
-import { groupBy } from '../../core/collections/group-by.ts';
 import { decodeAs, type DecodeResult } from '../../serde/decoders/decoders.ts';
 import type { RecordPart } from '../../serde/decoders/schema-reference.ts';
 import type { JsonMemberFinder } from '../../serde/json/json-grammar.ts';
@@ -99,7 +98,7 @@ export class SearchableRecord implements FilterVariables {
     const { headers } = this.#record;
     if (Object.keys(this.headers).length === headers.length) return this.headers;
     return Object.fromEntries(
-      [...groupBy(headers, ({ key }) => key)].map(([name, repeated]) => {
+      [...Map.groupBy(headers, ({ key }) => key)].map(([name, repeated]) => {
         const values = repeated.map(({ value }) => textOf(value));
         return [name, values.length === 1 ? values[0] : new SelectedValues(values)];
       }),

@@ -5,7 +5,6 @@ import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { RecordEndpointHandlers } from './record-handlers.ts';
@@ -15,8 +14,6 @@ const framed = Buffer.from('000000000102', 'hex');
 const binary = Buffer.from('fffe01', 'hex');
 
 test('only records that needed an unavailable schema count as failed lookups', async () => {
-  // Load the codecs first, because the virtual clock would advance during the real time that this takes.
-  await loadCompressionCodec();
   const cluster = new SimulatedCluster(1, 1, { 'min.insync.replicas': '1' });
   await cluster.startAll();
   const topics = [{ name: topic, numPartitions: 1, replicationFactor: 1 }];

@@ -9,7 +9,6 @@ import {
   type PerRecordProduceResult,
   unknownOutcomeCodes,
 } from '../../contract/endpoints/records.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { type DeadLetter, mergeDeadLetters, type MergedLetters, readDeadLetters } from './dead-letters.ts';
@@ -128,7 +127,7 @@ export class DeadLetterSender {
     const { letters, skipped } = await readDeadLetters(this.#dependencies, topic, places);
     const deadlineMs = clock.monotonicMs() + newerValuesTimeoutMs;
     const compactionRisks = new Map<DeadLetter, SendBackRisk>();
-    for (const [target, each] of groupBy(letters, ({ origin }) => origin.topic)) {
+    for (const [target, each] of Map.groupBy(letters, ({ origin }) => origin.topic)) {
       for (const [letter, risk] of await findNewerValues(this.#dependencies, target, each, deadlineMs))
         compactionRisks.set(letter, risk);
     }

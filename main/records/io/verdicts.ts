@@ -3,7 +3,6 @@
 
 import type { DecoderChoices } from '../../contract/endpoints/records.ts';
 import type { FilterPathPresence } from '../common/search/read-obstacles.ts';
-import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
 import { openBatchCursor, readBatchRecords, RecordCursor, type StoredRecord } from '../../wire/records/record.ts';
 import { compileFilterPaths, type RecordFilter } from './filter-expression.ts';
@@ -74,7 +73,6 @@ const screenedPerTimeCheck = 256;
 /** Throws FilterError if the expression is invalid. */
 export async function matchRecords(request: MatchRequest, nowMs: () => number): Promise<MatchResult> {
   const { topic, decoders, schemas, pieces, wantedMax, budgetMs } = request;
-  await loadCompressionCodec();
   const match = compileRecordMatcher(request);
   const decoder = new RecordDecoder(topic, decoders, schemas);
   const endMs = nowMs() + budgetMs;

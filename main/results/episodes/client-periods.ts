@@ -4,7 +4,6 @@ import type { ClientPeriod, Episode, Period } from '../../contract/episode-views
 import type { Gap, WriteVisit } from '../../contract/producer-views.ts';
 import { findLikelyMs } from '../../contract/waits.ts';
 import { findOnsetMs, lengthOf } from '../../contract/write-gaps.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { pauseMsMin } from '../../core/clients/pauses.ts';
 import type { EpisodeEvidence, ReaderEvidence, WriterEvidence } from './episode-evidence.ts';
@@ -36,7 +35,7 @@ export function findFailovers({ outages, elections }: Pick<Episode, 'outages' | 
       return { partition: of, fromMs: faultAtMs, toMs: decidedAtMs + (metadataMs ?? 0), formerLeader: previousLeader };
     }),
   ];
-  return groupBy(all, ({ partition }) => partition);
+  return Map.groupBy(all, ({ partition }) => partition);
 }
 
 const label = (kind: ClientPeriod['kind'], periods: readonly Period[], bounds: Period): ClientPeriod[] =>
@@ -169,7 +168,7 @@ function resolveOverlaps(parts: readonly ClientPeriod[], unmeasured: readonly Pe
   const resolved: ClientPeriod[] = [];
   for (const kind of waitCauses) {
     const ofKind = parts.filter((each) => each.kind === kind);
-    for (const [brokerId, own] of groupBy(ofKind, (each) => each.brokerId)) {
+    for (const [brokerId, own] of Map.groupBy(ofKind, (each) => each.brokerId)) {
       const free = mergePeriods(own).flatMap((period) => subtractPeriods(period, [...resolved, ...unmeasured]));
       resolved.push(...free.map((period) => ({ kind, ...period, ...(brokerId !== undefined && { brokerId }) })));
     }

@@ -4,7 +4,6 @@ import type { ClientSubject } from '../../contract/claims.ts';
 import type { ClientResult } from '../../contract/episode-views.ts';
 import { findLikelyMs } from '../../contract/waits.ts';
 import { lengthOf } from '../../contract/write-gaps.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { mayBePositive, none, unknown, type Interval } from '../../core/interval.ts';
 import type { LiveClaim } from '../claims/claim-words.ts';
 import { findFailovers, listReaderPeriods, listWriterPeriods } from './client-periods.ts';
@@ -26,7 +25,7 @@ export function arrangeClaims(
   evidence: EpisodeEvidence,
   all: readonly LiveClaim[],
 ): { readonly clients: readonly ClientResult[]; readonly claims: readonly LiveClaim[] } {
-  const bySubject = groupBy(all.filter(isInformative), ({ subject }) => subject);
+  const bySubject = Map.groupBy(all.filter(isInformative), ({ subject }) => subject);
   const failovers = findFailovers(evidence.episode);
   const clients = evidence.readers.map((reader): ClientResult => ({
     ...buildGroupRow(reader, evidence, bySubject.get(reader.subject) ?? []),

@@ -13,7 +13,6 @@ import type {
   WriteVisit,
 } from '../../contract/producer-views.ts';
 import { listGroupServices, nameWriter, type WriterName } from '../../contract/service-views.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { between, sumIntervals, type Interval } from '../../core/interval.ts';
 import { isHighwaterClientId } from '../../core/clients/own-clients.ts';
@@ -206,7 +205,7 @@ function gatherReaders(scope: EpisodeScope, { reads: allReads }: ResultSources):
     ...episode.outages.map(({ partition }) => partition),
     ...(isPlanned ? [] : episode.elections.map(({ of }) => of)),
   ]);
-  const outagesByPartition = groupBy(episode.outages, ({ partition }) => partition);
+  const outagesByPartition = Map.groupBy(episode.outages, ({ partition }) => partition);
   const untilMs = Math.min(scope.toMs + aftermathMs, scope.nextMs);
   return before.groups.flatMap((group) => {
     const { groupId, members, partitions } = group;

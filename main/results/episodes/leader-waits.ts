@@ -10,7 +10,6 @@ import {
   type WritePath,
   type WriteVisit,
 } from '../../contract/producer-views.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { pauseMsMin, stallMsMin } from '../../core/clients/pauses.ts';
 import { endOf, isWithin, periodBetween, subtractPeriods } from './periods.ts';
@@ -30,7 +29,8 @@ const readMsMax = 500;
 
 export const groupByPartition = <Item extends WritePath>(
   items: readonly Item[],
-): ReadonlyMap<string, readonly Item[]> => groupBy(items, ({ topic, partition }) => partitionName(topic, partition));
+): ReadonlyMap<string, readonly Item[]> =>
+  Map.groupBy(items, ({ topic, partition }) => partitionName(topic, partition));
 
 /** `allVisits` are those of every producer. They show when a silent broker began to read again. */
 export function findLeaderWaits(
@@ -52,7 +52,7 @@ export function findLeaderWaits(
   return episode.outages.flatMap((outage) => {
     const silence = findSilence(outage, episode);
     if (silence !== undefined && !wakes.has(silence)) wakes.set(silence, findWakeMs(silence, allVisits));
-    const byInstance = groupBy(byPartition.get(outage.partition) ?? [], ({ instance }) => instance);
+    const byInstance = Map.groupBy(byPartition.get(outage.partition) ?? [], ({ instance }) => instance);
     return [...byInstance].flatMap(([number, own]): readonly LeaderWait[] => {
       const instance = instances.find((each) => each.instance === number && each.topic === own[0]?.topic);
       const earlier = own.filter(({ firstMs }) => firstMs <= outage.fromMs);
@@ -137,7 +137,7 @@ function measureStay(visits: readonly WriteVisit[], outage: PartitionOutage, sil
 
   // Processes that cannot be distinguished have one connection each, so the last of them to arrive ends the stay.
   const arrivals = visits.filter(({ brokerId, firstMs }) => brokerId !== silence.brokerId && firstMs > fromMs);
-  const arrivalsMs = [...groupBy(arrivals, ({ connection }) => connection).values()]
+  const arrivalsMs = [...Map.groupBy(arrivals, ({ connection }) => connection).values()]
     .map((each) => Math.min(...each.map(({ firstMs }) => firstMs)))
     .sort((one, other) => one - other);
   const reachedMs = arrivalsMs[connections.length - 1] ?? Infinity;

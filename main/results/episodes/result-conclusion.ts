@@ -8,7 +8,6 @@ import type {
   PartitionOutage,
 } from '../../contract/episode-views.ts';
 import { capitalize, formatDuration, plural } from '../../core/text/format.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { createNodeNamer } from '../../core/nodes.ts';
 import { announcedPauseMsMin } from '../../core/clients/pauses.ts';
 import { formatSubject, isOngoing, type LiveClaim } from '../claims/claim-words.ts';
@@ -49,7 +48,7 @@ function toSentence(clause: string, { subject }: LiveClaim): string {
 export function writeConclusion(facts: ConclusionFacts): Pick<EpisodeResult, 'headline' | 'cause'> {
   const { episode, claims, lost } = facts;
   // A service that is gone or has not resumed gets one sentence, which replaces those about its waits.
-  const byService = groupBy(facts.ranked.filter(isUnrecovered), ({ subject }) => formatSubject(subject));
+  const byService = Map.groupBy(facts.ranked.filter(isUnrecovered), ({ subject }) => formatSubject(subject));
   const unrecovered = [...byService.values()].flatMap(([first]) => first ?? []);
   const isStatable = (claim: LiveClaim): boolean =>
     !isUnrecovered(claim) && !(isWait(claim) && byService.has(formatSubject(claim.subject)));
@@ -166,7 +165,7 @@ function explainOwnPart(
   const parts = periods.filter(({ kind }) => kind !== 'losing');
   const lengthOf = (period: ClientPeriod): number => durationOf(period, Number.MAX_SAFE_INTEGER);
   const sumOf = (own: readonly ClientPeriod[]): number => own.reduce((sum, each) => sum + lengthOf(each), 0);
-  const [dominant = []] = [...groupBy(parts, ({ kind }) => kind).values()].sort((a, b) => sumOf(b) - sumOf(a));
+  const [dominant = []] = [...Map.groupBy(parts, ({ kind }) => kind).values()].sort((a, b) => sumOf(b) - sumOf(a));
   const [longest] = dominant.toSorted((one, other) => lengthOf(other) - lengthOf(one));
   if (longest === undefined || longest.kind === 'noLeader') return null;
   const name = formatSubject(claim.subject);

@@ -2,7 +2,6 @@
 
 import type { ClientPause } from '../../contract/episode-views.ts';
 import { stallMsMin } from '../../core/clients/pauses.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 
 export type ProgramInput = {
   /** The input partition, such as `orders-0`. Absent if the program has no input topic. */
@@ -30,7 +29,7 @@ export type FinishedPause = ClientPause & { readonly toMs: number };
  * program is stuck. A pause names its partition unless the whole program paused for about the same time.
  */
 export function findResultPauses(inputs: readonly ProgramInput[], endMs: number): readonly FinishedPause[] {
-  const byPartition = [...groupBy(inputs, ({ partition = '' }) => partition)].map(
+  const byPartition = [...Map.groupBy(inputs, ({ partition = '' }) => partition)].map(
     ([partition, own]) => [partition, withoutRareDiscards(own)] as const,
   );
   const all = byPartition.flatMap(([, own]) => own);

@@ -2,7 +2,6 @@
 
 import type { ServiceView } from '../../contract/service-views.ts';
 import { recentMs } from '../../core/clients/pauses.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 
 type Process = { readonly service: string; readonly sinceMs: number };
 type Exit = Process & { readonly atMs: number };
@@ -40,7 +39,7 @@ export class ServiceExits {
    */
   find(fromMs: number, untilMs: number, services: readonly ServiceView[] = []): readonly ServiceExit[] {
     const exits = this.#exits.filter(({ atMs }) => atMs >= fromMs && atMs <= untilMs);
-    return [...groupBy(exits, ({ service }) => service)]
+    return [...Map.groupBy(exits, ({ service }) => service)]
       .filter(([, own]) => own.some(({ sinceMs }) => sinceMs <= fromMs - recentMs))
       .map(([service, own]) => ({
         service,

@@ -5,7 +5,6 @@ import type { ProducerAccount } from '../../contract/producer-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
 import { findLikelyMs, withEstimate } from '../../contract/waits.ts';
 import { capitalize, formatList, plural } from '../../core/text/format.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import {
   largestInterval,
   mayBePositive,
@@ -111,13 +110,13 @@ function describeWaits(claims: readonly LiveClaim[]): readonly string[] {
   const waits = claims
     .filter(({ subject, bounds }) => subject.kind !== 'demo' && findLikelyMs(bounds) > 0)
     .sort((one, other) => findLikelyMs(other.bounds) - findLikelyMs(one.bounds));
-  return [...groupBy(waits, ({ subject }) => `${subject.kind} ${formatSubject(subject)}`).values()].flatMap(
+  return [...Map.groupBy(waits, ({ subject }) => `${subject.kind} ${formatSubject(subject)}`).values()].flatMap(
     ([longest]) => (longest === undefined ? [] : `${capitalize(describeClaim(longest))}.`),
   );
 }
 
 const sumByName = (rows: readonly ClientResult[]): ClientResult[] =>
-  [...groupBy(rows, ({ role, name }) => `${role} ${name}`).values()]
+  [...Map.groupBy(rows, ({ role, name }) => `${role} ${name}`).values()]
     .map((each) => each.reduce(addRows))
     .sort(compareHarm);
 

@@ -1,7 +1,6 @@
 // The two questions that a screen asks of a client's history: its state at a moment, and its longest wait.
 
 import type { ClientHistory, HistoryPeriod } from '../../contract/client-history.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { atLeast, isUnknown, type Interval } from '../../core/interval.ts';
 import { toStatedDuration } from '../claims/claim-words.ts';
 import { isWithin, mergePeriods } from '../episodes/periods.ts';
@@ -26,7 +25,7 @@ export function selectHistory(histories: readonly ClientHistory[], client: Clien
 
 /** Combines the accounts of several observers into one history for each client. */
 export function mergeHistories(accounts: readonly ClientHistory[]): ClientHistory[] {
-  return [...groupBy(accounts, toKey).values()].flatMap((all) => {
+  return [...Map.groupBy(accounts, toKey).values()].flatMap((all) => {
     const measured = all.filter(({ isSelfMeasured }) => isSelfMeasured);
     const own = measured.length > 0 ? measured : all;
     const [first] = own;

@@ -10,7 +10,6 @@ import { isGroupInUse } from '../../contract/ranking.ts';
 import { listServiceWrites, nameWriter, type ServiceView } from '../../contract/service-views.ts';
 import type { StuckClient } from '../../contract/stuck-clients.ts';
 import type { GroupView } from '../../contract/views.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { formatAge } from '../../core/text/format.ts';
 import type { ClusterState } from '../episodes/episode-journal.ts';
 import { formatRejected } from '../words/producer-errors.ts';
@@ -155,7 +154,7 @@ function observeRefusal({ clientId, subject, api, error, sentence }: StuckClient
 }
 
 function observeRejections(facts: Facts): ClientHistory[] {
-  return [...groupBy(listServiceWrites(facts), nameWriter)].flatMap(([name, views]): ClientHistory[] => {
+  return [...Map.groupBy(listServiceWrites(facts), nameWriter)].flatMap(([name, views]): ClientHistory[] => {
     const recent = findRecentEffects(facts, 'producer', name);
     const text = formatRejected(views, recent) ?? (recent?.areFailedSendsUnknown ? 'sends may have failed' : null);
     return text === null

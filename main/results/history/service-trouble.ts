@@ -4,7 +4,6 @@ import type { ClientHistory, ClientStateName } from '../../contract/client-histo
 import { isExperimentGroup } from '../../contract/ownership.ts';
 import { rank } from '../../contract/ranking.ts';
 import { listGroupServices, type ServiceView } from '../../contract/service-views.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { formatList, plural } from '../../core/text/format.ts';
 import { type ClientKey, findStateAt } from './client-history.ts';
 import { listLiveHistories } from './live-history.ts';
@@ -67,7 +66,7 @@ export function listServiceTroubles(state: ObservedState): ServiceTrouble[] {
         isAlarming,
       };
     });
-  return [...groupBy(troubles, ({ name }) => name).values()].flatMap(([worst]) => worst ?? []);
+  return [...Map.groupBy(troubles, ({ name }) => name).values()].flatMap(([worst]) => worst ?? []);
 }
 
 /**

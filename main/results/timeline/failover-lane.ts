@@ -8,7 +8,6 @@ import {
   type BrokerTimeouts,
 } from '../../core/settings/broker-timeouts.ts';
 import { formatDuration } from '../../core/text/format.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { listTakeoverPhases, type ElectionPhase } from './election-phases.ts';
 import type { TimelineSpan } from './lane-types.ts';
 import { overlay, type ScrubberLane } from './scrubber-lanes.ts';
@@ -53,7 +52,7 @@ function listFailovers(elections: readonly ElectionRecord[], failuresMs: readonl
   );
   const rankOf = ({ of, waits = [] }: ElectionRecord): number => (of === 'quorum' ? 2 : Number(waits.length > 0));
   const endOf = ({ decidedAtMs, metadataMs }: ElectionRecord): number => decidedAtMs + (metadataMs ?? 0);
-  return [...groupBy(caused, ({ faultAtMs }) => faultAtMs).values()]
+  return [...Map.groupBy(caused, ({ faultAtMs }) => faultAtMs).values()]
     .flatMap((together) =>
       together.toSorted((one, other) => rankOf(one) - rankOf(other) || endOf(other) - endOf(one)).slice(0, 1),
     )

@@ -17,7 +17,6 @@ import {
 } from '../timeline/result-subject.ts';
 import { describeHarm, explainHarm, isIncidental, type Harm } from './harms.ts';
 import { unverifiedText } from './measure-words.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { findStatedValue } from '../claims/drill-claims.ts';
 import { noLossText } from '../claims/claim-words.ts';
 
@@ -129,7 +128,7 @@ function listTriggers(verdict: DrillVerdict, harm: Harm, failure: ResultSubject[
   if (isDiskLoss || isInCause) return changes;
   if (!namesAll) return [...changes, { atMs: failure.atMs, clause: describeActionOf(failure, suspects, nameNodes) }];
   // Two like failures share a clause only if the operator's step did not come between them.
-  const sides = groupBy(contributing, ({ atMs }) => atMs < (change?.atMs ?? 0));
+  const sides = Map.groupBy(contributing, ({ atMs }) => atMs < (change?.atMs ?? 0));
   const ofFailures = [...sides.values()].flatMap((side) => listTimedCauses(side, nameNodes));
   return ofFailures.length > 2 ? changes : [...changes, ...ofFailures];
 }
@@ -224,7 +223,7 @@ function hasOverlappingSuspects(verdict: DrillVerdict): boolean {
 }
 
 function hasRepeatedPause({ gaps = [] }: DrillVerdict): boolean {
-  return [...groupBy(gaps, ({ client, kind }) => `${kind} ${client}`).values()].some((own) => {
+  return [...Map.groupBy(gaps, ({ client, kind }) => `${kind} ${client}`).values()].some((own) => {
     const firstEndMs = own.reduce((earliestMs, { toMs }) => Math.min(earliestMs, toMs), Infinity);
     return own.some(({ fromMs }) => fromMs > firstEndMs);
   });

@@ -6,15 +6,12 @@ import { closeSync, openSync, readFileSync } from 'node:fs';
 import { moveToBackground } from './background-priority.ts';
 import { withDeferredExtraCaCertificates } from './extra-authorities.ts';
 import { readLockHolderPid } from './lock-file.ts';
-import { optimizerFlags } from './optimizer-flags.ts';
 import { isProcessRunning, lookUpProcess } from './process-table.ts';
 import { supportsSigstop, freezeCommand } from './cooperative-freeze.ts';
 import type { ChildProcess, ExitStatus, Processes, SpawnOptions } from '../processes.ts';
 import { nodeSocketOwners } from './node-socket-owners.ts';
 import { ProgramWatchdog, signalProcess, type ProgramProcessTree } from './program-guardian.ts';
 import { spawnCommand } from './spawn-command.ts';
-
-const v8Major = Number.parseInt(process.versions.v8);
 
 /**
  * V8 flags for broker processes. V8 starts a full garbage collection when Buffer memory exceeds a limit derived from
@@ -23,34 +20,7 @@ const v8Major = Number.parseInt(process.versions.v8);
  *
  * A larger initial old space raises that limit. Idle memory is unchanged, and a loaded broker uses about 40 MB more.
  */
-const engineFlags = [
-  '--max-semi-space-size=4',
-  '--initial-old-space-size=128',
-  '--expose-gc',
-  ...optimizerFlags(),
-  ...withoutMemoryReducer(),
-  ...serialScavengeFlags(),
-];
-
-/**
- * Returns the flag that disables V8's memory reducer. The reducer's idle-time garbage collections took a third of the
- * CPU in a cluster's first 30 seconds. An idle broker forces its own collection instead, when its memory use has grown
- * (see idle-memory.ts).
- *
- * In V8 12 and later, the reducer stays enabled, because nothing else releases empty pages (13 MB per broker).
- */
-function withoutMemoryReducer(): readonly string[] {
-  return v8Major < 12 ? ['--no-memory-reducer'] : [];
-}
-
-/**
- * Returns the flags that disable V8's parallel scavenging. Parallel scavenging gains nothing with a small young
- * generation (4 MB semi-spaces), and its helper threads used 6% of the CPU while creating ten thousand partitions. An
- * unknown flag prevents V8 from starting, so the flag is passed only to tested V8 versions.
- */
-function serialScavengeFlags(): readonly string[] {
-  return v8Major <= 13 ? ['--no-parallel-scavenge'] : [];
-}
+const engineFlags = ['--max-semi-space-size=4', '--initial-old-space-size=128', '--expose-gc'];
 
 /**
  * Allocator settings that reduce a broker's memory use:

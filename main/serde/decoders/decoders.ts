@@ -1,7 +1,6 @@
 // Built-in decoders that turn bytes into readable text, and encoders for the opposite direction. A decoder that fails
 // reports the reason. The module does no I/O.
 
-import { createTextDecoder } from '../file-text.ts';
 import {
   encodeBase64,
   decodeBase64,
@@ -84,7 +83,7 @@ export function decodeAs(bytes: Uint8Array, decoder: DecoderName, isCut = false)
     }
     case 'windows-1252':
     case 'utf-16le':
-      return { text: createTextDecoder(decoder).decode(bytes), kind: decoder, problem: null };
+      return { text: new TextDecoder(decoder).decode(bytes), kind: decoder, problem: null };
     case 'json':
       return decodeAsJson(bytes, isCut);
     case 'int32':

@@ -1,7 +1,7 @@
 // Decodes a file in chunks, so that memory use does not grow with its size. Assumes UTF-8 unless the bytes indicate
 // otherwise.
 
-import { createTextDecoder, detectUtf16 } from '../file-text.ts';
+import { detectUtf16 } from '../file-text.ts';
 import { openFileContents, type FileBytes, type ImportFilePackaging } from './file-contents.ts';
 import { hasMagicBytes, UnreadableFile } from './unreadable-file.ts';
 
@@ -89,7 +89,7 @@ export async function* decodeFile(
   bytesAtOnce?: number,
 ): AsyncGenerator<TextChunk> {
   const isStrict = encoding === 'utf-8';
-  const decoder = isStrict ? new StrictUtf8Decoder() : createTextDecoder(encoding.replace('-damaged', ''));
+  const decoder = isStrict ? new StrictUtf8Decoder() : new TextDecoder(encoding.replace('-damaged', ''));
   let hasNonAscii = false;
   const contents = await openFileContents(source, encoding.startsWith('utf-16'));
   const pieceBytes = bytesAtOnce ?? pieceBytesDefault;

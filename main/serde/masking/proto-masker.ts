@@ -8,7 +8,6 @@
 // contents. For example, a StringValue field is selected as `email`, not `email.value`.
 
 import { decodeUtf8, encodeHex } from '../../core/encoding/bytes.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { ByteReader } from '../schemas/byte-reader.ts';
 import { ByteWriter } from '../schemas/byte-writer.ts';
 import { encodeTwosComplement, decodeTwosComplement } from '../schemas/decimals.ts';
@@ -73,7 +72,7 @@ export class ProtoMasker {
       const isOmitted = !present.has(field.number) && !field.hasPresence && !field.isRepeated && field.mapKey === null;
       if (isOmitted && inner.masks) written.push(zeroField(field.number, wireTypeOf(field.type)));
     }
-    const byNumber = groupBy(withoutReplacedOneofs(written, type), ({ number }) => number);
+    const byNumber = Map.groupBy(withoutReplacedOneofs(written, type), ({ number }) => number);
     for (const [number, [field, inner]] of [...fields].sort(([a], [b]) => a - b)) {
       const occurrences = byNumber.get(number) ?? [];
       for (const one of this.#inMaskedOrder(field, occurrences, inner, depth))

@@ -2,7 +2,6 @@
 // no I/O.
 
 import { inputPlacesMax, type InputComparison } from '../../contract/unanswered-inputs.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { createBacklogTest } from './backlog.ts';
 import { estimateChance } from './chance.ts';
 import { countAtMost, largestOf, latencyOf, timeInputs, type MatchedInput, type TimedInput } from './input-timing.ts';
@@ -66,8 +65,8 @@ export function judgeInputs(evidence: InputEvidence): InputJudgement | null {
   if (timed.some(isAbandoned)) return null;
 
   const mayBeSkipped = createBacklogTest(inputs, healthy);
-  const byPeriod = groupBy(missing, ({ period }) => period);
-  const overtakenByPeriod = groupBy(overtaken, ({ period }) => period);
+  const byPeriod = Map.groupBy(missing, ({ period }) => period);
+  const overtakenByPeriod = Map.groupBy(overtaken, ({ period }) => period);
   const judged = periods.map((period) => {
     const { failure } = period;
     const own = byPeriod.get(period) ?? [];

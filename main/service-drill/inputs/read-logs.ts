@@ -10,7 +10,7 @@ import { buildOffsetFetchRequest, extractCommittedOffsets } from '../../cluster/
 import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
-import { loadCodecsForBatches, RecordCursor } from '../../wire/records/record.ts';
+import { RecordCursor } from '../../wire/records/record.ts';
 
 export type LogRange = TopicPartition & { readonly from: number; readonly until: number };
 
@@ -78,7 +78,6 @@ export async function visitRecords(
     });
     if (outcome?.kind !== 'records' || outcome.fetched.records.length === 0)
       throw new ClusterError('UNREADABLE', `${topic}-${partition} could not be read at offset ${offset}`);
-    await loadCodecsForBatches(outcome.fetched.records);
     const transactions = trackTransactions(outcome.fetched);
     for (const batch of iterateBatches(outcome.fetched.records)) {
       isComplete &&= batch.baseOffset <= offset && batch.recordCount === batch.lastOffsetDelta + 1;

@@ -2,7 +2,6 @@
 // anywhere. The module does no I/O.
 
 import type { InputPlace } from '../../contract/unanswered-inputs.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { listPossibleIds } from '../../drills/common/possible-ids.ts';
 import type { MatchedInput } from './input-timing.ts';
 import type { InputEvidence } from './judge-inputs.ts';
@@ -60,7 +59,7 @@ export class ResultMatcher {
   finish(): Matches | null {
     if (this.#sharesKeysAcrossTopics) return null;
     const ofDrill = this.#inputs.filter(({ status }) => status !== 'earlier');
-    const byTopic = groupBy(ofDrill, ({ topic }) => topic);
+    const byTopic = Map.groupBy(ofDrill, ({ topic }) => topic);
     const compared = [...byTopic].flatMap(([topic, own]) => {
       const committed = own.filter(({ status }) => status === 'committed');
       const unique = committed.flatMap(({ use, partition, offset, writtenMs }): MatchedInput[] =>
@@ -73,7 +72,7 @@ export class ResultMatcher {
     if (compared.length === 0) return null;
     return {
       inputTopics: compared.map(({ topic }) => topic),
-      partitions: compared.flatMap(({ unique }) => [...groupBy(unique, ({ partition }) => partition).values()]),
+      partitions: compared.flatMap(({ unique }) => [...Map.groupBy(unique, ({ partition }) => partition).values()]),
       unmatchedResults: [...this.#unmatched.values()],
       hasOtherInputs: compared.length < byTopic.size,
     };

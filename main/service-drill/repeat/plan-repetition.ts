@@ -15,7 +15,6 @@ import {
 } from '../../contract/producer-losses.ts';
 import type { ClusterView, PartitionView } from '../../contract/views.ts';
 import { listServiceWrites } from '../../contract/service-views.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { healingAdvice, isClusterHealthy, isCountingFailure } from '../cluster-fitness.ts';
 
 const refuse = (message: string, advice: string): ClusterError => new ClusterError('NOT_REPEATABLE', message, advice);
@@ -150,7 +149,7 @@ function listTopicsAtRisk({ partitions }: ClusterView, brokerId: number): Repeti
     return leader === brokerId ? 'failover' : 'follower';
   };
   const hosted = partitions.filter(({ replicas }) => replicas.some((each) => each.brokerId === brokerId));
-  return [...groupBy(hosted, ({ topic }) => topic)].map(([topic, own]) => ({
+  return [...Map.groupBy(hosted, ({ topic }) => topic)].map(([topic, own]) => ({
     topic,
     risk: topicRisks.find((risk) => own.some((each) => judge(each) === risk)) ?? 'follower',
   }));

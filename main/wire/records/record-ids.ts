@@ -1,7 +1,6 @@
 // Identifies records by their contents, so that a record can be recognized when its producer sends it again, possibly in
 // another batch and to another broker.
 
-import { isCompressionReady } from './compression/compression.ts';
 import { crc32c } from './crc32c.ts';
 import { RecordsError } from './errors.ts';
 import type { RecordBatch } from './record-batch.ts';
@@ -15,7 +14,6 @@ const prefixBytes = 16;
 /** Returns a hash of each record, or null if the batch cannot be read. */
 export function identifyRecords(batch: RecordBatch, includesTimestamps: boolean): number[] | null {
   try {
-    if (!isCompressionReady(batch.compression)) return null;
     return Array.from(readBatchRecords(batch), ({ key, value, timestamp }) => {
       const ofKey = key === null ? 0 : crc32c(key, 0, key.length);
       const whole = value === null ? ofKey : crc32c(value, 0, value.length, ofKey);

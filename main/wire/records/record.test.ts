@@ -1,12 +1,9 @@
-import { beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { buildBatch } from './batch-builder.ts';
 import type { CompressionType } from './compression-type.ts';
-import { loadCompressionCodec } from './compression/compression.ts';
 import { RecordsError } from './errors.ts';
 import { forEachBatch, RecordBatch } from './record-batch.ts';
 import { RecordCursor, readBatchRecords } from './record.ts';
-
-beforeAll(() => loadCompressionCodec());
 
 const types: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 

@@ -3,11 +3,11 @@
 
 import { decodeHeaderName } from '../../core/text/header-name.ts';
 import { type Timestamp, parseRecordTimestamp } from '../../core/time/timestamp.ts';
-import { decompress, loadCompressionCodec, type DecompressOptions } from './compression/compression.ts';
+import { decompress, type DecompressOptions } from './compression/compression.ts';
 import { createCorruptRecordError, createInvalidRecordError, type RecordsError } from './errors.ts';
 import { readVarlongAsBigInt } from './varints.ts';
 import { readLegacyMessages, type LegacyMessage } from './legacy.ts';
-import { incrementSequence, iterateBatches, type RecordBatch, recordBatchOverheadBytes } from './record-batch.ts';
+import { incrementSequence, type RecordBatch, recordBatchOverheadBytes } from './record-batch.ts';
 
 /**
  * A record header. Any bytes of `key` that are not valid UTF-8 are escaped as described in main/core/text/header-name.ts.
@@ -388,7 +388,7 @@ export type BatchCursor = Pick<RecordCursor, 'next' | 'offset' | 'sizeInBytes' |
 
 /**
  * Opens a batch of any format, decompressing if necessary. This function and the cursor throw RecordsError if the batch
- * is malformed or too large, and CodecNotLoadedError if zstd is needed but not loaded yet.
+ * is malformed or too large.
  */
 export function openBatchCursor(batch: RecordBatch, options: DecompressOptions = {}): BatchCursor {
   if (!batch.isLegacy) return new RecordCursor(batch, options);
@@ -438,11 +438,4 @@ function legacyRecord(message: LegacyMessage): StoredRecord {
     headers: noHeaders,
     sizeInBytes: message.sizeInBytes,
   };
-}
-
-/** Loads the codecs that are needed to read the batches in `records`. Each batch can use a different codec. */
-export async function loadCodecsForBatches(records: Buffer): Promise<void> {
-  for (const batch of iterateBatches(records)) {
-    if (batch.isCompressed) await loadCompressionCodec(batch.compression);
-  }
 }

@@ -1,19 +1,15 @@
-import { beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { ErrorCode } from '../protocol/errors.ts';
 import { type BatchOptions, buildBatch, type NewRecord } from './batch-builder.ts';
-import { loadCompressionCodec } from './compression/compression.ts';
 import { RecordBatch } from './record-batch.ts';
 import { readBatchRecords } from './record.ts';
 import {
   type AppendValidationResult,
   checkProduceRecords,
-  findCodecToLoad,
   type LeaderAppendSettings,
   validateForFollower,
   validateForLeader,
 } from './validation.ts';
-
-beforeAll(() => loadCompressionCodec());
 
 const settings: LeaderAppendSettings = {
   topicPartition: 'orders-3',
@@ -183,11 +179,4 @@ test('rejects zstd before Produce version 7', () => {
   const bytes = batchOf(1, { compression: 'zstd' });
   expect(checkProduceRecords(bytes, 6)?.errorCode).toBe(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE);
   expect(checkProduceRecords(bytes, 7)).toBeNull();
-});
-
-test('findCodecToLoad returns zstd if the batch or the topic uses zstd, and null otherwise', () => {
-  expect(findCodecToLoad(batchOf(1))).toBeNull();
-  expect(findCodecToLoad(batchOf(1, { compression: 'zstd' }))).toBe('zstd');
-  expect(findCodecToLoad(batchOf(1, { compression: 'lz4' }), 'zstd')).toBe('zstd');
-  expect(findCodecToLoad(Buffer.alloc(3))).toBeNull();
 });

@@ -7,7 +7,7 @@ import type { AppendOrigin, LeaderAppendSettings } from './append-settings.ts';
 import type { CompressionType } from './compression-type.ts';
 import { createCorruptRecordError, createInvalidRecordError, type RecordError, RecordsError } from './errors.ts';
 import { assignOffsets } from './offset-assignment.ts';
-import { forEachBatch, RecordBatch, recordBatchOverheadBytes, sizeOfCompleteBatch } from './record-batch.ts';
+import { forEachBatch, RecordBatch, sizeOfCompleteBatch } from './record-batch.ts';
 
 export type { AppendOrigin, LeaderAppendSettings };
 
@@ -100,24 +100,8 @@ export function checkProduceRecords(records: Buffer | null, apiVersion: number):
 }
 
 /**
- * Returns 'zstd' if the first batch or the topic uses zstd. Returns null if neither does, or if `records` is too short
- * to hold a format 2 batch. The caller must load the returned codec with `loadCompressionCodec` before it calls
- * `validateForLeader`.
- */
-export function findCodecToLoad(
-  records: Buffer,
-  compressionType: CompressionType | 'producer' = 'producer',
-): CompressionType | null {
-  if (records.length < recordBatchOverheadBytes) return null;
-  const batch = new RecordBatch(records);
-  if (batch.magic === 2 && batch.compressionId === 4) return 'zstd';
-  return compressionType === 'zstd' ? 'zstd' : null;
-}
-
-/**
  * Validates batches from a client, coordinator or raft leader, and assigns their offsets, leader epoch and timestamps.
- * It modifies `records` in place when possible, so the caller must own the buffer. zstd must already be loaded if
- * needed.
+ * It modifies `records` in place when possible, so the caller must own the buffer.
  */
 export function validateForLeader(records: Buffer, settings: LeaderAppendSettings): AppendValidationResult {
   return runValidation(() => {

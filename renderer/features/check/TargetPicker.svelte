@@ -6,7 +6,6 @@
   import type { OutageTarget } from '../../../main/contract/outage-views.ts';
   import type { BrokerBeforeOutage } from '../../../main/cluster/common/predictions/outage-cluster.ts';
   import { formatOutageTarget } from '../../../main/cluster/common/predictions/outage-targets.ts';
-  import { groupBy } from '../../../main/core/collections/group-by.ts';
   import { compareNames } from '../../text/name-order.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
@@ -18,7 +17,9 @@
   };
   const { brokers, controllers, targets, ontoggle }: Props = $props();
 
-  const racks = $derived([...groupBy(brokers, ({ rack }) => rack)].sort(([a], [b]) => compareNames(a ?? '', b ?? '')));
+  const racks = $derived(
+    [...Map.groupBy(brokers, ({ rack }) => rack)].sort(([a], [b]) => compareNames(a ?? '', b ?? '')),
+  );
   const chosen = $derived(new Set(targets.map(formatOutageTarget)));
   const isChosen = (target: OutageTarget): boolean => chosen.has(formatOutageTarget(target));
 </script>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { EngineTransport, InputOf } from '../../../main/contract/contract.ts';
 import { ResponseCache } from '../../state/response-cache.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { FailureResultView } from '../../../main/contract/episode-views.ts';
 import type { ClusterView, GroupView, ProducerView } from '../../../main/contract/views.ts';

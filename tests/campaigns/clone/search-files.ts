@@ -3,7 +3,6 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadCompressionCodec } from '../../../main/wire/records/compression/compression.ts';
 import { iterateBatches } from '../../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../../main/wire/records/record.ts';
 
@@ -11,7 +10,6 @@ export async function searchFiles(
   directory: string,
   texts: readonly string[],
 ): Promise<{ readonly files: number; readonly found: readonly string[] }> {
-  await loadCompressionCodec();
   const entries = readdirSync(directory, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   const found = new Set<string>();
   for (const { parentPath, name } of entries) {

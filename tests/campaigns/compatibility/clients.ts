@@ -101,8 +101,7 @@ export const clientsUnderTest: readonly ClientUnderTest[] = [
   { name: 'kafkajs', codecs: ['none', 'gzip'], canDelete: true, hasTransactions: true, prepare: prepareKafkajs },
   {
     name: 'platformatic',
-    // This client uses Node's built-in zstd, which Node 20 lacks.
-    codecs: hasZstd() ? codecs : ['none', 'gzip', 'snappy', 'lz4'],
+    codecs,
     canDelete: true,
     prepare: preparePlatformatic,
   },
@@ -111,11 +110,6 @@ export const clientsUnderTest: readonly ClientUnderTest[] = [
 /** Wraps a client's command so that its consumer uses the KIP-848 group protocol. */
 function inConsumerProtocol({ command, args }: ClientCommand): ClientCommand {
   return { command: 'env', args: ['GROUP_PROTOCOL=consumer', command, ...args] };
-}
-
-function hasZstd(): boolean {
-  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  return major > 22 || (major === 22 && minor >= 15);
 }
 
 async function prepareKcat(): Promise<ClientCommand> {

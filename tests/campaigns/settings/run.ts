@@ -8,7 +8,7 @@
 //   --cli PATH     tests another build's dist/cli/main.js
 
 import { parseArgs } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { chooseNewSeeds, requirePositiveNumber, requireSeedRange } from '../../support/campaign-options.ts';
 import { cliPath } from '../../support/cluster.ts';
 import { stopIdleTimers } from '../../../main/drills/clients/kafkajs.ts';

@@ -1,7 +1,7 @@
 // Generates the changes that a user makes to one long-lived cluster. Every step is valid in every state, so fast-check
 // can shrink a failing sequence by removing any of them.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export type Values = Record<string, string>;
 export const userNames = ['alice', 'bob'];

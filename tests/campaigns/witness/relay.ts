@@ -11,7 +11,7 @@ const clientIdAt = 14;
 export function dispatchByClientId(port: number, portOf: (clientId: string) => number): Server {
   return createServer({ noDelay: true }, (client) => {
     client.on('error', () => client.destroy());
-    client.once('data', (request) => {
+    client.once('data', (request: Buffer) => {
       const clientId = request.toString('utf8', clientIdAt, clientIdAt + request.readInt16BE(clientIdAt - 2));
       const target = connect({ port: portOf(clientId), host: '127.0.0.1', noDelay: true });
       target.write(request);
@@ -51,7 +51,7 @@ export class Relay {
   #forward(source: Socket, target: Socket, direction: Direction): void {
     const deliver = (action: () => void) => (this.delayMs === 0 ? action() : setTimeout(action, this.delayMs));
     this.#sources.set(source, direction);
-    source.on('data', (bytes) => deliver(() => target.write(bytes)));
+    source.on('data', (bytes: Buffer) => deliver(() => target.write(bytes)));
     // Every error is followed by a close, which is passed on.
     source.on('error', () => undefined);
     source.on('close', () => {

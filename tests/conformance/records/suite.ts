@@ -3,7 +3,6 @@
 
 import { ErrorCode, type ErrorName } from '../../../main/wire/protocol/errors.ts';
 import { BatchBuilder, buildEmptyBatch, type BatchOptions } from '../../../main/wire/records/batch-builder.ts';
-import { loadCompressionCodec } from '../../../main/wire/records/compression/compression.ts';
 import type { CompressionType } from '../../../main/wire/records/compression-type.ts';
 import {
   buildControlBatch,
@@ -31,8 +30,6 @@ import {
   type ConformanceSuite,
 } from '../suite.ts';
 import { describeBatch } from './describe-batch.ts';
-
-await loadCompressionCodec('zstd');
 
 function bytesOf(line: JsonObject, name: string): Buffer {
   return Buffer.from(line[name] as string, 'hex');

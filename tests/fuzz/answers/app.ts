@@ -15,7 +15,6 @@ import { metadataApi } from '../../../main/wire/protocol/messages/metadata.ts';
 import type { Api } from '../../../main/wire/protocol/schema.ts';
 import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
-import { loadCompressionCodec } from '../../../main/wire/records/compression/compression.ts';
 import type { Connection, Random } from '../../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
 import { readProcessCpuMs, FuzzFinding, isProgrammingError, pickRandom, type FuzzTarget } from '../fuzz-target.ts';
@@ -243,8 +242,6 @@ function correctResponse(api: Api, version: number): object | null {
 }
 
 async function run(random: Random): Promise<number> {
-  // Load the zstd codec first. Loading can take real time, and the simulation's virtual clock would not wait for it.
-  await loadCompressionCodec();
   const cluster = new CorruptingCluster(random);
   const problems: string[] = [];
   const recordProblem = (label: string, error: unknown): void => {

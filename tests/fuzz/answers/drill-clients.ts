@@ -11,7 +11,6 @@ import type { CopierPlan, ConsumerGroupPlan, ProducerPlan } from '../../../main/
 import { findProducerPreset } from '../../../main/drills/clients/producer-presets.ts';
 import type { Random } from '../../../main/runtime/runtime.ts';
 import { createTopicsApi } from '../../../main/wire/protocol/messages/create-topics.ts';
-import { loadCompressionCodec } from '../../../main/wire/records/compression/compression.ts';
 import { clientPortOf } from '../../simulation/ports.ts';
 import { isProgrammingError, pickRandom, type FuzzTarget } from '../fuzz-target.ts';
 import { singleBrokerSettings } from './single-broker.ts';
@@ -26,8 +25,6 @@ const readMs = 10_000;
 const presets = ['durable', 'kafka-defaults', 'fire-and-forget', 'no-retries'];
 
 async function run(random: Random): Promise<number> {
-  // Load the zstd codec first. Loading can take real time, and the simulation's virtual clock would not wait for it.
-  await loadCompressionCodec();
   const watch = new CrashAndStallMonitor();
   const corrupter = new ResponseCorrupter(random);
   const cluster = new SimulatedCluster(random.below(1e9), 1, singleBrokerSettings);

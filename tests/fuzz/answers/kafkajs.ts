@@ -38,7 +38,7 @@ async function relay(socket: Socket, cluster: SimulatedCluster, corrupter: Respo
     interceptor.onSent(chunk);
     clock.soon(() => connection?.write([chunk]));
   };
-  socket.on('data', (chunk) => (connection === null ? early.push(chunk) : send(chunk)));
+  socket.on('data', (chunk: Buffer) => (connection === null ? early.push(chunk) : send(chunk)));
   socket.on('error', () => undefined);
   socket.on('close', () => clock.soon(() => connection?.destroy()));
   await new Promise<void>((resolve) => {

@@ -1,6 +1,5 @@
 // Serves a generated workload over the Kafka protocol, with Kafka's filtering for a login that lacks a topic.
 
-import { groupBy } from '../../../main/core/collections/group-by.ts';
 import type { Runtime } from '../../../main/runtime/runtime.ts';
 import { createApiVersionsHandler } from '../../../main/wire/net/api-versions-handler.ts';
 import { defineRoute, type Route } from '../../../main/wire/net/route.ts';
@@ -139,7 +138,7 @@ function groupRoutes(workload: Workload, id: number, counts: RequestCounts): Rou
   });
   const assignmentOf = ({ cursors }: Group, member: Member) => {
     const owned = cursors.filter((each) => each.member === member && each.assignedAtMs <= workload.nowMs);
-    return [...groupBy(owned, ({ log }) => log.topic)].map(([topic, each]) => ({
+    return [...Map.groupBy(owned, ({ log }) => log.topic)].map(([topic, each]) => ({
       topic,
       partitions: each.map(({ log }) => log.partition),
     }));
@@ -200,7 +199,7 @@ function groupRoutes(workload: Workload, id: number, counts: RequestCounts): Rou
           named?.some(({ name, partitionIndexes }) => name === log.topic && partitionIndexes.includes(log.partition)) ??
           committed !== null;
         const shown = group.cursors.filter((each) => isRequested(each) && each.log.topic !== workload.hiddenTopic);
-        const topics = [...groupBy(shown, ({ log }) => log.topic)].map(([name, each]) => ({
+        const topics = [...Map.groupBy(shown, ({ log }) => log.topic)].map(([name, each]) => ({
           name,
           partitions: each.map((cursor) => ({
             partitionIndex: cursor.log.partition,

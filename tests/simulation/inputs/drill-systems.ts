@@ -6,7 +6,6 @@ import type { InputComparison } from '../../../main/contract/unanswered-inputs.t
 import { seededRandom } from '../../../main/runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
 import { InputComparer } from '../../../main/service-drill/inputs/input-comparer.ts';
-import { loadCompressionCodec } from '../../../main/wire/records/compression/compression.ts';
 import { clientPortOf } from '../ports.ts';
 import { SimulatedBrokers } from '../simulated-brokers.ts';
 import { droppingKinds, harmlessKinds } from './service-kinds.ts';
@@ -97,7 +96,6 @@ export async function drillSystems(
 }
 
 async function startBrokers(seed: number): Promise<{ world: SimulatedWorld; brokers: SimulatedBrokers }> {
-  await loadCompressionCodec('zstd');
   const world = new SimulatedWorld({ seed });
   const brokers = new SimulatedBrokers({
     world,

@@ -3,7 +3,6 @@
 // service is accused, or if an input is listed whose result the dropping service did not give up on.
 
 import { parseArgs } from 'node:util';
-import { groupBy } from '../../../main/core/collections/group-by.ts';
 import { NodeStoppedError } from '../../../main/runtime/simulated/node-life.ts';
 import { chooseNewSeeds, requireSeedRange } from '../../support/campaign-options.ts';
 import { drillSystems, type DrilledSystem } from './drill-systems.ts';
@@ -26,7 +25,7 @@ function describeOutcome({ comparison, count }: DrilledSystem): string {
 }
 
 function summarize(label: string, list: readonly DrilledSystem[]): string {
-  const outcomes = [...groupBy(list, describeOutcome)].map(([outcome, own]) => `${own.length} ${outcome}`);
+  const outcomes = [...Map.groupBy(list, describeOutcome)].map(([outcome, own]) => `${own.length} ${outcome}`);
   return `${label}: ${list.length} systems, ${outcomes.join(', ')}`;
 }
 
@@ -44,7 +43,9 @@ for (let seed = first; seed <= last; seed++) {
     console.log(`seed ${seed}${hasFailed ? ' FAILED' : ''}, ${kind}: ${describeOutcome(system)}, ${figures}`);
   }
 }
-for (const [kind, own] of groupBy(systems, (each) => each.kind)) console.log(summarize(kind, own));
-for (const [label, own] of groupBy(systems, ({ kind }) => (kind in harmlessKinds ? 'All harmless' : 'All dropping')))
+for (const [kind, own] of Map.groupBy(systems, (each) => each.kind)) console.log(summarize(kind, own));
+for (const [label, own] of Map.groupBy(systems, ({ kind }) =>
+  kind in harmlessKinds ? 'All harmless' : 'All dropping',
+))
   console.log(summarize(label, own));
 process.exit(failed === 0 ? 0 : 1);

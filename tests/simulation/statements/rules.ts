@@ -1,7 +1,6 @@
 // The form of the witness's rules. Each has a name, by which falsehoods.ts gives it a falsehood to reject.
 
 import { assertDefined } from '../../../main/core/assert.ts';
-import { groupBy } from '../../../main/core/collections/group-by.ts';
 import type { ActRecord, Row, StatedResult, Truth } from './act-record.ts';
 
 /** Returns a description of each false statement. */
@@ -26,7 +25,7 @@ export type RowsAndTruths = { readonly truths: readonly Truth[]; readonly rows: 
 export type Producer = RowsAndTruths & { readonly plan: Truth['plan'] };
 
 export const listProducers = ({ truths, rows }: RowsAndTruths): Producer[] =>
-  [...groupBy(truths, ({ plan }) => plan.clientId)].map(([clientId, own]) => ({
+  [...Map.groupBy(truths, ({ plan }) => plan.clientId)].map(([clientId, own]) => ({
     plan: assertDefined(own[0], 'a producer').plan,
     truths: own,
     rows: rows.filter(({ role, name }) => role === 'producer' && name === clientId),

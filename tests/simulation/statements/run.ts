@@ -8,7 +8,6 @@
 
 import { parseArgs } from 'node:util';
 import type { Claim } from '../../../main/contract/claims.ts';
-import { groupBy } from '../../../main/core/collections/group-by.ts';
 import { isUnknown } from '../../../main/core/interval.ts';
 import { NodeStoppedError } from '../../../main/runtime/simulated/node-life.ts';
 import { chooseNewSeeds, requireSeedRange } from '../../support/campaign-options.ts';
@@ -93,9 +92,9 @@ function describePauses(label: string, list: readonly Pause[]): string {
 }
 
 const ofClients = claims.filter(({ subject }) => 'name' in subject);
-for (const [measure, own] of groupBy(ofClients, (claim) => claim.measure)) {
+for (const [measure, own] of Map.groupBy(ofClients, (claim) => claim.measure)) {
   const unknown = own.filter(({ bounds }) => isUnknown(bounds));
-  const reasons = [...groupBy(unknown, ({ coverage }) => coverage)].map(
+  const reasons = [...Map.groupBy(unknown, ({ coverage }) => coverage)].map(
     ([reason, each]) => `, ${each.length} ${reason}`,
   );
   console.log(`Claims of ${measure}: ${unknown.length} of ${own.length} unknown${reasons.join('')}`);
@@ -123,7 +122,7 @@ for (const name of ['lost', 'duplicated'])
 console.log(`${totals.needlessRows} of ${totals.rows} rows were of unharmed clients, and stated only bounds.`);
 console.log(`${totals.waits} clients waited for more than a second.`);
 console.log(`${uncheckedClauses.length} of ${totals.clauses} statements could not be checked:`);
-for (const [text, own] of [...groupBy(uncheckedClauses, (each) => each)].sort(
+for (const [text, own] of [...Map.groupBy(uncheckedClauses, (each) => each)].sort(
   ([, one], [, other]) => other.length - one.length,
 ))
   console.log(`  ${own.length} × ${text}`);

@@ -38,7 +38,7 @@ async function loadBundle(): Promise<Bundle> {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     packages: 'external',
     banner: { js: 'export const ruleSwitch = { disabled: null };' },
     plugins: [switchPlugin],

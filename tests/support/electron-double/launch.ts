@@ -165,7 +165,7 @@ async function bundleHost(): Promise<string> {
     bundle: true,
     platform: 'node',
     format: 'cjs',
-    target: 'node20',
+    target: 'node26',
     packages: 'external',
     logLevel: 'warning',
   });

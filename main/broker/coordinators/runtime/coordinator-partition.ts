@@ -20,8 +20,6 @@ import type {
 } from '../../../wire/protocol/coordinator-record-frame.ts';
 import { BatchBuilder, type NewRecord } from '../../../wire/records/batch-builder.ts';
 import type { CompressionType } from '../../../wire/records/compression-type.ts';
-import { CodecNotLoadedError } from '../../../wire/records/compression/codec-not-loaded.ts';
-import { loadCompressionCodec } from '../../../wire/records/compression/compression.ts';
 import { buildEndTransactionMarker } from '../../../wire/records/control-records.ts';
 import {
   ReplicationError,
@@ -464,19 +462,12 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
     this.#commits.release(this.#highWatermark);
   }
 
-  /** Returns the error code for a failed append. If the compression codec was not loaded, also starts loading it. */
+  /** Returns the error code for a failed append. */
   #handleAppendError(error: unknown): number {
     if (error instanceof ReplicationError) return error.code;
     if (error instanceof LogError) return error.errorCode;
     if (error instanceof DiskError) return ErrorCode.KAFKA_STORAGE_ERROR;
-    if (!(error instanceof CodecNotLoadedError)) throw error;
-    // The topic's `compression.type` can change to zstd at any time. An append cannot wait for the codec to load, so
-    // return an error that clients retry.
-    loadCompressionCodec(error.codec).catch((cause: unknown) => {
-      this.close();
-      this.#options.onLoadFailed?.(this.partition, cause);
-    });
-    return ErrorCode.COORDINATOR_NOT_AVAILABLE;
+    throw error;
   }
 
   #onAppendFailed(batch: OpenBatch, errorCode: number): void {

@@ -4,8 +4,6 @@
 
 import { toOffset, type Offset, type PartitionId } from '../../../core/ids.ts';
 import type { CoordinatorRecordCodec, AnyCoordinatorRecord } from '../../../wire/protocol/coordinator-record-frame.ts';
-import { CodecNotLoadedError } from '../../../wire/records/compression/codec-not-loaded.ts';
-import { loadCompressionCodec } from '../../../wire/records/compression/compression.ts';
 import { readEndTransactionMarker } from '../../../wire/records/control-records.ts';
 import { iterateBatches, type RecordBatch } from '../../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../../wire/records/record.ts';
@@ -62,21 +60,14 @@ export class PartitionLoader<R extends AnyCoordinatorRecord> {
     try {
       step();
     } catch (error) {
-      this.#handleError(error);
+      this.#options.onFailed(error);
     }
-  }
-
-  #handleError(error: unknown): void {
-    if (!(error instanceof CodecNotLoadedError)) this.#options.onFailed(error);
-    // Load the missing compression codec and resume reading at the compressed batch. That is safe because no record
-    // of that batch has been replayed yet.
-    else loadCompressionCodec(error.codec).then(() => this.#guarded(() => this.#readChunk()), this.#options.onFailed);
   }
 
   #readChunk(): void {
     const { clock, shouldContinue } = this.#options;
     runInTimeSlices(clock, stepsWhile(shouldContinue, this.#replayChunk()))?.catch((error: unknown) => {
-      if (shouldContinue()) this.#handleError(error);
+      if (shouldContinue()) this.#options.onFailed(error);
     });
   }
 

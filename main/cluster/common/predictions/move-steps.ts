@@ -9,7 +9,6 @@ import {
   type SettingStep,
   type StepStatus,
 } from '../../../contract/move-views.ts';
-import { groupBy } from '../../../core/collections/group-by.ts';
 import { finalReplicasOf, minInSyncConfig } from './predict-change.ts';
 
 /** The job's topics, by name. */
@@ -42,7 +41,7 @@ export function planMoveSteps(plan: MovePlan, topics: TopicReading): MoveSteps {
   const changed = plan.settings.filter(({ before, after }) => before !== after);
   const settings = new Map(changed.map(toStep).map((step) => [keyOf(step), step]));
   const lowered: SettingStep[] = [];
-  for (const [name, moves] of groupBy(plan.moves, ({ topic }) => topic)) {
+  for (const [name, moves] of Map.groupBy(plan.moves, ({ topic }) => topic)) {
     const topic = topics.get(name);
     const minimum = topic === undefined ? Infinity : findMinimumForMoves(topic, moves);
     if (minimum >= (topic?.minInSyncReplicas ?? 0)) continue;
@@ -81,7 +80,7 @@ function reverse({ topic, name, before, after, wasInherited, isInherited }: Sett
 export function planRestoration(job: MoveSteps, topics: TopicReading): MoveSteps {
   if (job.isRestoring) return job;
   const begun = [...job.lowered, ...job.settings].filter(({ status }) => status !== 'left');
-  const settings = [...groupBy(begun, keyOf).values()].flatMap(([first]) =>
+  const settings = [...Map.groupBy(begun, keyOf).values()].flatMap(([first]) =>
     first === undefined
       ? []
       : { ...reverse(first), before: topics.get(first.topic)?.effectiveSettings?.[first.name] ?? first.after },

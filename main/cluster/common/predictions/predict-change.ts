@@ -3,7 +3,6 @@
 import type { ClusterShape, ClusterShapePartition, ClusterShapeTopic } from '../../../contract/cluster-shape.ts';
 import { errorMessage } from '../../../core/error-message.ts';
 import { formatList, plural } from '../../../core/text/format.ts';
-import { groupBy } from '../../../core/collections/group-by.ts';
 import { partitionName } from '../../../core/ids.ts';
 import { planBrokerRemoval, type PartitionPlacement } from '../../../core/partitions/replica-spread.ts';
 import { predictPartitionOutcome, type PartitionOutageOutcome } from './partition-outcome.ts';
@@ -145,7 +144,7 @@ function rateOutage({ brokers }: Cluster, { topic, replicas }: State, lost: read
 /** The loss of a rack with one replica is left out, because it equals the loss of that replica's broker. */
 function rateLosses(cluster: Cluster, state: State) {
   const hosts = cluster.brokers.filter(({ id, rack }) => rack !== null && state.replicas.includes(id));
-  const racks = [...groupBy(hosts, ({ rack }) => rack)].filter(([, members]) => members.length > 1);
+  const racks = [...Map.groupBy(hosts, ({ rack }) => rack)].filter(([, members]) => members.length > 1);
   return [
     ...racks.map(([rack, members]) => ({ loss: `rack ${rack}`, ids: members.map(({ id }) => id) })),
     ...state.replicas.map((id) => ({ loss: `broker ${id}`, ids: [id] })),
@@ -182,7 +181,7 @@ function compareStates(
 export function describeChangeEffects(findings: readonly ChangeEffect[]): readonly string[] {
   return Object.entries(sentences).flatMap(([effect, describe]) => {
     const byLoss = [
-      ...groupBy(
+      ...Map.groupBy(
         findings.filter((each) => each.effect === effect),
         ({ loss }) => loss,
       ),
@@ -196,7 +195,7 @@ export function describeChangeEffects(findings: readonly ChangeEffect[]): readon
         (one, other) =>
           Number(other.isRack) - Number(one.isRack) || one.loss.localeCompare(other.loss, 'en', { numeric: true }),
       );
-    const groups = [...groupBy(byLoss, ({ names }) => formatPartitions(names))];
+    const groups = [...Map.groupBy(byLoss, ({ names }) => formatPartitions(names))];
     const omitted = groups.slice(sentencesPerEffectMax).flatMap(([, each]) => each);
     return [
       ...groups

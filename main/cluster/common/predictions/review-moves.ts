@@ -11,7 +11,6 @@ import {
 } from '../../../contract/move-views.ts';
 import { findRecordLoss, recordLossTexts } from '../../../core/settings/config-losses.ts';
 import { formatByteRate, formatBytes, formatList, plural } from '../../../core/text/format.ts';
-import { groupBy } from '../../../core/collections/group-by.ts';
 import { partitionName } from '../../../core/ids.ts';
 import { describeSideEffect } from '../../../core/settings/setting-effects.ts';
 import { findMinimumForMoves, listAddedReplicas, type MoveReading } from './move-steps.ts';
@@ -128,7 +127,7 @@ function warnAboutTheWay(job: MoveSteps, topic: ClusterShapeTopic): MoveWarning[
 
 function warnAboutOverwriting({ lowered, settings }: MoveSteps, topic: ClusterShapeTopic): MoveWarning[] {
   const unfinished = [...lowered, ...settings].filter(({ status }) => status !== 'done');
-  return [...groupBy(unfinished, ({ name }) => name)].flatMap(([name, [next]]) => {
+  return [...Map.groupBy(unfinished, ({ name }) => name)].flatMap(([name, [next]]) => {
     const value = topic.effectiveSettings?.[name] ?? null;
     if (next === undefined || value === next.before || value === next.after) return [];
     const state = value === null ? 'could not be read' : `was changed to ${value} elsewhere`;
@@ -180,7 +179,7 @@ function describeCancellation({ moves }: MoveSteps): string[] {
 }
 
 function describeMoves(all: readonly MoveStep[], bytesPerSecond: number | null, reading: MoveReading): string[] {
-  const byTopic = groupBy(all, ({ topic }) => topic);
+  const byTopic = Map.groupBy(all, ({ topic }) => topic);
   const groups = byTopic.size <= describedTopicsMax ? [...byTopic] : [[plural(byTopic.size, 'topic'), all] as const];
   const throttle =
     bytesPerSecond === null ? 'without a throttle' : `at up to ${formatByteRate(bytesPerSecond)} per broker`;

@@ -1,6 +1,5 @@
 // Encodes and decodes the consumer protocol of classic groups: subscriptions in JoinGroup and assignments in SyncGroup.
 
-import { groupBy } from '../../../core/collections/group-by.ts';
 import {
   consumerProtocolAssignment,
   consumerProtocolSubscription,
@@ -37,7 +36,7 @@ export function computeAssignments(
   isCooperative: boolean,
 ): { memberId: string; assignment: Buffer }[] {
   const assign = isCooperative ? assignCooperatively : assignRange;
-  return [...groupBy(subscribers, ({ topic }) => topic)].flatMap(([topic, members]) =>
+  return [...Map.groupBy(subscribers, ({ topic }) => topic)].flatMap(([topic, members]) =>
     [...assign(members, partitionCounts.get(topic) ?? 0)].map(([memberId, partitions]) => ({
       memberId,
       assignment: Buffer.concat([

@@ -3,7 +3,6 @@
 
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { trackTransactions } from '../../../cluster/client/transactions.ts';
-import { groupBy } from '../../../core/collections/group-by.ts';
 import type { StoredRecord } from '../../guarantees/history.ts';
 import { kafkaDefaults } from '../producer-presets.ts';
 import { pause } from '../../../runtime/pause.ts';
@@ -87,7 +86,7 @@ export class Fetcher {
       const currentLeaderEpoch = client.leaderEpochOf(topic, partition);
       return { partition, position, leader: client.leaderOf(topic, partition), currentLeaderEpoch };
     });
-    for (const [leader, all] of groupBy(requests, (request) => request.leader)) {
+    for (const [leader, all] of Map.groupBy(requests, (request) => request.leader)) {
       const due = all.filter(({ partition }) => (this.#retryAtMs.get(partition) ?? 0) <= this.#nowMs);
       const hasRecords = this.buffer.some((fetched) => all.some(({ partition }) => partition === fetched.partition));
       if (leader < 0) {

@@ -2,7 +2,6 @@
 // their partitions and the end of the rebalance. A state that lasts less than one poll goes unnoticed.
 
 import type { ObservedGroup } from '../../../cluster/live-state/cluster-report.ts';
-import { groupBy } from '../../../core/collections/group-by.ts';
 import type { JournalEntry } from '../../../core/journal.ts';
 
 type Rebalance = {
@@ -85,7 +84,7 @@ export class GroupEventDeriver {
       // Kafka describes the assignment of a classic group only while the group is stable.
       if ((isClassic && state !== 'Stable') || known.get(memberId) === keyOf(member)) continue;
       known.set(memberId, keyOf(member));
-      const partitions = [...groupBy(member.partitions, ({ topic }) => topic)].map(([topic, each]) => ({
+      const partitions = [...Map.groupBy(member.partitions, ({ topic }) => topic)].map(([topic, each]) => ({
         topic,
         partitions: each.map(({ partition }) => partition),
       }));

@@ -3,7 +3,6 @@
 
 import { errorMessage } from '../../../core/error-message.ts';
 import { formatList, plural } from '../../../core/text/format.ts';
-import { groupBy } from '../../../core/collections/group-by.ts';
 import { isLaterTimestamp } from '../../../core/time/timestamp.ts';
 import type { EngineTransport } from '../../../contract/contract.ts';
 import { type RecordEndpointOutputs, recordsPerReadMax, type RecordView } from '../../../contract/endpoints/records.ts';
@@ -312,7 +311,7 @@ function describeUnreadable(scans: readonly TopicScan[]): readonly string[] {
       ? [...problems].map(([partition, reason]) => ({ name: `${topic}-${partition}`, reason }))
       : [{ name: topic, reason: failure }],
   );
-  return [...groupBy(unreadable, ({ reason }) => reason)].map(
+  return [...Map.groupBy(unreadable, ({ reason }) => reason)].map(
     ([reason, parts]) => `Could not search ${listNames(parts.map(({ name }) => name))}: ${withPeriod(reason)}`,
   );
 }

@@ -2,10 +2,10 @@
 
 import { open, readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import path, { type PlatformPath } from 'node:path';
+import path from 'node:path';
 
 export type ProgramFiles = {
-  readonly path: PlatformPath;
+  readonly path: typeof path.posix;
   /** Returns the real path of a regular file, or null if there is none. */
   findFile(file: string): Promise<string | null>;
   listFolder(folder: string): Promise<readonly string[]>;

@@ -3,7 +3,7 @@
 //
 // The scope claim of a signed token is ignored, whereas Kafka rejects blank or duplicate scopes.
 
-import { constants, createPublicKey, verify, type JsonWebKey, type KeyObject } from 'node:crypto';
+import { constants, createPublicKey, verify, type KeyObject, type webcrypto } from 'node:crypto';
 import { TokenRefused, type ValidatedBearerToken } from './oauthbearer-mechanism.ts';
 
 type Claims = Readonly<Record<string, unknown>>;
@@ -142,7 +142,7 @@ export function parseJwks(text: string): JwksKey[] {
     const { kid, alg, kty, use } = each as Claims;
     if (typeof kty !== 'string' || kty === 'oct' || (use !== undefined && use !== 'sig')) return [];
     try {
-      const key = createPublicKey({ key: each as JsonWebKey, format: 'jwk' });
+      const key = createPublicKey({ key: each as webcrypto.JsonWebKey, format: 'jwk' });
       const [id, algorithm] = [kid, alg].map((value) => (typeof value === 'string' ? value : null));
       return [{ id: id ?? null, algorithm: algorithm ?? null, type: kty, key }];
     } catch {

@@ -1,14 +1,13 @@
-import { beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { gzipSync } from 'node:zlib';
 import type { CompressionType } from '../compression-type.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
 import { RecordsError } from '../errors.ts';
-import { compress, decompress, isCompressionReady, loadCompressionCodec } from './compression.ts';
+import { compress, decompress } from './compression.ts';
 import { getLz4BlockCodec, createPortableLz4BlockCodec } from './lz4-blocks.ts';
 import { xxhash32 } from './xxhash32.ts';
 
 // Load the compression codecs with concurrent calls, as several connections would.
-beforeAll(() => Promise.all([loadCompressionCodec(), loadCompressionCodec(), loadCompressionCodec('zstd')]));
 
 const types: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 const compressingTypes = types.filter((type) => type !== 'none');
@@ -125,10 +124,6 @@ test('accepts the range of compression levels that Kafka allows', () => {
   for (const level of [-1, 1, 9]) expect(decompress('gzip', compress('gzip', text, level)).equals(text)).toBe(true);
   for (const level of [-131072, 1, 3, 22])
     expect(decompress('zstd', compress('zstd', text, level)).equals(text)).toBe(true);
-});
-
-test('reports every codec as ready after loadCompressionCodec', () => {
-  expect(types.every((type) => isCompressionReady(type))).toBe(true);
 });
 
 test("the native and WebAssembly LZ4 codecs read each other's blocks", () => {

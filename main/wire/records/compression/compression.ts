@@ -1,16 +1,14 @@
-// The entry point for compression: synchronous, whole-buffer functions with a limit on the decompressed size. On Node
-// versions without built-in zstd, await `loadCompressionCodec('zstd')` before using zstd.
+// The entry point for compression: synchronous, whole-buffer functions with a limit on the decompressed size.
 
 import { errorMessage } from '../../../core/error-message.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
 import type { CompressionType } from '../compression-type.ts';
 import { createInvalidRecordError, RecordsError } from '../errors.ts';
-import { CodecNotLoadedError } from './codec-not-loaded.ts';
 import { gunzip, gzip } from './gzip.ts';
 import { lz4Compress, lz4Decompress } from './lz4.ts';
 import { OutputTooLargeError } from './output-too-large.ts';
 import { snappyCompress, snappyDecompress } from './snappy.ts';
-import { isZstdReady, prepareZstd, zstdCompress, zstdDecompress } from './zstd.ts';
+import { zstdCompress, zstdDecompress } from './zstd.ts';
 
 /** The default limit on the decompressed size of one batch. */
 export const decompressedBytesMax = 128 * 1024 * 1024;
@@ -21,25 +19,14 @@ export type DecompressOptions = {
   readonly legacyLz4?: boolean;
 };
 
-/** Whether the codec can be used now. Only zstd may first need to be loaded with `loadCompressionCodec`. */
-export function isCompressionReady(type: CompressionType): boolean {
-  return type !== 'zstd' || isZstdReady();
-}
-
-/** Loads a codec if necessary. Repeated calls are cheap. */
-export async function loadCompressionCodec(type: CompressionType = 'zstd'): Promise<void> {
-  if (!isCompressionReady(type)) await prepareZstd();
-}
-
 /**
  * Decompresses a buffer, such as a batch's records. Throws RecordsError with INVALID_RECORD for a corrupt stream, or
- * MESSAGE_TOO_LARGE if the output exceeds the limit. Throws CodecNotLoadedError if zstd is needed but not loaded yet.
+ * MESSAGE_TOO_LARGE if the output exceeds the limit.
  *
  * Kafka differs: it returns UNKNOWN_SERVER_ERROR for a corrupt stream and does not limit a batch's decompressed size.
  */
 export function decompress(type: CompressionType, source: Buffer, options: DecompressOptions = {}): Buffer {
   const outputBytesMax = options.outputBytesMax ?? decompressedBytesMax;
-  if (type === 'zstd' && !isZstdReady()) throw new CodecNotLoadedError('zstd');
   try {
     switch (type) {
       case 'none':
@@ -82,7 +69,6 @@ export function compress(type: CompressionType, source: Buffer, level?: number):
     case 'lz4':
       return lz4Compress(source);
     case 'zstd':
-      if (!isZstdReady()) throw new CodecNotLoadedError('zstd');
       return zstdCompress(source, level);
   }
 }

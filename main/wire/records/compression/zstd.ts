@@ -1,57 +1,13 @@
-// zstd uses node:zlib if it supports zstd (since Node 22.15 and 23.8). Otherwise it uses WebAssembly, which is loaded
-// asynchronously on demand. Frame headers are parsed here first, so that the maximum output size is known before
+// zstd through node:zlib. Frame headers are parsed here first, so that the maximum output size is known before
 // allocating.
 
-import * as zlib from 'node:zlib';
+import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import { OutputTooLargeError } from './output-too-large.ts';
-
-type ZstdCodec = {
-  decompress(frame: Buffer, outputBytesMax: number): Buffer;
-  compress(source: Buffer, level: number): Buffer;
-};
 
 const frameMagic = 0xfd2fb528;
 const blockBytesMax = 128 * 1024;
 /** Kafka's default for compression.zstd.level. */
 const defaultLevel = 3;
-
-type CodecState = { codec: ZstdCodec | null; promise: Promise<void> | null };
-
-/** Process-wide state: the zstd codec (null until it is loaded) and the promise of the WebAssembly load. */
-const codecState: CodecState = { codec: nativeCodec(), promise: null };
-
-export function isZstdReady(): boolean {
-  return codecState.codec !== null;
-}
-
-/**
- * Loads the WebAssembly zstd codec if it is needed. Concurrent callers share one load, because a second load would
- * replace the WebAssembly memory that the first instance is using.
- */
-export async function prepareZstd(): Promise<void> {
-  if (codecState.codec !== null) return;
-  codecState.promise ??= loadWasm();
-  try {
-    await codecState.promise;
-  } catch (error) {
-    codecState.promise = null;
-    throw error;
-  }
-}
-
-async function loadWasm(): Promise<void> {
-  const wasm = await import('@bokuweb/zstd-wasm');
-  await wasm.init();
-  codecState.codec = {
-    decompress: (frame, outputBytesMax) => toBuffer(wasm.decompress(frame, { defaultHeapSize: outputBytesMax })),
-    compress: (source, level) => toBuffer(wasm.compress(source, level)),
-  };
-}
-
-function codec(): ZstdCodec {
-  if (codecState.codec === null) throw new Error('zstd is not loaded');
-  return codecState.codec;
-}
 
 export function zstdDecompress(source: Buffer, outputBytesMax: number): Buffer {
   const outputs: Buffer[] = [];
@@ -79,7 +35,7 @@ export function zstdDecompress(source: Buffer, outputBytesMax: number): Buffer {
 
 function decompressFrame(frame: Buffer, outputBytesMax: number, isTight: boolean): Buffer {
   try {
-    return codec().decompress(frame, outputBytesMax);
+    return zstdDecompressSync(frame, { maxOutputLength: outputBytesMax });
   } catch (error) {
     // Decompression can fail because the frame is corrupt or because the output buffer is too small. If the caller's
     // limit is below the frame's maximum possible size (`isTight`), assume that the buffer was too small.
@@ -89,7 +45,7 @@ function decompressFrame(frame: Buffer, outputBytesMax: number, isTight: boolean
 }
 
 export function zstdCompress(source: Buffer, level = defaultLevel): Buffer {
-  return codec().compress(source, level);
+  return zstdCompressSync(source, { params: { [constants.ZSTD_c_compressionLevel]: level } });
 }
 
 type FrameMeasure = {
@@ -138,23 +94,4 @@ function readLittleEndian(source: Buffer, at: number, bytes: number): number {
   let value = 0;
   for (let index = bytes - 1; index >= 0; index--) value = value * 256 + (source[at + index] ?? 0);
   return value;
-}
-
-function toBuffer(bytes: Uint8Array): Buffer {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-}
-
-function nativeCodec(): ZstdCodec | null {
-  // Cast the module, because Node 20's type definitions do not include the zstd functions.
-  const { zstdDecompressSync, zstdCompressSync, constants } = zlib as unknown as {
-    zstdDecompressSync?: (source: Buffer, options: { maxOutputLength: number }) => Buffer;
-    zstdCompressSync?: (source: Buffer, options: { params: Record<number, number> }) => Buffer;
-    constants: { ZSTD_c_compressionLevel?: number };
-  };
-  const levelParameter = constants.ZSTD_c_compressionLevel;
-  if (zstdDecompressSync === undefined || zstdCompressSync === undefined || levelParameter === undefined) return null;
-  return {
-    decompress: (frame, outputBytesMax) => zstdDecompressSync(frame, { maxOutputLength: outputBytesMax }),
-    compress: (source, level) => zstdCompressSync(source, { params: { [levelParameter]: level } }),
-  };
 }

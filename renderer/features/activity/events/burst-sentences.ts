@@ -13,7 +13,6 @@ import {
   describeJournalEvent,
 } from '../../../../main/results/timeline/journal-sentences.ts';
 import { nameHiddenPartition } from '../../../state/hidden-topics.ts';
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import { capitalize } from '../../../../main/core/text/format.ts';
 import { createNodeNamer } from '../../../../main/core/nodes.ts';
 
@@ -98,7 +97,7 @@ function describeIsrChanges(events: EventBurst['events'], verb: string, noun: st
     );
     return { brokerId, partitions: [...new Set(names)].sort() };
   });
-  const sentences = [...groupBy(changes, ({ partitions }) => partitions.join()).values()].map((same) => {
+  const sentences = [...Map.groupBy(changes, ({ partitions }) => partitions.join()).values()].map((same) => {
     const brokers = brokerListText(same.map(({ brokerId }) => brokerId));
     return `${brokers} ${verb} the ISR of ${plural(same[0]?.partitions.length ?? 0, noun)}.`;
   });

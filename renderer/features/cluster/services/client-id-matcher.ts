@@ -1,7 +1,6 @@
 // Joins the producers and the groups of a service whose process is unknown, such as one in a container. The only evidence
 // is the client id.
 
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import { mergeParts } from './join-services.ts';
 import type { MapClient } from './map-nodes.ts';
 
@@ -37,7 +36,7 @@ export class ClientIdMatcher {
     if (serviceOf.size === 0) return clients;
     const keyOf = (client: MapClient): string =>
       (client.kind === 'producer' ? aliases.get(namesOf(client)[0] ?? '') : serviceOf.get(client)) ?? client.id;
-    return [...groupBy(clients, keyOf).values()].flatMap((parts) => (parts.length === 1 ? parts : merge(parts)));
+    return [...Map.groupBy(clients, keyOf).values()].flatMap((parts) => (parts.length === 1 ? parts : merge(parts)));
   }
 }
 

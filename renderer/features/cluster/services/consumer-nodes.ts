@@ -5,7 +5,6 @@ import { describeLastCommit, findReader, listReadGroups } from '../../../../main
 import { hasUnknownLag, sumKnownLag } from '../../../../main/contract/lag-views.ts';
 import { isExperimentGroup } from '../../../../main/contract/ownership.ts';
 import type { GroupDiagnosis, GroupPartitionView, GroupView } from '../../../../main/contract/views.ts';
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import { findConsumerFailure } from '../../../../main/results/recording/consumer-failure.ts';
 import { findRecentEffects } from '../../../../main/results/words/recent-effects.ts';
 import { findGroupConcern } from '../../../../main/contract/ranking.ts';
@@ -140,7 +139,7 @@ function buildGroup(group: GroupView, cluster: ClusterModel, outage: Outage, rat
       ),
     };
   };
-  const links = [...groupBy(group.partitions, ({ topic }) => topic)]
+  const links = [...Map.groupBy(group.partitions, ({ topic }) => topic)]
     .filter(([topic]) => cluster.partitions.has(topic))
     .map(([topic, partitions]) => buildLink(topic, partitions));
   const missing = group.diagnosis?.cause === 'topic' ? (group.unassignedTopics ?? []) : [];

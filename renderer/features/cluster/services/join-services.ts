@@ -1,7 +1,6 @@
 // Joins the writes and the groups of each program whose process is known into one card.
 
 import { isCommandOver, type ServiceView } from '../../../../main/contract/service-views.ts';
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
 import { plural } from '../../../text/format.ts';
 import { findExit } from '../../../../main/results/history/observe-services.ts';
@@ -14,8 +13,8 @@ type Joined = Readonly<Record<'services' | 'others', readonly MapClient[]>>;
 export function joinServices(parts: readonly MapClient[], cluster: ClusterModel): Joined {
   const views = cluster.facts.services ?? [];
   if (views.length === 0) return { services: [], others: parts };
-  const producers = groupBy(parts, ({ writers }) => writers[0]);
-  const groups = groupBy(parts, ({ groupIds }) => groupIds[0]);
+  const producers = Map.groupBy(parts, ({ writers }) => writers[0]);
+  const groups = Map.groupBy(parts, ({ groupIds }) => groupIds[0]);
   const taken = new Set<MapClient>();
   const services = views.flatMap((view) => {
     const own = [...view.groupIds.flatMap((id) => groups.get(id) ?? []), ...(producers.get(view.name) ?? [])];

@@ -1,7 +1,6 @@
 // Assigns each card of the Services screen a column, so that records travel from left to right. Clients get even columns, and
 // topics odd ones.
 
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import { type ServiceGraph, topicNodeId } from './map-nodes.ts';
 
 type Edge = { readonly from: string; readonly to: string };
@@ -13,7 +12,7 @@ export function assignColumns({ topics, clients }: ServiceGraph): ReadonlyMap<st
       isWrite ? { from: id, to: topicNodeId(topic) } : { from: topicNodeId(topic), to: id },
     ),
   );
-  const outgoing = groupBy(edges, ({ from }) => from);
+  const outgoing = Map.groupBy(edges, ({ from }) => from);
   const targets = new Set(edges.map(({ to }) => to));
   const topicIds = new Set(topics.map(({ id }) => id));
   const ids = [...clients, ...topics].map(({ id }) => id).sort();
@@ -30,7 +29,7 @@ export function assignColumns({ topics, clients }: ServiceGraph): ReadonlyMap<st
   const forward = edges.map(({ from, to }): Edge =>
     (positions.get(from) ?? 0) < (positions.get(to) ?? 0) ? { from, to } : { from: to, to: from },
   );
-  const [before, after] = [groupBy(forward, ({ to }) => to), groupBy(forward, ({ from }) => from)];
+  const [before, after] = [Map.groupBy(forward, ({ to }) => to), Map.groupBy(forward, ({ from }) => from)];
   const idleGroups = new Set(
     clients.flatMap(({ id, kind, links }) => (kind !== 'producer' && links.length === 0 ? id : [])),
   );

@@ -1,6 +1,5 @@
 // Computes the shapes of the links of the Services screen.
 
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import type { MapGeometry } from './map-geometry.ts';
 import type { MapLayout, MapPlace } from './map-layout.ts';
 import { topicNodeId } from './map-nodes.ts';
@@ -57,7 +56,7 @@ function findPortOffsets(wires: readonly Wire[], end: 'left' | 'right'): Readonl
   const nextY = ({ left, right, via }: Wire): number =>
     end === 'left' ? (via[0] ?? middleOf(right)) : (via.at(-1) ?? middleOf(left));
   return new Map(
-    [...groupBy(wires, (wire) => wire[end])].flatMap(([{ height }, peers]) => {
+    [...Map.groupBy(wires, (wire) => wire[end])].flatMap(([{ height }, peers]) => {
       const gap = Math.min(portGapMax, height / 2 / peers.length);
       const sorted = peers.toSorted((one, other) => nextY(one) - nextY(other));
       return sorted.map((wire, port) => [wire, (port - (peers.length - 1) / 2) * gap] as const);

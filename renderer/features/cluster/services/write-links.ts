@@ -2,7 +2,6 @@
 
 import { isDemoProducer, isExperimentTopic } from '../../../../main/contract/ownership.ts';
 import { isOwnToolClientId, isSchemaRegistryWriter } from '../../../../main/core/clients/own-clients.ts';
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import { findRecentEffects, type RecentEffects } from '../../../../main/results/words/recent-effects.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
 import { capitalize, formatAge, formatRate } from '../../../text/format.ts';
@@ -22,7 +21,7 @@ export function buildProducers(cluster: ClusterModel, writes: readonly ServiceWr
   // A client of a drill or the demo can have the same name as one of the user's.
   const idOf = (each: ServiceWrites): string =>
     `producer ${each.name} ${isExperimentTopic(cluster.facts, each.topic) || isDemoProducer(cluster.facts, each)}`;
-  return [...groupBy(current, idOf)]
+  return [...Map.groupBy(current, idOf)]
     .sort(([one], [other]) => compareNames(one, other))
     .map(([id, own]) => buildProducer(id, own, cluster, outage));
 }

@@ -8,7 +8,6 @@
     type PartitionOffset,
   } from '../../../../main/contract/endpoints/records.ts';
   import { type SendBackRisk, sendBackRisks } from '../../../../main/contract/planned-return.ts';
-  import { groupBy } from '../../../../main/core/collections/group-by.ts';
   import { toDisplayableError } from '../../../engine/engine-link.ts';
   import { getModel, getPage } from '../../../state/context.ts';
   import { formatCount, formatList, plural } from '../../../text/format.ts';
@@ -149,7 +148,7 @@
       {/if}
       <ProductionConsent />
     {/if}
-    {#each groupBy(plan?.skipped ?? [], ({ reason }) => reason) as [reason, { length }] (reason)}
+    {#each Map.groupBy(plan?.skipped ?? [], ({ reason }) => reason) as [reason, { length }] (reason)}
       <FormWarning><p>{plural(length, 'record')} will not be sent: {reason}.</p></FormWarning>
     {/each}
     {#snippet before()}

@@ -28,7 +28,6 @@ import {
   type StageStatusColor,
   nameLostRecord,
 } from '../model/stage-state.ts';
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import { captionFault } from './fault-captions.ts';
 import { joinCauses, listCauses } from '../../../../main/results/episodes/failure-causes.ts';
 import { findStalledFollower } from '../../../../main/results/episodes/stalled-replication.ts';
@@ -106,7 +105,7 @@ type ReplicaChange = { readonly partition: number; readonly changed: readonly nu
 function splitChanges<Change extends ReplicaChange>(changes: readonly Change[], { focus }: Scene) {
   const nameBrokers = (some: readonly Change[]): string =>
     capitalize(formatBrokers(some.flatMap(({ changed }) => changed)));
-  const byPartition = groupBy(changes, ({ partition }) => partition);
+  const byPartition = Map.groupBy(changes, ({ partition }) => partition);
   const groups = [...byPartition.values()];
   const isUniform = new Set(groups.map(nameBrokers)).size <= 1;
   const stated = isUniform ? changes : (byPartition.get(focus?.partition ?? -1) ?? groups[0] ?? []);
@@ -222,7 +221,7 @@ function describeBlocked(scene: Scene): string {
   const blocked = listBlocked(scene);
   const isSlow = (client: string): boolean =>
     scene.producers.some((each) => each.name === client && each.wait?.state === 'slow');
-  const byState = groupBy(blocked, (client) => (isSlow(client) ? 'slow' : 'paused'));
+  const byState = Map.groupBy(blocked, (client) => (isSlow(client) ? 'slow' : 'paused'));
   return [...byState].map(([state, clients]) => `Writes from ${formatList(clients)} are ${state}.`).join(' ');
 }
 
@@ -254,7 +253,7 @@ function describeStart(events: readonly JournalEvent[], input: StageInput, nameN
       ({ entry }) =>
         /^process\.(started|wiped|powerLost)$/.test(entry.kind) && 'brokerId' in entry && entry.brokerId === id,
     )?.entry.kind;
-  const sentences = [...groupBy(ids, (id) => startDetails[findLastEnd(id) ?? ''] ?? '')].map(
+  const sentences = [...Map.groupBy(ids, (id) => startDetails[findLastEnd(id) ?? ''] ?? '')].map(
     ([detail, each]) => `${capitalize(nameNodes(each))} ${each.length === 1 ? 'is' : 'are'} starting again${detail}.`,
   );
   return caption('plain', ...sentences);
@@ -355,7 +354,7 @@ const fencingReasons: Partial<Record<FencingTrigger, readonly [string, string]>>
 function describeFencings(fencings: readonly (JournalEntry & { kind: 'broker.fenced' })[]): string {
   const reasonsOf = ({ trigger, reason }: (typeof fencings)[number]) =>
     (trigger && fencingReasons[trigger]) ?? ([reason, reason] as const);
-  const sentences = [...groupBy(fencings, (each) => reasonsOf(each)[0]).values()].flatMap((alike) => {
+  const sentences = [...Map.groupBy(fencings, (each) => reasonsOf(each)[0]).values()].flatMap((alike) => {
     const ids = [...new Set(alike.map(({ brokerId }) => brokerId))];
     const [first] = alike;
     return first ? `The controller fenced ${formatBrokers(ids)}: ${reasonsOf(first)[ids.length === 1 ? 0 : 1]}.` : [];

@@ -8,7 +8,6 @@ import { isCommandOver, type ServiceView } from '../../../../main/contract/servi
 import { isOwnToolClientId } from '../../../../main/core/clients/own-clients.ts';
 import { findExit } from '../../../../main/results/history/observe-services.ts';
 import { nameService } from '../../../../main/results/history/service-trouble.ts';
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import { isUnknown } from '../../../../main/core/interval.ts';
 import { plural } from '../../../text/format.ts';
 import { compareNames } from '../../../text/name-order.ts';
@@ -73,7 +72,7 @@ function buildProducerCards(clients: readonly TopicClients[], columns: ColumnsBy
   const all = clients.flatMap(({ topic, producers }) => producers.map((each) => ({ ...each, topic })));
   // The unidentified writers of an idle topic are only a placeholder for the links of the framed partition.
   const shown = all.filter((each) => !each.isAggregate || each.topic === clients[0]?.topic || each.perSecond);
-  const entriesByName = groupBy(shown, ({ name }) => name);
+  const entriesByName = Map.groupBy(shown, ({ name }) => name);
   const troubled = new Map(listTroubled(facts, 'producer').map((name) => [nameProducer(name), name]));
   const services = new Map(facts.services?.map((each) => [each.name, each]));
   return [...new Set([...entriesByName.keys(), ...troubled.keys()])].flatMap((name): StageCard | [] => {
@@ -128,7 +127,7 @@ function listTopicsOf({ lostByTopic = [], gap, silence }: Partial<ClientResult> 
 
 function buildGroupCards(clients: readonly TopicClients[], columns: ColumnsByTopic, facts: Facts) {
   const all = clients.flatMap(({ topic, groups }) => groups.map((each) => ({ ...each, topic })));
-  const entriesByName = groupBy(all, ({ name }) => name);
+  const entriesByName = Map.groupBy(all, ({ name }) => name);
   const troubled = new Set(listTroubled(facts, 'group'));
   const idle = [...entriesByName].filter(
     ([name, [first]]) => first?.observed?.concern === 'idle' && !troubled.has(name),
@@ -239,7 +238,7 @@ const rateCard = ({ state }: StageCard): number => toneRanks[state.tone] ?? 0;
 /** Describes cards that have no room: by the worst one if any has a problem, and otherwise by their counts. */
 export function describeFoldedCards(cards: readonly StageCard[]): StageCard['state'] {
   const [worst] = cards.toSorted((one, other) => rateCard(other) - rateCard(one) || compareLosses(one, other));
-  const counts = [...groupBy(cards, ({ state }) => state.word)].map(([word, same]) => `${same.length} ${word}`);
+  const counts = [...Map.groupBy(cards, ({ state }) => state.word)].map(([word, same]) => `${same.length} ${word}`);
   const tip = counts.join(', ');
   if (worst === undefined || rateCard(worst) === 0) return { tone: 'plain', word: '', text: tip };
   // Only losses have an order among equally serious problems.

@@ -6,7 +6,6 @@ import { findGroupExitMs } from '../../../../main/cluster/common/group-services.
 import { describeMemberCount, explainGroupStatus } from '../../../../main/cluster/common/group-status-words.ts';
 import type { ClientTimelineEvent, DrillSample, ProducerVerdict } from '../../../../main/contract/drill-views.ts';
 import type { GroupView, ProducerView } from '../../../../main/contract/views.ts';
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import { exactly, sumIntervals } from '../../../../main/core/interval.ts';
 import { pauseMsMin } from '../../../../main/core/clients/pauses.ts';
 import { type BandwidthUsageByBroker, computeLinkLoads } from '../../../../main/results/timeline/link-load.ts';
@@ -340,7 +339,7 @@ function listMembers(group: GroupView, cluster: ClusterModel, topic: string): re
     group.partitions.filter((each) => each.topic === topic).map((each) => [each.partition, each.memberId]),
   );
   const numbers = (cluster.partitions.get(topic) ?? []).map(({ partition }) => partition);
-  const owned = groupBy(numbers, (partition) => owners.get(partition) ?? null);
+  const owned = Map.groupBy(numbers, (partition) => owners.get(partition) ?? null);
   const members = group.members
     .map(({ memberId, clientId, service }) => ({
       name: service ?? (clientId || memberId),

@@ -1,7 +1,6 @@
 // The model of the stage's Consumers view. It is built from a drill's recording or from the brokers' view of a group.
 
 import type { GroupReading, PartitionReading } from '../../../../main/contract/reading-views.ts';
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import { formatCount } from '../../../text/format.ts';
 import { compareNames } from '../../../text/name-order.ts';
 import type { StageStatusLabel } from '../model/stage-state.ts';
@@ -63,7 +62,7 @@ export function arrangeMembers(
   memberIds: readonly string[],
   describe: (id: string | null, rows: readonly ConsumerRow[]) => Omit<ConsumerMember, 'id' | 'rows'>,
 ): readonly ConsumerMember[] {
-  const owned = groupBy(
+  const owned = Map.groupBy(
     rows.toSorted((one, other) => one.partition - other.partition),
     ({ owner }) => owner,
   );

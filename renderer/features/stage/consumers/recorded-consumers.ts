@@ -2,7 +2,6 @@
 
 import type { DrillReplayData, DrillSample } from '../../../../main/contract/drill-views.ts';
 import type { GroupReading, PartitionReading } from '../../../../main/contract/reading-views.ts';
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import { countOffsets } from '../../../../main/core/collections/offset-spans.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../../text/format.ts';
 import type { StageStatusLabel } from '../model/stage-state.ts';
@@ -65,7 +64,7 @@ export class RecordedConsumers {
         if (tracks.length > 1) return name;
         return hasCrashes ? `P${partition}` : (owner ?? 'No owner');
       };
-      const parts = readings.map((reading) => groupBy(reading?.partitions ?? [], labelOf));
+      const parts = readings.map((reading) => Map.groupBy(reading?.partitions ?? [], labelOf));
       const hasLag = (partitions: readonly PartitionReading[]): boolean =>
         partitions.some((each) => lagOf(each) !== null);
       const labels = new Set(

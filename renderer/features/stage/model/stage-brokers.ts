@@ -2,7 +2,6 @@
 // vote.
 
 import { listClusterNodes } from '../../../state/cluster-model.ts';
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import { affectsLink, computeLinkCondition, stopsTraffic } from '../../../../main/core/faults/link-conditions.ts';
 import { formatList, plural } from '../../../text/format.ts';
 import type { ClusterStateFromEvents } from './state-from-events.ts';
@@ -70,7 +69,7 @@ export function buildStageBrokers(
     brokers.length > ids.length &&
     brokers.every((other) => ids.includes(other.id) || ids.every((id) => isCut(id, other.id) && isCut(other.id, id)));
   // Two racks are cut off from each other, but only the target of the faults gets the label.
-  const cutRackIds = [...groupBy(brokers, ({ rack }) => rack)].flatMap(([rack, members]) => {
+  const cutRackIds = [...Map.groupBy(brokers, ({ rack }) => rack)].flatMap(([rack, members]) => {
     const ids = members.map(({ id }) => id);
     const isTarget = facts.faults.some(({ fault }) => stopsTraffic(fault) && ids.includes(fault.brokerId));
     return rack !== null && isTarget && areCutOff(ids) ? ids : [];
@@ -134,7 +133,7 @@ function labelUndrawnLinkFaults(
     const isShownAsLoad = peer === 'clients' && fault?.state === 'slow' && bandwidthShares?.has(id) === true;
     return fault === null || isShownAsLoad ? [] : [{ ...fault, peer }];
   });
-  return [...groupBy(faults, ({ label }) => label)].map(([label, same]) => ({
+  return [...Map.groupBy(faults, ({ label }) => label)].map(([label, same]) => ({
     text: `${label}: ${formatList(same.map(({ peer }) => (peer === 'clients' ? peer : nameNodes(peer))))}`,
     tone: same[0]?.state === 'cut' ? 'lost' : 'degraded',
   }));

@@ -2,7 +2,6 @@
 // screen is open, and the history adds those that wrote earlier.
 
 import type { ClientView, ProducerActivityView } from '../../../../main/contract/request-views.ts';
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import { isHighwaterClientId } from '../../../../main/core/clients/own-clients.ts';
 import type { ClusterWideState } from '../../../state/cluster-model.ts';
 import { sumKnownRates } from '../../../state/rate-sum.ts';
@@ -24,8 +23,8 @@ export function buildProducerRows(
   writes: readonly ProducerWrites[],
   { wallMs, monotonicMs }: Pick<ClusterWideState, 'wallMs' | 'monotonicMs'>,
 ): readonly ProducerRow[] {
-  const history = groupBy(writes, ({ clientId }) => clientId);
-  const monitored = groupBy(
+  const history = Map.groupBy(writes, ({ clientId }) => clientId);
+  const monitored = Map.groupBy(
     clients.flatMap((each) =>
       each.producer ? [{ ...each, ...each.producer, isMonitored: true, isIdle: each.connections.length === 0 }] : [],
     ),

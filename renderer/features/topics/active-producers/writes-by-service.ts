@@ -2,7 +2,6 @@
 
 import { listServiceWrites, nameWriter, type ServiceView } from '../../../../main/contract/service-views.ts';
 import type { ProducerView } from '../../../../main/contract/views.ts';
-import { groupBy } from '../../../../main/core/collections/group-by.ts';
 import type { ClusterWideState } from '../../../state/cluster-model.ts';
 import { idleMsMin, type ProducerWrites } from './producer-totals.ts';
 import type { HistoryPeriod } from '../../../../main/contract/client-history.ts';
@@ -30,7 +29,7 @@ const toKey = (topic: string, name: string): string => `${topic} ${name}`;
 export function attributeWrites(history: readonly ProducerWrites[], facts: Facts): readonly ServiceWrites[] {
   const live = new Map(listServiceWrites(facts).map((each) => [toKey(each.topic, nameWriter(each)), each]));
   const waits = observeWrites(facts);
-  const users = groupBy(
+  const users = Map.groupBy(
     [
       ...(facts.services ?? []).flatMap(listUses),
       ...[...live.values()].map((each) => ({ key: toKey(each.topic, each.clientId), name: nameWriter(each) })),
@@ -44,7 +43,7 @@ export function attributeWrites(history: readonly ProducerWrites[], facts: Facts
     );
     return [...names].map((name) => ({ name, totals, isShared: names.size > 1 }));
   });
-  return [...groupBy(shares, ({ name, totals }) => toKey(totals.topic, name))].flatMap(([key, own]) => {
+  return [...Map.groupBy(shares, ({ name, totals }) => toKey(totals.topic, name))].flatMap(([key, own]) => {
     const all = own.map(({ totals }) => totals).sort((one, other) => one.silentMs - other.silentMs);
     const [name, latest] = [own[0]?.name, all[0]];
     if (name === undefined || latest === undefined) return [];

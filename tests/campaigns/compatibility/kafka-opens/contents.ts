@@ -10,7 +10,6 @@ import { offsetCommitApi } from '../../../../main/wire/protocol/messages/offset-
 import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../../main/wire/records/batch-builder.ts';
 import type { CompressionType } from '../../../../main/wire/records/compression-type.ts';
-import { loadCompressionCodec } from '../../../../main/wire/records/compression/compression.ts';
 import { createKafkaJsClient } from '../../../support/kafkajs.ts';
 import { throwOnError, retry, ResponseError, type RetryingClient } from './wire.ts';
 
@@ -36,7 +35,6 @@ export type IdempotentProducerState = {
 };
 
 export async function writeClusterTestData(wire: RetryingClient): Promise<IdempotentProducerState> {
-  await loadCompressionCodec();
   await createTopic(wire, 'plain', 3, { 'segment.bytes': '1048576', 'retention.ms': '604800000' });
   await createTopic(wire, 'compacted', 1, { 'cleanup.policy': 'compact' });
   await createTopic(wire, 'stamped', 1, { 'message.timestamp.type': 'LogAppendTime' });

@@ -15,7 +15,7 @@ import { listOffsetsApi } from '../../../../wire/protocol/messages/list-offsets.
 import { produceApi } from '../../../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../../wire/records/batch-builder.ts';
 import { iterateBatches } from '../../../../wire/records/record-batch.ts';
-import { loadCodecsForBatches, readBatchRecords } from '../../../../wire/records/record.ts';
+import { readBatchRecords } from '../../../../wire/records/record.ts';
 import { RegistryError } from '../../registry-error.ts';
 import type { SerializedRegistryRecord } from '../state/records.ts';
 import { ensureSchemasTopic } from './schemas-topic.ts';
@@ -219,8 +219,6 @@ export class SchemaLog {
     const bytes = Array.isArray(found.records)
       ? Buffer.concat(found.records as Buffer[])
       : (found.records as Buffer | null);
-    // Load a compression codec only if a batch needs one. Registries normally do not compress.
-    if (bytes !== null) await loadCodecsForBatches(bytes);
     const records: TimestampedRegistryRecord[] = [];
     let nextOffset = fetchOffset;
     for (const batch of bytes === null ? [] : iterateBatches(bytes)) {

@@ -14,7 +14,6 @@ import { offsetForLeaderEpochApi } from '../../../../../main/wire/protocol/messa
 import { produceApi } from '../../../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch, type BatchOptions } from '../../../../../main/wire/records/batch-builder.ts';
 import { iterateBatches } from '../../../../../main/wire/records/record-batch.ts';
-import { loadCompressionCodec } from '../../../../../main/wire/records/compression/compression.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import { pastTimestampMs } from '../scenarios/records.ts';
 import { initProducer, untilMarkersWritten, type TransactionalProducerIdentity } from '../scenarios/transactions.ts';
@@ -268,7 +267,6 @@ async function untilConfigsApplied(
 
 export const randomLogRequestsScenario = defineRandomRequestSequence('Logs', async (walk) => {
   const { side } = walk;
-  await loadCompressionCodec('zstd');
   // Prevent compaction until `log.compact()` is called at the end of the test.
   const topicId = await side.createTopic(walk.mark, 1, { 'min.compaction.lag.ms': String(2n ** 63n - 1n) });
   const transactional = await initProducer(side, walk.mark);
