@@ -38,11 +38,14 @@ export default {
   project: ['{app,main,build,renderer,tests}/**/*.{ts,mjs,cjs,svelte}'],
   ignoreExportsUsedInFile: true,
   ignore: ['main/wire/protocol/messages/**', 'tests/package/project/**'],
-  ignoreBinaries: ['java', 'javac', 'kcat', 'ip', 'wine', 'apt-get', 'cc', 'go', 'highwater'],
+  ignoreBinaries: ['javac', 'kcat', 'ip', 'wine', 'apt-get', 'cc', 'highwater'],
   rules: {
     types: 'off',
   },
   ignoreDependencies: [
+    // renderer/tsconfig.json names it, so that TypeScript can check Svelte files.
+    '@sveltejs/ts-content-mapper',
+
     '@fontsource-variable/.*',
     'lz4-napi',
     'pathe',

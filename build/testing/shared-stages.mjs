@@ -1,8 +1,5 @@
 // The stages, such as building, formatting and linting, that `npm test` and `npm run check` have in common. A stage
 // that has a `paths` parameter checks the whole tree when no paths are given.
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { root } from '../root.mjs';
 import { resolveDependencyScript, runCheckCommand } from './stage-runner.mjs';
 
 export const commonCheckStages = {
@@ -21,18 +18,14 @@ export const commonCheckStages = {
   // Check types with TypeScript 7, which is ten times faster. TypeScript 6 is installed only for tools that use its
   // API.
   types: () => runCheckCommand('types (tsc)', ['node_modules/@typescript/native/bin/tsc', '-p', '.']),
-  // svelte-check translates the Svelte files to TypeScript in the .svelte-check/ directory, and TypeScript 7 checks the
-  // translated files. The directory is removed first, because it keeps the translations of deleted files.
-  'renderer-types': () => {
-    rmSync(join(root, '.svelte-check'), { recursive: true, force: true });
-    return runCheckCommand('renderer types (svelte-check)', [
+  'renderer-types': () =>
+    runCheckCommand('renderer types (svelte-check)', [
       resolveDependencyScript('svelte-check'),
       '--tsgo',
       '--tsconfig',
       'renderer/tsconfig.json',
       '--fail-on-warnings',
-    ]);
-  },
+    ]),
   lint: async (paths = []) => {
     await runCheckCommand('lint (oxlint)', [
       resolveDependencyScript('oxlint'),

@@ -18,12 +18,13 @@ test('a name that may be wider than a line can break', () => {
   expect(listUnbroken(`${'long-'.repeat(20)}0 has no leader.`)).toEqual([]);
 });
 
-test('the parts concatenate to the sentence', () => {
+test('the parts concatenate to the sentence', async () => {
   const words = fc.array(fc.constantFrom('broker', '1', 's', '-', ' ', 'a', '.', '\n'));
-  fc.assert(
+  await fc.assert(
     fc.property(words, (parts) => {
       const texts = splitUnbrokenPhrases(parts.join('')).map(({ text }) => text);
       expect(texts.join('')).toBe(parts.join(''));
     }),
+    { seed: 1 },
   );
 });

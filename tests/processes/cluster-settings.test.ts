@@ -16,16 +16,11 @@ test(
   'a cluster matches the model after each generated change',
   async () => {
     const longLives = lives(24).filter(({ steps }) => steps.length >= 16);
-    const property = fc.asyncProperty(longLives, (life) => runLife(life, { cli: cliPath }));
-    const { errorInstance, numRuns } = await fc.check(property, {
-      seed: 1,
-      numRuns: 1,
-      unbiased: true,
-      endOnFailure: true,
-    });
+    const property = fc.property(longLives, (life) => runLife(life, { cli: cliPath }));
     // The suite's summary has only the message, which must therefore name the step and the difference.
-    expect(errorInstance, String(errorInstance)).toBeNull();
-    expect(numRuns).toBe(1);
+    const plugins = [fc.unbiased(), fc.defaultReporter({ includeErrorInReport: true })];
+    const options = { seed: 1, numRuns: 1, plugins, endOnFailure: true };
+    await expect(fc.assert(property, options)).resolves.toBeUndefined();
   },
   timeoutMs,
 );

@@ -58,7 +58,7 @@ class ElectedLog {
 const elections = fc.array(fc.record({ lost: fc.nat(6), appended: fc.nat(8) }), { minLength: 1, maxLength: 6 });
 
 test.each([true, false])('marks exactly the records that elections removed (live: %s)', async (live) => {
-  const property = fc.asyncProperty(elections, async (steps) => {
+  const property = fc.property(elections, async (steps) => {
     const log = new ElectedLog();
     log.append(10);
     const bridge = log as unknown as EngineTransport;

@@ -171,13 +171,13 @@ test('cards with a problem are folded last, and a fold shows its worst member', 
   expect(describeFoldedCards(fold?.cards ?? []).text).toBe('Worst: Paused for 3.0 s');
 });
 
-test('the columns fit, show the framed partition, and account for every partition once', () => {
+test('the columns fit, show the framed partition, and account for every partition once', async () => {
   const topics = fc.array(fc.tuple(fc.integer({ min: 1, max: 30 }), fc.constantFrom(1, 3, 6, 12, 48, 300)), {
     minLength: 1,
     maxLength: 12,
   });
   const cases = fc.tuple(topics, fc.nat(), fc.integer({ min: 220, max: 620 }));
-  for (const [plans, choice, widthMax] of fc.sample(cases, { seed: 127, numRuns: 60 })) {
+  for (const [plans, choice, widthMax] of await fc.sample(cases, { seed: 127, numRuns: 60 })) {
     const sizes = plans.map(([, size]) => size);
     const named = Object.fromEntries(plans.map(([length, size], index) => [`${'t'.repeat(length)}${index}`, size]));
     const framed = choice % (sizes[0] ?? 1);

@@ -37,12 +37,17 @@ async function runSeed(seed: number): Promise<void> {
     changes += 1;
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
   };
-  const property = fc.asyncProperty(generated, (life) => runLife(life, { cli: values.cli, only: values.only, onStep }));
-  const result = await fc.check(property, { seed, numRuns: 1, unbiased: true, endOnFailure: !values.shrink });
-  console.log(`seed ${seed}: ${changes} changes, ${result.failed ? String(result.errorInstance) : 'no difference'}`);
-  if (!result.failed) return;
+  const property = fc.property(generated, (life) => runLife(life, { cli: values.cli, only: values.only, onStep }));
+  const difference = await fc
+    .assert(property, { seed, numRuns: 1, plugins: [fc.unbiased()], endOnFailure: !values.shrink })
+    .then(
+      () => null,
+      (error: unknown) => error,
+    );
+  console.log(`seed ${seed}: ${changes} changes, ${difference === null ? 'no difference' : 'a difference'}`);
+  if (difference === null) return;
   failures += 1;
-  console.log(`  ${JSON.stringify(result.counterexample?.[0])}`);
+  console.log(difference);
   if (values.shrink) nextSeed = Infinity;
 }
 

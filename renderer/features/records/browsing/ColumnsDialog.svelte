@@ -44,6 +44,10 @@
     browsingPreferences.setColumns(topic, fields);
     open = false;
   }
+
+  function check(field: string, isChecked: boolean): void {
+    checked = suggestedFields.filter((each) => (each === field ? isChecked : checked.includes(each)));
+  }
 </script>
 
 <Dialog bind:open title="Columns" description="Choose the fields that are shown as columns for {topic}.">
@@ -57,7 +61,11 @@
       <div class="fields" role="group" aria-label="Fields of the loaded records">
         {#each suggestedFields as field (field)}
           <label>
-            <input type="checkbox" value={field} bind:group={checked} /><span class="mono truncate">{field}</span>
+            <input
+              type="checkbox"
+              bind:checked={() => checked.includes(field), (isChecked) => check(field, isChecked)}
+            />
+            <span class="mono truncate">{field}</span>
           </label>
         {/each}
       </div>

@@ -100,7 +100,13 @@
           <div class="topics">
             {#each unlisted as { topic, records } (topic)}
               <label>
-                <input type="checkbox" value={topic} bind:group={ticked} />
+                <input
+                  type="checkbox"
+                  bind:checked={
+                    () => ticked.includes(topic),
+                    (isChecked) => (ticked = isChecked ? [...ticked, topic] : ticked.filter((each) => each !== topic))
+                  }
+                />
                 <span class="truncate">Delete {topic}</span>
                 <span class="count">{plural(records, 'record')}</span>
               </label>
