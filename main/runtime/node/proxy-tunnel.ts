@@ -46,10 +46,33 @@ function createAgent(options: AgentOptions, open: (host: string, port: number) =
   );
   const createConnection = (target: ConnectionOptions, done: (error: unknown, socket?: Duplex) => void): void => {
     open(target.host ?? '', Number(target.port))
-      .then((socket) => (isSecure ? loadTlsModule().connect({ ...target, socket }) : socket))
+      .then((socket) => (isSecure ? completeHandshake({ ...target, socket }) : socket))
       .then((socket) => done(null, socket), done);
   };
   return Object.assign(agent, { createConnection });
+}
+
+/**
+ * Node.js drops a socket that has unread bytes when a request receives it. During a handshake, the server's part of it
+ * would count as such bytes.
+ */
+function completeHandshake(options: ConnectionOptions): Promise<Socket> {
+  return new Promise((resolve, reject) => {
+    const socket = loadTlsModule().connect(options);
+    const timer = setTimeout(
+      () => socket.destroy(new Error(`no TLS handshake in ${tunnelTimeoutMs} ms`)),
+      tunnelTimeoutMs,
+    );
+    socket.once('close', () => {
+      clearTimeout(timer);
+      reject(new Error('the connection closed during the TLS handshake'));
+    });
+    socket.once('error', reject);
+    socket.once('secureConnect', () => {
+      clearTimeout(timer);
+      resolve(socket);
+    });
+  });
 }
 
 function openTunnel(proxy: URL, authority: string, lookup: LookupFunction): Promise<Socket> {
