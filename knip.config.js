@@ -43,7 +43,7 @@ export default {
     types: 'off',
   },
   ignoreDependencies: [
-    // renderer/tsconfig.json names it, so that TypeScript can check Svelte files.
+    // renderer/tsconfig.svelte.json names it, so that TypeScript can check Svelte files.
     '@sveltejs/ts-content-mapper',
 
     '@fontsource-variable/.*',

@@ -1,4 +1,4 @@
-// The warning that Node 24 and later print when kafkajs sets a timer with a negative delay. It is silenced because it
+// The warning that Node.js prints when kafkajs sets a timer with a negative delay. It is silenced because it
 // clutters the output and the user cannot act on it.
 
 const silencedWarningName = 'TimeoutNegativeWarning';

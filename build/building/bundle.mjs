@@ -2,7 +2,6 @@
 // resolving modules slows startup. `external` lists the exceptions, such as packages with native or WebAssembly parts.
 import { build } from 'esbuild';
 import { chmodSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-// Node 22's `cpSync` crashes on Windows if a path is not ASCII (nodejs/node#54476).
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -14,7 +14,7 @@ const entry = 'main/host/embed';
 export function writeDeclarations(/** @type {string} */ root) {
   const compiler = join(root, 'node_modules/@typescript/native/bin/tsc');
   const tsc = (/** @type {string[]} */ ...args) =>
-    execFileSync(process.execPath, [compiler, '--ignoreConfig', '--target', 'es2023', ...args], {
+    execFileSync(process.execPath, [compiler, '--ignoreConfig', '--target', 'es2025', ...args], {
       cwd: root,
       encoding: 'utf8',
     });

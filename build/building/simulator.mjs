@@ -45,7 +45,7 @@ export async function bundleSimulator(/** @type {Record<string, string>} */ defi
     minify: true,
     format: 'iife',
     globalName: 'highwaterSimulator',
-    target: 'es2023',
+    target: 'es2025',
     legalComments: 'inline',
     inject: [portable('buffer.ts')],
     define: { ...define, 'import.meta.url': '""' },

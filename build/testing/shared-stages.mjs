@@ -23,7 +23,7 @@ export const commonCheckStages = {
       resolveDependencyScript('svelte-check'),
       '--tsgo',
       '--tsconfig',
-      'renderer/tsconfig.json',
+      'renderer/tsconfig.svelte.json',
       '--fail-on-warnings',
     ]),
   lint: async (paths = []) => {

@@ -1,6 +1,5 @@
 // 64-bit base-128 varints, least significant group first, as Protobuf, Avro and Kafka write them. Values are processed
-// in two 32-bit halves, because Node 20 occasionally crashes (V8's RepresentationChangerError) when it optimizes loops
-// over 64-bit bigints. The module does no I/O.
+// in two 32-bit halves, which avoids a bigint for each byte. The module does no I/O.
 
 const halfWidthBits = 32n;
 

@@ -1,39 +1,17 @@
 // Conversions between bytes and text: Base64, UTF-8, hex and UUIDs. Fast enough for records of many megabytes. The
 // module does no I/O.
 
-/** The number of arguments per String.fromCharCode call. Passing too many would overflow the stack. */
-const charactersPerCall = 8192;
-
+/** Throws SyntaxError if the text is not Base64. Whitespace is ignored, and the padding may be missing. */
 export function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
-  const characters = atob(text);
-  const bytes = new Uint8Array(characters.length);
-  for (let at = 0; at < characters.length; at++) bytes[at] = characters.charCodeAt(at);
-  return bytes;
+  return Uint8Array.fromBase64(text);
 }
 
-/** Newer browsers give byte arrays a native `toBase64` method, which is much faster than encoding in JavaScript. */
-type WithNativeBase64 = { toBase64?(): string };
-
-export function encodeBase64(bytes: Uint8Array & WithNativeBase64): string {
-  if (bytes.toBase64 !== undefined) return bytes.toBase64();
-  const parts: string[] = [];
-  for (let at = 0; at < bytes.length; at += charactersPerCall) {
-    // A spread would use the array's iterator, which is several times slower.
-    parts.push(Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + charactersPerCall)) as string);
-  }
-  return btoa(parts.join(''));
+export function encodeBase64(bytes: Uint8Array): string {
+  return bytes.toBase64();
 }
-
-const hexDigits = new TextEncoder().encode('0123456789abcdef');
 
 export function encodeHex(bytes: Uint8Array): string {
-  const digits = new Uint8Array(bytes.length * 2);
-  for (let at = 0; at < bytes.length; at++) {
-    const byte = bytes[at] ?? 0;
-    digits[2 * at] = hexDigits[byte >> 4] ?? 0;
-    digits[2 * at + 1] = hexDigits[byte & 0xf] ?? 0;
-  }
-  return strictUtf8Decoder.decode(digits);
+  return bytes.toHex();
 }
 
 /** Formats 16 bytes as a UUID in its usual 8-4-4-4-12 form. */

@@ -42,7 +42,7 @@ const openFlags: Readonly<Record<OpenMode, number>> = {
   create: constants.O_RDWR | constants.O_CREAT,
 };
 
-/** Node's built-in retry options for files that are in use on Windows. Before Node.js 24.21, `rmSync` can ignore them. */
+/** Node's built-in retry options for files that are in use on Windows. */
 const fileInUseRetries = { maxRetries: process.platform === 'win32' ? 8 : 0, retryDelay: 20 };
 
 /** The file mode that gives access only to the owner, because the files hold records, tokens and configs. */

@@ -69,7 +69,7 @@ test('imports a large gzip file, and detects the format from the file name witho
 
 afterEach(() => void vi.unstubAllGlobals());
 
-/** Makes the platform's decompressor fail after `text`, as browsers and Node.js 24 do after the first gzip member. */
+/** Makes the platform's decompressor fail after `text`, as browsers and Node.js do after the first gzip member. */
 function failDecompressionAfter(text: string): void {
   vi.stubGlobal('DecompressionStream', function createStream() {
     let isFirst = true;

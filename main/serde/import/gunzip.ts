@@ -14,7 +14,7 @@ const headerBytesMax = 80 * 1024;
 /**
  * Decompresses the stream that `open` returns. Throws UnreadableFile.
  *
- * The platform's decompressor is faster than fflate, but browsers and Node.js 24 or later reject anything after the
+ * The platform's decompressor is faster than fflate, but browsers and Node.js reject anything after the
  * first member. If it fails, the file is therefore read again with fflate, and the output continues where it stopped.
  */
 export async function* gunzip(open: () => ByteQueue): AsyncGenerator<Uint8Array> {

@@ -12,7 +12,6 @@ export const { values: options } = parseArgs({
     part: { type: 'string' },
     age: { type: 'string', default: '0' },
     directory: { type: 'string' },
-    node: { type: 'string', default: process.execPath },
     rounds: { type: 'string', default: '1' },
     only: { type: 'string' },
     port: { type: 'string' },
@@ -29,7 +28,6 @@ export const removeTemporaryDirectory = (): void => temporary.remove();
 /** Each set of releases is installed in its own `folder`. */
 export const locateTools = (folder: string): Tools => ({
   directory: join(resolve(options.directory ?? temporary.path), folder),
-  node: options.node,
 });
 
 export async function startCampaignCluster(

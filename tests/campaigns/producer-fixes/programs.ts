@@ -74,7 +74,7 @@ export const programs: readonly Program[] = [
   },
 ];
 
-export type Tools = { readonly directory: string; readonly node: string };
+export type Tools = { readonly directory: string };
 
 export function installLibraries({ directory }: Tools, releases: Releases): void {
   cpSync(join(import.meta.dirname, 'clients'), directory, { recursive: true });
@@ -100,11 +100,11 @@ export function startProgram(program: Program, settings: readonly string[], boot
     '.properties': `${java} Plain.java ${source}`,
     '.py': `PYTHONPATH=${pythonPackages} exec python3 -u ${source}`,
     '.go': `go build -o ${name}.bin ${source} input.go && exec ./${name}.bin`,
-    '.mjs': `exec "$CLIENT_NODE" ${source}`,
+    '.mjs': `exec "${process.execPath}" ${source}`,
   };
   const child = spawn('sh', ['-c', commands[extname(file)] ?? `exec sh ${source}`], {
     cwd: tools.directory,
-    env: { ...process.env, BOOTSTRAP: bootstrap, TOPIC: topic, CLIENT_NODE: tools.node },
+    env: { ...process.env, BOOTSTRAP: bootstrap, TOPIC: topic },
   });
   const running = { program, child, output: '', errors: '', hasEnded: false };
   child.stdout.on('data', (chunk) => (running.output += String(chunk)));

@@ -4,7 +4,6 @@
 //   --part NAME       failovers, outage or pause (default: all)
 //   --age YEARS       0, 1 or 3: the age of the libraries' releases in the failovers (default: 0)
 //   --directory DIR   keeps the installed libraries for the next run
-//   --node PATH       Node.js 24, for Platformatic (default: this one)
 //   --rounds N        the repetitions of each failure (default: 1)
 //   --only A,B        some of the programs, or some scenarios of the pause
 //   --engine NAME     an engine for the pause, which can be repeated (default: highwater and apache-kafka@4.3.1)
