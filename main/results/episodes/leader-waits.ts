@@ -84,9 +84,13 @@ export function findLeaderWaits(
  */
 function findUnserved(outage: PartitionOutage, visits: readonly WriteVisit[], gaps: readonly WriteGap[]): Period[] {
   const inner = periodBetween(outage.fromMs + pauseMsMin, endOf(outage) - pauseMsMin);
+  // The first request of a visit may have waited, so the visit is served only from the end of the gap in which it began.
   const served = visits
-    .filter(({ firstMs, servedMs }) => firstMs < endOf(inner) && servedMs > inner.fromMs)
-    .map(({ firstMs, servedMs }) => ({ fromMs: firstMs, toMs: servedMs }));
+    .map(({ firstMs, servedMs }) => {
+      const wait = gaps.find(({ gap: { certain } }) => certain.fromMs < firstMs && firstMs < certain.toMs);
+      return { fromMs: Math.min(wait?.gap.certain.toMs ?? firstMs, servedMs), toMs: servedMs };
+    })
+    .filter(({ fromMs, toMs }) => fromMs < endOf(inner) && toMs > inner.fromMs);
   // A late acknowledgement shows as the end of one gap, and the start of the next.
   const late = gaps
     .flatMap(({ gap: { fromMs, toMs, certain, hasEnded } }) =>
