@@ -5,7 +5,6 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.*;
 import org.springframework.kafka.annotation.*;
 import org.springframework.kafka.core.KafkaTemplate;
-import org.springframework.retry.annotation.Backoff;
 import org.springframework.stereotype.Component;
 
 @SpringBootApplication
@@ -26,7 +25,7 @@ public class Billing {
   /** Sound: every 15th order fails once, and succeeds 10 s later from the retry topic. */
   @Component @Profile("retry") static class Retry {
     final KafkaTemplate<String, String> kafka; Retry(KafkaTemplate<String, String> k) { kafka = k; }
-    @RetryableTopic(attempts = "2", backoff = @Backoff(10000), numPartitions = "2", replicationFactor = "3")
+    @RetryableTopic(attempts = "2", backOff = @BackOff(10000), numPartitions = "2", replicationFactor = "3")
     @KafkaListener(topics = "orders") void on(ConsumerRecord<String, String> r) throws Exception {
       if (r.topic().equals("orders") && number(r) % 15 == 1) throw new IllegalStateException("price service is busy");
       kafka.send("invoices", r.key(), r.value()).get();
