@@ -10,7 +10,7 @@ import type { ConsumerGroupWorkload } from '../clients/group-load.ts';
 import { lengthOf } from '../clients/pause-meter.ts';
 import type { CauseSentence } from './cause-sentence.ts';
 import { explainOfflineFollower } from './failed-directories.ts';
-import { explainDowntime } from './copier-causes.ts';
+import { explainDowntime, explainRecovery } from './copier-causes.ts';
 import type { Findings } from './findings.ts';
 import { findPartitionsAt, formatPartitionName, lacksReplicas } from './partition-states.ts';
 import {
@@ -59,7 +59,7 @@ export function explainCopierPause(copier: CopierWorkload, findings: Findings): 
     plan.mode === 'exactly-once' ? ([transactionsTopic, offsetsTopic] as const) : ([offsetsTopic] as const);
   const ofCoordinators = coordinators.map((topic) => explainCoordinator(topic, { name: plan.name }, gap, findings));
   const ofOutput = partitions.find((each) => each.topic === findings.prefix + plan.to && lacksReplicas(each));
-  return orActiveFaults(
+  const causes = orActiveFaults(
     [
       ...downtime,
       ...ofCoordinators,
@@ -70,6 +70,7 @@ export function explainCopierPause(copier: CopierWorkload, findings: Findings): 
     gap,
     findings,
   );
+  return causes.some((each) => each !== false) ? causes : [explainRecovery(copier, gap, findings)];
 }
 
 const coordinatorTerms = {

@@ -83,6 +83,17 @@ export function explainDowntime({ downtimes }: CopierWorkload, gap: Pause, findi
   });
 }
 
+/** Explains a pause that began with a downtime, and went on after a process had started or resumed. */
+export function explainRecovery({ downtimes }: CopierWorkload, gap: Pause, findings: Findings): CauseSentence {
+  const { fromMs, toMs } = toMonotonic(gap, findings);
+  const first = downtimes.find(
+    (each) => Math.abs(each.fromMs - fromMs) <= stallMsMin && each.toMs >= fromMs && each.toMs < toMs,
+  );
+  if (first === undefined) return false;
+  const text = `At the start of the pause, ${downtimeClauses[first.state]}. A process was running again after ${formatDuration(first.toMs - first.fromMs)}, and took the rest of that time to continue the work.`;
+  return first.state === 'fenced' ? text : namingStep(text);
+}
+
 export function describeFencing({ plan, fencings, downtimes }: CopierWorkload, findings: Findings): string | false {
   const { originMs, stepsEndMs = Infinity } = findings;
   const { length } = fencings;
