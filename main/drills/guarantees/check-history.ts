@@ -186,7 +186,7 @@ class HistoryCheck {
     if (acks !== 'all') return;
     if (this.#countIfExcused(event)) return;
     const offsetSuffix = event.offset === null ? '' : ` at offset ${event.offset}`;
-    const message = `${recordIdToString(event)} was acknowledged${offsetSuffix} at ${event.atMs.toFixed(0)} ms and is missing from the log`;
+    const message = `${recordIdToString(event)} was acknowledged${offsetSuffix} and is missing from the log`;
     this.#addViolation('lost', log, message);
   }
 
