@@ -22,8 +22,10 @@ export type DrilledProducer = {
   readonly isIdempotent: boolean;
   readonly outcome: ProducerOutcome;
   readonly reason: string;
-  /** The lines that the fix adds. It is empty if no setting of the producer improves the verdict. */
+  /** The code that the fix adds. It is empty if no setting improves the verdict, or if the library is unknown. */
   readonly fixLines: readonly string[];
+  /** The fix in words, which takes the place of the code if the library is unknown. */
+  readonly fixAdvice?: string;
 };
 
 export type DrilledService = {

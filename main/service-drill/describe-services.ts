@@ -4,6 +4,7 @@ import type { ObservedProducer } from '../contract/observed-producers.ts';
 import type { DrilledProducer, DrilledService } from '../contract/service-drill.ts';
 import { nameWriter } from '../contract/service-views.ts';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../core/partitions/internal-topics.ts';
+import { dialects } from '../producers/fixes/dialects.ts';
 import type { WatchedService } from './service-watcher.ts';
 
 /** Returns the services that the drill judges. Without names, it leaves out the one-off commands that `isHarmed` does not need. */
@@ -33,8 +34,10 @@ export function listUsedTopics(services: readonly WatchedService[]): ReadonlySet
 }
 
 function toDrilledProducer({ key, topic, acks, isIdempotent, verdict, fix }: ObservedProducer): DrilledProducer {
-  const fixLines = (fix?.codes[0].lines ?? []).flatMap(({ change, text }) => (change === 'add' ? text.trim() : []));
-  return { key, topic, acks, isIdempotent, outcome: verdict.outcome, reason: verdict.reason, fixLines };
+  const lines = (fix?.codes[0].lines ?? []).flatMap(({ change, text }) => (change === 'add' ? text.trim() : []));
+  const isInWords = fix?.codes[0].title === dialects.words.title && lines.length > 0;
+  const change = isInWords ? { fixLines: [], fixAdvice: lines.join(' ') } : { fixLines: lines };
+  return { key, topic, acks, isIdempotent, outcome: verdict.outcome, reason: verdict.reason, ...change };
 }
 
 /** Prefers the producers that are running, because an earlier process of the service may have had other settings. */

@@ -223,3 +223,14 @@ test('a topic that cannot survive a failure is reported before any broker fails,
   });
   await expect(app.start()).rejects.toMatchObject({ code: 'CLUSTER_UNFIT', message: expect.stringMatching(weakness) });
 });
+
+test('the fix for an unknown library is a sentence, and is not shown as code', async () => {
+  const app = await launch();
+  await app.write('checkout', { library: 'kafkajs', acks: 1, isIdempotent: false });
+  await app.cluster.world.runFor(15_000);
+  await app.start({ confirmed: ['checkout'] });
+  expect(listChanges(await app.finish())[0]).toMatchObject({
+    settings: [],
+    advice: 'Wait for all in-sync replicas (acks=all, or -1).',
+  });
+});

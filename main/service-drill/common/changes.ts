@@ -36,7 +36,8 @@ function describeFix(
   const producer = producers.find((each) => each.outcome === outcome);
   if (producer === undefined) return null;
   const action = { kind: 'fix', producerKey: producer.key, lossCount } as const;
-  return { observation: `${lead} ${producer.reason}`, settings: producer.fixLines, advice: null, action };
+  const { reason, fixLines: settings, fixAdvice: advice = null } = producer;
+  return { observation: `${lead} ${reason}`, settings, advice, action };
 }
 
 function describeInputs({ inputs }: DrilledService, encounters: readonly Encounter[]): Content {
