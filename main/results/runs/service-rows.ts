@@ -1,7 +1,7 @@
 // Arranges the clients of a timeline in one row for each service, with a track each for its reads and its writes.
 
 import type { ClientHistory } from '../../contract/client-history.ts';
-import type { ServiceView } from '../../contract/service-views.ts';
+import { listGroupServices, type ServiceView } from '../../contract/service-views.ts';
 import type { ClientKey } from '../history/client-history.ts';
 import { listHistorySpans, withLength } from '../history/history-lanes.ts';
 import { nameService } from '../history/service-trouble.ts';
@@ -25,13 +25,24 @@ const blank: CardFigure = { text: '', tone: 'muted' };
 
 const activityOf = ({ role }: ClientKey) => (role === 'group' ? 'reads' : 'writes');
 
-/** A row has room for one group, so a service's further groups get rows under their own names. */
+/**
+ * A row has room for one group, so a service's further groups get rows under their own names. A group shares the row of a
+ * writer only if that service was seen in it, because equal names prove nothing.
+ */
 function joinTracks(tracks: readonly ClientTrack[], services: readonly ServiceView[] | undefined): ServiceRow[] {
   const rows = new Map<string, ServiceRow>();
+  const writerNames = new Set(
+    tracks.flatMap(({ history }) => (history.role === 'group' ? [] : nameService(history, services))),
+  );
   for (const track of tracks) {
-    const activity = activityOf(track.history);
-    const names = [nameService(track.history, services), track.history.name, `${track.history.name} (client)`];
-    const name = names.find((each) => rows.get(each)?.[activity] === undefined) ?? '';
+    const { history } = track;
+    const activity = activityOf(history);
+    const isGroup = activity === 'reads';
+    const members = isGroup ? listGroupServices(history.name, services ?? []) : [];
+    const isOfAnother = (name: string): boolean =>
+      isGroup && writerNames.has(name) && !members.some((each) => each.name === name);
+    const names = [nameService(history, services), history.name, `${history.name} (${isGroup ? 'group' : 'client'})`];
+    const name = names.find((each) => rows.get(each)?.[activity] === undefined && !isOfAnother(each)) ?? '';
     rows.set(name, { ...rows.get(name), name, [activity]: track });
   }
   return [...rows.values()];
