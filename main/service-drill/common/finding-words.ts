@@ -57,9 +57,7 @@ export function wordFinding(
       // A long wait keeps its own figure, although the wait in another failure may have no upper bound.
       const all = figures.waitedMs ?? unknown;
       const longest = findWorstEncounter({ kind }, encounters)?.waitedMs ?? all;
-      return same(
-        `waited ${formatPause(findLikelyMs(longest) > longPauseMsMin && longest.least === all.least ? longest : all)}`,
-      );
+      return same(`waited ${formatPause(findLikelyMs(longest) > longPauseMsMin ? longest : all)}`);
     }
     case 'exits':
       return same(figures.exitCount === 1 ? 'exited once' : `exited ${formatCount(figures.exitCount)} times`);

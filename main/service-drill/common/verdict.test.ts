@@ -99,6 +99,14 @@ test('the JSON sums the counts, takes the longest wait, and has null for a figur
   ]);
 });
 
+test('the headline has the figure of the longest wait, although a shorter one has the higher lower bound', () => {
+  const effects = {
+    cut: { waitedMs: between(9752, 11_965) },
+    freeze: { waitedMs: { least: 0, most: 11_789, estimate: 11_265 } },
+  };
+  expect(summarizeDrill(buildDrill([{ name: 'fraud', effects }])).services[0]?.reason).toBe('fraud waited ≈ 11.5 s.');
+});
+
 test('an unharmed service has a reason, and a long wait has the same figure in its cell and in the headline', () => {
   const effects = { restart: { waitedMs: unknown }, cut: { waitedMs: between(41_400, 42_200) } };
   const drill = buildDrill([{ name: 'fraud', effects }, { name: 'shop' }]);
