@@ -42,7 +42,12 @@ test.each([
     's.csv: not written: unit; to change that, write seed: { file: s.csv, wholeRow: true }',
   ],
   ['s.jsonl', '{"id":"a"}\n{"orderId":"b"}\n', ['a {"id":"a"}', 'null {"orderId":"b"}'], 'such as line 2, get no key'],
-  ['s.csv', 'id,zip\n1,01234\n2,10115\n', ['1 {"id":1,"zip":"01234"}', '2 {"id":2,"zip":"10115"}'], '"zip" has both'],
+  [
+    's.csv',
+    'id,zip\n1,01234\n2,10115\n',
+    ['1 {"id":1,"zip":"01234"}', '2 {"id":2,"zip":"10115"}'],
+    '"zip" has numbers, but',
+  ],
   ['s.csv', 'Orders for December\n\nid,amount\no-1,1.5\n', ['o-1 {"id":"o-1","amount":1.5}'], 'line 1 is a title'],
 ])('reports the guess about the seed %s with %j', async (file, content, records, note) => {
   expect(await readSeed(`seed: ${file}`, content)).toEqual({ records, notes: [expect.stringContaining(note)] });

@@ -79,7 +79,7 @@ test('gives a column one type, even if its only text is on the last line', async
   const text = `id,zip\n${'1,10115\n'.repeat(1100)}2,01234\n`;
   const { shown, notes } = await scanToEnd(pastedSource(text));
   expect(shown[0]?.value).toBe('{"id":1,"zip":"10115"}');
-  expect(notes.at(-1)?.text).toContain('"zip" has both numbers and other text');
+  expect(notes.at(-1)?.text).toContain('"zip" has numbers, but also text or digits with a leading zero');
   expect(new Set(await valuesOf(text))).toEqual(new Set(['{"id":1,"zip":"10115"}', '{"id":2,"zip":"01234"}']));
 });
 

@@ -239,7 +239,7 @@ export class ImportNoteCollector {
 }
 
 const describeTextColumn = (column: string): string =>
-  `"${column}" has both numbers and other text, so all its cells are strings`;
+  `"${column}" has numbers, but also text or digits with a leading zero or plus sign, so all its cells are strings`;
 
 function describeMapping({ form, mapping, packaging }: NotedPlan): string {
   if (form.kind === 'keyed' && mapping.value !== wholeLineColumn)
