@@ -10,16 +10,19 @@ const explain = (downtime: CopierDowntime) =>
     originMs: 1000,
   } as Findings);
 
-test('a pause that began with a freeze names it, although a replacement started at once', () => {
-  expect(explain({ state: 'frozen', fromMs: 6060, toMs: 6160 })).toEqual({
-    text: 'At the start of the pause, its process was frozen. A process was running again after 100 ms, and took the rest of that time to continue the work.',
+test.each([
+  [6060, 6160, '1.8 s'],
+  [6600, 6700, '1.3 s'],
+])('a pause names a freeze from %i to %i ms, although a replacement started at once', (fromMs, toMs, rest) => {
+  expect(explain({ state: 'frozen', fromMs, toMs })).toEqual({
+    text: `During that time, its process was frozen. Once a process was running again, it took ${rest} to continue the work.`,
     names: 'step',
   });
 });
 
 test.each([
   ['ended before the pause', 5600, 5700],
-  ['began in the middle of the pause', 7000, 7100],
+  ['came near the end of the pause', 7700, 7800],
 ])('a freeze that %s does not explain it', (_when, fromMs, toMs) => {
   expect(explain({ state: 'frozen', fromMs, toMs })).toBe(false);
 });

@@ -5,7 +5,7 @@ import { stallMsMin } from '../../core/clients/pauses.ts';
 import type { CopierDowntime, CopierWorkload } from '../clients/copier-load.ts';
 import { namingStep, type CauseSentence } from './cause-sentence.ts';
 import type { Findings } from './findings.ts';
-import { explainPart, sumWithin, toMonotonic, type Pause } from './pause-causes.ts';
+import { explainPart, isMainPart, sumWithin, toMonotonic, type Pause } from './pause-causes.ts';
 import { cite, hasOccurred, type RunEventKind } from './run-events.ts';
 
 const undoClause = 'and Kafka cannot undo work in other systems.';
@@ -83,15 +83,13 @@ export function explainDowntime({ downtimes }: CopierWorkload, gap: Pause, findi
   });
 }
 
-/** Explains a pause that began with a downtime, and went on after a process had started or resumed. */
+/** Explains a pause whose main part followed a brief downtime, while a process had already started or resumed. */
 export function explainRecovery({ downtimes }: CopierWorkload, gap: Pause, findings: Findings): CauseSentence {
-  const { fromMs, toMs } = toMonotonic(gap, findings);
-  const first = downtimes.find(
-    (each) => Math.abs(each.fromMs - fromMs) <= stallMsMin && each.toMs >= fromMs && each.toMs < toMs,
-  );
-  if (first === undefined) return false;
-  const text = `At the start of the pause, ${downtimeClauses[first.state]}. A process was running again after ${formatDuration(first.toMs - first.fromMs)}, and took the rest of that time to continue the work.`;
-  return first.state === 'fenced' ? text : namingStep(text);
+  const pause = toMonotonic(gap, findings);
+  const downtime = downtimes.findLast(({ toMs }) => toMs >= pause.fromMs && toMs < pause.toMs);
+  if (downtime === undefined || !isMainPart([{ fromMs: downtime.toMs, toMs: pause.toMs }], pause)) return false;
+  const text = `During that time, ${downtimeClauses[downtime.state]}. Once a process was running again, it took ${formatDuration(pause.toMs - downtime.toMs)} to continue the work.`;
+  return downtime.state === 'fenced' ? text : namingStep(text);
 }
 
 export function describeFencing({ plan, fencings, downtimes }: CopierWorkload, findings: Findings): string | false {
