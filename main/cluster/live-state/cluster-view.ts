@@ -450,9 +450,9 @@ export class ClusterViewBuilder {
   }
 
   view(): ClusterView {
-    const producers = this.#producerUpdates.published;
     return {
-      ...(producers ? { ...this.#facts, ...producers } : this.#facts),
+      ...this.#facts,
+      ...this.#producerUpdates.published,
       monotonicMs: this.#monotonicMs,
       wallMs: this.#wallMs,
       brokers: this.brokerViews(),
