@@ -27,6 +27,7 @@ import { recordEndpointInputs, type RecordEndpointOutputs } from './endpoints/re
 import { preferenceEndpointInputs, type PreferenceEndpointOutputs } from './endpoints/preferences.ts';
 import { probeEndpointInputs, type ProbeEndpointOutputs } from './endpoints/probes.ts';
 import { serviceDrillEndpointInputs, type ServiceDrillEndpointOutputs } from './endpoints/service-drills.ts';
+import { serviceEndpointInputs, type ServiceEndpointOutputs } from './endpoints/services.ts';
 import { projectEndpointInputs, type ProjectEndpointOutputs } from './endpoints/project.ts';
 import {
   reassignmentEndpointInputs,
@@ -46,6 +47,7 @@ import { transactionEndpointInputs, type TransactionEndpointOutputs } from './en
 import { userDrillEndpointInputs, type UserDrillEndpointOutputs } from './endpoints/user-drills.ts';
 import { watchEndpointInputs, type LiveWatch, type WatchEndpointOutputs } from './endpoints/watch.ts';
 import { workspaceEndpointInputs, type WorkspaceEndpointOutputs } from './endpoints/workspaces.ts';
+import type { DeclaredService } from './declared-services.ts';
 import type { DrillProgress } from './drill-views.ts';
 import type { JobView } from './job-views.ts';
 import type { KeySkewLabRunView } from './lab-views.ts';
@@ -93,6 +95,7 @@ export const endpointInputSchemas = {
   ...reassignmentEndpointInputs,
   ...schemaEndpointInputs,
   ...segmentEndpointInputs,
+  ...serviceEndpointInputs,
   ...topicEndpointInputs,
   ...tourEndpointInputs,
   ...transactionEndpointInputs,
@@ -132,6 +135,7 @@ export type EndpointOutputs = AccessEndpointOutputs &
   ReassignmentEndpointOutputs &
   SchemaEndpointOutputs &
   SegmentEndpointOutputs &
+  ServiceEndpointOutputs &
   TopicEndpointOutputs &
   TourEndpointOutputs &
   TransactionEndpointOutputs &
@@ -176,6 +180,10 @@ export type PushChannelPayloads = {
   /** Requests between brokers. */
   readonly 'requests.brokers': RequestMonitorUpdate;
   readonly 'serviceDrill.progress': ComparedDrill;
+  /** The complete list, whenever it changes. `services.list` returns the current one. */
+  readonly 'services.changed': readonly DeclaredService[];
+  /** Names the services that have new lines for `services.output`, a few times per second at most. */
+  readonly 'services.printed': { readonly names: readonly string[] };
   /** Null while there is no tour. Each new subscriber receives the current state. */
   readonly 'tour.changed': TourView | null;
   readonly 'watch.progress': LiveWatch;
@@ -200,6 +208,8 @@ export const allPushChannels = [
   'requests.clients',
   'requests.brokers',
   'serviceDrill.progress',
+  'services.changed',
+  'services.printed',
   'tour.changed',
   'watch.progress',
   'window.visible',

@@ -16,6 +16,8 @@ export type ProjectChanges = {
   readonly retentionCuts: readonly string[];
   /** The things that the file would do outside its repository, and that the user has yet to accept. */
   readonly risks: readonly string[];
+  /** Set if `risks` lists the command of a service. */
+  readonly runsServices?: true;
 };
 
 export type ProjectLinkView = {
@@ -23,6 +25,8 @@ export type ProjectLinkView = {
   readonly fileName: string;
   /** The file's folder for display, with `~` in place of the home directory. */
   readonly folder: string;
+  /** Set if the file declares services. */
+  readonly hasServices?: true;
   /** Set while the file is missing or invalid, or cannot be compared with the cluster. It is a complete sentence. */
   readonly problem?: string;
   /** Set while the cluster runs, if the file has changed since it was applied and now differs from the cluster. */

@@ -23,6 +23,10 @@ const clusterStartEndpoints: ReadonlySet<Endpoint> = new Set([
   'project.apply',
   'checkpoints.restore',
   'cluster.clean',
+  // These wait for a service to stop.
+  'services.start',
+  'services.stop',
+  'services.restart',
 ]);
 const clusterStartTimeoutMs = 900_000;
 const pendingRequestsMax = 64;

@@ -50,6 +50,7 @@ import { openFailureRunStore, recordFailures, type FailureRuns } from '../failur
 import { HostedClean } from './hosted-clean.ts';
 import { HostedDemo } from './hosted-demo.ts';
 import { HostedSchemaRegistry } from './hosted-schema-registry.ts';
+import { noDeclaredServices } from './hosted-services.ts';
 import { HostedTour } from './hosted-tour.ts';
 import type { EngineOptions } from './engine-options.ts';
 import { createExperiments } from './hosted-experiments.ts';
@@ -515,6 +516,7 @@ export class Engine implements LocalOrExternalCluster {
         ...this.#clean.handlers(),
         ...this.#project.updateHandlers(),
         ...this.#connect,
+        ...noDeclaredServices,
         ...createDelegatingSchemaHandlers(() => this.#registry.handlers),
         'failure.records': (input) => this.#countedRecords.read(input, this.#keeper.findUnfinished(input.runId)),
         'cluster.snapshot': () => this.#publisher.snapshot(),

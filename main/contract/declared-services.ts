@@ -1,0 +1,76 @@
+// Types for the services that a project file declares, and that Highwater runs. They are no part of the cluster's view,
+// because views are recorded in runs and reports, which must not hold a service's command or output.
+
+/**
+ * - `starting`: it was asked to start, and has no process yet.
+ * - `restarting`: no instance runs, and one waits for `restartWallMs`.
+ * - `finished`: every instance has exited with 0.
+ * - `crash-loop`: it kept exiting soon after its start, and is no longer restarted.
+ * - `failed`: its program or folder is missing, or a port that it needs is taken. It is not restarted.
+ */
+export type DeclaredServiceState =
+  | 'stopped'
+  | 'starting'
+  | 'running'
+  | 'stopping'
+  | 'restarting'
+  | 'finished'
+  | 'crash-loop'
+  | 'failed';
+
+/** An exit that Highwater did not cause. */
+export type DeclaredServiceExit = {
+  readonly code: number | null;
+  readonly signal: string | null;
+  readonly wallMs: number;
+};
+
+export type DeclaredService = {
+  readonly name: string;
+  /** The command as the file has it, with its placeholders. */
+  readonly command: string;
+  /** The absolute path of the working directory. */
+  readonly directory: string;
+  /** A traffic service runs only during a drill or on request, and is never judged. */
+  readonly isTraffic: boolean;
+  readonly state: DeclaredServiceState;
+  /** A complete sentence that explains `failed` or `crash-loop`. It never quotes the service's output. */
+  readonly problem: string | null;
+  /** The number of instances that the file asks for. */
+  readonly instances: number;
+  /** The process that Highwater started for each running instance. It can be a shell in front of the program. */
+  readonly processIds: readonly number[];
+  /** The bootstrap servers that the service is given. Null until it has been started. */
+  readonly address: string | null;
+  /** The time at which the newest running instance was started, or null if none runs. */
+  readonly startedWallMs: number | null;
+  /** The number of exits with an error since the service was last started on request. */
+  readonly crashes: number;
+  /** Null if the service has not exited on its own since it was last started on request. */
+  readonly lastExit: DeclaredServiceExit | null;
+  /** The time at which an instance that has exited is started again, or null if none waits. */
+  readonly restartWallMs: number | null;
+};
+
+export type ServiceOutputLine = {
+  /** It increases with every line of any service of the cluster. */
+  readonly sequence: number;
+  readonly service: string;
+  /** It counts from 1. */
+  readonly instance: number;
+  readonly wallMs: number;
+  /** A `note` or a `problem` is a sentence of Highwater's, such as "Exited with code 1. It is started again in 4 s." */
+  readonly kind: 'output' | 'note' | 'problem';
+  /** Plain text without terminal codes. A very long line is cut. */
+  readonly text: string;
+};
+
+/** The number of lines that are kept of each service, and the most that one request returns. */
+export const serviceOutputLinesMax = 2000;
+
+export const isServiceActive = ({ state }: Pick<DeclaredService, 'state'>): boolean =>
+  state === 'starting' || state === 'running' || state === 'restarting';
+
+/** Every question about the commands of services ends with this sentence. */
+export const serviceConsentNote =
+  'These commands run as you. Accepting them also covers the code that they run later, even after that code changes.';
