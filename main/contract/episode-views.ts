@@ -238,6 +238,8 @@ export type ClientResult = {
    * Absent if no pause was measured, or if its start is unknown.
    */
   readonly pauseStartMs?: number | undefined;
+  /** When the last failure was repaired, counted from the start of the episode. Absent until then, and if it is unknown. */
+  readonly repairMs?: number | undefined;
   /** In the order of their starts. Only `losing` can overlap another kind. Absent if they are unknown. */
   readonly periods?: readonly ClientPeriod[] | undefined;
   /** The gap between two acknowledgements that a producer's pause was measured from. */

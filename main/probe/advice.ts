@@ -5,7 +5,7 @@ import { citeChoice, librarySettings, nameSetting, type LibrarySettings } from '
 import type { ProbeFinding } from '../contract/probe-views.ts';
 import { capitalize } from '../core/text/format.ts';
 import { acksAllEffect, describeFix, fixProducer } from '../producers/fixes/fix-producer.ts';
-import { assumeRelease, clientLibraries, type ClientLibrary } from '../producers/fixes/library-table.ts';
+import { assumeRelease, clientLibraries, type ClientLibrary } from '../producers/common/library-table.ts';
 
 export type ProgramFailureCause =
   | 'commits-first'

@@ -4,7 +4,7 @@ import { findAdvisedVersion } from '../contract/library-faults.ts';
 import type { CheckedProducer, ProducerVerdict } from '../contract/observed-producers.ts';
 import { plural } from '../core/text/format.ts';
 import { fixProducer } from './fixes/fix-producer.ts';
-import { recognizeLibrary } from './fixes/library-table.ts';
+import { recognizeLibrary } from './common/library-table.ts';
 
 /** Null means unknown. */
 export type TopicDurability = {

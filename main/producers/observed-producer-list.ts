@@ -13,7 +13,7 @@ import { isBooleanSettingTrue } from '../core/settings/boolean-setting.ts';
 import { waitAtMost } from '../runtime/pause.ts';
 import type { Clock } from '../runtime/runtime.ts';
 import { fixProducer } from './fixes/fix-producer.ts';
-import { recognizeLibrary } from './fixes/library-table.ts';
+import { recognizeLibrary } from './common/library-table.ts';
 import { judgeProducer, type TopicDurability } from './judge-producer.ts';
 import { toPresetView } from './preset-catalog.ts';
 import { findDefaultRetries } from './producer-config/producer-config.ts';

@@ -4,7 +4,7 @@ import type { ObservedProducer } from '../contract/observed-producers.ts';
 import type { DrilledProducer, DrilledService } from '../contract/service-drill.ts';
 import { nameWriter } from '../contract/service-views.ts';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../core/partitions/internal-topics.ts';
-import { dialects } from '../producers/fixes/dialects.ts';
+import { dialects } from '../producers/common/dialects.ts';
 import type { WatchedService } from './service-watcher.ts';
 
 /** Returns the services that the drill judges. Without names, it leaves out the one-off commands that `isHarmed` does not need. */

@@ -127,6 +127,9 @@ test('a pause can be repeated without a loss, and only a change that shortens it
   expect(isRecorded(first) && hasWaitForOldLeader(first.result, first.recording.episode)).toBe(true);
   expect(fix).toMatchObject({
     service: 'checkout',
+    clientIds: ['checkout'],
+    library: 'Java',
+    isLong: false,
     oldLeaderId: 1,
     advice: { settings: [{ name: 'request.timeout.ms' }] },
   });

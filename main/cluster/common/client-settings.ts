@@ -1,6 +1,6 @@
 // The names that each client library gives to its settings. All advice to a client takes its names from this table,
 // because a setting that the library lacks cannot be changed, and most libraries ignore an unknown name silently.
-// The code that sets acks and idempotence is in producers/fixes/dialects.ts.
+// The code that sets acks and idempotence is in producers/common/dialects.ts.
 
 /** The description of each setting, for a library that is unknown or has no such setting. It can follow "its". */
 const descriptions = {

@@ -35,6 +35,7 @@ const rowSchema = v.object({
   readsWaitedMs: v.optional(interval),
   fetchedAgain: v.optional(interval),
   pauseStartMs: v.optional(v.number()),
+  repairMs: v.optional(v.number()),
   periods: v.optional(
     v.array(
       v.object({
@@ -82,6 +83,7 @@ function toRow(row: v.InferOutput<typeof rowSchema>): StoredRow {
     ...(readsWaitedMs && { readsWaitedMs }),
     ...(fetchedAgain && { fetchedAgain }),
     ...(pauseStartMs !== undefined && { pauseStartMs }),
+    ...(row.repairMs !== undefined && { repairMs: row.repairMs }),
     ...(periods && { periods }),
     ...(gap && { gap }),
     ...(silence && { silence }),

@@ -39,3 +39,29 @@ test.each<[string, Partial<PauseConditions>, boolean]>([
   const advice = advisePause({ activity: 'writes', software, ...usual, ...conditions });
   expect(advice.kind === 'none' && advice.needsSafeProducer === true).toBe(expected);
 });
+
+const waited = {
+  activity: 'writes',
+  hasSeveralLeaders: true,
+  isLeaderFrozen: true,
+  acks: -1,
+  isIdempotent: true,
+} as const;
+
+test.each<[Partial<PauseConditions>, RegExp]>([
+  [{ library: 'KafkaJS' }, /^Keep the settings of KafkaJS/],
+  [{ library: 'aiokafka', program: 'relay.py' }, /^No setting has been tested for aiokafka\.$/],
+  [{ program: 'relay.py' }, /^The brokers did not see its library, so no setting is advised\.$/],
+  [{ program: 'relay.mjs' }, /If it is KafkaJS/],
+])('a client that reports no library and is known as %j is told %s', (conditions, reason) => {
+  expect(advisePause({ ...waited, software: undefined, ...conditions })).toEqual({
+    kind: 'none',
+    reason: expect.stringMatching(reason),
+  });
+});
+
+test('a setting that is known to be in place is not advised again', () => {
+  const inPlace = { kind: 'none', isInPlace: true };
+  expect(advisePause({ ...waited, software: python, statedChanges: refresh })).toMatchObject(inPlace);
+  expect(advisePause({ ...waited, software: java, timeoutMs: 10_000 })).toMatchObject(inPlace);
+});

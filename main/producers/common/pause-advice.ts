@@ -1,10 +1,18 @@
 // The settings that shorten a wait for a replaced leader, by library. Only a change that was measured to do no harm is
 // advised (`npm run campaign -- producer-fixes --part pause`). Timeouts of 5 s stall producers on slow links.
 
+import type { ClientLibrary } from './library-table.ts';
+
 export type PauseConditions = {
   readonly activity: 'writes' | 'reads';
   /** The library's name in ApiVersions. KafkaJS sends none. */
   readonly software: string | undefined;
+  /** The title of the library, which can also be known from the client id or the assignor. */
+  readonly library?: ClientLibrary['title'];
+  /** The service's script, jar or executable, if it is known. */
+  readonly program?: string | null | undefined;
+  /** The changes that the user has reported for this client, such as `metadata.max.age.ms=5000`. */
+  readonly statedChanges?: readonly string[];
   /** Whether the partitions that the client used had more than one leader. */
   readonly hasSeveralLeaders: boolean;
   /** A frozen leader holds requests. One that is cut off from the other brokers keeps responding to fetches. */
@@ -27,7 +35,13 @@ export type PauseAdvice =
       readonly price: string;
     }
   /** `needsSafeProducer` is set if the producer's own fix, which is acks=all with idempotence, must come first. */
-  | { readonly kind: 'none'; readonly reason: string; readonly needsSafeProducer?: true };
+  | {
+      readonly kind: 'none';
+      readonly reason: string;
+      readonly needsSafeProducer?: true;
+      /** Set if the client is known to have the setting that would be advised. */
+      readonly isInPlace?: true;
+    };
 
 const advisedTimeoutMs = 10_000;
 const requestTimeout = { name: 'request.timeout.ms', value: String(advisedTimeoutMs) };
@@ -36,6 +50,7 @@ const promise = 'The wait then usually ends within about 10 s.';
 const refreshPrice = 'The client sends a metadata request every 5 s.';
 
 const none = (reason: string): PauseAdvice => ({ kind: 'none', reason });
+const inPlace = (reason: string): PauseAdvice => ({ kind: 'none', reason, isInPlace: true });
 const fixFirst = (reason: string): PauseAdvice => ({ kind: 'none', reason, needsSafeProducer: true });
 
 function adviseLibrdkafka({ activity, software, hasSeveralLeaders, isIdempotent }: PauseConditions): PauseAdvice {
@@ -84,7 +99,7 @@ function adviseJavaProducer({ isIdempotent, timeoutMs = Infinity }: PauseConditi
       'Without idempotence, a shorter request timeout writes duplicates. Turn on enable.idempotence first.',
     );
   if (timeoutMs <= advisedTimeoutMs)
-    return none('Its request timeout is already 10 s or less. A shorter one can stall a producer on a slow link.');
+    return inPlace('Its request timeout is already 10 s or less. A shorter one can stall a producer on a slow link.');
   return {
     kind: 'settings',
     settings: [requestTimeout],
@@ -95,7 +110,19 @@ function adviseJavaProducer({ isIdempotent, timeoutMs = Infinity }: PauseConditi
   };
 }
 
-export function advisePause(conditions: PauseConditions): PauseAdvice {
+function adviseUntested({ software, library, program }: PauseConditions): PauseAdvice {
+  const harm = 'shorter timeouts made it fail sends and lose records.';
+  if (library === 'KafkaJS') return none(`Keep the settings of KafkaJS: ${harm}`);
+  const name = library?.replace(/^Probably (.*)/, '$1, which it probably uses') ?? software;
+  if (name !== undefined) return none(`No setting has been tested for ${name}.`);
+  const isJavaScript = /\.[cm]?[jt]s$/.test(program ?? '');
+  const unknown = 'The brokers did not see its library';
+  return none(
+    isJavaScript ? `${unknown}. If it is KafkaJS, keep its settings: ${harm}` : `${unknown}, so no setting is advised.`,
+  );
+}
+
+function adviseLibrary(conditions: PauseConditions): PauseAdvice {
   const { activity, software, acks } = conditions;
   if (activity === 'writes' && acks !== -1)
     return fixFirst('It writes without acks=all, so a failover can also lose its records. Fix that first.');
@@ -103,11 +130,16 @@ export function advisePause(conditions: PauseConditions): PauseAdvice {
   if (software === 'apache-kafka-java')
     return activity === 'writes' ? adviseJavaProducer(conditions) : adviseJavaConsumer(conditions);
   if (software === 'kgo') return none('No tested setting shortened this wait for franz-go.');
-  return none(
-    software === undefined
-      ? 'The brokers did not see its library. If it is KafkaJS, keep its settings: shorter timeouts made it fail sends and lose records.'
-      : `No setting has been tested for ${software}.`,
-  );
+  return adviseUntested(conditions);
+}
+
+export function advisePause(conditions: PauseConditions): PauseAdvice {
+  const advice = adviseLibrary(conditions);
+  if (advice.kind === 'none') return advice;
+  const change = formatSettings(advice.settings).join(' and ');
+  return conditions.statedChanges?.includes(change) === true
+    ? inPlace(`It already has ${change}, as you stated. No other setting is advised.`)
+    : advice;
 }
 
 export const formatSettings = (settings: readonly PauseSetting[]): readonly string[] =>

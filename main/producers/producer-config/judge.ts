@@ -2,7 +2,7 @@
 // prevents it.
 
 import type { ProducerConfigInput, ProducerRisk } from '../../contract/producer-config-views.ts';
-import type { ClientLibrary } from '../fixes/library-table.ts';
+import type { ClientLibrary } from '../common/library-table.ts';
 import { libraries } from './libraries.ts';
 import {
   int32Max,

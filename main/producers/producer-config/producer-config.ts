@@ -12,7 +12,7 @@ import type {
 import type { ProducerActivityView } from '../../contract/request-views.ts';
 import { ClientConfigError } from '../../serde/client-config/config-entry.ts';
 import { compressionTypeFromId } from '../../wire/records/compression-type.ts';
-import { assumeRelease, clientLibraries, selectRelease, type ClientLibrary } from '../fixes/library-table.ts';
+import { assumeRelease, clientLibraries, selectRelease, type ClientLibrary } from '../common/library-table.ts';
 import { producerPropertyNames, type ProducerSettings } from '../../drills/clients/producer-presets.ts';
 import { removeComments } from './code-text.ts';
 import { detectLibraries, isSourceCode, listMarkedLibraries, unsupportedLibrary } from './detect-library.ts';

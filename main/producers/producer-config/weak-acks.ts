@@ -2,7 +2,7 @@
 
 import type { ProducerConfigCheckView } from '../../contract/producer-config-views.ts';
 import { fixProducer } from '../fixes/fix-producer.ts';
-import { clientLibraries } from '../fixes/library-table.ts';
+import { clientLibraries } from '../common/library-table.ts';
 import { maskStrings } from './code-text.ts';
 
 const assignment = /\b(?:acks|[Rr]equired?_?[Aa]cks)\s*[:=]\s*([^,;)}\n]*)/g;

@@ -3,7 +3,7 @@
 import type { ProducerConfigFix, ProducerLibrary } from '../../contract/producer-config-views.ts';
 import { describeSideEffect } from '../../core/settings/setting-effects.ts';
 import { acksAllEffect } from '../fixes/fix-producer.ts';
-import { describeIdempotenceLimit, type ClientLibrary } from '../fixes/library-table.ts';
+import { describeIdempotenceLimit, type ClientLibrary } from '../common/library-table.ts';
 import { libraries } from './libraries.ts';
 import { formatValue, type GivenValues } from './library.ts';
 import { listEffective, type ProducerSource, type SettingLine } from './source.ts';

@@ -7,6 +7,15 @@ import { findLikelyMs } from '../../contract/waits.ts';
 /** From this length on, a pause needs attention. KafkaJS can give up on a send soon afterwards. */
 export const longPauseMsMin = 5000;
 
+/**
+ * Whether a pause is amber, which it is if more than `longPauseMsMin` of it came after the repair of its failure. Any
+ * client can be expected to wait while a failure lasts. Without a known repair, the whole pause counts.
+ */
+export function isLongPause(row: Pick<ClientResult, 'pauseMs' | 'pauseStartMs' | 'repairMs'>): boolean {
+  const { pauseMs, pauseStartMs = 0, repairMs = pauseStartMs } = row;
+  return findLikelyMs(pauseMs) - Math.max(0, repairMs - pauseStartMs) > longPauseMsMin;
+}
+
 export const isWait = ({ measure }: Pick<Claim, 'measure'>): boolean =>
   measure === 'writesWaitedMs' || measure === 'readsWaitedMs';
 

@@ -27,16 +27,24 @@ export function arrangeClaims(
 ): { readonly clients: readonly ClientResult[]; readonly claims: readonly LiveClaim[] } {
   const bySubject = Map.groupBy(all.filter(isInformative), ({ subject }) => subject);
   const failovers = findFailovers(evidence.episode);
+  const repair = findRepair(evidence.episode);
   const clients = evidence.readers.map((reader): ClientResult => ({
     ...buildGroupRow(reader, evidence, bySubject.get(reader.subject) ?? []),
+    ...repair,
     periods: listReaderPeriods(reader, evidence, failovers),
   }));
   for (const writer of evidence.writers) {
     const row = buildWriterRow(writer, evidence, bySubject.get(writer.subject) ?? []);
-    if (isAffected(row)) clients.push({ ...row, periods: listWriterPeriods(writer, evidence, failovers) });
+    if (isAffected(row)) clients.push({ ...row, ...repair, periods: listWriterPeriods(writer, evidence, failovers) });
     else bySubject.delete(writer.subject);
   }
   return { clients: clients.sort(compareHarm), claims: [...bySubject.values()].flat() };
+}
+
+function findRepair({ failures, startMs }: EpisodeEvidence['episode']): Pick<ClientResult, 'repairMs'> {
+  const repairsMs = failures.flatMap(({ kind, repairedAtMs }) => (kind === 'client' ? [] : (repairedAtMs ?? Infinity)));
+  const lastMs = Math.max(...repairsMs);
+  return Number.isFinite(lastMs) ? { repairMs: Math.round(lastMs - startMs) } : {};
 }
 
 /** Every producer has these two claims, but they matter only if it lost a leader or may have given up on sends. */

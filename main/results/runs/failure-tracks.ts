@@ -4,7 +4,7 @@ import type { ClientHistory } from '../../contract/client-history.ts';
 import type { ClientResult, StoredResult } from '../../contract/episode-views.ts';
 import { findLongestWait, mergeHistories, selectHistory } from '../history/client-history.ts';
 import { hasBar } from '../history/history-lanes.ts';
-import { selectClientClaim, longPauseMsMin } from '../claims/stated-wait.ts';
+import { isLongPause, selectClientClaim } from '../claims/stated-wait.ts';
 import { toFigure } from '../words/claim-figures.ts';
 import { buildFailureTables } from '../words/failure-card.ts';
 import type { CardFigure, CardTable } from '../words/result-card.ts';
@@ -32,7 +32,7 @@ export function listFailureTracks(
         const history = selectHistory(histories, client);
         const { detail, figures: own = [] } = rows[index] ?? {};
         const figures = new Map(own.map((figure, column) => [columns[column]?.label ?? '', figure]));
-        const wait = isFinal ? null : toOpenWait(history, nowMs);
+        const wait = isFinal ? null : toOpenWait(client, history, nowMs);
         if (wait !== null) figures.set(columns.at(-1)?.label ?? '', wait);
         const fetchedAgain = toFetchedAgain(client, claims);
         if (fetchedAgain !== null) figures.set(fetchedAgainColumn.label, fetchedAgain);
@@ -57,10 +57,10 @@ export function listFailureTracks(
 }
 
 /** A result is computed from reports, so a wait that continues is already longer than its figure. */
-function toOpenWait(history: ClientHistory, nowMs: number): CardFigure | null {
+function toOpenWait(client: ClientResult, history: ClientHistory, nowMs: number): CardFigure | null {
   const bounds = history.waitingSinceMs === undefined ? undefined : findLongestWait(history, nowMs);
   if (bounds === undefined) return null;
-  const tone = bounds.least >= longPauseMsMin ? 'degraded' : 'plain';
+  const tone = isLongPause({ ...client, pauseMs: bounds }) ? 'degraded' : 'plain';
   return toFigure({ measure: 'writesWaitedMs', bounds, coverage: 'inProgress' }, tone);
 }
 

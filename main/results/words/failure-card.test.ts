@@ -33,6 +33,19 @@ test('the rows keep the bounds of their figures', () => {
   ]);
 });
 
+test.each<[string, Partial<ClientResult>, string]>([
+  ['ends 3 s after the repair', { pauseMs: exactly(22_000), repairMs: 19_000 }, 'plain'],
+  ['ends 6 s after the repair', { pauseMs: exactly(22_000), pauseStartMs: 3000, repairMs: 19_000 }, 'degraded'],
+  ['is short and begins after the repair', { pauseMs: exactly(2000), pauseStartMs: 30_000, repairMs: 19_000 }, 'plain'],
+  ['is long and has no known repair', { pauseMs: exactly(6000), pauseStartMs: 3000 }, 'degraded'],
+])('the tone of a pause that %s', (_, changes, tone) => {
+  const clients = [client('checkout', changes)];
+  const flags = { startWallMs: 1, hasLoss: false, mayHaveLoss: false, isFinal: true };
+  const card = buildFailureCard({ summary: '', sentences: [], caveat: '', ...flags, clients });
+  expect(card.tables[0]?.rows[0]?.figures.at(-1)?.tone).toBe(tone);
+  expect(card.tone === 'degraded').toBe(tone === 'degraded');
+});
+
 test('the records that the demo gave up are not reported as failed, because a broker may have stored them', () => {
   expect(rowsOf([client('', { role: 'workload', failed: 200 })])[0]?.detail).toBe('200 not acknowledged');
 });

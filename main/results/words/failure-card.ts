@@ -4,11 +4,11 @@
 import type { Claim, ClaimMeasure } from '../../contract/claims.ts';
 import type { CountedMeasure } from '../../contract/counted-records.ts';
 import type { ClientResult, StoredResult } from '../../contract/episode-views.ts';
-import { findLikelyMs } from '../../contract/waits.ts';
 import { formatCount, formatDuration, plural } from '../../core/text/format.ts';
 import { isUnknown, mayBePositive, none, unknown, type Interval } from '../../core/interval.ts';
 import { blindSpotTexts, formatDuplicates, isOngoing, toStatedDuration } from '../claims/claim-words.ts';
 import {
+  isLongPause,
   isUnmeasuredStay,
   longPauseMsMin,
   selectClientClaim,
@@ -111,11 +111,19 @@ export function findFailureTone({ hasLoss, mayHaveLoss, clients, claims = [] }: 
     counts.some((count) => mayBePositive(count ?? none)) ||
     clients.some(({ role, failed }) => role === 'workload' && failed !== 0) ||
     claims.some((claim) => isOngoing(claim) || warnsOfFailedSends(claim) || claim.measure === 'exits') ||
-    claims.some((claim) => isUnmeasuredStay(claim, claims) && claim.bounds.least >= longPauseMsMin) ||
-    clients.some(({ pauseMs }) => findLikelyMs(pauseMs) >= longPauseMsMin);
+    clients.some((client) => isLongPause(client) || hasLongStay(client, claims));
   if (needsAttention) return 'degraded';
   const isCounted = claims.every(({ measure, bounds }) => measure !== 'lost' || bounds.most === 0);
   return isCounted && clients.every(({ pauseMs }) => (pauseMs.most ?? Infinity) < longPauseMsMin) ? 'ok' : 'muted';
+}
+
+function hasLongStay(client: ClientResult, claims: readonly Claim[]): boolean {
+  const stay = selectClientClaim(client, claims, 'leaderUnusableMs');
+  return (
+    stay !== undefined &&
+    isUnmeasuredStay(stay, claims) &&
+    isLongPause({ pauseMs: stay.bounds, repairMs: client.repairMs })
+  );
 }
 
 /** `claims` explain the figures without an upper bound. The results of earlier versions have none. */
@@ -181,7 +189,7 @@ function describeWait(bounds: Interval, client: ClientResult): readonly string[]
 
 function toWaitFigure(wait: ReturnType<typeof selectWait>, client: ClientResult): CardFigure {
   if (wait.bounds.most === 0) return { text: 'none', tone: 'muted' };
-  const figure = toFigure(wait, findLikelyMs(wait.bounds) >= longPauseMsMin ? 'degraded' : 'plain');
+  const figure = toFigure(wait, isLongPause({ ...client, pauseMs: wait.bounds }) ? 'degraded' : 'plain');
   const notes = describeWait(wait.bounds, client);
   return { ...figure, cause: [...notes, figure.cause ?? ''].join(' ').trim() || undefined };
 }

@@ -1,5 +1,5 @@
 // Tests the advice on acks and idempotence, and for a pause, with real client libraries. The failovers and the outage
-// decide `hasPassed` and `fault` in main/producers/fixes/library-table.ts.
+// decide `hasPassed` and `fault` in main/producers/common/library-table.ts.
 //
 //   --part NAME       failovers, outage or pause (default: all)
 //   --age YEARS       0, 1 or 3: the age of the libraries' releases in the failovers (default: 0)

@@ -60,7 +60,7 @@
   {:else if run === null}<EmptyState title="Loading the result…" />
   {:else if shown === undefined}<EmptyState title="No service kept waiting for a replaced leader in this run" />
   {:else}
-    {const { service, activity, waitedMs, oldLeaderId, advice } = $derived(shown)}
+    {const { service, activity, clientIds, library, waitedMs, isLong, oldLeaderId, advice } = $derived(shown)}
     {const lines = $derived(advice.kind === 'settings' ? formatSettings(advice.settings) : [])}
     {const client = $derived(activity === 'writes' ? 'producer' : 'consumer')}
     {#if fixes.length > 1}
@@ -73,10 +73,10 @@
         />
       </div>
     {/if}
-    <Steps headline="The {activity} of {service} waited {formatPause(waitedMs)}." tone="degraded">
+    <Steps headline="The {activity} of {service} waited {formatPause(waitedMs)}." tone={isLong ? 'degraded' : 'plain'}>
       <Step number={1} label="Pause" title="What happened">
         {#snippet action()}<a href={router.href('drills', ['runs', runId])}>Replay</a>{/snippet}
-        <Figure value={formatPause(waitedMs)} tone="degraded" />
+        <Figure value={formatPause(waitedMs)} tone={isLong ? 'degraded' : undefined} />
         <p>
           {run.title.replace(/, repeated$/, '')}. Other brokers took over from broker {oldLeaderId}, but the {client} did
           not reach them for most of that time.
@@ -94,6 +94,10 @@
           {/if}
         {/snippet}
         {#if advice.kind === 'settings'}
+          <p>
+            This applies to its {library}
+            {client}{clientIds.length === 1 ? `, which has the client id “${clientIds[0]}”` : 's'}.
+          </p>
           <SettingDiff lines={lines.map((text) => ({ change: 'add', text }))} />
           <p>{advice.effect}</p>
           <p><b>The price.</b> {advice.price}</p>
