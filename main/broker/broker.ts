@@ -42,6 +42,7 @@ import { type MaintenanceLoop, startMaintenance } from './maintenance.ts';
 import { startMetricsServer, type BrokerMetricSources } from './metrics/metrics-page.ts';
 import { NodeSecurity } from './listeners/node-security.ts';
 import { ListenerRpcServers } from './listeners/listener-rpc-servers.ts';
+import type { ServicePorts } from './listeners/service-ports.ts';
 import { QuorumMember } from './quorum-member.ts';
 import { AuthFailureReporter } from './listeners/auth-failure-reporter.ts';
 import { RequestMonitor } from './requests/request-watch.ts';
@@ -87,7 +88,10 @@ export type RunningBroker = {
 
 export type ProcessLogWriter = (text: string) => void;
 type HostedState = Pick<BrokerServicesOptions, 'discarded' | 'creationHolds'>;
-type Hosting = HostedState & { readonly starvation?: StarvationPolicy | undefined };
+type Hosting = HostedState & {
+  readonly starvation?: StarvationPolicy | undefined;
+  readonly servicePorts?: ServicePorts;
+};
 
 /**
  * Starts the node and resolves once the broker is unfenced, or once a dedicated controller listens. Throws StartupError
@@ -102,7 +106,7 @@ export async function startBroker(
   hosting: Hosting = {},
 ): Promise<RunningBroker> {
   const node = new BrokerNode(config, runtime, channel, log, errorFaults, hosting);
-  await node.start();
+  await node.start(hosting.servicePorts);
   return node;
 }
 
@@ -145,7 +149,7 @@ class BrokerNode implements RunningBroker {
     channel: ControlChannel,
     log: ProcessLogWriter,
     errorFaults: InjectedErrorRegistry | null,
-    { starvation, ...hosted }: Hosting,
+    { starvation, servicePorts: _servicePorts, ...hosted }: Hosting,
   ) {
     this.#config = config;
     this.#runtime = runtime;
@@ -253,7 +257,7 @@ class BrokerNode implements RunningBroker {
     this.#services.consumerSignals.onSignal = () => this.#telemetry.reportSoon();
   }
 
-  async start(): Promise<void> {
+  async start(servicePorts: ServicePorts | undefined): Promise<void> {
     const { roles } = this.#listeners;
     if (roles.isController) await this.#servers.openForControllers();
     this.#quorum.start();
@@ -277,6 +281,7 @@ class BrokerNode implements RunningBroker {
     await this.#services.waitUntilReplicasApplied();
     if (this.#isStopping) return;
     await this.#openForClients();
+    await servicePorts?.openOn(this.#servers.clients);
     if (this.#isStopping) return;
     this.#maintenance = startMaintenance(
       this.#runtime.clock,

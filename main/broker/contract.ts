@@ -65,6 +65,9 @@ export type BrokerProcessConfig = {
   readonly quickRejoin?: QuickRejoinState | undefined;
 };
 
+/** The address of one instance of a declared service: an alias of a client listener, with its port on each broker by id. */
+export type ServiceAddress = { readonly listenerName: string; readonly ports: Readonly<Record<number, number>> };
+
 /**
  * Commands from the supervisor to the broker. If the channel closes, the supervisor is gone and the broker exits
  * immediately.
@@ -99,6 +102,8 @@ export type BrokerCommand =
    * of a connection.
    */
   | { readonly type: 'neighbours'; readonly neighbours: PeerBrokerPorts }
+  /** Replaces the addresses of the declared services. The broker confirms with `service-ports-opened`. */
+  | { readonly type: 'service-addresses'; readonly number: number; readonly addresses: readonly ServiceAddress[] }
   /** Drops the request or response that this injected `hold` fault is delaying, and breaks its connection. */
   | { readonly type: 'drop-message'; readonly faultId: string }
   | { readonly type: 'quick-rejoin'; readonly state: QuickRejoinState }
@@ -338,6 +343,7 @@ export type BrokerReport =
   /** Internal topics are omitted from `partitions`, because their coordinators wait for replication. */
   | { readonly type: 'writes-held'; readonly number: number; readonly partitions: readonly LedPartition[] }
   | { readonly type: 'indexes-written'; readonly number: number }
+  | { readonly type: 'service-ports-opened'; readonly number: number; readonly takenPorts: readonly number[] }
   | { readonly type: 'faultsApplied'; readonly number: number }
   /** An injected `hold` fault has intercepted a matching request or response and is holding it back. */
   | {

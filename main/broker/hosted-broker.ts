@@ -8,6 +8,7 @@ import type { Runtime } from '../runtime/runtime.ts';
 import { startBroker, type ProcessLogWriter, type RunningBroker } from './broker.ts';
 import { CreationHolds } from './topic-creation/creation-holds.ts';
 import { senderFromClientId, isFrameFromBroker } from './listeners/connection-origin.ts';
+import { ServicePorts } from './listeners/service-ports.ts';
 import {
   responseReadMs,
   type BrokerCommand,
@@ -56,6 +57,7 @@ export class HostedBroker {
   readonly #faulty: FaultyRuntime;
   readonly #errorFaults: InjectedErrorRegistry;
   readonly #creationHolds: CreationHolds;
+  readonly #servicePorts: ServicePorts;
   readonly #discarded: DiscardedCopy | undefined;
   readonly #fail: (error: unknown) => void;
   #running: RunningBroker | null = null;
@@ -89,6 +91,9 @@ export class HostedBroker {
       },
     });
     this.#creationHolds = new CreationHolds(host.runtime.clock);
+    this.#servicePorts = new ServicePorts(host.runtime.clock, Number(properties['node.id']), (each) =>
+      channel.send(each),
+    );
     this.#errorFaults = new InjectedErrorRegistry(this.#faulty.runtime.clock, (faultId, failedRequests) =>
       channel.send({ type: 'requests-failed', faultId, failedRequests }),
     );
@@ -99,7 +104,12 @@ export class HostedBroker {
   /** Starts the broker, and calls `onRunning` when it is unfenced. */
   start(onRunning?: (broker: RunningBroker) => void): void {
     const { channel, log, starvation } = this.#host;
-    const hosting = { starvation, discarded: this.#discarded, creationHolds: this.#creationHolds };
+    const hosting = {
+      starvation,
+      discarded: this.#discarded,
+      creationHolds: this.#creationHolds,
+      servicePorts: this.#servicePorts,
+    };
     startBroker(this.#config, this.#faulty.runtime, channel, log, this.#errorFaults, hosting).then((broker) => {
       this.#running = broker;
       if (this.#quickRejoin !== undefined) broker.setQuickRejoin(this.#quickRejoin);
@@ -138,6 +148,8 @@ export class HostedBroker {
         return this.#host.channel.send({ type: 'faultsApplied', number: command.number });
       case 'neighbours':
         return this.#faulty.setPeerPorts(command.neighbours);
+      case 'service-addresses':
+        return void this.#servicePorts.set(command).catch(this.#fail);
       case 'drop-message':
         return this.#faulty.dropMessage(command.faultId);
       case 'watch-requests':

@@ -17,6 +17,19 @@ export type ServiceView = {
   readonly readTopics: readonly string[];
   /** Set for a short script or a tool such as kcat that has exited. Screens leave it out unless a failure harmed it. */
   readonly isFinishedCommand?: true;
+  /** Set if the project declares the service. Its name then never changes, and it has one process for each instance. */
+  readonly isDeclared?: true;
+};
+
+/** A service of the project file, which is listed even while it is stopped. Its lists are kept across relaunches. */
+export type DeclaredServiceView = Pick<
+  ServiceView,
+  'name' | 'processIds' | 'groupIds' | 'writtenTopics' | 'readTopics'
+> & {
+  /** The address of its first instance. On Apache Kafka, it is the cluster's usual address. */
+  readonly bootstrap: string;
+  /** Whether an instance has sent a request since it was last started. */
+  readonly hasConnected: boolean;
 };
 
 /** The process behind a member of a group. Both fields are absent if it is unknown. */

@@ -12,7 +12,7 @@ import type { RegistrySettings } from './registry-settings.ts';
 import type { OwnedResource } from './ownership.ts';
 import type { GroupIncident, GroupJudgment, GroupStatus } from './group-status.ts';
 import type { GroupTrouble } from './group-trouble.ts';
-import type { MemberService, ServiceView } from './service-views.ts';
+import type { DeclaredServiceView, MemberService, ServiceView } from './service-views.ts';
 import type { StuckClient } from './stuck-clients.ts';
 
 export type {
@@ -516,6 +516,8 @@ export type ClusterView = {
   readonly serviceWrites?: readonly ProducerView[];
   /** The programs behind the clients of a local cluster, oldest first. Absent until one has been found. */
   readonly services?: readonly ServiceView[];
+  /** The services that the project declares, in its order. Absent until it has declared one. */
+  readonly declaredServices?: readonly DeclaredServiceView[];
   /** The topics that were written in the last hour, the busiest first. Absent until a write has been observed. */
   readonly busyTopics?: readonly string[];
   /** The injected faults that are currently active, oldest first. */

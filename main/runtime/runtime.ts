@@ -227,6 +227,8 @@ export type ListenOptions = {
    * closes the connection with a 'handshake' NetworkError.
    */
   readonly tls?: TlsContext | undefined;
+  /** The port whose admission rule also applies to this one. */
+  readonly aliasOf?: number;
 };
 
 export type Listener = {

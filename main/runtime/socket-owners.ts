@@ -42,6 +42,8 @@ export type SocketOwners = {
    * description of a new one. Each promise rejects if the system could not be queried. It never blocks.
    */
   find(sockets: readonly ClientSocket[]): Promise<readonly Promise<SocketOwner>[]>;
+  /** Returns the pids of a process's parent, of that one's parent and so on. Absent if processes have no parents. */
+  listAncestors?(process: OwningProcess): Promise<readonly number[]>;
   /** Whether a process is still running. It is cheap enough to be polled. */
   isRunning(process: OwningProcess): boolean;
 };

@@ -525,6 +525,8 @@ export class ClusterViewBuilder {
   takeDelta(): ClusterDelta | null {
     const services = this.clients.takeServices(this.#monotonicMs);
     if (services !== null) this.setFacts({ services });
+    const declaredServices = this.clients.declared?.takeViews();
+    if (declaredServices) this.setFacts({ declaredServices });
     for (const groupId of this.clients.services.takeChangedGroups()) this.#groups.onMemberChange(groupId);
     const busyTopics = this.#busyTopics.update(this.#monotonicMs, () => this.#writeRates());
     if (busyTopics !== null) this.setFacts({ busyTopics });

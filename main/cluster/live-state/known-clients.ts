@@ -2,6 +2,7 @@
 
 import type { ServiceView } from '../../contract/service-views.ts';
 import { partitionName } from '../../core/ids.ts';
+import type { DeclaredServices } from '../services/declared-services.ts';
 import { GroupFetches } from '../services/group-fetches.ts';
 import { ServiceDirectory } from '../services/service-directory.ts';
 import type { ObservedBrokerTelemetry } from './cluster-report.ts';
@@ -9,6 +10,8 @@ import { KnownConsumers } from './known-consumers.ts';
 
 export class KnownClients {
   readonly services = new ServiceDirectory();
+  /** Only a local cluster has declared services. */
+  declared: DeclaredServices | null = null;
   readonly fetches = new GroupFetches(this.services);
   readonly consumers = new KnownConsumers((brokerId, socketId, clientId) =>
     this.services.findSender(brokerId, socketId, clientId),

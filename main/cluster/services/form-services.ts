@@ -22,7 +22,7 @@ export type Instance = {
 export type FormedService = { readonly name: string; readonly instances: readonly Instance[] };
 
 /**
- * `processes` are in the order of their starts. `reservedNames` are the ids of the clients without a process, and
+ * `processes` are in the order of their starts. `reservedNames` are the declared names and the ids of the clients without a process, and
  * `earlierName` returns the name that a client's service has had until now, if any.
  */
 export function formServices(
@@ -30,10 +30,14 @@ export function formServices(
   reservedNames: ReadonlySet<string>,
   earlierName: (client: ProcessClient) => string | undefined,
 ): readonly FormedService[] {
-  const instances = processes.flatMap(listInstances).filter(({ work }) => work.size > 0);
+  const declared = formDeclaredServices(processes);
+  const instances = processes
+    .filter(({ declaredName }) => declaredName === undefined)
+    .flatMap(listInstances)
+    .filter(({ work }) => work.size > 0);
   const byProgram = Map.groupBy(instances, ({ process, name }) => JSON.stringify([process.program?.identity, name]));
   const groups = [...byProgram.values()].flatMap(groupInstances).sort((one, other) => startOf(one) - startOf(other));
-  const takenNames = new Set(reservedNames);
+  const takenNames = new Set([...reservedNames, ...declared.map(({ name }) => name)]);
   // A service keeps its name for as long as that name is still valid for it, so earlier names are handed out first.
   const keptNames = groups.map((group) => {
     const names = group.flatMap(({ clients }) => clients).flatMap((client) => earlierName(client) ?? []);
@@ -43,10 +47,23 @@ export function formServices(
     takenNames.add(earlier);
     return earlier;
   });
-  return groups.map((group, index) => ({
+  const found = groups.map((group, index) => ({
     name: keptNames[index] ?? takeName(group, instances, takenNames),
     instances: group,
   }));
+  return [...declared, ...found];
+}
+
+/** A declared service needs no guess. Once it has done any work, a restart counts even before it has connected. */
+function formDeclaredServices(processes: readonly KnownProcess[]): readonly FormedService[] {
+  return [...Map.groupBy(processes, ({ declaredName }) => declaredName)].flatMap(([name, own]) => {
+    if (name === undefined) return [];
+    const instances = own.map((process) => {
+      const clients = [...process.clients.values()];
+      return { process, name, clients, work: listWork(clients), signature: '' };
+    });
+    return instances.some(({ work }) => work.size > 0) ? [{ name, instances }] : [];
+  });
 }
 
 const startOf = ([first]: readonly Instance[]): number => first?.process.firstSeenMs ?? 0;

@@ -4,7 +4,8 @@
 import type { OpenedClientConnection } from '../../broker/contract.ts';
 import { isOwnToolClientId } from '../../core/clients/own-clients.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
-import type { ClientSocket, SocketOwner, SocketOwners } from '../../runtime/socket-owners.ts';
+import type { ClientSocket, OwningProcess, SocketOwner, SocketOwners } from '../../runtime/socket-owners.ts';
+import type { DeclaredInstance, DeclaredServices } from './declared-services.ts';
 import { LookupPacer } from './lookup-pacer.ts';
 import type { KnownConnection, KnownProcess } from './senders.ts';
 import type { ServiceDirectory } from './service-directory.ts';
@@ -13,11 +14,18 @@ type ResolverOptions = {
   readonly clock: Clock;
   readonly owners: SocketOwners;
   readonly directory: ServiceDirectory;
+  readonly declared?: Pick<DeclaredServices, 'findByPort' | 'listRunningLaunches'>;
   /** Called after the directory has learned something outside a broker's report. */
   readonly onChange: () => void;
 };
 
-type Lookup = { readonly connection: KnownConnection; readonly socket: ClientSocket; readonly attempt: number };
+type Lookup = {
+  readonly connection: KnownConnection;
+  readonly socket: ClientSocket;
+  readonly attempt: number;
+  /** The stopped instance on whose address the connection arrived. */
+  readonly instance: DeclaredInstance | undefined;
+};
 
 /** Further connections stay unresolved, so that a flood of them cannot exhaust the memory. */
 const queuedMax = 5000;
@@ -44,21 +52,27 @@ export class ProcessResolver {
   constructor(options: ResolverOptions) {
     this.#options = options;
     options.directory.onDisconnect = (process) => {
+      if (process.isLaunch) return;
       this.#suspects.set(process, options.clock.monotonicMs());
       this.#scheduleExitCheck(0);
     };
   }
 
   add(brokerId: number, report: OpenedClientConnection): void {
-    const { clock, directory } = this.#options;
+    const { clock, directory, declared, onChange } = this.#options;
     const { socketId, clientId, listenerName, clientAddress, clientPort, serverPort } = report;
     const connection = directory.open(brokerId, socketId, clientId, clock.monotonicMs());
+    const instance = declared?.findByPort(brokerId, serverPort);
+    if (instance?.launch?.exitedMs === null) {
+      directory.setLaunch(connection, instance.launch);
+      return onChange();
+    }
+    const lookup = { connection, socket: { clientAddress, clientPort, serverPort }, attempt: 1, instance };
     // The advertised listener serves containers and other machines, whose connections can arrive through a local relay.
     if (listenerName === advertisedListener || !loopbackAddress.test(clientAddress) || isOwnToolClientId(clientId))
-      return directory.setOwner(connection, { kind: 'hidden' }, clock.monotonicMs());
-    if (this.#isClosed || this.#queue.length >= queuedMax)
-      return directory.setOwner(connection, null, clock.monotonicMs());
-    this.#enqueue({ connection, socket: { clientAddress, clientPort, serverPort }, attempt: 1 });
+      return this.#setOwner(lookup, { kind: 'hidden' });
+    if (this.#isClosed || this.#queue.length >= queuedMax) return this.#setOwner(lookup, null);
+    this.#enqueue(lookup);
   }
 
   close(): void {
@@ -79,7 +93,7 @@ export class ProcessResolver {
 
   /** The next batch waits only for the table of sockets, and not for the descriptions of new processes. */
   async #lookUp(): Promise<void> {
-    const { clock, owners, onChange } = this.#options;
+    const { clock, owners, directory, declared, onChange } = this.#options;
     const batch = this.#queue;
     this.#queue = [];
     const startMs = clock.monotonicMs();
@@ -93,20 +107,45 @@ export class ProcessResolver {
     if (this.#queue.length > 0) this.#scheduleLookup();
     const answers = batch.map(async (lookup, index) => {
       const owner = found?.[index] === undefined ? null : await limit(found[index]);
+      const launches = lookup.instance === undefined ? (declared?.listRunningLaunches() ?? []) : [];
+      const mayBeLaunched = owner?.kind === 'process' && launches.length > 0;
+      const launch = mayBeLaunched ? await limit(this.#findLaunch(owner, launches)) : undefined;
       if (this.#isClosed) return;
-      this.#takeAnswer(lookup, owner, clock.monotonicMs() - startMs < lookupMsMax);
+      if (launch) directory.setLaunch(lookup.connection, launch);
+      // If the ancestors could not be read, the process may be a declared service, and must not get another name.
+      else this.#takeAnswer(lookup, launch === null ? null : owner, clock.monotonicMs() - startMs < lookupMsMax);
       onChange();
     });
     await Promise.all(answers);
     if (deadline !== undefined && this.#timers.delete(deadline)) deadline.cancel();
   }
 
+  async #findLaunch(process: OwningProcess, launches: readonly KnownProcess[]): Promise<KnownProcess | undefined> {
+    const findAmong = (pids: readonly number[]) => launches.find(({ pid }) => pids.includes(pid));
+    return findAmong([process.pid]) ?? findAmong((await this.#options.owners.listAncestors?.(process)) ?? []);
+  }
+
+  /**
+   * A connection on the address of a stopped instance still belongs to its service. Either the user has started the
+   * program, as in a debugger, or the broker's report has arrived after the exit.
+   */
+  #setOwner({ connection, instance }: Lookup, owner: SocketOwner | null): void {
+    const { clock, directory } = this.#options;
+    const nowMs = clock.monotonicMs();
+    if (instance === undefined) return directory.setOwner(connection, owner, nowMs);
+    if (owner?.kind === 'process') return directory.setDeclaredOwner(connection, owner, instance.name, nowMs);
+    if (instance.launch === null) {
+      instance.launch = directory.addLaunch(instance.name, 0, nowMs);
+      directory.markExited(instance.launch, nowMs);
+    }
+    directory.setLaunch(connection, instance.launch);
+  }
+
   /** A failure costs only the name: the connection appears by its client id, and the figures become bounds. */
   #takeAnswer(lookup: Lookup, owner: SocketOwner | null, mayRetry: boolean): void {
-    const { clock, directory } = this.#options;
+    const { clock } = this.#options;
     const { connection, attempt } = lookup;
-    if (owner !== null || !mayRetry || attempt >= attemptsMax)
-      return directory.setOwner(connection, owner, clock.monotonicMs());
+    if (owner !== null || !mayRetry || attempt >= attemptsMax) return this.#setOwner(lookup, owner);
     this.#at(clock.monotonicMs() + retryDelayMs, () => {
       // Another process may have taken the port of a closed connection.
       if (connection.isOpen) this.#enqueue({ ...lookup, attempt: attempt + 1 });

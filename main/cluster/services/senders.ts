@@ -16,6 +16,10 @@ export type Usage = {
 
 export type KnownProcess = OwningProcess & {
   readonly firstSeenMs: number;
+  /** The declared service to which all its clients belong. */
+  declaredName?: string;
+  /** Set if Highwater started it. It then includes its descendants, and its exit is reported rather than looked up. */
+  readonly isLaunch?: true;
   /** The time at which the process was found to be gone, or null while it is running. */
   exitedMs: number | null;
   openConnections: number;

@@ -65,6 +65,8 @@ export class ServiceDirectory {
   /** The members of each group. It is rebuilt on demand. */
   #members: ReadonlyMap<string, readonly Sender[]> | null = null;
   #services: readonly FormedService[] = [];
+  #views: readonly ServiceView[] = [];
+  #declaredNames: ReadonlySet<string> = new Set();
   #isOutdated = false;
   #published = '[]';
   #hasNewServices = false;
@@ -119,6 +121,42 @@ export class ServiceDirectory {
   /** A broker whose process has exited cannot report the end of its connections. */
   closeConnectionsOf(brokerId: number): void {
     for (const key of this.#open.keys()) if (key.startsWith(`${brokerId} `)) this.#close(key);
+  }
+
+  /** No other service can have one of these names. */
+  setDeclaredNames(names: readonly string[]): void {
+    this.#declaredNames = new Set(names);
+    this.#isOutdated = true;
+  }
+
+  /** Adds the process of a declared service that Highwater has started. Call `markExited` when it ends. */
+  addLaunch(name: string, pid: number, nowMs: number): KnownProcess {
+    const program = { name, file: name, identity: `declared ${name}` };
+    const created = createProcess({ pid, startTime: `launch ${this.#nextNumber++}`, program }, nowMs);
+    const launch: KnownProcess = { ...created, declaredName: name, isLaunch: true };
+    this.#running.set(processKeyOf(launch), launch);
+    this.#processes.add(launch);
+    this.#isOutdated = true;
+    return launch;
+  }
+
+  /** Gives a connection to a launch, which may have exited. */
+  setLaunch(connection: KnownConnection, launch: KnownProcess): void {
+    this.#pending.delete(connection);
+    this.#processes.add(launch);
+    this.#attach(connection, this.#clientOf(launch, connection.clientId));
+  }
+
+  /** Makes a process that Highwater has not started a part of a declared service. */
+  setDeclaredOwner(connection: KnownConnection, owner: OwningProcess, name: string, nowMs: number): void {
+    this.#processOf(owner, nowMs).declaredName ??= name;
+    this.#isOutdated = true;
+    this.setOwner(connection, { kind: 'process', ...owner }, nowMs);
+  }
+
+  /** Returns a service as `takeViews` last returned it. */
+  findView(name: string): ServiceView | undefined {
+    return this.#views.find((each) => each.name === name);
   }
 
   /** `owner` is null if the lookup failed. */
@@ -210,7 +248,8 @@ export class ServiceDirectory {
     this.#isOutdated = false;
     this.#hasNewServices = true;
     const earlierName = (client: ProcessClient) => (this.#namedClients.has(client) ? client.service : undefined);
-    this.#services = formServices([...this.#processes], new Set(this.#hiddenClientIds.keys()), earlierName);
+    const reservedNames = new Set([...this.#declaredNames, ...this.#hiddenClientIds.keys()]);
+    this.#services = formServices([...this.#processes], reservedNames, earlierName);
     for (const { name, instances } of this.#services)
       for (const client of instances.flatMap(({ clients }) => clients)) {
         if (client.service !== name) this.#touchGroupsOf(client);
@@ -225,10 +264,13 @@ export class ServiceDirectory {
     this.updateNames();
     if (!this.#hasNewServices) return null;
     this.#hasNewServices = false;
-    const views = this.#services.map(buildServiceView).sort((one, other) => rankService(one) - rankService(other));
+    const views = this.#services
+      .map((service) => buildServiceView(service, this.#declaredNames.has(service.name)))
+      .sort((one, other) => rankService(one) - rankService(other));
     const text = JSON.stringify(views);
     if (text === this.#published) return null;
     this.#published = text;
+    this.#views = views;
     return views;
   }
 
@@ -318,15 +360,7 @@ export class ServiceDirectory {
     if (known !== undefined && known.program?.identity === program?.identity) return known;
     // `exec` has replaced the program, and kept the pid and the start time.
     if (known !== undefined) this.markExited(known, nowMs);
-    const process = {
-      pid,
-      startTime,
-      program,
-      firstSeenMs: nowMs,
-      exitedMs: null,
-      openConnections: 0,
-      clients: new Map(),
-    };
+    const process = createProcess({ pid, startTime, program }, nowMs);
     this.#running.set(key, process);
     this.#processes.add(process);
     return process;
@@ -339,7 +373,7 @@ export class ServiceDirectory {
       clientId,
       software: null,
       openConnections: 0,
-      service: clientId,
+      service: process.declaredName ?? clientId,
       ...createUsage(),
     };
     process.clients.delete(clientId);
@@ -348,30 +382,36 @@ export class ServiceDirectory {
   }
 }
 
+function createProcess(owner: OwningProcess, nowMs: number): KnownProcess {
+  return { ...owner, firstSeenMs: nowMs, exitedMs: null, openConnections: 0, clients: new Map() };
+}
+
 /** Running services come first, and finished commands last. */
 const rankService = ({ exitedMs, isFinishedCommand }: ServiceView): number =>
   Number(exitedMs !== null) + Number(isFinishedCommand ?? false);
 
 const processKeyOf = ({ pid, startTime }: Pick<OwningProcess, 'pid' | 'startTime'>): string => `${pid} ${startTime}`;
 
-function buildServiceView({ name, instances }: FormedService): ServiceView {
+function buildServiceView({ name, instances }: FormedService, isDeclared: boolean): ServiceView {
   const running = instances.filter(({ process }) => process.exitedMs === null);
-  const current = running.length > 0 ? running : instances.slice(-1);
+  // A launch is known before it has done anything, and may exit without ever connecting.
+  const working = instances.filter(({ work }) => work.size > 0);
+  const current = running.some(({ work }) => work.size > 0) ? running : working.slice(-1);
   const clients = current.flatMap((each) => each.clients);
   // A restarted service keeps the groups and topics of its predecessor until it has used them again.
-  const recent = [...new Set([...instances.slice(-2), ...running])].flatMap((each) => each.clients);
+  const recent = [...new Set([...working.slice(-2), ...running])].flatMap((each) => each.clients);
   const list = (usage: (typeof usageNames)[number]): readonly string[] =>
     [...new Set(recent.flatMap((each) => [...each[usage]]))].sort();
   return {
     name,
-    program: current[0]?.process.program?.file ?? null,
+    program: current[0]?.process.isLaunch ? null : (current[0]?.process.program?.file ?? null),
     processIds: running.map(({ process }) => process.pid),
     exitedMs: running.length > 0 ? null : Math.max(...instances.map(({ process }) => process.exitedMs ?? 0)),
     clients: [...new Map(clients.map(({ clientId, software }) => [clientId, { clientId, software }])).values()],
     groupIds: list('groupIds'),
     writtenTopics: list('writtenTopics'),
     readTopics: list('readTopics'),
-    ...(instances.every(wasCommand) && { isFinishedCommand: true }),
+    ...(isDeclared ? { isDeclared } : instances.every(wasCommand) && { isFinishedCommand: true }),
   };
 }
 

@@ -9,12 +9,14 @@ import type { ClusterViewBuilder } from '../live-state/cluster-view.ts';
 import type { ProcessResolver } from '../services/process-resolver.ts';
 import type { ForwardedBrokerReport } from './supervised-broker.ts';
 import type { IndexWrites } from './index-writes.ts';
+import type { ServiceAddresses } from './service-addresses.ts';
 import type { Topology } from './topology.ts';
 import type { SupervisorOptions } from './supervisor-options.ts';
 
 type ReportReceiver = {
   readonly topology: Topology;
   readonly indexWrites: IndexWrites;
+  readonly serviceAddresses: ServiceAddresses;
   readonly view: ClusterViewBuilder;
   readonly processResolver: ProcessResolver;
   readonly consumerSignals: Map<number, readonly ConsumerSignal[]>;
@@ -36,6 +38,8 @@ export function routeBrokerReport(
       return faults.onBrokerConfirmed(brokerId, report.number);
     case 'indexes-written':
       return receiver.indexWrites.onConfirmed(report.number);
+    case 'service-ports-opened':
+      return receiver.serviceAddresses.onConfirmed(brokerId, report.number, report.takenPorts);
     case 'message-held':
       return faults.onMessageHeld(report);
     case 'message-given-up':

@@ -19,6 +19,7 @@ import { replaceDisks } from './disk-replacement.ts';
 import { requireSupportedFault, withBrokerEngine } from './cluster-engines.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { ClusterViewBuilder } from '../live-state/cluster-view.ts';
+import { DeclaredServices } from '../services/declared-services.ts';
 import { ProcessResolver } from '../services/process-resolver.ts';
 import { createInitialView } from './initial-view.ts';
 import { PreferredLeaderElection } from './preferred-leaders.ts';
@@ -39,6 +40,7 @@ import {
   type Topology,
 } from './topology.ts';
 import { IndexWrites } from './index-writes.ts';
+import { ServiceAddresses } from './service-addresses.ts';
 import { WritePause } from './write-pause.ts';
 import { routeBrokerReport } from './broker-reports.ts';
 import { buildProcessConfig, logFileOf } from './process-config.ts';
@@ -49,6 +51,8 @@ import { rejectLostMetadata } from './lost-metadata.ts';
 export class Supervisor implements ClusterControlOperations {
   readonly view: ClusterViewBuilder;
   readonly processResolver: ProcessResolver;
+  readonly declaredServices: DeclaredServices;
+  readonly serviceAddresses: ServiceAddresses;
   readonly quickRejoin = new QuickRejoinControl({
     topology: () => this.#topology,
     saveTopology: (topology) => this.saveTopology(topology),
@@ -98,12 +102,19 @@ export class Supervisor implements ClusterControlOperations {
     );
     this.#writes = new WritePause(this.#awake.clock, () => this.#brokers.values());
     this.view = createInitialView(options);
-    this.processResolver = new ProcessResolver({
-      clock: options.runtime.clock,
-      owners: options.socketOwners,
-      directory: this.view.clients.services,
-      onChange: () => this.#notifyChange(),
+    const onChange = () => this.#notifyChange();
+    this.serviceAddresses = new ServiceAddresses({
+      clock: this.#awake.clock,
+      freePorts: options.freePorts,
+      topology: () => this.#topology,
+      nodes: () => this.#brokers.values(),
+      onChange,
     });
+    const clients = { clock: options.runtime.clock, directory: this.view.clients.services, onChange };
+    const location = { disk: options.runtime.disk, directory: `${options.directory.path}/highwater` };
+    const declared = new DeclaredServices({ ...clients, addresses: this.serviceAddresses, location });
+    this.declaredServices = this.view.clients.declared = declared;
+    this.processResolver = new ProcessResolver({ ...clients, owners: options.socketOwners, declared });
     this.#faults = new FaultControl({
       clock: options.runtime.clock,
       brokerIds: () => [...this.#brokers.keys()],
@@ -284,6 +295,8 @@ export class Supervisor implements ClusterControlOperations {
       broker.send({ type: 'neighbours', neighbours: otherBrokerPorts(this.#topology, broker.topologyEntry.id) });
     }
     void this.#faults.onBrokersChanged();
+    // Without its ports, a new broker is advertised with its usual one, where a service is recognized by its processes.
+    this.serviceAddresses.followBrokers().catch(() => undefined);
   }
 
   async start(brokerId: number, engine?: string): Promise<void> {
@@ -485,6 +498,7 @@ export class Supervisor implements ClusterControlOperations {
     const state = { faults: this.#faults.faultsFor(topologyEntry.id), quickRejoin: this.quickRejoin.state };
     const config = buildProcessConfig({ ...this.#options, topology: this.#topology }, topologyEntry, state);
     broker.start(directory.writeBrokerConfig(topologyEntry.id, config), cause);
+    this.serviceAddresses.inform(broker);
     const { untilMs, brokers } = this.#requestWatch;
     const forMs = untilMs - this.#options.runtime.clock.monotonicMs();
     if (forMs > 0) broker.send({ type: 'watch-requests', forMs, brokers });

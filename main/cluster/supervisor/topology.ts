@@ -164,7 +164,7 @@ export function buildBrokerProperties(
 }
 
 /** Returns the host that the brokers advertise to clients on this machine. */
-const advertisedLocalHost = ({ localName, host }: Topology): string => localName ?? host;
+export const advertisedLocalHost = ({ localName, host }: Topology): string => localName ?? host;
 
 /** Returns the nodes that were quorum voters when the cluster was created. */
 export function initialVoters({ brokers, controllers }: Topology): readonly TopologyNode[] {

@@ -73,8 +73,12 @@ const refusalIntervalMs = 60_000;
 const refusalsPerIntervalMax = 10;
 
 /** Returns a handler that passes only the admitted sockets on to `onSocket`. */
-function admitting(port: number, admission: AdmissionOptions | undefined, onSocket: (socket: Socket) => void) {
-  const rule = admission?.rules?.[port];
+function admitting(
+  { port, aliasOf }: ListenOptions,
+  admission: AdmissionOptions | undefined,
+  onSocket: (socket: Socket) => void,
+) {
+  const rule = admission?.rules?.[aliasOf ?? port];
   if (admission === undefined || rule === undefined) return onSocket;
   const reported = new Set<string>();
   return (socket: Socket, server: Server): void =>
@@ -112,10 +116,10 @@ export function nodeNetwork(options: NodeNetworkOptions = {}): Network {
       if (tls === undefined) {
         const path = prepareListenerSocketPath(privateSockets, port);
         const onSocket = (socket: Socket) => onConnection(accept(socket, buffers, onReceive));
-        return listen(listenOptions, admitting(port, admission, onSocket), path);
+        return listen(listenOptions, admitting(listenOptions, admission, onSocket), path);
       }
       const acceptor = new TlsAcceptor(requireNodeTlsContext(tls), onReceive);
-      const onSocket = admitting(port, admission, (socket) => acceptor.accept(socket, onConnection));
+      const onSocket = admitting(listenOptions, admission, (socket) => acceptor.accept(socket, onConnection));
       return listen(listenOptions, onSocket).then((listener) => ({
         ...listener,
         changeTls: (changed) => acceptor.use(requireNodeTlsContext(changed)),

@@ -13,6 +13,7 @@ export function nodeSocketOwners(isOwnChild: (pid: number) => boolean): SocketOw
       finder ??= new loaded.OwnerFinder((pid) => pid === process.pid || isOwnChild(pid));
       return finder.find(sockets);
     },
+    listAncestors: async (owner) => finder?.listAncestors(owner) ?? [],
     // Only Linux reports a start time cheaply. Elsewhere, a reused pid looks like the process that had it before.
     isRunning: ({ pid, startTime }) => isProcessRunning(pid) && (readProcessStartTicks(pid) ?? startTime) === startTime,
   };

@@ -8,6 +8,7 @@
 
 import type { Clock, Connection, Timer } from '../../runtime/runtime.ts';
 import { noConnectionLimit, type ConnectionQuotas } from './connection-quotas.ts';
+import type { ListenerAlias } from './handler.ts';
 import { UnadmittedConnection } from './held-connection.ts';
 import { QuotaRateMeter } from './quota-rate-meter.ts';
 
@@ -38,7 +39,7 @@ const waitingMax = 511;
 const delayedCloseMax = 511;
 
 export type AdmissionCallbacks = {
-  admit(connection: Connection, address: string): void;
+  admit(connection: Connection, address: string, alias?: ListenerAlias): void;
   /** Called for each connection that admission control rejects. */
   onRefused(): void;
   /** Reports the number of connections waiting for admission. */
@@ -63,6 +64,7 @@ export type AdmissionOptions = {
 type WaitingConnection = {
   readonly connection: UnadmittedConnection;
   readonly address: string;
+  readonly alias: ListenerAlias | undefined;
   notBeforeMs: number | null;
 };
 
@@ -99,19 +101,19 @@ export class ConnectionAdmission {
   }
 
   /** Admits, queues or refuses a new connection. Call it synchronously from the event that opened the connection. */
-  offer(connection: Connection): void {
+  offer(connection: Connection, alias?: ListenerAlias): void {
     const address = normalizeIpAddress(connection.remoteAddress);
     if (this.#isClosed || this.#waiting.length >= waitingMax) return this.#refuse(connection);
     // If other connections are waiting, this one joins the queue. It is counted against the creation rate later, when
     // it reaches the front.
     const waitMs = this.#waiting.length === 0 ? this.#waitMs() : null;
     if (waitMs === 0 && this.#hasCapacity()) {
-      if (this.#checkAddressLimits(connection, address)) this.#admit(connection, address);
+      if (this.#checkAddressLimits(connection, address)) this.#admit(connection, address, alias);
       return;
     }
     const unadmitted: UnadmittedConnection = new UnadmittedConnection(connection, () => this.#onHeldClosed(unadmitted));
     const notBeforeMs = waitMs === null ? null : this.#clock.monotonicMs() + waitMs;
-    this.#waiting.push({ connection: unadmitted, address, notBeforeMs });
+    this.#waiting.push({ connection: unadmitted, address, alias, notBeforeMs });
     this.#callbacks.onWaitingCountChanged(this.#waiting.length);
     this.#arm();
   }
@@ -182,9 +184,9 @@ export class ConnectionAdmission {
       if (!this.#hasCapacity()) return;
       this.#waiting.shift();
       this.#callbacks.onWaitingCountChanged(this.#waiting.length);
-      const { connection, address } = first;
+      const { connection, address, alias } = first;
       if (!this.#checkAddressLimits(connection, address)) continue;
-      this.#admit(connection, address);
+      this.#admit(connection, address, alias);
       connection.release();
     }
   }
@@ -213,10 +215,10 @@ export class ConnectionAdmission {
     return false;
   }
 
-  #admit(connection: Connection, address: string): void {
+  #admit(connection: Connection, address: string, alias: ListenerAlias | undefined): void {
     this.#count++;
     this.#quotas.acquireSlot(address);
-    this.#callbacks.admit(connection, address);
+    this.#callbacks.admit(connection, address, alias);
   }
 
   /**

@@ -18,6 +18,12 @@ export type Requester = {
   readonly clientAddress: string;
 };
 
+/** A further port of a listener, on which the responses advertise other endpoints. */
+export type ListenerAlias = {
+  readonly port: number;
+  rewrite(apiKey: number, response: object): object;
+};
+
 export type RequestContext = Requester & {
   readonly apiKey: number;
   readonly apiVersion: number;
@@ -26,6 +32,8 @@ export type RequestContext = Requester & {
   readonly listener: ListenerKind;
   /** The listener's name in `listeners`. Clients receive the endpoints of the listener that they connected to. */
   readonly listenerName: string;
+  /** Absent if the client connected to the listener's own port. */
+  readonly alias?: ListenerAlias | undefined;
   readonly connectionId: string;
   /** The software name and version that the client sent in ApiVersions (version 3 and later). */
   readonly clientSoftware: ClientSoftware | null;

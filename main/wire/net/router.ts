@@ -10,7 +10,7 @@ import { apiVersionsApi, type ApiVersionsRequest } from '../protocol/messages/ap
 import { ProtocolError } from '../protocol/protocol-error.ts';
 import type { EncodedChunks } from '../protocol/schema.ts';
 import { WireReader } from '../protocol/wire-reader.ts';
-import type { ClientSoftware, ListenerKind, RequestContext } from './handler.ts';
+import type { ClientSoftware, ListenerAlias, ListenerKind, RequestContext } from './handler.ts';
 import { listAdvertisedVersions, type AdvertisedVersions, type Route } from './route.ts';
 
 export type RefusalKind = 'unknown-api' | 'unsupported-version' | 'undecodable';
@@ -37,6 +37,7 @@ export class CloseConnectionSignal extends Error {
 export type RequestSource = {
   readonly connectionId: string;
   readonly clientAddress: string;
+  readonly alias?: ListenerAlias | undefined;
   /**
    * The client's principal. It is updated when the client authenticates, and the new value applies to requests decoded
    * after that.
@@ -122,7 +123,8 @@ export class Router {
   /** Encodes the complete response frame, including the length prefix. */
   encode(opened: DecodedRequest, response: unknown): EncodedChunks {
     const { context, route } = opened;
-    return encodeResponse(route.api, context.apiVersion, context.correlationId, response as object);
+    const body = context.alias?.rewrite(context.apiKey, response as object) ?? (response as object);
+    return encodeResponse(route.api, context.apiVersion, context.correlationId, body);
   }
 
   #decode(frame: Buffer, source: RequestSource, receivedMs: number, found: Route): DecodedRequest {
@@ -140,6 +142,7 @@ export class Router {
       clientId: header.clientId,
       listener: this.listener,
       listenerName: this.listenerName,
+      alias: source.alias,
       connectionId: source.connectionId,
       clientAddress: source.clientAddress,
       principal: source.principal,

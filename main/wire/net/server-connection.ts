@@ -9,7 +9,7 @@ import { ProtocolError } from '../protocol/protocol-error.ts';
 import type { EncodedChunks } from '../protocol/schema.ts';
 import { NetworkError, type Clock, type Connection, type Timer } from '../../runtime/runtime.ts';
 import type { ListenerAuthentication, AuthenticatorDecision, Authenticator } from './authentication.ts';
-import { anonymousPrincipal, type ClientSoftware } from './handler.ts';
+import { anonymousPrincipal, type ClientSoftware, type ListenerAlias } from './handler.ts';
 import {
   CloseConnectionSignal,
   isDecodedRequest,
@@ -94,6 +94,7 @@ const writeBytesMax = 1024 * 1024;
 
 export class ServerConnection implements RequestSource, ResponsePath {
   readonly ports: NonNullable<ResponsePath['ports']>;
+  readonly alias: ListenerAlias | undefined;
   readonly connectionId: string;
   readonly clientAddress: string;
   principal: string = anonymousPrincipal;
@@ -151,7 +152,9 @@ export class ServerConnection implements RequestSource, ResponsePath {
     connectionId: string,
     serverPort: number,
     environment: ServerConnectionDependencies,
+    alias?: ListenerAlias,
   ) {
+    this.alias = alias;
     this.ports = { clientPort: connection.remotePort, serverPort };
     this.#connection = connection;
     this.#environment = environment;

@@ -13,7 +13,7 @@ import { ResponseMemoryLimiter } from './response-memory.ts';
 import type { ListenerAuthentication } from './authentication.ts';
 import { ConnectionAdmission, type AdmissionLimits } from './connection-admission.ts';
 import { ConnectionQuotas, noConnectionLimit, type ConnectionQuotaLimits } from './connection-quotas.ts';
-import type { ListenerKind } from './handler.ts';
+import type { ListenerAlias, ListenerKind } from './handler.ts';
 import type { RequestTap } from './request-tap.ts';
 import type { ResponseObserver } from './response-observer.ts';
 import type { Route } from './route.ts';
@@ -120,6 +120,8 @@ export class RpcServer {
   readonly #admission: ConnectionAdmission;
   readonly #quotas: ConnectionQuotas;
   #listener: Listener | null = null;
+  readonly #aliases = new Map<number, Listener>();
+  #isAccepting = true;
   #tls: TlsContext | undefined;
   #idleTimer: Timer | null = null;
   #nextConnectionNumber = 0;
@@ -137,7 +139,7 @@ export class RpcServer {
       quotas: this.#quotas,
       isProtected: options.isProtected ?? false,
       outcome: {
-        admit: (connection, address) => this.#serve(connection, address),
+        admit: (connection, address, alias) => this.#serve(connection, address, alias),
         onRefused: () => void this.counters.connectionsRefused++,
         onWaitingCountChanged: (count) => void (this.counters.connectionsWaiting = count),
       },
@@ -182,7 +184,7 @@ export class RpcServer {
   /** Replaces the certificate and trusted authorities for new connections. */
   changeTls(tls: TlsContext): void {
     this.#tls = tls;
-    this.#listener?.changeTls?.(tls);
+    for (const listener of [this.#listener, ...this.#aliases.values()]) listener?.changeTls?.(tls);
   }
 
   /**
@@ -205,6 +207,23 @@ export class RpcServer {
     this.#scheduleIdleCheck();
   }
 
+  /** Serves this listener on a further port, with the same login, TLS and limits. Throws NetworkError like `listen`. */
+  async openAlias(alias: ListenerAlias): Promise<void> {
+    const { host, network } = this.#options;
+    const options = { host, port: alias.port, tls: this.#tls, aliasOf: this.port };
+    const listener = await network.listen(options, (connection) => this.#admission.offer(connection, alias));
+    if (this.#isAccepting) this.#aliases.set(alias.port, listener);
+    else await listener.close();
+  }
+
+  /** Closes the port of an alias and its connections. */
+  async closeAlias(port: number): Promise<void> {
+    const listener = this.#aliases.get(port);
+    this.#aliases.delete(port);
+    for (const connection of [...this.#connections.keys()]) if (connection.alias?.port === port) connection.destroy();
+    await listener?.close();
+  }
+
   /** While admission is suspended, new connections are accepted, but their requests are not read. */
   setAdmissionSuspended(isSuspended: boolean): void {
     this.#admission.setSuspended(isSuspended);
@@ -218,6 +237,8 @@ export class RpcServer {
 
   /** Stops accepting connections. Open connections are still served. */
   async stopAccepting(): Promise<void> {
+    this.#isAccepting = false;
+    for (const listener of this.#aliases.values()) void listener.close();
     await this.#listener?.close();
   }
 
@@ -229,13 +250,14 @@ export class RpcServer {
     await this.stopAccepting();
   }
 
-  #serve(connection: Connection, address: string): void {
+  #serve(connection: Connection, address: string, alias: ListenerAlias | undefined): void {
     const { host } = this.#options;
+    const port = alias?.port ?? this.port;
     // Use Kafka's connection id format: `<local address>-<remote address>-<processor>-<index>`. The processor is always
     // 0.
-    const id = `${host}:${this.port}-${connection.remoteAddress}:${connection.remotePort}-0-${this.#nextConnectionNumber++}`;
+    const id = `${host}:${port}-${connection.remoteAddress}:${connection.remotePort}-0-${this.#nextConnectionNumber++}`;
     this.counters.connectionsAccepted++;
-    const serverConnection = new ServerConnection(connection, id, this.port, this.#environment);
+    const serverConnection = new ServerConnection(connection, id, port, this.#environment, alias);
     this.#connections.set(serverConnection, address);
     this.counters.connectionsOpen = this.#connections.size;
   }

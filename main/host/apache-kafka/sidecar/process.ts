@@ -144,6 +144,8 @@ function dispatch(command: BrokerCommand, proxy: FaultProxy, layout: NodeLayout,
     case 'write-indexes':
       return send({ type: 'indexes-written', number: command.number });
     // The supervisor refuses a power loss and quick rejoin, and Kafka cannot suspend the creation of a single topic.
+    // It also gives no service an address of its own on Apache Kafka.
+    case 'service-addresses':
     case 'hold-creation':
     case 'quick-rejoin':
     case 'power-loss':

@@ -1,7 +1,7 @@
 // Combines a system's sockets and processes with the names of their programs.
 
 import { setBounded } from '../../../core/collections/set-bounded.ts';
-import type { ClientSocket, SocketOwner } from '../../socket-owners.ts';
+import type { ClientSocket, OwningProcess, SocketOwner } from '../../socket-owners.ts';
 import { isProcessRunning } from '../process-table.ts';
 import { hasRewrittenTitle, identifyProgram } from './identify-program.ts';
 import { LinuxReader } from './linux-reader.ts';
@@ -12,6 +12,7 @@ import type { ProcessDescription, SystemReader } from './system-reader.ts';
 import { WindowsReader } from './windows-reader.ts';
 
 const knownProcessesMax = 1000;
+const ancestorsMax = 16;
 /** The processes that have exited are forgotten at this interval, because Windows soon reuses their pids. */
 const exitCheckIntervalMs = 1000;
 
@@ -27,6 +28,8 @@ export class OwnerFinder {
   readonly #reader: SystemReader;
   /** A process is described once, so that its later connections do not wait for a slow tool. */
   readonly #known = new Map<number, KnownOwner>();
+  /** `find` returns the same object for every connection of a process. */
+  readonly #ancestors = new WeakMap<OwningProcess, Promise<readonly number[]>>();
   #exitCheck: NodeJS.Timeout | null = null;
 
   constructor(isOwnProcess: (pid: number) => boolean, reader = createSystemReader()) {
@@ -46,6 +49,25 @@ export class OwnerFinder {
         ? (owners?.get(holder) ?? Promise.resolve({ kind: 'hidden' }))
         : Promise.resolve({ kind: holder }),
     );
+  }
+
+  /** Takes a process that `find` has returned. The list ends below Highwater's own process. */
+  listAncestors(owner: OwningProcess): Promise<readonly number[]> {
+    const ancestors = this.#ancestors.get(owner) ?? this.#readAncestors(owner.pid);
+    this.#ancestors.set(owner, ancestors);
+    ancestors.catch(() => this.#ancestors.delete(owner));
+    return ancestors;
+  }
+
+  async #readAncestors(pid: number): Promise<readonly number[]> {
+    const ancestors: number[] = [];
+    while (ancestors.length < ancestorsMax) {
+      const child = ancestors.at(-1) ?? pid;
+      const parentPid = (await this.#reader.describe([child])).get(child)?.parentPid ?? 0;
+      if (parentPid <= 1 || this.#isOwnProcess(parentPid)) break;
+      ancestors.push(parentPid);
+    }
+    return ancestors;
   }
 
   async #findOwners(pids: readonly number[]): Promise<ReadonlyMap<number, Promise<SocketOwner>>> {
