@@ -26,6 +26,7 @@
   import ProjectBar from './features/shell/project/ProjectBar.svelte';
   import Rail from './features/shell/Rail.svelte';
   import ScreenFrame from './views/ScreenFrame.svelte';
+  import ServiceDrillBar from './features/shell/ServiceDrillBar.svelte';
   import StatusBar from './features/shell/StatusBar.svelte';
   import type { ClusterModel } from './state/cluster-model.ts';
   import { linkForWorkspace, linkForCluster, linkForIncident } from './engine/scoped-link.ts';
@@ -45,6 +46,7 @@
   import { ProductionClusterGuard } from './state/production-cluster-guard.svelte.ts';
   import { promptForDiskLoss } from './state/data-loss-prompts.ts';
   import { ClusterUiState } from './state/screen.svelte.ts';
+  import { ServiceDrillGuard } from './state/service-drill-guard.svelte.ts';
   import { TourFeed } from './state/tour-feed.svelte.ts';
   import AddBrokerDialog from './features/cluster/brokers/AddBrokerDialog.svelte';
   import ErrorFaultDialog from './features/cluster/faults/ErrorFaultDialog.svelte';
@@ -91,7 +93,8 @@
     });
     const shownClusterId = (): string | undefined => untrack(() => ownCluster.model?.facts.clusterId) || undefined;
     const scoped = (incident === null ? linkForWorkspace : linkForIncident)(owners.link, workspace);
-    const link = linkForCluster(production.guard(scoped), shownClusterId);
+    const serviceDrill = new ServiceDrillGuard((prompt) => ownScreen.confirmDataLoss(prompt));
+    const link = linkForCluster(serviceDrill.guard(production.guard(scoped)), shownClusterId);
     const ownCluster = new ClusterState(link);
     const ownScreen = new ClusterUiState();
     const ownActions = new ClusterActions(
@@ -124,6 +127,7 @@
       ...thisWorkspace,
       clusterPreferences,
       production,
+      serviceDrill,
       notices,
       showsIncidentCluster: incident !== null,
     };
@@ -163,6 +167,8 @@
     if (path[0] === 'run') return page.drills.run?.isOnOwnCluster === true && incident === null;
     return path[0] === 'what-if' || (isLocal && path[0] === 'runs' && path.length > 1);
   });
+  const canBeDrilled = $derived(hasCluster && isLocal && cluster.connection.phase === 'connected');
+  $effect(() => (canBeDrilled ? untrack(() => page.serviceDrill.follow(cluster)) : undefined));
   $effect(() => (hasCluster ? untrack(() => page.jobs.follow()) : undefined));
 
   const allTopics = $derived(cluster.model?.topics ?? []);
@@ -284,6 +290,7 @@
         <OnCallBar />
         <UnfinishedJobs />
       {/if}
+      <ServiceDrillBar />
       <!--
         The list of all clusters and the screens of one cluster share this ScreenFrame, so that it keeps its cache of
         loaded screens when the user switches between them.

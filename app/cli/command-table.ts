@@ -190,6 +190,7 @@ export const commands = {
     options: {
       rack: valueOption('NAME', 'instead of ID: all brokers of this rack; add: rack of the new broker'),
       empty: flagOption('add: moves no replicas to the new broker'),
+      yes: flagOption('ends a running drill of your services without asking'),
       ...localClusterOptions,
       json: jsonOption,
     },
@@ -208,6 +209,7 @@ export const commands = {
     options: {
       broker: valueOption('ID', 'add: the affected broker'),
       all: flagOption('heal: ends every fault'),
+      yes: flagOption('ends a running drill of your services without asking'),
       ...localClusterOptions,
       json: jsonOption,
       ...faultKindOptions,

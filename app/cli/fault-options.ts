@@ -118,7 +118,7 @@ export function parseFaultKind(name: string, parsed: FaultArguments): FaultKindA
   }
   // Reject options that belong to other fault kinds, because they would be ignored silently.
   const kindOptions = kind === powerLoss ? ['torn'] : optionNames(kind);
-  const allowed = ['cluster', 'data', 'json', 'broker', ...kindOptions];
+  const allowed = ['cluster', 'data', 'json', 'yes', 'broker', ...kindOptions];
   const foreign = Object.keys(parsed.values).find((each) => !allowed.includes(each));
   if (foreign === undefined) return kind;
   const allowedOptions = ['broker', ...kindOptions].map((each) => `--${each}`).join(', ');

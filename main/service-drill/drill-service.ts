@@ -28,6 +28,7 @@ type Options = DrillEnvironment & {
 
 export class ServiceDrillService {
   readonly #options: Options;
+  #run: ServiceDrillRun | null = null;
 
   constructor(options: Options) {
     this.#options = options;
@@ -39,6 +40,12 @@ export class ServiceDrillService {
       'serviceDrill.start': (input) => this.#start(input),
       'serviceDrill.stop': () => this.#options.jobs.stop('serviceDrill'),
     } satisfies Partial<EndpointHandlers>;
+  }
+
+  /** Ends the running drill for a reason, and resolves when it has repaired its failure. */
+  end(problem: string): Promise<null> {
+    this.#run?.interrupt(problem);
+    return this.#options.jobs.stop('serviceDrill');
   }
 
   async #plan(criteria: DrillCriteria): Promise<ServiceDrillPlan> {
@@ -91,6 +98,7 @@ export class ServiceDrillService {
     };
     void jobs.run('serviceDrill', (signal) => {
       const run = new ServiceDrillRun(this.#options, drill, publish);
+      this.#run = run;
       onAbort(signal, () => run.interrupt('The drill was stopped.'));
       return withoutQuickRejoin(() => run.run());
     });

@@ -15,6 +15,7 @@ import type { PreferenceStore } from './preference-store.svelte.ts';
 import type { Preferences } from './preferences.svelte.ts';
 import type { Router } from './router.svelte.ts';
 import type { SavedSchemas } from './schemas.svelte.ts';
+import type { ServiceDrillGuard } from './service-drill-guard.svelte.ts';
 import type { ClusterUiState } from './screen.svelte.ts';
 import type { TourFeed } from './tour-feed.svelte.ts';
 import type { UserDrills } from './user-drills.svelte.ts';
@@ -50,6 +51,7 @@ export type ClusterPageState = Omit<AppState, 'notices'> & {
   readonly screen: ClusterUiState;
   readonly actions: ClusterActions;
   readonly production: ProductionClusterGuard;
+  readonly serviceDrill: ServiceDrillGuard;
 };
 
 export const [getPage, setPage] = createContext<ClusterPageState>();

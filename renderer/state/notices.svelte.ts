@@ -44,11 +44,15 @@ export function withErrorNotices(bridge: PageTransport, notices: Notifier) {
     try {
       return await bridge.request(endpoint, input);
     } catch (error) {
-      notices.refused(whatFailed, toDisplayableError(error));
+      const refusal = toDisplayableError(error);
+      if (refusal.code !== declinedCode) notices.refused(whatFailed, refusal);
       return undefined;
     }
   };
 }
+
+/** The code of a request that the user has cancelled, which needs no notice. */
+export const declinedCode = 'DECLINED';
 
 const noticesMax = 4;
 const autoDismissMs = 7_000;

@@ -19,6 +19,7 @@ import { PreferenceStore } from '../state/preference-store.svelte.ts';
 import { Preferences } from '../state/preferences.svelte.ts';
 import { TourFeed } from '../state/tour-feed.svelte.ts';
 import { ProbeProgressTracker } from '../state/probe-feed.svelte.ts';
+import { ServiceDrillGuard } from '../state/service-drill-guard.svelte.ts';
 import { ProductionClusterGuard } from '../state/production-cluster-guard.svelte.ts';
 import { Router } from '../state/router.svelte.ts';
 import { SavedSchemas } from '../state/schemas.svelte.ts';
@@ -83,6 +84,7 @@ function createPageState(link: EngineLink, view: ClusterView) {
     tour: new TourFeed(link, notices),
     screen: new ClusterUiState(),
     production: new ProductionClusterGuard(() => null),
+    serviceDrill: new ServiceDrillGuard(() => Promise.resolve(true)),
     showsIncidentCluster: false,
     actions: new ClusterActions(
       link.bridge,

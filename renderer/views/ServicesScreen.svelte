@@ -23,7 +23,7 @@
   import Switch from '../ui/Switch.svelte';
   import Toolbar from '../ui/Toolbar.svelte';
 
-  const { cluster, router, preferences, screen } = getPage();
+  const { cluster, router, preferences, screen, serviceDrill } = getPage();
   const model = getModel();
   const news = followClusterNews();
   $effect(() => cluster.rest.allow(window));
@@ -62,7 +62,7 @@
 <main>
   <ScreenHead title="Services">
     {#snippet actions()}
-      {#if model.current.facts.external === null}
+      {#if model.current.facts.external === null && serviceDrill.drillId === null}
         <Button onclick={() => router.go('drills', ['services'], { start: 'yes' })}>Drill my services…</Button>
       {/if}
     {/snippet}

@@ -38,3 +38,11 @@ test('the selected service shows its verdict in the latest finished drill', asyn
   const link = screen.getByText('Last drill').nextElementSibling?.querySelector('a');
   expect(link?.getAttribute('href')).toBe(`#/drills/services/${failedDrill.drillId}`);
 });
+
+test.each([
+  [null, 1],
+  [runningDrill.drillId, 0],
+])('with the running drill %s, the screen has %i buttons that start one', (drillId, count) => {
+  renderOnPage(ServicesScreen, {}, { prepare: ({ serviceDrill }) => void (serviceDrill.drillId = drillId) });
+  expect(screen.queryAllByRole('button', { name: 'Drill my services…' })).toHaveLength(count);
+});

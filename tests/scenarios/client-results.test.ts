@@ -646,7 +646,7 @@ test.each([0, 28_800_000])('a suspension in which the clock advances by %i ms en
     { name: 'stuck', pauseMs: { ...unknown, estimate: 3000 } },
     { name: 'web-shop', pauseMs: { ...unknown, estimate: 1400 } },
   ]);
-  expect(script.results[0]?.caveat).toContain('The computer slept');
+  expect(script.results[0]?.caveat).toContain('The computer was busy or asleep');
 });
 
 test('an outage with nothing to read is no wait of a group', () => {

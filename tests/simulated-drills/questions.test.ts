@@ -233,6 +233,6 @@ describe('the machinery of a drill', () => {
         },
       },
     );
-    expect(text).toMatch(/^DISTURBED .*the computer slept/);
+    expect(text).toMatch(/^DISTURBED .*the computer was busy or asleep/);
   });
 });

@@ -14,6 +14,7 @@ import {
 } from '../running.ts';
 import { selectLocalDataDir } from '../target/select-target.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
+import { confirmDrillEnd } from '../confirm-drill-end.ts';
 import { parseArguments } from '../parse-options.ts';
 import { startBrokers } from '../start-brokers.ts';
 import { unknownSubcommandError, UsageError } from '../usage.ts';
@@ -46,11 +47,13 @@ export async function run(args: string[]): Promise<number> {
   const [verbName, idText] = parsed.positionals;
   if (verbName === 'add' || verbName === 'replicate') {
     if (idText !== undefined) throw new UsageError(`broker ${verbName} takes options only, not "${idText}"`);
+    await confirmDrillEnd(parsed);
     return verbName === 'add' ? add(parsed) : replicate(parsed);
   }
   const verb = verbs.find((each) => each === toCommandWord(verbName ?? ''));
   if (verb === undefined) throw unknownSubcommandError('broker', verbName, ['add', 'replicate', ...verbs]);
   const ids = await selectBrokers(verb, parsed);
+  await confirmDrillEnd(parsed);
   if (verb === 'start') return start(ids, parsed);
   await actOnBrokers(verb, ids, selectLocalDataDir(parsed), parsed.values.json === true);
   return 0;

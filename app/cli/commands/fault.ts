@@ -8,6 +8,7 @@ import { buildFaultFromOptions, faultWords, parseFaultKind, withMenuDefaults } f
 import { readNodeNamer, sendRequestToRunningCluster, fetchRunningClusterView } from '../running.ts';
 import { selectLocalDataDir } from '../target/select-target.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
+import { confirmDrillEnd } from '../confirm-drill-end.ts';
 import { parseArguments } from '../parse-options.ts';
 import { formatTable } from '../output/table.ts';
 import { actOnBrokers } from './broker.ts';
@@ -45,6 +46,7 @@ async function add(parsed: ArgumentsOf<'fault'>, rest: readonly string[], asJson
   const kind = parseFaultKind(name, parsed);
   if (kind === 'power-loss') return simulatePowerLoss(parsed, asJson);
   const fault = buildFaultFromOptions(kind, brokerOf(parsed), withMenuDefaults(name, parsed));
+  await confirmDrillEnd(parsed);
   const active = await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'fault.add', { fault });
   console.log(
     asJson
@@ -56,9 +58,12 @@ async function add(parsed: ArgumentsOf<'fault'>, rest: readonly string[], asJson
 
 /** A freeze is a state of the process and not a fault, so `broker resume` ends it. */
 async function freeze(parsed: ArgumentsOf<'fault'>): Promise<number> {
-  const foreign = Object.keys(parsed.values).find((each) => !['cluster', 'data', 'json', 'broker'].includes(each));
+  const foreign = Object.keys(parsed.values).find(
+    (each) => !['cluster', 'data', 'json', 'yes', 'broker'].includes(each),
+  );
   if (foreign !== undefined) throw new UsageError(`fault freeze does not take --${foreign}; it takes --broker`);
   const brokerId = brokerOf(parsed);
+  await confirmDrillEnd(parsed);
   await actOnBrokers('freeze', [brokerId], selectLocalDataDir(parsed), parsed.values.json === true);
   console.error(`highwater: "highwater broker resume ${brokerId}" ends the freeze`);
   return 0;
@@ -75,6 +80,7 @@ async function simulatePowerLoss(parsed: ArgumentsOf<'fault'>, asJson: boolean):
           .map((broker) => broker.id)
       : (given ?? '').split(',').map((each) => parseBrokerId(each));
   if (ids.length === 0) throw new ClusterError('BROKER_NOT_RUNNING', 'no broker is running', 'start one first');
+  await confirmDrillEnd(parsed);
   await Promise.all(
     ids.map((brokerId) => sendRequestToRunningCluster(directory, 'broker.powerLoss', { brokerId, torn })),
   );
@@ -99,6 +105,7 @@ async function heal(parsed: ArgumentsOf<'fault'>, ids: readonly string[], asJson
   const all = parsed.values.all === true || (ids.length === 1 && ids[0] === 'all');
   if (!all && ids.length === 0) throw new UsageError('fault heal needs a fault id or --all');
   const directory = selectLocalDataDir(parsed);
+  await confirmDrillEnd(parsed);
   let count = ids.length;
   if (all) ({ cleared: count } = await sendRequestToRunningCluster(directory, 'fault.clearAll', {}));
   else for (const faultId of ids) await sendRequestToRunningCluster(directory, 'fault.clear', { faultId });
@@ -110,6 +117,7 @@ async function heal(parsed: ArgumentsOf<'fault'>, ids: readonly string[], asJson
 async function drop(parsed: ArgumentsOf<'fault'>, ids: readonly string[], asJson: boolean): Promise<number> {
   const [faultId, ...extraArgs] = ids;
   if (faultId === undefined || extraArgs.length > 0) throw new UsageError('fault drop needs exactly one fault id');
+  await confirmDrillEnd(parsed);
   await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'fault.drop', { faultId });
   console.log(asJson ? JSON.stringify({ dropped: faultId }) : 'message dropped; its connection was closed');
   return 0;

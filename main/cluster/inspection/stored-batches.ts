@@ -1,6 +1,7 @@
 // Reads a replica's batches by offset, so that the responses to producers can be compared with the logs.
 
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
+import { readEndTransactionMarker } from '../../wire/records/control-records.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import { identifyRecords } from '../../wire/records/record-ids.ts';
 import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
@@ -21,6 +22,8 @@ export type StoredBatch = {
   readonly producerEpoch: number;
   /** Only an idempotent batch has a sequence number. */
   readonly baseSequence?: number;
+  /** Set if the batch belongs to a transaction. A marker has the decision with which it ends its transaction. */
+  readonly transaction?: 'records' | 'commit' | 'abort';
   /** A hash of each record's key and value. It is empty for a transaction marker, and null if it cannot be read. */
   readonly ids: readonly number[] | null;
 };
@@ -90,6 +93,13 @@ function readFrom(disk: Disk, files: PartitionFiles, offset: number, bytesMax: n
   return [];
 }
 
+/** Compaction can leave an empty control batch, which ends nothing. */
+function readTransactionPart(batch: RecordBatch): NonNullable<StoredBatch['transaction']> {
+  const marker = readEndTransactionMarker(batch);
+  if (marker === null) return 'records';
+  return marker.type === 'COMMIT' ? 'commit' : 'abort';
+}
+
 function toStoredBatch(batch: RecordBatch): StoredBatch {
   return {
     from: batch.baseOffset,
@@ -100,6 +110,7 @@ function toStoredBatch(batch: RecordBatch): StoredBatch {
     producerId: batch.producerId,
     producerEpoch: batch.producerEpoch,
     ...(batch.hasProducerId && { baseSequence: batch.baseSequence }),
+    ...(batch.isTransactional && { transaction: readTransactionPart(batch) }),
     ids: batch.isControl ? [] : identifyRecords(batch, false),
   };
 }

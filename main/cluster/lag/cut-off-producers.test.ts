@@ -2,12 +2,19 @@ import { expect, test } from 'vitest';
 import type { FaultPeer } from '../../core/faults/faults.ts';
 import { findCutOffProducers } from './cut-off-producers.ts';
 
-function diagnose(brokerId: number, peer: FaultPeer, blockedMs = 5000): string[] {
+type Circumstances = { readonly service?: string; readonly isRepairPlanned?: boolean };
+
+function diagnose(
+  brokerId: number,
+  peer: FaultPeer,
+  blockedMs = 5000,
+  { service, isRepairPlanned = false }: Circumstances = {},
+): string[] {
   const fault = { kind: 'cut', brokerId, peer, direction: 'both' } as const;
   const faults = [{ id: 'fault-1', fault, sinceWallMs: 0, sinceMonotonicMs: 0 }];
-  const producers = [{ clientId: 'shop', topic: 'orders', partitions: [0], blockedMs }];
+  const producers = [{ clientId: 'shop', service, topic: 'orders', partitions: [0], blockedMs }];
   const partitions = [{ partition: 0, leader: 1, replicas: [{ brokerId: 1 }, { brokerId: 2 }] }];
-  return findCutOffProducers({ faults, producers }, () => partitions).map(({ sentence }) => sentence);
+  return findCutOffProducers({ faults, producers, isRepairPlanned }, () => partitions).map(({ sentence }) => sentence);
 }
 
 test('the diagnosis of a waiting producer names a leader or a former leader that is cut off', () => {
@@ -24,4 +31,10 @@ test('the diagnosis of a waiting producer names a leader or a former leader that
 
 test('a brief wait, or a cut of another broker, gets no diagnosis', () => {
   expect([...diagnose(1, 'clients', 1000), ...diagnose(3, 'everyone')]).toEqual([]);
+});
+
+test('the diagnosis names the service, and advises no repair of a failure that Highwater runs', () => {
+  const [sentence] = diagnose(2, 'brokers', 5000, { service: 'checkout', isRepairPlanned: true });
+  expect(sentence).toMatch(/^checkout gets no acknowledgements .* on purpose, and will repair it\.$/);
+  expect(sentence).not.toContain('Heal');
 });

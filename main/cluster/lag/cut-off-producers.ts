@@ -12,7 +12,11 @@ type Partition = Pick<PartitionView, 'partition' | 'leader'> & {
 };
 type Facts = Pick<ClusterView, 'faults'> &
   Ownership & {
-    readonly producers: readonly Pick<ProducerView, 'clientId' | 'topic' | 'partitions' | 'blockedMs'>[] | undefined;
+    readonly producers:
+      | readonly Pick<ProducerView, 'clientId' | 'service' | 'topic' | 'partitions' | 'blockedMs'>[]
+      | undefined;
+    /** Set during a drill or a repetition, which a repair by hand would spoil. */
+    readonly isRepairPlanned?: boolean;
   };
 
 /** A shorter wait is an ordinary failover. */
@@ -27,24 +31,26 @@ export function findCutOffProducers(
   if (faults.length === 0) return [];
   const isCut = (one: LinkEnd, other: LinkEnd): boolean =>
     computeLinkCondition(faults, one, other).isCut || computeLinkCondition(faults, other, one).isCut;
+  const advise = (advice: string): string =>
+    facts.isRepairPlanned === true ? 'Highwater has caused this failure on purpose, and will repair it.' : advice;
   const explain = (topic: string, { partition, leader, replicas }: Partition): string | [] => {
     const name = partitionName(topic, partition);
     if (leader < 0) return [];
     if (isCut(leader, 'clients'))
-      return `Broker ${leader} leads ${name}, and is cut off from the clients. Heal its links, or stop it so that another replica takes over.`;
+      return `Broker ${leader} leads ${name}, and is cut off from the clients. ${advise('Heal its links, or stop it so that another replica takes over.')}`;
     const followers = replicas.filter(({ brokerId }) => brokerId !== leader);
     const isFaulty = (id: number): boolean => faults.some(({ fault }) => fault.brokerId === id);
     if (isFaulty(leader) && followers.some(({ brokerId }) => isCut(brokerId, leader)))
-      return `Broker ${leader} leads ${name}, and is cut off from a follower, for which writes with acks=all can wait. Heal its links.`;
+      return `Broker ${leader} leads ${name}, and is cut off from a follower, for which writes with acks=all can wait. ${advise('Heal its links.')}`;
     const former = followers.find(({ brokerId }) => isCut(brokerId, leader) || isCut(brokerId, 'clients'));
     return former === undefined
       ? []
-      : `Broker ${former.brokerId} has a replica of ${name}, and is cut off. A producer that still takes it for the leader waits until its request times out. Heal its links, or restart the producer.`;
+      : `Broker ${former.brokerId} has a replica of ${name}, and is cut off. A producer that still takes it for the leader waits until its request times out. ${advise('Heal its links, or restart the producer.')}`;
   };
   return producers
     .filter(({ topic, blockedMs }) => blockedMs >= waitMsMin && !isExperimentTopic(facts, topic))
     .slice(0, clientsMax)
-    .flatMap(({ clientId, topic, partitions }): StuckClient | [] => {
+    .flatMap(({ clientId, service, topic, partitions }): StuckClient | [] => {
       const used = partitionsOf(topic).filter(({ partition }) => partitions.includes(partition));
       // An unreachable leader is a certain obstacle, so it comes first.
       const isUnreachable = ({ leader }: Partition): number => Number(leader >= 0 && isCut(leader, 'clients'));
@@ -52,7 +58,8 @@ export function findCutOffProducers(
         .toSorted((one, other) => isUnreachable(other) - isUnreachable(one))
         .flatMap((each) => explain(topic, each));
       if (cause === undefined) return [];
-      const client = clientId === '' ? 'A client without an id' : `Client “${clientId}”`;
+      const unnamed = clientId === '' ? 'A client without an id' : `Client “${clientId}”`;
+      const client = service ?? unnamed;
       const sentence = `${client} gets no acknowledgements from a part of topic ${topic}. ${cause}`;
       return {
         clientId,

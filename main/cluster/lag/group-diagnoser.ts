@@ -59,9 +59,8 @@ export class GroupDiagnoser {
     const refused = this.judgeClients(signals, nowMs).map(({ lastMs: _, ...client }) => client);
     const { faults, owned } = view.facts;
     // A refusal is the more specific explanation.
-    const cutOff = findCutOffProducers({ faults, owned, producers: view.publishedProducers }, (topic) =>
-      view.partitionViews(topic),
-    ).filter(
+    const cuts = { faults, owned, producers: view.publishedProducers, isRepairPlanned: view.isRepairPlanned() };
+    const cutOff = findCutOffProducers(cuts, (topic) => view.partitionViews(topic)).filter(
       ({ clientId, subject }) =>
         !refused.some((each) => each.clientId === clientId && each.subject.name === subject.name),
     );

@@ -192,10 +192,14 @@ export class ClusterViewBuilder {
     return this.#facts;
   }
 
-  /** The producers as of the latest delta. They are not among `facts`. */
+  /** The writes of each service as of the latest delta. They are not among `facts`. */
   get publishedProducers(): ClusterView['producers'] {
-    return this.#producerUpdates.published?.producers;
+    const { published } = this.#producerUpdates;
+    return published?.serviceWrites ?? published?.producers;
   }
+
+  /** Returns whether Highwater causes the present failures itself, and will repair them. */
+  isRepairPlanned = (): boolean => false;
 
   get recentEvents(): readonly JournalEvent[] {
     return this.#events.newest;

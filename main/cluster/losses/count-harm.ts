@@ -24,6 +24,8 @@ export type Copies = {
   /** Absent if the records are no longer in the log. */
   readonly producer?: { readonly id: number; readonly epoch: number };
   readonly isInLog: boolean;
+  /** Set for stored records that are not committed. An open transaction may still be aborted. */
+  readonly transaction?: 'aborted' | 'open' | undefined;
   /** False if the records were written before the failure, so that an earlier result has counted their duplicates. */
   readonly isNew: boolean;
   /** When the records arrived, and when their `state` became known. Absent unless they are stored and have a receipt. */
@@ -97,7 +99,8 @@ export function countHarm(all: readonly Copies[]): TopicHarm {
     tallyOf(null)[figure].most += count;
     for (const clientId of copies.suspects) tallyOf(clientId).suspected[figure] += count;
   };
-  for (const [id, copies] of records) {
+  for (const [id, written] of records) {
+    const copies = withoutAborted(written);
     const owners = new Set(copies.flatMap(({ clientId }) => clientId ?? []));
     const unowned = copies.filter(({ clientId }) => clientId === null);
     const isDistinct = (clientId: string): boolean => (tallyOf(clientId).sample?.size ?? 0) > 1;
@@ -141,6 +144,16 @@ export function countHarm(all: readonly Copies[]): TopicHarm {
   const awaitsRetry = [...records.values()].some(mayStillBeDuplicated);
   const counted = [...tallies.values()].flatMap((each) => each.counted);
   return { clients, lost: sumOf('lost'), duplicated: sumOf('duplicated'), awaitsRetry, counted };
+}
+
+/**
+ * An aborted copy is neither a duplicate nor a substitute for a lost one. However, it explains a removed copy whose
+ * outcome is unknown, which was an earlier attempt at the same write.
+ */
+function withoutAborted(copies: readonly Copies[]): readonly Copies[] {
+  const others = copies.filter(({ transaction }) => transaction !== 'aborted');
+  const isExplained = others.length < copies.length && others.every(({ isInLog }) => !isInLog);
+  return isExplained ? others.filter(({ state }) => state === 'acknowledged') : others;
 }
 
 /** Returns the periods in which a client's removed records were acknowledged. A short rest does not end a period. */
@@ -188,7 +201,7 @@ function matchCopies(
       else if (filter[slotOf(id)] === 0) continue;
       const known = records.get(id);
       known?.push(copies);
-      if (copies.state !== 'acknowledged' || tally.sample === null) continue;
+      if (copies.state !== 'acknowledged' || copies.transaction !== undefined || tally.sample === null) continue;
       if (tally.sample.has(id)) tally.sample = null;
       else if (tally.sample.size < sampleMax || known !== undefined) tally.sample.add(id);
     }
@@ -202,13 +215,18 @@ function haveSameProducerEpoch(stored: readonly Copies[]): boolean {
   return stored.every(({ producer }) => producer?.id === first?.id && producer?.epoch === first?.epoch);
 }
 
+const isSettled = ({ transaction }: Copies): boolean => transaction === undefined;
+
+const countExtra = (stored: readonly Copies[]): number =>
+  Math.max(0, Math.min(stored.length - 1, stored.filter(({ isNew }) => isNew).length));
+
 /** Counts the copies of one record. */
 function addRecord(tally: Tally, copies: readonly Copies[], id: number): void {
   const stored = copies.filter(({ isInLog }) => isInLog);
   const acknowledged = copies.filter(({ state }) => state === 'acknowledged' || state === 'late');
   const isAcknowledged = acknowledged.length > 0;
-  if (acknowledged.length > 1 && acknowledged.some(({ isNew }) => isNew)) tally.hasIgnoredAcknowledgements = true;
-  const extra = Math.min(stored.length - 1, stored.filter(({ isNew }) => isNew).length);
+  const settled = acknowledged.filter(isSettled);
+  if (settled.length > 1 && settled.some(({ isNew }) => isNew)) tally.hasIgnoredAcknowledgements = true;
   if (stored.length === 0) {
     const certain = acknowledged.find(({ state }) => state === 'acknowledged');
     const shown = assertDefined(certain ?? acknowledged[0] ?? copies[0], 'a copy of the record');
@@ -219,9 +237,11 @@ function addRecord(tally: Tally, copies: readonly Copies[], id: number): void {
     tally.lost.most += 1;
     return;
   }
-  tally.duplicated.least += extra;
+  const [certainExtra, extra] = [countExtra(stored.filter(isSettled)), countExtra(stored)];
+  tally.duplicated.least += certainExtra;
   tally.duplicated.most += extra;
-  addDuplicates(tally, stored, extra, id, true);
+  addDuplicates(tally, stored.filter(isSettled), certainExtra, id, true);
+  addDuplicates(tally, stored, extra - certainExtra, id, false);
   tally.spare += Number(!isAcknowledged);
   if (!stored.some(({ state, isNew }) => state === 'failed' && isNew)) return;
   tally.storedWithError += 1;

@@ -16,7 +16,7 @@ import {
   indexByOffset,
   type ReceiptOffsets,
 } from './receipt-offsets.ts';
-import type { TransactionEnds } from './transaction-ends.ts';
+import { findUncommitted, type TransactionEnds } from './transaction-ends.ts';
 
 type Receipt = { -readonly [Name in keyof WriteReceipt]: WriteReceipt[Name] } & {
   readonly brokerId: number;
@@ -444,16 +444,16 @@ export class PartitionLedger {
     const idempotentWriters = this.listWriters(({ isIdempotent }) => isIdempotent);
     const sendersByProducerId = new Map<number, Sender>();
     // The batches of a receipt share one entry, because there can be thousands of batches per second.
-    const groups = new Map<
-      Receipt | StoredBatch,
-      { receipt: Receipt | undefined; first: StoredBatch; batches: StoredBatch[]; ids: number[] }
-    >();
+    type Group = { receipt: Receipt | undefined; first: StoredBatch; batches: StoredBatch[]; ids: number[] };
+    const groups = new Map<Receipt | StoredBatch, Group>();
+    const uncommitted = findUncommitted(scan.batches);
     for (const batch of scan.batches) {
       const receipt = findAcknowledged(batch.from) ?? doubts.get(keyOf(batch));
       if (batch.ids === null || (receipt === undefined ? batch.from >= end : receipt.firstMs > toMs)) continue;
-      const group = groups.get(receipt ?? batch);
-      if (group === undefined)
-        groups.set(receipt ?? batch, { receipt, first: batch, batches: [batch], ids: [...batch.ids] });
+      // A receipt can span several transactions.
+      const key = receipt === undefined || uncommitted.has(batch) ? batch : receipt;
+      const group = groups.get(key);
+      if (group === undefined) groups.set(key, { receipt, first: batch, batches: [batch], ids: [...batch.ids] });
       else for (const id of batch.ids) group.ids.push(id);
       group?.batches.push(batch);
       if (batch.isIdempotent && receipt?.state === 'acknowledged')
@@ -461,7 +461,7 @@ export class PartitionLedger {
     }
     return Array.from(
       groups.values(),
-      ({ receipt, first: { from, isIdempotent, producerId, producerEpoch }, batches, ids }) => ({
+      ({ receipt, first, first: { from, isIdempotent, producerId, producerEpoch }, batches, ids }) => ({
         // Apache Kafka reports no offset for a write that failed, so only its producer id shows its client.
         sender: receipt?.sender ?? sendersByProducerId.get(producerId) ?? null,
         state: receipt?.state ?? 'uncertain',
@@ -471,6 +471,7 @@ export class PartitionLedger {
         isIdempotent,
         producer: { id: producerId, epoch: producerEpoch },
         isInLog: true,
+        transaction: uncommitted.get(first),
         isNew: receipt === undefined ? from >= newFrom : receipt.firstMs >= fromMs,
         times: receipt,
         locate: (position: number) => this.#locateStored(batches, position),

@@ -2,6 +2,20 @@
 // show that, since it loses the transaction's marker together with its records.
 
 import type { TransactionEnd } from '../../broker/contract.ts';
+import type { StoredBatch } from '../inspection/stored-batches.ts';
+
+/** Returns the batches of a part of a log whose transactions have been aborted, or have no marker in that part. */
+export function findUncommitted(batches: readonly StoredBatch[]): ReadonlyMap<StoredBatch, 'aborted' | 'open'> {
+  const uncommitted = new Map<StoredBatch, 'aborted' | 'open'>();
+  const nextMarkers = new Map<number, 'commit' | 'abort'>();
+  for (const batch of batches.toReversed()) {
+    const { producerId, transaction } = batch;
+    if (transaction === 'commit' || transaction === 'abort') nextMarkers.set(producerId, transaction);
+    else if (transaction === 'records' && nextMarkers.get(producerId) !== 'commit')
+      uncommitted.set(batch, nextMarkers.has(producerId) ? 'aborted' : 'open');
+  }
+  return uncommitted;
+}
 
 export class TransactionEnds {
   /** The ends of each transactional id, oldest first. */

@@ -3,12 +3,13 @@ import type { WriteReceipt } from '../../broker/contract.ts';
 import { comparedBytesMax } from '../../contract/producer-views.ts';
 import { atLeast, exactly, none, unknown, upTo } from '../../core/interval.ts';
 import type { JournalEntry } from '../../core/journal.ts';
+import type { StoredBatch } from '../inspection/stored-batches.ts';
 import { WriteLedger } from './write-ledger.ts';
 
 /** Every batch of the one partition has one record. By default, every record is different. */
 const shop = { clientId: 'shop', origin: 'hidden' } as const;
 
-function setUp({ batchBytes = 100, hasEqualRecords = false } = {}) {
+function setUp({ batchBytes = 100, hasEqualRecords = false, log = [] as readonly Partial<StoredBatch>[] } = {}) {
   const state = { nowMs: 0, leader: 1, leaderEpoch: 0, replicas: [1, 2, 3], endOffset: 0, unreported: 0 };
   const ledger = new WriteLedger({
     assignmentOf: () => state,
@@ -25,6 +26,7 @@ function setUp({ batchBytes = 100, hasEqualRecords = false } = {}) {
               producerId: -1,
               producerEpoch: -1,
               ids: [hasEqualRecords ? 8192 : from * 8192],
+              ...log[from],
             },
           ]
         : [],
@@ -194,4 +196,23 @@ test('records that a broker discarded as a retry may be lost, but only in the pe
   write(3, { isIdempotent: true }, 3);
   expect(findHarm()).toMatchObject({ lost: upTo(3), clients: [{ clientId: 'shop', lost: upTo(3) }] });
   expect(findHarm(state.nowMs + 1).lost).toEqual(none);
+});
+
+test.each([
+  ['abort', 'commit', none],
+  ['commit', 'abort', none],
+  ['commit', 'commit', exactly(1)],
+  ['commit', null, upTo(1)],
+] as const)('two copies in transactions that end with %s and %s are %j duplicates', (first, second, duplicated) => {
+  const producer = { isIdempotent: true, producerId: 1 };
+  const data = (id: number) => ({ ...producer, transaction: 'records', ids: [id * 8192] }) as const;
+  const marker = (transaction: 'commit' | 'abort') => ({ ...producer, transaction, ids: [] });
+  const log = [data(1), data(2), marker('commit'), data(3), marker(first), data(3), second ? marker(second) : data(4)];
+  const { state, lead, write, findHarm } = setUp({ log });
+  lead(1, 0, 0);
+  for (const [offset, { transaction }] of log.entries()) {
+    if (transaction !== 'records') state.endOffset += 1;
+    else write(1, { isIdempotent: true, transactionalId: 'count', state: offset === 3 ? 'failed' : 'acknowledged' });
+  }
+  expect(findHarm()).toMatchObject({ duplicated, lost: none });
 });

@@ -45,3 +45,24 @@ export function createFaultEndpointHandlers(
     },
   };
 }
+
+type ProcessVerb = 'stop' | 'kill' | 'pause' | 'resume';
+
+/** Returns the endpoints that start, stop and freeze a broker's process. */
+export function createProcessHandlers(
+  control: Readonly<Record<ProcessVerb, (brokerId: number) => Promise<unknown>>>,
+  start: (brokerId: number) => Promise<unknown>,
+): Pick<EndpointHandlers, `broker.${ProcessVerb | 'start' | 'restart'}`> {
+  const done = (work: Promise<unknown>) => work.then(() => null);
+  return {
+    'broker.start': ({ brokerId }) => done(start(brokerId)),
+    'broker.stop': ({ brokerId }) => done(control.stop(brokerId)),
+    'broker.kill': ({ brokerId }) => done(control.kill(brokerId)),
+    'broker.pause': ({ brokerId }) => done(control.pause(brokerId)),
+    'broker.resume': ({ brokerId }) => done(control.resume(brokerId)),
+    'broker.restart': async ({ brokerId }) => {
+      await control.stop(brokerId);
+      return done(start(brokerId));
+    },
+  };
+}

@@ -32,7 +32,7 @@ export function describeOutsideChanges(
   const [first, ...others] = events.flatMap((event) => {
     const { entry, monotonicMs } = event;
     if (entry.kind === 'cluster.suspended' && monotonicMs >= originMs)
-      return `the computer slept or Highwater was suspended for about ${formatDuration(entry.durationMs)}`;
+      return `the computer was busy or asleep, or Highwater was suspended, for about ${formatDuration(entry.durationMs)}`;
     const change = event.monotonicMs < originMs ? null : readChange(event);
     if (change === null) return [];
     const index = unmatched.findIndex(({ kind, id }) => kind === event.entry.kind && id === change.id);

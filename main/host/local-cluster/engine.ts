@@ -28,7 +28,7 @@ import type { ConnectHandlers } from '../../cluster/connect/open-connect.ts';
 import { createDelegatingSchemaHandlers } from '../../cluster/registry/schema-handlers.ts';
 import type { DrillEnvironment } from '../../drills/running/drill-environment.ts';
 import type { ClusterRequirements, TemporaryCluster } from '../../drills/user-cluster/fresh-cluster.ts';
-import { createFaultEndpointHandlers } from '../../cluster/supervisor/fault-handlers.ts';
+import { createFaultEndpointHandlers, createProcessHandlers } from '../../cluster/supervisor/fault-handlers.ts';
 import { nodeProgramLauncher } from '../../runtime/node/node-programs.ts';
 import { nodeProcesses } from '../../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
@@ -190,7 +190,7 @@ export class Engine implements LocalOrExternalCluster {
       publisher: this.#publisher,
       runs: this.#failures,
       push: (drill) => this.#pushes.push('serviceDrill.progress', drill),
-      handlers: () => this.api().handlers,
+      handlers: () => this.#unguardedApi().handlers,
     });
     this.#project = new HostedProject({
       runtime,
@@ -500,9 +500,13 @@ export class Engine implements LocalOrExternalCluster {
 
   /** Returns this cluster's endpoint handlers and push channels. */
   api(): ClusterApi {
+    const api = this.#unguardedApi();
+    return { ...api, handlers: this.#serviceFailures.guard(api.handlers) };
+  }
+
+  #unguardedApi(): ClusterApi {
     const { supervisor } = this;
     const services = this.#services.handlers();
-    const done = (work: Promise<unknown>) => work.then(() => null);
     return {
       handlers: this.#services.bindToPreviews({
         ...services,
@@ -520,16 +524,8 @@ export class Engine implements LocalOrExternalCluster {
         ...createDelegatingSchemaHandlers(() => this.#registry.handlers),
         'failure.records': (input) => this.#countedRecords.read(input, this.#keeper.findUnfinished(input.runId)),
         'cluster.snapshot': () => this.#publisher.snapshot(),
-        'broker.start': ({ brokerId }) => done(this.#finishStartup(supervisor.start(brokerId))),
-        'broker.stop': ({ brokerId }) => done(supervisor.stop(brokerId)),
-        'broker.kill': ({ brokerId }) => done(supervisor.kill(brokerId)),
-        'broker.pause': ({ brokerId }) => done(supervisor.pause(brokerId)),
-        'broker.resume': ({ brokerId }) => done(supervisor.resume(brokerId)),
-        'broker.restart': async ({ brokerId }) => {
-          await supervisor.stop(brokerId);
-          return done(this.#finishStartup(supervisor.start(brokerId)));
-        },
-        'cluster.enableRegistry': () => done(this.#registry.enable()),
+        ...createProcessHandlers(supervisor, (id) => this.#finishStartup(supervisor.start(id))),
+        'cluster.enableRegistry': () => this.#registry.enable().then(() => null),
         'assistant.record': ({ tool, subject }) => {
           supervisor.record({ kind: 'assistant.called', tool, subject });
           return null;

@@ -5,6 +5,7 @@ import type { JobRunner } from '../../cluster/operations/job-runner.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
 import { brokerEndpoints } from '../../cluster/supervisor/topology.ts';
+import type { EndpointHandlers } from '../../contract/host.ts';
 import type { RepetitionLink } from '../../contract/failure-runs.ts';
 import type { SeenProducer } from '../../contract/observed-producers.ts';
 import type { ComparedDrill } from '../../contract/service-drill.ts';
@@ -17,6 +18,7 @@ import { InputComparer } from '../../service-drill/inputs/input-comparer.ts';
 import { Repetitions } from '../../service-drill/repeat/repetitions.ts';
 import type { FailureRuns } from '../failure-runs/failure-runs.ts';
 import type { ClusterViewPublisher } from './cluster-view-publisher.ts';
+import { endDrillFirst } from './end-drill-first.ts';
 
 type Options = Pick<FailureControl, 'handlers'> & {
   readonly runtime: Runtime;
@@ -39,7 +41,9 @@ export function hostFailures({ runtime, jobs, supervisor, directory, publisher, 
   const listSeen = () => supervisor.view.producers.seen.list(clock.monotonicMs(), clock.wallMs());
   const judge = (seen: readonly SeenProducer[]) =>
     listObservedProducers({ client, clock }, seen, supervisor.view.view().partitions);
-  const losses = new LossRecord({ clock, directory, readTopicNames: () => supervisor.topicNames(), listSeen, judge });
+  const isDrilling = () => jobs.isRunning('serviceDrill');
+  const readTopicNames = () => supervisor.topicNames();
+  const losses = new LossRecord({ clock, directory, readTopicNames, listSeen, judge, isDrilling });
   const runner = new FailureRunner({ clock, view, handlers });
   const readRun = (runId: string) => runs.read(runId);
   const shared = { clock, view, jobs, runner, readRun, listProducers: () => judge(listSeen()) };
@@ -51,6 +55,7 @@ export function hostFailures({ runtime, jobs, supervisor, directory, publisher, 
     createComparer: () => new InputComparer({ client, clock }),
     push,
   });
+  supervisor.view.isRepairPlanned = () => isDrilling() || jobs.isRunning('repetition');
   publisher.onResults = (results) => losses.observe(results);
   return {
     handlers: {
@@ -58,6 +63,8 @@ export function hostFailures({ runtime, jobs, supervisor, directory, publisher, 
       ...new Repetitions({ ...shared, losses, view: () => publisher.snapshot().view }).handlers(),
       ...drills.handlers(),
     },
+    guard: <Handlers extends Partial<EndpointHandlers>>(open: Handlers): Handlers =>
+      endDrillFirst(open, { view, isRunning: isDrilling, end: (problem) => drills.end(problem) }),
     findRepeatedRun: (): RepetitionLink | null => runner.link,
     close(): void {
       losses.close();

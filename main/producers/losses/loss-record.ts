@@ -29,6 +29,8 @@ type LossRecordOptions = {
   readonly readTopicNames: () => ReadonlyMap<string, string>;
   readonly listSeen: () => readonly SeenProducer[];
   readonly judge: (seen: readonly SeenProducer[]) => Promise<readonly ObservedProducer[]>;
+  /** Whether the user's services are being drilled. */
+  readonly isDrilling: () => boolean;
 };
 
 type Repetition = {
@@ -59,6 +61,9 @@ function safetyOf({ acks, isIdempotent, discardedRecords }: StoredProducer): num
   if (!isIdempotent) return 3;
   return discardedRecords === undefined ? 4 : 2;
 }
+
+const nameKinds = (failures: RepetitionPlan['failures']): string =>
+  failures.map((each) => (each.kind === 'cut' ? `cut ${each.peer} ${each.direction}` : each.kind)).join();
 
 const noRepetition = { repetition: null, earlierRepetition: null };
 
@@ -92,6 +97,8 @@ export class LossRecord {
         if (repeated === null || !isSameWriter(writer, repeated)) this.#recordLoss(built, writer);
       if (!built.result.isFinal) continue;
       this.#recordTrials(built);
+      // If the producers cannot be judged, their proofs stay on offer.
+      if (this.#options.isDrilling()) this.#recordDrilledFixes(built).catch(() => undefined);
       // A record that seemed lost can still arrive in a retry.
       for (const { producer, cost } of this.#store.all)
         if (!cost.isFinal && cost.startWallMs <= built.result.startWallMs) this.#store.remove(producer);
@@ -121,6 +128,19 @@ export class LossRecord {
         this.#store.update(plan.producer, { repetition: { cost, doubt, wasSafe } });
     }
     if (trials.length > 0) this.#trials = [];
+  }
+
+  /** A drill's failure proves a fix if it is of the same kind as the failure that lost the records. */
+  async #recordDrilledFixes(built: BuiltResult): Promise<void> {
+    for (const { fixed, recipe, repetition, cost: loss } of await this.list()) {
+      if (fixed === null || recipe === null || repetition?.doubt === null) continue;
+      const failures = findFailureRecipe(built.result.episode, fixed.topic)?.failures ?? [];
+      if (loss.startWallMs >= built.result.startWallMs || nameKinds(failures) !== nameKinds(recipe.failures)) continue;
+      const { cost, doubt } = judgeRepetition(built, { producer: fixed, failures });
+      if (doubt !== null || cost?.lost.bounds.most !== 0) continue;
+      this.#store.update(fixed, { repetition: { cost, doubt, wasSafe: fixed.verdict.outcome === 'keeps' } });
+      this.#store.save();
+    }
   }
 
   close(): void {

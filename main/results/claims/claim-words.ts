@@ -31,7 +31,7 @@ export const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
     'The brokers could not attribute every fetch to a group. That needs a process or a client id that no other group uses, and a link without a fault.',
   unresolvedConnection:
     'The process behind a connection with the same client id was not found in time, so some writes may belong to either.',
-  suspended: 'The computer slept or Highwater was suspended, which ended the measurement of pauses.',
+  suspended: 'The computer was busy or asleep, or Highwater was suspended, which ended the measurement of pauses.',
   overLimit: 'There were more producers or writes than Highwater follows.',
 };
 

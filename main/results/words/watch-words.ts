@@ -171,7 +171,7 @@ function describeRewind({ partition, fromOffset, toOffset }: LogRewind): Sentenc
 function describeGap({ reason, durationMs, toMs }: ObservationGap): Sentence {
   const cause =
     reason === 'suspended'
-      ? 'this computer or the watch was suspended'
+      ? 'this computer was busy or asleep, or the watch was suspended'
       : 'no broker could be reached, because of the network or a tunnel, or because all were down';
   const length = `${formatDuration(durationMs)}${toMs === null ? ' so far' : ''}`;
   return { text: `Not observed for ${length}: ${cause}.`, tone: 'muted' };

@@ -48,3 +48,36 @@ test('Services leads to a drill, whose stage and table fit the window, and whose
     await server.close();
   }
 });
+
+test('every screen shows a running drill, and a kill by hand asks first', async ({ page }) => {
+  const server = await startFixtureServer('healthy', { staticDir: 'dist/renderer' });
+  const kills: unknown[] = [];
+  const responses: Record<string, (input: unknown) => unknown> = {
+    'drill.list': () => [],
+    'serviceDrill.list': () => [runningDrill],
+    'serviceDrill.get': () => ({ drill: runningDrill, previous: null }),
+    'broker.kill': (input) => (kills.push(input), null),
+  };
+  const request = server.cluster.request.bind(server.cluster);
+  server.cluster.request = (endpoint, input) => (responses[endpoint] ?? (() => request(endpoint, input)))(input);
+  try {
+    await page.goto(`${server.url}#/cluster`);
+    const bar = page.getByRole('region', { name: 'Running drill' });
+    await expect(bar).toBeVisible();
+    const question = page.getByRole('dialog', { name: 'End the drill?' });
+    for (const answer of ['Cancel', 'End the drill']) {
+      await page.locator('#broker-menu-1').click();
+      await page.getByRole('menuitem', { name: /^Kill/ }).click();
+      await expect(question).toBeVisible();
+      expect(kills).toEqual([]);
+      await question.getByRole('button', { name: answer, exact: true }).click();
+      await expect(question).toBeHidden();
+    }
+    await expect.poll(() => kills).toMatchObject([{ brokerId: 1 }]);
+    await bar.getByRole('button', { name: 'Show the drill' }).click();
+    await expect(page.getByRole('table', { name: 'Services and failures' })).toBeVisible();
+    await expect(bar).toBeHidden();
+  } finally {
+    await server.close();
+  }
+});

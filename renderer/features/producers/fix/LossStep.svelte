@@ -1,10 +1,13 @@
 <!-- The first panel: a producer's real loss, or else what it loses in the simulation. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import type { ServiceDrill } from '../../../../main/contract/service-drill.ts';
   import { toFailureRunId } from '../../../../main/contract/failure-runs.ts';
   import { listResults } from '../../../../main/contract/stored-results.ts';
   import { capitalize } from '../../../../main/core/text/format.ts';
   import { formatInterval, isUnknown } from '../../../../main/core/interval.ts';
   import { getModel, getPage } from '../../../state/context.ts';
+  import { RequestState } from '../../../state/loaded.svelte.ts';
   import { formatDateTimeWithoutMillis } from '../../../text/date-time.ts';
   import { formatCount, plural } from '../../../text/format.ts';
   import Chip from '../../../ui/Chip.svelte';
@@ -18,9 +21,21 @@
   type Props = { shown: ProducerCase; simulation: SimulatedFailures; drill: string };
   const { shown, simulation, drill }: Props = $props();
   const { producer, loss } = $derived(shown);
-  const { router } = getPage();
+  const { cluster, router } = getPage();
   const model = getModel();
   const simulated = $derived(simulation.producers?.[0]);
+  const runId = $derived(loss ? toFailureRunId(loss.cost.startWallMs) : null);
+  const isRecent = $derived(
+    listResults(model.current.facts).some((each) => toFailureRunId(each.startWallMs) === runId),
+  );
+  // The view has only the latest results, whereas a drill keeps its runs.
+  const drills = new RequestState<readonly ServiceDrill[]>();
+  $effect(() => {
+    if (runId !== null && !isRecent) untrack(() => void drills.load(cluster.bridge.request('serviceDrill.list', {})));
+  });
+  const drilledRunIds = $derived(
+    (drills.value ?? []).flatMap(({ failures }) => failures.flatMap(({ runIds }) => runIds)),
+  );
   const formatRecords = (count: number): string => plural(count, 'record');
 </script>
 
@@ -28,8 +43,8 @@
   {const { lost, failure, startWallMs } = $derived(loss.cost)}
   <Step number={1} label="Loss" title="What happened">
     {#snippet action()}
-      {#if listResults(model.current.facts).some((each) => each.startWallMs === startWallMs)}
-        <a href={router.href('drills', ['runs', toFailureRunId(startWallMs)])}>Replay</a>
+      {#if runId !== null && (isRecent || drilledRunIds.includes(runId))}
+        <a href={router.href('drills', ['runs', runId])}>Replay</a>
       {/if}
     {/snippet}
     <strong class="lost">

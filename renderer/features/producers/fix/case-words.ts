@@ -29,7 +29,10 @@ export function writeCaseHeadline(shown: ProducerCase): Headline {
   if (repetition) {
     const { cost, doubt, wasSafe } = repetition;
     if (cost && cost.lost.bounds.least > 0)
-      return { text: `In the repeated failure, ${name} ${formatLoss(cost.lost.bounds, true)}.`, tone: 'lost' };
+      return {
+        text: `In the repeated failure, ${name} ${formatLoss(cost.lost.bounds, cost.lost.coverage !== 'acksZero')}.`,
+        tone: 'lost',
+      };
     if (doubt !== null) return { text: `There is no proof yet. ${doubt}`, tone: 'degraded' };
     if (wasSafe && outcome === 'keeps' && cost?.duplicated.bounds.most === 0)
       return { text: `With the fix, ${name} kept every acknowledged record.`, tone: 'ok' };
