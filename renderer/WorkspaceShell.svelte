@@ -47,6 +47,7 @@
   import { promptForDiskLoss } from './state/data-loss-prompts.ts';
   import { ClusterUiState } from './state/screen.svelte.ts';
   import { ServiceDrillGuard } from './state/service-drill-guard.svelte.ts';
+  import { ServiceFeed } from './state/service-feed.svelte.ts';
   import { TourFeed } from './state/tour-feed.svelte.ts';
   import AddBrokerDialog from './features/cluster/brokers/AddBrokerDialog.svelte';
   import ErrorFaultDialog from './features/cluster/faults/ErrorFaultDialog.svelte';
@@ -113,6 +114,7 @@
       drills,
       probes,
       jobs: new JobTracker(link, notices),
+      services: new ServiceFeed(link, notices),
       tour: new TourFeed(link, notices),
       screen: ownScreen,
       actions: ownActions,
@@ -170,6 +172,8 @@
   const canBeDrilled = $derived(hasCluster && isLocal && cluster.connection.phase === 'connected');
   $effect(() => (canBeDrilled ? untrack(() => page.serviceDrill.follow(cluster)) : undefined));
   $effect(() => (hasCluster ? untrack(() => page.jobs.follow()) : undefined));
+  const hasServices = $derived(hasCluster && (cluster.model?.facts.declaredServices ?? []).length > 0);
+  $effect(() => (hasServices ? untrack(() => page.services.follow()) : undefined));
 
   const allTopics = $derived(cluster.model?.topics ?? []);
   const allGroups = $derived(cluster.model?.groups ?? []);

@@ -17,6 +17,7 @@ import type { Router } from './router.svelte.ts';
 import type { SavedSchemas } from './schemas.svelte.ts';
 import type { ServiceDrillGuard } from './service-drill-guard.svelte.ts';
 import type { ClusterUiState } from './screen.svelte.ts';
+import type { ServiceFeed } from './service-feed.svelte.ts';
 import type { TourFeed } from './tour-feed.svelte.ts';
 import type { UserDrills } from './user-drills.svelte.ts';
 import type { WorkspaceActions } from './workspace-actions.svelte.ts';
@@ -47,6 +48,7 @@ export type ClusterPageState = Omit<AppState, 'notices'> & {
   readonly showsIncidentCluster: boolean;
   readonly jobs: JobTracker;
   readonly probes: ProbeProgressTracker;
+  readonly services: ServiceFeed;
   readonly tour: TourFeed;
   readonly screen: ClusterUiState;
   readonly actions: ClusterActions;

@@ -3,6 +3,7 @@
 import { untrack } from 'svelte';
 import { lastRoutePreferenceName, lastRouteSchema, routeToRemember, routeToReopen } from './last-route.ts';
 import type { PreferenceStore } from './preference-store.svelte.ts';
+import type { Route } from './route.ts';
 import type { Router } from './router.svelte.ts';
 import type { WorkspacesState } from './workspaces.svelte.ts';
 
@@ -24,6 +25,29 @@ export function rememberRoute(router: Router, store: PreferenceStore, workspaces
       }
       isFirstRun = false;
       store.set(lastRoutePreferenceName, routeToRemember(router.route, all));
+    });
+  });
+  openProjectsOnServices(router, workspaces, () => isReady);
+}
+
+/**
+ * Shows Services in place of the Overview when a project with services is opened. A stopped cluster does not report its
+ * services, so this waits for its start, unless the user has chosen a screen by then.
+ */
+function openProjectsOnServices(router: Router, workspaces: WorkspacesState, isReady: () => boolean): void {
+  const workspace = $derived(router.route.workspace);
+  const hasServices = $derived(isReady() && workspaces.find(workspace)?.project?.hasServices === true);
+  let arrival: { readonly workspace: string | null; readonly destination: Route | null; isDone: boolean } | undefined;
+  $effect(() => {
+    const [entered, isProject] = [workspace, hasServices];
+    untrack(() => {
+      if (arrival?.workspace !== entered)
+        arrival = { workspace: entered, destination: router.destination, isDone: false };
+      if (!isProject || arrival.isDone) return;
+      arrival.isDone = true;
+      const { screen, path, query } = router.route;
+      const isOverview = screen === 'cluster' && path.length + Object.keys(query).length === 0;
+      if (isOverview && router.destination === arrival.destination) router.replace('services', []);
     });
   });
 }

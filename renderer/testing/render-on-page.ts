@@ -24,6 +24,7 @@ import { ProductionClusterGuard } from '../state/production-cluster-guard.svelte
 import { Router } from '../state/router.svelte.ts';
 import { SavedSchemas } from '../state/schemas.svelte.ts';
 import { ClusterUiState } from '../state/screen.svelte.ts';
+import { ServiceFeed } from '../state/service-feed.svelte.ts';
 import { UnsavedInput } from '../state/unsaved-input.svelte.ts';
 import { UserDrills } from '../state/user-drills.svelte.ts';
 import { WorkspaceActions } from '../state/workspace-actions.svelte.ts';
@@ -81,6 +82,7 @@ function createPageState(link: EngineLink, view: ClusterView) {
     drills: new DrillProgressTracker(link, userDrills),
     jobs: new JobTracker(link, notices),
     probes: new ProbeProgressTracker(link),
+    services: new ServiceFeed(link, notices),
     tour: new TourFeed(link, notices),
     screen: new ClusterUiState(),
     production: new ProductionClusterGuard(() => null),

@@ -1,5 +1,6 @@
 <!-- The Services screen: a live map of the services that write and read each topic. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { noTopicsTitle } from '../text/external-words.ts';
   import Headline from '../features/activity/events/Headline.svelte';
   import { followClusterNews } from '../features/activity/events/shown-result.svelte.ts';
@@ -7,11 +8,14 @@
   import { ServiceGraphBuilder } from '../features/cluster/services/service-graph.ts';
   import type { MapClient } from '../features/cluster/services/map-nodes.ts';
   import ServiceBar from '../features/cluster/services/ServiceBar.svelte';
+  import ServiceConsentDialog from '../features/cluster/services/ServiceConsentDialog.svelte';
+  import ServiceControls from '../features/cluster/services/ServiceControls.svelte';
   import ServiceMap from '../features/cluster/services/ServiceMap.svelte';
   import { ProducerFeed } from '../features/topics/active-producers/producer-feed.svelte.ts';
   import PageBody from '../ui/PageBody.svelte';
   import ScreenHead from '../features/navigation/ScreenHead.svelte';
   import { getModel, getPage } from '../state/context.ts';
+  import { isCrashing } from '../state/declared-troubles.ts';
   import { measureUnattendedLag } from '../state/unattended-lag.svelte.ts';
   import { formatCount, plural } from '../text/format.ts';
   import { formatShortList } from '../text/short-list.ts';
@@ -23,7 +27,7 @@
   import Switch from '../ui/Switch.svelte';
   import Toolbar from '../ui/Toolbar.svelte';
 
-  const { cluster, router, preferences, screen, serviceDrill } = getPage();
+  const { cluster, router, preferences, screen, serviceDrill, services } = getPage();
   const model = getModel();
   const news = followClusterNews();
   $effect(() => cluster.rest.allow(window));
@@ -31,7 +35,7 @@
   const feed = new ProducerFeed(cluster.bridge, model);
   const builder = new ServiceGraphBuilder();
 
-  const graph = $derived(builder.at(model.current, feed.serviceWrites));
+  const graph = $derived(builder.at(model.current, feed.serviceWrites, services.list));
   const filter = $derived({
     text: router.query('q'),
     topic: router.query('topic'),
@@ -56,12 +60,21 @@
   const selected = $derived(graph.clients.find((client) => keyOf(client) === router.query('service')));
   const toggle = (client: MapClient): void =>
     router.setQuery({ service: client.id === selected?.id ? null : keyOf(client) });
+  // A service that fails shows its output unasked, unless the user is already looking at another.
+  const failingName = $derived(
+    services.list.find((each) => each.state === 'failed' || isCrashing(each, model.current.facts.wallMs))?.name,
+  );
+  $effect(() => {
+    const service = failingName;
+    untrack(() => service !== undefined && router.query('service') === '' && router.setQuery({ service }));
+  });
   const clearFilter = (): void => router.setQuery({ q: null, topic: null, show: null });
 </script>
 
 <main>
   <ScreenHead title="Services">
     {#snippet actions()}
+      <ServiceControls />
       {#if model.current.facts.external === null && serviceDrill.drillId === null}
         <Button onclick={() => router.go('drills', ['services'], { start: 'yes' })}>Drill my services…</Button>
       {/if}
@@ -98,6 +111,7 @@
       />
       <span class="affected truncate">{affectedNames.length > 0 ? formatShortList(affectedNames) : ''}</span>
     </Toolbar>
+    {#if services.refusal}<RefusalBox refusal={services.refusal} />{/if}
     {#if feed.refusal}<RefusalBox refusal={feed.refusal} />{/if}
     {#if shown.topics.length + shown.clients.length > 0}
       <!-- The first layout waits for the producers, which would otherwise move the cards a moment later. -->
@@ -135,6 +149,7 @@
   </PageBody>
   {#if selected}{#key selected.id}<ServiceBar client={selected} onclose={() => toggle(selected)} />{/key}{/if}
 </main>
+<ServiceConsentDialog />
 
 <style>
   /* In a narrow window, the result of a failure needs three lines. Reserve them, so that the map does not move. */

@@ -1,10 +1,14 @@
-import { screen } from '@testing-library/svelte';
-import { expect, test } from 'vitest';
+import { screen, waitFor, within } from '@testing-library/svelte';
+import { expect, onTestFinished, test } from 'vitest';
+import type { DeclaredService } from '../../main/contract/declared-services.ts';
+import type { DeclaredServiceView } from '../../main/contract/service-views.ts';
+import { buildDeclaredService, buildOutputLine } from '../features/cluster/services/declared-service.test-data.ts';
 import { failedDrill, runningDrill } from '../features/drills/services/service-drill.test-data.ts';
+import type { FakeHandlers } from '../testing/fake-engine.ts';
 import { renderOnPage } from '../testing/render-on-page.ts';
 import ServicesScreen from './ServicesScreen.svelte';
 
-test('the selected service shows its verdict in the latest finished drill', async () => {
+test('the selected service shows its verdict in the latest finished drill, and offers the YAML that would declare it', async () => {
   const service = {
     name: 'payment_service',
     program: 'payment_service.py',
@@ -25,7 +29,7 @@ test('the selected service shows its verdict in the latest finished drill', asyn
     partitions: [{ topic: 'orders', partition: 0, committedOffset: 1, logEndOffset: 1, lag: 0, memberId: 'm' }],
     totalLag: 0,
   };
-  renderOnPage(
+  const { user } = renderOnPage(
     ServicesScreen,
     {},
     {
@@ -37,6 +41,99 @@ test('the selected service shows its verdict in the latest finished drill', asyn
   await screen.findByText(/^payment_service .*11 inputs/);
   const link = screen.getByText('Last drill').nextElementSibling?.querySelector('a');
   expect(link?.getAttribute('href')).toBe(`#/drills/services/${failedDrill.drillId}`);
+  expect(screen.queryByRole('button', { name: /^(Start|Stop|Restart)/ })).toBeNull();
+  await user.click(screen.getByRole('button', { name: 'Run with Highwater…' }));
+  expect((await screen.findByRole('dialog')).textContent).toContain('services:\n  payment_service:\n    command: #');
+});
+
+function renderDeclared(
+  changes: Partial<DeclaredService>,
+  view: Partial<DeclaredServiceView> = {},
+  handlers: FakeHandlers = {},
+) {
+  const service = buildDeclaredService(changes);
+  const work = { groupIds: [], writtenTopics: [], readTopics: [] };
+  const { name, processIds } = service;
+  const declared = { name, processIds, bootstrap: '127.0.0.1:21000', hasConnected: false, ...work, ...view };
+  return renderOnPage(
+    ServicesScreen,
+    {},
+    {
+      hash: '#/services',
+      cluster: { declaredServices: [declared], wallMs: 60_000 },
+      handlers: {
+        'services.list': () => ({ services: [service] }),
+        'services.output': () => ({ lines: [buildOutputLine(1, 'Traceback')], cursor: 1, hasGap: false }),
+        'serviceDrill.list': () => [],
+        ...handlers,
+      },
+      prepare: ({ services }) => onTestFinished(services.follow()),
+    },
+  );
+}
+
+const findCard = (name: RegExp) =>
+  within(screen.getByRole('group', { name: 'Services' })).findByRole('button', { name });
+const running = { state: 'running', processIds: [7], startedWallMs: 0 } as const;
+const lastExit = { code: 3, signal: null, wallMs: 59_000 };
+
+test.each<[string, Partial<DeclaredService>, Partial<DeclaredServiceView>]>([
+  ['Stopped python3 payments.py', {}, {}],
+  ['Runs during a drill', { isTraffic: true }, {}],
+  ['Finished', { state: 'finished' }, {}],
+  ['Has not connected 127.0.0.1:21000', running, {}],
+  ['Connected 2 instances', { ...running, instances: 2, crashes: 1, lastExit }, { hasConnected: true }],
+  ['Exited 2 times', { ...running, startedWallMs: 59_500, crashes: 2, lastExit }, {}],
+])('the card of a declared service says “%s”', async (text, changes, view) => {
+  renderDeclared(changes, view);
+  await screen.findByRole('group', { name: 'Services' });
+  await findCard(new RegExp(`^payments ${text}`));
+});
+
+test.each<[string, string, Partial<DeclaredService>]>([
+  ['payments exited with code 3.', 'Exited with code 3 at', { state: 'restarting', crashes: 1, lastExit }],
+  ['payments is in a crash loop.', 'It gave up.', { state: 'crash-loop', problem: 'It gave up.', lastExit }],
+  ['payments cannot start.', 'The folder is missing.', { state: 'failed', problem: 'The folder is missing.' }],
+])('the headline says “%s”, and the service opens with its output', async (headline, fact, changes) => {
+  renderDeclared(changes);
+  await screen.findByText('Traceback');
+  expect(screen.getByRole('region', { name: 'Headline' }).textContent).toContain(headline);
+  expect(screen.getByRole('region', { name: 'Selected service' }).textContent).toContain(fact);
+});
+
+test('a stopped service keeps the topics that it used before the relaunch', async () => {
+  const { user } = renderDeclared({}, { writtenTopics: ['orders', 'deleted'] });
+  await user.click(await screen.findByRole('button', { name: /^payments Stopped/ }));
+  const { textContent } = screen.getByRole('region', { name: 'Selected service' });
+  expect([/Writes\s*orders/.test(textContent), textContent.includes('deleted')]).toEqual([true, false]);
+});
+
+test('Start sends the token only after the user has accepted the commands', async () => {
+  const question = { risks: ['runs python3 payments.py in /code/shop'], token: 'accepted' };
+  const { engine, user } = renderDeclared(
+    {},
+    {},
+    {
+      'services.start': ({ token }) =>
+        token === undefined
+          ? { question, services: [buildDeclaredService()] }
+          : { question: null, services: [buildDeclaredService(running)] },
+      'services.stop': () => ({ services: [buildDeclaredService()] }),
+    },
+  );
+  await user.click(await screen.findByRole('button', { name: 'Start all' }));
+  expect((await screen.findByRole('dialog')).textContent).toMatch(
+    /runs python3 payments\.py.*code that they run later/s,
+  );
+  expect(engine.inputsOf('services.start')).toEqual([{}]);
+  await user.click(screen.getByRole('button', { name: 'Allow and start' }));
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
+  expect(engine.inputsOf('services.start')).toEqual([{}, { token: 'accepted' }]);
+
+  await user.click(await findCard(/^payments/));
+  await user.click(screen.getByRole('button', { name: 'Stop payments' }));
+  expect(engine.inputsOf('services.stop')).toEqual([{ names: ['payments'] }]);
+  await findCard(/^payments Stopped/);
 });
 
 test.each([

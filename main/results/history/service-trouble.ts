@@ -17,6 +17,8 @@ export type ServiceTrouble = {
   /** Stays the same while the cause does, so that a dismissed trouble stays dismissed. */
   readonly key: string;
   readonly sentence: string;
+  /** A second sentence with the cause, if that is known. */
+  readonly detail?: string | undefined;
   /** Null if its start was not observed. */
   readonly sinceMs: number | null;
   /** False for a group that has left cleanly. */

@@ -52,6 +52,7 @@
   });
 
   const { facts } = $derived(model.current);
+  const isDeclared = (name: string): boolean => facts.declaredServices?.some((each) => each.name === name) === true;
   const earlierNote = $derived(facts.results?.length ? '' : describeInterruptedResult(facts));
   const step = $derived(tour?.step);
   const lossFix = $derived(result && brokers && findLossFix(brokers));
@@ -67,7 +68,7 @@
     const troubles = status.troubles ?? [];
     const own = troubles.find(({ client }) => client.role === 'group' && client.name === groupId);
     const others = describeOtherTroubles(troubles.filter((each) => each !== own));
-    const reader = own === undefined || own.name === groupId ? 'The group' : 'The service';
+    const reader = own === undefined || (own.name === groupId && !isDeclared(own.name)) ? 'The group' : 'The service';
     return {
       headline: own?.sentence ?? band.headline,
       note: `${describeOddRecord(odd.record, reader)} ${others}`.trim(),
@@ -78,7 +79,8 @@
 
   const buttonNameLengthMax = 24;
   function openService({ name, client }: ServiceTrouble): void {
-    if (client.role === 'group') router.go('groups', [client.name]);
+    if (isDeclared(name)) router.go('services', [], { service: name });
+    else if (client.role === 'group') router.go('groups', [client.name]);
     else if (model.current.facts.services?.some((each) => each.name === name))
       router.go('services', [], { service: name });
     else router.go('producers', ['client'], { id: client.name });
@@ -133,7 +135,9 @@
     <Button onclick={() => router.go('drills', ['runs', result.runId])}>Open run</Button>
     {#if !step}<IconButton label="Dismiss the result" onclick={news.dismiss}><X size={14} /></IconButton>{/if}
   {:else if trouble && !step}
-    <Button onclick={() => openService(trouble)}>Open {shortenName(trouble.name, [], buttonNameLengthMax)}</Button>
+    {#if !isDeclared(trouble.name) || router.query('service') !== trouble.name}
+      <Button onclick={() => openService(trouble)}>Open {shortenName(trouble.name, [], buttonNameLengthMax)}</Button>
+    {/if}
     <IconButton label="Dismiss the warning" onclick={news.dismiss}><X size={14} /></IconButton>
   {:else if !step?.action && listResults(model.current.facts).length > 0}
     <Button size="small" look="quiet" onclick={() => router.go('drills', ['runs'])}>Earlier results</Button>

@@ -16,11 +16,9 @@ import type { ClusterReason } from '../../../../main/contract/cluster-reasons.ts
 import { describeClusterReason } from '../../../../main/contract/cluster-reason-words.ts';
 import { findStateAt, selectHistory } from '../../../../main/results/history/client-history.ts';
 import { listLiveHistories } from '../../../../main/results/history/live-history.ts';
-import {
-  describeOtherTroubles,
-  listServiceTroubles,
-  type ServiceTrouble,
-} from '../../../../main/results/history/service-trouble.ts';
+import type { DeclaredService } from '../../../../main/contract/declared-services.ts';
+import { listTroubles } from '../../../state/declared-troubles.ts';
+import { describeOtherTroubles, type ServiceTrouble } from '../../../../main/results/history/service-trouble.ts';
 
 export type ClusterStatusSummary = {
   readonly sentence: string;
@@ -63,6 +61,7 @@ export function buildClusterStatusSummary(
   extrapolatedMs: number,
   hidden = findHiddenResources(model.topics),
   dismissedKeys: readonly string[] = [],
+  declared: readonly DeclaredService[] = [],
 ): ClusterStatusSummary {
   const { facts, brokers } = model;
   const { status, reasons } = judgeModel(model, hidden.hasTopic);
@@ -126,12 +125,14 @@ export function buildClusterStatusSummary(
   const all = brokers.length === 1 ? 'The broker is' : `All ${brokers.length} brokers are`;
   const scope = status === 'visiblyReady' ? ` of ${visibleTopicsPhrase}` : '';
   const sentence = `${all} up, and every replica${scope} is in sync.`;
-  const troubles = listServiceTroubles(model).filter(({ key }) => !dismissedKeys.includes(key));
+  const troubles = listTroubles(model, declared).filter(({ key }) => !dismissedKeys.includes(key));
   const [trouble] = troubles;
   if (trouble === undefined) return { sentence, tone: 'good' };
   return {
     sentence: trouble.sentence,
-    note: `${describeOtherTroubles(troubles.slice(1))} ${sentence}`.trim(),
+    note: [trouble.detail, describeOtherTroubles(troubles.slice(1)), trouble.detail ? '' : sentence]
+      .filter(Boolean)
+      .join(' '),
     tone: trouble.isAlarming ? 'warn' : 'good',
     screenReaderText: `${trouble.name} ${trouble.isAlarming ? 'has a problem' : 'has stopped'}. ${sentence}`,
     troubles,

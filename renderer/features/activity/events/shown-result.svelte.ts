@@ -11,15 +11,12 @@ import {
   isFollowedByReset,
 } from '../../../../main/results/recording/consumer-failure.ts';
 import { getModel, getPage } from '../../../state/context.ts';
+import { listTroubles } from '../../../state/declared-troubles.ts';
 import { findDisplayedAgeMs, isSteady } from '../../stage/model/live-stage.ts';
 import { type FailureResult, findFailureResult } from './failure-result.ts';
 import { buildClusterStatusSummary, type ClusterStatusSummary } from './headline.ts';
 import { arrangeBand, type Band, hasFencingAfter, isFaded } from './result-band.ts';
-import {
-  describeOtherTroubles,
-  hasTroubleAfter,
-  listServiceTroubles,
-} from '../../../../main/results/history/service-trouble.ts';
+import { describeOtherTroubles, hasTroubleAfter } from '../../../../main/results/history/service-trouble.ts';
 
 export type ShownResult = {
   readonly runId: string;
@@ -43,15 +40,15 @@ export type ClusterNews = {
 
 /** Call it while a component initializes. */
 export function followClusterNews(): ClusterNews {
-  const { cluster, clusterPreferences, drills } = getPage();
+  const { cluster, clusterPreferences, drills, services } = getPage();
   const model = getModel();
   const ageMs = $derived(findDisplayedAgeMs(model.current, isSteady(model.current) ? 0 : cluster.extrapolatedMs));
   const dismissedKeys = $derived(clusterPreferences.get('dismissedTroubles', v.array(v.string()), []));
-  const status = $derived(buildClusterStatusSummary(model.current, ageMs, model.hidden, dismissedKeys));
+  const status = $derived(buildClusterStatusSummary(model.current, ageMs, model.hidden, dismissedKeys, services.list));
   // A trouble that ends and returns is news again.
   $effect(() => {
     if (dismissedKeys.length === 0 || model.current.facts.state !== 'ready') return;
-    const present = listServiceTroubles(model.current).map(({ key }) => key);
+    const present = listTroubles(model.current, services.list).map(({ key }) => key);
     const kept = dismissedKeys.filter((key) => present.includes(key));
     if (kept.length < dismissedKeys.length) clusterPreferences.set('dismissedTroubles', kept);
   });
@@ -69,6 +66,12 @@ export function followClusterNews(): ClusterNews {
     const consumer = (latestConsumer?.atMs ?? 0) >= (latest?.episode.startMs ?? 0) ? latestConsumer : null;
     const brokers = isAfterEpisode(consumer, latest?.episode.endMs ?? null) ? null : latest;
     if (brokers === null && consumer !== null && isFollowedByReset(consumer, events)) return null;
+    // The exit of a service that Highwater runs is known exactly, so the group's view of it adds nothing.
+    const owner = facts.declaredServices?.find(({ groupIds }) => groupIds.includes(consumer?.groupId ?? ''));
+    const isExplained = services.list.some(
+      ({ name, state, lastExit }) => name === owner?.name && (state !== 'running' || lastExit !== null),
+    );
+    if (brokers === null && isExplained) return null;
     const latestMs = Math.max(brokers?.latestMs ?? -1, consumer?.atMs ?? -1);
     if (latestMs < 0 || latestMs === dismissedMs) return null;
     const isOver = (brokers?.isFinal ?? true) && consumer?.isRepaired !== false;
@@ -79,6 +82,11 @@ export function followClusterNews(): ClusterNews {
     if (isOld && status.tone !== 'good') return null;
     // The loss of records stays in the headline until it fades.
     if (isOver && brokers?.hasLoss !== true && hasTroubleAfter(status.troubles ?? [], endMs)) return null;
+    const hasNewExit = services.list.some(
+      ({ name, lastExit }) =>
+        name === status.troubles?.[0]?.name && (lastExit?.wallMs ?? 0) > facts.wallMs - facts.monotonicMs + endMs,
+    );
+    if (isOver && brokers?.hasLoss !== true && hasNewExit) return null;
     const [summary = '', cause] = consumer?.sentences ?? [];
     const own = arrangeBand(brokers ?? { summary, cause }, brokers?.ongoing || (status.unfelt ?? ''));
     // A result must not hide the services that are in trouble for other reasons.

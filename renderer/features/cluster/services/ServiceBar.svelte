@@ -1,4 +1,4 @@
-<!-- One line for each thing that the selected service does, with links to the pages that have the details. -->
+<!-- The selected service: one line for each thing that it does, and its controls and output if Highwater runs it. -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import { nameWriter } from '../../../../main/contract/service-views.ts';
@@ -7,15 +7,23 @@
   import { outcomeTones } from '../../../state/status-styles.ts';
   import { formatTime, isToday } from '../../../text/date-time.ts';
   import { capitalize } from '../../../text/format.ts';
+  import Button from '../../../ui/Button.svelte';
   import IconButton from '../../../ui/IconButton.svelte';
   import { formatAcks } from '../../topics/active-producers/producer-totals.ts';
+  import DeclaredFacts from './DeclaredFacts.svelte';
+  import DeclareServiceDialog from './DeclareServiceDialog.svelte';
   import type { MapClient } from './map-nodes.ts';
   import { describeOrigin, describeRead, findLastDrill, findLastFailure } from './service-details.ts';
+  import ServiceControls from './ServiceControls.svelte';
+  import ServiceOutput from './ServiceOutput.svelte';
 
   const { client, onclose }: { client: MapClient; onclose: () => void } = $props();
   const { cluster, router } = getPage();
   const model = getModel();
 
+  const { declared } = $derived(client);
+  const canBeDeclared = $derived(client.service !== undefined && client.service.isDeclared !== true);
+  let showsDeclaration = $state(false);
   const hasWriters = $derived(client.writers.length > 0);
   const observed = pollWhileVisible(() => cluster.bridge.request('producers.observed', {}), {
     isActive: () => hasWriters,
@@ -29,6 +37,7 @@
     client.groupIds.filter((id) => !client.links.some(({ groupId }) => groupId === id)),
   );
   const origin = $derived.by(() => {
+    if (declared) return [declared.command, ...(client.service?.processIds.length ? [describeOrigin(client)] : [])];
     const { program = null, exitedMs = null } = client.service ?? {};
     const { wallMs, monotonicMs } = model.current.facts;
     const exit = exitedMs === null ? [] : `last exit at ${formatTime(wallMs - monotonicMs + exitedMs)}`;
@@ -45,13 +54,21 @@
 {#snippet topicLink(topic: string)}<a href={router.href('topics', [topic])}>{topic}</a>{/snippet}
 {#snippet groupLink(groupId: string)}<a href={router.href('groups', [groupId])}>group {groupId}</a>{/snippet}
 
-<section class="panel-surface" aria-label="Selected service">
-  <div class="facts">
+<section class={['panel-surface', { declared }]} aria-label="Selected service">
+  <header data-actions>
     <div class="origin" data-no-terms>
       <h2>{client.name}</h2>
-      <span>{origin.join(' · ')}</span>
+      <span class={{ truncate: declared }}>{origin.join(' · ')}</span>
     </div>
+    {#if declared}<ServiceControls service={declared} />
+    {:else if canBeDeclared}<Button look="quiet" onclick={() => (showsDeclaration = true)}>
+        Run with Highwater…
+      </Button>{/if}
+    <IconButton label="Clear the selection" onclick={onclose}><X size={14} /></IconButton>
+  </header>
+  <div class="facts">
     <dl>
+      {#if declared}<DeclaredFacts service={declared} />{/if}
       {#each client.links.filter(({ isWrite }) => !isWrite) as link (link.id)}
         {const { topic, groupId } = $derived(link)}
         {const { text, tone } = $derived(describeRead(link, model.current.groups))}
@@ -106,36 +123,60 @@
         <dd>Unknown</dd>
         <dd class="state">{capitalize(drills.refusal.message)}</dd>
       {/if}
+      {#if declared}
+        <dt>Folder</dt>
+        <dd class="mono truncate" data-no-terms>{declared.directory}</dd>
+      {/if}
     </dl>
   </div>
-  <IconButton label="Clear the selection" onclick={onclose}><X size={14} /></IconButton>
+  {#if declared}<ServiceOutput name={declared.name} showsInstances={declared.instances > 1} />{/if}
 </section>
+{#if showsDeclaration}<DeclareServiceDialog name={client.name} onclose={() => (showsDeclaration = false)} />{/if}
 
 <style>
   section {
     anchor-name: --below-notices;
-    display: flex;
+    display: grid;
     flex: none;
-    align-items: flex-start;
+    grid-template-columns: minmax(0, 1fr);
     margin-top: var(--panel-gap);
     padding: 8px 8px 8px var(--panel-padding);
     border-color: var(--accent);
   }
+  section.declared {
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) minmax(0, 2fr);
+    gap: 6px 16px;
+    height: max(220px, 36vh);
+  }
+  header {
+    display: flex;
+    grid-column: 1 / -1;
+    align-items: center;
+    gap: 6px;
+  }
+  section:not(.declared) .facts {
+    max-height: 22vh;
+  }
   .facts {
-    flex: 1;
-    min-width: 0;
-    max-height: 26vh;
     overflow-y: auto;
     overflow-wrap: anywhere;
   }
   .origin {
     display: flex;
+    flex: 1;
     flex-wrap: wrap;
     align-items: baseline;
+    min-width: 0;
+    overflow-wrap: anywhere;
     gap: 0 10px;
     padding-block: 4px;
   }
+  .declared .origin {
+    flex-wrap: nowrap;
+  }
   h2 {
+    flex: none;
+    max-width: 100%;
     font-size: var(--size-heading);
     font-weight: 600;
   }
@@ -146,22 +187,29 @@
     margin-block: 4px;
     line-height: 20px;
   }
-  dt,
-  .state,
+  .declared dl {
+    grid-template-columns: 72px minmax(0, 1fr);
+    gap: 6px 10px;
+  }
+  .declared dl :global(dd.state) {
+    grid-column: 2;
+    margin-top: -6px;
+  }
+  dl :global(:is(dt, .state)),
   .origin span,
   a.plain {
     color: var(--text-2);
   }
-  a {
+  dl :global(:where(a)) {
     color: var(--accent-text);
   }
-  dl .ok {
+  dl :global(.ok.ok) {
     color: var(--ok-text);
   }
-  dl .degraded {
+  dl :global(.degraded.degraded) {
     color: var(--degraded-text);
   }
-  dl .lost {
+  dl :global(.lost.lost) {
     color: var(--lost-text);
   }
 </style>

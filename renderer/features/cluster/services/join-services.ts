@@ -1,17 +1,23 @@
 // Joins the writes and the groups of each program whose process is known into one card.
 
+import type { DeclaredService } from '../../../../main/contract/declared-services.ts';
 import { isCommandOver, type ServiceView } from '../../../../main/contract/service-views.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
 import { plural } from '../../../text/format.ts';
 import { findExit } from '../../../../main/results/history/observe-services.ts';
 import { describeCard } from '../../../../main/results/history/state-table.ts';
+import { listServiceViews, showDeclaration } from './declared-cards.ts';
 import { buildUnmeasuredRead, findMostSerious, type MapClient, toPlainState } from './map-nodes.ts';
 
 type Joined = Readonly<Record<'services' | 'others', readonly MapClient[]>>;
 
 /** A group that several services have joined is a part of each. `others` are the clients without a known process. */
-export function joinServices(parts: readonly MapClient[], cluster: ClusterModel): Joined {
-  const views = cluster.facts.services ?? [];
+export function joinServices(
+  parts: readonly MapClient[],
+  cluster: ClusterModel,
+  declared: readonly DeclaredService[],
+): Joined {
+  const views = listServiceViews(cluster);
   if (views.length === 0) return { services: [], others: parts };
   const producers = Map.groupBy(parts, ({ writers }) => writers[0]);
   const groups = Map.groupBy(parts, ({ groupIds }) => groupIds[0]);
@@ -19,7 +25,15 @@ export function joinServices(parts: readonly MapClient[], cluster: ClusterModel)
   const services = views.flatMap((view) => {
     const own = [...view.groupIds.flatMap((id) => groups.get(id) ?? []), ...(producers.get(view.name) ?? [])];
     for (const part of own) taken.add(part);
-    const service = buildService(view, own, cluster);
+    const service = buildService(view, own, views, cluster);
+    const declaration = cluster.facts.declaredServices?.find(({ name }) => name === view.name);
+    if (declaration !== undefined)
+      return showDeclaration(
+        service,
+        declaration,
+        declared.find(({ name }) => name === view.name),
+        cluster,
+      );
     return own.length + service.links.length > 0 ? service : [];
   });
   return { services, others: parts.filter((part) => !taken.has(part) && !isReadOfServices(part, views)) };
@@ -52,11 +66,16 @@ export function mergeParts(parts: readonly MapClient[]): Omit<MapClient, 'id' | 
   };
 }
 
-function buildService(view: ServiceView, parts: readonly MapClient[], cluster: ClusterModel): MapClient {
+function buildService(
+  view: ServiceView,
+  parts: readonly MapClient[],
+  views: readonly ServiceView[],
+  cluster: ClusterModel,
+): MapClient {
   const { name, program, processIds, readTopics } = view;
   const id = `service ${name}`;
   const merged = mergeParts(parts);
-  const sharesGroup = (cluster.facts.services ?? []).some(
+  const sharesGroup = views.some(
     (other) => other !== view && other.groupIds.some((groupId) => view.groupIds.includes(groupId)),
   );
   // The programs in one group can subscribe to different topics.

@@ -58,14 +58,20 @@ export function selectShown(graph: ServiceGraph, filter: MapFilter, preferred: R
       ? (filter.showsInternal || !topic.isInternal) && (matches(topic) || ofMatchingClients.has(topic.name))
       : topic.name === filter.topic,
   );
+  // A declared service keeps its card even if all its topics are hidden.
   const isShownAlone = (client: MapClient): boolean =>
-    client.links.length === 0 && filter.topic === '' && matches(client);
+    (client.links.length === 0 || (client.declared !== undefined && restrict([client], topics).length === 0)) &&
+    filter.topic === '' &&
+    matches(client);
+  const alone = graph.clients
+    .filter(isShownAlone)
+    .map((client) => (client.links.length === 0 ? client : { ...client, links: [] }));
   const isWanted = (client: MapClient): boolean =>
     client.isIncidental !== true ||
     isAffected(client) ||
     filter.showsInternal ||
     (filter.text !== '' && matches(client));
-  let clients = [...restrict(graph.clients, topics), ...graph.clients.filter(isShownAlone)].filter(isWanted);
+  let clients = [...restrict(graph.clients, topics), ...alone].filter(isWanted);
   const affected = rank(clients.filter(isAffected), findClientStanding, { busyTopics: [...preferred] });
   if (filter.isAffectedOnly) {
     const used = topicsOf(affected);
@@ -131,8 +137,9 @@ export function selectShown(graph: ServiceGraph, filter: MapFilter, preferred: R
   };
 }
 
-/** Running services precede those that have exited without harm. */
-const isCurrent = (client: MapClient): boolean => (client.service?.exitedMs ?? null) === null || isAffected(client);
+/** Running and declared services precede those that have exited without harm. */
+const isCurrent = (client: MapClient): boolean =>
+  (client.service?.exitedMs ?? null) === null || client.declared !== undefined || isAffected(client);
 
 const isOnlyWriter = ({ links }: MapClient): boolean => links.length > 0 && links.every(({ isWrite }) => isWrite);
 

@@ -1,5 +1,6 @@
 // The cards, pills and links of the Services screen.
 
+import type { DeclaredService } from '../../../../main/contract/declared-services.ts';
 import type { ServiceView } from '../../../../main/contract/service-views.ts';
 import type { ClientState } from '../../stage/model/stage-state.ts';
 
@@ -46,6 +47,8 @@ export type MapClient = MapNode & {
   readonly writers: readonly string[];
   /** Absent if its process is unknown. */
   readonly service?: ServiceView;
+  /** Set if Highwater runs the service. */
+  readonly declared?: DeclaredService;
   /** Set for Highwater's own tools and for finished commands, which appear only if they were harmed or are searched for. */
   readonly isIncidental?: boolean;
   readonly links: readonly MapLink[];

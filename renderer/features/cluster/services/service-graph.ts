@@ -1,5 +1,6 @@
 // Builds the content of the Services screen: services, other clients and topics, with their figures and problems.
 
+import type { DeclaredService } from '../../../../main/contract/declared-services.ts';
 import { isExperimentTopic } from '../../../../main/contract/ownership.ts';
 import { isUnderReplicated } from '../../../../main/contract/partition-health.ts';
 import type { TopicView } from '../../../../main/contract/views.ts';
@@ -17,7 +18,7 @@ import { joinServices } from './join-services.ts';
 import { type MapClient, type MapProblem, type MapTopic, type ServiceGraph, topicNodeId } from './map-nodes.ts';
 import { findOutage, type Outage } from './outage.ts';
 import { buildProducers } from './write-links.ts';
-import { listServiceTroubles } from '../../../../main/results/history/service-trouble.ts';
+import { listTroubles } from '../../../state/declared-troubles.ts';
 
 export class ServiceGraphBuilder {
   readonly #rates: CommitRates;
@@ -28,13 +29,13 @@ export class ServiceGraphBuilder {
     this.#rates = rates;
   }
 
-  at(cluster: ClusterModel, writes: readonly ServiceWrites[]): ServiceGraph {
+  at(cluster: ClusterModel, writes: readonly ServiceWrites[], declared: readonly DeclaredService[] = []): ServiceGraph {
     this.#rates.add(cluster.facts.monotonicMs, cluster.groups);
     const outage = findOutage(cluster);
     const names = cluster.topics.map(({ topic }) => topic);
     const { cards } = this.#stage.at(cluster, { topic: '', topics: names, chosenPartition: null, ageMs: 0 });
     const cardsByName = new Map(cards.map((card) => [`${card.role} ${card.name}`, card]));
-    const named = new Set(listServiceTroubles(cluster).map(({ client }) => `${client.role} ${client.name}`));
+    const named = new Set(listTroubles(cluster, declared).map(({ client }) => `${client.role} ${client.name}`));
     const parts = [...buildProducers(cluster, writes, outage), ...buildConsumers(cluster, outage, this.#rates)].map(
       (part) => {
         const key = `${part.kind} ${part.name}`;
@@ -42,7 +43,7 @@ export class ServiceGraphBuilder {
         return takeState(named.has(key) ? { ...part, wasAffected: true } : part, cardsByName.get(key));
       },
     );
-    const { services, others } = joinServices(parts, cluster);
+    const { services, others } = joinServices(parts, cluster, declared);
     const clients = [...services, ...this.#matcher.join(others)];
     const [inUse, missing] = [new Set<string>(), new Set<string>()];
     for (const { links } of clients) {

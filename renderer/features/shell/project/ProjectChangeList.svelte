@@ -1,6 +1,7 @@
 <!-- The complete preview of a project file, for a dialog's form. -->
 <script lang="ts">
   import { hasDifferences, type ProjectChanges } from '../../../../main/contract/project-link.ts';
+  import { serviceConsentNote } from '../../../../main/contract/declared-services.ts';
   import { capitalize } from '../../../../main/core/text/format.ts';
   import RiskList from '../../../ui/RiskList.svelte';
   import { describeUnlisted } from './project-words.ts';
@@ -30,10 +31,11 @@
   'Existing records can be deleted at once, even if no consumer has read them.',
 )}
 {#if risks.length > 0}
-  <section aria-label="Access outside the repository">
-    <h3>Access outside the repository</h3>
+  {const title = $derived(changes.runsServices ? 'Commands and access' : 'Access outside the repository')}
+  <section aria-label={title}>
+    <h3>{title}</h3>
     <RiskList {risks} />
-    <p>Allow this only if you trust the file’s author.</p>
+    <p>{changes.runsServices ? serviceConsentNote : ''} Allow this only if you trust the file’s author.</p>
   </section>
 {/if}
 {@render section('Settings that need a restart', restartSettings.map(capitalize), restartNote)}
