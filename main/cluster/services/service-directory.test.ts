@@ -194,3 +194,18 @@ test('a member is gone only once its process has exited and its connections are 
   directory.closeConnectionsOf(1);
   expect(['known', 'hidden', 'unseen'].map((id) => directory.isMemberGone(id))).toEqual([true, false, false]);
 });
+
+test('a declared name is kept from other programs, and its service keeps its topics through a crash loop', () => {
+  const { directory, state, connect } = setUp();
+  connect(1, 'shop/checkout', 'rdkafka', { writtenTopics: ['carts'] });
+  directory.setDeclaredNames(['checkout']);
+  const first = directory.addLaunch('checkout', 2, 0);
+  directory.setLaunch(connect('missing', null, 'any-id', writesOrders), first);
+  directory.markExited(first, 0);
+  for (const pid of [3, 4]) directory.markExited(directory.addLaunch('checkout', pid, 0), 0);
+  directory.addLaunch('checkout', 5, 0);
+  expect(directory.takeViews(state.nowMs)).toMatchObject([
+    { name: 'checkout', isDeclared: true, processIds: [5], writtenTopics: ['orders'] },
+    { name: 'checkout (carts)', processIds: [1] },
+  ]);
+});

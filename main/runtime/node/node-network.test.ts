@@ -173,3 +173,12 @@ describe('nodeClock', () => {
     expect(early).toEqual([]);
   });
 });
+
+it('an alias of a port has the admission rule of that port', async () => {
+  // Every peer that a test can create is admitted, so the test observes which rule is read.
+  const readPorts: unknown[] = [];
+  const rules = new Proxy({}, { get: (_rules, port) => void readPorts.push(port) });
+  const network = nodeNetwork({ admission: { rules, onRefused: () => undefined } });
+  await (await network.listen({ host, port: 0, aliasOf: 9092 }, () => undefined)).close();
+  expect(readPorts).toEqual(['9092']);
+});
