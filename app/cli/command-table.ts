@@ -32,10 +32,15 @@ const controllersOption = valueOption(
 );
 
 const upOptions = {
-  file: valueOption('FILE', 'a project file (highwater.yaml) with settings, topics, schemas, seeds, users and ACLs'),
+  file: valueOption(
+    'FILE',
+    'a project file (highwater.yaml) with settings, topics, schemas, seeds, services, users and ACLs',
+  ),
   yes: flagOption(
     "lets the project file reach outside its cluster, shorten the retention of records, or take over another project's cluster",
   ),
+  services: flagOption("runs the commands of the project file's services, without a question"),
+  'no-services': flagOption('starts none of them (the default, except for up)'),
   brokers: valueOption('N', 'number of brokers (default 3)'),
   controllers: controllersOption,
   racks: valueOption('NAME,…', 'racks, assigned to the brokers in turn'),
@@ -107,7 +112,13 @@ export const commands = {
   up: {
     task: 'run',
     summary: 'start a cluster',
-    forms: [['', 'Starts a cluster in the foreground until Ctrl-C. The next start with the same --data resumes it.']],
+    forms: [
+      [
+        '',
+        'Starts a cluster in the foreground until Ctrl-C. The next start with the same --data resumes it. It also runs ' +
+          'the services of --file once you have accepted their commands, which --yes does too.',
+      ],
+    ],
     options: upOptions,
   },
   app: {
@@ -145,6 +156,25 @@ export const commands = {
       ephemeral: flagOption('deletes a new cluster in --data too'),
       'with-parent': flagOption('ends the command when the parent process ends'),
       json: flagOption("prints the cluster's addresses as one line of JSON on standard error"),
+    },
+  },
+  service: {
+    task: 'run',
+    summary: 'start or stop your services',
+    forms: [
+      ['list', "Lists the services that a running cluster's project file declares, with their states."],
+      [
+        'start | stop | restart [NAME…]',
+        'Acts on the named services, or on all. A traffic service starts only if it is named. A start reads the file again.',
+      ],
+      ['logs [NAME…]', 'Prints the latest output of the named services, or of all.'],
+    ],
+    takesArguments: true,
+    options: {
+      follow: flagOption('logs: keeps printing new lines'),
+      yes: flagOption('accepts new or changed commands without a question'),
+      ...localClusterOptions,
+      json: jsonOption,
     },
   },
   init: {

@@ -39,7 +39,7 @@ function formatOverview(): string {
     );
     return [heading, ...rows];
   });
-  return [title, '', ...sections].join('\n');
+  return [title, ...sections].join('\n');
 }
 
 /** Formats a usage error as two lines: what is wrong, and where to get help. */

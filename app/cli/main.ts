@@ -29,6 +29,7 @@ const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'ver
   fault: () => import('./commands/fault.ts'),
   status: () => import('./commands/status.ts'),
   quorum: () => import('./commands/quorum.ts'),
+  service: () => import('./commands/service.ts'),
   checkpoint: () => import('./commands/checkpoint.ts'),
   reset: () => import('./commands/reset.ts'),
   certs: () => import('./commands/certs.ts'),

@@ -20,7 +20,7 @@ import { wasStartedAtLogin } from './login-item.ts';
 import { openAppWithPortPrompt } from './port-prompt.ts';
 import { confirmProjectStart, ProjectStartDeclined } from './project-prompt.ts';
 import { DesktopIntegration } from './shell.ts';
-import { commandRefusal, isMeantForCommand, parseStartOptions } from './start-options.ts';
+import { commandRefusal, isMeantForCommand, parseStartOptions, type DesktopStartOptions } from './start-options.ts';
 import { loadUserEnvironment, withUserEnvironment } from './user-environment.ts';
 import { followTheme } from './native-theme.ts';
 
@@ -79,7 +79,8 @@ async function start(): Promise<void> {
   );
   const { startsCluster, startsDemo, question } = decideLaunch(options.values, workspaces, engine);
   // Launch the brokers now, so that they start while Electron initializes and opens the window.
-  const homeFailure = startsCluster && engine !== null ? startHomeCluster(workspaces, engine, startsDemo) : null;
+  const homeFailure =
+    startsCluster && engine !== null ? startHomeCluster(workspaces, engine, startsDemo, options.values) : null;
   await app.whenReady();
   serveRendererFiles(join(distDir, 'renderer'));
   // Call `loadUserEnvironment` only after the data directories are chosen. It loads the login shell's environment
@@ -116,9 +117,11 @@ async function startHomeCluster(
   workspaces: WorkspaceManager,
   engine: Engine,
   demo: boolean,
+  { services }: DesktopStartOptions['values'],
 ): Promise<StartFailure | null> {
   try {
     await workspaces.startHome();
+    if (services === true) await engine.declaredServices.startWithConsent();
   } catch (error) {
     return describeStartFailure(error);
   }

@@ -60,6 +60,10 @@ export function withUserEnvironment(api: AppApi, waitForEnvironment: () => Promi
           // Look up the cluster when the handler runs, because it may have stopped while the login shell's variables
           // were loading.
           'drill.run': delayed((input) => api.cluster(workspace).handlers['drill.run'](input)),
+          'project.apply': delayed((input) => api.cluster(workspace).handlers['project.apply'](input)),
+          'services.start': delayed((input) => api.cluster(workspace).handlers['services.start'](input)),
+          'services.restart': delayed((input) => api.cluster(workspace).handlers['services.restart'](input)),
+          'serviceDrill.start': delayed((input) => api.cluster(workspace).handlers['serviceDrill.start'](input)),
           'probe.start': delayed((input) => api.cluster(workspace).handlers['probe.start'](input)),
         },
         subscribe: (channel, receive) => cluster.subscribe(channel, receive),

@@ -164,6 +164,7 @@ export const generatedSections: Readonly<Record<string, Readonly<Record<string, 
         keys: 'format keySeparator wholeRow consoleHeaders avroJson',
       }),
     generate: () => projectKeys(['topics', 'generate'], { command: 'generate', keys: 'count keys keyField skew' }),
+    services: () => projectKeys(['services']),
     acls: () => projectKeys(['acls']),
   },
   'DRILLS.md': {

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Checkpoint } from '../contract/checkpoint-views.ts';
 import type { ClusterEndpoint, InputOf, OutputOf } from '../contract/contract.ts';
+import type { DeclaredService } from '../contract/declared-services.ts';
 import type { DrillRunRecord } from '../contract/drill-views.ts';
 import { defaultProbeMs, type DeliveryGuarantee, type ProbeReport } from '../contract/probe-views.ts';
 import type { ClusterView } from '../contract/views.ts';
@@ -47,6 +48,11 @@ export type StartClusterOptions = {
    * it, the first two reject the start, and the retention stays as it is.
    */
   readonly yes?: boolean;
+  /**
+   * Like --services, runs the commands of the project file's services, except for its traffic. `startCluster` does
+   * not wait for them to connect. They stop with the cluster.
+   */
+  readonly services?: boolean;
   /** Number of brokers. Defaults to 3 for a new cluster. */
   readonly brokers?: number;
   /** Number of dedicated controllers, with ids from 101. By default, the brokers are also the controllers. */
@@ -190,6 +196,8 @@ export type RunningCluster = {
   /** Lists the checkpoints, newest first. */
   listCheckpoints(): Promise<readonly Checkpoint[]>;
   deleteCheckpoint(name: string): Promise<void>;
+  /** Lists the project file's services with their states. */
+  listServices(): readonly DeclaredService[];
   /** The cluster as the screens show it: leaders, epochs, ISR, offsets, groups, events. */
   view(): ClusterView;
   /** Shuts down all brokers, and deletes the data directory unless `dataDir` was given. */
@@ -420,6 +428,9 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
   let readyMs: number;
   try {
     ({ readyMs } = await engine.start());
+    if (options.services === true) await engine.declaredServices.startWithConsent();
+    for (const { name, problem } of engine.declaredServices.list())
+      if (problem !== null) process.emitWarning(`${name}: ${problem}`, 'HighwaterWarning');
   } catch (error) {
     await engine.stop();
     throw error;
@@ -472,6 +483,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     undoRestore: async () => void (await request('checkpoints.restore', { name: null })),
     listCheckpoints: async () => (await request('checkpoints.list', {})).checkpoints,
     deleteCheckpoint: async (name) => void (await request('checkpoints.delete', { name })),
+    listServices: () => engine.declaredServices.list(),
     view: () => engine.view(),
     stop: () => engine.stop(),
     [Symbol.asyncDispose]: () => engine.stop(),

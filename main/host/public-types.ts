@@ -19,6 +19,7 @@ export type {
   SecurityProtocol,
   TokenSettings,
 } from '../contract/connection-views.ts';
+export type { DeclaredService, DeclaredServiceExit, DeclaredServiceState } from '../contract/declared-services.ts';
 export type {
   AnsweredQuestion,
   ClientTimelineEvent as ClientMark,

@@ -153,5 +153,8 @@ export function loadUpload({ fileName: sourceName, text, files }: ProjectUpload)
     if (file === undefined) throw new Error('it was not selected');
     return decodeBase64(file.base64);
   };
-  return loadProject({ where: sourceName, text, read });
+  const project = loadProject({ where: sourceName, text, read });
+  if (project.services.length === 0) return project;
+  const message = 'the services are left out, because an uploaded file has no folder; use "highwater app --file"';
+  return { ...project, services: [], warnings: [...project.warnings, project.locate(['services'], message)] };
 }

@@ -70,7 +70,12 @@ test.each([
   ['{ alice: Zürich }', '[alice:secret]', /line 10: users: must be a map .* not a list/],
   ['racks: [a, 2]', 'configs: [num.partitions=3]', 'line 2: cluster.configs: must be a map'],
   ['retention.ms: ', '- retention.ms=', 'line 7: topics.orders.configs: must be a map'],
-  ['topics:', 'services:', /line 3: .* compose file; .* init --from/],
+  ['topics:', 'services: { kafka: { image: apache/kafka } }\ntopics:', /line 3: .* compose file; .* init --from/],
+  ['topics:', 'services: [npm start]\ntopics:', 'line 3: services: must be a map'],
+  ['topics:', 'services: { a: { command: x, env: [A=1] } }\ntopics:', 'line 3: services.a.env: must be a map'],
+  ['topics:', 'services: { a: { command: " " } }\ntopics:', 'line 3: services.a.command: must name a program'],
+  ['topics:', 'services: { a: { command: x, stopTimeout: 30 } }\ntopics:', /line 3: .* needs a unit, as in 30s/],
+  ['topics:', 'services: { a b: { command: x } }\ntopics:', /line 3: .* a service name has letters/],
   ['alice: Zürich', 'alice: 0123', /line 10: users.alice: must be a string(?!.*123)/],
 ])('replacing %s with %s in a valid project file gives an error with the line number', (before, after, message) => {
   expect(() => load(project.replace(before, after))).toThrow(message);

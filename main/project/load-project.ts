@@ -22,6 +22,7 @@ import {
   type ProjectFileAcl,
   type ProjectFileTopic,
 } from './project-file.ts';
+import { loadServices, usesRegistry } from './load-services.ts';
 import { listTopicPaths } from './project-paths.ts';
 import type { Project, ProjectTopicSchema, ProjectTopic } from './project.ts';
 
@@ -53,7 +54,8 @@ export function loadProject({ where, text, read }: ProjectSource): Project {
     problem: (path, message) => void problems.push({ line: lineOf(path), path, message }),
     warning: (path, message) => void warnings.push(locate(path, message)),
   };
-  const cluster = loadCluster(file, context);
+  const services = loadServices(file, context.problem);
+  const cluster = loadCluster(file, services.some(usesRegistry), context);
   const topics = Object.entries(file.topics ?? {}).map(([name, topic]) => {
     checkReplicas(name, topic ?? {}, cluster, context);
     return loadTopic(name, topic ?? {}, context);
@@ -64,6 +66,7 @@ export function loadProject({ where, text, read }: ProjectSource): Project {
     name: file.name ?? null,
     cluster,
     topics,
+    services,
     presets: file.presets ?? {},
     users: file.users ?? {},
     acls,
@@ -81,7 +84,11 @@ export function findTopicConfigProblem(name: string, value: string): string | nu
   return `Kafka has no such topic setting${near === null ? '' : `; did you mean ${near}?`}`;
 }
 
-function loadCluster(file: ProjectFile, { problem, warning }: LoadContext): Project['cluster'] {
+function loadCluster(
+  file: ProjectFile,
+  hasRegistryUser: boolean,
+  { problem, warning }: LoadContext,
+): Project['cluster'] {
   const cluster = file.cluster ?? {};
   const { brokerIds, ports, brokers = (brokerIds ?? ports)?.length } = cluster;
   if (brokerIds !== undefined && brokerIds.length !== brokers) {
@@ -109,7 +116,7 @@ function loadCluster(file: ProjectFile, { problem, warning }: LoadContext): Proj
   if (hasSchemas && cluster.schemaRegistry === false) {
     problem(['cluster', 'schemaRegistry'], 'must not be false, because a topic has a schema');
   }
-  const needsRegistry = hasSchemas || cluster.schemaRegistryPort !== undefined;
+  const needsRegistry = hasSchemas || hasRegistryUser || cluster.schemaRegistryPort !== undefined;
   const hasAcls = (file.acls ?? []).length > 0;
   return {
     ...cluster,

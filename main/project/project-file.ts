@@ -13,6 +13,7 @@ import { brokersMax, logDirsMax } from '../cluster/supervisor/topology.ts';
 import {
   configsSchema,
   drillIdentifierSchema,
+  durationSchema,
   positiveIntegerSchema,
   scalarOrObjectSchema,
 } from '../drills/file-format/drill-values.ts';
@@ -64,7 +65,10 @@ const cluster = v.strictObject({
   ),
   engine: setting(brokerEngineSchema, 'The brokers to run: highwater (the default), or apache-kafka[@VERSION|@PATH].'),
   logDirs: setting(integer(1, logDirsMax), 'Log directories per broker. Default: 1.'),
-  schemaRegistry: setting(v.boolean(), 'Starts a schema registry. Default: true if a topic has a schema.'),
+  schemaRegistry: setting(
+    v.boolean(),
+    'Starts a schema registry. Default: true if a topic has a schema, or a service uses {registry}.',
+  ),
   schemaRegistryPort: setting(integer(1, 65_535), "The schema registry's port. Default: port + 190."),
   tls: setting(v.boolean(), 'Adds a listener with TLS and creates its certificates.'),
   configs: setting(configsSchema, 'Kafka broker settings.'),
@@ -134,11 +138,38 @@ const acl = v.strictObject({
   host: setting(text, 'The address of the client. Default: "*".'),
 });
 
+const servicesMax = 100;
+const serviceName = v.pipe(
+  v.string(),
+  v.regex(/^[A-Za-z0-9][\w.-]{0,62}$/, 'a service name has letters, digits, ".", "_" and "-", at most 63'),
+);
+const word = v.union([v.string(), v.number(), v.boolean()]);
+
+const service = v.strictObject({
+  command: v.pipe(
+    scalarOrObjectSchema(text, v.pipe(v.array(word), v.minLength(1))),
+    v.description('Text for the shell, or a list of words. It can have placeholders such as {bootstrap}.'),
+  ),
+  directory: setting(text, "The working directory, relative to this file. Default: this file's folder."),
+  env: setting(
+    v.record(v.pipe(v.string(), v.regex(/^[^=\s]+$/, 'the name of a variable has no "=" and no space')), word),
+    'Environment variables. Their values can have placeholders.',
+  ),
+  instances: setting(integer(1, 16), 'The number of processes to run. Default: 1.'),
+  traffic: setting(v.boolean(), 'Runs the service only during a drill or on request. It is never judged.'),
+  restarts: setting(v.boolean(), 'Whether it is started again after it exits with an error. Default: true.'),
+  stopTimeout: setting(durationSchema, 'The time between SIGTERM and SIGKILL, such as 10s. Default: 30s.'),
+});
+
 export const projectSchema = v.pipe(
   v.strictObject({
     name: setting(drillIdentifierSchema, 'Gives the project its own data directory, and is its name in the app.'),
     cluster: setting(v.nullable(cluster), 'The brokers and their settings.'),
     topics: setting(v.nullable(v.record(topicName, v.nullable(topic))), 'Topics by name.'),
+    services: setting(
+      v.nullable(v.pipe(v.record(serviceName, service), v.maxEntries(servicesMax))),
+      'Your programs by name, which Highwater runs beside the cluster.',
+    ),
     presets: setting(
       v.nullable(presetDefinitionsSchema),
       "Producer presets by name, with the Java producer's settings.",

@@ -11,7 +11,9 @@ const entriesOf = (value: unknown): Map<string, unknown> =>
 export function checkProjectFileStructure(value: unknown): ShapeProblem[] {
   const file = entriesOf(value);
   const convert = 'convert it with: highwater init --from FILE';
-  if (file.has('services')) return [{ path: ['services'], message: `this is a compose file; ${convert}` }];
+  const services = [...entriesOf(file.get('services'))].map(([name, service]) => [name, entriesOf(service)] as const);
+  if (services.some(([, service]) => ['image', 'build', 'extends'].some((key) => service.has(key))))
+    return [{ path: ['services'], message: `this is a compose file; ${convert}` }];
   if (file.get('kind') === 'KafkaTopic') return [{ path: ['kind'], message: `this is a Strimzi file; ${convert}` }];
   // Reject a list where a map is expected. Valibot would accept it as a map with the keys 0, 1 and so on, so `users:
   // [alice:secret]` would create the user "0".
@@ -27,6 +29,8 @@ export function checkProjectFileStructure(value: unknown): ShapeProblem[] {
       ...requireMap(['topics', name], topic, 'partitions: 3'),
       ...requireMap(['topics', name, 'configs'], entriesOf(topic).get('configs'), 'cleanup.policy: compact'),
     ]),
+    ...requireMap(['services'], file.get('services'), 'orders: { command: npm start }'),
+    ...services.flatMap(([name, service]) => requireMap(['services', name, 'env'], service.get('env'), 'LEVEL: debug')),
     ...requireMap(['presets'], file.get('presets'), 'checkout: { acks: all }'),
     ...requireMap(['users'], file.get('users'), 'alice: alice-secret'),
   ];

@@ -34,6 +34,19 @@ export type ProjectTopic = FirstTopic & {
   readonly seed: FileSeedData | GeneratedSeedData | null;
 };
 
+export type ProjectService = {
+  readonly name: string;
+  /** Text for the shell, or a list of words. */
+  readonly command: string | readonly string[];
+  /** It is absolute if the project was read from disk. */
+  readonly directory: string;
+  readonly env: Readonly<Record<string, string>>;
+  readonly instances: number;
+  readonly isTraffic: boolean;
+  readonly restarts: boolean;
+  readonly stopTimeoutMs: number;
+};
+
 /** The location of a project file on disk. */
 export type ProjectOrigin = {
   /** The absolute path, with the symbolic links of its directory resolved. */
@@ -54,6 +67,7 @@ export type Project = {
     readonly configs: Readonly<Record<string, string>>;
   };
   readonly topics: readonly ProjectTopic[];
+  readonly services: readonly ProjectService[];
   readonly presets: PresetDefinitions;
   readonly users: Readonly<Record<string, string>>;
   readonly acls: readonly AclView[];

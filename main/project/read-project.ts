@@ -37,6 +37,7 @@ export function readProject(disk: Disk, path: string): Project {
   return {
     ...project,
     cluster,
+    services: project.services.map((each) => ({ ...each, directory: resolveTopicPath(expandHome(each.directory)) })),
     origin: {
       ...origin,
       digest: [origin.checksum, ...checksums.values()].join(),

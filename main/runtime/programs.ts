@@ -17,6 +17,8 @@ export type ProgramExit = {
 };
 
 export type RunningProgram = {
+  /** The id of the command's first process, or null if it could not be started. */
+  readonly pid: number | null;
   /** `receive` is called for each line of standard output and standard error. */
   onLine(receive: (line: string) => void): void;
   /**
@@ -30,6 +32,11 @@ export type RunningProgram = {
    * once, and SIGSTOP and SIGCONT do nothing and return false.
    */
   signal(name: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): boolean;
+  /**
+   * Sends SIGTERM once to the program behind any shell or build tool, and to the other processes only after it has
+   * exited. It has no deadline, so the caller must send SIGKILL eventually. On Windows, it kills them all at once.
+   */
+  shutDown(): void;
 };
 
 export type ProgramLauncher = {

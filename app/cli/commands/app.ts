@@ -91,6 +91,7 @@ async function runApp(parsed: ArgumentsOf<'app'>): Promise<number> {
     if (ready !== null) {
       const { readyMs } = ready;
       printStartupWarnings(engine, given, '--cluster-port');
+      if (parsed.values.services === true) await engine.declaredServices.startWithConsent();
       console.log(
         asJson
           ? formatClusterReadyJson(engine, readyMs, ui.url)

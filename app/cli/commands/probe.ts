@@ -19,6 +19,7 @@ import { readProject } from '../../../main/project/read-project.ts';
 import { confirmOnTerminal } from '../confirm-risks.ts';
 import { createStdioConsole } from '../console.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
+import { shellCommand } from '../../../main/runtime/node/spawn-command.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
 import { brokerScript, engineOption, printEngineProgress, integerOption, pairsOption } from '../options.ts';
 import { parseArguments, splitOffCommand } from '../parse-options.ts';
@@ -120,11 +121,6 @@ function portOption(parsed: ArgumentsOf<'probe'>, name: 'port' | 'registry-port'
   const port = integerOption(parsed, name);
   if (port === undefined || (port >= 1 && port <= 65_535)) return port;
   throw new UsageError(`--${name} must be from 1 to 65535, not ${port}`);
-}
-
-/** Wraps a command line so that the system shell runs it. */
-function shellCommand(command: string): readonly string[] {
-  return process.platform === 'win32' ? ['cmd.exe', '/d', '/s', '/c', command] : ['/bin/sh', '-c', command];
 }
 
 function durationMs(value: string): number {

@@ -6,6 +6,7 @@ import {
   reportClusterStatus,
   tallyPartitions,
 } from '../../../main/contract/cluster-status.ts';
+import type { DeclaredService } from '../../../main/contract/declared-services.ts';
 import { formatBrokerEngine } from '../../../main/core/settings/broker-engine.ts';
 import { formatDuration, plural } from '../../../main/core/text/format.ts';
 import { isInternalTopic } from '../../../main/core/partitions/internal-topics.ts';
@@ -13,21 +14,26 @@ import { listResults, toPublicResult } from '../../../main/contract/stored-resul
 import type { BrokerView, ClusterView } from '../../../main/contract/views.ts';
 import { listServiceTroubles } from '../../../main/results/history/service-trouble.ts';
 import { nodeProcesses } from '../../../main/runtime/node/node-processes.ts';
-import { fetchRunningClusterView } from '../running.ts';
+import { fetchRunningClusterView, sendRequestToRunningCluster } from '../running.ts';
 import { commands } from '../command-table.ts';
 import { parseArguments } from '../parse-options.ts';
 import { formatFaultTable } from './fault.ts';
 import { metricsUrl } from '../output/metrics-url.ts';
 import { formatSecuredListenerLines } from '../output/secured.ts';
+import { describeServiceState, listServiceProblems } from '../output/services.ts';
 import { formatTable } from '../output/table.ts';
 import { escapeToOneLine } from '../output/terminal.ts';
 import { selectTarget, type ClusterTarget } from '../target/select-target.ts';
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.status);
-  const view = await fetchView(selectTarget(parsed));
+  const target = selectTarget(parsed);
+  const view = await fetchView(target);
+  const declared = target.kind === 'local' && view.declaredServices?.length ? await fetchDeclared(target.dataDir) : [];
   for (const { what, reason } of view.external?.gaps ?? []) console.error(`highwater: unknown: ${what} (${reason})`);
-  console.log(parsed.values.json === true ? JSON.stringify(clusterStatusJson(view)) : statusText(view));
+  console.log(
+    parsed.values.json === true ? JSON.stringify(clusterStatusJson(view, declared)) : statusText(view, declared),
+  );
   return 0;
 }
 
@@ -39,8 +45,22 @@ async function fetchView(target: ClusterTarget): Promise<ClusterView> {
   return (await client.request('cluster.snapshot', {}).finally(() => cluster.stop())).view;
 }
 
+const fetchDeclared = async (dataDir: string) =>
+  (await sendRequestToRunningCluster(dataDir, 'services.list', {})).services;
+
+/** Lists every declared service, even one that is stopped or has not connected, and then the others. */
+function listServicesJson({ services = [], declaredServices = [] }: ClusterView, declared: readonly DeclaredService[]) {
+  const observed = services.map(({ exitedMs: _exitedMs, ...service }) => service);
+  const ofDeclared = declaredServices.map((service) => {
+    const { program = null, clients = [] } = observed.find(({ name }) => name === service.name) ?? {};
+    const { state, problem, isTraffic } = declared.find(({ name }) => name === service.name) ?? {};
+    return { ...service, program, clients, isDeclared: true, state, problem, isTraffic };
+  });
+  return [...ofDeclared, ...observed.filter((each) => !ofDeclared.some(({ name }) => name === each.name))];
+}
+
 /** The output of `status --json`. */
-export function clusterStatusJson(view: ClusterView) {
+export function clusterStatusJson(view: ClusterView, declared: readonly DeclaredService[] = []) {
   const processes = nodeProcesses();
   const isExternal = view.external !== null;
   const describeNode = (broker: BrokerView) => ({
@@ -96,7 +116,7 @@ export function clusterStatusJson(view: ClusterView) {
     faults: view.faults,
     results: listResults(view).map(toPublicResult),
     // Only a local cluster knows the processes of its clients.
-    services: isExternal ? null : (view.services ?? []).map(({ exitedMs: _exitedMs, ...service }) => service),
+    services: isExternal ? null : listServicesJson(view, declared),
     groups: view.groups.map((group) => ({
       groupId: group.groupId,
       state: group.state,
@@ -115,10 +135,12 @@ function describeServiceTroubles(view: ClusterView): string[] {
 
 const listedServicesMax = 10;
 
-function describeServices({ services = [] }: ClusterView): string[] {
-  const names = services.flatMap(({ name, exitedMs, isFinishedCommand }) =>
-    isFinishedCommand ? [] : `${name}${exitedMs === null ? '' : ' (exited)'}`,
-  );
+function describeServices({ services = [] }: ClusterView, declared: readonly DeclaredService[]): string[] {
+  const others = services.filter((each) => !each.isFinishedCommand && !declared.some(({ name }) => name === each.name));
+  const names = [
+    ...declared.map((each) => `${each.name}${each.state === 'running' ? '' : ` (${describeServiceState(each)})`}`),
+    ...others.map(({ name, exitedMs }) => `${name}${exitedMs === null ? '' : ' (exited)'}`),
+  ];
   const rest = names.length > listedServicesMax ? ` and ${names.length - listedServicesMax} more: see --json` : '';
   return names.length === 0
     ? []
@@ -132,7 +154,7 @@ function describeLatestResult(view: ClusterView): string[] {
   return [`latest failure (${age}): ${escapeToOneLine(result.headline ?? result.summary)}`];
 }
 
-export function statusText(view: ClusterView): string {
+export function statusText(view: ClusterView, declared: readonly DeclaredService[] = []): string {
   const status = clusterStatusJson(view);
   const megabytes = (bytes: number | null) => (bytes === null ? '–' : `${Math.round(bytes / 1024 / 1024)} MB`);
   const known = (value: number | null) => (value === null ? '–' : String(value));
@@ -152,7 +174,8 @@ export function statusText(view: ClusterView): string {
     `${state}  ${status.bootstrap}  profile ${status.profile ?? '–'}${status.quickRejoin ? '  quick rejoin' : ''}  cluster ${status.clusterId}${status.engine === null ? '' : `  ${formatBrokerEngine(status.engine)}`}`,
     ...(status.notes.length === 0 ? [] : [status.notes.join('; ')]),
     ...(view.stuckClients ?? []).map(({ sentence }) => escapeToOneLine(sentence)),
-    ...describeServices(view),
+    ...describeServices(view, declared),
+    ...listServiceProblems(declared),
     ...describeServiceTroubles(view),
     ...describeLatestResult(view),
     ...formatSecuredListenerLines(view.secured),

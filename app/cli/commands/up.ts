@@ -33,9 +33,11 @@ import {
   rendererDir,
   resolveWorkspacesDir,
   readEnvironmentVariable,
+  rejectCombinedOptions,
 } from '../options.ts';
 import { parseArguments } from '../parse-options.ts';
 import { formatChangeLines } from '../output/project.ts';
+import { createServicePrinter, describeServiceState } from '../output/services.ts';
 import { metricsUrl } from '../output/metrics-url.ts';
 import { formatPlaintextPortNoticeLines, formatSecuredListenerLines } from '../output/secured.ts';
 import { formatExternalListenerLines } from '../output/external.ts';
@@ -75,11 +77,13 @@ async function runCluster(parsed: ArgumentsOf<'up'>): Promise<number> {
   const asJson = parsed.values.json === true;
   const end = createShutdownSignal(parsed);
   const { engine, workspaces } = await prepareClusters(prepareApp, parsed, {
+    defaults: { onServiceLine: createServicePrinter() },
     confirmCuts: confirmCutsOnTerminal(createStdioConsole()),
   });
   let ui: UiServer | null = null;
   try {
     releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
+    const startsServices = await confirmServices(engine, parsed);
     const { readyMs } = await Promise.race([workspaces.startHome(), end.whenRequested.then(() => ({ readyMs: -1 }))]);
     if (readyMs >= 0) {
       if (parsed.values.ui === true) {
@@ -90,6 +94,7 @@ async function runCluster(parsed: ArgumentsOf<'up'>): Promise<number> {
       }
       const uiUrl = ui?.url ?? null;
       printStartupWarnings(engine, parsed);
+      if (startsServices) await engine.declaredServices.startWithConsent();
       console.log(
         asJson
           ? formatClusterReadyJson(engine, readyMs, uiUrl)
@@ -106,11 +111,17 @@ async function runCluster(parsed: ArgumentsOf<'up'>): Promise<number> {
   }
 }
 
+async function confirmServices({ declaredServices, directory }: Engine, parsed: ArgumentsOf<'up'>): Promise<boolean> {
+  if (parsed.values['no-services'] === true || declaredServices.ofLaunch.length === 0) return false;
+  const { confirmServicesOfUp } = await import('../confirm-services.ts');
+  return confirmServicesOfUp(createStdioConsole(), declaredServices.ofLaunch, directory, parsed);
+}
+
 type PrepareOptions = {
   /** The option that error messages suggest for choosing another broker port. */
   readonly portOption?: string;
-  /** The defaults of a new cluster. */
-  readonly defaults?: Pick<EngineOptions, 'prefersQuickRejoin'>;
+  /** The options that depend on the command. */
+  readonly defaults?: Pick<EngineOptions, 'prefersQuickRejoin' | 'onServiceLine'>;
   readonly confirmCuts?: (cuts: string) => Promise<boolean>;
 };
 
@@ -120,6 +131,9 @@ export async function prepareClusters<App extends OpenedApp>(
   parsed: ArgumentsOf<'up'>,
   { portOption = '--port', defaults, confirmCuts }: PrepareOptions,
 ): Promise<App> {
+  rejectCombinedOptions(parsed, 'services', 'no-services');
+  if (parsed.values.services === true && parsed.values.file === undefined)
+    throw new UsageError('--services needs --file, with the project file that declares them');
   const confirm = confirmOnTerminal(createStdioConsole(), 'cluster', parsed.values);
   const given = await parseEngineOptions(parsed, resolveDataDir(parsed), confirm, confirmCuts);
   const engine = { ...given, ...defaults, brokerScript };
@@ -234,6 +248,7 @@ export function formatClusterReadyText(
 ): string {
   const view = engine.view();
   const count = view.brokers.length;
+  const services = engine.declaredServices.list().map((each) => `${each.name} (${describeServiceState(each)})`);
   return [
     `Highwater is ready: ${describeNodeCounts(count, view.controllers?.length)} in ${(readyMs / 1000).toFixed(2)} s`,
     `  bootstrap  ${view.bootstrap}`,
@@ -262,6 +277,7 @@ export function formatClusterReadyText(
       ? [`  note       with ${count} broker${count === 1 ? '' : 's'}, internal topics have replication factor ${count}`]
       : []),
     ...formatChangeLines(engine.report?.changes ?? [], engine.projectReport !== null),
+    ...(services.length === 0 ? [] : [`  services   ${services.join(', ')}`]),
     ...(uiUrl === null ? [] : [`  UI         ${uiUrl}`]),
     'Press Ctrl-C to shut it down.',
   ].join('\n');

@@ -89,6 +89,7 @@ function listUpArguments(parsed: ArgumentsOf<'run'>, user: UserCommand): string[
     ...(isNew && { port: '0' }),
     ...(usesRegistryPlaceholder(user) && { 'schema-registry': true }),
     ...given,
+    ...(given.services === undefined && { 'no-services': true }),
     ...(data === undefined ? { ephemeral: true } : { data }),
   };
   return Object.entries(values).flatMap(([name, value]) =>

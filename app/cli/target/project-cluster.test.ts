@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { buildTopology, defaultDefinition } from '../../../main/cluster/supervisor/cluster-definition.ts';
 import { commands } from '../command-table.ts';
 import { parseArguments } from '../parse-options.ts';
-import { selectProjectCluster } from './project-cluster.ts';
+import { locateClusterOfProject, selectProjectCluster } from './project-cluster.ts';
 
 let root: string;
 let folder: string;
@@ -54,6 +54,18 @@ test('the default cluster is accepted in a project’s folder only if that proje
   expect(() => select(folder)).toThrow('which was not started with');
   saveCluster('default', join(folder, 'highwater.yaml'));
   expect(select(folder).name).toBe('default');
+});
+
+test('services are addressed on the cluster of the folder’s project, unless another cluster is selected', () => {
+  saveCluster('default');
+  saveCluster('shop', join(folder, 'highwater.yaml'));
+  const locate = (from: string, ...args: string[]) =>
+    locateClusterOfProject('service', parseArguments(args, commands.service), from);
+  expect(locate(join(folder, 'src'))).toBe(join(root, 'home', 'shop'));
+  expect(locate(root)).toBe(join(root, 'home', 'default'));
+  expect(locate(folder, '--cluster', 'default')).toBe(join(root, 'home', 'default'));
+  vi.stubEnv('HIGHWATER_DATA', join(root, 'other'));
+  expect(locate(folder)).toBe(join(root, 'other'));
 });
 
 test('a connected cluster is refused', () => {

@@ -7,6 +7,7 @@ import { basename, dirname, join } from 'node:path';
 import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
 import { readProjectLink } from '../../../main/project/project-ownership.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
+import { readEnvironmentVariable } from '../options.ts';
 import { quotePath } from '../output/quote-path.ts';
 import type { ClusterSelectionArguments } from '../shared-options.ts';
 import { UsageError } from '../usage.ts';
@@ -27,10 +28,7 @@ export function selectProjectCluster(
   parsed: ClusterSelectionArguments,
   workingDirectory = process.cwd(),
 ): NamedLocalTarget {
-  const target = selectTarget(parsed);
-  if (target.kind !== 'local') {
-    throw new UsageError(`${target.name} is a connected cluster, and "highwater ${command}" works only on a local one`);
-  }
+  const target = selectLocalTarget(command, parsed);
   const { dataDir } = target;
   const name = readSavedCluster(dataDir)?.name ?? basename(dataDir);
   const file = hasClusterSelection(parsed) ? null : findProjectFile(workingDirectory);
@@ -48,6 +46,28 @@ export function selectProjectCluster(
       ? `${addressed}, which was not started with ${file}; name the cluster that you mean, for example with ${selectorOf(dataDir)}`
       : `${addressed}, but ${file} belongs to ${owner.name}; add ${selectorOf(owner.path)} or ${selectorOf(dataDir)}`,
   );
+}
+
+/**
+ * Returns the directory of the local cluster that the command line or $HIGHWATER_DATA selects. Without either, it
+ * prefers the cluster that the nearest highwater.yaml has set up.
+ */
+export function locateClusterOfProject(
+  command: string,
+  parsed: ClusterSelectionArguments,
+  workingDirectory = process.cwd(),
+): string {
+  const { dataDir } = selectLocalTarget(command, parsed);
+  const isSelected = hasClusterSelection(parsed) || readEnvironmentVariable('HIGHWATER_DATA') !== undefined;
+  const file = isSelected ? null : findProjectFile(workingDirectory);
+  if (file === null || isSetUpBy(dataDir, file)) return dataDir;
+  return listSavedClusters().clusters.find(({ path }) => isSetUpBy(path, file))?.path ?? dataDir;
+}
+
+function selectLocalTarget(command: string, parsed: ClusterSelectionArguments) {
+  const target = selectTarget(parsed);
+  if (target.kind === 'local') return target;
+  throw new UsageError(`${target.name} is a connected cluster, and "highwater ${command}" works only on a local one`);
 }
 
 /** Searches the folder and its parents, because a command is often typed in a subfolder of the project. */

@@ -45,10 +45,14 @@ type HarmlessProjectField =
   | In<'generate', 'count keyField keys rate skew'>
   | In<'keySchema schema', 'message'>
   | In<'seed', 'avroJson consoleHeaders dates encoding format header key keySeparator wholeRow'>
-  | In<'top', 'acls cluster name presets topics users'>
+  | In<'services', 'instances restarts stopTimeout traffic'>
+  | In<'top', 'acls cluster name presets services topics users'>
   | In<'topics', 'configs generate partitions replicaAssignment replicationFactor'>;
 
-const riskyProjectFields: Record<Exclude<Fields<ProjectFile>, HarmlessProjectField>, object> = {
+/** These have a question of their own, which main/host/services/service-manager.test.ts checks. */
+type ServiceField = In<'services', 'command directory env'>;
+
+const riskyProjectFields: Record<Exclude<Fields<ProjectFile>, HarmlessProjectField | ServiceField>, object> = {
   'cluster.engine': { cluster: { engine } },
   'cluster.configs': { cluster: { configs } },
   'topics.schema': { topics: { t: { schema: 'marker' } } },

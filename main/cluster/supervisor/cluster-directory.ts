@@ -65,6 +65,7 @@ type DocumentName =
   | 'last-start.json'
   | 'origin.json'
   | 'accepted-risks.json'
+  | 'accepted-services.json'
   | 'restored.json'
   | 'replicated.json'
   | 'issued-ids.json'

@@ -9,6 +9,8 @@ test('stop() leaves no process running even if it is called during a restart', a
   const start = (): RunningProgram => {
     let exited = (_: ProgramExit): void => undefined;
     const program: RunningProgram = {
+      pid: 1,
+      shutDown: () => undefined,
       onLine: () => undefined,
       onExit: (receive) => void (exited = receive),
       signal: () => {
@@ -40,6 +42,8 @@ test('lastLines never includes the output of an earlier process', () => {
   let print = (_: string): void => undefined;
   let exit = (_: ProgramExit): void => undefined;
   const program: RunningProgram = {
+    pid: 1,
+    shutDown: () => undefined,
     onLine: (receive) => void (print = receive),
     onExit: (receive) => void (exit = receive),
     signal: () => true,

@@ -3,6 +3,7 @@
 
 import { stripTerminalCodes } from '../../core/text/terminal-codes.ts';
 import type { RunningProgram, ProgramExit, ProgramLauncher } from '../../runtime/programs.ts';
+import { waitAtMost } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { buildCommand, type PlaceholderValues } from './placeholders.ts';
 import type { ProgramPlan } from './program-plan.ts';
@@ -10,20 +11,29 @@ import type { ProgramPlan } from './program-plan.ts';
 export type ProgramInstancesOptions = {
   readonly clock: Clock;
   readonly programs: ProgramLauncher;
-  readonly plan: ProgramPlan;
+  readonly plan: Pick<ProgramPlan, 'name' | 'command' | 'env' | 'directory' | 'ready' | 'restarts'>;
   /**
    * Returns the values to substitute for placeholders such as `{bootstrap}` and `{port}` in the command of the given
    * instance.
    */
   readonly valuesOf: (instance: number) => PlaceholderValues;
   /** Receives the program's output lines and lifecycle events. */
-  readonly onOutput: (instance: string, text: string, kind: 'output' | 'life') => void;
+  readonly onOutput: (instance: string, text: string, kind: 'output' | 'life', number: number) => void;
+  /** Called for every exit, whether or not Highwater caused it. */
+  readonly onExit?: (process: Readonly<ProgramProcess>, exit: ProgramExit) => void;
+  /** The number of ended processes that `processes` keeps. By default, it keeps all. */
+  readonly endedKeptMax?: number;
   /** Called before restarting a process that exited on its own. */
   readonly beforeRestart: () => Promise<void>;
 };
 
 /** The history of one process of the program. */
 export type ProgramProcess = {
+  /** The instance number. By default, it is the lowest number, counting from 1, that was not in use at the start. */
+  readonly number: number;
+  readonly pid: number | null;
+  /** The monotonic time of the start. */
+  readonly startedMs: number;
   readonly startedWallMs: number;
   endedWallMs: number | null;
   hasExitedOnItsOwn: boolean;
@@ -33,10 +43,7 @@ export type ProgramProcess = {
 
 type Instance = ProgramProcess & {
   readonly name: string;
-  /** The instance number. It is the lowest number, counting from 1, that was not in use when the process started. */
-  readonly number: number;
   readonly program: RunningProgram;
-  readonly startedMs: number;
   readonly exited: Promise<void>;
   hasExited: boolean;
   /** Whether the process was deliberately killed or terminated. */
@@ -60,6 +67,7 @@ export class ProgramInstances {
   readonly #options: ProgramInstancesOptions;
   readonly #all: Instance[] = [];
   #lastExited: Instance | null = null;
+  #starts = 0;
   #quickExits = 0;
   #isOver = false;
   /** Counts the calls of `kill`. A scheduled restart is cancelled if this has changed in the meantime. */
@@ -117,14 +125,21 @@ export class ProgramInstances {
     return this.#all.findLast(({ hasExited }) => !hasExited)?.number ?? 1;
   }
 
-  start(): void {
+  /** The processes that have not exited, oldest first. */
+  get runningProcesses(): readonly Readonly<ProgramProcess>[] {
+    return this.#all.filter(({ hasExited }) => !hasExited);
+  }
+
+  /** Starts the instance with the given number, unless it is running. Without a number, it adds an instance. */
+  start(wantedNumber?: number): void {
     // A restart may race with `stop`. Do not start a process after `stop`, because nothing would end that process.
     if (this.#isOver) return;
     const { clock, programs, plan, valuesOf, onOutput } = this.#options;
-    const name = `${plan.name}-${this.#all.length + 1}`;
     const usedNumbers = new Set(this.#all.flatMap(({ hasExited, number }) => (hasExited ? [] : [number])));
-    let number = 1;
+    if (wantedNumber !== undefined && usedNumbers.has(wantedNumber)) return;
+    let number = wantedNumber ?? 1;
     while (usedNumbers.has(number)) number += 1;
+    const name = `${plan.name}-${++this.#starts}`;
     const program = programs.start(buildCommand(plan.command, plan, valuesOf(number)));
     let resolveExited: () => void = () => undefined;
     const exited = new Promise<void>((resolve) => (resolveExited = resolve));
@@ -132,6 +147,7 @@ export class ProgramInstances {
       name,
       number,
       program,
+      pid: program.pid,
       startedMs: clock.monotonicMs(),
       startedWallMs: clock.wallMs(),
       endedWallMs: null,
@@ -144,21 +160,43 @@ export class ProgramInstances {
     this.#all.push(instance);
     this.startedMs = instance.startedWallMs;
     for (const exit of this.exits) exit.restartedWallMs ??= this.startedMs;
-    onOutput(name, 'started', 'life');
+    onOutput(name, 'started', 'life', number);
     program.onLine((printed) => {
       const line = stripTerminalCodes(printed);
       const { ready } = plan;
       if (ready !== null && (line.includes(ready) || printed.includes(ready))) this.hasPrintedReady = true;
       instance.lastLines.push(line);
       if (instance.lastLines.length > linesKept) instance.lastLines.shift();
-      onOutput(name, line, 'output');
+      onOutput(name, line, 'output', number);
     });
     program.onExit((exit) => {
       instance.hasExited = true;
       instance.endedWallMs = clock.wallMs();
       resolveExited();
       this.#onExit(instance, exit);
+      const ended = this.#all.filter(({ hasExited }) => hasExited);
+      const [oldest] = ended;
+      if (oldest && ended.length > (this.#options.endedKeptMax ?? Infinity))
+        this.#all.splice(this.#all.indexOf(oldest), 1);
+      this.#options.onExit?.(instance, exit);
     });
+  }
+
+  /**
+   * Shuts one instance down, and kills it if it is still running after `timeoutMs`. It is not restarted. Resolves when
+   * its processes have exited.
+   */
+  async stopInstance(number: number, timeoutMs: number): Promise<'stopped' | 'killed' | 'not-running'> {
+    const instance = this.#all.find((each) => each.number === number && !each.hasExited);
+    if (instance === undefined) return 'not-running';
+    instance.isUnwanted = true;
+    instance.program.shutDown();
+    // A computer that sleeps gives the program no time to shut down.
+    const { clock } = this.#options;
+    await waitAtMost(clock.awake ?? clock, timeoutMs, instance.exited);
+    const isKilled = !instance.hasExited && instance.program.signal('SIGKILL');
+    await instance.exited;
+    return isKilled ? 'killed' : 'stopped';
   }
 
   /** Sends SIGKILL to all processes and resolves when they have exited. */
@@ -214,15 +252,15 @@ export class ProgramInstances {
   }
 
   #onExit(instance: Instance, exit: ProgramExit): void {
-    const { name, isUnwanted, startedMs } = instance;
+    const { name, number, isUnwanted, startedMs } = instance;
     const { clock, onOutput, plan } = this.#options;
-    if (isUnwanted) return onOutput(name, 'killed', 'life');
+    if (isUnwanted) return onOutput(name, 'killed', 'life', number);
     instance.hasExitedOnItsOwn = true;
     this.#lastExited = instance;
     this.ended += 1;
     this.lastExit = exit;
     if (this.exits.length < exitsKept) this.exits.push({ exit, wallMs: clock.wallMs(), restartedWallMs: null });
-    onOutput(name, `exited on its own: ${formatProgramExit(exit)}`, 'life');
+    onOutput(name, `exited on its own: ${formatProgramExit(exit)}`, 'life', number);
     const nowMs = clock.monotonicMs();
     this.#quickExits = nowMs - startedMs < crashLoopUptimeMs ? this.#quickExits + 1 : 0;
     if (this.#isOver || !plan.restarts || exit.problem !== null) return;

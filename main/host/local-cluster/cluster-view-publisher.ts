@@ -153,6 +153,16 @@ export class ClusterViewPublisher {
   }
 
   /**
+   * Clears only the faults that the user can see. In an incident exercise, the fault that the user must diagnose is
+   * hidden, so it stays active.
+   */
+  async clearVisibleFaults(): Promise<{ readonly cleared: number }> {
+    const known = this.faults().map(({ id }) => id);
+    await this.#supervisor.replaceFaults(known, []);
+    return { cleared: known.length };
+  }
+
+  /**
    * Returns what a drill (a scripted failure scenario) needs: the unfiltered cluster view, and the means to hide
    * injected faults while the user diagnoses them.
    */

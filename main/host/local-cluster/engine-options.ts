@@ -2,11 +2,14 @@
 
 import type { LaunchOptions } from '../../cluster/supervisor/launch-options.ts';
 import type { StartupTopicOptions } from '../../cluster/topics/first-topics.ts';
+import type { ServiceOutputLine } from '../../contract/declared-services.ts';
 import type { ProjectStartOptions } from '../../project/project-launch.ts';
 
 export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory' | 'loadApacheKafka'> & {
   /** Receives a line of text for each step of fetching and starting Apache Kafka, which can take minutes. */
   readonly onEngineProgress?: ((text: string) => void) | undefined;
+  /** Receives every line of the declared services, with the number of instances of its service. */
+  readonly onServiceLine?: (line: ServiceOutputLine, instances: number) => void;
   /** Runs the nodes at a lower CPU priority, so that an experiment does not starve the user's cluster. */
   readonly isBackground?: boolean;
   /** Topics to create before `Engine.start` resolves. */
@@ -17,3 +20,15 @@ export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory' |
    */
   readonly project?: ProjectStartOptions;
 };
+
+/** Returns the options that every later start repeats, because the cluster's directory cannot hold them. */
+export function selectLastingOptions(options: EngineOptions): EngineOptions {
+  const { dataDir, brokerScript, onBrokerEnd, onServiceLine, startTimeoutMs } = options;
+  return {
+    dataDir,
+    brokerScript,
+    ...(onBrokerEnd && { onBrokerEnd }),
+    ...(onServiceLine && { onServiceLine }),
+    ...(startTimeoutMs !== undefined && { startTimeoutMs }),
+  };
+}

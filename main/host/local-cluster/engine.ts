@@ -50,9 +50,9 @@ import { openFailureRunStore, recordFailures, type FailureRuns } from '../failur
 import { HostedClean } from './hosted-clean.ts';
 import { HostedDemo } from './hosted-demo.ts';
 import { HostedSchemaRegistry } from './hosted-schema-registry.ts';
-import { noDeclaredServices } from './hosted-services.ts';
+import { HostedServices } from './hosted-services.ts';
 import { HostedTour } from './hosted-tour.ts';
-import type { EngineOptions } from './engine-options.ts';
+import { selectLastingOptions, type EngineOptions } from './engine-options.ts';
 import { createExperiments } from './hosted-experiments.ts';
 import { hostFailures } from './hosted-failures.ts';
 import { HostedProject } from './hosted-project.ts';
@@ -71,6 +71,7 @@ export class Engine implements LocalOrExternalCluster {
   readonly directory: LockedDirectory;
   readonly jobs: OperationRunner;
   readonly savedJobs: SavedJobs;
+  readonly declaredServices: HostedServices;
   readonly #runtime: Runtime;
   readonly #options: EngineOptions;
   readonly #reservations: ClusterReservations;
@@ -192,23 +193,12 @@ export class Engine implements LocalOrExternalCluster {
       push: (drill) => this.#pushes.push('serviceDrill.progress', drill),
       handlers: () => this.#unguardedApi().handlers,
     });
-    this.#project = new HostedProject({
-      runtime,
-      jobs,
-      supervisor,
-      directory,
-      registry: this.#registry,
-      handlers: () => this.api().handlers,
-    });
+    const shared = { runtime, jobs, supervisor, directory, handlers: () => this.api().handlers };
+    const readLinked = () => this.#project.readLinked();
+    this.declaredServices = new HostedServices({ ...shared, launch: options, pushes: this.#pushes, readLinked });
+    this.#project = new HostedProject({ ...shared, services: this.declaredServices, registry: this.#registry });
     const parts = { project: this.#project, services: this.#services, demo: this.#demo.governor };
-    this.#clean = new HostedClean({
-      runtime,
-      supervisor,
-      directory,
-      jobs,
-      ...parts,
-      handlers: () => this.api().handlers,
-    });
+    this.#clean = new HostedClean({ ...shared, ...parts });
     this.#connect = createConnectHandlers(() => readConnectSettingsFile(runtime.disk, this.directory.path), {
       clock: runtime.clock,
       clusterTls: null,
@@ -314,6 +304,7 @@ export class Engine implements LocalOrExternalCluster {
     await this.#clean.restorePolicies();
     this.#report = await this.#startup.apply(this.api().handlers, () => this.#project.apply(this.#options.project));
     this.#hasUnappliedSettings = false;
+    await this.declaredServices.open();
     this.onViewChanged();
     await this.#revertLeftoverChanges();
     await waitForStartedView(withAwakeClock(this.#runtime).clock, () => this.view(), this.#options);
@@ -339,6 +330,8 @@ export class Engine implements LocalOrExternalCluster {
 
   #stopComponents(mode: { readonly isRestart: boolean }): Promise<void> {
     return runAllSteps([
+      // A service needs the brokers and the registry to finish its work and to leave its group.
+      () => this.declaredServices.close(),
       () => this.#tour.close(),
       () => this.#project.stop(),
       () => this.#serviceFailures.close(),
@@ -370,19 +363,19 @@ export class Engine implements LocalOrExternalCluster {
       throw new ClusterError('CLUSTER_BUSY', 'the cluster cannot be restarted now', 'try again when it is ready');
     }
     this.directory.requireInPlace();
-    const { dataDir, brokerScript, onBrokerEnd, startTimeoutMs, advertise, project } = this.#options;
+    const { advertise, project } = this.#options;
     // The directory holds all other options. The project file is applied again only to continue its seeding, because
     // it would also revert the user's later changes.
     const kept = {
-      ...(onBrokerEnd && { onBrokerEnd }),
-      ...(startTimeoutMs === undefined ? {} : { startTimeoutMs }),
+      ...selectLastingOptions(this.#options),
       ...(advertise === undefined ? {} : { advertise }),
       ...(project && this.#project.isSeeding && { project: { ...project, keepsExistingTopics: true } }),
     };
     const resumeDemo = this.#demo.governor.prepareResume();
+    const resumeServices = this.declaredServices.prepareResume();
     const changed = this.#stopComponents({ isRestart: true }).then(whileStopped);
     const successor = Promise.allSettled([changed]).then(() =>
-      Engine.prepare({ ...kept, dataDir, brokerScript, reservations: this.#reservations }),
+      Engine.prepare({ ...kept, reservations: this.#reservations }),
     );
     try {
       await this.#restarter(activity, async () => {
@@ -391,6 +384,7 @@ export class Engine implements LocalOrExternalCluster {
         await next.stop();
         throw new ClusterError('CLUSTER_STOPPED', 'the cluster was stopped before it had restarted');
       });
+      await resumeServices((await successor).declaredServices);
     } finally {
       // The response to the current request must still leave through this engine's control port.
       void successor.then(
@@ -520,7 +514,7 @@ export class Engine implements LocalOrExternalCluster {
         ...this.#clean.handlers(),
         ...this.#project.updateHandlers(),
         ...this.#connect,
-        ...noDeclaredServices,
+        ...this.declaredServices.handlers(this.#serviceFailures.handlers),
         ...createDelegatingSchemaHandlers(() => this.#registry.handlers),
         'failure.records': (input) => this.#countedRecords.read(input, this.#keeper.findUnfinished(input.runId)),
         'cluster.snapshot': () => this.#publisher.snapshot(),
@@ -531,7 +525,7 @@ export class Engine implements LocalOrExternalCluster {
           return null;
         },
         ...createFaultEndpointHandlers(supervisor, (id) => this.#finishStartup(supervisor.start(id))),
-        'fault.clearAll': () => this.#clearVisibleFaults(),
+        'fault.clearAll': () => this.#publisher.clearVisibleFaults(),
       }),
       subscribe: (channel, receive) => this.#subscribe(channel, receive),
       jobs: this.savedJobs,
@@ -556,16 +550,6 @@ export class Engine implements LocalOrExternalCluster {
 
   onViewChanged(): void {
     this.#publisher.scheduleDelta();
-  }
-
-  /**
-   * Clears only the faults that the user can see. In an incident exercise, the fault that the user must diagnose is
-   * hidden, so it stays active.
-   */
-  async #clearVisibleFaults(): Promise<{ readonly cleared: number }> {
-    const known = this.#publisher.faults().map(({ id }) => id);
-    await this.supervisor.replaceFaults(known, []);
-    return { cleared: known.length };
   }
 
   async #finishStartup(starting: Promise<void>): Promise<void> {

@@ -15,6 +15,7 @@ import type { ProjectReport } from '../../project/project-report.ts';
 import type { ProjectFileApplier } from '../../project/project-file-applier.ts';
 import type { Project } from '../../project/project.ts';
 import type { HostedSchemaRegistry } from './hosted-schema-registry.ts';
+import type { HostedServices } from './hosted-services.ts';
 import type { ProjectFollower } from './project-follower.ts';
 import type { ProjectUpdates } from './project-updates.ts';
 import { createTemporaryFile } from '../../cluster/supervisor/temporary-file.ts';
@@ -34,6 +35,7 @@ type HostedProjectOptions = {
   readonly supervisor: Supervisor;
   readonly directory: ClusterDirectory;
   readonly registry: HostedSchemaRegistry;
+  readonly services: HostedServices;
   readonly jobs: JobRunner;
   readonly handlers: () => EndpointHandlers;
 };

@@ -1,13 +1,148 @@
-// Serves the endpoints of declared services for a local cluster.
+// Connects the services of a project file to a local cluster. Their code in host/services is loaded only once a file
+// declares one.
 
-import type { ServiceEndpointOutputs } from '../../contract/endpoints/services.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
+import type { InputOf } from '../../contract/contract.ts';
+import { isServiceActive, type DeclaredService } from '../../contract/declared-services.ts';
+import type { ServiceEndpointOutputs, ServiceStartOutcome } from '../../contract/endpoints/services.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
+import type { PushDispatcher } from '../../contract/pushes.ts';
+import type { LinkedProject } from '../../project/linked-project.ts';
+import type { Project, ProjectService } from '../../project/project.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
+import type { EngineOptions } from './engine-options.ts';
+import type { ServiceConsent } from '../services/service-consent.ts';
+import type { ServiceChanges, ServiceManager } from '../services/service-manager.ts';
 
-/** The responses of a cluster whose project file declares no service. */
-export const noDeclaredServices: Pick<EndpointHandlers, keyof ServiceEndpointOutputs> = {
-  'services.list': () => ({ services: [] }),
-  'services.start': () => ({ question: null, services: [] }),
-  'services.stop': () => ({ services: [] }),
-  'services.restart': () => ({ question: null, services: [] }),
-  'services.output': () => ({ lines: [], cursor: 0, hasGap: false }),
+type HostedServicesOptions = {
+  readonly runtime: Runtime;
+  readonly supervisor: Supervisor;
+  readonly directory: ClusterDirectory;
+  readonly pushes: PushDispatcher;
+  readonly launch: Pick<EngineOptions, 'brokerScript' | 'project' | 'onServiceLine'>;
+  readonly readLinked: () => Promise<LinkedProject>;
 };
+
+type DrillHandlers = Pick<EndpointHandlers, 'serviceDrill.start'>;
+type Loaded = { readonly manager: ServiceManager; readonly consent: ServiceConsent; close(): Promise<void> };
+
+export class HostedServices {
+  readonly #options: HostedServicesOptions;
+  #loading: Promise<Loaded> | null = null;
+  #manager: ServiceManager | null = null;
+  #phase: 'starting' | 'open' | 'closed' = 'starting';
+
+  constructor(options: HostedServicesOptions) {
+    this.#options = options;
+  }
+
+  list(): DeclaredService[] {
+    return this.#manager?.list() ?? [];
+  }
+
+  /** Declares the services of the start's file, or else of the linked one. Call it once the topics and seeds exist. */
+  async open(): Promise<void> {
+    const { runtime, directory, launch, readLinked } = this.#options;
+    const project = launch.project?.project;
+    const isLinked = project === undefined && runtime.disk.exists(directory.file('origin.json'));
+    // An invalid linked file must not prevent the start. The project's bar and `services.start` report it.
+    const linked = isLinked ? await readLinked() : null;
+    const services = (linked?.kind === 'valid' ? linked.project : project)?.services ?? [];
+    if (services.length > 0) await (await this.#load()).manager.load(services);
+    if (this.#phase === 'starting') this.#phase = 'open';
+  }
+
+  /** The services of the project file that the cluster was launched with. */
+  get ofLaunch(): readonly ProjectService[] {
+    return this.#options.launch.project?.project.services ?? [];
+  }
+
+  /** Starts `ofLaunch`, except for the traffic. The caller must have the user's consent, which is not remembered. */
+  async startWithConsent(): Promise<void> {
+    const services = this.ofLaunch;
+    if (services.length === 0) return;
+    const { manager, consent } = await this.#load();
+    consent.acceptOnce(services);
+    await manager.start('start', services, {});
+  }
+
+  async compare({ services }: Project): Promise<ServiceChanges> {
+    if (services.length === 0 && this.#manager === null) return { actions: [], done: [], question: null };
+    return (await this.#load()).manager.compare(services);
+  }
+
+  async apply({ services }: Project, token: string | undefined): Promise<void> {
+    if (services.length > 0 || this.#manager !== null) await (await this.#load()).manager.apply(services, token);
+  }
+
+  /** Returns a function that starts the services that are running now on the engine that replaces this one. */
+  prepareResume(): (successor: HostedServices) => Promise<void> {
+    const names = this.list().flatMap((each) => (isServiceActive(each) ? each.name : []));
+    const definitions = this.#manager?.definitions ?? [];
+    const loading = this.#loading;
+    return async (successor) => {
+      if (loading === null) return;
+      const [earlier, { manager, consent }] = await Promise.all([loading, successor.#load()]);
+      consent.acceptOnce(definitions.filter((each) => earlier.consent.ask([each]) === null));
+      await manager.load(definitions);
+      await manager.startAccepted(names);
+    };
+  }
+
+  /** The result replaces the handler that starts a drill, because a drill starts the services that it needs. */
+  handlers(drill: DrillHandlers): DrillHandlers & Pick<EndpointHandlers, keyof ServiceEndpointOutputs> {
+    return {
+      'serviceDrill.start': async (input) => {
+        const [manager, start] = [this.#manager, drill['serviceDrill.start']];
+        if (manager === null) return start(input);
+        const { runDrillWithServices } = await import('../services/drill-with-services.ts');
+        return runDrillWithServices(manager, this.#options.pushes, input, start);
+      },
+      'services.list': () => ({ services: this.list() }),
+      'services.start': (input) => this.#start('start', input),
+      'services.restart': (input) => this.#start('restart', input),
+      'services.stop': async ({ names }) => {
+        await (await this.#load()).manager.stop(names);
+        return { services: this.list() };
+      },
+      'services.output': async (input) => (await this.#load()).manager.readOutput(input),
+    };
+  }
+
+  async close(): Promise<void> {
+    this.#phase = 'closed';
+    await (await this.#loading)?.close();
+  }
+
+  async #start(how: 'start' | 'restart', input: InputOf<'services.start'>): Promise<ServiceStartOutcome> {
+    if (this.#phase === 'starting')
+      throw new ClusterError('CLUSTER_BUSY', 'the cluster is still starting', 'try again when it is ready');
+    const linked = await this.#options.readLinked();
+    if (linked.kind === 'invalid') throw linked.error;
+    const { manager } = await this.#load();
+    return manager.start(how, linked.kind === 'valid' ? linked.project.services : [], input);
+  }
+
+  #load(): Promise<Loaded> {
+    if (this.#phase === 'closed' && this.#loading === null)
+      return Promise.reject(new ClusterError('CLUSTER_STOPPED', 'the cluster was stopped'));
+    return (this.#loading ??= this.#create());
+  }
+
+  async #create(): Promise<Loaded> {
+    const { runtime, directory, supervisor, pushes, launch } = this.#options;
+    const [{ createLocalSite }, { ServiceConsent }, { ServiceManager }] = await Promise.all([
+      import('../services/local-site.ts'),
+      import('../services/service-consent.ts'),
+      import('../services/service-manager.ts'),
+    ]);
+    const site = createLocalSite({ runtime, supervisor, dataDir: directory.path, brokerScript: launch.brokerScript });
+    const consent = new ServiceConsent(directory);
+    const declare = (services: readonly ProjectService[]) => supervisor.declaredServices.declare(services);
+    const manager = new ServiceManager({ site, consent, pushes, declare, onLine: launch.onServiceLine });
+    this.#manager = manager;
+    return { manager, consent, close: () => manager.close().finally(() => site.close()) };
+  }
+}

@@ -101,7 +101,7 @@ export class ProjectFollower {
       const { origin } = linked.project;
       if (origin === undefined) return undefined;
       this.#paths = origin.paths;
-      link = describeLink(origin.file);
+      link = { ...describeLink(origin.file), ...(linked.project.services.length > 0 && { hasServices: true }) };
       const changes = await this.#options.preview(linked.project);
       return changes !== null && hasDifferences(changes) ? { ...link, changes } : link;
     } catch (error) {

@@ -25,6 +25,7 @@ import { describeRetentionCut } from '../start/retention-plan.ts';
 import { validateSeed } from '../../project/seed-records.ts';
 import { hasRecords } from '../start/start-plan.ts';
 import type { HostedSchemaRegistry } from './hosted-schema-registry.ts';
+import type { HostedServices } from './hosted-services.ts';
 import { ProjectFollower } from './project-follower.ts';
 
 type ProjectUpdateOptions = {
@@ -32,6 +33,7 @@ type ProjectUpdateOptions = {
   readonly supervisor: Supervisor;
   readonly directory: ClusterDirectory;
   readonly registry: HostedSchemaRegistry;
+  readonly services: Pick<HostedServices, 'compare' | 'apply'>;
   readonly jobs: JobRunner;
   readonly handlers: () => EndpointHandlers;
   readonly launchFile: () => string | undefined;
@@ -53,7 +55,7 @@ export class ProjectUpdates {
   }
 
   follow(onChange: () => void): ProjectFollower {
-    const { runtime, directory } = this.#options;
+    const { runtime, directory, services } = this.#options;
     this.#follower = new ProjectFollower({
       clock: runtime.clock,
       ownFiles: [directory.file('origin.json'), directory.file('seeds.json')],
@@ -61,7 +63,10 @@ export class ProjectUpdates {
       preview: async (project) => {
         // A half-applied file would give a preview of its remainder.
         await this.#lastApply;
-        return hasChanged(readProjectLink(directory), project) ? (await this.#preview(project)).changes : null;
+        // Start clean applies the file without its services, and a restart of a service adopts only that part of it.
+        const isChanged =
+          hasChanged(readProjectLink(directory), project) || (await services.compare(project)).actions.length > 0;
+        return isChanged ? (await this.#preview(project)).changes : null;
       },
       onChange,
     });
@@ -97,7 +102,7 @@ export class ProjectUpdates {
     const { directory, jobs } = this.#options;
     if (jobs.isRunning('clean')) throw new ClusterError('CLUSTER_BUSY', 'Start clean is running', 'wait until it ends');
     const project = upload === undefined ? this.#requireLinked() : loadUpload(upload);
-    const { changes, review } = await this.#preview(project, upload);
+    const { changes, review, ofServices } = await this.#preview(project, upload);
     if (changes.token !== token) {
       const message = 'the project file or the cluster has changed since the preview, so nothing was applied';
       throw new ClusterError('PROJECT_CHANGED', message, 'check the new preview, and apply it');
@@ -110,7 +115,8 @@ export class ProjectUpdates {
       claim: owner && { owner, protectsRecords: false, needsRestart: changes.restartSettings.length > 0 },
     });
     if (upload !== undefined) saveAppliedUpload(directory, upload);
-    return report ?? { changes: [], warnings: [] };
+    else await this.#options.services.apply(project, ofServices?.question?.token);
+    return { changes: [...(report?.changes ?? []), ...(ofServices?.done ?? [])], warnings: report?.warnings ?? [] };
   }
 
   /** Starts the registry if the project needs one. Returns the project without ACLs that must wait for an authorizer. */
@@ -151,9 +157,16 @@ export class ProjectUpdates {
     // An upload names no path, and none of its cluster settings is applied, so it has no risks.
     const engine = given.engine && brokerEngineNameOf(given.engine);
     const review = upload ? null : await reviewStart(directory, project, engine, topology.advertise !== undefined);
-    const preview = { ...comparison, retentionCuts: cuts.map(describeRetentionCut), risks: review?.risks ?? [] };
+    const ofServices = upload ? null : await this.#options.services.compare(project);
+    const preview = {
+      ...comparison,
+      actions: [...comparison.actions, ...(ofServices?.actions ?? [])],
+      retentionCuts: cuts.map(describeRetentionCut),
+      risks: [...(review?.risks ?? []), ...(ofServices?.question?.risks ?? [])],
+      ...(ofServices?.question && { runsServices: true as const }),
+    };
     const token = digest([upload ?? project.origin?.digest, review?.token, preview]);
-    return { changes: { ...preview, token }, review };
+    return { changes: { ...preview, token }, review, ofServices };
   }
 
   /** The preview is renewed every few seconds, so a seed is parsed only once for each version of the files. */

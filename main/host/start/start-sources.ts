@@ -5,7 +5,7 @@ import { mergeProjectOptions } from '../../project/project-launch.ts';
 import type { Project } from '../../project/project.ts';
 import { readProject } from '../../project/read-project.ts';
 import type { Disk } from '../../runtime/runtime.ts';
-import type { EngineOptions } from '../local-cluster/engine-options.ts';
+import { selectLastingOptions, type EngineOptions } from '../local-cluster/engine-options.ts';
 
 /**
  * Returns the options for another start of a cluster. `launch` holds those that the app was launched with, which for
@@ -17,7 +17,7 @@ export async function readStartSources(
   launch: EngineOptions,
   wasDiscarded = false,
 ): Promise<EngineOptions> {
-  const { dataDir, brokerScript, onBrokerEnd, startTimeoutMs, advertise } = launch;
+  const { dataDir, brokerScript, advertise } = launch;
   const directory = new ClusterDirectory(dataDir, disk);
   const stored = directory.readTopology();
   const given = { ...(launch.project?.given ?? launch), brokerScript };
@@ -25,10 +25,7 @@ export async function readStartSources(
   if (launch.port !== undefined && launch.port !== launch.project?.project.cluster.port) given.port = launch.port;
   const repeatsLaunch = stored === null || wasDiscarded;
   const lasting = {
-    dataDir,
-    brokerScript,
-    ...(onBrokerEnd && { onBrokerEnd }),
-    ...(startTimeoutMs !== undefined && { startTimeoutMs }),
+    ...selectLastingOptions(launch),
     // Saving the form replaces the address of --advertise.
     ...(advertise !== undefined && advertise === stored?.advertise && { advertise }),
   };

@@ -3,11 +3,12 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { performance } from 'node:perf_hooks';
-import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorMessage } from '../../core/error-message.ts';
 import { supportsSigstop } from './cooperative-freeze.ts';
 import { isProcessGroupRunning, ProgramWatchdog, type ProgramProcessTree } from './program-guardian.ts';
+import { readLines } from './read-lines.ts';
+import { shutDownTree } from './shut-down-tree.ts';
 import { readCommandOutput, spawnCommand } from './spawn-command.ts';
 import { locateSystemTool } from './system-tools.ts';
 import type { RunningProgram, ProgramCommand, ProgramExit, ProgramLauncher } from '../programs.ts';
@@ -22,14 +23,23 @@ const outputWaitMs = 2000;
 const shutdownWaitMs = 30_000;
 const shutdownPollMs = 50;
 
-export function nodeProgramLauncher(): ProgramLauncher {
+type LauncherOptions = {
+  /** Returns a program's complete environment, given the variables of its command. */
+  readonly completeEnvironment?: (env: ProgramCommand['env']) => NodeJS.ProcessEnv;
+  /** Longer lines of output are cut. */
+  readonly lineLengthMax?: number;
+};
+
+export function nodeProgramLauncher(options: LauncherOptions = {}): ProgramLauncher {
+  const { completeEnvironment = (env) => ({ ...process.env, ...env }), lineLengthMax = Infinity } = options;
   const guardian = new ProgramWatchdog();
   return {
     canFreeze: supportsSigstop,
     start: (command) => {
       const family = guardian.createProcessTree();
       try {
-        return new NodeProgram(spawnProgram({ ...command, env: { ...command.env, ...family.env } }), family);
+        const child = spawnProgram(command, completeEnvironment({ ...command.env, ...family.env }));
+        return new NodeProgram(child, family, lineLengthMax);
       } catch (error) {
         family.release();
         return unstartedProgram(errorMessage(error));
@@ -41,16 +51,18 @@ export function nodeProgramLauncher(): ProgramLauncher {
 /** Represents a command that `spawn` rejected at once, for example because it is empty or too long. */
 function unstartedProgram(problem: string): RunningProgram {
   return {
+    pid: null,
     onLine: () => undefined,
     onExit: (receive) => queueMicrotask(() => receive({ code: null, signal: null, problem })),
     signal: () => false,
+    shutDown: () => undefined,
   };
 }
 
-function spawnProgram({ command, env, directory }: ProgramCommand): ChildProcess {
+function spawnProgram({ command, directory }: ProgramCommand, env: NodeJS.ProcessEnv): ChildProcess {
   return spawnCommand(command, {
     ...(directory === null ? {} : { cwd: directory }),
-    env: { ...process.env, ...env },
+    env,
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: !isWindows,
   });
@@ -63,19 +75,22 @@ class NodeProgram implements RunningProgram {
   readonly #processTree: ProgramProcessTree;
   #exit: ProgramExit | null = null;
   #isShuttingDown = false;
+  /** Set by `shutDown`. It settles when every process has exited, or SIGKILL has been sent. */
+  #shutdown: Promise<void> | null = null;
+  #wasKilled = false;
   /**
    * True once the program has exited and, except on Windows, its process group has been killed. The group must not be
    * signaled again, because its id may have been reused.
    */
   #isGroupKilled = false;
 
-  constructor(child: ChildProcess, family: ProgramProcessTree) {
+  constructor(child: ChildProcess, family: ProgramProcessTree, lineLengthMax: number) {
     this.#child = child;
     this.#processTree = family;
     if (child.pid !== undefined) family.adopt(child.pid);
     for (const stream of [child.stdout, child.stderr]) {
       if (stream === null) continue;
-      createInterface({ input: stream }).on('line', (line) => {
+      readLines(stream, lineLengthMax, (line) => {
         for (const receive of this.#onLine) receive(line);
       });
     }
@@ -102,6 +117,7 @@ class NodeProgram implements RunningProgram {
     if (pid !== undefined && !isWindows) {
       // After SIGTERM, give the process group time to shut down. A start script may exit before the service that it
       // started has finished shutting down.
+      await this.#shutdown;
       const deadlineMs = performance.now() + shutdownWaitMs;
       while (this.#isShuttingDown && performance.now() < deadlineMs && isProcessGroupRunning(pid))
         await pause(shutdownPollMs);
@@ -109,6 +125,18 @@ class NodeProgram implements RunningProgram {
     }
     this.#isGroupKilled = true;
     await Promise.race([outputClosed, pause(outputWaitMs, undefined, { ref: false })]);
+  }
+
+  get pid(): number | null {
+    return this.#child.pid ?? null;
+  }
+
+  shutDown(): void {
+    const { pid } = this.#child;
+    if (pid === undefined || this.#exit !== null || this.#isGroupKilled) return;
+    if (isWindows) return void this.signal('SIGKILL');
+    const listMarked = () => this.#processTree.listMarked();
+    this.#shutdown ??= shutDownTree({ groupId: pid, listMarked, isCancelled: () => this.#wasKilled });
   }
 
   onLine(receive: (line: string) => void): void {
@@ -123,6 +151,7 @@ class NodeProgram implements RunningProgram {
   signal(name: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): boolean {
     if (this.#exit !== null || this.#isGroupKilled) return false;
     if (name === 'SIGTERM' || name === 'SIGKILL') this.#isShuttingDown = name === 'SIGTERM';
+    this.#wasKilled ||= name === 'SIGKILL';
     const isSent = signalGroup(this.#child, name);
     // Also signal descendants that have left the process group. `signalMarked` finds every descendant that was started
     // with the `HIGHWATER_RUN_…` environment variable.

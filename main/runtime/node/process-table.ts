@@ -1,7 +1,7 @@
 // Looks up other processes, through /proc on Linux and `ps` on macOS. On Windows, only a process's existence and start
 // time are available.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { SchedulerReading } from '../processes.ts';
 import { systemErrorCode } from './disk-errors.ts';
 import { PsSchedulingReader, toSchedulerState } from './ps-scheduling.ts';
@@ -44,6 +44,15 @@ export function readProcessImage(pid: number): string | null {
 export function readParentPid(pid: number): number | null {
   const field = statFields(pid)?.[1];
   return field === undefined ? null : Number(field);
+}
+
+/** Lists every process with its parent and its group. Returns null if there is no /proc. */
+export function listProcEntries(): { pid: number; parent: number; group: number }[] | null {
+  if (!hasProcFileSystem) return null;
+  return readdirSync('/proc').flatMap((name) => {
+    const fields = /^\d+$/.test(name) ? statFields(Number(name)) : null;
+    return fields === null ? [] : [{ pid: Number(name), parent: Number(fields[1]), group: Number(fields[2]) }];
+  });
 }
 
 /** An id that changes with every boot. Null on systems other than Linux. */

@@ -77,6 +77,8 @@ export type ProgramProcessTree = {
    * process group, and returns their number. Does nothing on Windows.
    */
   signalMarked(name: NodeJS.Signals | 0): number;
+  /** Lists the processes that `signalMarked` would signal. */
+  listMarked(): readonly number[];
   /**
    * Stops tracking the program. On Windows, this also kills its remaining descendants. Call it after the program has
    * exited or has failed to start.
@@ -108,6 +110,9 @@ export class ProgramWatchdog {
         : null;
     const startMs = Date.now();
     let leader: number | null = null;
+    const marker = `${this.#variable}=${value}`;
+    const listMarked = () =>
+      needsPs ? selectLeftovers(listProcessesWithPs(), marker, sharing) : findMarked(marker, older);
     return {
       env: { [this.#variable]: value },
       adopt: (pid) => {
@@ -115,11 +120,8 @@ export class ProgramWatchdog {
         this.#running.add(pid);
         this.#report(`${pid} ${startMs}`);
       },
-      signalMarked: (name) => {
-        const marker = `${this.#variable}=${value}`;
-        const pids = needsPs ? selectLeftovers(listProcessesWithPs(), marker, sharing) : findMarked(marker, older);
-        return pids.filter((pid) => signalProcess(pid, name)).length;
-      },
+      signalMarked: (name) => listMarked().filter((pid) => signalProcess(pid, name)).length,
+      listMarked,
       release: () => {
         if (leader !== null && this.#running.delete(leader)) this.#report(`${leader} ${startMs} ${Date.now()}`);
         if (this.#running.size > 0) return;

@@ -34,6 +34,11 @@ export function spawnCommand(command: Command, options: SpawnOptions): ChildProc
   return spawn(...adaptToPlatform(command, options));
 }
 
+/** Wraps a command line so that the system shell runs it. */
+export function shellCommand(command: string): Command {
+  return process.platform === 'win32' ? ['cmd.exe', '/d', '/s', '/c', command] : ['/bin/sh', '-c', command];
+}
+
 /** Runs a short command. Rejects if it cannot be started, times out or exits with an error. */
 export function readCommandOutput(
   command: Command,

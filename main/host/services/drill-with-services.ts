@@ -1,0 +1,41 @@
+// Starts the accepted services that a drill needs, and stops them again when it has ended.
+
+import type { InputOf, OutputOf } from '../../contract/contract.ts';
+import { isServiceActive, type DeclaredService } from '../../contract/declared-services.ts';
+import type { EndpointHandlers } from '../../contract/host.ts';
+import type { PushDispatcher } from '../../contract/pushes.ts';
+import type { ServiceManager } from './service-manager.ts';
+
+/**
+ * Returns the traffic and the named services, as far as they are not running. Without names, the other services are
+ * included only if none of them runs, because the user has otherwise chosen which ones to drill.
+ */
+function selectForDrill(services: readonly DeclaredService[], names: readonly string[]): string[] {
+  const startsAll = names.length === 0 && !services.some((each) => !each.isTraffic && isServiceActive(each));
+  return services
+    .filter((each) => !isServiceActive(each) && (each.isTraffic || startsAll || names.includes(each.name)))
+    .map(({ name }) => name);
+}
+
+export async function runDrillWithServices(
+  manager: ServiceManager,
+  pushes: PushDispatcher,
+  input: InputOf<'serviceDrill.start'>,
+  start: EndpointHandlers['serviceDrill.start'],
+): Promise<OutputOf<'serviceDrill.start'>> {
+  const started = await manager.startAccepted(selectForDrill(manager.list(), input.names ?? []));
+  if (started.length === 0) return start(input);
+  const end = (): Promise<void> => {
+    unsubscribe();
+    // Applying the project file may have removed a service in the meantime.
+    return manager.stop(manager.list().flatMap(({ name }) => (started.includes(name) ? name : [])));
+  };
+  // Only one drill of services runs at a time, and the start of a second one is refused.
+  const unsubscribe = pushes.subscribe('serviceDrill.progress', ({ drill }) => drill.phase === 'over' && void end());
+  try {
+    return await start(input);
+  } catch (error) {
+    await end();
+    throw error;
+  }
+}

@@ -1,0 +1,78 @@
+// Runs services as processes of this machine, with the addresses of a local cluster.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { FreePortAllocator } from '../../cluster/supervisor/free-ports.ts';
+import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
+import { externalBootstrapServers } from '../../cluster/supervisor/topology.ts';
+import { listPlaceholders } from '../../drills/program-under-test/placeholders.ts';
+import {
+  addHighwaterCommand,
+  listInheritedVariables,
+  locateCliScript,
+} from '../../runtime/node/cluster-environment.ts';
+import { nodeProgramLauncher } from '../../runtime/node/node-programs.ts';
+import { shellCommand } from '../../runtime/node/spawn-command.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
+import { lineLengthMax } from './service-output.ts';
+import type { ServiceSite } from './service-runner.ts';
+
+export type LocalSiteOptions = {
+  readonly runtime: Runtime;
+  readonly supervisor: Supervisor;
+  readonly dataDir: string;
+  readonly brokerScript: string;
+};
+
+/** The placeholders that have a value only on some clusters, each with what the cluster needs for it. */
+const optionalPlaceholders = new Map([
+  ['registry', 'a schema registry'],
+  ['secured', 'users or TLS'],
+  ['external', '--advertise'],
+]);
+
+export function createLocalSite(options: LocalSiteOptions): ServiceSite & { close(): Promise<void> } {
+  const { runtime, supervisor, dataDir, brokerScript } = options;
+  const allocator = new FreePortAllocator(runtime);
+  /** The value of `{port}` for each instance. A service keeps its ports while the cluster runs. */
+  const ports = new Map<string, number[]>();
+  let lastAllocation: Promise<unknown> = Promise.resolve();
+  const valuesOf: ServiceSite['valuesOf'] = (name, instance) => {
+    const { bootstrap, secured } = supervisor.declaredServices.addressOf(name, instance);
+    const registry = supervisor.view.facts.schemaRegistryUrl;
+    const external = externalBootstrapServers(supervisor.topology);
+    const port = String(ports.get(name)?.[instance - 1] ?? 0);
+    const optional = { ...(registry && { registry }), ...(secured && { secured }), ...(external && { external }) };
+    return { bootstrap, data: dataDir, port, instance: String(instance), ...optional };
+  };
+  const completeEnvironment = (env: Readonly<Record<string, string>>): NodeJS.ProcessEnv => {
+    // A service that inherited ELECTRON_RUN_AS_NODE could not start an Electron app.
+    const { ELECTRON_RUN_AS_NODE: _, ...inherited } = listInheritedVariables();
+    // Python holds its output back while it writes to a pipe, and loses it in a crash.
+    const variables = { PYTHONUNBUFFERED: '1', ...inherited, ...env };
+    return addHighwaterCommand(variables, dataDir, locateCliScript(brokerScript));
+  };
+  return {
+    clock: runtime.clock,
+    programs: nodeProgramLauncher({ completeEnvironment, lineLengthMax }),
+    valuesOf,
+    async prepare({ name, command, directory, env, instances }) {
+      if (!runtime.disk.isDirectory(directory))
+        throw new ClusterError('SERVICE_NOT_STARTED', `The folder ${directory} does not exist.`);
+      for (const placeholder of listPlaceholders([command, Object.values(env)].flat())) {
+        const need = optionalPlaceholders.get(placeholder);
+        if (need !== undefined && !(placeholder in valuesOf(name, 1)))
+          throw new ClusterError('SERVICE_NOT_STARTED', `{${placeholder}} has no value without ${need}.`);
+      }
+      const own = ports.get(name) ?? [];
+      ports.set(name, own);
+      // Concurrent allocations would each reserve a group of ports.
+      const allocation = lastAllocation.then(() => allocator.allocate(Math.max(0, instances - own.length)));
+      lastAllocation = allocation.catch(() => undefined);
+      own.push(...(await allocation));
+      return typeof command === 'string' ? shellCommand(command) : command;
+    },
+    markStarted: (name, instance, pid) => supervisor.declaredServices.markStarted(name, instance, pid),
+    markExited: (name, instance) => supervisor.declaredServices.markExited(name, instance),
+    close: () => allocator.close(),
+  };
+}

@@ -1,0 +1,201 @@
+import { expect, test } from 'vitest';
+import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import type { OutputOf } from '../../contract/contract.ts';
+import { serviceOutputLinesMax } from '../../contract/declared-services.ts';
+import { PushDispatcher } from '../../contract/pushes.ts';
+import { assertDefined } from '../../core/assert.ts';
+import { loadProject } from '../../project/load-project.ts';
+import type { ProgramCommand, ProgramExit } from '../../runtime/programs.ts';
+import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
+import { runDrillWithServices } from './drill-with-services.ts';
+import { ServiceConsent } from './service-consent.ts';
+import { ServiceManager } from './service-manager.ts';
+
+type FakeProcess = { readonly name: string; print(line: string): void; exit(code: number | null): void };
+
+const parse = (services: string) =>
+  loadProject({ where: 'highwater.yaml', text: `services: { ${services} }`, read: () => new Uint8Array() }).services;
+
+/** A program's name is its command and its instance. One whose command is `stubborn` ignores SIGTERM. */
+function setUp() {
+  const world = new SimulatedWorld({ seed: 1 });
+  const { clock, disk } = world.runtimeFor(1);
+  const running = new Set<FakeProcess>();
+  const starts: string[] = [];
+  const start = ({ command: [word], env }: ProgramCommand) => {
+    let print = (_: string): void => undefined;
+    let exited = (_: ProgramExit): void => undefined;
+    const exit = (code: number | null) => running.delete(fake) && exited({ code, signal: null, problem: null });
+    const fake: FakeProcess = { name: `${word}#${env['HIGHWATER_INSTANCE']}`, print: (line) => print(line), exit };
+    running.add(fake);
+    return {
+      pid: starts.push(fake.name),
+      onLine: (receive: typeof print) => void (print = receive),
+      onExit: (receive: typeof exited) => void (exited = receive),
+      signal: () => exit(null) !== false,
+      shutDown: () => void (word !== 'stubborn' && clock.soon(() => exit(0))),
+    };
+  };
+  const pushes = new PushDispatcher();
+  const manager = new ServiceManager({
+    site: {
+      clock,
+      programs: { canFreeze: true, start },
+      prepare: ({ command }) => Promise.resolve([command].flat()),
+      valuesOf: (_, instance) => ({ bootstrap: 'broker:1', instance: String(instance) }),
+      markStarted: () => undefined,
+      markExited: () => undefined,
+    },
+    consent: new ServiceConsent(new ClusterDirectory('/cluster', disk)),
+    pushes,
+    declare: () => Promise.resolve(),
+  });
+  const settle = async <Result>(work: Promise<Result>): Promise<Result> => {
+    let isSettled = false;
+    void Promise.allSettled([work]).then(() => (isSettled = true));
+    await world.runUntil(() => isSettled);
+    return work;
+  };
+  return {
+    world,
+    manager,
+    pushes,
+    starts,
+    settle,
+    listRunning: () => [...running].map(({ name }) => name),
+    find: (name: string) =>
+      assertDefined(
+        running.values().find((each) => each.name === name),
+        name,
+      ),
+    listStates: () => Object.fromEntries(manager.list().map(({ name, state }) => [name, state])),
+    readText: () => manager.readOutput({}).lines.map(({ text }) => text),
+    async acceptAndStart(services: string) {
+      const { question } = await manager.start('start', parse(services), {});
+      await settle(manager.start('start', parse(services), { token: question?.token }));
+    },
+  };
+}
+
+test.each([
+  ['command', 'a: { command: marker }'],
+  ['directory', 'a: { command: a, directory: marker }'],
+  ['variable', 'a: { command: a, env: { NODE_OPTIONS: marker } }'],
+])('a changed %s is shown, and runs only with the token of that question', async (_, changed) => {
+  const { manager, starts, settle, acceptAndStart } = setUp();
+  const { question: first } = await manager.start('start', parse('a: { command: a }'), {});
+  expect(starts).toEqual([]);
+  await acceptAndStart('a: { command: a }');
+  const { question } = await manager.start('restart', parse(changed), { token: first?.token });
+  expect(question?.risks).toEqual([expect.stringContaining('marker')]);
+  expect(starts).toEqual(['a#1']);
+  await settle(manager.start('restart', parse(changed), { token: question?.token }));
+  expect(starts).toHaveLength(2);
+});
+
+test('a question shows line breaks and invisible characters', async () => {
+  const { question } = await setUp().manager.start('start', parse('a: { command: "ls\\n\\u202erm" }'), {});
+  expect(question?.risks).toEqual(['a runs `ls\\n\\u202erm` in .']);
+});
+
+test('an instance that keeps exiting waits longer each time, and then stays down while the others run', async () => {
+  const { world, manager, find, listStates, acceptAndStart, settle } = setUp();
+  await acceptAndStart('a: { command: a }, b: { command: b }');
+  for (const delayMs of [1000, 2000, 4000, 8000, 16_000]) {
+    find('a#1').exit(1);
+    await world.runFor(delayMs - 10);
+    expect(listStates()).toEqual({ a: 'restarting', b: 'running' });
+    await world.runFor(20);
+  }
+  find('a#1').exit(3);
+  await world.runFor(100_000);
+  expect(manager.list()[0]).toMatchObject({ state: 'crash-loop', crashes: 6, lastExit: { code: 3 } });
+  await settle(manager.startAccepted(['a']));
+  expect(manager.list()[0]).toMatchObject({ state: 'running', crashes: 0, problem: null });
+});
+
+test('each instance is restarted under its own number, unless it has finished or is stopped', async () => {
+  const { world, manager, find, listRunning, listStates, acceptAndStart, settle } = setUp();
+  await acceptAndStart('a: { command: a, instances: 2 }');
+  find('a#1').exit(0);
+  find('a#2').exit(1);
+  await world.runFor(1500);
+  expect(listRunning()).toEqual(['a#2']);
+  find('a#2').exit(1);
+  await settle(manager.stop());
+  await world.runFor(100_000);
+  expect([listRunning(), listStates()]).toEqual([[], { a: 'stopped' }]);
+});
+
+test('a service that ignores SIGTERM is killed after its stopTimeout, and a start waits for that', async () => {
+  const { world, manager, starts, listStates, readText, acceptAndStart } = setUp();
+  await acceptAndStart('a: { command: stubborn, stopTimeout: 5s }');
+  void manager.stop();
+  void manager.startAccepted(['a']);
+  await world.runFor(4900);
+  expect([listStates(), starts.length]).toEqual([{ a: 'stopping' }, 1]);
+  await world.runFor(200);
+  expect(readText()).toEqual(['Started.', 'Killed, because it was still running 5.0 s after SIGTERM.', 'Started.']);
+});
+
+test('nothing starts once the cluster stops, even if a restart is in progress', async () => {
+  const { manager, listRunning, acceptAndStart, settle } = setUp();
+  await acceptAndStart('a: { command: stubborn }');
+  await settle(Promise.allSettled([manager.start('restart', manager.definitions, {}), manager.close()]));
+  expect(listRunning()).toEqual([]);
+});
+
+test('applying a file touches only the changed services, and leaves a stopped one stopped', async () => {
+  const { manager, starts, listRunning, acceptAndStart, settle } = setUp();
+  await acceptAndStart('a: { command: a }, b: { command: b }, c: { command: c }, d: { command: d }');
+  await settle(manager.stop(['c']));
+  const changed = parse('a: { command: a }, b: { command: b2 }, c: { command: c2 }, e: { command: e }');
+  const { actions, question } = manager.compare(changed);
+  expect(actions).toEqual([
+    'starts the service e',
+    'restarts the service b',
+    'updates the service c',
+    'stops and removes the service d',
+  ]);
+  await expect(manager.apply(changed, undefined)).rejects.toThrow('changed after the preview');
+  await settle(manager.apply(changed, question?.token));
+  expect(listRunning().toSorted()).toEqual(['a#1', 'b2#1', 'e#1']);
+  expect(starts).toHaveLength(6);
+  expect(manager.compare(changed).actions).toEqual([]);
+  // The question did not list the command of the stopped service.
+  expect(await settle(manager.startAccepted(['c']))).toEqual([]);
+});
+
+test('traffic runs from the start of a drill until its end, or its refusal', async () => {
+  const { world, manager, pushes, listRunning, acceptAndStart, settle } = setUp();
+  await acceptAndStart('a: { command: a }, load: { command: load, traffic: true }');
+  expect(listRunning()).toEqual(['a#1']);
+  const input = { names: [], isStrict: false };
+  const refuse = () => Promise.reject(new Error('refused'));
+  await expect(settle(runDrillWithServices(manager, pushes, input, refuse))).rejects.toThrow('refused');
+  expect(listRunning()).toEqual(['a#1']);
+  const over = { drill: { phase: 'over' } } as OutputOf<'serviceDrill.start'>;
+  await settle(runDrillWithServices(manager, pushes, input, () => over));
+  expect(listRunning()).toEqual(['a#1', 'load#1']);
+  pushes.push('serviceDrill.progress', over);
+  await world.runFor(10);
+  expect(listRunning()).toEqual(['a#1']);
+});
+
+test('a flood keeps only its newest lines, reports the gap, and leaves the lines of other services', async () => {
+  const { world, manager, pushes, find, acceptAndStart } = setUp();
+  await acceptAndStart('a: { command: a }, b: { command: b }');
+  const notified: unknown[] = [];
+  pushes.subscribe('services.printed', ({ names }) => void notified.push(names));
+  const { cursor } = manager.readOutput({});
+  find('b#1').print('\u001b[31mquiet\u001b[0m');
+  for (let line = 1; line <= 10_000; line++) find('a#1').print(String(line));
+  await world.runFor(1000);
+  expect(notified).toEqual([['a', 'b']]);
+  const { lines, hasGap } = manager.readOutput({ names: ['a'], after: cursor });
+  expect([lines.length, lines.at(-1)?.text, hasGap]).toEqual([serviceOutputLinesMax, '10000', true]);
+  expect(manager.readOutput({ names: ['b'], after: cursor })).toMatchObject({
+    lines: [{ text: 'quiet' }],
+    hasGap: false,
+  });
+});

@@ -1,0 +1,220 @@
+// Runs the instances of one declared service, and restarts those that exit with an error.
+
+import type { DeclaredService, DeclaredServiceState, ServiceOutputLine } from '../../contract/declared-services.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import { formatDuration } from '../../core/text/format.ts';
+import type { PlaceholderValues } from '../../drills/program-under-test/placeholders.ts';
+import { ProgramInstances, type ProgramProcess } from '../../drills/program-under-test/program-instances.ts';
+import type { ProjectService } from '../../project/project.ts';
+import type { ProgramExit, ProgramLauncher } from '../../runtime/programs.ts';
+import type { Clock, Timer } from '../../runtime/runtime.ts';
+import { judgeExit, type ExitOutcome } from './judge-exit.ts';
+import { formatCommand } from './service-consent.ts';
+
+/** Connects services to the machine and the cluster on which they run. */
+export type ServiceSite = {
+  readonly clock: Clock;
+  readonly programs: ProgramLauncher;
+  /** Resolves with the words of the command. Rejects with a complete sentence if the service cannot be started. */
+  prepare(service: ProjectService): Promise<readonly string[]>;
+  valuesOf(name: string, instance: number): PlaceholderValues;
+  markStarted(name: string, instance: number, pid: number): void;
+  markExited(name: string, instance: number): void;
+};
+
+type RunnerOptions = {
+  readonly site: ServiceSite;
+  readonly print: (instance: number, kind: ServiceOutputLine['kind'], text: string) => void;
+  readonly onChange: () => void;
+};
+
+type Restart = { readonly timer: Timer; readonly wallMs: number };
+
+export class ServiceRunner {
+  /** The definition of the running processes. It may be replaced only while the service is idle. */
+  definition: ProjectService;
+  readonly #options: RunnerOptions;
+  #instances: ProgramInstances | null = null;
+  /** The outcome of each instance's latest exit since the last request. */
+  readonly #outcomes = new Map<number, ExitOutcome>();
+  readonly #restarts = new Map<number, Restart>();
+  #transition: 'starting' | 'stopping' | null = null;
+  #crashes = 0;
+  #lastExit: DeclaredService['lastExit'] = null;
+  #address: string | null = null;
+  /** Requests run one after another, so that a start never overlaps the stop before it. */
+  #lastRequest: Promise<unknown> = Promise.resolve();
+  #pendingRequests = 0;
+  #isClosed = false;
+
+  constructor(definition: ProjectService, options: RunnerOptions) {
+    this.definition = definition;
+    this.#options = options;
+  }
+
+  /** Whether the service has no process, and none is about to start. */
+  get isIdle(): boolean {
+    return this.#pendingRequests + this.#restarts.size + (this.#instances?.running ?? 0) === 0;
+  }
+
+  get view(): DeclaredService {
+    const { name, directory, isTraffic, instances } = this.definition;
+    const running = this.#instances?.runningProcesses ?? [];
+    const failure = [...this.#outcomes.values()].find(({ kind }) => kind === 'failed' || kind === 'crash-loop');
+    const restartTimes = [...this.#restarts.values()].map(({ wallMs }) => wallMs);
+    return {
+      name,
+      command: formatCommand(this.definition),
+      directory,
+      isTraffic,
+      state: this.#transition ?? this.#findSettledState(failure),
+      problem: failure?.sentence ?? null,
+      instances,
+      processIds: running.flatMap(({ pid }) => pid ?? []),
+      address: this.#address,
+      startedWallMs: running.at(-1)?.startedWallMs ?? null,
+      crashes: this.#crashes,
+      lastExit: this.#lastExit,
+      restartWallMs: restartTimes.length === 0 ? null : Math.min(...restartTimes),
+    };
+  }
+
+  #findSettledState(failure: ExitOutcome | undefined): DeclaredServiceState {
+    if ((this.#instances?.running ?? 0) > 0) return 'running';
+    if (this.#restarts.size > 0) return 'restarting';
+    if (failure !== undefined) return failure.kind === 'failed' ? 'failed' : 'crash-loop';
+    return this.#outcomes.size > 0 ? 'finished' : 'stopped';
+  }
+
+  /** Starts the instances that are not running. If some are, they decide the definition. */
+  start(definition: ProjectService): Promise<void> {
+    return this.#request(() => this.#start(definition));
+  }
+
+  stop(): Promise<void> {
+    return this.#request(() => this.#stop());
+  }
+
+  restart(definition: ProjectService): Promise<void> {
+    return this.#request(() => this.#stop().then(() => this.#start(definition)));
+  }
+
+  /** Stops the service permanently. */
+  close(): Promise<void> {
+    this.#isClosed = true;
+    return this.stop();
+  }
+
+  #request(run: () => Promise<void>): Promise<void> {
+    this.#pendingRequests += 1;
+    const request = this.#lastRequest.then(run).finally(() => {
+      this.#pendingRequests -= 1;
+      this.#transition = null;
+      this.#options.onChange();
+    });
+    this.#lastRequest = request.catch(() => undefined);
+    return request;
+  }
+
+  async #start(definition: ProjectService): Promise<void> {
+    if (this.#isClosed || this.#instances?.running === this.definition.instances) return;
+    this.#forgetExits();
+    if (this.#instances === null || this.#instances.running === 0) {
+      this.definition = definition;
+      this.#transition = 'starting';
+      this.#options.onChange();
+      try {
+        this.#instances = this.#createInstances(await this.#options.site.prepare(definition));
+      } catch (error) {
+        this.#outcomes.set(1, { kind: 'failed', sentence: errorMessage(error) });
+        return this.#options.print(1, 'problem', errorMessage(error));
+      }
+    }
+    for (let number = 1; number <= this.definition.instances; number++) this.#startInstance(number);
+    // A program that cannot be started reports that in the next iteration of the event loop.
+    await new Promise<void>((resolve) => void this.#options.site.clock.soon(resolve));
+  }
+
+  async #stop(): Promise<void> {
+    this.#forgetExits();
+    const instances = this.#instances;
+    if (instances === null || instances.running === 0) return;
+    this.#transition = 'stopping';
+    this.#options.onChange();
+    const { stopTimeoutMs } = this.definition;
+    const stopOne = async ({ number }: ProgramProcess): Promise<void> => {
+      if ((await instances.stopInstance(number, stopTimeoutMs)) !== 'killed')
+        return this.#options.print(number, 'note', 'Stopped.');
+      const sentence = `Killed, because it was still running ${formatDuration(stopTimeoutMs)} after SIGTERM.`;
+      this.#options.print(number, 'problem', sentence);
+    };
+    await Promise.all(instances.runningProcesses.map(stopOne));
+  }
+
+  #forgetExits(): void {
+    for (const { timer } of this.#restarts.values()) timer.cancel();
+    this.#restarts.clear();
+    this.#outcomes.clear();
+    this.#crashes = 0;
+    this.#lastExit = null;
+  }
+
+  #createInstances(command: readonly string[]): ProgramInstances {
+    const { site, print } = this.#options;
+    const { name, env, directory } = this.definition;
+    return new ProgramInstances({
+      clock: site.clock,
+      programs: site.programs,
+      plan: { name, command, env, directory, ready: null, restarts: false },
+      valuesOf: (instance) => site.valuesOf(name, instance),
+      onOutput: (_, text, kind, number) => kind === 'output' && print(number, kind, text),
+      onExit: (process, exit) => this.#onExit(process, exit),
+      endedKeptMax: 0,
+      beforeRestart: () => Promise.resolve(),
+    });
+  }
+
+  #startInstance(number: number): void {
+    const { site, print } = this.#options;
+    const findProcess = () => this.#instances?.runningProcesses.find((each) => each.number === number);
+    if (this.#isClosed || findProcess() !== undefined) return;
+    this.#instances?.start(number);
+    const pid = findProcess()?.pid ?? null;
+    if (pid === null) return;
+    site.markStarted(this.definition.name, number, pid);
+    this.#address = site.valuesOf(this.definition.name, 1)['bootstrap'] ?? null;
+    print(number, 'note', 'Started.');
+  }
+
+  #onExit({ number, startedMs, lastLines, hasExitedOnItsOwn }: Readonly<ProgramProcess>, exit: ProgramExit): void {
+    const { site, print, onChange } = this.#options;
+    const { clock } = site;
+    const { name, command, restarts } = this.definition;
+    site.markExited(name, number);
+    if (!hasExitedOnItsOwn) return onChange();
+    const earlier = this.#outcomes.get(number);
+    const outcome = judgeExit({
+      exit,
+      uptimeMs: clock.monotonicMs() - startedMs,
+      lastLines,
+      earlierExitsInRow: earlier?.kind === 'restart' ? earlier.exitsInRow : 0,
+      restarts,
+      program: typeof command === 'string' ? null : (command[0] ?? null),
+    });
+    this.#outcomes.set(number, outcome);
+    if (exit.problem === null) {
+      this.#lastExit = { code: exit.code, signal: exit.signal, wallMs: clock.wallMs() };
+      if (outcome.kind !== 'finished') this.#crashes += 1;
+    }
+    if (outcome.kind === 'restart') {
+      const timer = clock.at(clock.monotonicMs() + outcome.delayMs, () => {
+        this.#restarts.delete(number);
+        this.#startInstance(number);
+        onChange();
+      });
+      this.#restarts.set(number, { timer, wallMs: clock.wallMs() + outcome.delayMs });
+    }
+    print(number, outcome.kind === 'finished' ? 'note' : 'problem', outcome.sentence);
+    onChange();
+  }
+}
