@@ -3,7 +3,7 @@
 
 import type { ClusterEndpoint } from './contract.ts';
 
-/** What each request does to its broker, or to the cluster if it names none. */
+/** The effect of each request, as a predicate for its broker, or as a clause if the request names no broker. */
 export const brokerActions = {
   'broker.start': 'was started',
   'broker.stop': 'was stopped',

@@ -58,3 +58,14 @@ test('an option of a temporary cluster needs a command', async () => {
   expect(code).toBe(2);
   expect(stderr).toContain('--file sets up a temporary cluster, so it needs a command');
 });
+
+test('a kill by hand warns of the drill, and ends it with that reason', async () => {
+  const { seen, ended } = drill([], `console.log('data', JSON.stringify(process.env.HIGHWATER_DATA)); ${producer}`);
+  await eventually('the service is watched', () => seen.stderr.includes('Watching'));
+  const dataDir = String(JSON.parse(/data (".*")/.exec(seen.stderr)?.[1] ?? ''));
+  const kill = await startCommand(['broker', 'kill', '3', '--data', dataDir]).ended;
+  expect(kill.stderr).toContain('A drill of your services is running.');
+  const { code, stdout } = await ended;
+  expect(code).toBe(3);
+  expect(JSON.parse(stdout)).toMatchObject({ problem: 'Broker 3 was killed by hand during the drill.' });
+});

@@ -1,5 +1,5 @@
 // Notices that this process did not run for a while, because it was suspended or the computer was busy or asleep.
-// It cannot tell which. Sessions expire during such a time although no client has failed.
+// The cause is unknown. Sessions expire during such a time although no client has failed.
 //
 // A late timer alone is no evidence, because macOS delays the timers of a background app by up to 10 s (App Nap) while
 // its I/O continues. A suspension also needs a silence in which no report of a broker arrived.

@@ -1,4 +1,4 @@
-<!-- Says on every screen that a drill is failing the brokers. The drill's own page needs no such bar. -->
+<!-- Shows on every screen that a drill is failing the brokers. The drill's own page needs no such bar. -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';

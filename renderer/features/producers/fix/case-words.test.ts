@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ProducerLoss } from '../../../../main/contract/producer-losses.ts';
-import { explainCaseLoss } from './case-words.ts';
+import { writeCaseHeadline, explainCaseLoss } from './case-words.ts';
+import type { ProducerCase } from './producer-cases.ts';
 
 test('a power loss is not blamed on acks=1', () => {
   const explain = (cause: object | null) =>
@@ -10,4 +11,12 @@ test('a power loss is not blamed on acks=1', () => {
     } as ProducerLoss);
   expect(explain({ kind: 'unreplicated' })).toContain('With acks=1');
   expect(explain(null)).toContain('can also lose records with acks=all');
+});
+
+test('the records that a repetition loses with acks=0 are not called acknowledged', () => {
+  const lost = { bounds: { least: 4, most: null }, coverage: 'acksZero' };
+  const producer = { clientId: 'shop', acks: -1, verdict: { outcome: 'keeps', needsProducerFix: false } };
+  const loss = { phase: null, recipe: {}, repetition: { cost: { lost }, doubt: null } };
+  const shown = { producer, loss, hasReturned: true } as unknown as ProducerCase;
+  expect(writeCaseHeadline(shown).text).toBe('In the repeated failure, shop lost at least 4 records.');
 });
