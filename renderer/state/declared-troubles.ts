@@ -30,7 +30,7 @@ export function findMainGroup(name: string, { facts, groups }: ClusterModel): Gr
 
 function describeFailure(service: DeclaredService, wallMs: number): string | null {
   const { state, crashes, lastExit } = service;
-  if (state === 'failed') return 'cannot start';
+  if (state === 'failed') return lastExit === null ? 'cannot start' : 'has failed';
   if (state === 'crash-loop') return 'is in a crash loop';
   if (!isCrashing(service, wallMs)) return null;
   return crashes > 1 || lastExit === null ? 'keeps exiting' : describeExit(lastExit);

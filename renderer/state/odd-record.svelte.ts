@@ -6,6 +6,7 @@ import type { GroupView } from '../../main/contract/views.ts';
 import { partitionName } from '../../main/core/ids.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import { getModel, getPage } from './context.ts';
+import { findMainGroup, isCrashing } from './declared-troubles.ts';
 import { findOddRecord, neighborsPerSide, type OddRecord, type PartitionSample } from './odd-record.ts';
 import { pollWhileVisible } from './polled.svelte.ts';
 import { mayBeStoppedByRecord } from './skip-record.ts';
@@ -35,10 +36,21 @@ function listStarts(group: GroupView, { partitions, facts }: ClusterModel): Star
 
 /** Call it while a component initializes. It reads nothing unless a record can explain the group's state. */
 export function followOddRecord(findGroup: () => GroupView | undefined): { readonly record: OddRecord | null } {
-  const { cluster } = getPage();
+  const { cluster, services } = getPage();
   const model = getModel();
   const group = $derived(findGroup());
-  const starts = $derived(group !== undefined && mayBeStoppedByRecord(group) ? listStarts(group, model.current) : []);
+  // The crash of a service that Highwater runs is known at once, long before the brokers show that its group is stuck.
+  const hasCrashed = $derived(
+    group?.protocolType !== 'share' &&
+      services.list.some(
+        (each) =>
+          isCrashing(each, model.current.facts.wallMs) &&
+          findMainGroup(each.name, model.current)?.groupId === group?.groupId,
+      ),
+  );
+  const starts = $derived(
+    group !== undefined && (hasCrashed || mayBeStoppedByRecord(group)) ? listStarts(group, model.current) : [],
+  );
   /** The samples of the last poll. A partition is read again only if its range has changed. */
   let samples = new Map<string, PartitionSample>();
 

@@ -2,6 +2,7 @@ import { screen, waitFor, within } from '@testing-library/svelte';
 import { expect, onTestFinished, test } from 'vitest';
 import type { DeclaredService } from '../../main/contract/declared-services.ts';
 import type { DeclaredServiceView } from '../../main/contract/service-views.ts';
+import type { GroupView } from '../../main/contract/views.ts';
 import { buildDeclaredService, buildOutputLine } from '../features/cluster/services/declared-service.test-data.ts';
 import { failedDrill, runningDrill } from '../features/drills/services/service-drill.test-data.ts';
 import type { FakeHandlers } from '../testing/fake-engine.ts';
@@ -50,6 +51,7 @@ function renderDeclared(
   changes: Partial<DeclaredService>,
   view: Partial<DeclaredServiceView> = {},
   handlers: FakeHandlers = {},
+  groups: readonly GroupView[] = [],
 ) {
   const service = buildDeclaredService(changes);
   const work = { groupIds: [], writtenTopics: [], readTopics: [] };
@@ -60,7 +62,7 @@ function renderDeclared(
     {},
     {
       hash: '#/services',
-      cluster: { declaredServices: [declared], wallMs: 60_000 },
+      cluster: { declaredServices: [declared], groups, wallMs: 60_000 },
       handlers: {
         'services.list': () => ({ services: [service] }),
         'services.output': () => ({ lines: [buildOutputLine(1, 'Traceback')], cursor: 1, hasGap: false }),
@@ -73,7 +75,7 @@ function renderDeclared(
 }
 
 const findCard = (name: RegExp) =>
-  within(screen.getByRole('group', { name: 'Services' })).findByRole('button', { name });
+  within(screen.getByRole('region', { name: 'Map of services' })).findByRole('button', { name });
 const running = { state: 'running', processIds: [7], startedWallMs: 0 } as const;
 const lastExit = { code: 3, signal: null, wallMs: 59_000 };
 
@@ -86,19 +88,33 @@ test.each<[string, Partial<DeclaredService>, Partial<DeclaredServiceView>]>([
   ['Exited 2 times', { ...running, startedWallMs: 59_500, crashes: 2, lastExit }, {}],
 ])('the card of a declared service says “%s”', async (text, changes, view) => {
   renderDeclared(changes, view);
-  await screen.findByRole('group', { name: 'Services' });
+  await screen.findByRole('region', { name: 'Map of services' });
   await findCard(new RegExp(`^payments ${text}`));
 });
 
 test.each<[string, string, Partial<DeclaredService>]>([
   ['payments exited with code 3.', 'Exited with code 3 at', { state: 'restarting', crashes: 1, lastExit }],
   ['payments is in a crash loop.', 'It gave up.', { state: 'crash-loop', problem: 'It gave up.', lastExit }],
+  ['payments has failed.', 'Port 8080 is taken.', { state: 'failed', problem: 'Port 8080 is taken.', lastExit }],
   ['payments cannot start.', 'The folder is missing.', { state: 'failed', problem: 'The folder is missing.' }],
 ])('the headline says “%s”, and the service opens with its output', async (headline, fact, changes) => {
   renderDeclared(changes);
   await screen.findByText('Traceback');
   expect(screen.getByRole('region', { name: 'Headline' }).textContent).toContain(headline);
   expect(screen.getByRole('region', { name: 'Selected service' }).textContent).toContain(fact);
+});
+
+test('a crash is searched for its record before the group is judged to be stuck', async () => {
+  const partitions = [{ topic: 'orders', partition: 0, committedOffset: 1, logEndOffset: 5, lag: 4, memberId: null }];
+  const group = { groupId: 'billing', protocolType: 'consumer', state: 'Empty', generation: 1, coordinator: 1 };
+  const { engine } = renderDeclared(
+    { state: 'restarting', crashes: 2, lastExit },
+    { groupIds: ['billing'] },
+    { 'messages.read': () => Promise.reject(new Error('The test has no records')) },
+    [{ ...group, members: [], partitions, totalLag: 4 }],
+  );
+  await waitFor(() => expect(engine.inputsOf('messages.read')[0]?.until).toEqual([{ partition: 0, offset: 5 }]));
+  expect(screen.getByRole('region', { name: 'Headline' }).textContent).toContain('keeps exiting, and 4 records wait');
 });
 
 test('a stopped service keeps the topics that it used before the relaunch', async () => {

@@ -16,7 +16,7 @@
   const { name, state, problem, lastExit } = $derived(service);
   const view = $derived(model.current.facts.declaredServices?.find((each) => each.name === name));
   const hasCrashed = $derived(isCrashing(service, model.current.facts.wallMs));
-  const group = $derived(hasCrashed ? findMainGroup(name, model.current) : undefined);
+  const group = $derived(lastExit === null ? undefined : findMainGroup(name, model.current));
   const odd = followOddRecord(() => group);
 </script>
 
@@ -40,7 +40,7 @@
 {#if state === 'running' && !hasCrashed && view?.hasConnected === false}
   <dt>Address</dt>
   <dd class="address">
-    <span class="mono">{view.bootstrap}</span><CopyButton text={view.bootstrap} label="Copy the address" />
+    <span class="mono truncate">{view.bootstrap}</span><CopyButton text={view.bootstrap} label="Copy the address" />
   </dd>
   <dd class="state">
     It is running, but has not connected. It gets this address in <code>KAFKA_BOOTSTRAP_SERVERS</code>, and wherever the

@@ -22,7 +22,7 @@
       submitting="Starting…"
       danger
     >
-      <RiskList risks={question.risks} />
+      <RiskList risks={question.risks} hasCommands />
       <p>{serviceConsentNote} Highwater asks again if a command, its folder or its variables change.</p>
     </DialogForm>
   </Dialog>

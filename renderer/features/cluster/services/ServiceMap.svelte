@@ -17,7 +17,13 @@
     selectedId: string | undefined;
     onselect: (client: MapClient) => void;
   };
-  const { shown, isStill, producersNote, selectedId, onselect }: Props = $props();
+  const { shown: all, isStill, producersNote, selectedId, onselect }: Props = $props();
+
+  /** A declared service whose topics are not known yet has no place in the flow, and is listed above it. */
+  const isUnplaced = ({ service, links }: MapClient): boolean => service?.isDeclared === true && links.length === 0;
+  const unplaced = $derived(all.clients.filter(isUnplaced));
+  const shown = $derived({ topics: all.topics, clients: all.clients.filter((client) => !isUnplaced(client)) });
+  let unplacedHeight = $state(0);
 
   /** Each animated link costs paint time in every frame. With more active links, only the highlighted ones move. */
   const animatedLinksMax = 40;
@@ -33,10 +39,12 @@
       .sort((one, other) => one.column - other.column || one.top - other.top);
   const placed = $derived({ Services: place(shown.clients), Topics: place(shown.topics) });
   const usedColumns = $derived(new Set([...placed.Services, ...placed.Topics].map(({ column }) => column)));
-  const notes = $derived([producersNote, 'No topic is shown.', 'No consumer is shown.']);
+  const notes = $derived(unplaced.length > 0 ? [] : [producersNote, 'No topic is shown.', 'No consumer is shown.']);
 
   let available = $state.raw({ width: 0, height: 0 });
-  const geometry = $derived(fitMap(layout, available));
+  const geometry = $derived(
+    fitMap(layout, { ...available, height: available.height - (unplaced.length > 0 ? unplacedHeight : 0) }),
+  );
   /** The shapes are recomputed only with the layout or the size. */
   const shapes = $derived(shapeWires(layout, geometry));
 
@@ -82,6 +90,22 @@
     class="available"
     {@attach observeSize(({ width, height }) => (available = { width: Math.floor(width), height: Math.floor(height) }))}
   ></div>
+  {#if unplaced.length > 0}
+    <div
+      role="group"
+      aria-label="Services without known topics"
+      {@attach observeSize(({ height }) => (unplacedHeight = Math.ceil(height)))}
+    >
+      <div class="unplaced">
+        {#each unplaced as client (client.id)}
+          {const isSelected = $derived(client.id === selectedId)}
+          <div {@attach isSelected && revealSelected}>
+            <ServiceCard {client} {isSelected} onselect={() => onselect(client)} />
+          </div>
+        {/each}
+      </div>
+    </div>
+  {/if}
   <div class="map" style:width="{geometry.width}px" style:height="{geometry.height}px">
     <svg aria-hidden="true">
       {#each wires as { key, style, isActive } (key)}
@@ -136,6 +160,16 @@
   .available {
     position: absolute;
     inset: 4px 16px;
+  }
+  .unplaced {
+    position: relative;
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(170px, 208px));
+    gap: 12px;
+    padding: 12px 16px 0;
+  }
+  .unplaced > div {
+    display: flex;
   }
   .map {
     position: relative;

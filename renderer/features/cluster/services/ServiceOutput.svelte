@@ -34,6 +34,16 @@
   const top = $derived(heldTop ?? Math.max(0, lines.length * rowHeight - viewHeight));
   const { first, end } = $derived(visibleRowWindow(top, viewHeight, rowHeight, lines.length));
 
+  /** A restarted service soon pushes its stack trace out of view. */
+  const exitIndex = $derived(lines.findLastIndex(({ kind }) => kind === 'problem'));
+  const isExitAbove = $derived(exitIndex >= 0 && (exitIndex + 1) * rowHeight <= top);
+  let scroller = $state<HTMLElement>();
+
+  function showExit(): void {
+    heldTop = Math.max(0, (exitIndex + 1) * rowHeight - viewHeight);
+    scroller?.scrollTo({ top: heldTop });
+  }
+
   function keepAtEnd(view: HTMLElement): void {
     void [lines, viewHeight];
     if (heldTop === null) view.scrollTop = view.scrollHeight;
@@ -46,12 +56,13 @@
 
 <svelte:document bind:visibilityState={visibility} />
 
-<div class="output">
+<div class="frame">
   <header>
     <h3>Output</h3>
     <span>
       {(tail.lines?.length ?? 0) >= serviceOutputLinesMax ? `The last ${formatCount(serviceOutputLinesMax)} lines` : ''}
     </span>
+    {#if isExitAbove}<Button size="small" onclick={showExit}>Show the last exit</Button>{/if}
     {#if heldTop !== null}<Button size="small" onclick={() => (heldTop = null)}>Follow the output</Button>{/if}
     <SearchBox
       value={filter}
@@ -65,6 +76,7 @@
   {#if tail.refusal}<RefusalBox refusal={tail.refusal} />{/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div
+    bind:this={scroller}
     class="view"
     role="region"
     aria-label="Output of {name}"
@@ -87,7 +99,7 @@
 </div>
 
 <style>
-  .output {
+  .frame {
     display: flex;
     flex-direction: column;
     min-width: 0;
@@ -99,6 +111,7 @@
   header {
     display: flex;
     flex: none;
+    flex-wrap: wrap;
     align-items: center;
     gap: 8px;
     padding: 4px 4px 4px 12px;

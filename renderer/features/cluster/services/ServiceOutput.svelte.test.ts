@@ -51,6 +51,16 @@ test('marks the place at which lines were dropped', async () => {
   await waitFor(() => expect(readRows()).toEqual(['line 1', 'Some lines were dropped here.', 'line 9']));
 });
 
+test('returns to the last exit after newer lines have pushed it out of view', async () => {
+  const all = Array.from({ length: 100 }, (_, index) => buildOutputLine(index));
+  const lines = all.with(20, { ...buildOutputLine(20, 'Exited with code 1.'), kind: 'problem' });
+  const { user } = renderOutput(() => ({ lines, cursor: 99, hasGap: false }));
+  const button = await screen.findByRole('button', { name: 'Show the last exit' });
+  expect(readRows()).not.toContain('Exited with code 1.');
+  await user.click(button);
+  expect(readRows()).toEqual(expect.arrayContaining(['line 19', 'Exited with code 1.']));
+});
+
 test('a failed request does not look like an empty output', async () => {
   renderOutput(() => refuse('REQUEST_FAILED', 'the output could not be read'));
   await screen.findByText(/output could not be read/);

@@ -39,7 +39,7 @@ export function showDeclaration(
     )
     .map((topic): MapLink => {
       const id = `${topic} written by ${card.id}`;
-      return { id, isWrite: true, topic, perSecond: 0, figures: 'not writing', problem: null };
+      return { id, isWrite: true, topic, perSecond: 0, figures: 'no recent write seen', problem: null };
     });
   const links = [...card.links, ...rememberedWrites];
   if (service === undefined)
@@ -54,7 +54,7 @@ export function showDeclaration(
     state: ownState ?? card.state,
     // The loss of records outlasts a process. Any other problem of a service that is not running follows from that.
     problem: ownState === null || card.problem?.tone === 'lost' ? card.problem : null,
-    detail: showsAddress ? view.bootstrap : `${instances}${service.command}`,
+    detail: showsAddress ? view.bootstrap.replace(/,.*/, '') : `${instances}${service.command}`,
   };
 }
 
@@ -72,7 +72,8 @@ function findState(
   const group = findMainGroup(service.name, cluster);
   const lag = group?.totalLag ? ` · lag ${group.uncommittedPartitions ? '≥ ' : ''}${formatCount(group.totalLag)}` : '';
   const tip = service.problem ?? undefined;
-  if (state === 'failed') return { tone: 'lost', word: state, text: 'Cannot start', tip };
+  if (state === 'failed')
+    return { tone: 'lost', word: state, text: lastExit === null ? 'Cannot start' : `Failed${lag}`, tip };
   if (state === 'crash-loop') return { tone: 'lost', word: state, text: `Crash loop${lag}`, tip };
   if (state === 'restarting' || isCrashing(service, cluster.facts.wallMs)) {
     const exits = crashes > 1 || lastExit === null ? `Exited ${plural(crashes, 'time')}` : describeExit(lastExit);

@@ -34,7 +34,7 @@
   {const title = $derived(changes.runsServices ? 'Commands and access' : 'Access outside the repository')}
   <section aria-label={title}>
     <h3>{title}</h3>
-    <RiskList {risks} />
+    <RiskList {risks} hasCommands={changes.runsServices} />
     <p>{changes.runsServices ? serviceConsentNote : ''} Allow this only if you trust the file’s author.</p>
   </section>
 {/if}
