@@ -2,7 +2,8 @@
 // does the same with the Windows build of Node.js under Wine. Both require `npm run build`.
 //
 // They cover topic names that differ only in case, reserved Windows device names, paths longer than 260 characters, a
-// frozen and a killed broker, a restart on the same data, compaction, topic deletion, a drill, `highwater run` and the UI.
+// frozen and a killed broker, a restart on the same data, compaction, topic deletion, a drill, `highwater run`,
+// declared services and the UI.
 
 import { parseArgs } from 'node:util';
 import { chromium, expect } from '@playwright/test';
@@ -13,6 +14,7 @@ import { eventually } from '../../support/cluster.ts';
 import { RawClient } from '../../support/raw-client.ts';
 import { SmokeTestCluster } from './cluster.ts';
 import { checkRunCommand } from './run-command.ts';
+import { checkServices } from './services.ts';
 import { checkSocketOwners } from './socket-owners.ts';
 import { removeDataDirectory, runHighwaterCommand, createHostSystem } from './system.ts';
 import { defaultWineFolder, setUpWineSystem } from './wine.ts';
@@ -156,6 +158,7 @@ try {
     return verdict.summary;
   });
   await check('highwater run', () => checkRunCommand(system));
+  await check('declared services', () => checkServices(system));
   await check('the process behind a connection', () => checkSocketOwners(system));
 } finally {
   await (cluster as SmokeTestCluster | null)?.kill();

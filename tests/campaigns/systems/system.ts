@@ -11,6 +11,10 @@ export type SystemUnderTest = {
   readonly toLocalPath: (path: string) => string;
   /** The command that starts Highwater's CLI. */
   readonly command: readonly [string, ...string[]];
+  /** The path of Node.js, as the system's shell needs it. */
+  readonly nodePath: string;
+  /** Whether Highwater can find and end the descendants of a process. */
+  readonly canEndTrees: boolean;
   readonly environment: Readonly<Record<string, string>>;
   /**
    * The directory for test data, as seen by this script (`here`) and by Highwater (`there`). They differ under Wine,
@@ -25,6 +29,8 @@ export function createHostSystem(): SystemUnderTest {
     name: `${process.platform} ${process.arch}, Node.js ${process.version}`,
     command: [process.execPath, join(process.cwd(), 'dist/cli/main.js')],
     toLocalPath: (path) => path,
+    nodePath: process.execPath,
+    canEndTrees: true,
     environment: {},
     folder: { here, there: here },
   };

@@ -42,6 +42,8 @@ export function setUpWineSystem(given: string): SystemUnderTest {
     name: `Windows' Node.js ${nodeVersion} under Wine, ${hasNative ? 'with' : 'without'} native modules`,
     command: ['wine', node, `${windowsPath}\\app\\dist\\cli\\main.js`],
     toLocalPath: (path) => join(prefix, 'drive_c', ...path.split('\\').slice(1)),
+    nodePath: `Z:${node.replaceAll('/', '\\')}`,
+    canEndTrees: false,
     environment,
     folder: { here, there: windowsPath },
   };
