@@ -45,8 +45,8 @@ export const statementMutations: readonly SourceMutation[] = [
     name: 'duplicates-not-counted',
     bug: 'at most one extra copy of a record is counted',
     file: 'main/cluster/losses/count-harm.ts',
-    from: 'const extra = Math.min(stored.length - 1,',
-    to: 'const extra = Math.min(1, stored.length - 1,',
+    from: 'Math.max(0, Math.min(stored.length - 1,',
+    to: 'Math.max(0, Math.min(1, stored.length - 1,',
   },
   {
     name: 'equal-records-are-duplicates',

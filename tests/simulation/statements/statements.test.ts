@@ -332,7 +332,8 @@ test.each(['rdkafka', 'other'])(
         clientId === 'other' ? / paused for 19\.\d s\.$/ : / had no usable leader for 20\.\d s\.$/,
       ),
       cause: expect.stringMatching(/^The failover took [\d.]+ m?s, but \w+ kept waiting for broker 2\./),
-      tone: 'degraded',
+      // The pause ends with the repair.
+      tone: 'muted',
     });
     expect(rows[0]?.periods?.slice(0, 2)).toMatchObject([
       // The timestamps of a producer with an id of its own show that it had nothing to send at first.
