@@ -36,7 +36,7 @@ function describeFailure(service: DeclaredService, wallMs: number): string | nul
   return crashes > 1 || lastExit === null ? 'keeps exiting' : describeExit(lastExit);
 }
 
-/** Returns the troubles of all services. Those that cannot start or keep running come first. */
+/** Returns the troubles of all services. Declared services that have failed or are crashing come first. */
 export function listTroubles(model: ClusterModel, declared: readonly DeclaredService[]): ServiceTrouble[] {
   const failures = declared.flatMap((service): ServiceTrouble[] => {
     const { name, state, problem } = service;

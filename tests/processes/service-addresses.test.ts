@@ -1,4 +1,4 @@
-// Checks that a declared service is recognized by its address or by its processes, and what that address serves.
+// Checks that a declared service is recognized by its address or by its processes.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
