@@ -17,14 +17,14 @@ export function renderJunitReport(runs: readonly DrillRunRecord[]): string {
     const cases = expectations.map(({ measure, expected, actual, passed }) => {
       const title = escapeMarkup(`${measure}: ${expected}`);
       const message = escapeMarkup(`${measure} is ${formatMeasureValue(measure, actual)}, expected ${expected}`);
-      const body = passed ? '' : `<failure message="${message}"/>`;
+      const body = passed ? '' : `<failure message="${message}">${message}</failure>`;
       return `    <testcase classname="${name}" name="${title}">${body}</testcase>`;
     });
     const unmatchedFaults = verdict?.unmatchedFaults ?? [];
     for (const each of unmatchedFaults) {
       const message = escapeMarkup(stripTerminalCodes(each));
       cases.push(
-        `    <testcase classname="${name}" name="a fault takes effect"><failure message="${message}"/></testcase>`,
+        `    <testcase classname="${name}" name="a fault takes effect"><failure message="${message}">${message}</failure></testcase>`,
       );
     }
     const failure =
@@ -49,9 +49,8 @@ export function renderJunitReport(runs: readonly DrillRunRecord[]): string {
   return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites name="highwater drills">\n${suites.join('\n')}\n</testsuites>\n`;
 }
 
-/** An attribute cannot hold line breaks, so a failure with a program's output is repeated in full in the body. */
+/** GitLab shows only the content. An attribute cannot hold line breaks, so it has only the first line. */
 function renderError(failure: string): string {
-  const [reason = '', ...details] = failure.split('\n');
-  const start = `<error message="${escapeMarkup(reason)}"`;
-  return details.length === 0 ? `${start}/>` : `${start}>${escapeMarkup(failure)}</error>`;
+  const [reason = ''] = failure.split('\n');
+  return `<error message="${escapeMarkup(reason)}">${escapeMarkup(failure)}</error>`;
 }
